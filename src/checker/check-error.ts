@@ -1,6 +1,9 @@
 import { HistoryError } from '../history/history-error.ts';
 
-/** A history that is well-formed but that the chosen model or consistency cannot be asked about. Exit code 64, too. */
+/**
+ * Thrown for a well-formed history that cannot be checked with the chosen model or options. The
+ * command line exits with code 64.
+ */
 export class CheckError extends HistoryError {
   constructor(
     place: { file?: string | undefined; line?: number | undefined; column?: number | undefined },

@@ -3,21 +3,33 @@ import type { Budget } from './linearizability/search/budget.ts';
 
 /** The options of `check()`. */
 export interface CheckOptions {
-  /** The one consistency that this function judges data types for. Given by name, it also has a grow-only set or a counter with bounds judged as the data type. */
+  /**
+   * The only consistency model that `check()` supports for data types. If it is set, a grow-only
+   * set or a bounded counter is also checked as a data type, instead of as a workload.
+   */
   readonly consistency?: 'linearizable';
-  /** A model by name (`MODEL_TABLE` lists them), or a sequential specification of one's own; default: what the operations tell. */
+  /**
+   * A model name from `MODEL_TABLE`, or a user-defined sequential specification. By default the
+   * model is detected from the operations.
+   */
   readonly model?: string | Model;
-  /** The state before the first operation; default: what the history's format says. */
+  /** The state before the first operation. The default depends on the history's format. */
   readonly initial?: unknown;
-  /** Whether an ok read of null saw null or tells nothing; default: what the history's format says. */
+  /**
+   * Whether a successful read of null observed null or carries no information. The default depends
+   * on the history's format.
+   */
   readonly nilRead?: 'value' | 'unknown';
-  /** What a failed cas means; default: what the history's format says. */
+  /** The meaning of a failed compare-and-set. The default depends on the history's format. */
   readonly casFail?: 'no-effect' | 'compare-failed' | 'compare-if-reported' | 'compare-if-said';
-  /** Whether values are `[key, value]` pairs of independent objects; default: what the values themselves tell. */
+  /**
+   * Whether values are `[key, value]` pairs of independent objects. By default this is detected
+   * from the values.
+   */
   readonly independent?: boolean;
-  /** Of a bank: whether accounts may be below zero. */
+  /** Allows negative balances in the `bank` workload. */
   readonly allowNegative?: boolean | undefined;
   readonly budget?: Partial<Budget>;
-  /** Also give an order that explains every answer, when there is one. Costs memory in proportion to the history. */
+  /** Also returns a linearization if one exists. This costs memory proportional to the history. */
   readonly witness?: boolean;
 }

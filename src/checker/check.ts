@@ -1,3 +1,9 @@
+// Overview: The checker decides whether a recorded history satisfies a model. `check()` detects the
+// model (recognition/) and dispatches to the linearizability checker (linearizability/), the
+// Elle-style transaction checker (transactions/) or a Jepsen-style workload (workloads/).
+// `checkAll()` in consistency/lattice/ covers the weaker consistency models. Budgets count work and
+// never time, so every verdict is reproducible.
+
 import type { History } from '../history/history.ts';
 import { toStoredCasFail } from '../util/aliases.ts';
 import { CheckError } from './check-error.ts';
@@ -49,12 +55,12 @@ function checkHistory(history: History, options: CheckOptions): Verdict {
   if (history.length === 0)
     throw new CheckError(
       { file: history.columns.file },
-      'a history without operations',
+      'the history has no operations',
       'at least one invocation',
-      'Nothing was judged: record some operations first.',
+      'Nothing was checked. Record some operations first.',
     );
   if (typeof model === 'object') validateOptions(history, model, options);
-  // A specification of one's own gets its values as they are.
+  // A user-defined specification receives the values exactly as they were recorded.
   if (typeof model === 'object' && options.independent === undefined)
     return checkLinearizable(inDialect(history, options), model, options);
   const reading = readValues(history, options.independent, !mayBeQueue(model));
@@ -65,7 +71,7 @@ function checkHistory(history: History, options: CheckOptions): Verdict {
     const verdict = judge({ ...reading, history: read }, entry.name, options);
     const told =
       KINDS_OF_TRANSACTIONS.includes(model!) && verdict.model !== model
-        ? [`Judged as ${verdict.model}, which its values are, not ${model}.`]
+        ? [`Checked as ${verdict.model} instead of ${model}, because the values have that shape.`]
         : [];
     const evidence = [...taken, ...told];
     return evidence.length > 0 ? { ...verdict, evidence } : verdict;
@@ -75,19 +81,25 @@ function checkHistory(history: History, options: CheckOptions): Verdict {
   const evidence = [
     ...taken,
     ...reading.evidence,
-    ...(reading.transactions ? [] : [`Judged as ${choice.model}, because ${choice.because}.`]),
+    ...(reading.transactions ? [] : [`Checked as ${choice.model}, because ${choice.because}.`]),
   ];
   return { ...judge({ ...reading, history: read }, choice.model, options), evidence };
 }
 
-/** Whether a history can be judged for linearizability: its model is a data type, or stands for one. */
+/**
+ * Whether the history can be checked for linearizability: its model is a data type, or a workload
+ * that maps to one.
+ */
 export function hasDataType(history: History, options: CheckOptions = {}): boolean {
   if (typeof options.model === 'object') return true;
   const name = modelOf(history, options);
   return name === undefined || modelNamed(dataTypeOf(name) ?? name) !== undefined;
 }
 
-/** Whether no consistency says anything about a history, because its model has rules of its own. */
+/**
+ * Whether the history's model is a workload with its own invariants, to which no consistency model
+ * applies.
+ */
 export function hasOwnRules(history: History, options: CheckOptions = {}): boolean {
   const name = modelOf(history, options);
   return name !== undefined && workloadNamed(name) !== undefined && dataTypeOf(name) === undefined;
@@ -104,7 +116,8 @@ function judge(reading: Reading, asked: string, options: CheckOptions): Verdict 
   const name = (options.consistency === 'linearizable' ? dataTypeOf(asked) : undefined) ?? asked;
   validateOptions(history, name, options);
   const verdict = namingTheRightModel(history, asked, () => runChecker(reading, name, options));
-  // Only the analysis tells lists from registers, and their initial states differ.
+  // The initial state depends on whether the keys are lists or registers, which is known only after
+  // the analysis.
   if (name === 'transactions') validateOptions(history, verdict.model, options);
   return verdict;
 }
@@ -128,33 +141,35 @@ function runChecker(
   return checkLinearizable(history, model, options);
 }
 
-/** Names of one model: which of the two a history is, its values say. */
+/**
+ * Aliases of the `transactions` model. The values of a history determine which of the two applies.
+ */
 const KINDS_OF_TRANSACTIONS: readonly string[] = ['list-append', 'rw-register'];
 
 function refuseConsistency(name: unknown): never {
   throw new CheckError(
     {},
-    `check does not support the consistency ${JSON.stringify(name)}`,
+    `check() does not support the consistency model ${JSON.stringify(name)}`,
     '"linearizable"',
-    'Use checkAll(history, { only: [level] }) for the other levels.',
+    'Use checkAll(history, { only: [level] }) for the other consistency models.',
   );
 }
 
 function refuseModel(name: string): never {
   throw new CheckError(
     {},
-    `there is no model ${JSON.stringify(name)}`,
+    `unknown model ${JSON.stringify(name)}`,
     `one of ${MODEL_NAMES}`,
-    'Choose one of these, or pass a sequential specification of your own.',
+    'Choose one of these, or pass your own sequential specification.',
   );
 }
 
 function refuseToChoose({ columns }: History): never {
   throw new CheckError(
     { file: columns.file },
-    `the operations (${columns.functions.join(', ')}) do not tell the model`,
-    'operations that one model knows',
-    `Name it with --model: ${MODEL_NAMES}.`,
+    `cannot detect the model from the operations (${columns.functions.join(', ')})`,
+    'operations that match exactly one model',
+    `Choose one with --model: ${MODEL_NAMES}.`,
   );
 }
 

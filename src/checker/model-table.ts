@@ -1,4 +1,4 @@
-/** The models that `check` knows, and that may judge what the clients of a simulation saw. */
+/** The names of the built-in models, for `check()` and for the histories of simulated clients. */
 export type ModelName =
   | 'register'
   | 'cas-register'
@@ -32,15 +32,21 @@ export type ModelName =
   | 'predicate-inserts'
   | 'leader';
 
-/** What people may name with `--model` or `model:`, and how a history of it looks. Plain data: help and documentation print it. */
+/**
+ * Describes a model that `--model` or `model:` accepts. It is plain data that the help and the
+ * documentation print.
+ */
 export interface ModelEntry {
   readonly name: ModelName;
   readonly aliases: readonly string[];
-  /** Judged as a data type under a consistency, as transactions under an isolation level, or by rules of its own. */
+  /**
+   * Selects the check: a consistency model for a data type, an isolation level for transactions, or
+   * a workload's invariants.
+   */
   readonly kind: 'data type' | 'transactions' | 'workload';
-  /** Operations as histories name them. */
+  /** The operation names, as they appear in histories. */
   readonly operations: string;
-  /** What must hold, in a few words. */
+  /** A short description of what must hold. */
   readonly rule: string;
 }
 
@@ -52,29 +58,41 @@ const entry = (
   rule: string,
 ): ModelEntry => ({ kind, name, aliases, operations, rule });
 
-/** Every model that `check` knows. */
+/** All built-in models. */
 export const MODEL_TABLE: readonly ModelEntry[] = [
-  entry('data type', 'register', [], 'read, write', 'a read returns the last write'),
-  entry('data type', 'cas-register', [], 'read, write, cas', 'the same, with [from to]'),
+  entry('data type', 'register', [], 'read, write', 'a read returns the latest write'),
+  entry(
+    'data type',
+    'cas-register',
+    [],
+    'read, write, cas',
+    'a register with compare-and-set [from to]',
+  ),
   entry(
     'data type',
     'kv',
     ['store', 'kv-store'],
     'get, put, append, add, cas, delete',
-    'a register for each key',
+    'one register per key',
   ),
-  entry('data type', 'multi-register', [], 'txn', 'registers read and written together, as one'),
+  entry(
+    'data type',
+    'multi-register',
+    [],
+    'txn',
+    'registers that are read and written atomically together',
+  ),
   entry('data type', 'counter', [], 'add, increment, decrement, read', 'a read returns the sum'),
   entry('data type', 'set', [], 'add, remove, contains, read', 'a read returns every element'),
   entry('data type', 'queue', ['fifo-queue'], 'enqueue, dequeue, peek', 'first in, first out'),
   entry('data type', 'stack', [], 'push, pop, peek', 'last in, first out'),
-  entry('data type', 'mutex', [], 'acquire, release', 'nobody acquires what is held'),
+  entry('data type', 'mutex', [], 'acquire, release', 'at most one holder at a time'),
   entry(
     'data type',
     'lock',
     ['fenced-lock'],
     'acquire, release',
-    'the same, only its holder releases, and fencing tokens grow',
+    'a mutex that only its holder releases, with increasing fencing tokens',
   ),
   entry('data type', 'log', ['append-log'], 'append, read, length', 'a read returns every entry'),
   entry(
@@ -82,52 +100,58 @@ export const MODEL_TABLE: readonly ModelEntry[] = [
     'transactions',
     ['list-append', 'rw-register'],
     'any, with [[f key value] ...]',
-    'serializable, or the level that --consistency names',
+    'serializable, or the level set by --consistency',
   ),
   entry(
     'workload',
     'bank',
     [],
     'transfer, read',
-    'every read shows the same total, and no balance below zero',
+    'every read has the same total, and no balance is negative',
   ),
   entry(
     'workload',
     'set-full',
     ['grow-only-set', 'g-set'],
     'add, read',
-    'what was added is in every later read from some read on',
+    'every acknowledged add is eventually in all reads',
   ),
-  entry('workload', 'broadcast', [], 'broadcast, read', 'the same, for messages'),
+  entry(
+    'workload',
+    'broadcast',
+    [],
+    'broadcast, read',
+    'every acknowledged message is eventually in all reads',
+  ),
   entry(
     'workload',
     'counter-bounds',
     [],
     'add, read',
-    'a read lies between what was acknowledged and what was attempted',
+    'a read lies between the acknowledged and the attempted updates',
   ),
   entry(
     'workload',
     'eventual-counter',
     ['g-counter', 'pn-counter'],
     'add, read',
-    'the last read of each client shows every acknowledged change',
+    "each client's last read includes every acknowledged update",
   ),
   entry(
     'workload',
     'total-queue',
     [],
     'enqueue, dequeue, drain',
-    'what went in comes out, once; in any order',
+    'every element is delivered exactly once, in any order',
   ),
   entry(
     'workload',
     'at-least-once-queue',
     [],
     'enqueue, dequeue, drain',
-    'what went in comes out, maybe more than once',
+    'every element is delivered at least once',
   ),
-  entry('workload', 'unique-ids', [], 'generate', 'no id is given out twice'),
+  entry('workload', 'unique-ids', [], 'generate', 'no ID is generated twice'),
   entry(
     'workload',
     'long-fork',
@@ -140,78 +164,81 @@ export const MODEL_TABLE: readonly ModelEntry[] = [
     'causal-register',
     [],
     'read-init, write, read',
-    'no client reads an older value than it knew',
+    'a client never reads an older value than one it has seen',
   ),
   entry(
     'workload',
     'causal-reverse',
     ['comments'],
     'write, read of all values',
-    'who sees a write sees what had ended before it began',
+    'a read that sees a write also sees all writes that preceded it',
   ),
   entry(
     'workload',
     'dirty-reads',
     [],
     'write to all rows, read of all rows',
-    'no read shows a write that failed',
+    'no read returns the value of a failed write',
   ),
   entry(
     'workload',
     'strong-reads',
     ['dirty-read'],
     'write, read, strong-read',
-    'final reads agree, and hold what was written or read before',
+    'final reads agree, and contain every value written or read earlier',
   ),
   entry(
     'workload',
     'sequential',
     [],
     'write k, read k of its parts, newest first',
-    'who sees a later part sees the earlier ones',
+    'a read that sees a later part also sees the earlier parts',
   ),
   entry(
     'workload',
     'monotonic',
     [],
     'inc, read of {key count}',
-    'no key goes back while another goes on',
+    'all reads fit one order in which no count decreases',
   ),
   entry(
     'workload',
     'monotonic-rows',
     [],
     'add, read of {val sts} rows',
-    'values grow with their timestamps, none is lost',
+    'values increase with their timestamps, and none is lost',
   ),
   entry(
     'workload',
     'kafka',
     [],
     'send, poll, txn, assign, subscribe, with [[send key value] [poll]]',
-    'one message an offset, none lost, skipped or read again',
+    'one message per offset, and none is lost, skipped or polled twice',
   ),
   entry(
     'workload',
     'predicate-inserts',
     ['adya-g2'],
     'insert [key [a b]]',
-    'of the inserts that exclude each other one succeeds',
+    'at most one of two conflicting inserts succeeds',
   ),
-  entry('workload', 'leader', [], 'leader, of [leader term]', 'one leader a term'),
+  entry('workload', 'leader', [], 'leader, of [leader term]', 'at most one leader per term'),
 ];
 
-/** The entry that a name or another name for it stands for. */
+/** Finds a model by its name or an alias. */
 export function modelEntry(name: string): ModelEntry | undefined {
   const plain = name.toLowerCase().replaceAll(/[\s_]+/g, '-');
   return MODEL_TABLE.find((known) => known.name === plain || known.aliases.includes(plain));
 }
 
-/** Whether a model that was asked for, if any, knows a queue's operations by the names that it has for them. */
+/**
+ * Whether the requested model is a queue or is still undetermined, so that `offer` and `poll` may
+ * be renamed to queue operations.
+ */
 export function mayBeQueue(model: unknown): boolean {
   if (model === undefined) return true;
   return typeof model === 'string' && /enqueue/.test(modelEntry(model)?.operations ?? '');
 }
 
-/** For refusals: every name. */
+/** The comma-separated model names, for error messages. */
 export const MODEL_NAMES: string = MODEL_TABLE.map((known) => known.name).join(', ');

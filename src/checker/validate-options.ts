@@ -23,7 +23,10 @@ const CHOICES: Readonly<Record<string, readonly unknown[]>> = {
 
 const ANY_VALUE: InitialState = { expected: 'any value', accepts: () => true };
 
-/** The initial states of the models that are not workloads. Locks have none: they start unlocked. */
+/**
+ * The valid initial states of the models that are not workloads. Locks have none: they start
+ * unlocked.
+ */
 const INITIAL_STATES: Readonly<Record<string, InitialState>> = {
   register: ANY_VALUE,
   'cas-register': ANY_VALUE,
@@ -52,7 +55,7 @@ export function validateOptionNames(
         {},
         `${caller} has no option ${JSON.stringify(name)}`,
         `one of ${known.join(', ')}`,
-        'Correct or remove it.',
+        'Correct or remove the option.',
       );
     const choices = CHOICES[name];
     if (choices?.includes(value) === false)
@@ -60,7 +63,7 @@ export function validateOptionNames(
         {},
         `the option ${name} is ${canonicalJson(value)}`,
         `one of ${choices.map(canonicalJson).join(', ')}`,
-        'Correct it.',
+        'Correct the value.',
       );
   }
 }

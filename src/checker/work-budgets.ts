@@ -6,9 +6,12 @@ import {
   type SequentialBudget,
 } from './consistency/sequential/sequential-consistency.ts';
 
-/** Work limits of a judgement; every unit is the same on every machine. */
+/** Work limits for the sequential, causal and session checks, in machine-independent units. */
 export interface MemoryBudget extends SequentialBudget {
-  /** Steps over all ways to pair reads with writes, when values repeat. */
+  /**
+   * The maximum number of steps, summed over all reads-from relations that are tried when values
+   * repeat.
+   */
   readonly pairingWork: number;
 }
 
@@ -18,8 +21,8 @@ export const DEFAULT_MEMORY_BUDGET: MemoryBudget = {
 };
 
 /**
- * One number for the limits of every consistency: as many configurations for linearizability, and of the others' work as
- * many times the default as that is.
+ * Derives every checker's budget from one number. Linearizability gets `configurations`, and the
+ * other default budgets are scaled by the same factor.
  */
 export function budgetsFor(
   configurations: number,
@@ -28,7 +31,7 @@ export function budgetsFor(
   const scaled = (work: number): number => Math.max(1, Math.round(work * share));
   const { saturationWork, searchStates, pairingWork } = DEFAULT_MEMORY_BUDGET;
   return {
-    // Fewer configurations need no less memory; more of them do need more.
+    // A larger budget raises the memory limit, but a smaller one does not lower it.
     linearizableBudget: {
       configurations,
       bytes: Math.max(DEFAULT_BUDGET.bytes, scaled(DEFAULT_BUDGET.bytes)),

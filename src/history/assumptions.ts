@@ -1,21 +1,26 @@
-/** What was taken for granted to read a history that says less than it should: a verdict depends on it. */
+/**
+ * Records the assumptions made to read an incomplete history. They are reported, because the
+ * verdict depends on them.
+ */
 export class Assumptions {
-  /** Operations of which only the end is known; then there are no others. */
+  /**
+   * The number of operations recorded without an invocation. If it is not 0, no operation has one.
+   */
   startless = 0;
-  /** Processes that went on after an `info`. */
+  /** Processes that invoked another operation after an `info`. */
   readonly wentOn = new Set<number | string>();
 
   sentences(): string[] {
     const sentences: string[] = [];
     if (this.startless > 0)
       sentences.push(
-        "No operation has an invocation: each may have begun any time since its process' last one ended.",
+        "The history has no invocations, so each operation is assumed to start at any time after its process's previous one completed.",
       );
     const [first] = this.wentOn;
     if (first !== undefined) {
       const more = this.wentOn.size > 1 ? ` and ${this.wentOn.size - 1} more` : '';
       sentences.push(
-        `Process ${first}${more} went on after an unknown outcome: what was unknown may have taken effect at any later time.`,
+        `Process ${first}${more} continued after an operation with an unknown outcome. That operation may have taken effect at any later time.`,
       );
     }
     return sentences;

@@ -1,8 +1,8 @@
 import { compareText } from '../util/text/compare.ts';
 
 /**
- * The canonical text of a plain value: JSON with sorted object keys, `undefined` as null, big integers as their digits.
- * Two values are the same value of a history exactly if their canonical texts are equal.
+ * Serializes a value as JSON with sorted object keys. `undefined` becomes null and a bigint becomes
+ * its digits. Two values of a history are equal if and only if their canonical JSON is equal.
  */
 export function canonicalJson(value: unknown): string {
   if (value === null || value === undefined) return 'null';
@@ -22,10 +22,12 @@ export function canonicalJson(value: unknown): string {
       text += `${text === '' ? '' : ','}${quoted(key)}:${canonicalJson((value as Record<string, unknown>)[key])}`;
     return `{${text}}`;
   }
-  throw new TypeError(`a ${typeof value} cannot be a value of a history: use plain JSON data`);
+  throw new TypeError(`a ${typeof value} cannot be recorded in a history: use plain JSON data`);
 }
 
-/** As JSON has it. Most texts are short and plain: to look at them takes less time than to call the host. */
+/**
+ * Quotes a string as JSON. Most are short ASCII, for which a scan is faster than `JSON.stringify`.
+ */
 function quoted(text: string): string {
   if (text.length > SHORT) return JSON.stringify(text);
   for (let index = 0; index < text.length; index += 1) {
@@ -42,7 +44,10 @@ const BACKSLASH = 0x5c;
 
 const FEW_KEYS = 12;
 
-/** Most objects have few: to insert each at its place takes less time than the host's sorting. */
+/**
+ * Sorts the keys of an object. Most objects have few, for which insertion sort is faster than the
+ * built-in sort.
+ */
 function sortedKeys(value: object): string[] {
   const keys = Object.keys(value);
   if (keys.length > FEW_KEYS) return keys.sort(compareText);

@@ -10,9 +10,12 @@ import { arranged, positionsByTime, type EventTimes } from './formats/positions-
 
 const NOTHING_OPEN = -1;
 const DEAD = -2;
-/** Many runs record no operation at all, or few. */
+/** Small, because many runs record few operations or none. */
 const INITIAL_CAPACITY = 16;
-/** Who records more than that records many: each time that the columns grow takes as long as many operations. */
+/**
+ * The capacity after the first growth. Resizing all columns is expensive, and a run that exceeds 16
+ * operations usually records many.
+ */
 const NEXT_CAPACITY = 128;
 
 type Column = Int32Array | Uint16Array | Uint8Array | Float64Array;
@@ -21,7 +24,10 @@ export interface BuildOptions {
   readonly dialect?: Dialect;
   readonly order?: 'line' | 'time';
   readonly times?: EventTimes;
-  /** Nothing is recorded any more: the history takes the columns instead of copying them. */
+  /**
+   * Promises that nothing more will be recorded, so the history can share the columns instead of
+   * copying them.
+   */
   readonly isLast?: boolean;
 }
 
@@ -43,13 +49,15 @@ export class HistoryBuilder {
   readonly #functions = new NameTable<string>();
   readonly #errors = new NameTable<string>(['']);
   readonly #keys = new KeyTable();
-  /** Per process: the open operation, NOTHING_OPEN, or DEAD after an info. */
+  /** For each process, its open operation, NOTHING_OPEN, or DEAD after an `info`. */
   #open: number[] = [];
-  /** Per process after an info: the operation that ended so. */
+  /** For each process, its latest operation that ended with `info`. */
   #unknown: number[] = [];
-  /** What the times leave out, by event (see `Moment`); only where something is left out. */
+  /**
+   * The rounding error of each event's time (see `Timestamp`). Allocated only when one is not zero.
+   */
   #timeRest: Float64Array | undefined;
-  /** Operations marked as final. */
+  /** The indices of the operations marked as final. */
   readonly #final = new Set<number>();
   readonly #places: number[] = [];
   #capacity = INITIAL_CAPACITY;
@@ -69,25 +77,26 @@ export class HistoryBuilder {
   #invokeLine = new Int32Array(INITIAL_CAPACITY);
   #completeLine = new Int32Array(INITIAL_CAPACITY);
 
-  /** `file` is only used to name the place of an error. */
+  /** `file` is used only in error messages. */
   constructor(file?: string, values: ValueTable = new ValueTable()) {
     this.values = values;
     this.#file = file;
   }
 
-  /** Operations so far. */
+  /** The number of operations recorded so far. */
   get length(): number {
     return this.#count;
   }
 
-  /** Invocations and completions so far. */
+  /** The number of invocations and completions recorded so far. */
   get events(): number {
     return this.#position;
   }
 
   /**
-   * A client asks. `key` and `value` are plain data (`undefined`: none). Returns the operation's index.
-   * @throws HistoryError when the process has an operation open or ended with `info`.
+   * Records an invocation and returns the operation's index. `key` and `value` are plain data, or
+   * `undefined` if there is none.
+   * @throws HistoryError if the process has an open operation, or its last one ended with `info`.
    */
   invoke(
     process: number | string,
@@ -102,7 +111,7 @@ export class HistoryBuilder {
     return this.invokeCoded(process, f, keyCode, this.values.intern(value), timeUs, line, column);
   }
 
-  /** As {@link invoke}, with key and value already interned in `values`. */
+  /** Like {@link invoke}, but with the key and the value already interned in `values`. */
   invokeCoded(
     process: number | string,
     f: string,
@@ -123,13 +132,16 @@ export class HistoryBuilder {
     );
   }
 
-  /** The number under which {@link invokeIndexed} and {@link completeIndexed} know a process. */
+  /** Returns the index of a process, for {@link invokeIndexed} and {@link completeIndexed}. */
   processIndex(process: number | string): number {
-    // Some recorders write the number of a process as text, but not everywhere.
+    // Some recorders write a process as a number in one event and as a string in another.
     return this.#processes.find(process) ?? this.#processes.index(this.#twinOf(process));
   }
 
-  /** The name that this process has already, where it is the same number written otherwise. */
+  /**
+   * Returns the existing name of a process if the same number was recorded with the other type (7
+   * or "7").
+   */
   #twinOf(process: number | string): number | string {
     const twin = typeof process === 'number' ? String(process) : Number(process);
     return String(twin) === String(process) && this.#processes.find(twin) !== undefined
@@ -137,12 +149,12 @@ export class HistoryBuilder {
       : process;
   }
 
-  /** The number under which {@link invokeIndexed} knows a function. */
+  /** Returns the index of an operation name, for {@link invokeIndexed}. */
   functionIndex(f: string): number {
     return this.#functions.index(f);
   }
 
-  /** As {@link invokeCoded}, for readers that have looked up process and function themselves. */
+  /** Like {@link invokeCoded}, but with the process and the operation name given as indices. */
   invokeIndexed(
     p: number,
     f: number,
@@ -172,8 +184,9 @@ export class HistoryBuilder {
   }
 
   /**
-   * A client is answered. Without a `value` the output is unknown (the models take a write's from its invocation).
-   * @throws HistoryError when the process has no operation open.
+   * Records the completion of the process's open operation. Without a `value`, the result is
+   * unknown. A write needs none.
+   * @throws HistoryError if the process has no open operation.
    */
   complete(
     process: number | string,
@@ -191,12 +204,12 @@ export class HistoryBuilder {
     return index;
   }
 
-  /** Says what went wrong in an operation. */
+  /** Sets the error message of an operation. */
   explain(index: number, error: string): void {
     this.#error[index] = this.#errors.index(error);
   }
 
-  /** As {@link complete}, with the status as a code and the value already interned. */
+  /** Like {@link complete}, but with the status as a code and the value already interned. */
   completeCoded(
     process: number | string,
     status: number,
@@ -215,7 +228,7 @@ export class HistoryBuilder {
     );
   }
 
-  /** As {@link completeCoded}, for readers that have looked up the process themselves. */
+  /** Like {@link completeCoded}, but with the process given as an index. */
   completeIndexed(
     p: number,
     status: number,
@@ -232,7 +245,7 @@ export class HistoryBuilder {
         `process ${this.#processes.names[p]!} completes an operation that it never invoked`,
         'an "invoke" of this process before its "ok", "fail" or "info"',
         index === DEAD
-          ? 'Its last operation already ended with "info"; give the client a new process number after an info.'
+          ? 'Its last operation already ended with "info". Give the client a new process number after an info.'
           : 'Add the missing invoke line, or remove this line.',
       );
     this.#output[index] = valueCode;
@@ -248,7 +261,10 @@ export class HistoryBuilder {
     return index;
   }
 
-  /** Adds to an operation's time what its double leaves out; `isEnd`: to that of its completion. */
+  /**
+   * Records the rounding error of an operation's invocation time or, if `isEnd` is true, of its
+   * completion time.
+   */
   refineTime(index: number, isEnd: boolean, restUs: number): void {
     const event = 2 * index + (isEnd ? 1 : 0);
     this.#timeRest ??= new Float64Array(2 * this.#capacity);
@@ -256,29 +272,35 @@ export class HistoryBuilder {
     this.#timeRest[event] = restUs;
   }
 
-  /** Marks an operation as asked after all had come to rest. */
+  /**
+   * Marks an operation as final, which means that it was invoked after the system became quiescent.
+   */
   markFinal(index: number): void {
     this.#final.add(index);
   }
 
-  /** Says where the store itself puts an operation. */
+  /**
+   * Records the position that the store reported for an operation in its own order, such as a log
+   * index.
+   */
   putAt(index: number, place: number): void {
     this.#places[index] = place;
   }
 
-  /** Whether a process has nothing open, and nothing behind it that needs a word. */
+  /** Whether the process can invoke an operation without any error or assumption. */
   isFree(p: number): boolean {
     return this.assumptions.startless === 0 && (this.#open[p] ?? NOTHING_OPEN) === NOTHING_OPEN;
   }
 
-  /** Whether the last operation of a process ended with `info`: nobody knows whether it is still running. */
+  /** Whether the process's last operation ended with `info`, so that it may still be running. */
   endedUnknown(process: number | string): boolean {
     return this.#open[this.processIndex(process)] === DEAD;
   }
 
   /**
-   * Lets a process go on after an `info`, as recorders do that give no new number. The unknown operation may take effect at
-   * any time from then on, so that it goes to a process of its own; with `sameOwner` it stays, as a lock's owner must.
+   * Lets a process continue after an `info`, for recorders that reuse process numbers. The
+   * unfinished operation may still take effect, so it moves to a new process. With `sameOwner` it
+   * stays, which locks require.
    */
   goOn(process: number | string, sameOwner: boolean): void {
     const p = this.processIndex(process);
@@ -291,14 +313,17 @@ export class HistoryBuilder {
     this.#process[this.#unknown[p]!] = this.processIndex(own);
   }
 
-  /** Whether operations are recorded by {@link completeAlone}. */
+  /**
+   * Whether the history has no invocations, so that operations are recorded by
+   * {@link completeAlone}.
+   */
   get startless(): boolean {
     return this.assumptions.startless > 0;
   }
 
   /**
-   * Records an operation of which only the end is known, in a history that has no invocations at all. It may have begun any
-   * time since its process' last one ended.
+   * Synthesizes the invocation of an operation in a history that has only completions. The
+   * operation may have started at any time after the previous completion of its process.
    */
   completeAlone(
     process: number | string,
@@ -311,22 +336,24 @@ export class HistoryBuilder {
     this.assumptions.startless++;
   }
 
-  /** The function of the operation that a process has open; `undefined` when there is none. */
+  /** Returns the name of the process's open operation, or undefined if there is none. */
   openFunction(process: number | string): string | undefined {
     const index = this.#open[this.processIndex(process)] ?? NOTHING_OPEN;
     return index < 0 ? undefined : this.#functions.names[this.#f[index]!]!;
   }
 
-  /** As {@link openFunction}, by numbers; -1 when there is none. */
+  /** Like {@link openFunction}, but with indices. Returns -1 if there is no open operation. */
   openFunctionIndex(p: number): number {
     const index = this.#open[p] ?? NOTHING_OPEN;
     return index < 0 ? -1 : this.#f[index]!;
   }
 
   /**
-   * The finished history. `order: 'time'` derives real-time order from the timestamps instead of the order of the lines;
-   * equal timestamps are then concurrent, also within one process (closed intervals).
-   * @throws HistoryError when ordering by time and an event has no time, or ends before it began.
+   * Returns the finished history. With `order: 'time'`, real-time order comes from the timestamps
+   * instead of the recording order, and operations with equal timestamps are concurrent (closed
+   * intervals).
+   * @throws HistoryError if `order` is `time` and an event has no time, or an operation completes
+   * before it starts.
    */
   build(options: BuildOptions = {}): History {
     const n = this.#count;
@@ -382,8 +409,8 @@ export class HistoryBuilder {
         line,
         column,
         `process ${process} invokes ${f} after its operation ended with "info"`,
-        'a process that got "info" (unknown outcome) to stay silent',
-        'Give the client a new process number after an info: its old operation may still be running.',
+        'no further operations from a process after an "info" (unknown outcome)',
+        'Give the client a new process number after an info, because its old operation may still be running.',
       );
     const where = this.#invokeLine[open]! > 0 ? ` (line ${this.#invokeLine[open]!})` : '';
     throw this.#errorAt(
@@ -391,7 +418,7 @@ export class HistoryBuilder {
       column,
       `process ${process} invokes ${f} while its ${this.#functions.names[this.#f[open]!]!}${where} is still open`,
       'one open operation per process',
-      'Complete the first one ("info" when nobody knows its outcome), or use another process number.',
+      'Complete the first operation (with "info" if its outcome is unknown), or use another process number.',
     );
   }
 
@@ -410,7 +437,10 @@ export class HistoryBuilder {
     );
   }
 
-  /** Makes room for so many operations at once. What is never filled costs nothing: a system gives memory by the page. */
+  /**
+   * Preallocates space for this many operations. Unused space is free, because the operating system
+   * allocates pages on first use.
+   */
   reserve(operations: number): void {
     if (operations > this.#capacity) this.#grow(operations);
   }

@@ -1,30 +1,33 @@
 import { HistoryError, type SourcePlace } from './history-error.ts';
 
-/** Values may be nested so deep: far beyond any recorded history, and within every stack that has to walk them. */
+/**
+ * The maximum nesting depth of a value. Real histories stay far below it, and recursive code can
+ * handle it.
+ */
 const DEEPEST_VALUE = 500;
-/** Brackets may be: those of the event and of what is around the events stand outside its value. */
+/** The maximum bracket depth in a file. It allows for the event and its wrappers around a value. */
 export const DEEPEST = DEEPEST_VALUE + 4;
 
-/** @throws HistoryError */
+/** Throws the HistoryError for input that is nested too deeply. */
 export function refuseDepth(place: SourcePlace): never {
   throw new HistoryError(
     place,
-    `brackets nested more than ${DEEPEST} deep`,
-    `values nested up to ${DEEPEST_VALUE} deep`,
-    'Is a bracket left open on every line? Otherwise write the value as a string.',
+    `brackets are nested more than ${DEEPEST} levels deep`,
+    `values nested at most ${DEEPEST_VALUE} levels deep`,
+    'Check for a bracket that is left open on every line, or write the value as a string.',
   );
 }
 
-/** Bytes or characters of one event. Files have no limit: they are read piece by piece. */
+/** The maximum size of one event, in bytes or characters. Files are streamed and have no limit. */
 const LONGEST_EVENT = 64 << 20;
 
-/** @throws HistoryError when one event has grown too long to be one. */
+/** @throws HistoryError if an event exceeds the maximum size. */
 export function checkLength(length: number, place: SourcePlace): void {
   if (length > LONGEST_EVENT)
     throw new HistoryError(
       place,
-      'an event longer than 64 MB',
-      'events of up to 64 MB, as JSON lines, an array or EDN maps',
-      'Is it a history? Write one event a line.',
+      'an event is larger than 64 MB',
+      'events of up to 64 MB, as JSON Lines, a JSON array or EDN maps',
+      'Make sure that this file is a history, and write one event per line.',
     );
 }

@@ -1,4 +1,4 @@
-/** The known word nearest to a misspelt one, or null when none is near. */
+/** Returns the known word with the smallest edit distance from `word`, or null if none is close. */
 export function nearestWord(word: string, known: Iterable<string>): string | null {
   let best: string | null = null;
   let bestDistance = Math.max(2, Math.floor(word.length / 3)) + 1;
@@ -14,13 +14,13 @@ export function nearestWord(word: string, known: Iterable<string>): string | nul
 
 const MAX_LISTED = 24;
 
-/** `did you mean "x"?`, or what is known. */
+/** Returns `did you mean "x"?` for a misspelled name, or else a list of the valid names. */
 export function suggest(word: string, known: readonly string[]): string {
   const nearest = nearestWord(word, known);
   if (nearest !== null) return `did you mean "${nearest}"?`;
-  if (known.length === 0) return 'none is known here: remove it';
+  if (known.length === 0) return 'none is defined here, so remove it';
   const more = known.length - MAX_LISTED;
-  return `known: ${known.slice(0, MAX_LISTED).join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
+  return `expected one of: ${known.slice(0, MAX_LISTED).join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
 }
 
 /** Levenshtein distance. */

@@ -18,26 +18,32 @@ const same = (a: unknown, b: unknown): boolean => text(a) === text(b);
 const before = (a: Operation, b: Operation): boolean => a.complete < b.invoke;
 const isOneOf = (names: readonly string[]) => (op: Operation) => names.includes(op.f);
 
-/** What the sentence may need to know beside the core. */
+/** Information about the rest of the history that is needed to classify a counterexample. */
 export interface CoreFacts {
   readonly model: string;
-  /** Whether any operation at all put this value there. */
+  /**
+   * Whether the value that `op` observed is the initial one, or was written by an operation invoked
+   * before `op` completed.
+   */
   readonly hasSource: (op: Operation) => boolean;
-  /** Operations that put the value there which the operation found. */
+  /** Returns the operations that wrote the value that `op` observed. */
   readonly sourcesOf: (op: Operation) => readonly Operation[];
-  /** Operations that tried to put this value there and were told that they had failed. */
+  /** Returns the failed operations that tried to write this value. */
   readonly failedSources: (value: unknown) => readonly Operation[];
-  /** An element of a list that was read in the wrong place, or too often. */
+  /** Finds an element that a read of a list returned out of order or too many times. */
   readonly misplacedIn: (read: Operation) => Misplaced | undefined;
-  /** Whether texts are put together from appended pieces. */
+  /** Whether the history builds strings by appending to them. */
   readonly appends: boolean;
-  /** An element of what was read that nobody had put there, and who had tried to. */
+  /**
+   * Finds an element of the read's result that had not been written, and the failed write of it, if
+   * any.
+   */
   readonly strangeIn: (
     read: Operation,
   ) => { readonly element: unknown; readonly failed: Operation | undefined } | undefined;
 }
 
-/** What went wrong, in one plain sentence; the operations are a core, in order of invocation. */
+/** Classifies a counterexample and describes it in one sentence. `core` is in invocation order. */
 export function anomalyOf(core: readonly Operation[], facts: CoreFacts): Anomaly {
   return (
     (facts.model === 'mutex' || facts.model === 'lock'
@@ -46,45 +52,46 @@ export function anomalyOf(core: readonly Operation[], facts: CoreFacts): Anomaly
     (core.length === 1
       ? anomaly(
           'impossible answer',
-          fact`${told(core[0]!)}, which no order of the other operations allows.`,
+          fact`${told(core[0]!)}, but no order of the other operations allows that result.`,
         )
       : {
           kind: 'no valid order',
-          ...fact`No order of these ${core.length} operations explains all their answers.`,
+          ...fact`No order of these ${core.length} operations explains all their results.`,
         })
   );
 }
 
-/** Whether it says what happened, and not only that something is wrong. */
+/** Whether the anomaly describes a specific pattern, as opposed to a generic "no valid order". */
 export function isNamed(wrong: Anomaly): boolean {
   const vague = ['no valid order', 'impossible answer'].includes(wrong.kind);
   return !vague && wrong.template !== notInOrder('').template;
 }
 
 const notInOrder = (order: string): Anomaly =>
-  anomaly('order broken', fact`these operations cannot be ${order}.`);
+  anomaly('order broken', fact`no ${order} order explains these operations.`);
 
-function told(op: Operation, wasTold = 'was told'): Fact {
+function told(op: Operation, wasTold = 'found'): Fact {
   const client = clientName(op);
   const where = op.key === undefined ? '' : ` ${keyText(op.key)}`;
-  if (READS.includes(op.f)) return fact`${client} read${where} = ${text(op.output)}`;
+  if (READS.includes(op.f))
+    return fact`${client} read${where === '' ? '' : `${where} =`} ${text(op.output)}`;
   if (op.f === 'cas' && Array.isArray(op.input))
     return op.status === 'ok'
       ? fact`${client} changed${where} from ${text(op.input[0])} to ${text(op.input[1])}`
       : fact`${client} ${wasTold} that${where === '' ? ' the value' : where} is not ${text(op.input[0])}`;
-  if (TAKES.includes(op.f)) return fact`${client} took out ${text(op.output)}`;
-  if (op.f === 'peek') return fact`${client} saw ${text(op.output)}`;
-  if (op.f === 'length') return fact`${client} was told a length of ${text(op.output)}`;
+  if (TAKES.includes(op.f)) return fact`${client} removed ${text(op.output)}`;
+  if (op.f === 'peek') return fact`${client} peeked at ${text(op.output)}`;
+  if (op.f === 'length') return fact`${client} read a length of ${text(op.output)}`;
   if (op.f === 'delete' && op.key !== undefined) return fact`${client} deleted${where}`;
   return op.input === null || op.input === undefined
     ? fact`${client}'s ${op.f}${where}`
     : fact`${client}'s ${op.f}${where} ${text(op.input)}`;
 }
 
-/** `after c1's write x := 2 had already been acknowledged`. */
+/** Formats a clause such as `after c1's write x := 2 had already been acknowledged`. */
 function afterwards(op: Operation): Fact {
   const where = op.key === undefined ? '' : ` ${keyText(op.key)}`;
-  if (op.f === 'cas' && op.status === 'fail') return fact`after ${told(op, 'had been told')}`;
+  if (op.f === 'cas' && op.status === 'fail') return fact`after ${told(op, 'had found')}`;
   const what =
     op.f === 'cas' && Array.isArray(op.input)
       ? fact`cas${where} ${text(op.input[0])} -> ${text(op.input[1])}`
@@ -103,7 +110,10 @@ function storeAnomaly(core: readonly Operation[], facts: CoreFacts): Anomaly | u
   if (core.length === 1 && facts.appends && typeof a.output === 'string')
     return (
       strangeElement(a, facts) ??
-      anomaly('impossible text', fact`${told(a)}, which no order of the changes gives.`)
+      anomaly(
+        'impossible text',
+        fact`${told(a)}, but no order of the writes and appends produces that string.`,
+      )
     );
   if (core.length === 1) {
     const holds: unknown = a.f === 'cas' && Array.isArray(a.input) ? a.input[0] : a.output;
@@ -113,15 +123,15 @@ function storeAnomaly(core: readonly Operation[], facts: CoreFacts): Anomaly | u
       return a.f === 'cas'
         ? anomaly(
             'cas from a value that was never there',
-            fact`${told(a)}, but nobody had written ${text(holds)} by then.`,
+            fact`${told(a)}, but ${text(holds)} had not been written by then.`,
           )
         : anomaly(
             'read of a value that was never written',
-            fact`${told(a)}, but nobody had written ${text(holds)} by then.`,
+            fact`${told(a)}, but ${text(holds)} had not been written by then.`,
           );
     return anomaly(
       'stale value',
-      fact`${told(a)}, but it cannot have held ${text(holds)} at any moment of that operation.`,
+      fact`${told(a)}, but the value cannot have been ${text(holds)} at any point during that operation.`,
     );
   }
   if (core.length === 2 && reads.length === 1 && changes.length === 1) {
@@ -131,7 +141,7 @@ function storeAnomaly(core: readonly Operation[], facts: CoreFacts): Anomaly | u
     if (before(read, change) && !facts.hasSource(read))
       return anomaly(
         'read from the future',
-        fact`${told(read)} before ${clientName(change)} began to write it.`,
+        fact`${told(read)} before ${clientName(change)} started to write that value.`,
       );
   }
   if (core.length === 2 && reads.length === 2)
@@ -157,7 +167,7 @@ function storeAnomaly(core: readonly Operation[], facts: CoreFacts): Anomaly | u
   )
     return anomaly(
       'flip-flop',
-      fact`reads saw ${text(a.output)}, then ${text(b.output)}, then ${text(a.output)} again, which was written only once.`,
+      fact`reads returned ${text(a.output)}, then ${text(b.output)}, then ${text(a.output)} again, although that value was written only once.`,
     );
   if (core.length === 3 && reads.length === 3) {
     const cameBack = valueThatCameBack(reads, facts);
@@ -171,7 +181,7 @@ function storeAnomaly(core: readonly Operation[], facts: CoreFacts): Anomaly | u
     if (same(x, y))
       return anomaly(
         'lost update',
-        fact`${told(swaps[0]!)} and ${told(swaps[1]!)}, but both cannot have found ${text(x)}.`,
+        fact`${told(swaps[0]!)} and ${told(swaps[1]!)}, but only one of them can have seen ${text(x)}.`,
       );
   }
   if (core.length === 2 && b.f === 'cas' && before(a, b) && (WRITES.includes(a.f) || a.f === 'cas'))
@@ -182,7 +192,7 @@ function storeAnomaly(core: readonly Operation[], facts: CoreFacts): Anomaly | u
   return undefined;
 }
 
-/** Whoever was told that it failed must have had no effect. */
+/** Describes a dirty read: `op` observed the value of an operation that was reported as failed. */
 function failedWasSeen(op: Operation, value: unknown, failed: Operation): Anomaly {
   const what = WRITES.includes(failed.f) || failed.f === 'cas' ? 'write' : failed.f;
   return anomaly(
@@ -191,7 +201,10 @@ function failedWasSeen(op: Operation, value: unknown, failed: Operation): Anomal
   );
 }
 
-/** `a` read before `b` did, and no order allows both. Which value is newer, only real time can tell. */
+/**
+ * Describes two incompatible reads, where `a` completed before `b` started. A value is called newer
+ * only if real-time order shows it.
+ */
 function readsBackwards(a: Operation, b: Operation, facts: CoreFacts): Anomaly {
   const seen = fact`${told(b)} after ${clientName(a) === clientName(b) ? 'having' : `${clientName(a)} had`} read`;
   const [newer, older] = [facts.sourcesOf(a), facts.sourcesOf(b)];
@@ -201,15 +214,18 @@ function readsBackwards(a: Operation, b: Operation, facts: CoreFacts): Anomaly {
   if (older.length > 0 && older.every((op) => before(op, a)))
     return anomaly(
       'disagreeing reads',
-      fact`${seen} ${text(a.output)}, but ${text(b.output)} was put there before ${clientName(a)} began to read, and not again since.`,
+      fact`${seen} ${text(a.output)}, but the last write of ${text(b.output)} completed before ${clientName(a)}'s read started.`,
     );
   return anomaly(
     'disagreeing reads',
-    fact`${seen} ${text(a.output)}, which no order of the changes allows.`,
+    fact`${seen} ${text(a.output)}, which no order of the writes allows.`,
   );
 }
 
-/** Two reads of one value, and at some time between its write and the later of them one of another, whatever overlaps. */
+/**
+ * Detects a flip-flop among three reads that may overlap: a value that was written once is read
+ * again after another one replaced it.
+ */
 function valueThatCameBack(reads: readonly Operation[], facts: CoreFacts): Anomaly | undefined {
   const other = reads.find(
     (read) => reads.filter(({ output }) => same(output, read.output)).length === 1,
@@ -219,11 +235,13 @@ function valueThatCameBack(reads: readonly Operation[], facts: CoreFacts): Anoma
   if (!before(first, again) || facts.sourcesOf(again).length > 1) return undefined;
   return anomaly(
     'flip-flop',
-    fact`${told(again)} again after ${text(other.output)}, which ${clientName(other)} read, had replaced it.`,
+    fact`${told(again)} again after ${text(other.output)}, which ${clientName(other)} read, had overwritten it.`,
   );
 }
 
-/** Two reads at the same time, of values that had both been there before: only one of them can be the last. */
+/**
+ * Describes two concurrent reads of different values, of which only one can be the latest write.
+ */
 function readsOfTwo(a: Operation, b: Operation, facts: CoreFacts): Anomaly | undefined {
   const wereThere = [a, b].every((read) => {
     const sources = facts.sourcesOf(read);
@@ -236,16 +254,16 @@ function readsOfTwo(a: Operation, b: Operation, facts: CoreFacts): Anomaly | und
   if (!wereThere && wereReplaced)
     return anomaly(
       'disagreeing reads',
-      fact`${told(a)} and ${told(b)}, but each value had been put there before the other was read, and only one of them can have been the last.`,
+      fact`${told(a)} and ${told(b)}, but each write completed before the other value was read, and only one of them can be the latest.`,
     );
   if (!wereThere) return undefined;
   return anomaly(
     'disagreeing reads',
-    fact`${told(a)} and ${told(b)} after both had been put there, but only one of them can have been the last.`,
+    fact`${told(a)} and ${told(b)} after both writes had completed, but only one of them can be the latest.`,
   );
 }
 
-/** More of one value came out than went in. */
+/** Detects a value that was removed from a container more times than it was added. */
 function tooMany(takes: readonly Operation[], facts: CoreFacts): Anomaly | undefined {
   const [first] = takes;
   if (first === undefined || takes.length < 3 || first.output === null) return undefined;
@@ -254,7 +272,7 @@ function tooMany(takes: readonly Operation[], facts: CoreFacts): Anomaly | undef
   if (puts >= takes.length || !takes.every((op) => same(op.output, first.output))) return undefined;
   return anomaly(
     'duplicate delivery',
-    fact`${text(first.output)} was taken out ${takes.length} times, but put in only ${puts === 1 ? 'once' : `${puts} times`}.`,
+    fact`${text(first.output)} was removed ${takes.length} times, but added only ${puts === 1 ? 'once' : `${puts} times`}.`,
   );
 }
 
@@ -273,46 +291,46 @@ function containerAnomaly(core: readonly Operation[], facts: CoreFacts): Anomaly
     return facts.hasSource(a)
       ? anomaly(
           'wrong element',
-          fact`${told(a)}, but it was not there to be taken at any moment of that operation.`,
+          fact`${told(a)}, but that cannot have been the next element at any point during the operation.`,
         )
       : anomaly(
           'element out of nowhere',
-          fact`${told(a)}, but nobody had put ${text(a.output)} in by then.`,
+          fact`${told(a)}, but ${text(a.output)} had not been added by then.`,
         );
   const many = takes.length === core.length ? tooMany(takes, facts) : undefined;
   if (many !== undefined) return many;
   if (core.length === 2 && takes.length === 2 && same(a.output, b.output) && a.output !== null)
     return anomaly(
       'duplicate delivery',
-      fact`${clientName(a)} and ${clientName(b)} both took out ${text(a.output)}, which was put in only once.`,
+      fact`${clientName(a)} and ${clientName(b)} both removed ${text(a.output)}, which was added only once.`,
     );
   if (core.length === 2 && takes.length === 2 && facts.model === 'queue' && before(a, b))
     return anomaly(
       'order broken',
-      fact`${told(a)} before ${text(b.output)}, which had been put in first.`,
+      fact`${told(a)} before ${text(b.output)}, which had been enqueued first.`,
     );
   const isPair = core.length === 2 && takes.length === 2 && before(a, b);
   if (isPair && facts.model === 'stack' && wasOnTop(a, b, facts))
     return anomaly(
       'order broken',
-      fact`${told(a)} while ${text(b.output)}, which was put in later, lay on top of it.`,
+      fact`${told(a)} while ${text(b.output)}, which was pushed later, was still on top of it.`,
     );
   const empty = takes.find((op) => op.output === null);
   if (empty !== undefined && puts.length > 0)
     return anomaly(
       'lost element',
-      fact`${clientName(empty)} was told that there is nothing, while ${text(puts[0]!.input)} was in.`,
+      fact`${clientName(empty)} got an empty result while ${text(puts[0]!.input)} was still in the ${facts.model}.`,
     );
   if (core.length === 2 && puts.length === 1 && wasFirst(puts[0]!, takes[0], facts)) {
     const [put, take] = [text(puts[0]!.input), told(takes[0]!)];
     return facts.model === 'stack'
       ? anomaly(
           'order broken',
-          fact`${take} while ${put}, which was put in later, lay on top of it.`,
+          fact`${take} while ${put}, which was pushed later, was still on top of it.`,
         )
       : anomaly(
           'order broken',
-          fact`${take} while ${put}, which was put in first, was still there.`,
+          fact`${take} while ${put}, which was enqueued first, was still in the queue.`,
         );
   }
   if (takes.length > 0 && puts.length + takes.length === core.length) return notInOrder(order);
@@ -327,7 +345,7 @@ function containerAnomaly(core: readonly Operation[], facts: CoreFacts): Anomaly
     if (!Array.isArray(a.output) && typeof a.input !== 'number')
       return anomaly(
         'answer of the wrong shape',
-        fact`${told(a)}, but a read of a log answers the list of its entries, [] when there are none.`,
+        fact`${told(a)}, but a read of a log must return the list of its entries, or [] if it is empty.`,
       );
   if (core.length === 1 && reads.length === 1)
     return strangeElement(a, facts) ?? (facts.model === 'log' ? wrongPlace(a, facts) : undefined);
@@ -335,14 +353,17 @@ function containerAnomaly(core: readonly Operation[], facts: CoreFacts): Anomaly
   return reads.length === 1 ? collectionAnomaly(core, reads[0]!, facts) : undefined;
 }
 
-/** Whether an element was in before another one was taken out, or before that one was put in. */
+/**
+ * Whether `put` completed before `take` started or, in a queue, before the element that `take`
+ * returned was enqueued.
+ */
 function wasFirst(put: Operation, take: Operation | undefined, facts: CoreFacts): boolean {
   if (take === undefined || before(put, take)) return take !== undefined;
   const sources = facts.model === 'queue' ? facts.sourcesOf(take) : [];
   return sources.length > 0 && sources.every((source) => before(put, source));
 }
 
-/** Whether what `later` took out had been put on top of what `take` had taken out before. */
+/** Whether the element that `later` popped was on top of the one that `take` popped earlier. */
 function wasOnTop(take: Operation, later: Operation, facts: CoreFacts): boolean {
   const [below, ...others] = facts.sourcesOf(take);
   const [top, ...more] = facts.sourcesOf(later);
@@ -350,18 +371,18 @@ function wasOnTop(take: Operation, later: Operation, facts: CoreFacts): boolean 
   return before(below, top) && before(top, take);
 }
 
-/** `contains` against one operation that had ended before it began. */
+/** Describes a `contains` that contradicts an add or a remove that completed before it started. */
 function containsAnomaly(core: readonly Operation[], asked: Operation): Anomaly | undefined {
   const other = core.find((op) => op !== asked)!;
   if (!before(other, asked) || !isOneOf([...PUTS, 'remove', 'delete'])(other)) return undefined;
   const element = text(other.input);
   return anomaly(
     asked.output === true ? 'resurrected element' : 'lost element',
-    fact`${clientName(asked)} was told that ${element} is ${asked.output === true ? '' : 'not '}there after ${clientName(other)}'s ${other.f} of it had been acknowledged.`,
+    fact`${clientName(asked)} found ${element} ${asked.output === true ? 'present' : 'absent'} after ${clientName(other)}'s ${other.f} of it had been acknowledged.`,
   );
 }
 
-/** A read of a collection with an element that nobody had put there. */
+/** Describes a read of a collection that contains an element that had not been added. */
 function strangeElement(read: Operation, facts: CoreFacts): Anomaly | undefined {
   const strange = facts.strangeIn(read);
   if (strange === undefined) return undefined;
@@ -369,7 +390,7 @@ function strangeElement(read: Operation, facts: CoreFacts): Anomaly | undefined 
   return failed === undefined
     ? anomaly(
         'element out of nowhere',
-        fact`${clientName(read)} read ${text(element)}, but nobody had put it there by then.`,
+        fact`${clientName(read)} read ${text(element)}, but it had not been added by then.`,
       )
     : anomaly(
         `read of a failed ${failed.f}`,
@@ -377,7 +398,10 @@ function strangeElement(read: Operation, facts: CoreFacts): Anomaly | undefined 
       );
 }
 
-/** A read of a log that shows entries turned round, or one more often than it was appended. */
+/**
+ * Describes a read of a log that returns entries out of order, or an entry more times than it was
+ * appended.
+ */
 function wrongPlace(read: Operation, facts: CoreFacts): Anomaly | undefined {
   const misplaced = facts.misplacedIn(read);
   if (misplaced === undefined) return undefined;
@@ -386,40 +410,43 @@ function wrongPlace(read: Operation, facts: CoreFacts): Anomaly | undefined {
     const often = (count: number): string => ['', 'once', 'twice'][count] ?? `${count} times`;
     return anomaly(
       'duplicated element',
-      fact`${clientName(read)} read ${text(element)} ${often(times)}, but it was put there only ${often(puts.length)}.`,
+      fact`${clientName(read)} read ${text(element)} ${often(times)}, but it was appended only ${often(puts.length)}.`,
     );
   }
   const { shownFirst, endedFirst } = misplaced;
   return anomaly(
     'order broken',
-    fact`${clientName(read)} read ${text(shownFirst.input)} before ${text(endedFirst.input)}, whose ${endedFirst.f} had ended before that of ${text(shownFirst.input)} began.`,
+    fact`${clientName(read)} read ${text(shownFirst.input)} before ${text(endedFirst.input)}, whose ${endedFirst.f} completed before that of ${text(shownFirst.input)} started.`,
   );
 }
 
-/** What was seen without being changed, against one change that had ended before: `peek` and `length`. */
+/** Describes a `peek` or `length` that contradicts an update that completed before it started. */
 function lookAnomaly(change: Operation, look: Operation, model: string): Anomaly | undefined {
   if (!before(change, look)) return undefined;
   const put = text(change.input);
   if (look.f === 'length')
     return anomaly(
       'lost element',
-      fact`${clientName(look)} was told a length of ${text(look.output)} after ${clientName(change)}'s ${change.f} of ${put} had been acknowledged.`,
+      fact`${clientName(look)} read a length of ${text(look.output)} after ${clientName(change)}'s ${change.f} of ${put} had been acknowledged.`,
     );
   if (look.f !== 'peek' || !PUTS.includes(change.f)) return undefined;
   if (look.output === null)
     return anomaly(
       'lost element',
-      fact`${clientName(look)} was told that there is nothing, while ${put} was in.`,
+      fact`${clientName(look)} got an empty result while ${put} was still in the ${model}.`,
     );
   return anomaly(
     'order broken',
     model === 'stack'
-      ? fact`${told(look)} while ${put}, which was put in later, lay on top of it.`
-      : fact`${told(look)} while ${put}, which was put in first, was still there.`,
+      ? fact`${told(look)} while ${put}, which was pushed later, was still on top of it.`
+      : fact`${told(look)} while ${put}, which was enqueued first, was still in the queue.`,
   );
 }
 
-/** Two reads of a log of which neither shows how the other begins, or the later one is the shorter. */
+/**
+ * Describes two reads of a log where neither is a prefix of the other, or where the later read is
+ * shorter.
+ */
 function listsPart(a: Operation, b: Operation): Anomaly | undefined {
   if (!Array.isArray(a.output) || !Array.isArray(b.output)) return undefined;
   const [x, y] = [a.output as unknown[], b.output as unknown[]];
@@ -427,7 +454,7 @@ function listsPart(a: Operation, b: Operation): Anomaly | undefined {
   if (part >= 0)
     return anomaly(
       'disagreeing reads',
-      fact`at place ${part} ${clientName(a)} read ${text(x[part])} and ${clientName(b)} read ${text(y[part])}.`,
+      fact`at offset ${part}, ${clientName(a)} read ${text(x[part])} and ${clientName(b)} read ${text(y[part])}.`,
     );
   return before(a, b) && y.length < x.length
     ? anomaly(
@@ -437,7 +464,10 @@ function listsPart(a: Operation, b: Operation): Anomaly | undefined {
     : undefined;
 }
 
-/** A read that shows an element, and not the one whose adding had ended before that one began. */
+/**
+ * Describes a read that contains one element but lacks another whose add had completed before the
+ * first was added.
+ */
 function withoutTheEarlier(add: Operation, read: Operation, facts: CoreFacts): Anomaly | undefined {
   if (!Array.isArray(read.output) || !(PUTS.includes(add.f) || add.f === 'append'))
     return undefined;
@@ -448,11 +478,14 @@ function withoutTheEarlier(add: Operation, read: Operation, facts: CoreFacts): A
   if (later === undefined) return undefined;
   return anomaly(
     'lost element',
-    fact`${clientName(read)} read ${text(later)} without ${text(add.input)}, which had been put there first.`,
+    fact`${clientName(read)} read ${text(later)} but not ${text(add.input)}, which had been added first.`,
   );
 }
 
-/** One read of a whole collection, or of a counter, against changes that were acknowledged before it began. */
+/**
+ * Describes a read of a collection or a counter that contradicts updates acknowledged before it
+ * started.
+ */
 function collectionAnomaly(
   core: readonly Operation[],
   read: Operation,
@@ -468,7 +501,7 @@ function collectionAnomaly(
     return read.output < sum && changes.every((op) => amountOf(op) > 0)
       ? anomaly(
           'lost increment',
-          fact`${clientName(read)} read ${read.output}, but ${changes.length === 1 ? `a change of ${sum}` : `${changes.length} changes that add up to ${sum}`} had already been acknowledged.`,
+          fact`${clientName(read)} read ${read.output}, but ${changes.length === 1 ? `an increment of ${sum}` : `${changes.length} increments that add up to ${sum}`} had already been acknowledged.`,
         )
       : undefined;
   }
@@ -478,7 +511,10 @@ function collectionAnomaly(
   const was = fact`after ${clientName(change)}'s ${change.f} of it had been acknowledged`;
   const adds = PUTS.includes(change.f) || change.f === 'append';
   if (adds && !elements.includes(element))
-    return anomaly('lost element', fact`${clientName(read)} read without ${element} ${was}.`);
+    return anomaly(
+      'lost element',
+      fact`${clientName(read)}'s read did not include ${element} ${was}.`,
+    );
   if (!adds && elements.includes(element))
     return anomaly('resurrected element', fact`${clientName(read)} read ${element} ${was}.`);
   return undefined;
@@ -497,27 +533,27 @@ function lockAnomaly(core: readonly Operation[]): Anomaly | undefined {
     )
       return anomaly(
         'fencing token went back',
-        fact`${clientName(b)} got token ${b.output} after ${clientName(a)} had got ${a.output}.`,
+        fact`${clientName(b)} received token ${b.output} after ${clientName(a)} had received ${a.output}.`,
       );
     if (typeof a.output === 'number' && a.output === b.output)
       return anomaly(
         'fencing token given twice',
-        fact`${clientName(a)} and ${clientName(b)} both got ${a.output}.`,
+        fact`${clientName(a)} and ${clientName(b)} both received token ${a.output}.`,
       );
     if (clientName(a) === clientName(b))
       return anomaly(
         'lock taken twice',
-        fact`${clientName(a)} acquired it and again, with no release that could lie between.`,
+        fact`${clientName(a)} acquired the lock twice, with no release in between.`,
       );
     return anomaly(
       'lock held twice',
-      fact`${clientName(a)} and ${clientName(b)} both acquired it, with no release of theirs that could lie between.`,
+      fact`${clientName(a)} and ${clientName(b)} both acquired the lock, and neither can have released it in between.`,
     );
   }
   if (acquires.length === 0 && releases.length > 0)
     return anomaly(
       'release of a lock that was not held',
-      fact`${clientName(releases[0]!)} released it, but could not have been its holder.`,
+      fact`${clientName(releases[0]!)} released the lock, but cannot have been its holder.`,
     );
   return undefined;
 }

@@ -1,8 +1,8 @@
-/** What the search for a core may still spend; one for all its trials. */
+/** The work budget that all trials share while a counterexample is minimized. */
 export class CoreBudget {
   #left: number;
 
-  /** `work`: configurations, and operations gone through to prepare a trial. */
+  /** `work` counts generated configurations, plus the operations scanned to prepare each trial. */
   constructor(work: number) {
     this.#left = work;
   }

@@ -1,3 +1,8 @@
+// Overview: Turns a linearizability violation into a short explanation. minimal-core.ts shrinks the
+// history by delta debugging to a "core": a 1-minimal set of operations that has no linearization,
+// whether or not the other operations took effect. core-anomaly.ts classifies the core (stale read,
+// lost update, ...), reasons.ts lists the facts that prove it, and this file assembles the text.
+
 import { canonicalJson } from '../../history/canonical-json.ts';
 import type { History, Operation } from '../../history/history.ts';
 import { anomaly, because, fact, type Anomaly, type Fact } from '../verdict/fact.ts';
@@ -15,16 +20,16 @@ import { ValueSources } from './value-sources.ts';
 export interface Explanation {
   readonly anomaly: Anomaly;
   readonly reasons: readonly Fact[];
-  /** Operations beside the core that they speak of. */
+  /** Operations outside the counterexample that the reasons mention. */
   readonly context: readonly number[];
-  /** All of it for people. */
+  /** The complete explanation, formatted for display. */
   readonly text: string;
 }
 
-/** What a core behind a cut takes as recorded. */
+/** The prefix of the history that a counterexample assumes to have happened as recorded. */
 export interface Settled {
   readonly operations: number;
-  /** States that the object could be in at the cut. */
+  /** The possible states of the object at the end of the prefix. */
   readonly states: readonly unknown[];
 }
 
@@ -33,9 +38,11 @@ const MOST_LISTED = 12;
 const MOST_BEFORE = 3;
 
 /**
- * Says what a core shows: the anomaly, the operations that it and the reasons speak of, and why no order works.
- * `model`: the data type by name, or a specification of somebody's own, which is explained in its own words alone;
- * `possible`: what the reading operation of a counter could have been told instead; `found`: where the last answer fits nowhere.
+ * Explains a counterexample: the anomaly, the operations involved, and why no order works.
+ * @param model A data type name, or a user-defined specification, which supplies its own
+ * descriptions.
+ * @param possible The values that the failing read of a counter could have returned.
+ * @param found The states in which the failing operation could have run.
  */
 export function explainViolation(
   history: History,
@@ -97,11 +104,11 @@ export function explainViolation(
       core.length === 1
         ? because(
             'impossible alone',
-            fact`No order of the other operations leaves a state in which #${core[0]!} can end like this.`,
+            fact`No order of the other operations leads to a state in which #${core[0]!} can have this result.`,
           )
         : because(
             'all tried',
-            fact`Every order of them was tried, with and without the other operations.`,
+            fact`Every order of these operations was tried, with and without the other operations.`,
           ),
     );
   if (settled !== undefined && settled.operations > 0) told.push(settledFact(settled));
@@ -114,13 +121,13 @@ export function explainViolation(
   };
 }
 
-/** Whether every operation of the core is needed. */
+/** Returns the closing remark that says whether the counterexample is minimal. */
 function minimality(core: readonly number[], context: readonly number[], minimal: boolean): Fact[] {
   if (!minimal)
     return [
       because(
         'not minimal',
-        fact`The budget ended before this set was minimal; it may hold operations that do not matter.`,
+        fact`The budget ran out before this counterexample was minimal, so it may include irrelevant operations.`,
       ),
     ];
   if (core.length === 1) return [];
@@ -128,16 +135,16 @@ function minimality(core: readonly number[], context: readonly number[], minimal
     context.length === 0
       ? because(
           'minimal',
-          fact`Without any one of these ${core.length} operations there would be an order.`,
+          fact`The counterexample is minimal: without any one of these ${core.length} operations, a valid order exists.`,
         )
       : because(
           'minimal',
-          fact`Without ${eitherOf(core.map((index) => `#${index}`))} there would be an order.`,
+          fact`The counterexample is minimal: without ${eitherOf(core.map((index) => `#${index}`))}, a valid order exists.`,
         ),
   ];
 }
 
-/** `1, 2 or 3`, or `between 1 and 90`. */
+/** Formats the possible counter values as `1, 2 or 3` or `between 1 and 90`. */
 const countText = ({ counts, between }: Possible): string =>
   between === undefined
     ? eitherOf(counts.map(String))
@@ -150,11 +157,11 @@ function countAnomaly(read: Operation, possible: Possible): Anomaly {
   const could = countText(possible);
   return anomaly(
     possible.lost ? 'lost increment' : 'impossible count',
-    fact`${clientName(read)} read${where} = ${canonicalJson(read.output)}, but it could only have been ${could}.`,
+    fact`${clientName(read)} read${where === '' ? '' : `${where} =`} ${canonicalJson(read.output)}, but the counter can only have been ${could}.`,
   );
 }
 
-/** The changes before an operation, when they are few enough to be shown one by one. */
+/** Returns the earlier updates if there are few enough to list, and otherwise none. */
 function fewBefore({ before }: Pick<Possible, 'before'>): readonly number[] {
   return before.length <= MOST_BEFORE ? before : [];
 }
@@ -162,7 +169,10 @@ function fewBefore({ before }: Pick<Possible, 'before'>): readonly number[] {
 const fewMeanwhile = ({ meanwhile }: Possible): readonly number[] =>
   meanwhile.length <= MOST_MEANWHILE ? meanwhile : [];
 
-/** How many of these operations stand in the list above, when it has only some of them. */
+/**
+ * Returns a remark such as ` (4 of them listed)` if the operation table shows only some of
+ * `changes`.
+ */
 function someListed(changes: readonly number[], listed: readonly number[]): string {
   const shown = changes.filter((index) => listed.includes(index)).length;
   return shown > 0 && shown < changes.length ? ` (${shown} of them listed)` : '';
@@ -173,32 +183,32 @@ function countReasons(possible: Possible, listed: readonly number[]): Fact[] {
   const others = meanwhile.map((index) => `#${index}`).join(', ');
   const few = fewBefore(possible).map((index) => `#${index}`);
   const changes =
-    few.length > 0 ? eitherOf(few, 'and') : `${before.length} changes${someListed(before, listed)}`;
+    few.length > 0 ? eitherOf(few, 'and') : `${before.length} updates${someListed(before, listed)}`;
   return [
     ...(before.length === 0
       ? []
       : [
           because(
             'left before',
-            fact`Before #${read} began, ${changes} had ended and left ${left}.`,
+            fact`Before #${read} started, ${changes} had completed and brought the counter to ${left}.`,
           ),
         ]),
     meanwhile.length === 0
-      ? because('nothing meanwhile', fact`No change was under way while #${read} read.`)
+      ? because('nothing meanwhile', fact`No update was concurrent with #${read}.`)
       : meanwhile.length > MOST_MEANWHILE
         ? because(
             'meanwhile',
-            fact`While #${read} read, ${meanwhile.length} changes${someListed(meanwhile, listed)} were under way.`,
+            fact`#${read} was concurrent with ${meanwhile.length} updates${someListed(meanwhile, listed)}.`,
           )
-        : because(
-            'meanwhile',
-            fact`While #${read} read, only ${others} ${meanwhile.length === 1 ? 'was' : 'were'} under way.`,
-          ),
-    because('could only find', fact`In every order #${read} finds ${countText(possible)}.`),
+        : because('meanwhile', fact`#${read} was concurrent only with ${others}.`),
+    because(
+      'could only find',
+      fact`In every order, the result of #${read} must be ${countText(possible)}.`,
+    ),
   ];
 }
 
-/** `a`, `a or b`, `a, b or c`. */
+/** Joins names as `a`, `a or b` or `a, b or c`. */
 function eitherOf(names: readonly string[], word: 'or' | 'and' = 'or'): string {
   return names.length < 2
     ? names.join('')
@@ -206,12 +216,12 @@ function eitherOf(names: readonly string[], word: 'or' | 'and' = 'or'): string {
 }
 
 function settledFact({ operations, states }: Settled): Fact {
-  const taken = fact`The ${operations} operations that had begun before are taken as recorded`;
+  const taken = fact`The ${operations} earlier operations are assumed to have happened as recorded`;
   const plain = states.filter((state) => state === null || typeof state !== 'object');
   if (states.length === 0 || states.length > MOST_STATES || plain.length < states.length)
     return because('settled', fact`${taken}.`);
   return because(
     'settled',
-    fact`${taken}; they leave ${plain.map((state) => canonicalJson(state)).join(' or ')}.`,
+    fact`${taken}; the value after them is ${plain.map((state) => canonicalJson(state)).join(' or ')}.`,
   );
 }

@@ -5,21 +5,29 @@ import { answers } from '../../history/formats/operation-text.ts';
 import type { ValueSources } from './value-sources.ts';
 
 const MOST_SOURCES = 3;
-/** So many operations are told apart by time; in a longer list nobody follows the lines. */
+/**
+ * Real-time order is listed for at most this many operations, because a longer list is unreadable.
+ */
 const MOST_ORDERED = 8;
 const COLLECTIONS: readonly string[] = ['set', 'log'];
 
-/** Why the operations of a core have no order: facts about the history. */
+/** Collects the facts about the history that show why a counterexample has no valid order. */
 export class Reasons {
   readonly facts: Fact[] = [];
   readonly #named = new Set<number>();
-  /** Pairs of which a line says that the second found what only the first had put there: that says who came first. */
+  /**
+   * Pairs (writer, reader) that a reads-from fact already orders, so no real-time fact is needed
+   * for them.
+   */
   readonly #known = new Set<string>();
   readonly #history: History;
   readonly #core: readonly Operation[];
   readonly #sources: ValueSources;
 
-  /** `model`: a data type by name. Of others only time tells anything: what their operations do is not known here. */
+  /**
+   * `model` is the name of a built-in data type. For a user-defined one it is undefined, and only
+   * real-time facts are given.
+   */
   constructor(
     history: History,
     core: readonly Operation[],
@@ -34,7 +42,8 @@ export class Reasons {
     if (model !== undefined && (texts || COLLECTIONS.includes(model)))
       found.push(...this.#shown(model));
     else if (model !== undefined && model !== 'counter') {
-      // What a compare-and-set left there may itself only have been possible at some moment: that is told, too.
+      // A compare-and-set that wrote the observed value also read one, so its source is explained
+      // too.
       const told = new Set<number>();
       const ask = core.slice();
       for (const op of ask) {
@@ -52,7 +61,7 @@ export class Reasons {
     this.facts.push(...this.#inTime(), ...found);
   }
 
-  /** Operations beside the core that a line speaks of. */
+  /** The operations outside the counterexample that a fact mentions. */
   get named(): readonly number[] {
     const inCore = new Set(this.#core.map(({ index }) => index));
     return [...this.#named].filter((index) => !inCore.has(index)).sort((a, b) => a - b);
@@ -63,7 +72,10 @@ export class Reasons {
     return `#${index}`;
   }
 
-  /** Who comes first because it had ended, of all operations spoken of; the direct neighbours only, the others follow. */
+  /**
+   * Lists the real-time order of the mentioned operations, omitting pairs that follow by
+   * transitivity.
+   */
   #inTime(): Fact[] {
     const named = this.named.map((index) => this.#history.operation(index));
     const all = [...this.#core, ...(this.#core.length + named.length > MOST_ORDERED ? [] : named)]
@@ -80,14 +92,17 @@ export class Reasons {
           facts.push(
             because(
               'ended first',
-              fact`#${op.index} ended before #${later.index} began, so #${op.index} comes first.`,
+              fact`#${op.index} completed before #${later.index} started, so #${op.index} comes first.`,
             ),
           );
     }
     return facts;
   }
 
-  /** The operations that may have put there what this one found. */
+  /**
+   * Returns the operations that may have written the value that `op` observed, or none if there are
+   * too many to list.
+   */
   #possible(op: Operation): readonly number[] {
     const writers = this.#sources.of(op);
     const possible = writers.filter((index) => this.#history.columns.invoke[index]! < op.complete);
@@ -98,8 +113,9 @@ export class Reasons {
     const seen = this.#sources.seenBy(op);
     if (seen === undefined) return undefined;
     const id = `#${op.index}`;
+    const wrote = model === 'queue' || model === 'stack' ? 'added' : 'wrote';
     if (seen === null && (model === 'queue' || model === 'stack'))
-      return because('found nothing', fact`${id} was told that there was nothing.`);
+      return because('found nothing', fact`${id} got an empty result.`);
     const text = canonicalJson(seen);
     const writers = this.#sources.of(op);
     const count = writers.filter((i) => this.#history.columns.invoke[i]! < op.complete).length;
@@ -107,37 +123,40 @@ export class Reasons {
     if (count > MOST_SOURCES)
       return because(
         'found too late',
-        fact`${id} found ${text}; none of the ${count} operations that put it there can lie where it is needed.`,
+        fact`${id} saw ${text}, but none of the ${count} operations that ${wrote} it fits into the order at that point.`,
       );
     if (count > 0) {
       const ids = this.#possible(op).map((index) => this.#id(index));
-      const start = initial ? ' after the start' : '';
+      const start = initial ? ' (it is also the initial value)' : '';
       if (ids.length === 1 && !initial) this.#known.add(`${this.#possible(op)[0]!} ${op.index}`);
       return because(
         'found what was put',
-        fact`${id} found ${text}, which only ${ids.join(', ')} put there${start}.`,
+        fact`${id} saw ${text}, which only ${ids.join(', ')} ${wrote}${start}.`,
       );
     }
     if (initial)
       return because(
         'found the start',
-        fact`${id} found ${text}, which is only there before the first change.`,
+        fact`${id} saw ${text}, the initial value, which exists only before the first write.`,
       );
     const failed = this.#sources.failed(seen)[0];
     if (failed !== undefined)
       return because(
         'found what failed',
-        fact`${id} found ${text}, which only ${this.#id(failed)} tried to put there, and ${this.#id(failed)} failed.`,
+        fact`${id} saw ${text}, whose only source is ${this.#id(failed)}, but ${this.#id(failed)} failed.`,
       );
     return writers.length === 0
-      ? because('found what nobody put', fact`${id} found ${text}, but no operation put it there.`)
+      ? because('found what nobody put', fact`${id} saw ${text}, but no operation ${wrote} it.`)
       : because(
           'found before it was put',
-          fact`${id} found ${text}, but ${this.#id(writers[0]!)}, the first to put it there, began only after ${id} had ended.`,
+          fact`${id} saw ${text}, but its earliest source, ${this.#id(writers[0]!)}, started only after ${id} had completed.`,
         );
   }
 
-  /** What reads of a whole collection show of the others' elements, and where they contradict one another. */
+  /**
+   * Lists which updates each read of a whole collection reflects, and where two reads contradict
+   * each other.
+   */
   #shown(model: string): Fact[] {
     const facts: Fact[] = [];
     const reads = this.#core.filter(
@@ -158,14 +177,14 @@ export class Reasons {
           facts.push(
             because(
               'shows',
-              fact`#${read.index} shows ${times === 0 ? 'no ' : ''}${name}, which ${ids} ${took ? 'took out' : 'put there'}.`,
+              fact`#${read.index} ${times === 0 ? 'does not contain' : 'contains'} ${name}, which ${ids} ${took ? 'removed' : 'added'}.`,
             ),
           );
         else if (!took && model !== 'set')
           facts.push(
             because(
               'shows so often',
-              fact`#${read.index} shows ${name} ${timesText(times)}, and ${ids} each put it there.`,
+              fact`#${read.index} contains ${name} ${timesText(times)}, but ${ids} each added it.`,
             ),
           );
       }
@@ -184,14 +203,17 @@ export class Reasons {
           facts.push(
             because(
               'shows more',
-              fact`#${one.index} shows ${canonicalJson(missing)}, which #${other.index} does not.`,
+              fact`#${one.index} contains ${canonicalJson(missing)}, but #${other.index} does not.`,
             ),
           );
       }
     return facts;
   }
 
-  /** Entries that a read of a log shows turned round, or too often, and who had appended them. */
+  /**
+   * Reports entries that a read of a log returned out of order or too many times, with the appends
+   * behind them.
+   */
   #misplaced(read: Operation): Fact[] {
     const misplaced = this.#sources.misplacedIn(read);
     if (misplaced === undefined) return [];
@@ -202,7 +224,7 @@ export class Reasons {
       return [
         because(
           'shows too often',
-          fact`#${read.index} shows ${element} ${misplaced.times === 2 ? 'twice' : `${misplaced.times} times`}, and only ${ids} put it there.`,
+          fact`#${read.index} contains ${element} ${misplaced.times === 2 ? 'twice' : `${misplaced.times} times`}, but only ${ids} appended it.`,
         ),
       ];
     }
@@ -210,12 +232,15 @@ export class Reasons {
     return [
       because(
         'shows turned round',
-        fact`#${read.index} shows ${canonicalJson(first.input)} of ${this.#id(first.index)} before ${canonicalJson(second.input)} of ${this.#id(second.index)}.`,
+        fact`#${read.index} has ${canonicalJson(first.input)} from ${this.#id(first.index)} before ${canonicalJson(second.input)} from ${this.#id(second.index)}.`,
       ),
     ];
   }
 
-  /** An element that was read and that nobody put there, or somebody who was told that it had failed. */
+  /**
+   * Reports an element of the read's result that was never added, was added too late, or whose add
+   * failed.
+   */
   #strange(read: Operation): Fact[] {
     const strange = this.#sources.strangeIn(read);
     if (strange !== undefined) {
@@ -227,18 +252,18 @@ export class Reasons {
         return [
           because(
             'found what failed',
-            fact`#${read.index} shows ${text}, which only ${this.#id(failed)} tried to put there, and ${this.#id(failed)} failed.`,
+            fact`#${read.index} contains ${text}, whose only source is ${this.#id(failed)}, but ${this.#id(failed)} failed.`,
           ),
         ];
       return [
         puts[0] === undefined
           ? because(
               'found what nobody put',
-              fact`#${read.index} shows ${text}, but no operation put it there.`,
+              fact`#${read.index} contains ${text}, but no operation added it.`,
             )
           : because(
               'found before it was put',
-              fact`#${read.index} shows ${text}, but ${this.#id(puts[0])}, the first to put it there, began only after #${read.index} had ended.`,
+              fact`#${read.index} contains ${text}, but its earliest source, ${this.#id(puts[0])}, started only after #${read.index} had completed.`,
             ),
       ];
     }
@@ -246,12 +271,12 @@ export class Reasons {
   }
 }
 
-/** The elements of a list; a text has none that can be told apart. */
+/** Returns the elements of a list. A string has no identifiable elements, so it yields none. */
 function elementsOf(output: unknown): readonly unknown[] {
   return Array.isArray(output) ? (output as unknown[]) : [];
 }
 
-/** How often a piece of a text, or an element of a list, is in what was read. */
+/** Counts the occurrences of a substring or a list element in the result of a read. */
 function timesIn(output: unknown, element: unknown): number {
   if (typeof output === 'string')
     return typeof element === 'string' && element !== '' ? output.split(element).length - 1 : 0;
@@ -260,10 +285,10 @@ function timesIn(output: unknown, element: unknown): number {
 }
 
 function timesText(times: number): string {
-  return times === 0 ? 'nowhere' : times === 1 ? 'once' : `${times} times`;
+  return times === 0 ? '0 times' : times === 1 ? 'once' : `${times} times`;
 }
 
-/** Two additions that the read shows in the wrong order: the one shown first began when the other had ended. */
+/** Finds two appends that the read returns in the opposite of their real-time order. */
 function turnedRound(read: Operation, changes: readonly Operation[]): Fact[] {
   const placeOf = (op: Operation): number => {
     if (timesIn(read.output, op.input) !== 1) return -1;
@@ -277,7 +302,7 @@ function turnedRound(read: Operation, changes: readonly Operation[]): Fact[] {
         return [
           because(
             'shows turned round',
-            fact`#${read.index} shows ${canonicalJson(first.input)} before ${canonicalJson(second.input)}.`,
+            fact`#${read.index} has ${canonicalJson(first.input)} before ${canonicalJson(second.input)}.`,
           ),
         ];
   return [];

@@ -7,7 +7,10 @@ import { clientName } from './operation-text.ts';
 
 const MOST_STATES = 3;
 
-/** What went wrong in a data type that only its specification knows: the answer that fits nowhere, in the specification's words. */
+/**
+ * Describes a violation of a user-defined specification: the operation whose result is impossible,
+ * using the specification's `describeCall` and `describeState`.
+ */
 export function specificationAnomaly(
   core: readonly Operation[],
   specification: Specification,
@@ -19,19 +22,19 @@ export function specificationAnomaly(
     return anomaly(
       `impossible ${wrong.f}`,
       found.states.length > MOST_STATES
-        ? fact`${subject}, which none of the ${found.states.length} states that it can have found allows.`
-        : fact`${subject}, but it can only have found ${statesText(specification, found)}.`,
+        ? fact`${subject}, but none of the ${found.states.length} possible states allows that result.`
+        : fact`${subject}, but the state can only have been ${statesText(specification, found)}.`,
     );
   }
   const [only] = core;
   return core.length === 1 && only !== undefined
     ? anomaly(
         `impossible ${only.f}`,
-        fact`${specification.subjectText(clientName(only), callOf(only))}, which no order of the other operations allows.`,
+        fact`${specification.subjectText(clientName(only), callOf(only))}, but no order of the other operations allows that result.`,
       )
     : {
         kind: 'no valid order',
-        ...fact`No order of these ${core.length} operations explains all their answers.`,
+        ...fact`No order of these ${core.length} operations explains all their results.`,
       };
 }
 
@@ -41,8 +44,8 @@ export function foundReason(specification: Specification, found: FoundStates): F
   return because(
     'could only find',
     states.length > MOST_STATES
-      ? fact`In every order that fits the other answers, #${operation} finds one of ${states.length} states, such as ${shown}; ${specification.name} allows its answer in none of them.`
-      : fact`In every order that fits the other answers, #${operation} finds ${shown}, where ${specification.name} does not allow its answer.`,
+      ? fact`In every order that fits the other results, #${operation} runs in one of ${states.length} states, such as ${shown}. The model ${specification.name} allows its result in none of them.`
+      : fact`In every order that fits the other results, the state before #${operation} is ${shown}, in which the model ${specification.name} does not allow its result.`,
   );
 }
 

@@ -1,3 +1,9 @@
+// Overview: Checks linearizability one object at a time, which is sound because linearizability is
+// local (Herlihy and Wing 1990). Registers with distinct values use the linear-time check in
+// zones/, and collections and counters use the specialized algorithms in monitors/. Everything else
+// falls back to the search in search/ (Wing and Gong, Lowe). stream/ runs the same search while a
+// history is being recorded.
+
 import type { History } from '../../history/history.ts';
 import type { CheckOptions } from '../check-options.ts';
 import { compileRegisters } from './compile/compile-registers.ts';
@@ -27,16 +33,20 @@ import { zoneCheck } from './zones/zone-check.ts';
 import { zoneTask } from './zones/zone-task.ts';
 import { zoneOrder } from './zones/zone-order.ts';
 
-/** The two values at fault are a small part of a history; when even that is too much, the zones' own ends are named. */
+/**
+ * The budget for finding the earliest failure among the operations on the two conflicting values.
+ * If it runs out, the operations at the zone boundaries are reported instead.
+ */
 const FIRST_FAILURE_BUDGET: Budget = { configurations: 200_000, bytes: 64 * 1024 * 1024 };
 
-/** Routes each object to the cheapest exact procedure and puts their answers together. */
+/** Checks each object with the cheapest exact algorithm that applies, and combines the results. */
 export function checkLinearizable(recorded: History, asked: Model, options: CheckOptions): Verdict {
   const { history, model, searched } = prepareModel(recorded, asked);
   const verdict = judged(history, searched, options);
   if (verdict.verdict === 'holds') return { ...verdict, ...findUntested(history, model) };
   if (asked !== mutex || verdict.verdict !== 'violated' || verdict.core.length <= 2) return verdict;
-  // Which releases are missing is a matter of counting; that two clients held it at once is the plain fact.
+  // A mutex counterexample only shows that releases are missing. The `lock` model often gives a
+  // smaller one with two simultaneous holders.
   const owned = judged(history, lock, options);
   if (owned.verdict !== 'violated' || owned.core.length >= verdict.core.length) return verdict;
   const { core, coreIsMinimal, context, anomaly, reasons, explanation, summary } = owned;
@@ -70,7 +80,7 @@ function judged(history: History, model: Model, options: CheckOptions): Verdict 
   maker.zonesJudged(registers, zones);
   if (zones.violation !== undefined) {
     const { task, candidates, failed } = zoneTask(history, registers, zones.violation);
-    // The story ends at the first answer that no order explains; what came later only repeats it.
+    // Report the first result that no order explains. Later ones only repeat the violation.
     const searched = frontierSearch(task.task, FIRST_FAILURE_BUDGET);
     return searched.outcome === 'violated'
       ? maker.violated(task, searched.failedOperation, undefined, zones.violation)
@@ -81,7 +91,10 @@ function judged(history: History, model: Model, options: CheckOptions): Verdict 
   return searchAll(tasks, budget, options, maker);
 }
 
-/** In a longer history a monitor's core is told as it is. */
+/**
+ * A monitor's counterexample is minimized further only if the object has at most this many
+ * operations.
+ */
 const MOST_SEARCHED = 2_000;
 
 const DISCIPLINES = new Map<Model, { kind: 'queue' | 'stack'; discipline: Discipline }>([
@@ -89,7 +102,10 @@ const DISCIPLINES = new Map<Model, { kind: 'queue' | 'stack'; discipline: Discip
   [stack, { kind: 'stack', discipline: outOfNest }],
 ]);
 
-/** Each data type has a monitor that judges most of its histories at once; what that leaves is searched. */
+/**
+ * Checks each object with its data type's monitor, and searches those that the monitor cannot
+ * decide.
+ */
 function judgeObjects(
   history: History,
   model: Model,
@@ -121,7 +137,8 @@ function judgeObjects(
       return maker.violatedAmong(object, finding.operations);
     if (finding.minimal !== undefined)
       return maker.violatedBy(object, finding.operations, finding.minimal);
-    // Leaving out the passage of every other value keeps a queue linearizable.
+    // Removing all operations on the other values preserves linearizability, so this subset is a
+    // valid counterexample.
     const task = subTask(object.task, finding.operations);
     return maker.violatedFor({ name: object.name, op: task.op, task });
   }

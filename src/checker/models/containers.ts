@@ -13,13 +13,16 @@ const same = (a: unknown, b: unknown): boolean => a === b || canonicalJson(a) ==
 const sortedTexts = (values: readonly unknown[]): string[] =>
   values.map(canonicalJson).sort((a, b) => (a < b ? -1 : a > b ? 1 : 0));
 
-/** A change that answers with its own argument (Jepsen style) or with nothing says nothing about the value. */
+/**
+ * Returns the counter value that an update reported. An update that echoes its argument, as in
+ * Jepsen, reports none.
+ */
 const reportedCount = ({ input, output }: Call): Numeric | undefined =>
   toNumeric(output) === toNumeric(input) ? undefined : toNumeric(output);
 
 /**
- * A counter that starts at 0: `add`, `increment`, `decrement` (argument defaults to 1), `read`. A number answered by a change is
- * the counter's value after it.
+ * A counter that starts at 0, with `add`, `increment`, `decrement` (the amount defaults to 1) and
+ * `read`. If an update returns a number, that is the counter's new value.
  */
 export const counter: Model<Numeric> = {
   name: 'counter',
@@ -42,12 +45,17 @@ export const counter: Model<Numeric> = {
     if (call.f === 'read' || call.f === 'get')
       return call.output === undefined || isNumeric(call.output) || call.outcome !== 'ok'
         ? undefined
-        : 'a read of a counter answers a number';
-    return isNumeric(call.input ?? 1) ? undefined : `${call.f} carries a number, or nothing for 1`;
+        : 'a number as the result of a counter read';
+    return isNumeric(call.input ?? 1)
+      ? undefined
+      : `a number as the argument of ${call.f}, or no argument for 1`;
   },
 };
 
-/** A set that starts empty: `add`, `remove`, `contains` (answers true or false), `read` (answers all elements, in any order). */
+/**
+ * A set that starts empty, with `add`, `remove`, `contains` (returns a boolean) and `read` (returns
+ * all elements in any order).
+ */
 export const set: Model<readonly string[]> = {
   name: 'set',
   functions: ['add', 'insert', 'remove', 'delete', 'contains', 'read', 'get'],
@@ -70,7 +78,7 @@ export const set: Model<readonly string[]> = {
     if (call.f === 'contains')
       return call.output === undefined || call.output === has ? state : undefined;
     const adds = call.f === 'add' || call.f === 'insert';
-    // A boolean answer says whether the operation changed the set.
+    // A boolean result indicates whether the operation changed the set.
     if (typeof call.output === 'boolean' && call.output !== (adds ? !has : has)) return undefined;
     if (adds === has) return state;
     if (!adds) return state.filter((text) => text !== element);
@@ -78,17 +86,17 @@ export const set: Model<readonly string[]> = {
   },
   complaint(call) {
     if (call.f === 'contains' && call.output !== undefined && typeof call.output !== 'boolean')
-      return 'contains answers true or false';
+      return 'true or false as the result of contains';
     return (call.f === 'read' || call.f === 'get') &&
       call.output !== undefined &&
       call.output !== null &&
       !Array.isArray(call.output)
-      ? 'a read of a set answers the list of its elements'
+      ? 'a list of elements as the result of a set read'
       : undefined;
   },
 };
 
-/** A set that is never read as a whole: each element is an object of its own. */
+/** A set that is never read as a whole, so each element can be checked as a separate object. */
 export const setByElement: Model<readonly string[]> = {
   ...set,
   partition: (call) => [call.key ?? null, Array.isArray(call.input) ? call.input : [call.input]],
@@ -97,7 +105,10 @@ export const setByElement: Model<readonly string[]> = {
 const PUTS: readonly string[] = ['enqueue', 'push', 'add'];
 const isPut = (f: string): boolean => PUTS.includes(f);
 
-/** The values of a call that takes one out: the answer, or undefined when it is not known. Null: there was nothing. */
+/**
+ * Creates a queue or stack model. A take returns the element, or null if the container is empty. An
+ * undefined result matches anything.
+ */
 function container(
   name: string,
   puts: string[],
@@ -121,15 +132,15 @@ function container(
     },
     complaint(call) {
       if (isPut(call.f) && (call.input === null || call.input === undefined))
-        return `${call.f} carries a value that is not null (null means "empty")`;
+        return `a non-null argument for ${call.f} (null means "empty")`;
       if (!isPut(call.f) && call.outcome === 'ok' && call.output === undefined)
-        return `${call.f} answers the value taken, or null when there was none`;
+        return `the removed element as the result of ${call.f}, or null if there was none`;
       return undefined;
     },
   };
 }
 
-/** First in, first out: `enqueue`, `dequeue` (answers null when empty), `peek`. */
+/** A FIFO queue with `enqueue`, `dequeue` (returns null when empty) and `peek`. */
 export const queue = container('queue', ['enqueue', 'add'], ['dequeue', 'poll'], 'head');
-/** Last in, first out: `push`, `pop` (answers null when empty), `peek`. */
+/** A LIFO stack with `push`, `pop` (returns null when empty) and `peek`. */
 export const stack = container('stack', ['push'], ['pop'], 'tail');

@@ -12,11 +12,17 @@ import { casWasRefused, isPair, plainStoreDefinition } from './register.ts';
 
 const same = (a: unknown, b: unknown): boolean => a === b || canonicalJson(a) === canonicalJson(b);
 
-/** Text counts as a number only if it spells one exactly: appended values such as "81 " do not. */
+/**
+ * Converts a string to a number only if it is exactly a decimal. An appended value such as "81 " is
+ * not.
+ */
 const toCount = (value: unknown): Numeric | undefined =>
   typeof value === 'string' && !/^-?\d+(?:\.\d+)?$/.test(value) ? undefined : toNumeric(value);
 
-/** A sum is the same number in any spelling. Text that was put or appended must come back as it is. */
+/**
+ * Compares a read with the state. A numeric state matches any notation of the number, and a string
+ * must match exactly.
+ */
 function isReadAs(state: unknown, output: unknown): boolean {
   const isSum = typeof state === 'number' || typeof state === 'bigint';
   const count = isSum ? toCount(output) : undefined;
@@ -26,9 +32,9 @@ function isReadAs(state: unknown, output: unknown): boolean {
 const BLIND: readonly string[] = ['put', 'write', 'w', 'set', 'delete'];
 
 /**
- * A key-value store with `append` (to a string) and `add` (to a number), beside `get`, `put`, `cas` and `delete`; each key is an
- * object of its own. Whoever appends to null starts a new string, and adds to 0. Stores without both are judged as registers,
- * which is faster.
+ * A key-value store with `get`, `put`, `cas`, `delete`, `append` (to a string) and `add` (to a
+ * number). Each key is a separate object. A null value counts as "" for `append` and as 0 for
+ * `add`. A history with neither operation is checked as registers, which is faster.
  */
 export const appendStore: Model = {
   name: 'kv',
@@ -64,13 +70,17 @@ export const appendStore: Model = {
     }
   },
   complaint(call: Call) {
-    if (call.f === 'append' && typeof call.input !== 'string') return 'append carries a string';
-    if (call.f === 'add' && !isNumeric(call.input)) return 'add carries a number';
+    if (call.f === 'append' && typeof call.input !== 'string')
+      return 'a string as the argument of append';
+    if (call.f === 'add' && !isNumeric(call.input)) return 'a number as the argument of add';
     return plainStoreDefinition.complaint?.(call);
   },
 };
 
-/** Registers that are read and written together by transactions: `txn` with `[["r", key, value], ["w", key, value], ...]`. */
+/**
+ * Registers that are read and written atomically by `txn` operations with
+ * `[["r", key, value], ["w", key, value], ...]`.
+ */
 export const multiRegister: Model<Readonly<Record<string, unknown>>> = {
   name: 'multi-register',
   functions: ['txn'],
@@ -95,12 +105,15 @@ export const multiRegister: Model<Readonly<Record<string, unknown>>> = {
         !Array.isArray(value) ||
         !value.every((micro) => Array.isArray(micro) && (micro[0] === 'r' || micro[0] === 'w'))
       )
-        return 'txn carries a list of ["r", key, value] and ["w", key, value]';
+        return 'a list of ["r", key, value] and ["w", key, value] as the argument of txn';
     return undefined;
   },
 };
 
-/** `*` is every register not named: a plain initial value is everybody's, an object gives each key its own. */
+/**
+ * Builds the initial state. The key `*` holds the default value. An object sets individual keys,
+ * and any other value sets the default.
+ */
 function initialRegisters(initial: unknown): Readonly<Record<string, unknown>> {
   if (typeof initial === 'object' && initial !== null && !Array.isArray(initial))
     return { '*': null, ...initial };

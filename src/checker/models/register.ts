@@ -4,21 +4,25 @@ import type { Call, Model } from './model.ts';
 const READS: readonly string[] = ['read', 'get', 'r'];
 const WRITES: readonly string[] = ['write', 'put', 'w', 'set'];
 
-/** Whether a failed compare-and-set was carried out and found another value (see {@link Dialect.casFail}). */
+/**
+ * Whether a failed compare-and-set ran and found a different value. See {@link Dialect.casFail}.
+ */
 export function casWasRefused(error: string | null, dialect: Dialect): boolean {
   if (dialect.casFail === 'compare-failed') return true;
   return dialect.casFail === 'compare-if-said' && error !== null && /compare/i.test(error);
 }
 
-/** Whether `value` is the `[from, to]` of a compare-and-set. */
+/** Whether `value` is a two-element array, like the `[from, to]` of a compare-and-set. */
 export function isPair(value: unknown): value is readonly [unknown, unknown] {
   return Array.isArray(value) && value.length === 2;
 }
 
-/** How the functions of a register family are told apart; `undefined`: not one of them. */
+/** The canonical register operations, to which names such as `get` and `put` are mapped. */
 export type RegisterFunction = 'read' | 'write' | 'cas' | 'delete';
 
-/** Marks models that the register machine and the zone check can judge: the value held is the whole state. */
+/**
+ * A model whose whole state is one value, so that the register machine and the zone check apply.
+ */
 export interface RegisterModel extends Model {
   readonly registerFunction: (f: string) => RegisterFunction | undefined;
 }
@@ -43,19 +47,22 @@ function registerModel(name: string, functions: readonly string[]): RegisterMode
     usesInitial: true,
     init: (initial) => initial,
     step() {
-      throw new TypeError('registers are judged by the register machine');
+      throw new TypeError('register models have no step(); they are checked by RegisterMachine');
     },
     complaint(call: Call) {
       if (kindOf(call.f) === 'cas' && !isPair(call.input))
-        return 'a cas carries [from, to], the value to compare with and the value to set';
+        return '[from, to] as the argument of a cas: the expected value and the new value';
       return undefined;
     },
   };
 }
 
-/** One value (per key, when operations have keys): `read`, `write`. */
+/** A register with `read` and `write`. If operations have keys, each key is a separate register. */
 export const registerDefinition = registerModel('register', [...READS, ...WRITES]);
-/** A register that also knows `cas` with `[from, to]`. */
+/** A register that also supports `cas` with `[from, to]`. */
 export const casRegisterDefinition = registerModel('cas-register', [...READS, ...WRITES, 'cas']);
-/** A store whose keys are registers: `get`, `put`, `cas`, `delete` (leaves null). Without `append`; see `kv-store.ts`. */
+/**
+ * A key-value store of registers, with `get`, `put`, `cas` and `delete` (stores null).
+ * `kv-store.ts` adds `append`.
+ */
 export const plainStoreDefinition = registerModel('kv', [...READS, ...WRITES, 'cas', 'delete']);

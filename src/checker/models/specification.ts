@@ -8,15 +8,16 @@ import { appendStore } from './kv-store.ts';
 import { setByElement } from './containers.ts';
 import type { Call, Model } from './model.ts';
 
-/** A longer state is shown by its beginning. */
+/** The maximum length of a state in a message. Longer ones are truncated. */
 const LONGEST_STATE = 160;
 
-/** For refusals. */
+/** The required members of a specification, for error messages. */
 export const SPECIFICATION_SHAPE = '{ name, functions: [...], init(initial), step(state, call) }';
 
 /**
- * A sequential specification that somebody else wrote. It does what the original does, and says in words when that cannot judge
- * anything: when a function is missing or throws, when it answers twice in two ways, or changes what it was given.
+ * Wraps a user-defined sequential specification and validates it as it runs. It throws a
+ * descriptive CheckError if a function is missing or throws, or if `step` is nondeterministic or
+ * mutates its arguments.
  */
 export class Specification implements Model {
   readonly name: string;
@@ -38,7 +39,10 @@ export class Specification implements Model {
     if (partition !== undefined) this.partition = partition === null ? null : asked;
   }
 
-  /** The specification behind a model; the data types that come with the checker stay as they are. @throws CheckError */
+  /**
+   * Wraps a user-defined model. Built-in models are returned unchanged.
+   * @throws CheckError if a required member is missing.
+   */
   static of(model: Model): Model {
     if (model instanceof Specification || OURS.includes(model)) return model;
     const problem = shapeProblem(model);
@@ -49,7 +53,7 @@ export class Specification implements Model {
   init(initial: unknown): unknown {
     const state = this.#ask('init', () => this.#model.init(initial));
     if (state === undefined)
-      refuse(this.name, 'init gave no state', 'the state before the first operation');
+      refuse(this.name, 'init() returned undefined', 'the state before the first operation');
     this.identity(state);
     return state;
   }
@@ -61,21 +65,21 @@ export class Specification implements Model {
     if (this.#given(state, call) !== before)
       refuse(
         this.name,
-        `step changed what it was given, at ${this.#place(call)}`,
+        `step() mutated its arguments at ${this.#place(call)}`,
         'a new state: `{ ...state, left: state.left - 1 }` or `[...state, value]`',
       );
     if (after === false && typeof state !== 'boolean' && state !== null)
       refuse(
         this.name,
-        `step gave false at ${this.#place(call)}, where the state had been ${this.stateText(state)}`,
-        'the next state, or undefined when the call cannot end like this',
+        `step() returned false at ${this.#place(call)} in the state ${this.stateText(state)}`,
+        'the next state, or undefined if the call cannot have this result',
       );
     const again = this.#ask('step', () => this.#model.step(state, call), call, state);
     if ((again === undefined ? undefined : this.identity(again, call)) !== name)
       refuse(
         this.name,
-        `step gave two different answers for one state and one call: ${this.#place(call)} in the state ${this.stateText(state)}`,
-        'the same answer every time: no clock, no chance, nothing kept outside the state',
+        `step() returned two different results for ${this.#place(call)} in the state ${this.stateText(state)}`,
+        'a deterministic function: no clock, no randomness and no data outside the state',
       );
     return after;
   }
@@ -87,8 +91,8 @@ export class Specification implements Model {
     if (strange !== undefined)
       refuse(
         this.name,
-        `${call === undefined ? 'init' : `step, at ${this.#place(call)},`} gave a state that cannot be compared: ${strange}`,
-        'plain data (numbers, texts, arrays, objects), or a function identity(state) that gives equal states an equal text',
+        `${call === undefined ? 'init()' : `step() at ${this.#place(call)}`} returned a state that cannot be compared: ${strange}`,
+        'plain data (numbers, strings, arrays, objects), or a function identity(state) that returns equal strings for equal states',
       );
     return canonicalJson(state);
   }
@@ -103,7 +107,9 @@ export class Specification implements Model {
     );
   }
 
-  /** Whether the model can tell a refused operation from one that did not happen. */
+  /**
+   * Whether the model distinguishes an operation that ran and was rejected from one that never ran.
+   */
   get handlesRefusals(): boolean {
     return this.#model.refuses !== undefined;
   }
@@ -115,7 +121,7 @@ export class Specification implements Model {
       const after = this.#model.step(state, call);
       return after !== undefined && this.identity(after) === this.identity(state);
     } catch {
-      // A model may throw for a call that cannot come first.
+      // A model may throw for a call that is invalid in the initial state.
       return false;
     }
   }
@@ -153,13 +159,13 @@ export class Specification implements Model {
     return telling === undefined ? undefined : Specification.of(telling);
   }
 
-  /** What a client did and was told: in the specification's words, or as it was recorded. */
+  /** Describes a client's call and its result, using `describeCall` if the specification has it. */
   subjectText(client: string, call: Call): string {
     const words = this.#ask('describeCall', () => this.#model.describeCall?.(call), call);
     if (words !== undefined) return `${client} ${visible(words)}`;
     const answer =
       call.output === undefined ? '' : ` -> ${visible(shortened(canonicalJson(call.output)))}`;
-    return `${client}'s ${this.#place(call)}${call.outcome === 'refused' ? ', refused' : answer}`;
+    return `${client}'s ${this.#place(call)}${call.outcome === 'refused' ? ', rejected' : answer}`;
   }
 
   stateText(state: unknown): string {
@@ -167,7 +173,7 @@ export class Specification implements Model {
     return visible(words ?? shortened(plainText(state)));
   }
 
-  /** What step was given, to see whether it is still the same. */
+  /** Serializes the arguments of `step`, so that a mutation can be detected. */
   #given(state: unknown, { key, input, output }: Call): string {
     return `${this.identity(state)} ${canonicalJson([key, input, output])}`;
   }
@@ -185,8 +191,8 @@ export class Specification implements Model {
       const when = state === undefined ? '' : ` in the state ${shortened(plainText(state))}`;
       return refuse(
         this.name,
-        `${name} threw${where}${when}: ${String(error)}${thrownAt(error)}`,
-        'an answer for every operation of the history',
+        `${name}() threw${where}${when}: ${String(error)}${thrownAt(error)}`,
+        'a return value for every operation in the history',
       );
     }
   }
@@ -197,36 +203,39 @@ const OURS: readonly Model[] = [...MODELS, appendStore, setByElement];
 function refuse(name: string, problem: string, expected: string): never {
   throw new CheckError(
     {},
-    `the specification "${name}" cannot judge: ${problem}`,
+    `the specification "${name}" is invalid: ${problem}`,
     expected,
-    'Correct the specification; nothing was judged.',
+    'Nothing was checked. Fix the specification.',
   );
 }
 
 const nameOf = (model: { readonly name?: unknown }): string =>
-  typeof model.name === 'string' ? model.name : 'without a name';
+  typeof model.name === 'string' ? model.name : '(unnamed)';
 
-/** What an object lacks to be a specification; undefined: nothing. */
+/**
+ * Describes the first required member that `model` lacks. Returns undefined if it is a valid
+ * specification.
+ */
 export function shapeProblem(model: object): string | undefined {
   const { name, functions, init, step } = model as Readonly<Record<string, unknown>>;
   if (typeof name !== 'string' || name === '') return 'it has no name';
   if (!Array.isArray(functions) || !functions.every((f) => typeof f === 'string'))
-    return 'it has no list `functions` of the operations that it knows';
-  if (typeof init !== 'function') return 'it has no function init';
-  return typeof step === 'function' ? undefined : 'it has no function step';
+    return 'it has no `functions` array with the names of its operations';
+  if (typeof init !== 'function') return 'it has no init() function';
+  return typeof step === 'function' ? undefined : 'it has no step() function';
 }
 
-/** The part of a state that canonical JSON tells wrongly or not at all, and where it is. */
+/** Describes the first part of a state that canonical JSON cannot represent, with its path. */
 function strangePart(value: unknown, path: readonly string[]): string | undefined {
   const at = path.length === 0 ? '' : ` at ${path.join('.')}`;
-  if (path.length > 1_000) return 'it contains itself';
+  if (path.length > 1_000) return 'it contains a circular reference';
   if (typeof value === 'function' || typeof value === 'symbol') return `a ${typeof value}${at}`;
   if (typeof value !== 'object' || value === null) return undefined;
   if (!Array.isArray(value)) {
     const type = Object.getPrototypeOf(value) as { constructor?: { name?: string } } | null;
     const name = type?.constructor?.name ?? 'Object';
-    // Their contents are in no field: all of them would be equal.
-    if (value instanceof Promise) return `a Promise${at}; step must not be async`;
+    // Objects such as Map and Set have no enumerable fields, so all of them would compare equal.
+    if (value instanceof Promise) return `a Promise${at}; step() must not be async`;
     if (Object.keys(value).length === 0 && name !== 'Object') return `a ${name}${at}`;
   }
   for (const [key, part] of Object.entries(value)) {
@@ -248,7 +257,7 @@ function shortened(text: string): string {
   return text.length <= LONGEST_STATE ? text : `${text.slice(0, LONGEST_STATE - 3)}...`;
 }
 
-/** The line of the specification that threw. */
+/** Returns the top stack frame of the error, which is the line of the specification that threw. */
 function thrownAt(error: unknown): string {
   const stack = error instanceof Error ? (error.stack ?? '') : '';
   const line = /^\s+at .*$/m.exec(stack)?.[0].trim();

@@ -1,20 +1,28 @@
+// Overview: Infers how to interpret a history when the user names no model. read-values.ts detects
+// transactions and independent keys from the shape of the values, and normalizes names and number
+// formats. This file then picks the model from the operation names and the read results. Every
+// inference is reported with the verdict, and an ambiguous history is an error.
+
 import { canonicalJson } from '../../history/canonical-json.ts';
 import { OK, type History } from '../../history/history.ts';
 import { isNumeric } from '../../history/numeric.ts';
 
-/** The model that a history's operations tell, and what told it. */
+/** The model detected for a history, and the evidence for it. */
 export interface Choice {
   readonly model: string;
-  /** A clause: `because its operations are transfer and read`. */
+  /** A clause that follows "because", such as `its operations are transfer, read`. */
   readonly because: string;
 }
 
-/** What the answers to reads look like. */
+/** The shape of a read's result. */
 type Answer = 'number' | 'list' | 'rows' | 'map' | 'other';
 
 const MOST_LOOKED_AT = 2000;
 
-/** The model whose operations these are; `undefined` when several fit, or none. Give it what `readValues` made of the history. */
+/**
+ * Detects the model of a history that `readValues` has normalized. Returns undefined unless exactly
+ * one model fits.
+ */
 export function chooseModel(history: History): Choice | undefined {
   const names = usedFunctions(history);
   const has = (...words: readonly string[]): boolean => words.some((word) => names.has(word));
@@ -29,7 +37,7 @@ export function chooseModel(history: History): Choice | undefined {
     if (writesSomething(history)) return told('transactions');
     return {
       model: 'long-fork',
-      because: 'groups of keys are read and the writes are not recorded',
+      because: 'it reads groups of keys and records no writes',
     };
   }
   if (has('transfer')) return told('bank');
@@ -83,13 +91,16 @@ function usedFunctions({ columns }: History): Set<string> {
 
 interface AnswerSeen {
   readonly answer: Answer;
-  /** `reads answer a list (#3)`. */
+  /** A clause such as `reads return a list (#3)`. */
   readonly text: string;
-  /** Which workload reads lists like these, when single values are written. */
+  /** The workload whose reads return such lists, assuming that writes have single values. */
   readonly kind: 'sequential' | 'dirty-reads' | 'causal-reverse';
 }
 
-/** The first answer to a read that is not empty; of lists, the one that says most. */
+/**
+ * Classifies the first non-null read result. Among lists, it prefers one that identifies a
+ * workload.
+ */
 function firstAnswer(history: History): AnswerSeen | undefined {
   const { columns, values } = history;
   let found: AnswerSeen | undefined;
@@ -105,9 +116,9 @@ function firstAnswer(history: History): AnswerSeen | undefined {
       answer === 'list'
         ? kindOfList(value as readonly unknown[], history, index)
         : 'causal-reverse';
-    const text = `reads answer ${TOLD[answer]} (#${index})`;
+    const text = `reads return ${TOLD[answer]} (#${index})`;
     if (answer !== 'list') return { answer, text, kind };
-    // Distinct values may be rows that happened to differ: go on looking for a list that tells.
+    // A list of distinct values fits several workloads, so keep looking for a more specific one.
     found ??= { answer, text, kind };
     if (kind !== 'causal-reverse') return { answer, text, kind };
   }
@@ -159,7 +170,7 @@ function writesSomething({ columns, values }: History): boolean {
   });
 }
 
-/** Whether the first transactions with any steps send messages or poll for them. */
+/** Whether the first non-empty transaction starts with a Kafka `send` or `poll`. */
 function sendsOrPolls({ columns, values }: History): boolean {
   for (const code of columns.input) {
     const steps = values.decode(code);
@@ -170,7 +181,10 @@ function sendsOrPolls({ columns, values }: History): boolean {
   return false;
 }
 
-/** What is put together from pieces is a text; anything else that is appended is an entry. */
+/**
+ * Whether every append has a string argument. Strings suggest a key-value store, and other values a
+ * log.
+ */
 function appendsText({ columns, values }: History): boolean {
   return columns.input.every((code, index) => {
     const isAppend = columns.functions[columns.f[index]!] === 'append';

@@ -5,7 +5,10 @@ import { NameTable } from '../../history/name-table.ts';
 import { ABSENT, NULL_VALUE } from '../../history/value-table.ts';
 import { CheckError } from '../check-error.ts';
 
-/** Operations that carry an argument. All others ask for something, and among independent keys they still name theirs: `[key nil]`. */
+/**
+ * Operations that take an argument. All others are queries, which are invoked with `[key nil]` if
+ * keys are independent.
+ */
 const WITH_ARGUMENT: readonly string[] = [
   'write',
   'put',
@@ -25,18 +28,23 @@ const WITH_ARGUMENT: readonly string[] = [
 
 export const READS: readonly string[] = ['read', 'get', 'r'];
 
-/** What one operation's value says about the whole history; a compare-and-set only hints. */
+/**
+ * The evidence that one operation gives for independent keys. A compare-and-set gives only a hint.
+ */
 type Sign = 'keyed' | 'hint' | 'plain' | 'either';
 
-/** Whether the values of a history are `[key value]` pairs of independent objects, and the operation that shows it. */
+/**
+ * Whether values are `[key value]` pairs of independent objects, with the operations that show it.
+ */
 export type PairReading =
   | { readonly kind: 'plain' }
   | { readonly kind: 'keyed'; readonly shownBy: number }
   | { readonly kind: 'ambiguous'; readonly operations: readonly number[] };
 
 /**
- * Tells `[key value]` pairs from values that happen to be pairs. Who asks without an argument decides: a read is invoked with
- * nil when there is one object, and with `[key nil]` when there are many. So does a compare-and-set: `[key [from to]]`.
+ * Distinguishes `[key value]` pairs from values that happen to be pairs. Queries decide it: a read
+ * is invoked with nil if there is one object, and with `[key nil]` if there are many. A
+ * compare-and-set with `[key [from to]]` also indicates keys.
  */
 export function readPairs(history: History): PairReading {
   const first: Partial<Record<Sign, number | undefined>> = {};
@@ -47,7 +55,7 @@ export function readPairs(history: History): PairReading {
     first[sign] ??= index;
     if (asked < 0 && sign === 'either' && asks(history, index)) asked = index;
   }
-  // After one plain value nothing counts but a keyed one.
+  // After one plain value, only a keyed value can change the outcome, by making it ambiguous.
   first.keyed ??= firstKeyed(history, index);
   const { keyed, hint, plain } = first;
   if (keyed !== undefined)
@@ -56,11 +64,14 @@ export function readPairs(history: History): PairReading {
       : { kind: 'ambiguous', operations: [keyed, plain] };
   if (plain !== undefined) return { kind: 'plain' };
   if (hint !== undefined) return { kind: 'keyed', shownBy: hint };
-  // Where nothing was asked, both readings give the same verdict.
+  // Without any query, both interpretations give the same verdict.
   return asked < 0 ? { kind: 'plain' } : { kind: 'ambiguous', operations: [asked] };
 }
 
-/** Only who takes no argument can show it, and only with a value from the table. */
+/**
+ * Finds the first keyed query at or after `from`. It skips writes, integers and nulls without
+ * decoding them.
+ */
 function firstKeyed(history: History, from: number): number | undefined {
   const { functions, f, input } = history.columns;
   const mayShow = functions.map((name) => !WITH_ARGUMENT.includes(name));
@@ -70,7 +81,7 @@ function firstKeyed(history: History, from: number): number | undefined {
   return undefined;
 }
 
-/** Whether it asked for something, and its answer may count. */
+/** Whether the operation is a query whose result can affect the verdict. */
 function asks(history: History, index: number): boolean {
   const { columns } = history;
   const isRead = READS.includes(columns.functions[columns.f[index]!]!);
@@ -94,7 +105,8 @@ function signOf(history: History, index: number): Sign {
   if (columns.status[index] === OK && isPair(answer) && !same(answer[0], key)) return 'plain';
   if (!takesArgument(history, index)) {
     if (value === null) return 'keyed';
-    // Among independent keys the answer names the key again; here it is something else, such as the map of both.
+    // With independent keys the result repeats the key. A result of another shape, such as a map,
+    // indicates plain values.
     const isOther = columns.status[index] === OK && answer !== undefined && !isPair(answer);
     return isOther && answer !== null ? 'plain' : 'either';
   }
@@ -103,13 +115,16 @@ function signOf(history: History, index: number): Sign {
   return isPair(key) || key === null ? 'either' : 'hint';
 }
 
-/** A Kafka operation carries a list of keys or of steps, which may happen to have two items. */
+/**
+ * Whether the value is a Kafka list of keys or micro-operations, which may happen to have two
+ * items.
+ */
 function isKafkaList(f: string, [first]: readonly unknown[]): boolean {
   if (f === 'assign' || f === 'subscribe') return true;
   return Array.isArray(first) && (first[0] === 'send' || first[0] === 'poll');
 }
 
-/** The history with the key that each value names, in a pair or a map, as the operation's key. */
+/** Moves the key of each `[key value]` pair or keyed map into the operation's key. */
 export function splitPairs(history: History): History {
   const { columns, values, dialect } = history;
   const key = new Int32Array(history.length).fill(NO_KEY);
@@ -131,7 +146,7 @@ export function splitPairs(history: History): History {
   );
 }
 
-/** @throws CheckError naming the option that settles it. */
+/** Throws a CheckError that names the option with which the user can resolve the ambiguity. */
 export function refuseAmbiguousPairs(history: History, operations: readonly number[]): never {
   const told = operations.map((index) => {
     const { f, input, status } = history.operation(index);
@@ -141,10 +156,10 @@ export function refuseAmbiguousPairs(history: History, operations: readonly numb
   throw new CheckError(
     { file: history.columns.file, line: line > 0 ? line : undefined },
     operations.length > 1
-      ? `${told[0]!} names a key as its value's first half, ${told[1]!} does not`
-      : `the value of ${told[0]!} may be a key and its value, or one value that is a pair`,
-    'to be told which',
-    'Say --independent when values are [key value] pairs of independent objects, --no-independent when a pair is one value ' +
+      ? `the value of ${told[0]!} is a [key value] pair, but that of ${told[1]!} is not`
+      : `the value of ${told[0]!} is ambiguous: it may be a [key value] pair or a single value`,
+    'an option that says how to interpret pairs',
+    'Pass --independent if values are [key value] pairs of independent objects, or --no-independent if a pair is a single value ' +
       '(in the library: independent: true or false).',
   );
 }

@@ -5,9 +5,10 @@ import { CheckError } from '../check-error.ts';
 import { READS } from './independent-keys.ts';
 
 /**
- * The first operation of a history whose values are all maps of a key and its value; undefined when they are plain values.
- * Elements of a queue or a set may be such maps, too: who takes or reads them names no key.
- * @throws CheckError when reads name no key and are answered with several: that may be one value, or one of many.
+ * Detects a history whose values are all maps such as `{key, value}`, and returns the index of its
+ * first operation. Returns undefined for plain values, including queue or set elements that look
+ * like such maps but are read without a key.
+ * @throws CheckError if the maps have several keys but a read has none, which is ambiguous.
  */
 export function readKeyedMaps(history: History): number | undefined {
   const { columns, values } = history;
@@ -29,14 +30,14 @@ export function readKeyedMaps(history: History): number | undefined {
   }
   if (keys.size === 0) return undefined;
   if (silent === undefined) return 0;
-  // Of one key both readings say the same.
+  // With a single key, both interpretations give the same verdict.
   if (keys.size === 1) return undefined;
   const line = columns.invokeLine[silent]!;
   throw new CheckError(
     { file: columns.file, line: line > 0 ? line : undefined },
-    `values are maps that name ${keys.size} keys, and #${silent} (${history.operation(silent).f}) asks for none`,
-    'the key of every operation',
-    'Name it where the read is invoked ({"key": "x"} as its value, or a "key" beside it), or say --no-independent when such a ' +
-      'map is one value (in the library: independent: false).',
+    `the values are maps with ${keys.size} different keys, but #${silent} (${history.operation(silent).f}) has no key`,
+    'a key in every operation',
+    'Add the key to the read\'s invocation, as the value {"key": "x"} or as a "key" field. Pass --no-independent if each ' +
+      'map is a single value (in the library: independent: false).',
   );
 }

@@ -42,7 +42,7 @@ export function parseNumberFields(history: History, model: Model): History {
     if (!fields.outputs.includes(nameOf(index))) return code;
     const isLength = nameOf(index) === 'length' && columns.status[index] === OK;
     if (isLength && toNumeric(values.decode(code) ?? 0) === undefined)
-      complain(history, index, 'length returns a number');
+      complain(history, index, 'a number as the result of length');
     // A result that repeats the argument carries no number of its own.
     return code === columns.input[index] ? input[index]! : parse(code);
   });

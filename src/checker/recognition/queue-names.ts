@@ -6,8 +6,9 @@ const TAKES: readonly string[] = ['poll', 'take', 'receive', 'recv', 'consume', 
 const KNOWN: readonly string[] = ['enqueue', 'dequeue'];
 
 /**
- * `offer` and `poll`, `send` and `receive` as the queue that they are, where every answer is an element: messages of a log come
- * with their offsets. `taken` says so.
+ * Renames pairs such as `offer`/`poll` and `send`/`receive` to `enqueue`/`dequeue`. It does so only
+ * if every result is a plain element, because messages of a log come with offsets. `assumption`
+ * describes the renaming.
  */
 export function withQueueNames(history: History): { history: History; taken?: string } {
   const { columns, dialect } = history;
@@ -26,11 +27,14 @@ export function withQueueNames(history: History): { history: History; taken?: st
   const told = others.map((name) => `${name} as ${puts.includes(name) ? 'enqueue' : 'dequeue'}`);
   return {
     history: new History({ ...columns, functions }, dialect),
-    taken: `A queue by its values: ${told.join(', ')}.`,
+    taken: `Interpreted as a queue: ${told.join(', ')}.`,
   };
 }
 
-/** Whether whoever took something asked for nothing by name, and got one plain value or one that was put in. */
+/**
+ * Whether every take returned a scalar or a value that was enqueued, and no put returned a
+ * position.
+ */
 function answersElements({ columns, values, length }: History): boolean {
   const elements = new Set<number>();
   const isTake = columns.functions.map((name) => TAKES.includes(name));
@@ -38,7 +42,7 @@ function answersElements({ columns, values, length }: History): boolean {
     if (isTake[columns.f[index]!]!) continue;
     const [put, answer] = [columns.input[index]!, columns.output[index]!];
     elements.add(put);
-    // A log answers where it put the message.
+    // A put into a log returns the position of the message.
     if (answer !== put && answer !== NULL_VALUE && typeof values.decode(answer) === 'object')
       return false;
   }

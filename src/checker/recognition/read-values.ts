@@ -6,23 +6,30 @@ import { namedTransactions, transactionShape } from './micro-operations.ts';
 import { withQueueNames } from './queue-names.ts';
 import { withOneSpelling, withPlainNames } from './spelling.ts';
 
-/** A history as its values say it is to be read. */
+/** A history after normalization, with a record of what was inferred. */
 export interface Reading {
-  /** Transactions are all named `txn`; the keys of independent objects stand apart from their values. */
+  /**
+   * The normalized history: every transaction is named `txn`, and independent keys are separated
+   * from their values.
+   */
   readonly history: History;
   readonly transactions: boolean;
-  /** What was not said by the names of the operations, and how it was told; one sentence each. */
+  /** One sentence for each inference about the structure of the values, with its evidence. */
   readonly evidence: readonly string[];
-  /** What was taken for granted about the answers: a verdict depends on it, whoever named the model. */
+  /**
+   * Assumptions about the results. The verdict depends on them, so they are reported even if the
+   * user chose the model.
+   */
   readonly taken: readonly string[];
 }
 
 type Shape = Omit<Reading, 'taken'>;
 
 /**
- * Reads what the values of a history tell: transactions, and `[key value]` pairs of independent objects.
- * `independent` settles the second question instead. `ownNames`: the model that was asked for knows the operations by their names.
- * @throws CheckError when a value may be a pair or a key with its value, and both would be judged differently.
+ * Detects transactions and `[key value]` pairs of independent objects, and normalizes the history.
+ * @param independent Overrides the detection of pairs.
+ * @param keepNames Prevents the renaming of operations to `enqueue` and `dequeue`.
+ * @throws CheckError if pairs are ambiguous and the interpretation affects the verdict.
  */
 export function readValues(history: History, independent?: boolean, ownNames = false): Reading {
   const shape = readShape(withPlainNames(history), independent);
@@ -36,8 +43,8 @@ function readShape(history: History, independent: boolean | undefined): Shape {
   const shape = transactionShape(history);
   if (shape !== undefined) {
     const read = namedTransactions(history, shape);
-    const first = `#0 carries ${short(history.operation(0).input)}`;
-    const evidence = read === history ? [] : [`Transactions, because ${first}.`];
+    const first = `the value of #0 is ${short(history.operation(0).input)}`;
+    const evidence = read === history ? [] : [`Interpreted as transactions, because ${first}.`];
     return { history: read, transactions: true, evidence };
   }
   const plain = { history, transactions: false, evidence: [] };
@@ -58,12 +65,12 @@ function readShape(history: History, independent: boolean | undefined): Shape {
 
 function pairsText(history: History, index: number): string {
   const { f, input } = history.operation(index);
-  return `Independent keys, because #${index} is a ${f} of ${short(input)}: the first half names the key.`;
+  return `Interpreted as independent keys, because #${index} is a ${f} of ${short(input)}, whose first element is the key.`;
 }
 
 function mapsText(history: History, index: number): string {
   const { f, input } = history.operation(index);
-  return `Independent keys, because every value names its own: #${index} is a ${f} of ${short(input)}.`;
+  return `Interpreted as independent keys, because every value contains its key: #${index} is a ${f} of ${short(input)}.`;
 }
 
 const MOST_SHOWN = 60;

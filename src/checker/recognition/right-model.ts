@@ -3,7 +3,10 @@ import { CheckError } from '../check-error.ts';
 import type { Model } from '../models/model.ts';
 import { chooseModel } from './choose-model.ts';
 
-/** @throws CheckError when the operations are transactions and the model knows only single operations. */
+/**
+ * Throws a CheckError if the model does not support transactions. Call it for transactional
+ * histories.
+ */
 export function refuseTransactions(
   history: History,
   model: Pick<Model, 'name' | 'functions'>,
@@ -11,13 +14,16 @@ export function refuseTransactions(
   if (model.functions.includes('txn')) return;
   throw new CheckError(
     { file: history.columns.file },
-    `the model "${model.name}" knows only single operations, and these are transactions`,
-    'a model of transactions',
-    'Judge them with --model transactions, or name no model.',
+    `the model "${model.name}" supports only single operations, but the history contains transactions`,
+    'a transactional model',
+    'Use --model transactions, or omit --model.',
   );
 }
 
-/** Lets a refusal of a model that was asked for by name say which one the operations look like. */
+/**
+ * Runs a check with a user-chosen model. If that throws a CheckError, the error suggests the
+ * detected model instead.
+ */
 export function namingTheRightModel<T>(history: History, asked: string, judge: () => T): T {
   try {
     return judge();
@@ -30,7 +36,7 @@ export function namingTheRightModel<T>(history: History, asked: string, judge: (
       { file, line, column },
       problem,
       expected,
-      `This looks like ${choice.model}, because ${choice.because}: say --model ${choice.model}, or name no model.`,
+      `This history looks like ${choice.model}, because ${choice.because}. Use --model ${choice.model}, or omit --model.`,
     );
   }
 }

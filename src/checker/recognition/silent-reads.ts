@@ -5,21 +5,24 @@ import type { Reading } from './read-values.ts';
 
 const WRITES: readonly string[] = ['write', 'put', 'w', 'set'];
 
-/** What a verdict depends on besides the operations; `history` is the reading in the dialect that it is judged in. */
+/**
+ * Lists the assumptions that the verdict depends on. `history` must already have the dialect in
+ * which it is checked.
+ */
 export function takenForGranted(reading: Reading, history: History): string[] {
   const silent = silentRead(history);
   if (silent === undefined) return [...reading.taken];
   const { write, read } = silent;
   return [
     ...reading.taken,
-    `#${read} answered nil after #${write} had written: that tells nothing here, as in Jepsen's own checker. ` +
-      'If it saw that nothing was there, say --nil-read value (nilRead: "value").',
+    `#${read} returned nil after #${write} had written a value. Reads of nil are ignored, as in Jepsen's checker. ` +
+      'If nil means that the value was missing, pass --nil-read value (nilRead: "value").',
   ];
 }
 
 /**
- * The first read of nil that began after a value had been written, where such reads are passed over. Before any write, and in
- * histories that write nil or delete, nil is what one expects.
+ * Finds the first ignored read of nil that started after a write had completed. Nil is not
+ * suspicious before the first write, or in a history that writes nil or deletes.
  */
 function silentRead({
   columns,
@@ -29,7 +32,7 @@ function silentRead({
   if (dialect.nilRead !== 'unknown') return undefined;
   const kinds = columns.functions.map((f) => (READS.includes(f) ? 1 : WRITES.includes(f) ? 2 : 0));
   if (!columns.functions.every((f, index) => kinds[index] !== 0 || f === 'cas')) return undefined;
-  /** By key: the write that ended first. */
+  /** For each key, the write that completed first. */
   const written = new Map<number, number>();
   for (let index = 0; index < length; index++) {
     if (kinds[columns.f[index]!] !== 2) continue;

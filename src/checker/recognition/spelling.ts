@@ -3,10 +3,12 @@ import { exactNumber } from '../../history/formats/exact-number.ts';
 import { History } from '../../history/history.ts';
 import { ABSENT, NULL_VALUE, type ValueTable } from '../../history/value-table.ts';
 
-/** Operations that answer with what others put there; a length or a fencing token is a number of its own. */
+/**
+ * Operations that return previously written values. Lengths and fencing tokens are not among them.
+ */
 const ANSWERING: readonly string[] = ['read', 'get', 'r', 'txn', 'dequeue', 'pop', 'peek', 'drain'];
 
-/** `Write` and `READ` as the models know them. */
+/** Converts capitalized operation names such as `Write` and `READ` to lower case. */
 export function withPlainNames(history: History): History {
   const { columns, dialect } = history;
   if (!columns.functions.some((f) => CAPITAL.test(f))) return history;
@@ -19,8 +21,9 @@ const CAPITAL = /^[A-Z]/;
 type Spelling = 'number' | 'text';
 
 /**
- * Stores that keep text answer "1" where the client wrote 1, and some recorders write it down like that. Where everything
- * written is spelled one way, so are the answers made; `taken` says so.
+ * Converts results to the type of the written values, if those are all numbers or all numeric
+ * strings. A store of strings returns "1" where the client wrote 1, and some recorders keep that.
+ * `assumption` describes the conversion.
  */
 export function withOneSpelling(history: History): { history: History; taken?: string } {
   const { columns, values, dialect } = history;
@@ -51,18 +54,21 @@ export function withOneSpelling(history: History): { history: History; taken?: s
     }
     return made;
   };
-  // Most histories stay as they are: nothing is copied for them.
+  // Most histories need no conversion, so avoid copying them.
   if (!columns.output.some((code, index) => ofAnswer(code, index) !== code)) return { history };
   const output = columns.output.map(ofAnswer);
   const example = canonicalJson(others[0]);
   const taken =
     written === 'number'
-      ? `Numbers were written, and answers are text (${example}): taken as the same numbers.`
-      : `Text was written, and answers are numbers (${example}): taken as the same text.`;
+      ? `The writes are numbers but the results are strings (${example}), so the results were converted to numbers.`
+      : `The writes are strings but the results are numbers (${example}), so the results were converted to strings.`;
   return { history: new History({ ...columns, output }, dialect), taken };
 }
 
-/** How all that was written is spelled; `undefined` when it differs, or is more than numbers. */
+/**
+ * Returns whether all written values are numbers or numeric strings. Returns undefined if they are
+ * mixed or not numeric.
+ */
 function spellingOfWrites({ columns, values }: History): Spelling | undefined {
   const seen = new Set<number>();
   let found: Spelling | undefined;
@@ -88,7 +94,9 @@ function spellingOfWrites({ columns, values }: History): Spelling | undefined {
 
 const isIntegerOrNull = (code: number): boolean => (code & 1) === 0 || code === NULL_VALUE;
 
-/** Whether the codes of a transaction show that it writes and reads no text; most do, and need not be unpacked. */
+/**
+ * Whether a packed transaction has only integer and null values. Most do, and need not be unpacked.
+ */
 function hasOnlyIntegers(values: ValueTable, code: number): boolean {
   const id = values.packedNumber(code);
   return id !== undefined && values.transactions.everyValue(id, isIntegerOrNull);

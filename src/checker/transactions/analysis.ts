@@ -11,14 +11,15 @@ export type TransactionAnalysis =
       readonly kind: 'list-append' | 'rw-register';
       readonly all: readonly Transaction[];
       readonly dependencies: Dependencies;
-      /** Speaks of the transactions that dependencies speak of. */
+      /** Formats the transactions of `dependencies`, using the same indices as its edges. */
       readonly words: TransactionWords;
     }
   | { readonly kind: 'not judged'; readonly reason: string };
 
 /**
- * Reads a history as transactions and recovers what depends on what, or says why that cannot be done.
- * @throws HistoryError when a transaction's value has another shape.
+ * Parses a history as transactions and infers their dependencies, or returns the reason why that is
+ * impossible.
+ * @throws HistoryError if a transaction has the wrong shape.
  */
 export function analyseTransactions(history: History): TransactionAnalysis {
   const reading = transactionsOf(history);
@@ -26,7 +27,9 @@ export function analyseTransactions(history: History): TransactionAnalysis {
   return analyse(history, reading.kind, reading.transactions);
 }
 
-/** The same for some of a history's transactions; `surroundings` stand for the others. */
+/**
+ * Infers the dependencies among some transactions of a history. `context` represents the others.
+ */
 export function analyse(
   history: History,
   kind: 'list-append' | 'rw-register',
@@ -45,8 +48,8 @@ export function analyse(
       kind: 'not judged',
       reason:
         `${words.value(collected.element)} was appended to ${words.key(collected.key)} twice ` +
-        `(${words.name(a)}, ${words.name(b)}), so the order of versions cannot be recovered; ` +
-        'append every element to a key once',
+        `(${words.name(a)}, ${words.name(b)}), so the version order cannot be inferred; ` +
+        'append each element to a key only once',
     };
   }
   const initial = history.values.intern(history.dialect.initial);
@@ -60,7 +63,7 @@ export function analyse(
       (b === undefined
         ? `${written} (${words.name(a)}) although it is the initial value`
         : `${written} twice (${words.name(b)}, ${words.name(a)})`) +
-      ', so reads do not name their writer; write every value to a key once, and never the initial one',
+      ', so the writer of a read is ambiguous; write each value to a key only once, and never write the initial value',
   };
 }
 

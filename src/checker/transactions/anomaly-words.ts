@@ -5,8 +5,8 @@ import type { Dependency, DependencyType } from './dependency.ts';
 import type { TransactionWords } from './transaction-words.ts';
 
 /**
- * A cycle as an anomaly: a sentence and, edge by edge, the reasons. `isRead` tells whether any read shows an element of a
- * list.
+ * Describes a dependency cycle as an anomaly, with one reason per edge. `isRead` reports whether
+ * any read returned a given list element.
  */
 export function anomalyOf(
   cycle: Cycle,
@@ -29,7 +29,10 @@ export function anomalyOf(
   };
 }
 
-/** A cycle that some reads close because they saw only part of what a transaction wrote. */
+/**
+ * Describes a cycle that arises because a transaction saw only some of another transaction's
+ * writes.
+ */
 export function fracturedRead(
   { name, edges }: Cycle,
   words: TransactionWords,
@@ -44,7 +47,7 @@ export function fracturedRead(
     operations: operationsOf(edges, words),
     ...tell(
       {
-        ...fact`Fractured read: ${reader} read ${words.key(seen!.key)} = ${words.value(seen!.value)} of ${writer} together with ${words.key(key)} = ${words.value(later)} of ${words.name(to)}, but neither order of these writers shows both${name === 'G0' && edges.length === 2 ? '' : ', given what others read'}.`,
+        ...fact`Fractured read: ${reader} read ${words.key(seen!.key)} = ${words.value(seen!.value)} from ${writer} and ${words.key(key)} = ${words.value(later)} from ${words.name(to)}, but neither order of these writers produces both values${name === 'G0' && edges.length === 2 ? '' : ', given what other transactions read'}.`,
         kind: 'fractured-read',
       },
       reasonsOf(edges, words, lists),
@@ -54,7 +57,7 @@ export function fracturedRead(
 
 const isMiss = (edge: Dependency): boolean => edge.type === 'rw';
 
-/** Everyone that the reasons speak of. */
+/** Returns the indices of all operations that the reasons for these edges mention. */
 function operationsOf(edges: readonly Dependency[], words: TransactionWords): number[] {
   const named = new Set<number>();
   const note = ({ from, to, seen, because }: Dependency): void => {
@@ -66,7 +69,7 @@ function operationsOf(edges: readonly Dependency[], words: TransactionWords): nu
   return [...named].sort((a, b) => a - b);
 }
 
-/** Why each transaction comes before the next, every reason once. */
+/** Explains each edge of a cycle, without repeating a reason. */
 function reasonsOf(edges: readonly Dependency[], words: TransactionWords, lists: boolean): Fact[] {
   const all = edges.flatMap((edge) => reasons(edge, words, lists));
   const distinct = new Map(all.map((reason) => [factText(reason), reason]));
@@ -75,7 +78,10 @@ function reasonsOf(edges: readonly Dependency[], words: TransactionWords, lists:
 
 function circle(edges: readonly Dependency[], words: TransactionWords): Fact {
   const ids = [...edges.map((edge) => edge.from), edges[0]!.from];
-  return because('circle', fact`A circle: ${ids.map((id) => words.name(id)).join(' before ')}.`);
+  return because(
+    'circle',
+    fact`This is a cycle: ${ids.map((id) => words.name(id)).join(' before ')}.`,
+  );
 }
 
 function reasons(edge: Dependency, words: TransactionWords, lists: boolean): Fact[] {
@@ -87,7 +93,7 @@ function reasons(edge: Dependency, words: TransactionWords, lists: boolean): Fac
     ...edge.because.flatMap((inner) => reasons(inner, words, lists)),
     because(
       kind,
-      fact`${line} The versions have this order because ${words.name(first!.from)} comes before ${words.name(edge.because.at(-1)!.to)} anyway.`,
+      fact`${line} This version order is forced, because ${words.name(first!.from)} must come before ${words.name(edge.because.at(-1)!.to)}.`,
     ),
   ];
 }
@@ -109,25 +115,26 @@ function sentence({ name, aliases, edges }: Cycle, words: TransactionWords, list
   const missed = edges.find(isMiss);
   if (missed !== undefined && aliases.includes('stale-read')) {
     const ended = name.endsWith('-process')
-      ? 'the same process had done that before'
-      : `${words.name(missed.to)} had ended before ${words.name(missed.from)} began`;
-    const never = aliases.includes('lost-append') ? ', and no read ever shows it' : '';
+      ? 'the same process had done so earlier'
+      : `${words.name(missed.to)} had completed before ${words.name(missed.from)} started`;
+    const never = aliases.includes('lost-append') ? ', and no read ever returned that element' : '';
     return fact`${label}: ${words.missed(missed, lists)}, although ${ended}${never}.`;
   }
   const early = edges.find((edge) => edge.type === 'wr');
   if (early !== undefined && aliases.includes('future-read')) {
     const [reader, writer] = [words.name(early.to), words.name(early.from)];
     const began = name.endsWith('-process')
-      ? `the same process did that only after ${reader}`
-      : `${writer} began only after ${reader} had ended`;
+      ? `the same process did so only after ${reader}`
+      : `${writer} started only after ${reader} had completed`;
     return fact`${label}: ${words.read(early, lists)}, although ${began}.`;
   }
   if (name.startsWith('G-single') && missed !== undefined)
-    return fact`${label}: ${words.missed(missed, lists)}, although it comes after ${words.name(missed.to)}.`;
-  if (name.startsWith('G0')) return fact`${label}: ${all} overwrote each other in a circle.`;
+    return fact`${label}: ${words.missed(missed, lists)}, although another dependency orders it after ${words.name(missed.to)}.`;
+  if (name.startsWith('G0'))
+    return fact`${label}: ${all} overwrote each other's writes in a cycle.`;
   if (name.startsWith('G1c'))
-    return fact`${label}: ${all} each depend on what another of them wrote.`;
-  return fact`${label}: ${all} would each have to come before the next and the last before the first.`;
+    return fact`${label}: ${all} depend on each other's writes in a cycle.`;
+  return fact`${label}: the dependencies between ${all} form a cycle.`;
 }
 
 function title(name: string, aliases: readonly AnomalyAlias[]): string {
@@ -142,12 +149,12 @@ function title(name: string, aliases: readonly AnomalyAlias[]): string {
   if (aliases.includes('long-fork')) return `Long fork (${name})`;
   if (aliases.includes('lost-append')) return `Lost append (${name})`;
   if (aliases.includes('stale-read')) return `Stale read (${name})`;
-  if (aliases.includes('future-read')) return `Read of the future (${name})`;
+  if (aliases.includes('future-read')) return `Future read (${name})`;
   const plain = name.replace(/-(process|realtime)$/, '');
   const suffix = name.endsWith('-realtime')
-    ? ' against real time'
+    ? ' with real-time order'
     : name.endsWith('-process')
-      ? ' against process order'
+      ? ' with process order'
       : '';
   return `${names[plain] ?? plain}${suffix} (${name})`;
 }
@@ -155,7 +162,7 @@ function title(name: string, aliases: readonly AnomalyAlias[]): string {
 const DIRECT_TITLES: Readonly<Record<string, string>> = {
   G1a: 'Dirty read (G1a)',
   G1b: 'Intermediate read (G1b)',
-  G1c: 'Read of its own future (G1c)',
+  G1c: 'Read of its own later write (G1c)',
   internal: 'Internal inconsistency (internal)',
   'lost-update': 'Lost update',
   'fractured-read': 'Fractured read',
@@ -165,7 +172,7 @@ const DIRECT_TITLES: Readonly<Record<string, string>> = {
   'garbage-read': 'Read of a value that was never written (garbage-read)',
 };
 
-/** An anomaly that is no cycle, with its title. */
+/** Prefixes the text of a non-cycle anomaly with its title. */
 export function titled(direct: Anomaly): Anomaly {
   const { name, anomaly, reasons: why } = direct;
   const sentence = fact`${DIRECT_TITLES[name] ?? name}: ${anomaly}.`;

@@ -1,6 +1,6 @@
 import type { Anomaly as StatedAnomaly, Fact } from '../verdict/fact.ts';
 
-/** Anomalies that are no cycles. */
+/** Anomalies that are detected directly, without a search for dependency cycles. */
 export type DirectAnomaly =
   | 'G1a'
   | 'G1b'
@@ -15,17 +15,23 @@ export type DirectAnomaly =
 
 type CycleShape = 'G0' | 'G1c' | 'G-single' | 'G-nonadjacent' | 'G2-item';
 
-/** Names after Adya (1999) and Elle (Kingsbury and Alvaro, VLDB 2020); the cyclic ones also with -process or -realtime. */
+/**
+ * Anomaly names from Adya (1999) and Elle (Kingsbury and Alvaro, VLDB 2020). A cycle that needs
+ * process or real-time edges has the suffix `-process` or `-realtime`.
+ */
 export type AnomalyName = DirectAnomaly | CycleShape | `${CycleShape}-${'process' | 'realtime'}`;
 
-/** Well-known names of special cases: found by `toHaveAnomaly` beside the formal name. */
+/** Common names for special cases. `toHaveAnomaly` accepts them as well as the formal names. */
 export type AnomalyAlias =
   | 'write-skew'
   | 'long-fork'
   | 'read-skew'
   | 'dirty-read'
   | 'circular-information-flow'
-  /** Of its own later write, or of a transaction that began only after the reader had ended. */
+  /**
+   * A read of the transaction's own later write, or of a transaction that started after the reader
+   * completed.
+   */
   | 'future-read'
   | 'stale-read'
   | 'lost-append';
@@ -33,29 +39,31 @@ export type AnomalyAlias =
 export interface Anomaly {
   readonly name: AnomalyName;
   readonly aliases: readonly AnomalyAlias[];
-  /** Operations of the history that show it. */
+  /** Indices of the operations involved. */
   readonly operations: readonly number[];
   readonly sentence: string;
   readonly because: readonly string[];
-  /** Both as data; the kind is the best known of the names. */
+  /** The summary as structured data. Its `kind` is the most common name of the anomaly. */
   readonly anomaly: StatedAnomaly;
   readonly reasons: readonly Fact[];
 }
 
-/** Why each anomaly that is no cycle is one: the rule that it breaks. */
+/** The rule that each non-cycle anomaly violates. */
 export const BROKEN_RULE: Readonly<Record<DirectAnomaly, string>> = {
-  G1a: 'An aborted transaction has no effect, so nobody may read what it wrote.',
-  G1b: 'Others may read only what a transaction leaves behind, not what it overwrote itself.',
-  G1c: 'A read returns what was written before it, never what the transaction itself writes later.',
-  internal: 'Within a transaction a read returns what that transaction last read or wrote there.',
+  G1a: 'An aborted transaction has no effect, so no transaction may read its writes.',
+  G1b: "Other transactions may read only a transaction's final write to a key, not an intermediate one.",
+  G1c: 'A read cannot return a value that its own transaction writes later.',
+  internal:
+    'Within a transaction, a read must return what that transaction last read from or wrote to the key.',
   'lost-update':
-    'Only one of two updates can come next after the version both had read; the other would have had to read that one.',
-  'fractured-read': 'Whoever sees one write of a transaction sees all of them.',
-  'dirty-update': 'A version that contains an aborted write keeps what never happened.',
-  'duplicate-elements': 'An element is appended once, so a list holds it once.',
+    'Only one update can directly follow a version. The other transaction should have read that update.',
+  'fractured-read':
+    'A transaction that sees one write of another transaction must see all of them.',
+  'dirty-update': 'A committed version must not include the write of an aborted transaction.',
+  'duplicate-elements': 'Each element is appended once, so it can occur only once in the list.',
   'incompatible-order':
-    'Appends only add to the end, in the order of the transaction: of two reads of a list, one is the beginning of the other.',
+    'Appends add to the end of a list in program order, so of any two reads of the list, one must be a prefix of the other.',
   'garbage-read':
-    'A value is the initial one or was written by someone. If it was there before the first operation, name it with ' +
+    'A read must return the initial value or a written value. If the value existed before the first operation, pass it with ' +
     '--initial (initial in the library).',
 };

@@ -1,10 +1,20 @@
+// Overview: Checks transactional isolation levels with the method of Elle (Kingsbury and Alvaro
+// 2020) and the anomalies of Adya (1999). list-append.ts and rw-register.ts infer ww, wr and rw
+// dependencies from the values, and isolation.ts and cycles.ts search that graph for forbidden
+// cycles. Where the version order is not known, order-search.ts decides it with a CDCL solver, so
+// verdicts are exact within the budget. transaction-core.ts shrinks a violation to a few
+// transactions.
+
 import type { History } from '../../history/history.ts';
 import { TransactionVerdicts } from '../consistency/lattice/transaction-verdicts.ts';
 import { analyseTransactions } from './analysis.ts';
 import { findUntested } from '../verdict/untested.ts';
 import type { Verdict } from '../verdict/verdict.ts';
 
-/** Whether transactions are serializable, in the form that every `check` answers; `checkAll` judges the other levels. */
+/**
+ * Checks serializability and returns the result as a `Verdict`. Use `checkAll()` for the other
+ * isolation levels.
+ */
 export function checkTransactions(history: History, work?: number): Verdict {
   const analysis = analyseTransactions(history);
   const blank = {
@@ -18,7 +28,7 @@ export function checkTransactions(history: History, work?: number): Verdict {
     zone: undefined,
   };
   if (analysis.kind === 'not judged') {
-    const summary = `serializable was not judged: ${analysis.reason}.`;
+    const summary = `serializable not checked: ${analysis.reason}.`;
     return {
       ...blank,
       verdict: 'inconclusive',

@@ -8,7 +8,7 @@ import { searchOrder } from './order-search.ts';
 import { topologicalOrder } from './topological-order.ts';
 import { VersionRules } from './version-rules.ts';
 
-/** Isolation levels, weakest first; each line of `strongerThan` in the lattice says what implies what. */
+/** The isolation levels, weakest first. `IMPLICATIONS` lists which level implies which. */
 export type IsolationLevel =
   | 'read-uncommitted'
   | 'read-committed'
@@ -39,15 +39,15 @@ export type IsolationOutcome =
   | {
       readonly verdict: 'violated';
       readonly procedure: string;
-      /** Operations that cannot all have happened as recorded, not necessarily few. */
+      /** The operations of a counterexample, which has not been minimized. */
       readonly operations: readonly number[];
     }
   | { readonly verdict: 'inconclusive'; readonly procedure: string; readonly reason: string };
 
-/** Edges and versions that the search for an order looks at before it gives up. */
+/** The default number of edges and versions that the version-order search may visit. */
 export const DEFAULT_ORDER_WORK = 400_000_000;
 
-/** What a level would be with one event per transaction. */
+/** Maps each snapshot isolation level to the serializable level that implies it. */
 const SERIAL: Partial<Record<IsolationLevel, IsolationLevel>> = {
   'snapshot-isolation': 'serializable',
   'strong-session-snapshot-isolation': 'strong-session-serializable',
@@ -68,29 +68,32 @@ const NOT_COMMITTED: readonly AnomalyName[] = [
 ];
 const NOT_ATOMIC: readonly AnomalyName[] = [...NOT_COMMITTED, 'internal', 'fractured-read'];
 
-/** Whether an anomaly that is no cycle rules a level out. */
+/** Whether an isolation level forbids a non-cycle anomaly. */
 export function rulesOut(name: AnomalyName, level: IsolationLevel): boolean {
   if (level === 'read-uncommitted') return NO_VERSION_ORDER.includes(name);
   if (level === 'read-committed') return NOT_COMMITTED.includes(name);
   return NOT_ATOMIC.includes(name) || (name === 'lost-update' && level !== 'read-atomic');
 }
 
-/** What a level asks of the order of transactions beyond reads and writes. */
+/** Returns the order that a level requires in addition to the data dependencies, if any. */
 export function orderOf(level: IsolationLevel): 'process' | 'realtime' | undefined {
   if (level === 'strict-serializable' || level === 'strong-snapshot-isolation') return 'realtime';
   return level.startsWith('strong-session') ? 'process' : undefined;
 }
 
 /**
- * Judges the dependencies of one history under isolation levels; what levels share is computed once. Read uncommitted wants
- * those of `committedAlone`.
+ * Checks the dependency graph of one history against isolation levels, and caches the work that
+ * levels share. For read uncommitted, pass the dependencies of `keepCommitted()`.
  */
 export class IsolationJudge {
   readonly #dependencies: Dependencies;
   readonly #work: number;
   #cycles: readonly Cycle[] | undefined;
   readonly #searched = new Map<IsolationLevel, IsolationOutcome>();
-  /** By level, the order of transactions that a search ended with: most of it is right, whatever came out. */
+  /**
+   * The transaction order at which each level's search ended. Even after a failure, it is a good
+   * first guess for another level.
+   */
   readonly #orders = new Map<IsolationLevel, Int32Array>();
 
   constructor(dependencies: Dependencies, work = DEFAULT_ORDER_WORK) {
@@ -98,7 +101,7 @@ export class IsolationJudge {
     this.#work = work;
   }
 
-  /** A short example of every kind of cycle among the known dependencies. */
+  /** One short example of each kind of cycle in the known dependencies. */
   get cycles(): readonly Cycle[] {
     this.#cycles ??= findCycles(this.#dependencies);
     return this.#cycles;
@@ -113,22 +116,30 @@ export class IsolationJudge {
         undefined,
       );
     if (direct !== undefined)
-      return { verdict: 'violated', procedure: 'direct anomaly', operations: direct };
+      return {
+        verdict: 'violated',
+        procedure: 'a scan for non-cycle anomalies',
+        operations: direct,
+      };
     if (level === 'read-uncommitted') return this.#acyclic(['ww']);
     if (level === 'read-committed') return this.#acyclic(['ww', 'wr']);
     if (level === 'read-atomic') return this.#acyclic(['ww', 'wr'], this.#dependencies.atomicEdges);
-    // Without predicates, the two forbid the same.
+    // Without predicate reads, repeatable read and serializability forbid the same anomalies.
     if (level === 'repeatable-read') return this.#search('serializable', this.#work);
     const stronger = SERIAL[level];
     if (stronger !== undefined) {
-      // Most stores do more than they promise, and one event per transaction is soon put in order.
+      // Try serializability first with a small budget: it is cheaper to check, and many stores are
+      // stronger than they claim.
       const serial = this.#search(stronger, this.#work / 10);
       if (serial.verdict === 'holds') return serial;
     }
     return this.#search(level, this.#work);
   }
 
-  /** Levels that only forbid cycles of writes and reads: one more kind of edge may be forced by atomicity. */
+  /**
+   * Checks a level that only forbids cycles of the given edge types. `more` adds the edges that
+   * atomic visibility forces.
+   */
   #acyclic(types: readonly DependencyType[], more: readonly Dependency[] = []): IsolationOutcome {
     const { transactions, joints, edges } = this.#dependencies;
     const known = [...edges.filter(({ type }) => types.includes(type)), ...more];
@@ -141,8 +152,9 @@ export class IsolationJudge {
   }
 
   /**
-   * Serializable: one event per transaction. Snapshot isolation: a start and a commit per transaction; what it depends on
-   * committed before it started, and it started before what it missed committed (Cerone and Gotsman, JACM 2018).
+   * Searches for an order of events. Serializability has one event per transaction. Snapshot
+   * isolation has a start and a commit: a transaction starts after its ww and wr predecessors
+   * commit, and before its rw successors commit (Cerone and Gotsman, JACM 2018).
    */
   #search(level: IsolationLevel, work: number): IsolationOutcome {
     const known = this.#searched.get(level);
@@ -165,7 +177,8 @@ export class IsolationJudge {
     const preference = new Float64Array(graph.nodes).fill(-1);
     const serial = this.#orders.get(SERIAL[level] ?? level);
     for (const [id, { invoke, complete }] of transactions.entries()) {
-      // One after the other, in the middle: also a store with snapshots lets most transactions see the latest versions.
+      // Start from a serial order by interval midpoints. Even under snapshot isolation, most
+      // transactions see the latest versions.
       const happened = complete === NEVER ? invoke : (invoke + complete) / 2;
       preference[nodes.start(id)] = serial?.[id] ?? happened;
       preference[nodes.commit(id)] = serial?.[id] ?? happened;
@@ -178,23 +191,23 @@ export class IsolationJudge {
         return {
           verdict: 'holds',
           procedure:
-            result.decisions === 0 ? 'an order as it happened' : 'search over orders of versions',
+            result.decisions === 0 ? 'verifying the recorded order' : 'search over version orders',
         };
       case 'contradiction':
-        return this.#violated('search over orders of versions', result.nodes.map(nodes.owner));
+        return this.#violated('search over version orders', result.nodes.map(nodes.owner));
       case 'budget':
         return {
           verdict: 'inconclusive',
-          procedure: 'search over orders of versions',
+          procedure: 'search over version orders',
           reason:
-            `the order of versions of ${rules.size} keys is open, and no order was found, nor a contradiction, within ` +
-            `${work} steps. Raise them with --budget (transactionWork in the library), or let transactions read a ` +
-            'key before they write it: then the data tell the order.',
+            `the version order of ${rules.size} keys is unknown, and the search did not finish within ` +
+            `${work} steps. Raise --budget (transactionWork in the library), or make transactions read each ` +
+            'key before they write it, which reveals the version order.',
         };
     }
   }
 
-  /** `ids`: transactions, and nodes that are none. */
+  /** `ids` may include auxiliary graph nodes, which are filtered out. */
   #violated(procedure: string, ids: readonly number[]): IsolationOutcome {
     const { transactions } = this.#dependencies;
     const own = new Set(ids.filter((id) => id >= 0 && id < transactions.length));
@@ -203,7 +216,10 @@ export class IsolationJudge {
   }
 }
 
-/** Some short cycle: the shortest through one node of the smallest component that has any. */
+/**
+ * Finds a short cycle: the shortest one through a node of the smallest non-trivial strongly
+ * connected component.
+ */
 function shortCycle(
   graph: Digraph,
 ): { readonly nodes: readonly number[]; readonly edges: readonly number[] } | undefined {

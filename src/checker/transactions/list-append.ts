@@ -6,21 +6,22 @@ import type { ListKey, ListRead } from './list-reads.ts';
 import type { Transaction } from './transaction.ts';
 import type { TransactionWords } from './transaction-words.ts';
 
-/** What a part of a history is judged with. */
+/** Information about the rest of a history, for analysing a subset of its transactions. */
 export interface Surroundings {
-  /** Whether a transaction that is not among those given wrote the value. */
+  /** Whether a transaction outside the subset wrote the value. */
   readonly writtenElsewhere: (key: number, value: number) => boolean;
-  /** See `Findings`. */
+  /** Overrides `DIRECT_EDGES`, the threshold above which rw edges go through an auxiliary node. */
   readonly directEdges?: number;
-  /** What every list held before the first operation. */
+  /** The contents of every list before the first operation. */
   readonly initialList?: readonly number[];
 }
 
 export const WHOLE_HISTORY: Surroundings = { writtenElsewhere: () => false };
 
 /**
- * What a list-append history tells about the order of transactions. Lists carry their own past, so the order of versions
- * of a key is the longest list that was read; appends that nobody read come after it, in an order left open.
+ * Infers the dependencies of a list-append history. A list contains its own history, so the longest
+ * read of a key gives its version order. Appends that were never read come after it, in an unknown
+ * order.
  */
 export function analyseLists(
   all: readonly Transaction[],
@@ -36,7 +37,7 @@ export function analyseLists(
   return analyser.result();
 }
 
-/** The order of versions of one key. */
+/** The version order of one key. */
 export interface ListOrder {
   readonly key: ListKey;
   readonly elements: readonly number[];
@@ -56,7 +57,7 @@ class ListAnalyser {
   readonly #elsewhere: Surroundings['writtenElsewhere'];
   readonly #initial: readonly number[];
   readonly #observed = new Set<number>();
-  /** Per transaction: its index in the result, or -1 if it took no part. */
+  /** Each transaction's index in the dependency graph, or -1 if it is not in the graph. */
   readonly #id: Int32Array;
   readonly #transactions: Transaction[] = [];
   readonly #found: Findings;
@@ -82,7 +83,10 @@ class ListAnalyser {
     };
   }
 
-  /** Decides who took part: the committed, and those of unknown outcome of which an element was read. */
+  /**
+   * Selects the transactions of the graph: the committed ones, and any other one whose append was
+   * read.
+   */
   choose(): void {
     for (const [index, transaction] of this.#all.entries()) {
       if (transaction.outcome !== 'committed' && !this.#observed.has(index)) continue;
@@ -92,7 +96,10 @@ class ListAnalyser {
     this.#found.takingPart = this.#transactions.length;
   }
 
-  /** The longest list read of a key; reports lists and elements that do not fit it. */
+  /**
+   * Derives a key's version order from its longest read, and reports reads and elements that
+   * contradict it.
+   */
   order(key: ListKey): ListOrder {
     let longest: ListRead | undefined;
     for (const read of key.reads)
@@ -109,18 +116,21 @@ class ListAnalyser {
         'duplicate-elements',
         [order.reader],
         (r) =>
-          `${r} read ${this.#words.key(key.key)} with ${this.#words.value(repeated)} in it twice: ${this.#words.list(elements)}`,
+          `${r} read ${this.#words.key(key.key)} with a duplicate ${this.#words.value(repeated)}: ${this.#words.list(elements)}`,
       );
     const dirty = new Set<number>();
     if (longest !== undefined) this.#checkElements(longest, key, dirty);
     for (const read of key.reads)
-      // The elements of a list that fits were looked at with the longest one.
+      // If the list is a prefix of the longest one, its elements have already been checked.
       if (!this.#checkRead(read, order)) this.#checkElements(read, key, dirty);
     this.#checkOwnOrder(order);
     return order;
   }
 
-  /** False if the list does not fit the order. */
+  /**
+   * Reports the anomalies of one read. Returns false if its list is not a prefix of the version
+   * order.
+   */
   #checkRead(read: ListRead, order: ListOrder): boolean {
     const { key, list, transaction, future } = read;
     if (future !== undefined)
@@ -128,7 +138,7 @@ class ListAnalyser {
         'G1c',
         [transaction],
         (t) =>
-          `${t} read ${this.#words.key(key)} with ${this.#words.value(future)} in it, which the same transaction appended only afterwards`,
+          `${t} read ${this.#words.key(key)} containing ${this.#words.value(future)}, which the same transaction appended only later`,
         ['future-read', 'circular-information-flow'],
       );
     else if (!read.internal)
@@ -143,7 +153,7 @@ class ListAnalyser {
         'incompatible-order',
         [transaction],
         (t) =>
-          `${t} read ${this.#words.key(key)} as ${this.#words.list(list)}, which does not begin with the initial ${this.#words.list(this.#initial)}`,
+          `${t} read ${this.#words.key(key)} as ${this.#words.list(list)}, which does not start with the initial list ${this.#words.list(this.#initial)}`,
       );
     const fits = isPrefix(list, order.elements);
     if (!fits)
@@ -151,7 +161,7 @@ class ListAnalyser {
         'incompatible-order',
         [transaction, order.reader],
         (a, b) =>
-          `${a} read ${this.#words.key(key)} as ${this.#words.list(list)} and ${b} read it as ${this.#words.list(order.elements)}: no order of appends gives both`,
+          `${a} read ${this.#words.key(key)} as ${this.#words.list(list)} and ${b} read it as ${this.#words.list(order.elements)}, but no order of appends produces both`,
       );
     const top = list[read.base - 1];
     const append = top === undefined ? undefined : order.key.appends.get(top);
@@ -160,12 +170,15 @@ class ListAnalyser {
         'G1b',
         [append.transaction, transaction],
         (a, b) =>
-          `${b} read ${this.#words.key(key)} up to ${this.#words.value(top!)}, an intermediate state of ${a}, which went on appending to it`,
+          `${b} read ${this.#words.key(key)} up to ${this.#words.value(top!)}, an intermediate state of ${a}, which then appended more to it`,
       );
     return fits;
   }
 
-  /** Notes who was observed; reports elements from nowhere and from aborted transactions, once each. */
+  /**
+   * Records whose appends were read, and reports each element that was never appended or whose
+   * transaction aborted.
+   */
   #checkElements(
     { transaction, list }: ListRead,
     { key, appends }: ListKey,
@@ -184,7 +197,7 @@ class ListAnalyser {
         this.#found.report(
           'garbage-read',
           [transaction],
-          (t) => `${t} read ${what}, which nobody appended`,
+          (t) => `${t} read ${what}, which no transaction appended`,
         );
         return;
       }
@@ -207,7 +220,7 @@ class ListAnalyser {
     });
   }
 
-  /** A transaction's appends to one key show in its own order, none missing before one that shows. */
+  /** Checks that each transaction's appends to a key appear in program order and without gaps. */
   #checkOwnOrder({ key, position, reader }: ListOrder): void {
     const last = new Map<number, number>();
     for (const [element, { transaction }] of key.appends) {
@@ -219,7 +232,7 @@ class ListAnalyser {
           'incompatible-order',
           [transaction, reader],
           (t, r) =>
-            `${t} appended to ${this.#words.key(key.key)} before ${this.#words.value(element)} something that ${r} read after it, or not at all`,
+            `${t}'s append to ${this.#words.key(key.key)} before ${this.#words.value(element)} is out of order or missing in the list that ${r} read`,
         );
       last.set(transaction, Math.max(before, at));
     }
@@ -231,7 +244,8 @@ class ListAnalyser {
       const append = key.appends.get(element);
       return append === undefined ? -1 : this.#id[append.transaction]!;
     };
-    // Elements of those who take part: before each place the last one, and from it on the next one.
+    // For each list position, find the previous and the next element whose transaction is in the
+    // graph.
     const owners = elements.map(owner);
     const before = new Int32Array(elements.length + 1).fill(-1);
     const next = new Int32Array(elements.length + 1).fill(-1);
@@ -264,13 +278,15 @@ class ListAnalyser {
     const updates = new Map<number, number>();
     for (const read of key.reads) {
       const reader = this.#id[read.transaction]!;
-      // A list that fits no order proves nothing more.
+      // A list that contradicts the version order has been reported already, so clamping its length
+      // loses nothing.
       const length = Math.min(read.base, elements.length);
       const seen = before[length]!;
       if (seen >= 0)
         this.#found.edge(owners[seen]!, reader, 'wr', key.key, elements[seen]!, elements[seen]!);
       const missed = next[length]!;
-      // If the reader itself appended next, its own version leads to the following ones.
+      // If the reader itself appended the next element, no edge is added: its ww edges already lead
+      // to the later versions.
       if (missed >= 0)
         this.#found.edge(
           reader,
@@ -286,7 +302,10 @@ class ListAnalyser {
     this.#found.missed(ofTop, unread, key.key, elements.at(-1) ?? NOTHING);
   }
 
-  /** `updates`: who read a list of some length and appended to it. */
+  /**
+   * Reports a lost update. `updates` maps a list length to the first transaction that read that
+   * version and appended to it.
+   */
   #findLostUpdate({ transaction, key, list, base }: ListRead, updates: Map<number, number>): void {
     const other = updates.get(base);
     if (other === undefined) updates.set(base, transaction);
@@ -295,11 +314,11 @@ class ListAnalyser {
         'lost-update',
         [other, transaction],
         (a, b) =>
-          `${a} and ${b} both read ${this.#words.key(key)} as ${this.#words.list(list.slice(0, base))} and appended to it: one did not see the other's append`,
+          `${a} and ${b} both read ${this.#words.key(key)} as ${this.#words.list(list.slice(0, base))} and appended to it, so neither saw the other's append`,
       );
   }
 
-  /** A transaction that sees part of what another one did must see all of it. */
+  /** Reports transactions that saw only some of another transaction's appends. */
   findFracturedReads(orders: readonly ListOrder[]): void {
     const fractured = new FracturedLists(this.#all, orders);
     const reads = orders.flatMap(({ key }) => key.reads);
@@ -311,7 +330,7 @@ class ListAnalyser {
         'fractured-read',
         [writer, transaction],
         (a, b) =>
-          `${b} read ${this.#words.value(seen.element)} in ${this.#words.key(seen.key)}, which ${a} appended, but not ${this.#words.value(missed.element)} in ${this.#words.key(missed.key)}, which ${a} appended too`,
+          `${b} read ${this.#words.value(seen.element)} in ${this.#words.key(seen.key)}, which ${a} appended, but not ${this.#words.value(missed.element)} in ${this.#words.key(missed.key)}, which ${a} also appended`,
       );
     }
   }

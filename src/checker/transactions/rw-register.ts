@@ -7,7 +7,7 @@ import type { TransactionWords } from './transaction-words.ts';
 
 interface Write {
   readonly transaction: number;
-  /** Whether it is what the transaction left behind. */
+  /** Whether this is the transaction's final write to the key. */
   readonly last: boolean;
 }
 
@@ -15,29 +15,29 @@ interface RegisterRead {
   readonly transaction: number;
   readonly key: number;
   readonly value: number;
-  /** The first read of the key, before any own write. */
+  /** Whether this is the transaction's first access to the key. */
   readonly first: boolean;
 }
 
 interface Register {
   readonly key: number;
   readonly writes: Map<number, Write>;
-  /** Reads of what others wrote, or of the initial value. */
+  /** External reads: those that returned another transaction's write or the initial value. */
   readonly reads: RegisterRead[];
 }
 
-/** A value that makes the writer of a read ambiguous. */
+/** A value that was written twice, which makes the writer of a read ambiguous. */
 export interface WrittenTwice {
   readonly key: number;
   readonly value: number;
-  /** The second is undefined when the value is the initial one. */
+  /** The two writers. The second is undefined if the value equals the initial value. */
   readonly transactions: readonly [number, number | undefined];
 }
 
 /**
- * What a history of read-write registers tells about the order of transactions. Values are written once per key, so every
- * read names its writer; the order of versions is known where a transaction read a version before it wrote, after the
- * initial version, and otherwise left open.
+ * Infers the dependencies of a read-write register history. Each value is written once per key, so
+ * every read identifies its writer. The version order is only partly known: the initial version
+ * comes first, and a write follows the version that its transaction read.
  */
 export function analyseRegisters(
   all: readonly Transaction[],
@@ -54,7 +54,9 @@ class RegisterAnalyser {
   readonly #initial: number;
   readonly #words: TransactionWords;
   readonly #registers = new Map<number, Register>();
-  /** Per transaction: its index in the result, or -1 if it takes no part; and the way back. */
+  /**
+   * `#id` maps a transaction to its index in the dependency graph, or -1. `#index` is the inverse.
+   */
   readonly #id: Int32Array;
   readonly #index: number[] = [];
   readonly #found: Findings;
@@ -84,7 +86,8 @@ class RegisterAnalyser {
           if (f === 'read') continue;
           const { writes } = this.#register(key);
           const known = writes.get(value);
-          // Aborted writes that were retried under the same value count as the retry.
+          // If an aborted write was retried with the same value, the value is attributed to the
+          // retry.
           if (aborted && (known !== undefined || value === this.#initial)) continue;
           if (value === this.#initial || (known !== undefined && known.transaction !== index))
             return { key, value, transactions: [index, known?.transaction] };
@@ -139,8 +142,8 @@ class RegisterAnalyser {
   }
 
   /**
-   * Every read is held against what the transaction itself last read or wrote there; what it cannot have from itself
-   * comes from another transaction.
+   * Checks each read against the transaction's previous access to the key, and collects the
+   * external reads.
    */
   #collectReads(transaction: Transaction, index: number): void {
     const last = new Map<number, { value: number; written: boolean }>();
@@ -162,7 +165,7 @@ class RegisterAnalyser {
           'G1c',
           [index],
           (t) =>
-            `${t} read ${this.#version(key, seen)}, which the same transaction wrote only afterwards`,
+            `${t} read ${this.#version(key, seen)}, which the same transaction wrote only later`,
           ['future-read', 'circular-information-flow'],
         );
         continue;
@@ -193,7 +196,7 @@ class RegisterAnalyser {
         this.#found.report(
           'garbage-read',
           [transaction],
-          (t) => `${t} read ${this.#version(key, value)}, which nobody wrote`,
+          (t) => `${t} read ${this.#version(key, value)}, which no transaction wrote`,
         );
       else if (this.#all[write.transaction]!.outcome === 'aborted')
         this.#found.report(
@@ -214,7 +217,7 @@ class RegisterAnalyser {
   }
 
   #link({ key, writes, reads }: Register): void {
-    /** What each transaction that takes part left in the register. */
+    /** The final value that each transaction in the graph wrote to this register. */
     const left = new Map<number, number>();
     for (const [value, { transaction, last }] of writes)
       if (last && this.#id[transaction]! >= 0) left.set(this.#id[transaction]!, value);
@@ -229,7 +232,8 @@ class RegisterAnalyser {
       const write = writes.get(value);
       const writer = write === undefined ? -1 : this.#id[write.transaction]!;
       for (const reader of list) this.#found.edge(writer, reader, 'wr', key, value, value);
-      // Every other writer comes after the initial version; who read a version and wrote comes after that version.
+      // Every write follows the initial version, and a read-modify-write follows the version that
+      // it read.
       const updaters = new Map<number, number>();
       for (const reader of list) {
         const later = left.get(reader);
@@ -249,11 +253,14 @@ class RegisterAnalyser {
       'lost-update',
       [this.#index[a]!, this.#index[b]!],
       (first, second) =>
-        `${first} and ${second} both read ${this.#version(key, value)} and both wrote ${this.#words.key(key)}: one overwrote the other's update without seeing it`,
+        `${first} and ${second} both read ${this.#version(key, value)} and both wrote ${this.#words.key(key)}, so one overwrote the other's update without seeing it`,
     );
   }
 
-  /** What a transaction read came from others whole: their writes to other keys it read are not newer than what it read. */
+  /**
+   * Applies atomic visibility: if a transaction read from a writer, its other reads are at least as
+   * new as that writer's writes.
+   */
   #linkAtomically(): void {
     const first = [...this.#registers.values()].flatMap(({ reads }) =>
       reads.filter((read) => read.first),
@@ -269,7 +276,10 @@ class RegisterAnalyser {
     }
   }
 
-  /** `reader` saw one write of `source`, so it saw the others, or newer versions. */
+  /**
+   * Adds the constraints for a `reader` that saw one write of `source`, and so must see its other
+   * writes or newer versions.
+   */
   #seeWhole(
     reader: number,
     values: ReadonlyMap<number, RegisterRead>,
@@ -287,7 +297,7 @@ class RegisterAnalyser {
           'fractured-read',
           [source, reader],
           (a, t) =>
-            `${t} read ${this.#version(seen.key, seen.value)} of ${a}, but ${this.#words.key(key)} still with its initial value although ${a} had written ${this.#version(key, written)} too`,
+            `${t} read ${this.#version(seen.key, seen.value)} from ${a}, but read the initial value of ${this.#words.key(key)}, although ${a} had also written ${this.#version(key, written)}`,
         );
         continue;
       }

@@ -7,7 +7,7 @@ import type { Transaction } from './transaction.ts';
 const MOST_ELEMENTS = 24;
 const SHOWN_AT_END = 8;
 
-/** Puts transactions, values and dependencies into words. */
+/** Formats transactions, values and dependencies for explanations. */
 export class TransactionWords {
   readonly #history: History;
   readonly #all: readonly Transaction[];
@@ -21,13 +21,13 @@ export class TransactionWords {
     return this.#history.values.text(code);
   }
 
-  /** A key as people write it: without quotes. */
+  /** Formats a key. A string key has no quotes. */
   key(code: number): string {
     const key: unknown = this.#history.values.decode(code);
     return typeof key === 'string' ? visible(key) : this.value(code);
   }
 
-  /** A list; of a long one, both ends. */
+  /** Formats a list, omitting the middle of a long one. */
   list(elements: Iterable<number>): string {
     const codes = [...elements];
     const text = (some: readonly number[]): string =>
@@ -36,17 +36,17 @@ export class TransactionWords {
     return `[${text(codes.slice(0, 3))} ... ${text(codes.slice(-SHOWN_AT_END))}] (${codes.length} elements)`;
   }
 
-  /** `#41`: the operation of transaction `index`. */
+  /** Returns the label of a transaction, such as `#41`. */
   name(index: number): string {
     return `#${this.#all[index]!.operation}`;
   }
 
-  /** The operation of transaction `index`. */
+  /** Returns the index in the history of the transaction at `index`. */
   operation(index: number): number {
     return this.#all[index]!.operation;
   }
 
-  /** `#41 (process 3): append x 1, read y → [2]`. */
+  /** Formats a whole transaction: `#41 (process 3): append x 1, read y → [2]`. */
   whole(index: number): string {
     const transaction = this.#all[index]!;
     const process = this.#history.columns.processes[transaction.process]!;
@@ -60,7 +60,9 @@ export class TransactionWords {
     return `${this.name(index)} (process ${process}${outcome[transaction.outcome]}): ${steps.join(', ')}`;
   }
 
-  /** The same for operations of the history, as lines of an explanation. */
+  /**
+   * Formats the transactions with these history indices as the indented lines of an explanation.
+   */
   lines(operations: readonly number[]): string[] {
     const wanted = new Set(operations);
     const found = this.#all.flatMap(({ operation }, index) =>
@@ -69,19 +71,19 @@ export class TransactionWords {
     return found.map((index) => `    ${this.whole(index)}`);
   }
 
-  /** `#5 missed #2's x = 1`: what the reader of an rw edge did not see. */
+  /** Describes an rw edge by the write that its reader missed. */
   missed({ from, to, key, earlier, later }: Dependency, lists: boolean): string {
     const [reader, writer] = [this.name(from), this.name(to)];
     return lists
-      ? `${reader} read ${this.key(key)} without the ${this.value(later)} that ${writer} had appended`
-      : `${reader} read ${this.key(key)} = ${this.#version(earlier)} and missed the ${this.value(later)} of ${writer}`;
+      ? `${reader} read ${this.key(key)} without ${this.value(later)}, which ${writer} had appended`
+      : `${reader} read ${this.key(key)} = ${this.#version(earlier)} and missed the value ${this.value(later)} that ${writer} wrote`;
   }
 
-  /** `#5 read x = 1, which #2 wrote`: what the reader of a wr edge saw. */
+  /** Describes a wr edge by what its reader saw: `#5 read x = 1, which #2 wrote`. */
   read({ from, to, key, later }: Dependency, lists: boolean): string {
     const [writer, reader, value] = [this.name(from), this.name(to), this.value(later)];
     return lists
-      ? `${reader} read ${this.key(key)} with the ${value} that ${writer} appended`
+      ? `${reader} read ${this.key(key)} containing ${value}, which ${writer} appended`
       : `${reader} read ${this.key(key)} = ${value}, which ${writer} wrote`;
   }
 
@@ -91,7 +93,7 @@ export class TransactionWords {
     );
   }
 
-  /** One edge in because-form: why `from` comes before `to`. */
+  /** Explains why the edge orders `from` before `to`. */
   because(edge: Dependency, lists: boolean): Fact {
     const { from, to, type, earlier, later, seen } = edge;
     const [a, b, key] = [this.name(from), this.name(to), this.key(edge.key)];
@@ -99,14 +101,14 @@ export class TransactionWords {
       const reader = this.name(seen.reader);
       return because(
         'seen together',
-        fact`${a} comes before ${b}: ${reader} read ${this.key(seen.key)} = ${this.value(seen.value)} of ${a}, so it saw ${a}'s ${key} = ${this.value(earlier)}, too, and the ${key} = ${this.value(later)} of ${b} that it read is newer (ww)`,
+        fact`${a} comes before ${b}: ${reader} read ${this.key(seen.key)} = ${this.value(seen.value)} from ${a}, so it also saw ${a}'s ${key} = ${this.value(earlier)}, and the ${key} = ${this.value(later)} that it read from ${b} must be newer (ww)`,
       );
     }
     switch (type) {
       case 'process':
         return because(
           type,
-          fact`${a} comes before ${b}: the same process did it earlier (process order)`,
+          fact`${a} comes before ${b}: the same process ran them in this order (process order)`,
         );
       case 'realtime':
         return because(
@@ -117,7 +119,7 @@ export class TransactionWords {
         return lists
           ? because(
               type,
-              fact`${a} comes before ${b}: ${b} read ${key} with ${this.value(later)} in it, which ${a} appended (wr)`,
+              fact`${a} comes before ${b}: ${b} read ${key} containing ${this.value(later)}, which ${a} appended (wr)`,
             )
           : because(
               type,
@@ -127,11 +129,11 @@ export class TransactionWords {
         return lists
           ? because(
               type,
-              fact`${a} comes before ${b}: ${b} appended ${this.value(later)} to ${key} after the ${this.value(earlier)} of ${a} (ww)`,
+              fact`${a} comes before ${b}: ${b} appended ${this.value(later)} to ${key} after ${this.value(earlier)}, which ${a} appended (ww)`,
             )
           : because(
               type,
-              fact`${a} comes before ${b}: ${b} overwrote ${key} = ${this.value(earlier)} of ${a} with ${this.value(later)} (ww)`,
+              fact`${a} comes before ${b}: ${b} overwrote ${key} = ${this.value(earlier)}, which ${a} wrote, with ${this.value(later)} (ww)`,
             );
       case 'rw':
         return lists

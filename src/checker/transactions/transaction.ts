@@ -16,7 +16,10 @@ export type MicroOperation =
   | { readonly f: 'append' | 'write'; readonly key: number; readonly value: number }
   | { readonly f: 'read'; readonly key: number; readonly value: number | Int32Array };
 
-/** What is known about the outcome: committed, aborted, or maybe committed (then its reads are not known). */
+/**
+ * The outcome of a transaction. If it is unknown, the transaction may have committed and its reads
+ * have no results.
+ */
 type Outcome = 'committed' | 'aborted' | 'unknown';
 
 export interface Transaction {
@@ -37,7 +40,7 @@ export type TransactionReading =
     }
   | { readonly kind: 'not transactions'; readonly reason: string };
 
-/** The names of functions, and those under which they are packed. */
+/** Maps each accepted micro-operation name to the short name that the packed form uses. */
 const SHORT_NAMES: ReadonlyMap<string, string> = new Map([
   ['append', 'append'],
   ['w', 'w'],
@@ -48,9 +51,10 @@ const SHORT_NAMES: ReadonlyMap<string, string> = new Map([
 const EMPTY_LIST = new Int32Array(0);
 
 /**
- * Reads a history of `txn` operations whose value is a list of `[function, key, value]` with the functions append, r/read
- * and w/write. Reads of a list-append history carry lists; null is the empty list.
- * @throws HistoryError on a micro-operation of another shape.
+ * Parses a history of `txn` operations. Each value is a list of `[function, key, value]`, where the
+ * function is append, r/read or w/write. In a list-append history, reads return lists and null
+ * means the empty list.
+ * @throws HistoryError if a micro-operation has another shape.
  */
 export function transactionsOf(history: History): TransactionReading {
   const { columns } = history;
@@ -78,7 +82,7 @@ export function transactionsOf(history: History): TransactionReading {
     return {
       kind: 'not transactions',
       reason:
-        `#${appends} appends and #${writes} writes: a history is either list-append or read-write registers; ` +
+        `#${appends} appends and #${writes} writes, but a history must be either list-append or rw-register; ` +
         'record a workload that only appends, or one that only writes',
     };
   const lists = appends >= 0 || (writes < 0 && readsList);
@@ -97,10 +101,13 @@ export function transactionsOf(history: History): TransactionReading {
   return { kind: lists ? 'list-append' : 'rw-register', transactions };
 }
 
-/** Some Jepsen histories leave `:f` out. */
+/** Some Jepsen histories omit `:f`, so an empty name also counts as a transaction. */
 const isTransaction = (name: string): boolean => name === 'txn' || name === '';
 
-/** What an operation did, as the number of its packed steps: its answer, and what it was invoked with where there is none. */
+/**
+ * Returns the ID of an operation's packed micro-operations, from its result or, if it has none,
+ * from its argument.
+ */
 function stepsOf(history: History, index: number): number {
   const { columns, values } = history;
   const ok = columns.status[index] === OK;
@@ -109,13 +116,17 @@ function stepsOf(history: History, index: number): number {
   const asked = packedOf(history, index, columns.input[index]!);
   const isRead = (f: number, at: number): boolean =>
     at % STEP_LENGTH === 0 && functionOf(f) === READ_STEP;
-  // Who only wrote needs no answer; a read without one tells nothing, and is refused.
+  // A write-only transaction needs no result. A successful read without one is an error, which
+  // packTransaction() throws.
   return ok && values.transactions.steps.at(asked).some(isRead)
     ? packedOf(history, index, answer)
     : asked;
 }
 
-/** The usual spelling was packed when it was recorded; any other one is here. */
+/**
+ * Returns the packed ID of a transaction. The common spelling was packed during recording, and any
+ * other is packed here.
+ */
 function packedOf(history: History, index: number, code: number): number {
   const { values } = history;
   const known = values.packedNumber(code);
@@ -125,20 +136,20 @@ function packedOf(history: History, index: number, code: number): number {
     throw shapeError(
       history,
       index,
-      `value ${value === undefined ? 'missing' : JSON.stringify(value)}`,
+      `${value === undefined ? 'no value' : `the value ${JSON.stringify(value)}`}`,
     );
   const steps = value.map((step: unknown): Step => {
     const f = Array.isArray(step)
       ? SHORT_NAMES.get(String(step[0]).replace(/^:/, '').toLowerCase())
       : undefined;
     if (!Array.isArray(step) || f === undefined || step.length < 2)
-      throw shapeError(history, index, `micro-operation ${JSON.stringify(step)}`);
+      throw shapeError(history, index, `the invalid micro-operation ${JSON.stringify(step)}`);
     return [f, step[1], step[2] ?? null];
   });
   return values.transactions.pack(steps, (part) => values.intern(part));
 }
 
-/** Of a transaction that did not commit, the reads are left out. */
+/** Unpacks the micro-operations of a transaction, omitting the reads unless it committed. */
 function microOperations(
   history: History,
   index: number,
@@ -171,10 +182,11 @@ function microOperations(
       throw shapeError(
         history,
         index,
-        `read of ${JSON.stringify(values.decode(key))} as ${JSON.stringify(values.decode(code))}`,
+        `a read of ${JSON.stringify(values.decode(key))} that returned ${JSON.stringify(values.decode(code))}`,
       );
   }
-  // An array that grew has room for 17 elements; its copy has none to spare.
+  // V8 reserves 17 slots when an empty array grows. The copy has no spare capacity, which saves
+  // memory.
   return steps.slice();
 }
 
@@ -182,7 +194,7 @@ function shapeError(history: History, index: number, what: string): HistoryError
   return new HistoryError(
     { file: history.columns.file, line: history.columns.completeLine[index]! || undefined },
     `transaction #${index} has ${what}`,
-    'a list of [function, key, value] with function append, r or w (lists for the reads of list-append)',
-    'Correct the line, or judge this history with another model.',
+    'a list of [function, key, value], where the function is append, r or w, and list-append reads return lists',
+    'Correct the line, or check this history with another model.',
   );
 }

@@ -1,8 +1,8 @@
 import { factText, reasonLine, type Anomaly, type Fact } from './fact.ts';
 
 /**
- * A violation for people: what is wrong, the operations that show it, a line each, and the reasons under their heading;
- * null: they need none.
+ * Formats a violation for display: the anomaly, one line per operation, and the reasons. A null
+ * `heading` is omitted.
  */
 export function explanationText(
   anomaly: Anomaly,

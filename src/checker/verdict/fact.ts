@@ -1,4 +1,4 @@
-/** What fills a place of a {@link Fact}: a name, a number, a value as JSON, a fact of its own, or a list of them. */
+/** The value of a placeholder in a {@link Fact}: a scalar, a nested message, or a list of these. */
 export type Parameter = string | number | boolean | null | Fact | readonly Parameter[];
 
 /**
@@ -6,7 +6,9 @@ export type Parameter = string | number | boolean | null | Fact | readonly Param
  * Programs should read `kind` and `parameters`, and use `factText()` for the text.
  */
 export interface Fact {
-  /** Which fact it is, where others have to tell it apart; never changed with the words. */
+  /**
+   * A stable identifier for the type of message. It does not change when the template is reworded.
+   */
   readonly kind?: string;
   readonly template: string;
   readonly parameters: readonly Parameter[];
@@ -20,16 +22,16 @@ export interface Anomaly extends Fact {
   readonly kind: string;
 }
 
-/** A fact, or words of which nobody has made one. */
+/** A structured message or a plain string. */
 export type Sentence = Fact | string;
 
 export const factOf = (said: Sentence): Fact => (typeof said === 'string' ? fact`${said}` : said);
 
-/** By the place in the code that says it. */
+/** Caches the template string of each call site. */
 // eslint-disable-next-line determinism/no-module-state -- caches a pure function
 const templates = new WeakMap<TemplateStringsArray, string>();
 
-/** Writes a fact as the sentence that it becomes: fact`${client} took out ${value}` */
+/** A template tag that builds a structured message: fact`${client} removed ${value}` */
 export function fact(pieces: TemplateStringsArray, ...parameters: readonly Parameter[]): Fact {
   let template = templates.get(pieces);
   if (template === undefined) {
@@ -39,14 +41,35 @@ export function fact(pieces: TemplateStringsArray, ...parameters: readonly Param
   return { template, parameters };
 }
 
-/** A reason of a kind: because('ended first', fact`#${earlier} ended before #${later} began.`) */
+/**
+ * Tags a message as a reason of the given kind: because('ended first', fact`#${a} precedes #${b}.`)
+ */
 export function because(kind: string, told: Fact): Fact {
   return { ...told, kind };
 }
 
-/** An anomaly by its name, with which the sentence begins: anomaly('stale read', fact`${client} read 1.`) */
+/** Display titles for the kinds that do not read well as one. Kinds are stored and cannot change. */
+const TITLES: ReadonlyMap<string, string> = new Map([
+  ['answer of the wrong shape', 'Malformed result'],
+  ['cas from a value that was never there', 'Compare-and-set from a value that was never written'],
+  ['element out of nowhere', 'Unexpected element'],
+  ['fencing token given twice', 'Duplicate fencing token'],
+  ['fencing token went back', 'Non-monotonic fencing token'],
+  ['impossible answer', 'Impossible result'],
+  ['impossible text', 'Impossible string'],
+  ['no order fits', 'Ordering cycle'],
+  ['no view fits', 'Inconsistent view'],
+  ['order broken', 'Out of order'],
+  ['stale own write', 'Read-your-writes violation'],
+  ['wrong refusal', 'Spurious compare-and-set failure'],
+]);
+
+/**
+ * Builds an anomaly whose text starts with the title of its kind: anomaly('stale read',
+ * fact`${client} read 1.`)
+ */
 export function anomaly(kind: string, { template, parameters }: Fact): Anomaly {
-  const title = `${kind.charAt(0).toUpperCase()}${kind.slice(1)}`;
+  const title = TITLES.get(kind) ?? `${kind.charAt(0).toUpperCase()}${kind.slice(1)}`;
   return { kind, template: `${title}: ${template}`, parameters };
 }
 
@@ -64,12 +87,12 @@ function parameterText(parameter: Parameter): string {
     : parameter.map((one) => parameterText(one)).join(', ');
 }
 
-/** What went wrong and why, as data and in words. */
+/** An anomaly and its reasons, both as structured data and as text. */
 export interface Told {
   readonly anomaly: Anomaly;
   readonly reasons: readonly Fact[];
   readonly sentence: string;
-  /** The reasons, a sentence each. */
+  /** The reasons as text, one sentence each. */
   readonly because: readonly string[];
 }
 
@@ -82,7 +105,7 @@ export function tell(wrong: Anomaly, reasons: readonly Fact[] = []): Told {
   };
 }
 
-/** What closes a list of reasons and is none itself. */
+/** Kinds of closing remarks, which follow the reasons and are printed without a bullet. */
 const REMARKS: ReadonlySet<string | undefined> = new Set([
   'minimal',
   'not minimal',
@@ -90,7 +113,7 @@ const REMARKS: ReadonlySet<string | undefined> = new Set([
   'thrown at',
 ]);
 
-/** A reason as a line of a list. */
+/** Formats a reason as a list item. */
 export function reasonLine(reason: Fact): string {
   return `${REMARKS.has(reason.kind) ? '' : '- '}${factText(reason)}`;
 }

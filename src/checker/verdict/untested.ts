@@ -6,20 +6,25 @@ import { isRegisterModel } from '../models/register.ts';
 import { Specification } from '../models/specification.ts';
 import { READS } from '../recognition/independent-keys.ts';
 
-/** Why a history is vacuous. `nothing-to-compare`: nothing failed, but the clients did too little. */
+/**
+ * The reason why a history did not exercise its model. `nothing-to-compare` means that nothing
+ * failed, but the clients did too little.
+ */
 export type VacuousCause =
   'operations-failed' | 'reads-failed' | 'writes-failed' | 'nothing-to-compare';
 
 /** The gaps in a history that satisfies its model. Empty if it tested both reads and writes. */
 export interface Untested {
-  /** Why `holds` means nothing for this history. */
+  /**
+   * Set if no result could have been wrong, so `holds` proves nothing. The text gives the reason.
+   */
   readonly vacuous?: string;
   readonly vacuousCause?: VacuousCause;
   /** Caveats that do not change the verdict. */
   readonly notes?: readonly string[];
 }
 
-/** The note on a history that holds and contains no read at all. */
+/** The note for a passing history that contains no read. */
 export const NO_READ_NOTE =
   'The history contains no read, so a lost or stale write could not be detected. Record reads to test that.';
 
@@ -67,7 +72,10 @@ export function findUntested(history: History, model: Model | 'transactions'): U
   if (hasObserved) return {};
   if (model === 'transactions' || model.observes === undefined) return { notes: [NO_READ_NOTE] };
   const names = [...succeeded].join(', ');
-  return vacuous('nothing-to-compare', `only ${names} succeeded, and nobody read what came of it`);
+  return vacuous(
+    'nothing-to-compare',
+    `only ${names} succeeded, and no operation read the resulting state`,
+  );
 }
 
 /** The result for a history in which none of the `attempted` writes is known to have taken effect. */
@@ -116,7 +124,10 @@ function classifyCall(op: Operation, model: Model, dialect: Dialect): Contributi
   return { isRead, isWrite: !isRead, observed, provesWrite };
 }
 
-/** Whether a successful write says something about the state: a cas, a lock, or an increment that returns the count. */
+/**
+ * Whether the success or result of a write reveals the state: a cas, a lock operation, or an
+ * increment that returns the count.
+ */
 function reportsState({ f, input, output }: Call): boolean {
   if (['cas', 'acquire', 'lock', 'release', 'unlock'].includes(f)) return true;
   const counts = ['add', 'increment', 'inc', 'decrement', 'dec', 'append'].includes(f);

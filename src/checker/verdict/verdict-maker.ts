@@ -21,17 +21,22 @@ import type { SearchTask } from '../linearizability/search/search-task.ts';
 import type { Inconclusive, Verdict } from './verdict.ts';
 import type { ZoneResult, ZoneViolation } from '../linearizability/zones/zone-check.ts';
 
-/** Functions that a core does without if it can: it is the acquires that name a broken lock. */
+/**
+ * Operations that shrinking removes first, because the acquires show a lock violation more clearly.
+ */
 const LESS_TELLING: readonly string[] = ['release', 'unlock'];
 
-/** A counter with so few operations is explained by those that matter. */
+/** A counter with at most this many operations gets a fully minimized counterexample. */
 const FEW_CHANGES = 40;
 
-/** Collects what the procedures found about each object and words the verdict. */
+/** Collects the results for each object and builds the linearizability verdict. */
 export class VerdictMaker {
   readonly #history: History;
   readonly #model: Model;
-  /** The data type, by whose name its words are chosen; a specification of somebody's own has words of its own. */
+  /**
+   * Selects the wording of explanations: the name of a built-in data type, or a user-defined
+   * specification.
+   */
   readonly #kind: string | Specification;
   readonly #budget: Budget;
   #zoneObjects = 0;
@@ -51,7 +56,7 @@ export class VerdictMaker {
     this.#budget = budget;
   }
 
-  /** The zone check has judged every register that is not in `zones.unjudged`. */
+  /** Records that the zone check decided every register except those in `zones.undecided`. */
   zonesJudged(registers: RegisterColumns, zones: ZoneResult): void {
     const used = new Uint8Array(registers.objects);
     for (let i = 0; i < registers.object.length; i++) used[registers.object[i]!] = 1;
@@ -64,12 +69,12 @@ export class VerdictMaker {
     }
   }
 
-  /** One object was judged by a procedure of its own. */
+  /** Records that `procedure` checked one object. */
   judgedBy(procedure: string): void {
     this.#searches.set(procedure, (this.#searches.get(procedure) ?? 0) + 1);
   }
 
-  /** A faster procedure did not apply to one object. */
+  /** Records why a faster algorithm did not apply to an object. */
   fallsBack(because: string): void {
     this.#reasons.add(because);
   }
@@ -93,19 +98,19 @@ export class VerdictMaker {
     };
   }
 
-  /** An order of one object's operations that explains every answer. */
+  /** Records a linearization of one object's operations. */
   ordered(order: readonly number[]): void {
     this.#orders.push(order);
   }
 
-  /** The core is among these operations of one object. */
+  /** Builds a violation by minimizing a counterexample that lies within `candidates`. */
   violatedAmong(object: ObjectTask, candidates: readonly number[]): Verdict {
     const { complete } = object.task;
     const failed = candidates.reduce((a, b) => (complete[b]! > complete[a]! ? b : a));
     return this.violated(object, failed, candidates);
   }
 
-  /** A few operations of one object that are violated by themselves. */
+  /** Builds a violation for a task that was already reduced to a few operations. */
   violatedFor(object: ObjectTask): Verdict {
     const { complete } = object.task;
     const known = [...complete.keys()].filter((i) => complete[i] !== NEVER);
@@ -113,7 +118,7 @@ export class VerdictMaker {
     return this.violated(object, failed, known);
   }
 
-  /** These operations of one object cannot all have happened, whatever the others did. */
+  /** Builds a violation from an existing counterexample, without minimizing it again. */
   violatedBy(object: ObjectTask, operations: readonly number[], minimal: boolean): Verdict {
     return this.#told(object, coreOf(operations, minimal), undefined);
   }
@@ -138,8 +143,9 @@ export class VerdictMaker {
   }
 
   /**
-   * A count is wrong because of all changes before it. In a long history none of them is told, only what they leave: the
-   * read alone is the core, whatever had begun by its end being taken as recorded.
+   * Builds the counterexample for a wrong read of a counter with a long history. The count depends
+   * on every earlier update, so the counterexample is the read alone, and the updates are assumed
+   * to have happened as recorded.
    */
   #count(task: SearchTask, failed: number): Core | undefined {
     if (this.#kind !== 'counter' || task.op.length <= FEW_CHANGES) return undefined;
@@ -148,7 +154,7 @@ export class VerdictMaker {
     return lastAlone(task, failed);
   }
 
-  /** Of a counter: what the read that no order explains could have been told. */
+  /** For a counter, returns the values that the failing read could have returned. */
   #possible({ task }: ObjectTask, core: Core): Possible | undefined {
     if (this.#kind !== 'counter') return undefined;
     const last = core.operations.reduce((a, b) => (task.complete[b]! > task.complete[a]! ? b : a));
@@ -156,7 +162,10 @@ export class VerdictMaker {
     return this.#counts;
   }
 
-  /** Where the core has no name, or more operations than it needs, two that show the plain fact are looked for. */
+  /**
+   * Builds the verdict. If the counterexample is not minimal or matches no named anomaly, it
+   * prefers a pair of operations that does.
+   */
   #told(object: ObjectTask, core: Core, zone: ZoneViolation | undefined): Verdict {
     const told = this.#toldBy(object, core, zone);
     if (core.minimal && (core.operations.length < 2 || isNamed(told.anomaly!))) return told;
@@ -212,11 +221,11 @@ export class VerdictMaker {
     const { length } = this.#history;
     const summary =
       unknown === undefined
-        ? `Linearizable: ${length} operations can be put in one order that explains every answer.`
-        : `Not decided: ${unknown.provenOperations} of ${unknown.operations} operations` +
-          `${unknown.object === undefined ? '' : ` on ${unknown.object}`} were proven to linearize, then ` +
-          `${unknown.configurations} possibilities were open at once (${unknown.open} operations open, ` +
-          `${unknown.crashed} without answer before them) and the budget of ${unknown.resource} was spent.`;
+        ? `Linearizable: one order of the ${length} operations explains every result.`
+        : `Inconclusive: the first ${unknown.provenOperations} of ${unknown.operations} operations` +
+          `${unknown.object === undefined ? '' : ` on ${unknown.object}`} are linearizable. The search then held ` +
+          `${unknown.configurations} configurations (${unknown.open} concurrent operations, ` +
+          `${unknown.crashed} earlier ones with an unknown outcome) and exceeded its budget of ${unknown.resource}.`;
     return {
       ...this.#common(),
       verdict: unknown === undefined ? 'holds' : 'inconclusive',
@@ -249,10 +258,10 @@ export class VerdictMaker {
     const parts: string[] = [];
     if (this.#zoneObjects > 0)
       parts.push(
-        `zones (linear time; every written value is different) for ${objects(this.#zoneObjects)}`,
+        `the linear-time zone check (all written values are distinct) for ${objects(this.#zoneObjects)}`,
       );
     const why: string[] = [];
-    if (this.#cas > 0) why.push(`${objects(this.#cas)} compared and set`);
+    if (this.#cas > 0) why.push(`compare-and-set was used on ${objects(this.#cas)}`);
     if (this.#repeated > 0)
       why.push(`values were written more than once to ${objects(this.#repeated)}`);
     why.push(...this.#reasons);
@@ -263,7 +272,10 @@ export class VerdictMaker {
   }
 }
 
-/** One operation that is impossible, whatever had begun by its end being taken as recorded. */
+/**
+ * Returns a counterexample of one operation. Everything invoked before it completed is assumed to
+ * have happened as recorded.
+ */
 function lastAlone(task: SearchTask, failed: number): Core {
   return {
     operations: [failed],
@@ -275,7 +287,7 @@ function lastAlone(task: SearchTask, failed: number): Core {
   };
 }
 
-/** Operations that cannot all have happened, whatever the others did. */
+/** Wraps a set of operations that is a counterexample whether or not the others took effect. */
 function coreOf(operations: readonly number[], minimal: boolean): Core {
   return {
     operations: [...operations].sort((a, b) => a - b),
@@ -287,7 +299,7 @@ function coreOf(operations: readonly number[], minimal: boolean): Core {
   };
 }
 
-/** What was taken as recorded before a core behind a cut. */
+/** Summarizes the prefix of the history that the counterexample assumes, if there is one. */
 function settledOf({ task }: ObjectTask, core: Core): Settled | undefined {
   const before = core.settledBefore;
   if (before === undefined) return undefined;
@@ -304,22 +316,28 @@ function objects(count: number): string {
   return count === 1 ? '1 object' : `${count} objects`;
 }
 
-/** How much more to try next: what needs more than this seldom ends at all. */
+/**
+ * The factor by which the advice raises the budget. A search that needs more than that rarely
+ * finishes.
+ */
 const NEXT_BUDGET = 5;
 const MEBIBYTE = 1_048_576;
 
-/** The option raises both limits, whichever was reached. */
+/**
+ * Suggests a larger `--budget`, which raises both limits, and ways to make the history easier to
+ * check.
+ */
 function adviceFor({ configurations }: Budget, open: number, crashed: number): string {
   const next = NEXT_BUDGET * configurations;
   const more = `--budget ${next}`;
   const share = Math.max(1, next / DEFAULT_BUDGET.configurations);
   const megabytes = Math.round((share * DEFAULT_BUDGET.bytes) / MEBIBYTE);
   const others: string[] = [];
-  if (crashed > 4) others.push(`fewer operations without answer (now ${crashed})`);
-  if (open > 8) others.push(`fewer clients at once (now ${open} operations open)`);
-  others.push('different values for every write, or more keys');
+  if (crashed > 4) others.push(`fewer operations with an unknown outcome (now ${crashed})`);
+  if (open > 8) others.push(`fewer concurrent clients (now ${open} concurrent operations)`);
+  others.push('a distinct value for every write, or more keys');
   return (
-    `Try ${more} (in the library: budget.configurations and budget.bytes); it may take ${megabytes} MB. ` +
-    `What helps more: ${others.join(', ')}.`
+    `Try ${more} (in the library: budget.configurations and budget.bytes), which may use ${megabytes} MB. ` +
+    `It helps more to record a history with ${others.join(', ')}.`
   );
 }

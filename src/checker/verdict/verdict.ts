@@ -1,38 +1,58 @@
+// Overview: The result types of the checker, and the code that builds them. Messages are structured
+// data (fact.ts), so programs can compare a `kind` while the text changes. verdict-maker.ts
+// assembles linearizability verdicts, and untested.ts detects histories that pass only because no
+// result could have been wrong.
+
 import type { Anomaly, Fact } from './fact.ts';
 import type { VacuousCause } from './untested.ts';
 import type { Finding } from '../workloads/workload.ts';
 import type { ZoneViolation } from '../linearizability/zones/zone-check.ts';
 
-/** Why a judgement stopped without an answer. All numbers are reproducible: budgets are work and bytes, never time. */
+/**
+ * Describes a search that ran out of budget. The numbers are reproducible, because budgets count
+ * work and bytes, never time.
+ */
 export interface Inconclusive {
-  /** The object (key) that was not decided. */
+  /** The object (key) whose search did not finish. */
   readonly object: string | undefined;
-  /** So many of its completed operations, from the first, were proven to linearize. */
+  /** The length of the longest prefix of completed operations that was proven linearizable. */
   readonly provenOperations: number;
   readonly operations: number;
-  /** What ran out. */
+  /** The budget that ran out. */
   readonly resource: 'configurations' | 'bytes';
   readonly spent: number;
-  /** What made it explode: operations open at once, crashed operations before, and configurations kept. */
+  /**
+   * The number of concurrent operations when the search stopped. With `crashed` (earlier operations
+   * with an unknown outcome), it drives the number of `configurations`.
+   */
   readonly open: number;
   readonly crashed: number;
   readonly configurations: number;
   readonly advice: string;
 }
 
-/** Enough to check the verdict again, without searching cleverly; see `test/checker/oracle/verify-verdict.ts`. */
+/**
+ * The evidence needed to verify a verdict independently, as `test/checker/oracle/verify-verdict.ts`
+ * does.
+ */
 export type Certificate =
   | {
       readonly kind: 'order';
-      /** Per object, the operations in an order that explains every answer. */
+      /** One linearization per object, as operation indices. */
       readonly orders: readonly (readonly number[])[];
     }
   | {
       readonly kind: 'core';
       readonly core: readonly number[];
-      /** Nothing before the first operation of the core matters. */
+      /**
+       * Whether the counterexample holds from any state, so that earlier operations do not matter.
+       */
       readonly anyStart: boolean;
-      /** Present when the history had to be cut: whatever was invoked before this position, and completed no later than the core, is taken as recorded. */
+      /**
+       * Set if the history was cut to find the counterexample. Operations that were invoked before
+       * this position, and completed no later than `core`, are assumed to have happened as
+       * recorded.
+       */
       readonly settledBefore?: number | undefined;
     };
 
@@ -41,44 +61,59 @@ export interface Verdict {
   readonly verdict: 'holds' | 'violated' | 'inconclusive';
   readonly consistency: string;
   readonly model: string;
-  /** Which procedures judged it, and why those. */
+  /** The algorithms that were used, and why. */
   readonly procedure: string;
-  /** How many operations the history has. */
+  /** The number of operations in the history. */
   readonly operations: number;
   /**
-   * Indices of the operations that cannot all have happened as recorded; empty unless violated. 1-minimal if `coreIsMinimal`
-   * (given everything before the certificate's `settledBefore`, when it has one).
+   * Indices of the operations that form the counterexample. Empty unless the verdict is `violated`.
+   * If `coreIsMinimal` is true, removing any one of them removes the violation, given the prefix
+   * before the certificate's `settledBefore`.
    */
   readonly core: readonly number[];
   readonly coreIsMinimal: boolean;
-  /** Writers of values that the core reads, for the picture: not needed for the contradiction. */
+  /**
+   * The operations that wrote the values that `core` read. They help to understand the violation
+   * but are not part of the proof.
+   */
   readonly context: readonly number[];
-  /** The object (key) at fault. */
+  /** The object (key) with the violation. */
   readonly object: string | undefined;
-  /** What went wrong, when something did: its kind is what to compare, whatever the sentence says. */
+  /**
+   * The anomaly, if the verdict is `violated`. Compare its `kind`, because the text may change
+   * between releases.
+   */
   readonly anomaly?: Anomaly;
-  /** Why the operations of the core cannot all have happened as recorded. */
+  /** The facts that prove the violation. */
   readonly reasons?: readonly Fact[];
-  /** A few lines for people: the anomaly, the operations and the reasons in words. */
+  /** The anomaly, the operations and the reasons, formatted for display. */
   readonly explanation: string;
-  /** The anomaly in one sentence. */
+  /** The anomaly or the verdict in one sentence. */
   readonly summary: string;
-  /** Present when violated, and when a witness was asked for. */
+  /**
+   * Evidence for the verdict. It is set for a linearizability violation, and for a pass if
+   * `witness` was requested.
+   */
   readonly certificate: Certificate | undefined;
   readonly inconclusive: Inconclusive | undefined;
-  /** Configurations that the searches generated, for the answer and for the core: the measure of work. */
+  /**
+   * The number of configurations generated by the search and by minimization, a measure of work.
+   */
   readonly work: number;
   readonly zone: ZoneViolation | undefined;
-  /** Of `holds`: why it says nothing, since no answer could have been wrong. Absent: something was put to the test. */
+  /**
+   * Set if the model holds only because no result could have been wrong. The text says what was not
+   * exercised.
+   */
   readonly vacuous?: string;
   /** Present with `vacuous`: the reason as a value that programs can compare. */
   readonly vacuousCause?: VacuousCause;
-  /** How the model was told when none was named: one sentence each. */
+  /** One sentence for each inference or assumption that was made to interpret the history. */
   readonly evidence?: readonly string[];
-  /** Of a workload with rules of its own: everything found, the first {@link MOST_FINDINGS}. */
+  /** The first 100 violations of a workload's invariants. */
   readonly findings?: readonly Finding[];
-  /** How many findings there are, by kind. */
+  /** The total number of violations of each kind, for a workload. */
   readonly counts?: Readonly<Record<string, number>>;
-  /** What is no violation, and worth knowing. */
+  /** Observations that are not violations. */
   readonly notes?: readonly string[];
 }

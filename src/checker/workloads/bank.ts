@@ -23,13 +23,16 @@ import {
   type Workload,
 } from './workload.ts';
 
-/** Looking for the transfer behind a wrong total costs a pass over all of them. */
+/**
+ * The maximum number of wrong totals that are traced to a transfer, because each trace scans all
+ * transfers.
+ */
 const MOST_EXPLAINED = 100;
 
 const ACCOUNT_COLUMN = /^(?:_?id|account|account_?id|name|key)$/i;
 const BALANCE_COLUMNS = [/^balance$/i, /^(?:amount|value|val)$/i];
 
-/** A null balance: the read did not find the account. */
+/** An account and its balance. The balance is null if the read did not find the account. */
 type Balance = readonly [account: string, balance: Numeric | null];
 
 interface Read {
@@ -39,8 +42,9 @@ interface Read {
 }
 
 /**
- * Transfers between accounts (`{:from :to :amount}`) and reads of all balances. Money is neither made nor lost, so every read
- * shows one total; a read that saw half of a transfer shows another one.
+ * Jepsen's bank workload: transfers between accounts (`{:from :to :amount}`) and reads of all
+ * balances. Transfers conserve money, so every read must have the same total. A read that sees half
+ * of a transfer does not.
  */
 export const bank: Workload = {
   name: 'bank',
@@ -55,16 +59,16 @@ export const bank: Workload = {
         'amount' in op.input &&
         (isFailed(op) || isNumeric(op.input['amount']))
         ? undefined
-        : 'a transfer carries {from, to, amount}, and the amount is a number';
+        : '{from, to, amount} with a numeric amount as the argument of a transfer';
     return !isOk(op) || parseBalances(op.output) !== undefined
       ? undefined
-      : 'a read returns a number for each account: {account: balance} or [{id, balance}, ...]';
+      : 'a number for each account as the result of a read: {account: balance} or [{id, balance}, ...]';
   },
   judge(operations, options): Judgement {
     const reads = operations.filter((op) => op.f === 'read' && isOk(op)).map(parseRead);
     const attempts = operations.filter((op) => op.f === 'transfer');
     const transfers = attempts.filter((op) => !isFailed(op));
-    const procedure = `the totals of ${counted(reads.length, 'read')}`;
+    const procedure = `comparing the totals of ${counted(reads.length, 'read')}`;
     if (reads.length === 0)
       return { procedure, findings: [], notes: [], undecided: 'no read of the balances succeeded' };
     const known = parseTotal(options.initial);
@@ -93,9 +97,9 @@ export const bank: Workload = {
           finding(
             'negative balance',
             [read.op.index],
-            fact`${idOf(read.op)} shows account ${listed(negative, balanceOf)}.`,
+            fact`${idOf(read.op)} read a negative balance: account ${listed(negative, balanceOf)}.`,
             [
-              fact`An account cannot pay more than it has. If this bank lends money, say --allow-negative (allowNegative: true).`,
+              fact`A transfer must not overdraw an account. If overdrafts are allowed, pass --allow-negative (allowNegative: true).`,
             ],
           ),
         );
@@ -131,7 +135,7 @@ function findUntested(
   const first = attempts.find(isOk);
   if (first === undefined) return noWriteSucceeded(attempts.length, 'transfer');
   return reads.every(({ op }) => precedes(op, first))
-    ? vacuous('nothing-to-compare', 'every read ended before the first successful transfer')
+    ? vacuous('nothing-to-compare', 'every read completed before the first successful transfer')
     : undefined;
 }
 
@@ -172,7 +176,7 @@ function parseTotal(initial: unknown): Numeric | undefined {
   return balances === undefined ? toNumeric(initial) : sumBalances(balances);
 }
 
-/** What most reads show; of several, the earliest. */
+/** Returns the most frequent total. Ties go to the earliest read. */
 function findCommonTotal(reads: readonly Read[]): Numeric {
   const groups = [...groupByValue(reads, ({ total }) => total).values()];
   return groups.reduce((a, b) => (b.length > a.length ? b : a))[0]!.total;
@@ -195,8 +199,8 @@ function wrongTotal(
       ? []
       : [
           `The difference of ${amount} is the amount of ${idOf(half)}, ` +
-            `a transfer ${precedes(half, read.op) ? 'before it' : 'at the same time'}: it looks as if only its ` +
-            `${isShort ? 'withdrawal' : 'deposit'} was seen.`,
+            `${precedes(half, read.op) ? 'an earlier' : 'a concurrent'} transfer, so the read probably saw only its ` +
+            `${isShort ? 'withdrawal' : 'deposit'}.`,
         ];
   return finding(
     'wrong total',
@@ -206,7 +210,10 @@ function wrongTotal(
   );
 }
 
-/** A transfer of that amount that the read may have seen half of: one under way, else the latest. */
+/**
+ * Finds a transfer of this amount that the read may have seen partially. It prefers a concurrent
+ * one, then the latest.
+ */
 function halfSeen(
   read: Operation,
   amount: Numeric,

@@ -16,7 +16,7 @@ import { atLeastOnceQueue, exactlyOnceQueue } from './total-queue.ts';
 import { uniqueIds } from './unique-ids.ts';
 import type { Workload } from './workload.ts';
 
-/** Every workload with rules of its own; `model-table.ts` describes them. */
+/** All workloads. `model-table.ts` has their descriptions. */
 export const WORKLOADS: readonly Workload[] = [
   bank,
   setFull,
@@ -39,13 +39,16 @@ export const WORKLOADS: readonly Workload[] = [
   leaderElection,
 ];
 
-/** The workload of this name, or `undefined`. */
+/** Finds a workload by its name or an alias. */
 export function workloadNamed(name: string): Workload | undefined {
   const known = modelEntry(name)?.name;
   return WORKLOADS.find((workload) => workload.name === known);
 }
 
-/** The data type that is asked when a workload's history is judged under a consistency: `-c linearizable` of a set. */
+/**
+ * The data type that replaces a workload when the user requests a consistency model, such as
+ * `-c linearizable` for a set.
+ */
 const DATA_TYPES: Readonly<Record<string, string>> = {
   'set-full': 'set',
   'counter-bounds': 'counter',

@@ -52,7 +52,8 @@ export const causalRegister: Workload = {
       const sources =
         op.f === 'write' ? [op] : (writers.get(id) ?? []).filter((write) => !precedes(op, write));
       const isInitial = op.f !== 'write' && (id === initial || op.output === null);
-      // Without --initial, a history may as well count its writes from 0.
+      // The initial value defaults to 0, but a history may also write 0. That is ambiguous only if
+      // --initial was given.
       const mayBeBoth = isInitial && options.initial !== undefined;
       if (sources.length + (mayBeBoth ? 1 : 0) > 1) ambiguous ??= op;
       else if (sources.length === 0 && !isInitial) findings.push(unexpected(op));
@@ -79,7 +80,7 @@ export const causalRegister: Workload = {
         finding(
           'went back',
           indicesOf(shown),
-          fact`The writes of ${listed(values)} have no order in which every client moves forward.`,
+          fact`No order of the writes of ${listed(values)} lets every client see them monotonically.`,
           describeCycle(
             cycle,
             (a, b, [first, second]) =>
@@ -89,14 +90,14 @@ export const causalRegister: Workload = {
       );
     }
     return {
-      procedure: `what each client knew at ${counted(reads.length, 'read')}`,
+      procedure: `tracking each client's version over ${counted(reads.length, 'read')}`,
       findings,
       notes: [],
       undecided:
         ambiguous !== undefined
           ? `${idOf(ambiguous)} read ${text(ambiguous.output)}, which the register held more than once; this workload needs a distinct value for every write`
           : reads.length === 0
-            ? 'nothing was read'
+            ? 'no read succeeded'
             : undefined,
       untested: isWriteSeen ? undefined : noWriteSucceeded(attempts.length),
     };

@@ -11,8 +11,8 @@ import { WriteIndex } from './write-index.ts';
 const listOf = (op: Operation): readonly unknown[] => (op.output ?? []) as readonly unknown[];
 
 /**
- * Every write adds a value, every read answers all of them. Whoever sees a write also sees each write that had been acknowledged
- * before that one began: the other way round the effect would be there without its cause.
+ * Jepsen's causal-reverse workload. Each write adds a value and each read returns all values. A
+ * read that sees a write must also see every write that was acknowledged before that write started.
  */
 export const causalReverse: Workload = {
   name: 'causal-reverse',
@@ -20,7 +20,7 @@ export const causalReverse: Workload = {
   initial: INITIAL_ELEMENTS,
   complaint: (op) =>
     op.f === 'read' && isOk(op) && op.output !== null && !Array.isArray(op.output)
-      ? 'a read answers the list of all values'
+      ? 'a list of all values as the result of a read'
       : undefined,
   judge(operations, options): Judgement {
     const reads = operations.filter((op) => op.f === 'read' && isOk(op));
@@ -37,7 +37,8 @@ export const causalReverse: Workload = {
       if (gone.length > 0) return [initialElementLost(gone[0], read)];
       let latest: Operation | undefined;
       for (const value of listWritten(read)) {
-        // The first write of a value has the fewest predecessors.
+        // If a value was written several times, its first write has the fewest predecessors, so it
+        // is the safe choice.
         const write = writes.find(value, read);
         if (write === undefined || isFailed(write)) return [fromNowhere(read, value, write)];
         if (latest === undefined || write.invoke > latest.invoke) latest = write;
@@ -50,10 +51,10 @@ export const causalReverse: Workload = {
       return [];
     });
     return {
-      procedure: `what ${counted(reads.length, 'read')} saw, and what had been written before`,
+      procedure: `comparing ${counted(reads.length, 'read')} with the real-time order of the writes`,
       findings,
       notes: [],
-      undecided: reads.length === 0 ? 'nothing was read' : undefined,
+      undecided: reads.length === 0 ? 'no read succeeded' : undefined,
       untested: reads.some((read) => listWritten(read).length > 0)
         ? undefined
         : acknowledged.length > 0
@@ -68,8 +69,8 @@ function fromNowhere(read: Operation, value: unknown, write: Operation | undefin
     write === undefined ? 'unexpected' : 'failed, yet there',
     [...(write === undefined ? [] : [write.index]), read.index].sort((a, b) => a - b),
     write === undefined
-      ? fact`${idOf(read)} shows ${text(value)}, but no operation had written that value by then.`
-      : fact`${idOf(read)} shows ${text(value)}, but its write (${idOf(write)}) had failed.`,
+      ? fact`${idOf(read)} contains ${text(value)}, but no operation had written that value by then.`
+      : fact`${idOf(read)} contains ${text(value)}, but its write (${idOf(write)}) had failed.`,
   );
 }
 
@@ -78,9 +79,9 @@ function reversed(read: Operation, missing: Operation, seen: Operation): Finding
   return finding(
     'causal reversal',
     [missing.index, seen.index, read.index].sort((a, b) => a - b),
-    fact`${idOf(read)} shows ${late} but not ${early}, which had been written before ${late} was.`,
+    fact`${idOf(read)} contains ${late} but not ${early}, which was written before ${late}.`,
     [
-      fact`${idOf(missing)} wrote ${early} and was acknowledged before ${idOf(seen)} began to write ${late}.`,
+      fact`${idOf(missing)} wrote ${early} and was acknowledged before ${idOf(seen)} started to write ${late}.`,
     ],
   );
 }

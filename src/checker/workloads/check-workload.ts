@@ -1,3 +1,9 @@
+// Overview: A workload is a history format with its own invariants, most of them from Jepsen's
+// tests: bank, set-full, total-queue, kafka and others. Each file implements the `Workload`
+// interface of workload.ts, and catalogue.ts lists them. This file runs a workload on each key and
+// merges the results. order-graph.ts provides cycle detection for the workloads that need an order
+// of operations.
+
 import { NO_KEY, type History, type Operation } from '../../history/history.ts';
 import { fact } from '../verdict/fact.ts';
 import type { CheckOptions } from '../check-options.ts';
@@ -12,12 +18,12 @@ import { addToGroup } from './identity.ts';
 import { listed } from './words.ts';
 import type { Finding, Judgement, Workload } from './workload.ts';
 
-/** So many findings are told by name; all are counted. */
+/** The maximum number of findings that a verdict lists. All findings are counted. */
 const MOST_FINDINGS = 100;
 
 /**
- * Judges a history by the rules of a workload, each independent object by itself.
- * @throws CheckError on operations that the workload does not know, and on values of another shape.
+ * Checks a history against the invariants of a workload, separately for each key.
+ * @throws CheckError if an operation is not supported or has a value of the wrong shape.
  */
 export function checkWorkload(
   history: History,
@@ -26,7 +32,8 @@ export function checkWorkload(
 ): Verdict {
   refuseUnknownFunctions(history, workload);
   const { initial, nilRead } = history.dialect;
-  // The empty string is the default of one file format, and says nothing about a workload.
+  // The empty string is only the default initial value of the `kv` file format, so it does not
+  // apply to workloads.
   const known = options.initial ?? (initial === null || initial === '' ? undefined : initial);
   const settings = { initial: known, allowNegative: options.allowNegative, nilRead };
   const objects = objectsOf(history, workload, options.nilRead === 'unknown');
@@ -61,7 +68,7 @@ export function checkWorkload(
   const [first] = findings;
   const summary =
     first?.sentence ??
-    (undecided === undefined ? `Nothing speaks against it.` : `Not decided: ${undecided}.`);
+    (undecided === undefined ? `No violation was found.` : `Inconclusive: ${undecided}.`);
   return {
     verdict: first !== undefined ? 'violated' : undecided === undefined ? 'holds' : 'inconclusive',
     consistency: 'invariant',
@@ -108,7 +115,9 @@ function objectsOf(
 
 function procedureOf(judged: readonly { readonly judgement: Judgement }[]): string {
   const { procedure } = judged[0]!.judgement;
-  return judged.length === 1 ? procedure : `each of ${judged.length} keys by itself (${procedure})`;
+  return judged.length === 1
+    ? procedure
+    : `${procedure} (first of ${judged.length} keys, each checked separately)`;
 }
 
 function explained(
@@ -122,7 +131,10 @@ function explained(
   return [
     explanationText(anomaly, operationLines(history, operations), null, reasons),
     ...(more.length > 0
-      ? ['', `  Besides: ${listed(more, ([name, count]: [string, number]) => `${count} ${name}`)}.`]
+      ? [
+          '',
+          `  Other violations: ${listed(more, ([name, count]: [string, number]) => `${name} (${count})`)}.`,
+        ]
       : []),
   ].join('\n');
 }

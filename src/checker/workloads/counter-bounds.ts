@@ -28,7 +28,10 @@ import {
 
 const DOWN: readonly string[] = ['decrement', 'dec'];
 const READS: readonly string[] = ['read', 'get'];
-/** Sums of unanswered changes are told apart up to so many; beyond, only their bounds count. */
+/**
+ * The maximum number of subset sums to enumerate for updates with unknown outcomes. Above it, only
+ * the bounds are checked.
+ */
 const MOST_SUMS = 100_000;
 const MOST_SHOWN = 8;
 
@@ -46,15 +49,19 @@ const COUNTER = {
   initial: { expected: 'a number', accepts: isNumeric },
   complaint(op: Operation): string | undefined {
     if (READS.includes(op.f))
-      return isOk(op) && !isNumeric(op.output) ? 'a read of a counter answers a number' : undefined;
-    return isNumeric(op.input ?? 1) ? undefined : `${op.f} carries a number, or nothing for 1`;
+      return isOk(op) && !isNumeric(op.output)
+        ? 'a number as the result of a counter read'
+        : undefined;
+    return isNumeric(op.input ?? 1)
+      ? undefined
+      : `a number as the argument of ${op.f}, or no argument for 1`;
   },
 };
 
 interface Counter {
   readonly start: Numeric;
   readonly reads: readonly Operation[];
-  /** The changes that took effect or may have. */
+  /** The updates that took effect or may have. */
   readonly changes: readonly Operation[];
   readonly untested: Untested | undefined;
 }
@@ -73,8 +80,9 @@ function parseCounter(operations: readonly Operation[], { initial }: WorkloadOpt
 }
 
 /**
- * A read lies between what was acknowledged before it began and what was attempted before it ended. Weaker than a linearizable
- * counter: two reads may still disagree about the order of the changes between them.
+ * Jepsen's counter workload. Each read must lie between the updates acknowledged before it started
+ * and those attempted before it completed. This is weaker than linearizability, because two reads
+ * may disagree on the order of concurrent updates.
  */
 export const counterBounds: Workload = {
   name: 'counter-bounds',
@@ -93,10 +101,10 @@ export const counterBounds: Workload = {
       return isBelow(highest, countOf(read)) ? [outside(read, highest, changes)] : [];
     });
     return {
-      procedure: `bounds of ${counted(reads.length, 'read')}`,
+      procedure: `computing bounds for ${counted(reads.length, 'read')}`,
       findings,
       notes: describeStart(start),
-      undecided: reads.length === 0 ? 'the counter was never read' : undefined,
+      undecided: reads.length === 0 ? 'no read of the counter succeeded' : undefined,
       untested,
     };
   },
@@ -105,7 +113,7 @@ export const counterBounds: Workload = {
 const describeStart = (start: Numeric): string[] =>
   start === 0 ? [] : [`All counts include the initial value ${start}.`];
 
-/** The sum of all amounts at positions before the one asked for. */
+/** Returns a function that sums the amounts before a given event position. */
 function runningSum(
   entries: (readonly [position: number, amount: Numeric])[],
 ): (at: number) => Numeric {
@@ -125,8 +133,8 @@ function outside(read: Operation, bound: Numeric, changes: readonly Operation[])
     tooLow ? 'too low' : 'too high',
     indicesOf([...counts.slice(-MOST_SHOWN), read]),
     tooLow
-      ? fact`${idOf(read)} read ${value}, but ${limit} had been acknowledged before it began.`
-      : fact`${idOf(read)} read ${value}, but no more than ${limit} had been attempted before it ended.`,
+      ? fact`${idOf(read)} read ${value}, but the counter must be at least ${limit}, given the updates acknowledged before the read started.`
+      : fact`${idOf(read)} read ${value}, but the counter can be at most ${limit}, given the updates attempted before the read completed.`,
     counts.length === 0
       ? [fact`Nothing had been added by then.`]
       : [fact`${tooLow ? 'Acknowledged' : 'Attempted'} by then: ${listed(counts, idOf)}.`],
@@ -134,8 +142,9 @@ function outside(read: Operation, bound: Numeric, changes: readonly Operation[])
 }
 
 /**
- * A counter that may be behind, but arrives: reads marked as final show all acknowledged changes, and any of those without
- * answer. Where none is marked, these are the last read of each client that began after every change had ended.
+ * An eventually consistent counter. Each final read must include all acknowledged updates, plus any
+ * subset of those with an unknown outcome. If no read is marked as final, each client's last read
+ * counts, provided that it started after every acknowledged update.
  */
 export const eventualCounter: Workload = {
   name: 'eventual-counter',
@@ -149,7 +158,8 @@ export const eventualCounter: Workload = {
       : lastOfEach(reads.filter((op) => op.invoke > ended));
     const findings: Finding[] = [];
     const notes = new Set(describeStart(start));
-    // Final reads usually follow the same changes, so their sums are listed once.
+    // Final reads usually follow the same updates, so the possible sums are computed once per
+    // group.
     const ends = changes.map(({ complete }) => complete).sort(compareNumerics);
     const groups = groupByValue(lastReads, (read) => [
       countLeading(ends, (end) => end < read.invoke),
@@ -163,7 +173,7 @@ export const eventualCounter: Workload = {
       const sums = listSums(sure, open);
       if (sums === undefined)
         notes.add(
-          `${counted(open.length, 'change')} with an unknown outcome allow too many sums to list, so only the lowest and the highest were checked.`,
+          `${counted(open.length, 'update')} with an unknown outcome allow too many sums to list, so only the lowest and the highest were checked.`,
         );
       for (const read of group)
         if (!(sums === undefined ? isWithinBounds(read, sure, open) : isAmong(read, sums)))
@@ -171,8 +181,8 @@ export const eventualCounter: Workload = {
     }
     return {
       procedure: marked
-        ? counted(lastReads.length, 'final read')
-        : `the last reads of ${counted(lastReads.length, 'client')}`,
+        ? `comparing ${counted(lastReads.length, 'final read')}`
+        : `comparing the last reads of ${counted(lastReads.length, 'client')}`,
       findings,
       notes: [...notes],
       undecided: lastReads.length === 0 ? unread(marked) : undefined,
@@ -190,15 +200,15 @@ function wrongInTheEnd(
   return finding(
     'wrong in the end',
     indicesOf([...acknowledged.slice(-MOST_SHOWN), ...open.slice(-MOST_SHOWN), read]),
-    fact`${idOf(read)} read ${toParameter(countOf(read))} after all changes had ended, but ${toParameter(sure)} was acknowledged.`,
+    fact`${idOf(read)} read ${toParameter(countOf(read))} after all updates had ended, but the acknowledged total is ${toParameter(sure)}.`,
     [
       acknowledged.length === 0
-        ? fact`No change was acknowledged.`
+        ? fact`No update was acknowledged.`
         : fact`Acknowledged: ${listed(acknowledged, idOf)}.`,
       ...(open.length === 0
         ? []
         : [
-            fact`No choice of the changes without answer (${listed(open, idOf)}) explains the difference.`,
+            fact`No subset of the updates with an unknown outcome (${listed(open, idOf)}) explains the difference.`,
           ]),
     ],
   );
@@ -209,9 +219,12 @@ function lastOfEach(reads: readonly Operation[]): Operation[] {
 }
 
 const unread = (marked: boolean): string =>
-  marked ? 'no final read was answered' : 'no read began after the last change had ended';
+  marked ? 'no final read succeeded' : 'no read started after the last update had completed';
 
-/** `start` plus each subset of the changes, in ascending order. Returns undefined if there are too many sums. */
+/**
+ * Returns `start` plus the sum of each subset of the updates, in ascending order. Returns undefined
+ * if there are too many sums.
+ */
 function listSums(start: Numeric, changes: readonly Operation[]): Numeric[] | undefined {
   const sums = new Map([[identityOf(start), start]]);
   for (const equal of groupByValue(changes, amountOf).values()) {

@@ -18,14 +18,17 @@ import { WriteIndex } from './write-index.ts';
 const listOf = (value: unknown): readonly unknown[] =>
   Array.isArray(value) ? (value as readonly unknown[]) : [];
 
-/** A write sets all rows to one value, a read answers all rows. What a failed write had wanted to write must not be seen. */
+/**
+ * Jepsen's dirty-reads workload. A write sets all rows to one value, and a read returns all rows.
+ * No read may return the value of a failed write.
+ */
 export const dirtyReads: Workload = {
   name: 'dirty-reads',
   functions: ['write', 'read'],
   initial: { expected: 'the value of the rows before the first write', accepts: () => true },
   complaint: (op) =>
     op.f === 'read' && isOk(op) && op.output !== null && !Array.isArray(op.output)
-      ? 'a read returns the list of all rows'
+      ? 'a list of all rows as the result of a read'
       : undefined,
   judge(operations, { initial }): Judgement {
     const attempts = operations.filter(({ f }) => f === 'write');
@@ -47,13 +50,15 @@ export const dirtyReads: Workload = {
       }
     const mixed = reads.filter((read) => new Set(listOf(read.output).map(identityOf)).size > 1);
     return {
-      procedure: `${counted(reads.length, 'read')} compared with the writes that failed`,
+      procedure: `comparing ${counted(reads.length, 'read')} with the failed writes`,
       findings,
       notes:
         mixed.length === 0
           ? []
-          : [`${listed(mixed, idOf)} saw rows of different writes: these reads were not atomic.`],
-      undecided: reads.length === 0 ? 'nothing was read' : undefined,
+          : [
+              `${listed(mixed, idOf)} returned rows from different writes, so these reads were not atomic.`,
+            ],
+      undecided: reads.length === 0 ? 'no read succeeded' : undefined,
       untested: reads.every((read) => listOf(read.output).length === 0)
         ? vacuous('reads-failed', 'no read returned a row')
         : isWriteSeen || attempts.some(isOk)
@@ -68,14 +73,15 @@ function uncommitted(read: Operation, value: unknown, failed: Operation | undefi
     failed === undefined ? 'unexpected' : 'dirty read',
     indicesOf([failed, read]),
     failed === undefined
-      ? fact`${idOf(read)} shows ${text(value)}, but no operation had written that value by then.`
-      : fact`${idOf(read)} shows ${text(value)}, but its write (${idOf(failed)}) had failed.`,
+      ? fact`${idOf(read)} returned ${text(value)}, but no operation had written that value by then.`
+      : fact`${idOf(read)} returned ${text(value)}, but its write (${idOf(failed)}) had failed.`,
   );
 }
 
 /**
- * A `read` asks for one value and succeeds if it is there; a `strong-read` returns every value. A strong read contains what was
- * written or read before it began, and the strong reads after the last write agree.
+ * A `read` looks up one value and succeeds if it exists. A `strong-read` returns all values. A
+ * strong read must contain every value written or read before it started, and the strong reads
+ * after the last write must agree.
  */
 export const strongReads: Workload = {
   name: 'strong-reads',
@@ -83,7 +89,7 @@ export const strongReads: Workload = {
   initial: INITIAL_ELEMENTS,
   complaint: (op) =>
     op.f === 'strong-read' && isOk(op) && op.output !== null && !Array.isArray(op.output)
-      ? 'a strong read returns the list of all values'
+      ? 'a list of all values as the result of a strong read'
       : undefined,
   judge(operations, options): Judgement {
     const attempts = operations.filter(({ f }) => f === 'write');
@@ -118,15 +124,15 @@ export const strongReads: Workload = {
     }
     const [first] = sights;
     return {
-      procedure: `${counted(strong.length, 'strong read')} compared`,
+      procedure: `comparing ${counted(strong.length, 'strong read')}`,
       findings,
       notes: [],
-      undecided: strong.length === 0 ? 'there was no strong read' : undefined,
+      undecided: strong.length === 0 ? 'no strong read succeeded' : undefined,
       untested: sights.every(({ op, value }) => op.f !== 'write' && initial.has(identityOf(value)))
         ? noWriteSucceeded(attempts.length)
         : strong.some((read) => read === first!.op || !precedes(read, first!.op))
           ? undefined
-          : vacuous('nothing-to-compare', 'every strong read ended before the first write'),
+          : vacuous('nothing-to-compare', 'every strong read completed before the first write'),
     };
   },
 };
@@ -143,7 +149,7 @@ function disagree(shows: Operation, lacks: Operation, value: unknown): Finding {
   return finding(
     'disagreement',
     indicesOf([shows, lacks]),
-    fact`Strong reads disagree: ${idOf(shows)} shows ${text(value)}, ${idOf(lacks)} does not.`,
+    fact`Strong reads disagree: ${idOf(shows)} contains ${text(value)}, but ${idOf(lacks)} does not.`,
   );
 }
 
@@ -155,14 +161,14 @@ function missing(
   isInNone: boolean,
 ): Finding {
   const absent = isInNone
-    ? 'no strong read shows it'
-    : `${idOf(strong)}, which began later, does not show it`;
+    ? 'no strong read contains it'
+    : `${idOf(strong)}, which started later, does not contain it`;
   const isDirty = op.f === 'read' && isInNone && (write === undefined || !isOk(write));
   return finding(
     isDirty ? 'dirty read' : 'lost',
     indicesOf([write, op, strong]),
     op.f === 'write'
       ? fact`${text(value)} was written and acknowledged (${idOf(op)}), but ${absent}.`
-      : fact`${idOf(op)} read ${text(value)}, but ${absent}${isDirty ? ': it was never committed' : ''}.`,
+      : fact`${idOf(op)} read ${text(value)}, but ${absent}${isDirty ? ', so it was never committed' : ''}.`,
   );
 }

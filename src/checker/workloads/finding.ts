@@ -4,7 +4,9 @@ import { REAL_TIME, type Step } from './order-graph.ts';
 import { idOf } from './words.ts';
 import type { Finding } from './workload.ts';
 
-/** A finding, as data and in words. `operations`: indexes of the few that show it. */
+/**
+ * Creates a finding. `operations` are the indices of the few operations that show the violation.
+ */
 export function finding(
   kind: string,
   operations: readonly number[],
@@ -25,7 +27,7 @@ export function describeCycle<Reason>(
 ): Fact[] {
   return cycle.map(({ from, to, reason }) =>
     reason === REAL_TIME
-      ? fact`${idOf(from)} ended before ${idOf(to)} began.`
+      ? fact`${idOf(from)} completed before ${idOf(to)} started.`
       : describe(from, to, reason),
   );
 }

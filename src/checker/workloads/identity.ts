@@ -15,11 +15,11 @@ export function identityOf(value: unknown): string | number {
   return `\u0000${canonicalJson(value ?? null)}`;
 }
 
-/** Whether a value is a map, as banks and groups of keys are read. */
+/** Whether a value is a map, like the balances of a bank or the counts of several keys. */
 export const isMap = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** Keys that are read together, whatever their order. */
+/** Returns an identifier for a set of keys that does not depend on their order. */
 export const groupOf = (keys: Iterable<string | number>): string =>
   [...keys]
     .map(String)

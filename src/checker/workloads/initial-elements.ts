@@ -17,6 +17,6 @@ export function initialElementLost(value: unknown, read: Operation): Finding {
   return finding(
     'lost',
     [read.index],
-    fact`${text(value)} is in the initial state, but ${idOf(read)} does not show it.`,
+    fact`${text(value)} is in the initial state, but is missing from ${idOf(read)}.`,
   );
 }

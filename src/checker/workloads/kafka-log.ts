@@ -17,7 +17,10 @@ export class KafkaLog {
   readonly #sent: readonly Message[];
   /** Messages of successful polls. */
   readonly #polled: readonly Message[];
-  /** By value. Includes polls with an unknown outcome, which may have consumed the message. */
+  /**
+   * The offsets at which each value was polled. Includes polls with an unknown outcome, which may
+   * have consumed the message.
+   */
   readonly #delivered: ReadonlyMap<string | number, ReadonlySet<Offset | undefined>>;
   readonly #polledOffsets = new Map<Message, Offset>();
 
@@ -151,7 +154,7 @@ function lost(send: Message, top: Message): Finding {
   return finding(
     'lost',
     indicesOf([send.op, top.op]),
-    fact`${text(send.value)} was sent to key ${send.key}${isOk(send.op) ? ' and acknowledged' : ''} at offset ${showOffset(send)} (${idOf(send.op)}), but nobody polled it.`,
+    fact`${text(send.value)} was sent to key ${send.key}${isOk(send.op) ? ' and acknowledged' : ''} at offset ${showOffset(send)} (${idOf(send.op)}), but no consumer polled it.`,
     [
       ...(isOk(send.op)
         ? []

@@ -24,10 +24,13 @@ export interface Transaction {
 
 const WITH_STEPS: readonly string[] = ['send', 'poll', 'txn'];
 const STEPS_RULE = 'a list of [send key value] and [poll]';
-const POLL_RULE = 'a poll returns [poll {key [[offset value] ...]}]';
-const OFFSET_RULE = 'an offset is an integer, or null if it is unknown';
+const POLL_RULE = '[poll {key [[offset value] ...]}] as the result of a poll';
+const OFFSET_RULE = 'an integer offset, or null if it is unknown';
 
-/** Reads the steps of an operation. Returns the rule that it breaks if it has another shape. */
+/**
+ * Parses the steps of an operation. If they are malformed, it returns a description of the expected
+ * shape.
+ */
 export function parseTransaction(op: Operation): Transaction | string {
   const sent: Message[] = [];
   const polled: Message[] = [];

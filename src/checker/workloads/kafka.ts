@@ -14,11 +14,17 @@ const STARTS_OVER: readonly string[] = ['assign', 'subscribe', 'crash'];
 type Logs = ReadonlyMap<string, KafkaLog>;
 
 /**
- * Logs as Kafka keeps them: `[:send key value]` answers `[:send key [offset value]]`, `[:poll]` answers `[:poll {key [[offset value] ...]}]`.
- * An offset holds one message, and each send has one offset. A producer's offsets grow. No committed message below the highest
- * polled offset is missing. Polls see only committed messages. A consumer that assigned its own keys neither goes back nor skips.
- * An operation with an unknown outcome counts as committed, with all its sends, once one of its messages is polled.
- * The anomalies are those of Jepsen's Kafka workload (jepsen.tests.kafka).
+ * Jepsen's Kafka workload (jepsen.tests.kafka). `[:send key value]` returns
+ * `[:send key [offset value]]`, and `[:poll]` returns `[:poll {key [[offset value] ...]}]`. The
+ * invariants are:
+ *
+ * - An offset holds one message, each send has one offset, and a producer's offsets increase.
+ * - No committed message below the highest polled offset is missing.
+ * - Polls see only committed messages.
+ * - A consumer that assigned its keys explicitly neither rewinds nor skips.
+ *
+ * An operation with an unknown outcome counts as committed, with all its sends, once one of its
+ * messages is polled.
  */
 export const kafka: Workload = {
   name: 'kafka',
@@ -49,7 +55,7 @@ export const kafka: Workload = {
     if (polling.some(({ polled }) => polled.some(({ offset }) => offset === undefined)))
       notes.push('Some polled messages have no offset, so their order was not checked.');
     return {
-      procedure: `${counted(logs.size, 'log')}, ${counted(polling.length, 'poll')} with messages`,
+      procedure: `reconstructing ${counted(logs.size, 'log')} from ${counted(polling.length, 'poll')} with messages`,
       findings: [
         ...all.flatMap((log) => log.findClashes(committed)),
         ...all.flatMap((log) => log.findings),
@@ -80,7 +86,10 @@ function buildLogs(transactions: readonly Transaction[]): Logs {
   );
 }
 
-/** A consumer's offsets grow without leaving out a message that is known to be there, until it is assigned again. */
+/**
+ * Checks that each consumer's offsets increase and skip no known message, between one assignment
+ * and the next.
+ */
 function checkConsumers(
   transactions: readonly Transaction[],
   logs: Logs,
@@ -88,7 +97,8 @@ function checkConsumers(
 ): Finding[] {
   const findings: Finding[] = [];
   const offsets = new Map([...logs].map(([key, log]) => [key, log.listOffsets(committed)]));
-  // A consumer that never says how it got its keys may be in a group, if any other one is.
+  // If any consumer subscribes, one without a recorded assign or subscribe may be in a consumer
+  // group too.
   const hasGroups = transactions.some(({ op }) => op.f === 'subscribe');
   for (const own of groupByValue(transactions, ({ op }) => op.process).values()) {
     const reached = new Map<string, Message>();
@@ -127,7 +137,7 @@ function checkStep(before: Message, next: Message, known: readonly Offset[]): Fi
     indicesOf([before.op, next.op]),
     to > from
       ? fact`${polled} right after ${toParameter(from)} (${same}) and skipped ${listed(skipped)}.`
-      : fact`${polled} after ${toParameter(from)} (${same}): the consumer went back.`,
+      : fact`${polled} after ${toParameter(from)} (${same}), so the consumer rewound.`,
   );
 }
 

@@ -11,7 +11,10 @@ interface Sight {
   readonly term: unknown;
 }
 
-/** `[leader term]` or `{leader, term}`; undefined when there was no leader. */
+/**
+ * Parses a result of the form `[leader term]` or `{leader, term}`. Returns undefined if it names no
+ * leader.
+ */
 function sightOf({ output }: Operation): Sight | undefined {
   const sight = Array.isArray(output)
     ? { leader: (output as unknown[])[0], term: (output as unknown[])[1] }
@@ -22,14 +25,14 @@ function sightOf({ output }: Operation): Sight | undefined {
   return sight !== undefined && known(sight.leader) && known(sight.term) ? sight : undefined;
 }
 
-/** Whoever asks hears of at most one leader in a term, whenever and wherever it asks. */
+/** Election safety: all operations that report a leader for a term must report the same one. */
 export const leaderElection: Workload = {
   name: 'leader',
   functions: ['leader', 'inspect', 'elect', 'read'],
   complaint: (op) =>
     !isOk(op) || op.output === null || Array.isArray(op.output) || isMap(op.output)
       ? undefined
-      : 'a leader is told as [leader term] or {leader, term}',
+      : '[leader term] or {leader, term} as the result',
   judge(operations) {
     const leaders = new Map<
       string | number,
@@ -49,15 +52,15 @@ export const leaderElection: Workload = {
           finding(
             'two leaders',
             [known.op.index, op.index],
-            fact`Term ${text(sight.term)} had two leaders: ${idOf(known.op)} heard of ${text(known.leader)}, ${idOf(op)} of ${text(sight.leader)}.`,
+            fact`Term ${text(sight.term)} had two leaders: ${idOf(known.op)} reported ${text(known.leader)} and ${idOf(op)} reported ${text(sight.leader)}.`,
           ),
         );
     }
     return {
-      procedure: `the leaders of ${counted(leaders.size, 'term')}`,
+      procedure: `comparing the leaders of ${counted(leaders.size, 'term')}`,
       findings,
       notes: [],
-      undecided: told === 0 ? 'nobody ever heard of a leader' : undefined,
+      undecided: told === 0 ? 'no operation returned a leader' : undefined,
       untested:
         told > 1
           ? undefined

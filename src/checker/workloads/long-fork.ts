@@ -43,7 +43,7 @@ export const longFork: Workload = {
   complaint: (op) =>
     isSteps(op.input) && (!isOk(op) || !isReadOnly(op) || isSteps(op.output))
       ? undefined
-      : 'a transaction is a list of [r key value] or [w key value], and a read returns that list',
+      : 'a list of [r key value] or [w key value] as the argument of a transaction and as the result of a read',
   judge(operations, { initial }): Judgement {
     const reads = operations.filter((op) => isOk(op) && isReadOnly(op));
     const seen = reads.flatMap((op) => accessesOf(op, op.output as Micro[]));
@@ -78,7 +78,7 @@ export const longFork: Workload = {
       reads.map((op) => groupOf((op.output as Micro[]).map(([, key]) => identityOf(key)))),
     );
     return {
-      procedure: `${counted(reads.length, 'read')} of ${counted(groups.size, 'group')} compared`,
+      procedure: `comparing ${counted(reads.length, 'read')} of ${counted(groups.size, 'key group')}`,
       findings,
       notes: [],
       undecided:
@@ -86,7 +86,7 @@ export const longFork: Workload = {
           ? reads.length === 0
             ? 'no group of keys was read'
             : undefined
-          : `a key was written by ${idOf(twice[0]!.op)} and again by ${idOf(twice[1]!.op)}; this rule needs keys that are written once (--model transactions does not)`,
+          : `a key was written by ${idOf(twice[0]!.op)} and again by ${idOf(twice[1]!.op)}; this workload requires each key to be written once (--model transactions does not)`,
       untested: findUntested(reads, attempts, seen.some(isWritten)),
     };
   },
@@ -99,11 +99,14 @@ function findUntested(
 ): Untested | undefined {
   if (!isWriteSeen && !writes.some(({ op }) => isOk(op))) return noWriteSucceeded(writes.length);
   return reads.length < 2
-    ? vacuous('nothing-to-compare', 'only one read succeeded, and a fork takes two')
+    ? vacuous('nothing-to-compare', 'only one read succeeded, and a long fork requires two')
     : undefined;
 }
 
-/** Some histories record no writes, so a key without any is not an anomaly. */
+/**
+ * Reports a read value that no write explains. Some histories record no writes, so a key without
+ * any is not an anomaly.
+ */
 function findUnexplained({ op, key, value }: Access, writes: Writes): Finding[] {
   const ofKey = writes.get(identityOf(key));
   if (ofKey === undefined) return [];
@@ -156,6 +159,8 @@ function fork(
     'long fork',
     shown,
     fact`${a} saw the write of ${x} but not that of ${y}; ${b} saw that of ${y} but not that of ${x}.`,
-    [fact`For ${a} ${x} was written first, for ${b} ${y}: no order of the two writes fits both.`],
+    [
+      fact`${a} orders the write of ${x} first and ${b} orders that of ${y} first, so no single order fits both.`,
+    ],
   );
 }

@@ -18,8 +18,9 @@ interface Row {
 type Adds = ReadonlyMap<string | number, readonly Operation[]>;
 
 /**
- * Every `add` inserts a row with the highest value so far plus one and the time of the database; a read answers all rows. Sorted
- * by their times the values grow, none occurs twice, and none that was acknowledged is missing from the last read.
+ * Each `add` inserts a row with the current maximum plus one and a database timestamp, and a read
+ * returns all rows. In timestamp order the values must increase without duplicates, and the last
+ * read must contain every acknowledged row.
  */
 export const monotonicRows: Workload = {
   name: 'monotonic-rows',
@@ -29,16 +30,21 @@ export const monotonicRows: Workload = {
     if (op.f === 'add')
       return (op.output ?? null) === null || addedValueOf(op) !== undefined
         ? undefined
-        : 'an add returns its row, {val, sts}, and val is a number';
+        : 'the row {val, sts} with a numeric val as the result of an add';
     return parseRows(op.output) === undefined
-      ? 'a read returns a list of {val, sts}, where val is a number and sts is a number or a date'
+      ? 'a list of {val, sts} as the result of a read, where val is a number and sts is a number or a date'
       : undefined;
   },
   judge(operations): Judgement {
     const reads = operations.filter((op) => op.f === 'read' && isOk(op));
     const last = reads.at(-1);
     if (last === undefined)
-      return { procedure: 'the last read', findings: [], notes: [], undecided: 'nothing was read' };
+      return {
+        procedure: 'inspecting the last read',
+        findings: [],
+        notes: [],
+        undecided: 'no read succeeded',
+      };
     const attempts = operations.filter(({ f }) => f === 'add');
     const acknowledged = attempts.filter(isOk);
     const withRow = acknowledged.filter((op) => addedValueOf(op) !== undefined);
@@ -51,7 +57,7 @@ export const monotonicRows: Workload = {
         finding(
           'lost',
           [op.index, last.index],
-          fact`${toParameter(addedValueOf(op)!)} was added and acknowledged (${idOf(op)}), but is missing from ${idOf(last)}, which began later.`,
+          fact`${toParameter(addedValueOf(op)!)} was added and acknowledged (${idOf(op)}), but is missing from ${idOf(last)}, which started later.`,
         ),
       );
     // Later reads repeat the same rows, so each value is reported once.
@@ -61,7 +67,7 @@ export const monotonicRows: Workload = {
       for (const [value, found] of findDisorder(read, adds)) byValue.set(identityOf(value), found);
     const silent = acknowledged.length - withRow.length;
     return {
-      procedure: `${counted(rows.length, 'row')} of the last read`,
+      procedure: `inspecting the ${counted(rows.length, 'row')} of the last read`,
       findings: [...findings, ...byValue.values()],
       notes:
         silent === 0
@@ -110,7 +116,10 @@ function addedTwice(adds: readonly Operation[]): Finding {
   );
 }
 
-/** Rows with equal timestamps may have been added in either order. */
+/**
+ * Finds duplicate and out-of-order values in a read. Rows with equal timestamps may have been added
+ * in either order.
+ */
 function findDisorder(read: Operation, adds: Adds): [Numeric, Finding][] {
   const rows = parseRows(read.output)!.sort(
     (a, b) => compareNumerics(a.time, b.time) || compareNumerics(a.value, b.value),
@@ -124,8 +133,8 @@ function findDisorder(read: Operation, adds: Adds): [Numeric, Finding][] {
       order === 0 ? 'duplicated' : 'out of order',
       indicesOf([...writers, read]),
       order === 0
-        ? fact`${idOf(read)} shows ${toParameter(a.value)} twice.`
-        : fact`${idOf(read)} shows ${toParameter(b.value)} with a later time than ${toParameter(a.value)} (${text(b.stamp)} after ${text(a.stamp)}).`,
+        ? fact`${idOf(read)} contains ${toParameter(a.value)} twice.`
+        : fact`${idOf(read)} contains ${toParameter(b.value)} with a later timestamp than ${toParameter(a.value)} (${text(b.stamp)} after ${text(a.stamp)}).`,
     );
     return [[b.value, found]];
   });

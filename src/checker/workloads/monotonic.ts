@@ -30,7 +30,7 @@ export const monotonicKeys: Workload = {
   },
   complaint: (op) =>
     isOk(op) && (op.f === 'read' || isMap(op.output)) && !isCounts(op.output)
-      ? 'a read returns a number for each key: {key: count}'
+      ? 'a number for each key as the result of a read: {key: count}'
       : undefined,
   judge(operations, { initial }): Judgement {
     const sights: Sights = new Map(operations.filter(isOk).map((op) => [op, parseCounts(op)]));
@@ -48,10 +48,10 @@ export const monotonicKeys: Workload = {
       findings = graph.findCycles().map(describe);
     }
     return {
-      procedure: `${counted(reads.length, 'read')} compared key by key`,
+      procedure: `comparing ${counted(reads.length, 'read')} key by key`,
       findings,
       notes: [],
-      undecided: reads.length === 0 ? 'nothing was read' : undefined,
+      undecided: reads.length === 0 ? 'no read succeeded' : undefined,
       untested: findUntested(operations, [...ranks.values()], initial !== undefined),
     };
   },
@@ -92,13 +92,15 @@ function oppositeOrders(cycle: readonly Step<string>[], sights: Sights): Finding
       'opposite orders',
       indicesOf(operations),
       fact`${idOf(a)} saw ${y} at ${seen(a, y)} and ${x} at ${seen(a, x)}; ${idOf(b)} saw ${y} at ${seen(b, y)} and ${x} at ${seen(b, x)}.`,
-      [fact`Counts only grow, so each of the two would have to come before the other.`],
+      [
+        fact`Counts only increase, so each of the two operations would have to come before the other.`,
+      ],
     );
   }
   return finding(
     'opposite orders',
     indicesOf(operations),
-    fact`${listed(operations, idOf)} have no order in which every count grows.`,
+    fact`${listed(operations, idOf)} have no order in which no count decreases.`,
     describeCycle(
       cycle,
       (a, b, key) =>
@@ -107,7 +109,10 @@ function oppositeOrders(cycle: readonly Step<string>[], sights: Sights): Finding
   );
 }
 
-/** Per key, an operation sees no less than the initial count, and no less than any operation that ended before it began. */
+/**
+ * Finds counts that decreased: below the initial count, or below the count seen by an operation
+ * that completed earlier.
+ */
 function findSetbacks(sights: Sights, initial: unknown): Finding[] {
   const byEnd = [...sights.keys()].sort((a, b) => a.complete - b.complete);
   const highest = new Map<string, { readonly op?: Operation; readonly count: Numeric }>();
@@ -132,7 +137,7 @@ function findSetbacks(sights: Sights, initial: unknown): Finding[] {
         indicesOf([before.op, op]),
         before.op === undefined
           ? fact`${idOf(op)} saw ${key} at ${showCount(count)}, below its initial count of ${showCount(before.count)}.`
-          : fact`${idOf(op)} saw ${key} at ${showCount(count)}, but ${idOf(before.op)} had seen ${showCount(before.count)} before it began.`,
+          : fact`${idOf(op)} saw ${key} at ${showCount(count)}, but ${idOf(before.op)} had already seen ${showCount(before.count)} before it started.`,
       ),
     );
   }

@@ -9,7 +9,10 @@ import { isOk, type Judgement, type Workload } from './workload.ts';
 const keyOf = ({ key, input }: Operation): unknown =>
   key ?? (Array.isArray(input) ? (input as unknown[])[0] : input);
 
-/** Two inserts of a key each look for the other's row first: of the two at most one may succeed. */
+/**
+ * Adya's G2 test. Two transactions each insert a row for a key only if a predicate read finds none,
+ * so at most one may succeed.
+ */
 export const predicateInserts: Workload = {
   name: 'predicate-inserts',
   functions: ['insert'],
@@ -20,7 +23,7 @@ export const predicateInserts: Workload = {
         finding(
           'predicate missed',
           [first!.index, op.index],
-          fact`${idOf(first!)} and ${idOf(op)} both inserted a row for ${text(keyOf(op))}, though each only does so where there is none.`,
+          fact`${idOf(first!)} and ${idOf(op)} both inserted a row for ${text(keyOf(op))}, although each inserts only if no such row exists.`,
           [
             fact`Neither saw the other’s row: an anti-dependency cycle (G2), which serializability forbids.`,
           ],
@@ -28,7 +31,7 @@ export const predicateInserts: Workload = {
       ),
     );
     return {
-      procedure: `${counted(ok.length, 'insert')} compared`,
+      procedure: `comparing ${counted(ok.length, 'insert')}`,
       findings,
       notes: [],
       undecided: ok.length === 0 ? 'no insert succeeded' : undefined,

@@ -6,7 +6,10 @@ import { groupByValue, identityOf } from './identity.ts';
 import { counted, idOf, text } from './words.ts';
 import { isOk, type Finding, type Judgement, type Workload } from './workload.ts';
 
-/** The parts of a key, newest first: `[key [newest ... oldest]]`, or the list alone among independent keys. */
+/**
+ * Returns the parts that a read found, newest first. The result is `[key [newest ... oldest]]`, or
+ * only the list if keys are independent.
+ */
 function partsOf({ output }: Operation): readonly unknown[] | undefined {
   if (!Array.isArray(output)) return undefined;
   const [, parts] = output as readonly unknown[];
@@ -14,15 +17,15 @@ function partsOf({ output }: Operation): readonly unknown[] | undefined {
 }
 
 /**
- * A write inserts the parts of a key one after the other; a read looks for them newest first. Once it has found one, the older
- * ones had been there before.
+ * Jepsen's sequential workload. A write inserts the parts of a key in order, and a read looks them
+ * up in reverse order. Once the read finds a part, it must also find all older ones.
  */
 export const sequentialParts: Workload = {
   name: 'sequential',
   functions: ['write', 'read'],
   complaint: (op) =>
     op.f === 'read' && isOk(op) && partsOf(op) === undefined
-      ? 'a read answers [key [parts, newest first]]'
+      ? '[key [parts, newest first]] as the result of a read'
       : undefined,
   judge(operations): Judgement {
     const reads = operations.filter((op) => op.f === 'read' && isOk(op));
@@ -41,16 +44,16 @@ export const sequentialParts: Workload = {
           [...(write === undefined ? [] : [write.index]), read.index],
           fact`${idOf(read)} found ${text(parts[found])}, but not a part that had been written before it.`,
           [
-            fact`Newest first it found ${text(parts)}: the gap comes after something newer had been seen.`,
+            fact`It returned ${text(parts)}, newest first, so an older part was missing after a newer one was visible.`,
           ],
         ),
       ];
     });
     return {
-      procedure: `the parts that ${counted(reads.length, 'read')} found`,
+      procedure: `inspecting the parts that ${counted(reads.length, 'read')} found`,
       findings,
       notes: [],
-      undecided: reads.length === 0 ? 'nothing was read' : undefined,
+      undecided: reads.length === 0 ? 'no read succeeded' : undefined,
       untested: isWriteSeen
         ? undefined
         : attempts.some(isOk)

@@ -14,15 +14,18 @@ import {
   type Workload,
 } from './workload.ts';
 
-/** All that is known of one element. */
+/** The adds and reads of one element. */
 interface Element {
   readonly value: unknown;
   readonly adds: Operation[];
   isInitial: boolean;
-  /** The first reads to show it, and the last one to begin. */
+  /**
+   * Among the reads that contain the element, `firstSeen` completed first and `lastSeen` started
+   * last.
+   */
   firstSeen: Operation | undefined;
   lastSeen: Operation | undefined;
-  /** Reads that showed it more than once. */
+  /** The number of times that a read returned a duplicate of the element. */
   repeated: number;
 }
 
@@ -31,18 +34,20 @@ interface ReadSet {
   readonly elements: ReadonlySet<string | number>;
 }
 
-/** How a fate is told: where elements are added, and where messages are sent. */
+/** The words that messages use, which differ between the set and broadcast workloads. */
 interface Nouns {
   readonly element: string;
   readonly added: string;
   readonly add: string;
-  /** How to forbid stale reads, if there is a way. */
+  /** A sentence that says how to forbid stale reads. Empty if there is no such option. */
   readonly strict: string;
 }
 
 /**
- * A set that only grows and that may show an element late, but must keep it: lost is what was acknowledged (or seen) and then
- * missing from a read that began later, and from every read after that. Missing for a while is stale, which is told.
+ * Jepsen's set-full workload: a grow-only set in which an element may become visible late, but must
+ * then remain. An element is lost if it was acknowledged or read, and is then missing from a later
+ * read and all reads after that. An element that is missing only temporarily is stale, which is
+ * reported as a note.
  */
 export const setFull: Workload = {
   name: 'set-full',
@@ -54,11 +59,14 @@ export const setFull: Workload = {
       element: 'element',
       added: 'added',
       add: 'add',
-      strict: ' -c linearizable forbids that.',
+      strict: ' Use -c linearizable to treat this as a violation.',
     }),
 };
 
-/** The same for messages: each acknowledged one is in every read from some read on. */
+/**
+ * The set-full check applied to messages: each acknowledged message must eventually be in every
+ * read.
+ */
 export const broadcast: Workload = {
   name: 'broadcast',
   functions: ['broadcast', 'read'],
@@ -76,7 +84,7 @@ export const broadcast: Workload = {
 function complaintOfRead(op: Operation): string | undefined {
   return op.f !== 'read' || !isOk(op) || op.output === null || Array.isArray(op.output)
     ? undefined
-    : 'a read answers the list of all elements';
+    : 'a list of all elements as the result of a read';
 }
 
 function judgeSet(
@@ -127,13 +135,13 @@ function judgeSet(
   if (stale.length > 0) {
     const [{ element, read }] = stale as [(typeof stale)[number]];
     notes.push(
-      `Stale: ${listed(stale.map((one) => one.element.value))} ${stale.length === 1 ? 'was' : 'were'} missing for a while; ` +
-        `${idOf(read)} did not show ${text(element.value)}, which was known before it began.${nouns.strict}`,
+      `Stale: ${listed(stale.map((one) => one.element.value))} ${stale.length === 1 ? 'was' : 'were'} temporarily missing. ` +
+        `${idOf(read)} did not return ${text(element.value)}, which was present before it started.${nouns.strict}`,
     );
   }
   if (recovered.length > 0)
     notes.push(
-      `${listed(recovered.map(({ value }) => value))} appeared although the ${nouns.add} got no answer.`,
+      `${listed(recovered.map(({ value }) => value))} appeared although the outcome of the ${nouns.add} was unknown.`,
     );
   if (repeated.length > 0)
     notes.push(
@@ -141,11 +149,11 @@ function judgeSet(
     );
   if (unread.length > 0)
     notes.push(
-      `No read began after ${listed(unread.map(({ value }) => value))} ${unread.length === 1 ? 'was' : 'were'} ${nouns.added}, so nobody knows whether ${unread.length === 1 ? 'it is' : 'they are'} there.`,
+      `No read started after ${listed(unread.map(({ value }) => value))} ${unread.length === 1 ? 'was' : 'were'} ${nouns.added}, so ${unread.length === 1 ? 'it was' : 'they were'} not checked.`,
     );
   const attempts = operations.filter(({ f }) => f === add);
   return {
-    procedure: `${counted(elements.size, nouns.element)} followed through ${counted(reads.length, 'read')}`,
+    procedure: `tracking ${counted(elements.size, nouns.element)} across ${counted(reads.length, 'read')}`,
     findings,
     notes,
     undecided: undecidedBy(reads, elements, stable),
@@ -161,9 +169,9 @@ function undecidedBy(
   elements: ReadonlyMap<unknown, Element>,
   stable: number,
 ): string | undefined {
-  if (reads.length === 0) return 'nothing was ever read';
+  if (reads.length === 0) return 'no read succeeded';
   const acknowledged = [...elements.values()].some(({ adds }) => adds.some(isOk));
-  return stable === 0 && acknowledged ? 'no read began after anything was acknowledged' : undefined;
+  return stable === 0 && acknowledged ? 'no read started after an acknowledged write' : undefined;
 }
 
 function elementsOf(
@@ -206,7 +214,10 @@ function elementsOf(
   return elements;
 }
 
-/** When an element is there for certain: from the answer to its add, or to the first read that shows it. */
+/**
+ * Returns the position from which an element must exist: the completion of its add, or of the first
+ * read that contains it.
+ */
 function knownSince({ adds, firstSeen, isInitial }: Element): number | undefined {
   if (isInitial) return -1;
   const since = Math.min(
@@ -223,15 +234,15 @@ function fromNowhere({ value, adds, firstSeen }: Element, nouns: Nouns): Finding
     return finding(
       'unexpected',
       [read.index, later.index],
-      fact`${idOf(read)} shows ${text(value)}, but it ended before the ${nouns.add} (${idOf(later)}) began.`,
+      fact`${idOf(read)} contains ${text(value)}, but it completed before the ${nouns.add} (${idOf(later)}) started.`,
     );
   const [failed] = adds;
   return finding(
     failed === undefined ? 'unexpected' : 'failed, yet there',
     [...(failed === undefined ? [] : [failed.index]), read.index].sort((a, b) => a - b),
     failed === undefined
-      ? fact`${idOf(read)} shows ${text(value)}, which nobody ${nouns.added}.`
-      : fact`${idOf(read)} shows ${text(value)}, but its ${nouns.add} (${idOf(failed)}) had failed.`,
+      ? fact`${idOf(read)} contains ${text(value)}, which was never ${nouns.added}.`
+      : fact`${idOf(read)} contains ${text(value)}, but its ${nouns.add} (${idOf(failed)}) had failed.`,
   );
 }
 
@@ -244,17 +255,17 @@ function lost(
   const add = adds.find(isOk);
   const known =
     add === undefined
-      ? `${text(value)} was seen (${idOf(lastSeen!)})`
+      ? `${text(value)} was read (${idOf(lastSeen!)})`
       : `${text(value)} was ${nouns.added} and acknowledged (${idOf(add)})`;
   const seen =
     lastSeen === undefined
-      ? 'No read shows it.'
-      : `${idOf(lastSeen)} was the last to show it; no read that began later does.`;
+      ? 'No read contains it.'
+      : `${idOf(lastSeen)} is the last read that contains it.`;
   const shown = [add, lastSeen, absent].flatMap((op) => (op === undefined ? [] : [op.index]));
   return finding(
     'lost',
     [...new Set(shown)].sort((a, b) => a - b),
-    fact`${known}, but is missing from ${idOf(absent)}, which began later.`,
+    fact`${known}, but is missing from ${idOf(absent)}, which started later.`,
     [seen],
   );
 }

@@ -16,20 +16,21 @@ import {
 
 const PUTS: readonly string[] = ['enqueue', 'add', 'send'];
 
-/** All that is known of one element. */
+/** The enqueues and dequeues of one element. */
 interface Element {
   readonly value: unknown;
-  /** Copies in the queue before the first operation. */
+  /** The number of copies in the queue before the first operation. */
   initial: number;
-  /** In order of invocation. */
+  /** The enqueues, in invocation order. */
   readonly puts: Operation[];
-  /** In order of completion. */
+  /** The dequeues and drains that returned the element, in completion order. */
   readonly takes: Operation[];
 }
 
 /**
- * What goes in comes out, in any order. `drain` empties the queue and answers a list, so what was enqueued before it and never
- * came out is lost; a `dequeue` that answers null found the queue empty, which says the same.
+ * Jepsen's total-queue workload: every enqueued element must be dequeued, in any order. An element
+ * is lost if it was enqueued before the queue was emptied and was never returned. The queue counts
+ * as emptied by a `drain`, which returns a list, and by a `dequeue` that returns null.
  */
 function totalQueue(name: string, once: boolean): Workload {
   return {
@@ -38,7 +39,7 @@ function totalQueue(name: string, once: boolean): Workload {
     initial: INITIAL_ELEMENTS,
     complaint: (op) =>
       op.f === 'drain' && isOk(op) && !Array.isArray(op.output)
-        ? 'a drain answers the list of what it took out'
+        ? 'a list of the removed elements as the result of a drain'
         : undefined,
     judge: (operations, options) => judgeQueue(operations, listInitialElements(options), once),
   };
@@ -77,25 +78,25 @@ function judgeQueue(
     copies += undelivered;
   }
   const notes: string[] = [];
-  // Whoever got no answer may have taken an element with it, and a drain any number.
+  // A dequeue with an unknown outcome may have removed one element, and such a drain any number.
   const excused = unanswered.some((op) => op.f === 'drain') ? copies : unanswered.length;
   if (copies > excused)
     for (const element of missing) findings.push(lost(element, emptied, unanswered));
   else if (missing.length > 0)
     notes.push(
-      `${listed(missing.map(({ value }) => value))} never came out; ${listed(unanswered, idOf)}, which got no answer, may have taken ` +
+      `${listed(missing.map(({ value }) => value))} never reached a client, but ${listed(unanswered, idOf)}, with an unknown outcome, may have removed ` +
         `${missing.length === 1 ? 'it' : 'them'}.`,
     );
   if (once) for (const finding of repeated) findings.push(finding);
   else if (repeated.length > 0)
-    notes.push(`${counted(repeated.length, 'element')} came out more than once.`);
+    notes.push(`${counted(repeated.length, 'element')} reached a client more than once.`);
   const recovered = elements.filter(
     ({ initial, puts, takes }) =>
       takes.length > initial && !puts.every(isFailed) && !puts.some(isOk),
   );
   if (recovered.length > 0)
     notes.push(
-      `${listed(recovered.map(({ value }) => value))} came out although the enqueue got no answer.`,
+      `${listed(recovered.map(({ value }) => value))} reached a client although the outcome of the enqueue was unknown.`,
     );
   const attempts = operations.filter((op) => PUTS.includes(op.f));
   const acknowledged = attempts.filter(isOk);
@@ -110,12 +111,12 @@ function judgeQueue(
   const isEmptiedTooEarly =
     late.length > 0 && initial.length === 0 && !acknowledged.some((op) => precedes(op, last!));
   return {
-    procedure: `what went in (${counted(elements.length, 'element')}) compared with what came out`,
+    procedure: `matching the enqueues of ${counted(elements.length, 'element')} with the dequeues`,
     findings,
     notes,
     undecided:
       last === undefined
-        ? 'the queue was never emptied, by a drain or down to a dequeue that found nothing, so nobody knows what it still holds'
+        ? 'no drain or empty dequeue shows that the queue was emptied, so a lost element cannot be detected. End the history with a drain'
         : isEmptiedTooEarly
           ? 'the queue was not emptied after any enqueue. End the history with a drain'
           : undefined,
@@ -132,7 +133,10 @@ const isEmptying = (op: Operation): boolean =>
 const isUnknownTake = (op: Operation): boolean =>
   !PUTS.includes(op.f) && (op.status === 'info' || (isOk(op) && op.output === undefined));
 
-/** Counts the copies that were in the queue before `emptied` began and that no take of their own returned. */
+/**
+ * Counts the copies of an element that were in the queue before `emptied` started and were never
+ * dequeued.
+ */
 function countUndelivered({ initial, puts, takes }: Element, emptied: Operation): number {
   const due = puts.filter((op) => isOk(op) && precedes(op, emptied));
   let delivered = 0;
@@ -156,7 +160,7 @@ function elementsOf(operations: readonly Operation[], initial: readonly unknown[
   for (const value of initial) elementFor(value).initial++;
   for (const op of operations) {
     if (PUTS.includes(op.f)) elementFor(op.input).puts.push(op);
-    // A drain that broke off may still tell what it had taken.
+    // An interrupted drain may still report the elements that it had removed.
     else if (op.f === 'drain' && Array.isArray(op.output))
       for (const value of op.output as readonly unknown[]) elementFor(value).takes.push(op);
     else if (op.f !== 'drain' && isOk(op) && op.output !== null && op.output !== undefined)
@@ -170,7 +174,10 @@ function elementsOf(operations: readonly Operation[], initial: readonly unknown[
 const times = (count: number): string =>
   count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`;
 
-/** `excess` is the position of the first take for which no copy was left. */
+/**
+ * Reports a duplicate delivery. `excess` is the index of the first dequeue for which no copy was
+ * left.
+ */
 function duplicated(
   { value, initial, takes }: Element,
   possible: readonly Operation[],
@@ -184,11 +191,11 @@ function duplicated(
   return finding(
     'duplicated',
     indicesOf([...puts, ...shown]),
-    `${text(value)} came out ${times(shown.length)} (${listed(shown, idOf)}), ` +
+    `${text(value)} was dequeued ${times(shown.length)} (${listed(shown, idOf)}), ` +
       `but was enqueued ${times(initial + puts.length)}${isTooEarly ? ' by then' : ''} (${listed(sources, String)}).`,
     once
       ? [
-          fact`If this queue may deliver again what it delivered before, judge it as --model at-least-once-queue.`,
+          fact`If this queue is allowed to redeliver elements, check it with --model at-least-once-queue.`,
         ]
       : [],
   );
@@ -200,8 +207,8 @@ function fromNowhere({ value, puts }: Element, take: Operation): Finding {
     failed === undefined ? 'unexpected' : 'failed, yet there',
     indicesOf([failed, take]),
     failed === undefined
-      ? fact`${text(value)} came out (${idOf(take)}), but nobody had enqueued it by then.`
-      : fact`${text(value)} came out (${idOf(take)}), but its enqueue (${idOf(failed)}) had failed.`,
+      ? fact`${text(value)} was dequeued (${idOf(take)}), but it had not been enqueued by then.`
+      : fact`${text(value)} was dequeued (${idOf(take)}), but its enqueue (${idOf(failed)}) had failed.`,
   );
 }
 
@@ -216,11 +223,11 @@ function lost(
   return finding(
     'lost',
     indicesOf([put, after]),
-    fact`${text(value)} was enqueued (${put === undefined ? 'the initial state' : idOf(put)}) and ${takes.length === 0 ? 'never came out' : 'came out less often'}, although ${idOf(after)} ${found} later.`,
+    fact`${text(value)} was enqueued (${put === undefined ? 'the initial state' : idOf(put)}) and ${takes.length === 0 ? 'never dequeued' : 'dequeued fewer times'}, although ${idOf(after)} ${found} later.`,
     unanswered.length === 0
       ? []
       : [
-          fact`${listed(unanswered, idOf)} got no answer and may have taken one element each, which does not explain all that are missing.`,
+          fact`${listed(unanswered, idOf)} had an unknown outcome and may have removed one element each, but more elements than that are missing.`,
         ],
   );
 }

@@ -5,11 +5,12 @@ import { groupByValue } from './identity.ts';
 import { counted, idOf, listed, text } from './words.ts';
 import { isOk, type Finding, type Workload } from './workload.ts';
 
-/** `generate` answers an id, and never one that was given out before. */
+/** Each `generate` must return an ID that no other one returned. */
 export const uniqueIds: Workload = {
   name: 'unique-ids',
   functions: ['generate'],
-  complaint: (op) => (isOk(op) && op.output === undefined ? 'generate returns an id' : undefined),
+  complaint: (op) =>
+    isOk(op) && op.output === undefined ? 'an ID as the result of generate' : undefined,
   judge(operations) {
     const answered = operations.filter(isOk);
     const givenOut = groupByValue(answered, ({ output }) => output);
@@ -19,18 +20,21 @@ export const uniqueIds: Workload = {
         finding(
           'duplicate id',
           ops.map(({ index }) => index),
-          fact`${text(ops[0]!.output)} was given out ${ops.length === 2 ? 'twice' : `${ops.length} times`}: by ${listed(ops, idOf)}.`,
+          fact`The ID ${text(ops[0]!.output)} was generated ${ops.length === 2 ? 'twice' : `${ops.length} times`}, by ${listed(ops, idOf)}.`,
         ),
       );
     return {
-      procedure: `${counted(answered.length, 'id')} compared`,
+      procedure: `comparing ${counted(answered.length, 'ID')}`,
       findings,
       notes: [],
-      undecided: answered.length === 0 ? 'no id was given out' : undefined,
+      undecided: answered.length === 0 ? 'no ID was generated' : undefined,
       untested:
         answered.length > 1
           ? undefined
-          : vacuous('nothing-to-compare', 'only one id was generated, and a duplicate takes two'),
+          : vacuous(
+              'nothing-to-compare',
+              'only one ID was generated, and a duplicate requires two',
+            ),
     };
   },
 };

@@ -7,7 +7,7 @@ const MOST_NAMED = 8;
 export const idOf = (op: Operation): string => `#${op.index}`;
 export const text = (value: unknown): string => canonicalJson(value ?? null);
 
-/** `3`, `3 and 4`, `1, 2, 3, 4, 5, 6, 7, 8 and 12 more`. */
+/** Formats a list as `3`, `3 and 4` or `1, 2, 3, 4, 5, 6, 7, 8 and 12 more`. */
 export function listed(values: readonly unknown[], show: (value: never) => string = text): string {
   const named = values.slice(0, MOST_NAMED).map((value) => show(value as never));
   const rest = values.length - named.length;
@@ -17,10 +17,10 @@ export function listed(values: readonly unknown[], show: (value: never) => strin
     : `${named.slice(0, -1).join(', ')} and ${named.at(-1)!}`;
 }
 
-/** `1 element`, `2 elements`. */
+/** Formats a count with its noun: `1 element`, `2 elements`. */
 export const counted = (count: number, noun: string): string =>
   `${count} ${noun}${count === 1 ? '' : 's'}`;
 
-/** A number as the parameter of a fact. Facts are written as JSON, which has no bigint. */
+/** Converts a number to a message parameter. Messages are written as JSON, which has no bigint. */
 export const toParameter = (value: Numeric): number | string =>
   typeof value === 'bigint' ? String(value) : value;

@@ -2,36 +2,39 @@ import type { Dialect, Operation } from '../../history/history.ts';
 import type { Anomaly, Fact } from '../verdict/fact.ts';
 import type { Untested } from '../verdict/untested.ts';
 
-/** One thing that went wrong, as a plain fact. */
+/** One violation of a workload's invariants. */
 export interface Finding {
-  /** `lost`, `duplicated`, `wrong total`, ...: equal for findings of one kind. */
+  /** The type of violation, such as `lost`, `duplicated` or `wrong total`. */
   readonly kind: string;
   readonly sentence: string;
-  /** What makes it so, if the sentence does not say it all. */
+  /** Further explanation, if the summary is not enough. */
   readonly because: readonly string[];
-  /** Indices of the few operations that show it. */
+  /** Indices of the few operations that show the violation. */
   readonly operations: readonly number[];
-  /** The sentence and its reasons, as data. */
+  /** The summary as structured data. */
   readonly anomaly: Anomaly;
   readonly reasons: readonly Fact[];
 }
 
-/** What the rules of a workload say about the operations of one object. */
+/** The result of checking a workload's invariants on one object. */
 export interface Judgement {
-  /** What was looked at, for the line that says how it was judged. */
+  /** A phrase that completes "checked by ..." in the output. */
   readonly procedure: string;
-  /** Empty: the rules hold. */
+  /** The violations. Empty if the invariants hold. */
   readonly findings: readonly Finding[];
-  /** What is no violation, and worth knowing. */
+  /** Observations that are not violations. */
   readonly notes: readonly string[];
-  /** Why nothing could be judged, if so. Findings count nevertheless. */
+  /** The reason why the check is inconclusive, if it is. Findings are reported regardless. */
   readonly undecided?: string | undefined;
-  /** Set if the rules hold only because no result could have been wrong. Findings and `undecided` take precedence. */
+  /**
+   * Set if the invariants hold only because no result could have been wrong. Findings and
+   * `undecided` take precedence.
+   */
   readonly untested?: Untested | undefined;
 }
 
 export interface WorkloadOptions {
-  /** The state before the first operation, if it is known: a bank's total or balances. */
+  /** The state before the first operation, if it is known, such as a bank's total or balances. */
   readonly initial?: unknown;
   readonly allowNegative?: boolean | undefined;
   /** The meaning of a read of null in this history. */
@@ -45,21 +48,23 @@ export interface InitialState {
   readonly accepts: (value: unknown) => boolean;
 }
 
-/** A workload that is judged by rules of its own, not as a data type under a consistency. */
+/** A kind of history that is checked against its own invariants instead of a consistency model. */
 export interface Workload {
   readonly name: string;
-  /** Operations it knows; any other is refused, never passed over. */
+  /** The supported operations. Any other operation is an error. */
   readonly functions: readonly string[];
   /** Absent if the workload has no initial state. The `initial` option is then rejected. */
   readonly initial?: InitialState;
-  /** What is wrong with an operation's values; `undefined` when they have the right shape. */
+  /**
+   * Returns a description of the expected shape if the operation's values are malformed, and
+   * otherwise undefined.
+   */
   complaint?(operation: Operation): string | undefined;
   judge(operations: readonly Operation[], options: WorkloadOptions): Judgement;
 }
 
-/** Whether `a` had ended before `b` began. */
+/** Whether `a` completed before `b` was invoked. */
 export const precedes = (a: Operation, b: Operation): boolean => a.complete < b.invoke;
 
-/** Whether the operation took effect for certain, maybe, or not at all. */
 export const isOk = (op: Operation): boolean => op.status === 'ok';
 export const isFailed = (op: Operation): boolean => op.status === 'fail';

@@ -7,9 +7,13 @@ import { JsonParser } from './json/json-parser.ts';
 import { isTimedOperation } from './timed-operation.ts';
 
 /**
- * `kv` is EDN maps with a `:key`, as Porcupine's key-value logs have them: strings that start out empty. `porcupine` is the log
- * that Porcupine ships as test data, `jepsen-text` what Jepsen writes today: `history.txt` and `jepsen.log`. `json` are events
- * that do not stand one a line.
+ * The file formats of histories.
+ *
+ * - `jsonl`: one JSON event per line. `json`: JSON events in any other layout.
+ * - `edn`: Jepsen's EDN. `jepsen-text`: Jepsen's `history.txt` and `jepsen.log`.
+ * - `porcupine`: the Jepsen logs in Porcupine's test data.
+ * - `porcupine-json`: whole operations with start and end times, as JSON or CSV.
+ * - `kv`: Porcupine's key-value logs, which are EDN maps with a `:key` and initially empty strings.
  */
 export type HistoryFormat =
   'jsonl' | 'json' | 'edn' | 'jepsen-text' | 'porcupine' | 'porcupine-json' | 'kv';
@@ -24,14 +28,20 @@ export const HISTORY_FORMATS: readonly HistoryFormat[] = [
   'kv',
 ];
 
-/** Blank lines, comments, and the first mark of a piece of Markdown. In EDN `#` also begins a tag or a set. */
+/**
+ * Matches leading blank lines, comments and a Markdown code fence. In EDN, `#` can also start a tag
+ * or a set.
+ */
 const BEFORE = /^(?:[\s,]+|(?:;|\/\/|#[ \t!\n]|```)[^\n]*(?:\n|$))*/;
 const BEFORE_JSON = /^(?:[\s,]+|(?:;|\/\/|#|```)[^\n]*(?:\n|$))*/;
 const JSON_START = /^(?:\{\s*"|\[\s*(?:(?:\/\/|#|;)[^\n]*\n\s*)*(?:\{\s*"|\]|$))/;
 const LOG_LINE = /^(?:\S+ \S+\s+)?(?:TRACE|DEBUG|INFO|WARN|ERROR)\b.*\bjepsen\b/m;
 const TEXT_LINE = /^\s*(?:\d+|:\w[\w-]*)\s+:(?:invoke|ok|fail|info)\s+\S/m;
 
-/** Tells the format from the first bytes of a file. @throws HistoryError when they look like none of them. */
+/**
+ * Detects the format from the first bytes of a file.
+ * @throws HistoryError if no format matches.
+ */
 export function detectFormat(head: Buffer, file: string | undefined): HistoryFormat {
   const text = head.toString('utf8');
   if (/^INFO\s+jepsen\.util\s+-/m.test(text)) return 'porcupine';
@@ -45,9 +55,9 @@ export function detectFormat(head: Buffer, file: string | undefined): HistoryFor
   if (LOG_LINE.test(start) || TEXT_LINE.test(start)) return 'jepsen-text';
   throw new HistoryError(
     { file, line: 1, column: 1 },
-    `a file that starts with ${JSON.stringify(start.slice(0, 24))}`,
-    'JSON lines ({"process": ...}), a JSON array, Jepsen EDN ([{:process ...), history.txt, jepsen.log, or a table (CSV) whose first line names its columns: client, op, key, value, start, end',
-    'Name the format with --format if this is a history.',
+    `unrecognized format: the file starts with ${JSON.stringify(start.slice(0, 24))}`,
+    'JSON Lines ({"process": ...}), a JSON array, Jepsen EDN ([{:process ...), history.txt, jepsen.log, or CSV with a header such as: client, op, key, value, start, end',
+    'If this is a history, set its format with --format.',
   );
 }
 
@@ -57,7 +67,7 @@ function jsonFormat(start: string): HistoryFormat {
     return 'porcupine-json';
   if (/"(?:Call|Return|ClientId)"\s*:/i.test(first?.text ?? start)) return 'porcupine-json';
   if (first !== undefined && holdsOperation(first.text)) return 'porcupine-json';
-  // An object that ends on its first line, or has no second one.
+  // The format is JSON Lines if the first object fits on the first line.
   const isLine = start.startsWith('{') && first?.line === 1 && first.column === 1;
   const lines = first === undefined ? start.trimEnd() : first.text;
   return (isLine || (first === undefined && start.startsWith('{'))) && !lines.includes('\n')
@@ -65,7 +75,10 @@ function jsonFormat(start: string): HistoryFormat {
     : 'json';
 }
 
-/** Whether an object says when an operation began and ended, instead of being one of its two events. */
+/**
+ * Whether a JSON object is a whole operation with start and end times, as opposed to a single
+ * event.
+ */
 function holdsOperation(text: string): boolean {
   try {
     const fields = new JsonParser(text, undefined, 1).parse();
@@ -85,7 +98,7 @@ function firstElement(start: string): JsonElement | undefined {
   try {
     elements.push(start);
   } catch {
-    // Either the first one was found, or whoever reads the file says what is wrong with it.
+    // Either the first element was found, or the input is malformed, which the reader will report.
   }
   return first;
 }

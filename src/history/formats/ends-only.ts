@@ -3,9 +3,11 @@ import type { HistoryColumns } from '../history.ts';
 import type { EventTimes } from './positions-by-time.ts';
 
 /**
- * Times for a history that has no invocations: an operation began, at the earliest, when its process' last one ended; the
- * first of a process may have begun before everything. Whatever is judged so cannot be a false alarm.
- * `byTime`: ends have times, and `rest` what their doubles leave out; otherwise they ended in the order of their lines.
+ * Derives times for a history without invocations. Each operation gets the widest possible
+ * interval: from the previous completion of its process, or from the start of time. This cannot
+ * cause a false positive.
+ * @param byTime Orders completions by their timestamps instead of their lines.
+ * @param rest The rounding errors of those timestamps (see `Timestamp`).
  */
 export function timesOfEnds(
   columns: HistoryColumns,
@@ -21,7 +23,7 @@ export function timesOfEnds(
     if (timeless >= 0)
       throw new HistoryError(
         { file: columns.file, line: columns.completeLine[timeless]! || undefined },
-        'an event without time',
+        'an event has no time',
         'a "time" on every line',
         'Give every event a time, or order by line (the default).',
       );

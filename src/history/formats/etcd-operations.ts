@@ -1,7 +1,10 @@
 import { HistoryError, type SourcePlace } from '../history-error.ts';
 import type { PorcupineRequest } from './porcupine-operation.ts';
 
-/** The parts of etcd's robustness model (tests/robustness/model/types.go) that say what was read and written. */
+/**
+ * The fields of etcd's robustness model (tests/robustness/model/types.go) that describe reads and
+ * writes.
+ */
 interface EtcdOperation {
   readonly Type?: string;
   readonly Range?: { readonly Start?: string; readonly End?: string; readonly Revision?: number };
@@ -10,7 +13,7 @@ interface EtcdOperation {
 }
 interface EtcdValue {
   readonly Value?: string;
-  /** Of values of 20 bytes and more. */
+  /** A hash that replaces a value of 20 bytes or more. */
   readonly Hash?: number;
 }
 interface EtcdResult {
@@ -41,15 +44,16 @@ const TYPES: readonly unknown[] = [
   'compact',
 ];
 
-/** Whether an operation's input is a request of etcd's robustness tests. */
+/** Whether an operation's input is a request from etcd's robustness tests. */
 export function isEtcdRequest(input: unknown): boolean {
   return TYPES.includes((input as { Type?: unknown } | null)?.Type) && !('f' in (input as object));
 }
 
 /**
- * What such an operation read and wrote, as one transaction; null for what touches no value, and for reads of an old revision,
- * which may be stale. Conditions on revisions are not judged, only what followed from them.
- * @throws HistoryError for keys with a lease: they vanish without a request.
+ * Converts an etcd request and its response to a transaction. Returns null for a request that
+ * touches no value, and for a read of an old revision, which may be stale. Revision conditions are
+ * not checked, only the branch that ran.
+ * @throws HistoryError for a key with a lease, because it can expire without a request.
  */
 export function etcdTransaction(
   input: unknown,
@@ -80,9 +84,9 @@ export function etcdTransaction(
       if ((Put!.LeaseID ?? 0) !== 0)
         throw new HistoryError(
           place,
-          `a lease on the key ${JSON.stringify(Put!.Key)}`,
+          `the key ${JSON.stringify(Put!.Key)} has a lease`,
           'keys without leases',
-          'Record the run with a traffic that uses none: when a lease ends, its keys vanish without a request.',
+          'Record the run with traffic that uses no leases. An expired lease deletes its keys without a request, which cannot be checked.',
         );
       asked.push(['w', Put!.Key, textOf(Put!.Value)]);
       answered.push(asked.at(-1)!);
@@ -94,7 +98,8 @@ export function etcdTransaction(
       const isOne = (Range?.End ?? '') === '';
       if (isOne) asked.push(['r', Range!.Start!, null]);
       if (isOne) answered.push(['r', Range!.Start!, textOf(found[0]?.Value)]);
-      // Of a range only what was found says something: a key that is missing has no name.
+      // A range read yields only the keys that it returned, because the missing keys cannot be
+      // enumerated.
       else for (const { Key, Value } of found) answered.push(['r', Key, textOf(Value)]);
     }
   }

@@ -5,7 +5,7 @@ import { momentOf, type Moment } from './moment.ts';
 import type { Status } from '../history.ts';
 import { keyedValue } from '../keyed-value.ts';
 
-/** One event as a format spelled it, before it is checked. Fields that the line did not have are `undefined`. */
+/** One event as it was parsed, before validation. Missing fields are `undefined`. */
 export interface EventRecord {
   readonly process: unknown;
   readonly type: unknown;
@@ -13,10 +13,12 @@ export interface EventRecord {
   readonly key: unknown;
   readonly value: unknown;
   readonly timeUs: number;
-  /** What a double leaves out of the time (see `Moment`). */
+  /** The rounding error of `timeUs` (see `Timestamp`). */
   readonly restUs?: number | undefined;
   readonly error: unknown;
-  /** Jepsen's `:final? true`: asked after all had come to rest. */
+  /**
+   * Jepsen's `:final? true`, which marks an operation invoked after the system became quiescent.
+   */
   readonly final?: unknown;
   readonly line: number;
   readonly column?: number | undefined;
@@ -26,18 +28,24 @@ export interface EventOptions {
   readonly file?: string | undefined;
   /** Values are `[key, value]` pairs of independent objects (jepsen.independent). */
   readonly independent?: boolean | undefined;
-  /** `time`: every event needs one that can be read. */
+  /** With `time`, every event must have a valid timestamp. */
   readonly order?: 'line' | 'time' | undefined;
-  /** Take histories that say less than they should, and note in the builder what was assumed. */
+  /** Accepts incomplete histories, and records the necessary assumptions in the builder. */
   readonly assume?: boolean | undefined;
 }
 
 const TYPES: readonly unknown[] = ['invoke', 'ok', 'fail', 'info'];
 const NEMESIS = 'nemesis';
-/** Whoever acquired must release: these stay with their process. */
+/**
+ * Lock operations must stay with their process, because the process that acquires a lock also
+ * releases it.
+ */
 export const OWNED: readonly string[] = ['acquire', 'release', 'lock', 'unlock'];
 
-/** Records one event. Returns false when it is not a client's (the nemesis), and so no part of the history. */
+/**
+ * Validates and records one event. Returns false for a nemesis event, which is not part of the
+ * history.
+ */
 export function recordEvent(
   builder: HistoryBuilder,
   event: EventRecord,
@@ -51,9 +59,9 @@ export function recordEvent(
     throw new HistoryError(
       place,
       process === undefined
-        ? 'an event without process'
-        : `${canonicalJson(process)} is no process`,
-      'a "process" that is an integer (or a name)',
+        ? 'the event has no process'
+        : `${canonicalJson(process)} is not a valid process`,
+      'a "process" that is an integer or a string',
       process === undefined
         ? 'Give each client its own number, or write whole operations: {"client": 0, "op": "read", "value": 1, "start": 10, "end": 20}.'
         : 'Give each client its own number.',
@@ -61,7 +69,9 @@ export function recordEvent(
   if (!TYPES.includes(type))
     throw new HistoryError(
       place,
-      type === undefined ? 'an event without type' : `${canonicalJson(type)} is no event type`,
+      type === undefined
+        ? 'the event has no type'
+        : `${canonicalJson(type)} is not a valid event type`,
       'a "type" of "invoke", "ok", "fail" or "info"',
       'Correct the type of this event.',
     );
@@ -69,16 +79,21 @@ export function recordEvent(
   const named = typeof event.f === 'string' ? bareName(event.f) : event.f;
   const f = named ?? (type !== 'invoke' || !Array.isArray(split.value) ? undefined : 'txn');
   if (f !== undefined && typeof f !== 'string')
-    throw new HistoryError(place, `${canonicalJson(f)} is no function`, 'a name in "f"', FIX_F);
+    throw new HistoryError(
+      place,
+      `${canonicalJson(f)} is not a valid operation name`,
+      'a name in "f"',
+      FIX_F,
+    );
   if (type === 'invoke') {
     if (f === undefined)
-      throw new HistoryError(place, 'an invocation without function', 'a name in "f"', FIX_F);
+      throw new HistoryError(place, 'the invocation has no operation name', 'a name in "f"', FIX_F);
     if (builder.startless)
       throw new HistoryError(
         place,
-        `process ${process} invokes ${f}, but earlier operations were completed and never invoked`,
+        `process ${process} invokes ${f}, but earlier completions had no invocation`,
         'an invocation for every completion, or for none',
-        'Is the beginning of the file cut off? Cut it after its last orphaned completion, or add the missing lines.',
+        'The start of the file may be missing. Remove the completions that have no invocation, or add the missing lines.',
       );
     const value = f === 'txn' ? normalTransaction(split.value) : split.value;
     if (options.assume === true && builder.endedUnknown(process))
@@ -88,11 +103,12 @@ export function recordEvent(
     if (event.final === true) builder.markFinal(index);
     return true;
   }
-  // Recorders that keep answers only (Elle takes such histories): there is no invocation to answer.
+  // Some recorders keep only completions, and Elle accepts such histories, so an invocation is
+  // synthesized.
   if (options.assume === true && (builder.startless || builder.length === 0)) {
     const asked = f ?? (Array.isArray(split.value) ? 'txn' : undefined);
     if (asked === undefined)
-      throw new HistoryError(place, 'a completion without function', 'a name in "f"', FIX_F);
+      throw new HistoryError(place, 'the completion has no operation name', 'a name in "f"', FIX_F);
     if (builder.endedUnknown(process)) builder.goOn(process, OWNED.includes(asked));
     builder.completeAlone(process, asked, split.key, askedFor(asked, split.value), line);
   }
@@ -112,12 +128,14 @@ export function recordEvent(
   return true;
 }
 
-/** `:ok` as `ok`: keywords that became strings on their way to JSON. */
+/** Strips the colon from a keyword that was converted to a JSON string, such as `:ok`. */
 function bareName(name: string): string {
   return name.startsWith(':') ? name.slice(1) : name;
 }
 
-/** What a completion alone says about its request: all but what was read. */
+/**
+ * Reconstructs the argument of an invocation from its completion by clearing the results of reads.
+ */
 function askedFor(f: string, value: unknown): unknown {
   const normal = f === 'txn' ? normalTransaction(value) : value;
   if (f !== 'txn' || !Array.isArray(normal)) return normal;
@@ -127,8 +145,8 @@ function askedFor(f: string, value: unknown): unknown {
 }
 
 /**
- * The time of an event as a format spelled it; `text` is a number's source where a double is too short.
- * @throws HistoryError when events are to be ordered by time and this is none.
+ * Parses the time of an event. `text` is the source text of a number that may not fit in a double.
+ * @throws HistoryError if events are ordered by time and the value is not a valid time.
  */
 export function timeOf(
   value: unknown,
@@ -140,14 +158,14 @@ export function timeOf(
   if (moment === undefined && options.order === 'time' && value !== undefined && value !== null)
     throw new HistoryError(
       { file: options.file, line: place.line, column: place.column },
-      `the time ${canonicalJson(value)} cannot be read`,
+      `cannot parse the time ${canonicalJson(value)}`,
       'a number, or a date like 2024-05-01T12:00:00.123Z',
-      'Write every time in the same way, or order by line (the default).',
+      'Use one format for all times, or order by line (the default).',
     );
   return moment;
 }
 
-const FIX_F = 'Name what the client did: "read", "write", "cas", "enqueue", "txn", ...';
+const FIX_F = 'Set "f" to the name of the operation: "read", "write", "cas", "enqueue", "txn", ...';
 
 function splitIndependent(
   event: EventRecord,
@@ -160,13 +178,13 @@ function splitIndependent(
   if (event.type !== 'invoke' && !Array.isArray(event.value)) return event;
   throw new HistoryError(
     place,
-    'a value that is neither a [key value] pair nor a map of both',
-    'a pair, because the history was said to hold independent keys',
-    'Read it without the independent option.',
+    'the value is neither a [key value] pair nor a map with a key and a value',
+    'a pair, because the independent option is set',
+    'Read the history without the independent option.',
   );
 }
 
-/** Micro-operations under their short names: `["r", key, value]`, `["w", key, value]`, `["append", key, value]`. */
+/** Renames the micro-operations `read` and `write` of a transaction to `r` and `w`. */
 export function normalTransaction(value: unknown): unknown {
   if (!Array.isArray(value) || !value.some(hasLongName)) return value;
   return value.map((micro: unknown) =>

@@ -7,16 +7,23 @@ import { HistoryError } from '../history-error.ts';
 import { checkLength } from '../limits.ts';
 import { momentOf } from './moment.ts';
 
-/** What a logger puts before an operation, and the operation: process, type, function, and what follows them. */
+/**
+ * Matches an event line: an optional logger prefix, then the process, the type, the function and
+ * the rest.
+ */
 const EVENT =
   /^(.*?\bjepsen\.[\w.]+\s*[-:]?\s+)?\s*(:?[\w-]+)\s+:(invoke|ok|fail|info)\s+:?(\S+)(?:\s+(.*?))?\s*$/;
 const DATE = /\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d(?:[.,]\d+)?/;
-/** Lines that must be operations: a cut one is not skipped like another logger's. */
+/**
+ * Matches lines that start like an event. A truncated event is an error, whereas other log lines
+ * are skipped.
+ */
 const MEANT = /^(?:.*\bjepsen\.util\s*[-:]?\s+)?\s*\d+\s+:?|^INFO?\s*(?:jepsen\S*)?\s*$/;
 
 /**
- * Reads the lines that Jepsen writes for people, in `history.txt` (`0<tab>:invoke<tab>:write<tab>4`) and after a logger's words
- * in `jepsen.log`, whichever version's. Lines of other loggers are skipped and counted.
+ * Reads Jepsen's text logs: `history.txt` (`0<tab>:invoke<tab>:write<tab>4`), and `jepsen.log` of
+ * any version, where events follow a logger prefix. Lines from other loggers are skipped and
+ * counted.
  */
 export class JepsenTextReader {
   skipped = 0;
@@ -53,15 +60,15 @@ export class JepsenTextReader {
       if (MEANT.test(text))
         throw new HistoryError(
           { file: this.#options.file, line: this.#line, column: 1 },
-          'a jepsen.util line that is not an event',
+          'this jepsen.util line is not a valid event',
           '<process> :invoke|:ok|:fail|:info :<f> <value>, separated by tabs',
-          'Is the file truncated? Correct the line, or remove it.',
+          'The file may be truncated. Correct the line, or remove it.',
         );
       this.skipped++;
       return;
     }
     const [, before, process, type, f, rest] = match;
-    // What the nemesis did is told in any words, and is no part of the history.
+    // Nemesis events have free-form values and are not part of the history, so they are not parsed.
     if (/^:?nemesis$/.test(process!)) {
       this.skipped++;
       return;
@@ -86,7 +93,7 @@ export class JepsenTextReader {
     if (!recorded) this.skipped++;
   }
 
-  /** The value, and after it the error; older logs have one of the two. */
+  /** Parses the value and the error that follows it. Older logs have only one of the two. */
   #outcome(type: string, rest: string, text: string): { value: unknown; error: unknown } {
     const parser = new EdnParser(this.#options.file, this.#line, text.lastIndexOf(rest) + 1);
     parser.push(rest, true);

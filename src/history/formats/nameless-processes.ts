@@ -2,25 +2,30 @@ import type { HistoryBuilder } from '../history-builder.ts';
 import { HistoryError } from '../history-error.ts';
 
 /**
- * Processes for transactions that were written without any (as Elle's examples are): each gets one of its own. Whoever names
- * some processes must name them all.
+ * Assigns a new process to each transaction that was recorded without one, as in Elle's examples.
+ * Either all events have a process or none does.
  */
 export class NamelessProcesses {
   readonly #builder: HistoryBuilder;
   #count = 0;
-  /** Whether the last event was an invocation, which the next one answers. */
+  /** Whether the previous event was an invocation, which the next event completes. */
   #open = false;
 
   constructor(builder: HistoryBuilder) {
     this.#builder = builder;
   }
 
-  /** Whether events had none so far: then those that come have to be looked at. */
+  /**
+   * Whether any process was assigned. If so, the fast scanner must not be used for later events.
+   */
   get some(): boolean {
     return this.#count > 0;
   }
 
-  /** The event's process; `undefined` when it has none and needs one. */
+  /**
+   * Returns the event's process, or assigns one. Returns undefined if it is missing and cannot be
+   * assigned.
+   */
   of(
     event: Readonly<Record<string, unknown>>,
     place: { readonly file: string | undefined; readonly line: number; readonly column: number },
@@ -30,7 +35,7 @@ export class NamelessProcesses {
       if (this.#count > 0)
         throw new HistoryError(
           place,
-          'an event with a process, after events without one',
+          'this event has a process, but earlier events have none',
           'a "process" in every event, or in none',
           'Give each client its own number.',
         );

@@ -3,11 +3,11 @@ import { canonicalJson } from '../canonical-json.ts';
 import type { Status } from '../history.ts';
 import { formatTable } from '../../util/text/table.ts';
 
-// How an operation reads, wherever people meet it: in terminals and reports, in a checker's reasons, in exports.
+// Formats operations in the same way for the terminal, reports, explanations and exports.
 
 export interface Request {
   readonly f: string;
-  /** `undefined` and `null`: it has none. */
+  /** `undefined` or `null` if the operation has no key. */
   readonly key?: unknown;
   readonly input?: unknown;
 }
@@ -29,10 +29,10 @@ const TAKES: readonly string[] = [
   'contains',
   'length',
 ];
-/** Functions whose argument may well be null. */
+/** Operations for which null is a real argument that must be displayed. */
 const SETS: readonly string[] = ['write', 'put', 'w', 'set', 'enqueue', 'push'];
 
-/** Whether the operation's answer is what it is about. */
+/** Whether the operation is a query, so that its result is always displayed. */
 export function answers({ f }: Request): boolean {
   return TAKES.includes(f);
 }
@@ -41,7 +41,10 @@ export function keyText(key: unknown): string {
   return typeof key === 'string' ? visible(key) : canonicalJson(key);
 }
 
-/** `write x 2`, `cas x 1 -> 2`, `read x`. Of values longer than `most` letters the beginning. */
+/**
+ * Formats a request as `write x 2`, `cas x 1 -> 2` or `read x`. Values are truncated to `maxLength`
+ * characters.
+ */
 export function requestText({ f, key, input }: Request, most = Infinity): string {
   const words = [f];
   if (key !== undefined && key !== null) words.push(shortened(keyText(key), key, most));
@@ -52,16 +55,19 @@ export function requestText({ f, key, input }: Request, most = Infinity): string
   return visible(words.join(' '));
 }
 
-/** `ok -> 1`, `ok`, `failed (why)`, `no answer: may or may not have happened`. */
+/**
+ * Formats an outcome as `ok`, `ok -> 1`, `failed (reason)` or
+ * `outcome unknown: may have taken effect`.
+ */
 export function outcomeText(
   { f, input, output, status, error = null }: Answered,
   most = Infinity,
 ): string {
   const because = error === null ? '' : ` (${visible(error)})`;
-  if (status === 'info') return `no answer${because}: may or may not have happened`;
+  if (status === 'info') return `outcome unknown${because}: may have taken effect`;
   if (status === 'fail')
     return f === 'cas' && (error === null || error.startsWith('compare'))
-      ? 'refused: compare failed'
+      ? 'failed: value did not match'
       : `failed${because}`;
   const telling =
     output !== undefined && output !== null && canonicalJson(output) !== canonicalJson(input);
@@ -72,17 +78,17 @@ function valueText(value: unknown, most: number): string {
   return shortened(canonicalJson(value), value, most);
 }
 
-/** `[1,2,3...(1200)`: of a list also how long it is. */
+/** Truncates a long value. For a list it appends the length: `[1,2,3... (1200)`. */
 function shortened(text: string, value: unknown, most: number): string {
   if (text.length <= most) return text;
   const size = Array.isArray(value) ? ` (${value.length})` : '';
   return `${text.slice(0, most - 3)}...${size}`;
 }
 
-/** Of a longer value a table shows the beginning. */
+/** The maximum length of a value in a table of operations. */
 const LONGEST_IN_TABLE = 48;
 
-/** Operations as lines with aligned columns: number, client, what was asked, when, and the answer. */
+/** Formats operations as a table with the columns index, client, request, interval and outcome. */
 export function operationTable<Op extends Answered & { readonly index: number }>(
   operations: readonly Op[],
   clientOf: (op: Op) => string,

@@ -16,7 +16,10 @@ import type { EventTimes } from './positions-by-time.ts';
 import { RowReader } from './csv/row-reader.ts';
 import { isObject, isTimedOperation, momentNames, type Fields } from './timed-operation.ts';
 
-/** Go's largest int64, or what is left of it after a program that has only doubles: the return never came. */
+/**
+ * Go's maximum int64, rounded down as a double prints it. A return time at or above this means that
+ * the call never returned.
+ */
 const NEVER_RETURNS = 9223372036854775000n;
 
 const STRUCT_FIELDS: readonly string[] = [
@@ -29,16 +32,16 @@ const STRUCT_FIELDS: readonly string[] = [
 ];
 
 /**
- * Reads operations as Porcupine's Go struct has them in JSON (`ClientId`, `Input`, `Call`, `Output`, `Return`): in an object's
- * `operations`, as an array, or one after the other; also with fields that say the same (`isTimedOperation`). Calls come before returns of the same moment (Porcupine, checker.go,
- * `byTime`).
+ * Reads whole operations in the JSON form of Porcupine's Go struct (`ClientId`, `Input`, `Call`,
+ * `Output`, `Return`), or with equivalent fields or CSV columns (see `isTimedOperation`). At equal
+ * times, calls are ordered before returns, as in `byTime` in Porcupine's checker.go.
  */
 export class PorcupineJsonReader {
   skipped = 0;
-  /** When operations began and ended, for the builder: ranks of their moments. */
+  /** The ranks of the start and end times, for the builder. */
   times: EventTimes | undefined;
   readonly notes: string[] = [];
-  /** What the operations themselves say of the state before them. */
+  /** The initial state that the operations imply. */
   dialect: Partial<Dialect> = {};
   readonly #builder: HistoryBuilder;
   readonly #options: EventOptions;
@@ -68,12 +71,12 @@ export class PorcupineJsonReader {
     this.notes.push(...this.#rows.finish());
     if (this.#elements instanceof CsvRows) this.notes.push(...this.#elements.warnings);
     const operations = singleKeys(this.#operations);
-    // Equal calls keep the order of the file.
+    // The sort is stable, so operations with equal call times keep their order in the file.
     operations.sort((a, b) => compareNumerics(a.call, b.call));
     const overlapping = clientsThatOverlap(operations);
     if (overlapping.size > 0)
       this.notes.push(
-        `Client ${nameOf([...overlapping][0])}${overlapping.size > 1 ? ` and ${overlapping.size - 1} more` : ''} had several operations open at once: each counts as a client of its own.`,
+        `Client ${nameOf([...overlapping][0])}${overlapping.size > 1 ? ` and ${overlapping.size - 1} more` : ''} had overlapping operations, so each of its operations is treated as a separate client.`,
       );
     operations.forEach((operation, index) => {
       const alone = overlapping.has(operation.client) && !OWNED.includes(operation.f as string);
@@ -82,7 +85,7 @@ export class PorcupineJsonReader {
     this.times = ranksOf(operations);
   }
 
-  /** Operations are JSON objects, or rows of a table. */
+  /** Chooses the CSV or the JSON splitter from the first chunk. */
   #elementsOf(start: string): JsonElements | CsvRows {
     const { file } = this.#options;
     if (!/^\s*[[{]/.test(start) && beginsAsTable(start)) {
@@ -99,17 +102,18 @@ export class PorcupineJsonReader {
     });
   }
 
-  /** `spelled` gives a field's name as the file has it. */
+  /** Parses one operation. `originalName` returns a field's name as the file spells it. */
   #operation(named: Fields, line: number, column: number, spelled: (name: string) => string): void {
     const place = { file: this.#options.file, line, column };
     const fields = isTimedOperation(named) ? this.#rows.convert(named, place, spelled) : named;
     if (fields === named) this.#rows.noteIgnored(named, STRUCT_FIELDS, spelled);
     const refuse = (problem: string, expected: string): never => {
-      const fix = 'Write it as `splitbrain export --format porcupine` does.';
+      const fix = 'Use the format that `splitbrain export --format porcupine` writes.';
       throw new HistoryError(place, problem, expected, fix);
     };
     const name = `operation ${this.#operations.length + this.skipped}`;
-    if ('operations' in fields) refuse('no operations', '"operations": [...]');
+    if ('operations' in fields)
+      refuse('the "operations" field is not an array', '"operations": [...]');
     const call = this.#parseTime(fields['call']);
     const returns =
       (fields['return'] ?? '') === '' ? Infinity : returnOf(this.#parseTime(fields['return']));
@@ -119,11 +123,11 @@ export class PorcupineJsonReader {
       const isBackward = call !== undefined && returns !== undefined;
       throw new HistoryError(
         place,
-        `${name} ${isBackward ? 'ends before it begins' : 'does not say when it was'}: "${begin}" is ${shown(fields['call'])}, "${end}" is ${shown(fields['return'])}`,
-        'numbers in one unit, or dates, the end not before the beginning',
+        `${name} ${isBackward ? 'ends before it starts' : 'has a missing or invalid time'}: "${begin}" is ${shown(fields['call'])}, "${end}" is ${shown(fields['return'])}`,
+        'numbers in one unit or dates, with the end not before the start',
         isBackward
-          ? 'Take both times from one clock: one process, or one machine.'
-          : `Write both in the same way; an operation without an answer has no "${end}".`,
+          ? 'Take both times from the same clock, on one machine.'
+          : `Use the same format for both times. Omit "${end}" for an operation that never completed.`,
       );
     }
     const request = isEtcdRequest(fields['input'])
@@ -137,7 +141,8 @@ export class PorcupineJsonReader {
     const metadata = (fields['metadata'] ?? {}) as Fields;
     const timeUs = (name: string): number =>
       typeof metadata[name] === 'number' ? metadata[name] : NaN;
-    // Field by field: a copy by `...` would get a hidden class of its own each time.
+    // The fields are listed explicitly, because a spread would give each object its own V8 hidden
+    // class.
     this.#operations.push({
       f: request.f,
       key: request.key,
@@ -156,7 +161,10 @@ export class PorcupineJsonReader {
     });
   }
 
-  /** JSON made by other languages writes an int64 as text, and some programs write dates. Undefined: not a time like the others. */
+  /**
+   * Parses a time: a number, a date, or an int64 as a string. Returns undefined if it is invalid or
+   * mixes dates with numbers.
+   */
   #parseTime(value: unknown): Numeric | undefined {
     const number = toNumeric(value);
     if (number !== undefined && returnOf(number) === Infinity) return number;
@@ -177,10 +185,10 @@ export class PorcupineJsonReader {
   }
 }
 
-/** Digits that a double may not hold. */
+/** Matches numbers that may have too many digits for a double. */
 const LONG_NUMBER = /\d{16}|[\d.]{18}/;
 
-/** What the engine's own parser reads as {@link JsonParser} does, in a fraction of its time; undefined: that one has to look. */
+/** A fast path that uses `JSON.parse`. Returns undefined if the text needs {@link JsonParser}. */
 function plainJson(text: string): unknown {
   if (LONG_NUMBER.test(text)) return undefined;
   try {
@@ -201,9 +209,9 @@ function plainRequest(
   if (typeof f !== 'string')
     refuse(
       `${operation} has the Input ${shown(fields['input'])}`,
-      'its name in "f": {"f": "read", "key": "x"}',
+      'an operation name in "f": {"f": "read", "key": "x"}',
     );
-  // A program's own answers: the plain value, or null for a change that answers nothing.
+  // The Output may also be a plain value, or null for a write that returns nothing.
   const answer = fields['output'];
   const output = isObject(answer) ? knownNames(answer) : { value: answer ?? undefined };
   const names = Object.keys(output);
@@ -219,15 +227,21 @@ function plainRequest(
   };
 }
 
-/** The operations of Porcupine's own key-value model, by number: `KvInput` in the labs of MIT 6.5840 and all that copied it. */
+/**
+ * The operation names by numeric code in Porcupine's key-value model, which is `KvInput` in the MIT
+ * 6.5840 labs.
+ */
 const STORE_CODES: readonly string[] = ['get', 'put', 'append'];
 
-/** A Go struct of a store that holds strings: it has all its fields, and a key that was never put reads as "". */
+/**
+ * Whether the input is the Go struct of a string store, where all fields are present and a missing
+ * key reads as "".
+ */
 function isGoStruct(input: unknown): boolean {
   return isObject(input) && 'Key' in input && typeof input['Value'] === 'string';
 }
 
-/** What an Output may say; one with none of these says something that is not understood. */
+/** The recognized fields of an Output. An object with none of them has an unsupported format. */
 const ANSWER: ReadonlySet<string> = new Set(['value', 'status', 'error']);
 
 function knownNames(fields: Fields): Fields {
@@ -246,7 +260,10 @@ function nameOf(client: unknown): string {
   return typeof client === 'number' ? `c${client}` : String(client);
 }
 
-/** etcd's transactions of one key each are what a key-value store does: put and get. */
+/**
+ * Converts etcd transactions to plain `put` and `get` operations if every one has a single
+ * micro-operation.
+ */
 function singleKeys(operations: readonly PorcupineOperation[]): PorcupineOperation[] {
   const microsOf = (value: unknown): readonly (readonly unknown[])[] =>
     Array.isArray(value) ? (value as readonly (readonly unknown[])[]) : [];
@@ -263,8 +280,8 @@ function singleKeys(operations: readonly PorcupineOperation[]): PorcupineOperati
 }
 
 /**
- * Clients with two operations at once. Porcupine allows it (`ClientId` is only for its pictures), so such a number says nothing
- * about order.
+ * Finds the clients that have overlapping operations. Porcupine allows that, because it uses
+ * `ClientId` only for visualization, so these IDs imply no program order.
  */
 function clientsThatOverlap(byCall: readonly PorcupineOperation[]): ReadonlySet<unknown> {
   const until = new Map<unknown, Numeric>();
@@ -272,14 +289,18 @@ function clientsThatOverlap(byCall: readonly PorcupineOperation[]): ReadonlySet<
   for (const { client, call, return: returns, status } of byCall) {
     const last = until.get(client);
     if (last !== undefined && compareNumerics(call, last) < 0) overlapping.add(client);
-    // Whoever gave up waiting goes on.
+    // A client may continue after a timeout, so an operation with an unknown outcome does not count
+    // as an overlap.
     if (status !== 'info' && (last === undefined || compareNumerics(returns, last) > 0))
       until.set(client, returns);
   }
   return overlapping;
 }
 
-/** Two an operation; numbers where none is too big for one. */
+/**
+ * Lists the start and end time of each operation, in a Float64Array if all of them are plain
+ * numbers.
+ */
 function momentsOf(operations: readonly PorcupineOperation[]): ArrayLike<Numeric> {
   const isPlain = operations.every(
     (operation) => typeof operation.call === 'number' && typeof operation.return === 'number',

@@ -2,19 +2,22 @@ import { HistoryError } from '../history-error.ts';
 import { INFO, NEVER } from '../history.ts';
 import type { HistoryColumns } from '../history.ts';
 
-/** When operations began and ended, in any one unit; `rest` adds to them what a double leaves out (see `Moment`). */
+/** The start and end times of operations, in any single unit. */
 export interface EventTimes {
   readonly invoke: Float64Array;
   readonly complete: Float64Array;
-  /** By event: twice the operation's index, plus 1 for its end. */
+  /**
+   * The rounding error of each time (see `Timestamp`), indexed by event: `2 * operation`, plus 1
+   * for the completion.
+   */
   readonly rest?: Float64Array | undefined;
-  /** By event, as the file has them, for people: a number in whatever unit, or a date. */
+  /** Each event's time as the file has it, for display: a number in any unit, or a date. */
   readonly written?: readonly unknown[] | undefined;
 }
 
 /**
- * The same columns with positions taken from the events' own times.
- * @throws HistoryError for an event without time, and an operation that ends before it began.
+ * Recomputes the event positions from the timestamps.
+ * @throws HistoryError if an event has no time, or an operation completes before it starts.
  */
 export function positionsByTime(
   columns: HistoryColumns,
@@ -30,10 +33,10 @@ export function positionsByTime(
     'a "time" on every line: a number in one unit, or a date like 2024-05-01T12:00:00Z';
   for (let i = 0; i < columns.invoke.length; i++) {
     if (Number.isNaN(times.invoke[i]))
-      refuse(invokeLine[i]!, 'an invocation without time', expected, missing);
+      refuse(invokeLine[i]!, 'an invocation has no time', expected, missing);
     if (status[i] === INFO) continue;
     if (Number.isNaN(times.complete[i]))
-      refuse(completeLine[i]!, 'a completion without time', expected, missing);
+      refuse(completeLine[i]!, 'a completion has no time', expected, missing);
     if (compareTimes(times, 2 * i, 2 * i + 1) > 0)
       refuse(
         completeLine[i]!,
@@ -46,9 +49,9 @@ export function positionsByTime(
 }
 
 /**
- * The same columns with positions by `times`. At equal times invocations come before completions, so that operations which
- * touch at one instant count as concurrent (closed intervals). One process' own operations keep their order all the same,
- * as far as one total order can say both: for one process an instant.
+ * Sorts the operations and recomputes their positions by `times`. At equal times, invocations come
+ * before completions, so operations that touch are concurrent (closed intervals). Program order is
+ * still preserved for one process per instant, which is the most that a total order can express.
  */
 export function arranged(columns: HistoryColumns, times: EventTimes): HistoryColumns {
   const n = columns.invoke.length;
@@ -127,7 +130,10 @@ function keepOwnOrder(events: number[], { process }: HistoryColumns, times: Even
   }
 }
 
-/** The first process that ends one operation and begins another in these events of one instant. */
+/**
+ * Finds the first process that completes one operation and invokes another among these simultaneous
+ * events.
+ */
 function touching(instant: readonly number[], process: Int32Array): number | undefined {
   const began = new Map<number, number>();
   for (const event of instant)

@@ -1,3 +1,8 @@
+// Overview: Reads and writes history files. This file streams the input, decompresses and decodes
+// it, and passes it to the reader that detect-format.ts selects: JSON (json/), EDN (edn/), CSV
+// (csv/), Jepsen's text logs or Porcupine's operations. Readers validate events through
+// event-record.ts and report errors with the line and column.
+
 import { Buffer } from 'node:buffer';
 import { statSync } from 'node:fs';
 import { open } from 'node:fs/promises';
@@ -23,8 +28,9 @@ import type { EventTimes } from './positions-by-time.ts';
 const COMMAND = /^;+ *splitbrain check((?: --[\w-]+(?: [\w-]+)?)*)/m;
 
 /**
- * How a history is meant, as splitbrain writes it into a comment of its first lines: EDN itself cannot tell whether a read
- * of nil saw nothing or tells nothing. `; splitbrain check --nil-read value --cas-fail compare-if-said`
+ * Parses the options that splitbrain writes into a leading comment of its EDN files, because EDN
+ * cannot express what a nil read or a failed cas means: `; splitbrain check --nil-read value
+ * --cas-fail compare-if-said`
  */
 function saidDialect(head: string): Partial<Dialect> {
   const options = COMMAND.exec(head)?.[1] ?? '';
@@ -40,26 +46,34 @@ function saidDialect(head: string): Partial<Dialect> {
 }
 
 export interface ReadOptions {
-  /** Default `auto`: told by the first bytes. */
+  /** The file format. Defaults to `auto`, which detects it from the first bytes. */
   readonly format?: HistoryFormat | 'auto' | undefined;
-  /** The name that errors give; {@link readHistory} takes the path. */
+  /** The file name to use in error messages. {@link readHistory} defaults to the path. */
   readonly file?: string | undefined;
   /** Values are `[key, value]` pairs of independent objects (jepsen.independent). */
   readonly independent?: boolean | undefined;
-  /** Real-time order by line (default) or by the time of each event. */
+  /** Whether real-time order follows the order of the lines (the default) or the timestamps. */
   readonly order?: 'line' | 'time' | undefined;
-  /** Overrides what the format implies. */
+  /**
+   * Overrides the format's defaults for the initial value, nil reads and failed compare-and-sets.
+   */
   readonly dialect?: Partial<Dialect> | undefined;
-  /** Aborted: a file is read no further. */
+  /** Stops reading the file when it is aborted. */
   readonly signal?: AbortSignal | undefined;
 }
 
 export interface ReadResult {
   readonly history: History;
   readonly format: HistoryFormat;
-  /** Events and lines that are no client's operation (nemesis, other loggers). */
+  /**
+   * The number of events and lines that are not client operations, such as nemesis events and other
+   * log output.
+   */
   readonly skipped: number;
-  /** What was taken for granted to read it, in sentences: a verdict depends on it. */
+  /**
+   * The assumptions and warnings from reading the file, one sentence each. The verdict may depend
+   * on them.
+   */
   readonly notes: readonly string[];
 }
 
@@ -74,7 +88,7 @@ const DIALECTS: Readonly<Record<HistoryFormat, Dialect>> = {
 };
 
 const CHUNK_BYTES = 1 << 18;
-/** As many bytes are looked at to tell the format. */
+/** The number of bytes used to detect the format. */
 const DETECTION_BYTES = 1 << 16;
 const SAID_BYTES = 1 << 10;
 const SPARE = 1.1;
@@ -82,14 +96,14 @@ const MOST_EXPECTED = 1 << 24;
 
 interface FormatReader {
   skipped: number;
-  /** The line of the next byte. */
+  /** The line number of the next byte. */
   readonly line: number;
   push(chunk: Buffer): void;
   end(): void;
-  /** When operations began and ended, where the format says more than the order of its events. */
+  /** Start and end times, for formats whose order is not the order of their events. */
   readonly times?: EventTimes | undefined;
   readonly notes?: readonly string[];
-  /** What the operations themselves say of how they are meant. */
+  /** Dialect settings that the reader inferred from the operations. */
   readonly dialect?: Partial<Dialect>;
 }
 
@@ -113,7 +127,7 @@ export async function readHistory(path: string, options: ReadOptions = {}): Prom
   const named = { ...options, file: options.file ?? path };
   const reading = new Reading(named);
   try {
-    // Read once, from the beginning on: a pipe cannot be looked into first.
+    // The file is read only once and without seeking, so that it can be a pipe.
     const chunks = chunksOf(path, options.signal);
     const first = await chunks.next();
     if (first.done === true) return reading.finish();
@@ -156,7 +170,7 @@ class Reading {
   #reader: FormatReader | undefined;
   #text: TextStream | undefined;
   #format: HistoryFormat = 'jsonl';
-  /** What the file itself says of how it is meant. */
+  /** Dialect settings that the file declares in a comment. */
   #said: Partial<Dialect> = {};
 
   constructor(options: ReadOptions) {
@@ -174,7 +188,7 @@ class Reading {
     if (this.#head.length >= DETECTION_BYTES) this.#start();
   }
 
-  /** Makes room for what a file of so many bytes will hold, if it goes on as it began. */
+  /** Preallocates the builder for a file of this size, extrapolating from the bytes read so far. */
   expect(bytes: number): void {
     const operations = (this.#builder.length * bytes) / this.#bytes;
     this.#builder.reserve(Math.min(Math.ceil(operations * SPARE), MOST_EXPECTED));
@@ -187,9 +201,9 @@ class Reading {
     if (this.#builder.length === 0)
       throw new HistoryError(
         { file: this.#options.file },
-        'a history without operations',
+        'the history has no operations',
         'at least one invocation',
-        'Nothing was judged: is it the right file, and did the recording client run?',
+        'Nothing was checked. Make sure that this is the right file and that the recording client ran.',
       );
     const dialect = {
       ...DIALECTS[this.#format],
@@ -219,7 +233,10 @@ class Reading {
     return this.#reader;
   }
 
-  /** The first bytes as text; what is wrong in them is told after what comes before it was read. */
+  /**
+   * Decodes the first bytes. An encoding error is returned instead of thrown, so that earlier lines
+   * are parsed first.
+   */
   #decodeHead(): { text: Buffer; wrong?: NotText } {
     try {
       this.#text = new TextStream(this.#head);
@@ -249,7 +266,7 @@ class Reading {
   }
 }
 
-/** The bytes of a file, each time in the same memory: what is to last has to be copied. */
+/** Yields the chunks of a file in one reused buffer. A caller that keeps a chunk must copy it. */
 async function* chunksOf(path: string, signal?: AbortSignal): AsyncGenerator<Buffer, void> {
   const file = await open(path);
   try {
@@ -265,7 +282,9 @@ async function* chunksOf(path: string, signal?: AbortSignal): AsyncGenerator<Buf
   }
 }
 
-/** For a stream, which asks for the next chunk while it still has the last one. */
+/**
+ * Copies each chunk, because a stream requests the next one while it still holds the previous one.
+ */
 async function* copiesOf(first: Buffer, chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
   yield Buffer.from(first);
   for await (const chunk of chunks) yield Buffer.from(chunk);
@@ -276,14 +295,18 @@ function explained(error: unknown, file: string | undefined): unknown {
   if (code === 'Z_BUF_ERROR' || code === 'Z_DATA_ERROR')
     return new HistoryError(
       { file },
-      code === 'Z_BUF_ERROR' ? 'the gzip data end too early' : 'the gzip data are damaged',
-      'a whole gzip file',
-      'Copy or compress the file again: a partly read history is never judged.',
+      code === 'Z_BUF_ERROR' ? 'the gzip data is truncated' : 'the gzip data is corrupt',
+      'a complete gzip file',
+      'Copy or compress the file again. A partial history is never checked.',
     );
   if (code === 'ENOENT' || code === 'EISDIR' || code === 'EACCES')
     return new HistoryError(
       { file },
-      code === 'ENOENT' ? 'no such file' : code === 'EISDIR' ? 'a directory' : 'not readable',
+      code === 'ENOENT'
+        ? 'no such file'
+        : code === 'EISDIR'
+          ? 'this is a directory'
+          : 'permission denied',
       'a history file',
       'Check the path.',
     );

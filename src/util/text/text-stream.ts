@@ -1,9 +1,12 @@
 import { Buffer, isUtf8 } from 'node:buffer';
 import { TextDecoder } from 'node:util';
 
-/** Bytes that are no text that this program reads: the line, what was found, what was expected, and what to do. */
+/**
+ * Thrown when a file is not valid text. It gives the line, the problem, what was expected and the
+ * fix.
+ */
 export class TextError extends Error {
-  /** From 1. */
+  /** The line number, starting at 1. */
   readonly line: number;
   readonly problem: string;
   readonly expected: string;
@@ -22,13 +25,16 @@ export class TextError extends Error {
 const NEWLINE = 0x0a;
 const RETURN = 0x0d;
 const EMPTY = Buffer.alloc(0);
-/** A character has at most so many bytes after its first. */
+/** The maximum number of continuation bytes in a UTF-8 character. */
 const LONGEST_TAIL = 3;
 const SHOWN_CHARACTERS = 24;
 
 type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be';
 
-/** The valid text before the bytes that are none, for a reader that counts lines. */
+/**
+ * An encoding error whose line is not known yet. `before` holds the valid text that precedes it, so
+ * the caller can count lines.
+ */
 export class NotText extends Error {
   readonly before: Buffer;
   readonly #problem: string;
@@ -43,27 +49,32 @@ export class NotText extends Error {
     this.#fix = fix;
   }
 
-  /** The error to tell people, once somebody knows the line. */
+  /** Creates the user-facing error for the given line. */
   at(line: number): TextError {
     return new TextError(line, this.#problem, this.#expected, this.#fix);
   }
 }
 
 /**
- * Turns the bytes of a file into UTF-8, chunk by chunk: whole characters, without byte-order mark. It reads UTF-8 and UTF-16,
- * with or without mark, and never replaces what it cannot read: two different letters must not become one. Lone carriage
- * returns, where the beginning of a file has them, become newlines; in pairs with a newline they stay.
+ * A streaming decoder from UTF-8 or UTF-16 to UTF-8. It emits only whole characters and strips a
+ * byte-order mark. Invalid bytes are an error, because replacing them could make two different
+ * values equal. If the first chunk has a CR without an LF, all such CRs become LFs. CRLF is
+ * preserved.
  */
 export class TextStream {
   readonly #encoding: Encoding;
   readonly #decoder: TextDecoder | undefined;
-  /** Whether lines end with a carriage return alone; told by the first chunk. */
+  /** Whether lines end with a lone CR. It is detected from the first chunk. */
   #lone: boolean | undefined;
   #markToSkip: number;
-  /** Of a character that the next chunk ends, or a carriage return whose newline may follow. */
+  /** Bytes held back for the next chunk: an incomplete character, or a CR that an LF may follow. */
   #tail: Buffer = EMPTY;
 
-  /** `head` are the first bytes, as many as there are at hand; {@link write} gets them again. @throws NotText */
+  /**
+   * Detects the encoding from `head`, the first bytes. The caller must also pass them to
+   * {@link write}.
+   * @throws EncodingError if the file is compressed, binary or UTF-32.
+   */
   constructor(head: Buffer) {
     const { encoding, mark } = encodingOf(head);
     this.#encoding = encoding;
@@ -72,7 +83,10 @@ export class TextStream {
       this.#decoder = new TextDecoder(encoding, { fatal: true, ignoreBOM: true });
   }
 
-  /** @throws NotText with what was read up to the line that is wrong. */
+  /**
+   * Decodes a chunk.
+   * @throws EncodingError with the valid text that precedes the invalid bytes.
+   */
   write(bytes: Buffer): Buffer {
     let chunk = bytes;
     if (this.#markToSkip > 0) {
@@ -82,7 +96,10 @@ export class TextStream {
     return this.#lines(this.#decoder === undefined ? this.#utf8(chunk) : this.#utf16(chunk));
   }
 
-  /** What was held back. @throws NotText when the file ends within a character. */
+  /**
+   * Returns the bytes that were held back.
+   * @throws EncodingError if the file ends inside a character.
+   */
   end(): Buffer {
     const rest = this.#tail;
     this.#tail = EMPTY;
@@ -115,9 +132,9 @@ export class TextStream {
       const good = new TextDecoder(this.#encoding).decode(chunk).split('\ufffd', 1)[0]!;
       throw new NotText(
         Buffer.from(good),
-        `bytes that are not ${name}, in which the file begins`,
-        `${name} to the end`,
-        'Is the file cut off, or was text of another encoding added to it? Save it again as UTF-8.',
+        `the file starts as ${name} but contains invalid ${name} bytes`,
+        `${name} throughout`,
+        'The file may be truncated, or may mix encodings. Save it again as UTF-8.',
       );
     }
   }
@@ -138,35 +155,35 @@ export class TextStream {
 }
 
 const PACKED: readonly [start: string, problem: string, fix: string][] = [
-  ['PK\x03\x04', 'a zip archive', 'Unpack it first.'],
-  ['\x28\xb5\x2f\xfd', 'compressed by zstd', 'Unpack it first: zstd -d FILE.'],
-  ['\xfd7zXZ', 'compressed by xz', 'Unpack it first: xz -d FILE.'],
-  ['BZh', 'compressed by bzip2', 'Unpack it first: bzip2 -d FILE.'],
+  ['PK\x03\x04', 'the file is a zip archive', 'Extract it first.'],
+  ['\x28\xb5\x2f\xfd', 'the file is compressed with zstd', 'Decompress it first: zstd -d FILE.'],
+  ['\xfd7zXZ', 'the file is compressed with xz', 'Decompress it first: xz -d FILE.'],
+  ['BZh', 'the file is compressed with bzip2', 'Decompress it first: bzip2 -d FILE.'],
   [
     'JEPSEN',
-    "Jepsen's binary test file",
-    'Take the history.edn or history.txt that lies beside it.',
+    "this is Jepsen's binary test file",
+    'Use the history.edn or history.txt in the same directory.',
   ],
 ];
 
 function encodingOf(head: Buffer): { encoding: Encoding; mark: number } {
   const start = head.toString('latin1', 0, 8);
   const packed = PACKED.find(([magic]) => start.startsWith(magic));
-  if (packed !== undefined)
-    throw new NotText(EMPTY, packed[1], 'text, or text compressed by gzip', packed[2]);
+  if (packed !== undefined) throw new NotText(EMPTY, packed[1], 'plain or gzipped text', packed[2]);
   const [a, b, c, d] = head;
   if (a === 0xef && b === 0xbb && c === 0xbf) return { encoding: 'utf-8', mark: 3 };
   const wide = (a === 0xff && b === 0xfe && c === 0 && d === 0) || (a === 0 && b === 0);
   if (wide && head.length >= 4)
     throw new NotText(
       EMPTY,
-      'not text, or text in UTF-32',
+      'the file is binary or UTF-32',
       'text in UTF-8 or UTF-16',
       'Convert it (iconv -f UTF-32 -t UTF-8), or check that it is the right file.',
     );
   if (a === 0xff && b === 0xfe) return { encoding: 'utf-16le', mark: 2 };
   if (a === 0xfe && b === 0xff) return { encoding: 'utf-16be', mark: 2 };
-  // Every format begins with a character of ASCII: its other byte is zero.
+  // Every supported format starts with an ASCII character, so a zero byte next to it indicates
+  // UTF-16.
   if (a !== 0 && b === 0) return { encoding: 'utf-16le', mark: 0 };
   if (a === 0 && b !== undefined) return { encoding: 'utf-16be', mark: 0 };
   return { encoding: 'utf-8', mark: 0 };
@@ -178,7 +195,7 @@ function hasLoneReturn(text: Buffer): boolean {
   return false;
 }
 
-/** How many bytes at the end belong to a character that is not there as a whole. */
+/** Returns the length of the incomplete UTF-8 sequence at the end of `bytes`, or 0. */
 function unfinished(bytes: Buffer): number {
   for (let back = 1; back <= LONGEST_TAIL && back <= bytes.length; back++) {
     const byte = bytes[bytes.length - back]!;
@@ -203,8 +220,8 @@ function notUtf8(bytes: Buffer): NotText {
   const after = good.slice(-SHOWN_CHARACTERS);
   return new NotText(
     bytes.subarray(0, start),
-    `the byte 0x${byte.toString(16)}${after === '' ? '' : ` after ${JSON.stringify(after)}`} is not UTF-8`,
+    `the byte 0x${byte.toString(16)}${after === '' ? '' : ` after ${JSON.stringify(after)}`} is not valid UTF-8`,
     'text in UTF-8 (or UTF-16)',
-    'Save the file as UTF-8, or convert it from the encoding that wrote it: iconv -f WINDOWS-1252 -t UTF-8 FILE > NEW-FILE.',
+    'Save the file as UTF-8, or convert it from its current encoding: iconv -f WINDOWS-1252 -t UTF-8 FILE > NEW-FILE.',
   );
 }

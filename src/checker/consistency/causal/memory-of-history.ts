@@ -4,22 +4,28 @@ import { complain } from '../../linearizability/compile/complain.ts';
 import { casWasRefused, isPair, plainStoreDefinition } from '../../models/register.ts';
 import { groupByProcess, NO_VALUE, type Memory } from './memory.ts';
 
-/** A history seen as a shared memory of registers, or why it is none. */
+/** A history converted to register operations, or the reason why that is impossible. */
 export type MemoryReading =
   | {
       readonly kind: 'memory';
       readonly memory: Memory;
-      /** Compare-and-sets that found another value: they constrain the state in a way `memory` does not show. */
+      /**
+       * Compare-and-sets whose comparison failed. They constrain the state in a way that `memory`
+       * cannot express.
+       */
       readonly refusedComparisons: readonly number[];
-      /** Writes that failed, so took no effect: whoever reads their value reads dirt. */
+      /**
+       * Writes that failed and must have no effect. Reading one of their values is a dirty read.
+       */
       readonly failedWrites: readonly number[];
     }
   | { readonly kind: 'not a memory'; readonly reason: string };
 
 /**
- * Reads a history of read/get, write/put, cas and delete, with or without keys, as a shared memory. Failed operations and
- * reads without an answer are left out; a write of unknown outcome stays as optional.
- * @throws CheckError when a cas does not carry `[from, to]`.
+ * Converts a history of read/get, write/put, cas and delete, with or without keys, to a shared
+ * memory. It drops failed operations and reads without a result. A write with an unknown outcome
+ * becomes an optional step.
+ * @throws CheckError if the argument of a cas is not `[from, to]`.
  */
 export function memoryOf(history: History): MemoryReading {
   const { columns, dialect, values } = history;
@@ -28,7 +34,7 @@ export function memoryOf(history: History): MemoryReading {
   if (stranger >= 0)
     return {
       kind: 'not a memory',
-      reason: `operation "${columns.functions[columns.f[stranger]!]!}" (#${stranger}) is none of ${plainStoreDefinition.functions.join(', ')}`,
+      reason: `operation "${columns.functions[columns.f[stranger]!]!}" (#${stranger}) is not one of ${plainStoreDefinition.functions.join(', ')}`,
     };
   const pairs = new CasPairs(history);
   const falseCode = values.intern(false);
@@ -101,7 +107,7 @@ function errorOf(history: History, index: number): string | null {
   return error === 0 ? null : history.columns.errors[error]!;
 }
 
-/** The `[from, to]` of every cas, decoded once per distinct pair. */
+/** Caches the decoded `[from, to]` argument of each distinct compare-and-set. */
 class CasPairs {
   readonly #history: History;
   readonly #known = new Map<number, readonly [number, number]>();
@@ -116,7 +122,7 @@ class CasPairs {
     let pair = this.#known.get(code);
     if (pair === undefined) {
       const value: unknown = values.decode(code);
-      if (!isPair(value)) complain(this.#history, index, 'a cas carries [from, to]');
+      if (!isPair(value)) complain(this.#history, index, '[from, to] as the argument of a cas');
       pair = [values.intern(value[0]), values.intern(value[1])];
       this.#known.set(code, pair);
     }

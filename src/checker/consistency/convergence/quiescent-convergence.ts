@@ -1,3 +1,7 @@
+// Overview: Checks and measures eventual consistency. This file checks that all reads of a key
+// agree once writes to it have stopped. stale-reads.ts computes a lower bound on the staleness of
+// each read, and inconsistency-window.ts summarizes those bounds.
+
 import { NEVER, type History } from '../../../history/history.ts';
 import { CausalOrder } from '../causal/causal-models.ts';
 import { NO_VALUE, type Memory } from '../causal/memory.ts';
@@ -8,17 +12,18 @@ export type ConvergenceOutcome =
   | {
       readonly verdict: 'violated';
       readonly key: number;
-      /** Operations of the history: the two reads, or the read and the writes it should not have missed. */
+      /** Indices of the two disagreeing reads, or of one read and the writes that it missed. */
       readonly operations: readonly number[];
       readonly why: 'disagreement' | 'overwritten' | 'never written' | 'initial value';
     }
   | { readonly verdict: 'not judged'; readonly reason: string };
 
 /**
- * Quiescent convergence: once nobody writes a key any more, all reads of it return the same value, and it is one that no
- * other write to the key had replaced in the causal order. A key is quiet from the completion of its last write on, or from
- * `quietFrom` (a position in the history's order of events), which a caller gives who knows that by then all replicas have
- * heard everything; without it a key with a write of unknown outcome is never quiet.
+ * Checks quiescent convergence: once writes to a key have stopped, all reads return the same value,
+ * and no other write overwrote that value in causal order. A key is quiescent after its last write
+ * completes, and not before `quietFrom`, the event position by which the caller knows that all
+ * replicas are up to date. Without `quietFrom`, a key with a write of unknown outcome never becomes
+ * quiescent.
  */
 export function quiescentConvergence(
   history: History,
@@ -62,8 +67,8 @@ export function quiescentConvergence(
   return {
     verdict: 'not judged',
     reason:
-      'no read follows the last write of a key whose writes were all answered: let the clients read once more at the ' +
-      'end, or give the point from which all is quiet',
+      'no key was read after all its writes had completed; add a final read for each client, ' +
+      'or set quietFrom to the point at which all replicas are up to date',
   };
 }
 
@@ -75,7 +80,10 @@ function violated(
   return { verdict: 'violated', key, operations, why };
 }
 
-/** Per key, the position after which it is quiet; NEVER if that is not known, or if nobody wrote the key. */
+/**
+ * Returns, for each key, the position after which it is quiescent. It is NEVER if that is unknown
+ * or the key was never written.
+ */
 function quietPositions(history: History, memory: Memory, quietFrom?: number): Int32Array {
   const quiet = new Int32Array(memory.keys).fill(-1);
   for (let step = 0; step < memory.steps; step += 1) {
@@ -87,7 +95,7 @@ function quietPositions(history: History, memory: Memory, quietFrom?: number): I
   return quiet.map((position) => (position < 0 ? NEVER : position));
 }
 
-/** A write that certainly replaced the value of `writer`, or -1. */
+/** Returns a write that causally overwrote the value of `writer`, or -1. */
 function overwriting(causal: CausalOrder, memory: Memory, writer: number, key: number): number {
   if (causal.broken !== undefined) return -1;
   for (let step = 0; step < memory.steps; step += 1) {

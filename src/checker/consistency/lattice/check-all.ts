@@ -1,3 +1,8 @@
+// Overview: Checks one history against the whole hierarchy of consistency models. Each model is
+// checked by its own procedure (memory-verdicts.ts, sequential-verdict.ts,
+// transaction-verdicts.ts). implications.ts then propagates verdicts along the hierarchy in
+// consistency.ts, and throws if two of them contradict each other.
+
 import type { History } from '../../../history/history.ts';
 import { factText } from '../../verdict/fact.ts';
 import { CheckError } from '../../check-error.ts';
@@ -41,26 +46,47 @@ import { VerdictWords } from './verdict-words.ts';
 
 /** The options of `checkAll()`. */
 export interface CheckAllOptions {
-  /** Which consistencies; default: all. */
+  /** The consistency models to check. Defaults to all of them. */
   readonly only?: readonly Consistency[];
-  /** A data type by name, or a specification of one's own; default: what the names of the operations suggest. */
+  /**
+   * A data type name, or a user-defined sequential specification. By default it is detected from
+   * the operation names.
+   */
   readonly model?: string | Model;
-  /** The state before the first operation, whether an ok read of null saw null, what a failed cas means: see CheckOptions. */
+  /**
+   * The state before the first operation. This, `nilRead` and `casFail` mean the same as in
+   * `CheckOptions`.
+   */
   readonly initial?: unknown;
   readonly nilRead?: 'value' | 'unknown';
   readonly casFail?: 'no-effect' | 'compare-failed' | 'compare-if-reported' | 'compare-if-said';
-  /** Whether values are `[key, value]` pairs of independent objects; default: what the values themselves tell. */
+  /**
+   * Whether values are `[key, value]` pairs of independent objects. By default this is detected
+   * from the values.
+   */
   readonly independent?: boolean;
-  /** Position in the order of events from which on all replicas have heard everything; see `quiescentConvergence`. */
+  /**
+   * The event position from which all replicas have received every write. Used by the
+   * `quiescent-convergence` check.
+   */
   readonly quietFrom?: number;
   readonly memoryBudget?: Partial<MemoryBudget>;
-  /** For linearizability. */
+  /** The budget of the linearizability search. */
   readonly linearizableBudget?: Partial<Budget>;
-  /** Judge every model by itself, even where its verdict follows from another one's. For tests; default false. */
+  /**
+   * Checks every model directly, even if another verdict implies the result. Meant for tests.
+   * Defaults to false.
+   */
   readonly independently?: boolean;
-  /** For transactions: steps that the search for an order of versions may take; default 400 million. */
+  /**
+   * The maximum number of steps in the search for a version order of transactions. Defaults to 400
+   * million.
+   */
   readonly transactionWork?: number;
-  /** Hears each verdict as soon as it is known, for callers that may be interrupted. */
+  /**
+   * Called with each verdict as soon as it is known, so that an interrupted caller keeps partial
+   * results.
+   */
   readonly onVerdict?: (verdict: ModelVerdict) => void;
 }
 
@@ -78,13 +104,16 @@ const OPTION_NAMES: readonly (keyof CheckAllOptions)[] = [
 /** The result of `checkAll()`: one verdict for each consistency model. */
 export interface LatticeReport {
   readonly operations: number;
-  /** The data type that was judged. */
+  /** The data type that was checked. */
   readonly model: string;
-  /** In the order of CONSISTENCIES. */
+  /** One verdict per requested model, in the order of `CONSISTENCIES`. */
   readonly verdicts: readonly ModelVerdict[];
-  /** Of transactional histories: everything found, by name. */
+  /** Every anomaly found in a transactional history. Empty for other histories. */
   readonly anomalies: readonly Anomaly[];
-  /** How stale reads were; absent when the history is no memory or values repeat. */
+  /**
+   * Measures how stale the reads were. Undefined unless the history consists of register
+   * operations.
+   */
   readonly window: InconsistencyWindow | undefined;
 }
 
@@ -101,16 +130,16 @@ export function checkAll(history: History, options: CheckAllOptions = {}): Latti
   if (unknown !== undefined)
     throw new CheckError(
       {},
-      `the option only names the unknown consistency ${JSON.stringify(unknown)}`,
+      `the option "only" contains the unknown consistency model ${JSON.stringify(unknown)}`,
       `one of ${CONSISTENCIES.join(', ')}`,
-      'Correct it.',
+      'Correct the name.',
     );
   if (history.length === 0)
     throw new CheckError(
       { file: history.columns.file },
-      'a history without operations',
+      'the history has no operations',
       'at least one invocation',
-      'Nothing was judged: record some operations first.',
+      'Nothing was checked. Record some operations first.',
     );
   const own = typeof options.model === 'object' && options.independent === undefined;
   const ownNames = !mayBeQueue(options.model);
@@ -130,7 +159,7 @@ export function checkAll(history: History, options: CheckAllOptions = {}): Latti
     : modelFor(read, options.model, reading?.transactions ?? false);
   if (typeof model === 'object') validateOptions(read, model, options);
   const prepared = typeof model === 'object' ? prepareModel(read, model) : undefined;
-  // Asked when something holds: by then every value is known to have the right shape.
+  // Computed only after a model has passed, because by then every value has been validated.
   let untested: Untested | undefined;
   const complete = (verdict: ModelVerdict): ModelVerdict => {
     if (verdict.verdict === 'not judged') return verdict;
@@ -161,7 +190,7 @@ export function checkAll(history: History, options: CheckAllOptions = {}): Latti
   };
 }
 
-/** Passes a verdict on, and gives it back. */
+/** Reports a verdict to `onVerdict` and returns it unchanged. */
 type Known = (verdict: ModelVerdict) => ModelVerdict;
 
 type Parts = Omit<LatticeReport, 'operations'> & { readonly words: VerdictWords };
@@ -191,7 +220,10 @@ function transactionParts(
       : new TransactionVerdicts(history, analysis, options.transactionWork);
   const verdicts = asked.map((name) => {
     if (!isIsolationLevel(name))
-      return words.notJudged(name, 'it is about single operations, and these are transactions');
+      return words.notJudged(
+        name,
+        'this model applies to single operations, but the history contains transactions',
+      );
     if (analysis.kind === 'not judged') return words.notJudged(name, analysis.reason);
     return known(judge!.judge(name));
   });
@@ -210,7 +242,10 @@ function objectParts(
   const verdicts: ModelVerdict[] = asked
     .filter(isIsolationLevel)
     .map((level) =>
-      words.notJudged(level, 'it is about transactions, and these are single operations'),
+      words.notJudged(
+        level,
+        'this isolation level applies to transactions, but the history contains single operations',
+      ),
     );
   const others = asked.filter((consistency) => !isIsolationLevel(consistency));
   if (typeof model === 'string')
@@ -233,7 +268,7 @@ function objectParts(
         ),
       ),
     );
-  // A linearization is a sequential order: no need to look for another one.
+  // A linearization is also a sequential order, so no second search is needed.
   const linearized =
     verdicts.at(-1)?.consistency === 'linearizable' && verdicts.at(-1)?.verdict === 'holds';
   const skipped = linearized && options.independently !== true;
@@ -243,7 +278,7 @@ function objectParts(
   const budget = { ...DEFAULT_MEMORY_BUDGET, ...options.memoryBudget };
   const memory = isRegisterModel(model)
     ? MemoryVerdicts.of(history, model, budget, options.independently ?? false)
-    : `it is defined here for registers and key-value stores, not for ${name}`;
+    : `this model is supported for registers and key-value stores, not for ${name}`;
   if (typeof memory !== 'string')
     return {
       model: name,
@@ -271,7 +306,7 @@ function objectParts(
   return { model: name, words, verdicts, anomalies: [], window: undefined };
 }
 
-/** The model asked for, the one whose operations these are, or why there is none. */
+/** Returns the requested or detected model, or a string that explains why there is none. */
 function modelFor(
   history: History,
   asked: string | Model | undefined,
@@ -282,19 +317,19 @@ function modelFor(
   const name = asked === undefined ? choice?.model : modelEntry(asked)?.name;
   const { functions } = history.columns;
   if (name === undefined && asked === undefined)
-    return `the operations ${functions.join(', ')} do not tell the model; name it`;
+    return `cannot detect the model from the operations ${functions.join(', ')}; choose one with --model`;
   const model = name === undefined ? undefined : modelNamed(dataTypeOf(name) ?? name);
   if (model !== undefined) {
     if (transactions) refuseTransactions(history, model);
     return variantFor(model, functions);
   }
   if (name !== undefined)
-    return `${name} is judged by rules of its own, not under a consistency; ask for it alone`;
+    return `${name} is a workload with its own invariants; check it without a consistency model`;
   throw new CheckError(
     {},
-    `there is no model ${JSON.stringify(asked)}`,
+    `unknown model ${JSON.stringify(asked)}`,
     `one of ${MODEL_NAMES}`,
-    'Choose one of these, or pass a sequential specification of your own.',
+    'Choose one of these, or pass your own sequential specification.',
   );
 }
 

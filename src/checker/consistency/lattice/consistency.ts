@@ -1,4 +1,7 @@
-/** Those that speak of single operations, strongest first: what a run of a scenario can be judged by. */
+/**
+ * The consistency models for single operations, strongest first. A scenario run can be checked
+ * against these.
+ */
 export const CONSISTENCY_LEVELS = [
   'linearizable',
   'sequential',
@@ -39,8 +42,9 @@ export function isConsistencyLevel(name: string): name is ConsistencyLevel {
 }
 
 /**
- * Other names. `causal` alone is weak causal consistency (CC): a store that implements any of the three meanings passes
- * it, so whoever fails it is causal in none of them. CM and CCv are asked for by name; neither implies the other.
+ * Alternative names. Plain `causal` means weak causal consistency (CC), which all three causal
+ * models imply, so a history that violates it is not causal in any sense. Causal memory (CM) and
+ * causal convergence (CCv) must be requested by name. Neither implies the other.
  */
 const ALIASES: Readonly<Record<string, Consistency>> = {
   linearizability: 'linearizable',
@@ -71,16 +75,20 @@ const ALIASES: Readonly<Record<string, Consistency>> = {
   'pl-3': 'serializable',
 };
 
-/** The consistency that people mean by a name, in any case and with spaces or underscores for hyphens. */
+/**
+ * Resolves a name or an alias to a consistency model. It ignores case and accepts spaces or
+ * underscores for hyphens.
+ */
 export function consistencyNamed(name: string): Consistency | undefined {
   const plain = name.toLowerCase().replaceAll(/[\s_]+/g, '-');
   return CONSISTENCIES.find((known) => known === plain) ?? ALIASES[plain];
 }
 
 /**
- * What implies what, direct steps only. By definition: a linearization keeps every process's order; one order of all is
- * everyone's view and everyone's arbitration; views that keep the causal order keep program order; and so on. CC implies
- * only read-your-writes of the session guarantees: it lets a client flip between concurrent writes.
+ * The direct implications between consistency models. They follow from the definitions: a
+ * linearization respects program order, a single total order serves as every process's view and as
+ * the arbitration order, and so on. Of the session guarantees, CC implies only read-your-writes,
+ * because it lets a client alternate between concurrent writes.
  */
 export const IMPLICATIONS: readonly (readonly [stronger: Consistency, weaker: Consistency])[] = [
   ['linearizable', 'sequential'],

@@ -7,7 +7,7 @@ import type { Edge, Violation } from '../causal/violation.ts';
 import { keyText } from '../../../history/formats/operation-text.ts';
 import { clientName } from '../../explain/operation-text.ts';
 
-/** Puts a violation of a memory model into words: a sentence and the chain of reasons. */
+/** Explains a violation of a causal or session model as a summary and a chain of reasons. */
 export class MemoryWords {
   readonly #history: History;
   readonly #memory: Memory;
@@ -19,7 +19,7 @@ export class MemoryWords {
     this.#failedWrites = failedWrites;
   }
 
-  /** A failed write whose value the read returned, if any. */
+  /** Returns the failed write whose value the read returned, if there is one. */
   dirtySource(read: number): number | undefined {
     const { columns } = this.#history;
     const index = this.#memory.operation[read]!;
@@ -37,7 +37,7 @@ export class MemoryWords {
         return source === undefined
           ? anomaly(
               'read of a value that was never written',
-              fact`${this.#read(violation.read)}, but no operation wrote it.`,
+              fact`${this.#read(violation.read)}, but no operation wrote that value.`,
             )
           : anomaly(
               'dirty read',
@@ -59,13 +59,13 @@ export class MemoryWords {
           ? [
               because(
                 'never written',
-                fact`${this.#id(violation.read)} returned ${this.#value(violation.read)}; it is neither the initial value nor any operation's.`,
+                fact`${this.#id(violation.read)} returned ${this.#value(violation.read)}, which is not the initial value and was never written.`,
               ),
             ]
           : [
               because(
                 'write failed',
-                fact`#${source} failed, so it took no effect; yet ${this.#id(violation.read)} returned its value.`,
+                fact`#${source} failed and must have no effect, but ${this.#id(violation.read)} returned its value.`,
               ),
             ];
       }
@@ -75,7 +75,7 @@ export class MemoryWords {
         lines.push(
           because(
             'was there',
-            fact`So ${this.#id(write)} was there for ${this.#id(violation.read)} to see, but it returned the initial value ${this.#value(violation.read)}.`,
+            fact`So ${this.#id(write)} must be visible to ${this.#id(violation.read)}, but that read returned the initial value ${this.#value(violation.read)}.`,
           ),
         );
         return lines;
@@ -86,7 +86,7 @@ export class MemoryWords {
         lines.push(
           because(
             'circle',
-            fact`A circle: ${circle.map((step) => this.#id(step)).join(' before ')}.`,
+            fact`This is a cycle: ${circle.map((step) => this.#id(step)).join(' before ')}.`,
           ),
         );
         return lines;
@@ -121,21 +121,21 @@ export class MemoryWords {
       if (process[a] === process[b])
         return anomaly(
           'flip-flop',
-          fact`${this.#read(a)} with ${this.#written(second!.to)} already in its past, then ${this.#seen(b)} again (${this.#id(b)}).`,
+          fact`${this.#read(a)} when ${this.#written(second!.to)} was already in its causal past, then read ${this.#seen(b)} again (${this.#id(b)}).`,
         );
       return anomaly(
         'disagreement',
-        fact`${this.#read(a)} and ${this.#read(b)}, each with the other's write in its past, so they order the two writes differently.`,
+        fact`${this.#read(a)} and ${this.#read(b)}. Each read had the other value in its causal past, so the clients disagree on the order of the two writes.`,
       );
     }
     const steps = new Set(edges.flatMap((edge) => [edge.from, edge.to]));
     return anomaly(
       'no order fits',
-      fact`${[...steps].map((step) => this.#id(step)).join(', ')} would each have to come before the next and the last before the first.`,
+      fact`the ordering constraints on ${[...steps].map((step) => this.#id(step)).join(', ')} form a cycle.`,
     );
   }
 
-  /** Names a read that missed `write` by how the write was in its past. */
+  /** Classifies a stale read by the path that puts the missed `write` in its causal past. */
   #stale(path: readonly Edge[], read: number, write: number): Anomaly {
     const by = path.map((edge) => edge.reason.by).join();
     const missed = `${this.#id(write)}'s ${this.#written(write)}`;
@@ -152,20 +152,20 @@ export class MemoryWords {
     if (by === 'program,reads,program' || by === 'program,reads')
       return anomaly(
         'writes out of order',
-        fact`${this.#read(read)} and missed ${missed}, but had seen ${this.#id(path[0]!.to)}, which the same client wrote later.`,
+        fact`${this.#read(read)} and missed ${missed}, although it had seen ${this.#id(path[0]!.to)}, a later write by the same writer.`,
       );
     if (/past|overwrite/.test(by))
       return anomaly(
         'no view fits',
-        fact`${this.#read(read)} although ${missed} would have to come before that.`,
+        fact`${this.#read(read)} although ${missed} must be ordered before that read.`,
       );
     return anomaly(
       'causal reversal',
-      fact`${this.#read(read)} although ${missed} lies in its causal past.`,
+      fact`${this.#read(read)} although ${missed} is in its causal past.`,
     );
   }
 
-  /** Two compare-and-sets that found the same value, which was written once. */
+  /** Detects two successful compare-and-sets from the same value, which was written only once. */
   #lostUpdate(edges: readonly Edge[]): Anomaly | undefined {
     const { read, write, key } = this.#memory;
     const swaps = [
@@ -182,7 +182,7 @@ export class MemoryWords {
     if (read[a] !== read[b] || key[a] !== key[b]) return undefined;
     return anomaly(
       'lost update',
-      fact`${this.#id(a)} and ${this.#id(b)} both replaced ${this.#seen(a)}, but only one of them can have found it.`,
+      fact`${this.#id(a)} and ${this.#id(b)} both replaced ${this.#seen(a)}, but only one of them can succeed.`,
     );
   }
 
@@ -195,7 +195,7 @@ export class MemoryWords {
       );
     return anomaly(
       'circular causality',
-      fact`${reads.map((edge) => this.#read(edge.to)).join(', and ')}, each before the other's cause.`,
+      fact`${reads.map((edge) => this.#read(edge.to)).join(', and ')}, so each read causally precedes the write that it returned.`,
     );
   }
 
@@ -208,7 +208,10 @@ export class MemoryWords {
     switch (reason.by) {
       case 'program':
         return [
-          because(reason.by, fact`${a} comes before ${b}: ${this.#client(from)} did it earlier.`),
+          because(
+            reason.by,
+            fact`${a} comes before ${b}: ${this.#client(from)} issued them in this order.`,
+          ),
         ];
       case 'reads':
         return [
@@ -222,7 +225,7 @@ export class MemoryWords {
           ...this.#path(reason.path),
           because(
             reason.by,
-            fact`${a} comes before ${b}: ${this.#id(reason.read)} had ${this.#written(from)} of ${a} in its past, yet returned ${this.#written(to)} of ${b}.`,
+            fact`${a} comes before ${b}: ${this.#id(reason.read)} had ${this.#written(from)} from ${a} in its causal past, but returned ${this.#written(to)} from ${b}.`,
           ),
         ];
       case 'overwrite':
@@ -263,7 +266,7 @@ export class MemoryWords {
 
   #written(step: number): string {
     const { write } = this.#memory;
-    if (write[step] === NO_VALUE) throw new Error(`internal error: step ${step} writes nothing`);
+    if (write[step] === NO_VALUE) throw new Error(`internal error: step ${step} is not a write`);
     return `${this.#key(step)} = ${this.#history.values.text(write[step]!)}`;
   }
 }

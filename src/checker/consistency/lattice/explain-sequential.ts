@@ -5,7 +5,10 @@ import type { Specification } from '../../models/specification.ts';
 import { clientName } from '../../explain/operation-text.ts';
 import type { SequentialCore } from '../sequential/sequential-core.ts';
 
-/** Reasons by real time, which does not bind here, and what closes a list of them. */
+/**
+ * Kinds of reasons to drop from a linearizability explanation: real-time order, which sequential
+ * consistency ignores, and the closing remarks.
+ */
 const OF_REAL_TIME: readonly (string | undefined)[] = [
   'ended first',
   'all tried',
@@ -14,10 +17,15 @@ const OF_REAL_TIME: readonly (string | undefined)[] = [
   'not minimal',
 ];
 
-/** In a longer list nobody follows the lines. */
+/**
+ * Program order is listed for at most this many operations, because a longer list is unreadable.
+ */
 const MOST_ORDERED = 12;
 
-/** What a core shows under sequential consistency: the same facts, ordered by what each client did first. */
+/**
+ * Explains a violation of sequential consistency. It reuses the linearizability explanation, with
+ * program order in place of real-time order.
+ */
 export function explainSequential(
   history: History,
   { operations, minimal }: SequentialCore,
@@ -37,13 +45,13 @@ export function explainSequential(
       : [
           because(
             'program',
-            fact`#${index} comes before #${next}: ${clientName(op)} did it earlier.`,
+            fact`#${index} comes before #${next}: ${clientName(op)} issued them in this order.`,
           ),
         ];
   });
   const tried = because(
     'all tried',
-    fact`No order that keeps the order of each client explains them, whatever became of the others.`,
+    fact`No order that respects each client's program order explains these results, whether or not the other operations took effect.`,
   );
   return {
     anomaly,

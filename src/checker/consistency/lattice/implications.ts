@@ -2,18 +2,21 @@ import { CONSISTENCIES, IMPLICATIONS, type Consistency } from './consistency.ts'
 import type { ModelVerdict } from './model-verdict.ts';
 import type { VerdictWords } from './verdict-words.ts';
 
-/** Two verdicts that cannot both be right: a mistake in the checker, never in the history. */
+/**
+ * Thrown when two verdicts contradict each other. This is always a bug in the checker, whatever the
+ * history.
+ */
 export class LatticeContradiction extends Error {
   constructor(stronger: ModelVerdict, weaker: ModelVerdict) {
     super(
-      `internal error: ${stronger.consistency} holds (by ${stronger.procedure}) but ${weaker.consistency}, which it ` +
-        `implies, is violated (by ${weaker.procedure}: ${weaker.summary}). Please report this with the history.`,
+      `internal error: ${stronger.consistency} passed (checked by ${stronger.procedure}) but ${weaker.consistency}, which it ` +
+        `implies, is violated (checked by ${weaker.procedure}: ${weaker.summary}). Please report this bug and attach the history.`,
     );
     this.name = 'LatticeContradiction';
   }
 }
 
-/** All that hold where this one does. */
+/** Returns every consistency model that `strong` implies, directly or transitively. */
 export function impliedBy(strong: Consistency): readonly Consistency[] {
   const found = new Set([strong]);
   for (const one of found)
@@ -23,16 +26,16 @@ export function impliedBy(strong: Consistency): readonly Consistency[] {
 }
 
 /**
- * Fills in what follows: a model that a stronger one implies holds when that one does, and a model that implies a violated
- * one is violated. A violated model takes over the smaller core of a weaker one.
- * @throws LatticeContradiction when verdicts contradict each other.
+ * Propagates verdicts. If a model passes, so do the weaker ones. If a model is violated, so are the
+ * stronger ones, which also adopt its counterexample if that is smaller.
+ * @throws LatticeContradiction if two verdicts contradict each other.
  */
 export function applyImplications(
   verdicts: ReadonlyMap<Consistency, ModelVerdict>,
   words: VerdictWords,
 ): Map<Consistency, ModelVerdict> {
   const result = new Map(verdicts);
-  // Also over several steps: the consistencies between need not have been asked for.
+  // The closure is transitive, because the caller may not have requested the intermediate models.
   const implications = CONSISTENCIES.filter((strong) => result.has(strong)).flatMap((strong) =>
     impliedBy(strong).map((weak) => [strong, weak] as const),
   );
@@ -52,7 +55,7 @@ export function applyImplications(
 }
 
 function impliedHolds(stronger: ModelVerdict, weaker: ModelVerdict): ModelVerdict {
-  const summary = `${weaker.consistency} holds because ${stronger.consistency} does.`;
+  const summary = `${weaker.consistency} passed, because ${stronger.consistency} passed and implies it.`;
   return {
     ...weaker,
     verdict: 'holds',
@@ -63,7 +66,10 @@ function impliedHolds(stronger: ModelVerdict, weaker: ModelVerdict): ModelVerdic
   };
 }
 
-/** A contradiction to the weaker model is one to the stronger, too; the one with fewer operations is easier to see. */
+/**
+ * Whether the weaker model has the smaller counterexample. It also refutes the stronger model and
+ * is easier to read.
+ */
 function smallerCore(weaker: ModelVerdict, stronger: ModelVerdict): boolean {
   if (stronger.verdict !== 'violated' || stronger.consistency === 'linearizable') return false;
   if (weaker.core.length === 0) return false;

@@ -6,7 +6,10 @@ import type { Violation } from '../causal/violation.ts';
 import { sessionGuarantee } from '../session/session-guarantees.ts';
 import type { SessionGuarantee } from '../session/session-premise.ts';
 
-/** The models of a shared memory that are polynomial once every read's writer is known. */
+/**
+ * The shared-memory models that can be checked in polynomial time once the reads-from relation is
+ * known.
+ */
 export type MemoryModel = 'CC' | 'CCv' | 'CM' | 'PRAM' | SessionGuarantee;
 
 export type MemoryOutcome =
@@ -15,17 +18,23 @@ export type MemoryOutcome =
       readonly verdict: 'violated';
       readonly execution: Execution;
       readonly violation: Violation;
-      /** How many ways to pair reads with writes were refuted; 1 when values are unique. */
+      /**
+       * The number of reads-from relations that were refuted. It is 1 if all written values are
+       * distinct.
+       */
       readonly tried: number;
     }
   | { readonly verdict: 'inconclusive'; readonly tried: number; readonly ambiguousStep: number };
 
-/** Work units (steps of all tried executions) spent on histories whose values repeat before giving up. */
+/**
+ * The default budget for enumerating reads-from relations when values repeat, in steps summed over
+ * all attempts.
+ */
 const DEFAULT_PAIRING_WORK = 2_000_000;
 
 /**
- * Judges all `models` together, sharing what they have in common: what follows from a model that was judged already is not
- * judged again, unless `independently` (for tests of the implications themselves).
+ * Checks all `models` together and shares their intermediate results. A verdict that follows from
+ * another one is not recomputed, unless `independently` is set to test the implications.
  */
 export function judgeMemory(
   memory: Memory,
@@ -79,10 +88,13 @@ function outcome(judge: ExecutionJudge, model: MemoryModel, tried: number): Memo
     : { verdict: 'violated', execution, violation, tried };
 }
 
-/** One execution under several models; the causal order is computed once. */
+/** Checks one execution against several models, computing the causal order only once. */
 class ExecutionJudge {
   readonly execution: Execution;
-  /** The other models that are asked about: what is known of one says something of others. */
+  /**
+   * The requested models, whose verdicts may imply each other. Empty if each is checked
+   * independently.
+   */
   readonly #others: readonly MemoryModel[];
   readonly #known = new Map<MemoryModel, Violation | undefined>();
   #causal: CausalOrder | undefined;
@@ -111,7 +123,7 @@ class ExecutionJudge {
       case 'monotonic-reads':
       case 'monotonic-writes':
       case 'writes-follow-reads':
-        // One order of all writes for everyone is also an order for each session.
+        // CCv gives one global write order, which also serves as the order for each session.
         return this.#holds('CCv') ? undefined : sessionGuarantee(this.execution, model);
     }
   }

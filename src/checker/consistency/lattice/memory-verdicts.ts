@@ -21,7 +21,7 @@ import type { ModelVerdict } from './model-verdict.ts';
 import { judgeSequential } from './sequential-verdict.ts';
 import { noOrder, VerdictWords } from './verdict-words.ts';
 
-/** The consistencies of a memory that are polynomial, and their short names. */
+/** Maps the consistency models with polynomial-time checks to their short names. */
 const POLYNOMIAL: ReadonlyMap<Consistency, MemoryModel> = new Map([
   ['causal-memory', 'CM'],
   ['causal-convergence', 'CCv'],
@@ -36,7 +36,10 @@ const POLYNOMIAL: ReadonlyMap<Consistency, MemoryModel> = new Map([
 const CORE_SEARCH_STATES = 5_000;
 const CORE_PAIRING_WORK = 50_000;
 
-/** Verdicts of a history of registers or a key-value store on the consistencies asked for, linearizability apart. */
+/**
+ * Checks a register or key-value history against the requested consistency models, except
+ * linearizability.
+ */
 export class MemoryVerdicts {
   readonly #history: History;
   readonly #reading: Extract<MemoryReading, { kind: 'memory' }>;
@@ -45,7 +48,10 @@ export class MemoryVerdicts {
   readonly #model: Model;
   readonly #independently: boolean;
 
-  /** Returns the reason when the history is no memory. @throws HistoryError on values of the wrong shape. */
+  /**
+   * Returns a string with the reason if the history does not consist of register operations.
+   * @throws HistoryError if a value has the wrong shape.
+   */
   static of(
     history: History,
     model: Model,
@@ -77,7 +83,7 @@ export class MemoryVerdicts {
     return this.#reading.memory;
   }
 
-  /** `known` hears each verdict as soon as there is one. */
+  /** Checks the requested models, and calls `report` with each verdict as soon as it is known. */
   judge(
     asked: readonly Consistency[],
     quietFrom: number | undefined,
@@ -102,7 +108,7 @@ export class MemoryVerdicts {
   #polynomial(name: Consistency, model: MemoryModel, outcome: MemoryOutcome): ModelVerdict {
     const repeated = outcome.tried > 1;
     const procedure = repeated
-      ? `${procedureOf(model)}, for each of ${outcome.tried} ways to pair reads with writes (a value was written twice)`
+      ? `${procedureOf(model)}, for each of ${outcome.tried} possible reads-from relations (a value was written twice)`
       : procedureOf(model);
     switch (outcome.verdict) {
       case 'holds': {
@@ -110,8 +116,8 @@ export class MemoryVerdicts {
         if (refused === 0) return this.#words.holds(name, procedure);
         return this.#words.notJudged(
           name,
-          `${refused} compare-and-sets found another value (#${this.#reading.refusedComparisons[0]!} first), which its ` +
-            'definition does not cover; the other operations do not contradict it',
+          `${refused} compare-and-sets failed their comparison (first: #${this.#reading.refusedComparisons[0]!}), which the ` +
+            'definition of this model does not cover; the other operations show no violation',
         );
       }
       case 'inconclusive': {
@@ -119,8 +125,8 @@ export class MemoryVerdicts {
         return this.#words.inconclusive(
           name,
           procedure,
-          `values are written more than once (the writer of #${read} is not certain) and ${outcome.tried} ways to pair ` +
-            'reads with writes were tried in vain. Let every write write a value of its own, or raise --budget (in the library: memoryBudget.pairingWork).',
+          `some values were written more than once, so the write that #${read} read is ambiguous. The budget ran out after ${outcome.tried} ` +
+            'possible reads-from relations. Write each value only once, or raise --budget (in the library: memoryBudget.pairingWork).',
         );
       }
       case 'violated': {
@@ -162,7 +168,10 @@ export class MemoryVerdicts {
     }
   }
 
-  /** What contradicts a causal model contradicts sequential consistency: the rules of saturation include its rules. */
+  /**
+   * Reuses a causal violation, which also violates sequential consistency: the saturation rules
+   * include the causal ones.
+   */
   #refutedBy(outcomes: ReadonlyMap<MemoryModel, MemoryOutcome>): SequentialOutcome | undefined {
     if (this.#independently) return undefined;
     for (const model of ['CC', 'CCv', 'CM'] as const) {
@@ -173,21 +182,30 @@ export class MemoryVerdicts {
     return undefined;
   }
 
-  /** Whether the memory is the whole history, and its reads have one writer each. */
+  /**
+   * Whether no compare-and-set failed its comparison and every read has exactly one possible
+   * writer.
+   */
   get #isPlain(): boolean {
     return (
       this.#reading.refusedComparisons.length === 0 && resolveReads(this.memory).kind === 'unique'
     );
   }
 
-  /** Of the operations that leave nothing open: what contradicts them contradicts all. */
+  /**
+   * Checks only the unambiguous operations. A violation among them is a violation of the whole
+   * history.
+   */
   #orderOfCertain(): SequentialOutcome {
     if (this.#isPlain) return sequentialConsistency(this.memory, this.#budget);
     const memory = withCertainReads(this.memory);
     return sequentialConsistency(memory, { ...this.#budget, searchStates: CORE_SEARCH_STATES });
   }
 
-  /** Where the writer of a read is not certain, or a comparison failed, the values themselves are searched over. */
+  /**
+   * Searches over register values. This is needed if a read has several possible writers or a
+   * comparison failed.
+   */
   #searched(): ModelVerdict {
     const registers = compileRegisters(this.#history, plainStoreDefinition, this.#history.dialect);
     return judgeSequential({
@@ -207,7 +225,7 @@ export class MemoryVerdicts {
       case 'holds':
         return this.#words.holds(
           name,
-          `${outcome.reads} reads of ${outcome.keys} quiet keys compared`,
+          `comparing ${outcome.reads} reads of ${outcome.keys} quiescent keys`,
         );
       case 'not judged':
         return this.#words.notJudged(name, outcome.reason);
@@ -217,18 +235,18 @@ export class MemoryVerdicts {
         const ids = outcome.operations.map((index) => `#${index}`);
         const last = ids.at(-1)!;
         const reasons: Record<typeof outcome.why, Fact> = {
-          disagreement: fact`Both ${ids.join(' and ')} began after the last write of ${where} had completed, yet they read different values.`,
-          overwritten: fact`${last} began after the last write of ${where} had completed, yet it read the value of ${ids[0]!}, which ${ids[1] ?? ''} had replaced in the causal order.`,
-          'never written': fact`${last} read a value that nobody wrote.`,
-          'initial value': fact`${last} began after the last write of ${where} had completed, yet it read the initial value, which ${ids[0]!} had replaced.`,
+          disagreement: fact`Both ${ids.join(' and ')} started after the last write of ${where} had completed, but they read different values.`,
+          overwritten: fact`${last} started after the last write of ${where} had completed, but it read the value of ${ids[0]!}, which ${ids[1] ?? ''} had overwritten in causal order.`,
+          'never written': fact`${last} read a value that was never written.`,
+          'initial value': fact`${last} started after the last write of ${where} had completed, but it read the initial value, which ${ids[0]!} had overwritten.`,
         };
         return this.#words.violated(
           name,
-          'reads of quiet keys compared',
+          'comparing the reads of quiescent keys',
           { operations: outcome.operations, minimal: true },
           anomaly(
             'not converged',
-            fact`${where} was quiet, but ${ids.slice(-2).join(' and ')} do not show one final value.`,
+            fact`writes to ${where} had stopped, but ${ids.slice(-2).join(' and ')} do not agree on the final value.`,
           ),
           [{ kind: outcome.why, ...reasons[outcome.why] }],
         );
@@ -236,7 +254,9 @@ export class MemoryVerdicts {
     }
   }
 
-  /** Words the minimal core by judging it once more: a small history has the clearest contradiction. */
+  /**
+   * Explains a counterexample by checking it again in isolation, which gives the shortest proof.
+   */
   #explained(
     name: Consistency,
     procedure: string,
@@ -250,16 +270,16 @@ export class MemoryVerdicts {
         name,
         procedure,
         core,
-        noOrder(fact`these ${core.operations.length} operations explains all their answers`),
+        noOrder(fact`these ${core.operations.length} operations explains all their results`),
         [
           core.minimal
             ? because(
                 'all tried',
-                fact`Every possible order was tried; without any one of these operations there is one.`,
+                fact`Every order was tried. Without any one of these operations, a valid order exists.`,
               )
             : because(
                 'all tried',
-                fact`Every possible order of all operations was tried; the budget ended before the set was minimal.`,
+                fact`Every order of the operations was tried. The budget ran out before the counterexample was minimal.`,
               ),
         ],
       );
@@ -278,7 +298,10 @@ export class MemoryVerdicts {
   }
 }
 
-/** The weakest first: a client that misses its own write is easier to see than a circle of operations. */
+/**
+ * Weakest models first, because a client that misses its own write is easier to understand than a
+ * long cycle.
+ */
 const SIMPLEST_FIRST: readonly MemoryModel[] = [
   'read-your-writes',
   'monotonic-reads',
@@ -287,7 +310,10 @@ const SIMPLEST_FIRST: readonly MemoryModel[] = [
   'CC',
 ];
 
-/** What contradicts a weaker model contradicts sequential consistency, and has a shorter story. */
+/**
+ * Looks for a violation of a weaker model. It also violates sequential consistency and has a
+ * shorter explanation.
+ */
 function proofOfWeaker(memory: Memory): Proof | undefined {
   for (const model of SIMPLEST_FIRST) {
     const outcome = judgeMemory(memory, [model], CORE_PAIRING_WORK).get(model)!;
@@ -313,6 +339,6 @@ function procedureOf(model: MemoryModel): string {
     case 'monotonic-reads':
     case 'monotonic-writes':
     case 'writes-follow-reads':
-      return "order of writes in each session's view";
+      return 'ordering the writes visible to each session';
   }
 }

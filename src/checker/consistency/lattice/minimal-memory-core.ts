@@ -8,8 +8,9 @@ export interface MemoryCore {
 }
 
 /**
- * Leaves out operations as long as the rest still contradicts the model. Reads can always be left out, writes when no
- * remaining read returned their value: what is left is then a contradiction only if the whole is one.
+ * Shrinks a violating register history by removing operations while the violation persists. A read
+ * can always be removed, and a write only if no remaining read returned its value. That rule
+ * ensures that shrinking never creates a violation.
  */
 export function minimalMemoryCore(
   memory: Memory,
@@ -18,7 +19,7 @@ export function minimalMemoryCore(
 ): MemoryCore {
   let left = judgements;
   let current = memory;
-  // Whole chunks first: a long history shrinks in few judgements.
+  // Removing large chunks first shrinks a long history in few checks.
   for (let chunk = current.steps >> 1; chunk >= 1 && left > 0; chunk >>= 1)
     for (let end = current.steps; end > 0 && left > 0; end -= chunk) {
       const drop = droppable(current, Math.max(0, end - chunk), end);
@@ -46,7 +47,9 @@ export function minimalMemoryCore(
   return { operations: Array.from(current.operation).sort((a, b) => a - b), minimal };
 }
 
-/** Steps of [start, end) that may be left out together, or undefined if there are none. */
+/**
+ * Returns the steps in [start, end) that can be removed together, or undefined if there are none.
+ */
 function droppable(memory: Memory, start: number, end: number): Set<number> | undefined {
   const drop = new Set<number>();
   for (let step = start; step < end; step += 1) drop.add(step);
@@ -67,7 +70,10 @@ function droppable(memory: Memory, start: number, end: number): Set<number> | un
   return drop.size === 0 ? undefined : drop;
 }
 
-/** The part of an execution's memory that a violation speaks of, with the writes that its reads returned. */
+/**
+ * Restricts an execution to the steps that a violation mentions, plus the writes that its reads
+ * returned.
+ */
 export function suspectsOf({ memory, from }: Execution, violation: Violation): Memory {
   const keep = new Set(stepsOf(violation));
   for (const step of keep) if (from[step]! >= 0) keep.add(from[step]!);

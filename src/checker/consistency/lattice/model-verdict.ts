@@ -10,36 +10,46 @@ import type { Consistency } from './consistency.ts';
 export interface ModelVerdict {
   readonly verdict: 'holds' | 'violated' | 'inconclusive' | 'not judged';
   readonly consistency: Consistency;
-  /** The data type: a model's name, `list-append`, `rw-register`. */
+  /** The data type: a model name, `list-append` or `rw-register`. */
   readonly model: string;
   readonly procedure: string;
-  /** How many operations the history has. */
+  /** The number of operations in the history. */
   readonly operations: number;
-  /** Indices of the operations that cannot all have happened as recorded; empty unless violated. */
+  /**
+   * Indices of the operations that form the counterexample. Empty unless the verdict is `violated`.
+   */
   readonly core: readonly number[];
-  /** Whether every operation of the core is needed. */
+  /** Whether removing any operation of `core` would remove the violation. */
   readonly coreIsMinimal: boolean;
-  /** What went wrong, as data; undefined unless violated. */
+  /** The anomaly as structured data. Undefined unless the verdict is `violated`. */
   readonly anomaly: StatedAnomaly | undefined;
   readonly reasons: readonly Fact[];
-  /** One sentence. */
+  /** The verdict in one sentence. */
   readonly summary: string;
-  /** Why, step by step, each line naming operations by `#index`. */
+  /** The proof of a violation, one step per line. Operations are named by `#index`. */
   readonly because: readonly string[];
-  /** The summary, the operations of the core and the because-lines, for people. */
+  /** The summary, the operations of the counterexample and the proof, formatted for display. */
   readonly explanation: string;
-  /** Why there is no verdict: of `inconclusive` and `not judged`. */
+  /** The reason for an `inconclusive` or `not judged` verdict. */
   readonly reason: string | undefined;
-  /** Transactions only: what was found, by name. */
+  /** The anomalies found in a transactional history. */
   readonly anomalies: readonly Anomaly[];
-  /** `holds` of sequential consistency: the operations in an order that explains every answer. */
+  /**
+   * A valid total order of the operations. Set only when a check of sequential consistency finds
+   * one.
+   */
   readonly order: readonly number[] | undefined;
-  /** Of `holds`: why it says nothing, since no answer could have been wrong. Absent: something was put to the test. */
+  /**
+   * Set if the model holds only because no result could have been wrong. The text says what was not
+   * exercised.
+   */
   readonly vacuous?: string;
   /** Present with `vacuous`: the reason as a value that programs can compare. */
   readonly vacuousCause?: VacuousCause;
   /** Caveats that do not change the verdict. */
   readonly notes?: readonly string[];
-  /** What was taken for granted to read the history; absent: nothing. */
+  /**
+   * The assumptions made to interpret the history, one sentence each. Undefined if there were none.
+   */
   readonly evidence?: readonly string[];
 }

@@ -20,20 +20,22 @@ export interface SequentialQuestion {
   readonly tasks: readonly ObjectTask[];
   readonly budget: SequentialBudget;
   readonly words: VerdictWords;
-  /** Look for the order itself, even where its verdict follows from another one's. */
+  /** Searches for an order even if linearizability already implies the verdict. */
   readonly independently: boolean;
 }
 
 /**
- * Sequential consistency of any data type. A search over the orders of all clients may take for ever, so what costs little goes
- * first: a linearizable history is sequential, and few operations that show it is not linearizable often show this, too.
+ * Checks sequential consistency for any data type. The search over interleavings is exponential, so
+ * cheap checks run first: a linearizable history is sequentially consistent, and a counterexample
+ * to linearizability often violates sequential consistency too.
  */
 export function judgeSequential(question: SequentialQuestion): ModelVerdict {
   const { history, model, tasks, budget, words, independently } = question;
   const kind = model instanceof Specification ? model : model.name;
   const { place } = history.columns;
   const stated = place === undefined ? null : statedOrder(modelProblem(history, tasks), place);
-  if (stated !== null) return words.holds('sequential', 'the order that the store states', stated);
+  if (stated !== null)
+    return words.holds('sequential', 'verifying the order that the store reported', stated);
   const strict = check(history, { model, budget: STRICT_BUDGET });
   if (strict.verdict === 'holds' && !independently)
     return words.holds('sequential', `implied by linearizable (${strict.procedure})`);
@@ -49,8 +51,7 @@ export function judgeSequential(question: SequentialQuestion): ModelVerdict {
     };
   };
   const few = sequentialCore(history, problem, kind, (operation) => suspects.has(operation));
-  if (few !== undefined)
-    return violated('search over the operations that are not linearizable', few);
+  if (few !== undefined) return violated('search over the counterexample to linearizability', few);
   const outcome = sequentialObjects(history, tasks, budget);
   switch (outcome.verdict) {
     case 'holds':
@@ -64,11 +65,11 @@ export function judgeSequential(question: SequentialQuestion): ModelVerdict {
         'sequential',
         outcome.procedure,
         { operations: [], minimal: false },
-        noOrder(fact`all ${history.length} operations explains every answer`),
+        noOrder(fact`all ${history.length} operations explains every result`),
         [
           because(
             'all tried',
-            fact`Every order that keeps the order of each client was tried, up to equal states.`,
+            fact`Every order that respects each client's program order was tried, merging equal states.`,
           ),
         ],
       );

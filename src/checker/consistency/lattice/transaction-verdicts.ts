@@ -15,13 +15,13 @@ import { committedAlone } from '../../transactions/uncommitted.ts';
 import type { ModelVerdict } from './model-verdict.ts';
 import { noOrder, VerdictWords } from './verdict-words.ts';
 
-/** Lists transactions with what they read. */
+/** Creates a verdict factory that lists each transaction with its micro-operations. */
 export function transactionWords(history: History, analysis: Analysed): VerdictWords {
   const words = new TransactionWords(history, analysis.all);
   return new VerdictWords(history, analysis.kind, (operations) => words.lines(operations));
 }
 
-/** Verdicts of a transactional history on isolation levels. */
+/** Checks a transactional history against isolation levels. */
 export class TransactionVerdicts {
   readonly #history: History;
   readonly #analysis: Analysed;
@@ -44,7 +44,10 @@ export class TransactionVerdicts {
     this.#words = words;
   }
 
-  /** Everything found, whatever level it matters to: direct anomalies, then a short example of every kind of cycle. */
+  /**
+   * Every anomaly, whichever levels forbid it: the non-cycle anomalies, then one short example of
+   * each kind of cycle.
+   */
   get anomalies(): readonly Anomaly[] {
     const lists = this.#analysis.kind === 'list-append';
     this.#anomalies ??= [
@@ -59,7 +62,7 @@ export class TransactionVerdicts {
     const { all, kind } = this.#analysis;
     const committed = committedAlone(all);
     if (committed === all) return this.#judged(level);
-    // Whoever can be judged with the others can be judged without them.
+    // The full history could be analysed, so its committed subset can be too.
     const analysis = analyse(this.#history, kind, committed) as Analysed;
     const alone = new TransactionVerdicts(this.#history, analysis, this.#work, this.#words);
     return { ...alone.#judged(level), anomalies: this.anomalies };
@@ -88,7 +91,7 @@ export class TransactionVerdicts {
       core === undefined
         ? undefined
         : explainCore(core.analysis, level, (key, element) => cores.isRead(key, element));
-    // A reason may speak of who wrote a value that the core read.
+    // The explanation may also mention the writer of a value that the counterexample read.
     const needed = new Set([
       ...(core?.transactions.map(({ operation }) => operation) ?? operations),
       ...(anomaly?.operations ?? []),
@@ -96,7 +99,7 @@ export class TransactionVerdicts {
     const listed = [...needed].sort((a, b) => a - b);
     const tried = because(
       'all tried',
-      fact`Every order of the writes of each key that the reads leave open was tried.`,
+      fact`Every version order that is compatible with the reads was tried.`,
     );
     return {
       ...this.#words.violated(

@@ -7,18 +7,18 @@ import type { ModelVerdict } from './model-verdict.ts';
 
 const MOST_LISTED = 12;
 
-/** No anomaly with a name: there is simply no order. */
+/** Creates the generic anomaly for a violation that matches no named pattern. */
 export function noOrder(what: Fact): Anomaly {
   return { ...fact`No order of ${what}.`, kind: 'no valid order' };
 }
 
-/** Makes the verdicts of one history under one data type. */
+/** Builds the verdicts for one history and data type. */
 export class VerdictWords {
   readonly #history: History;
   readonly #model: string;
   readonly #lines: (operations: readonly number[]) => string[];
 
-  /** `lines`: how operations are listed, one line each. */
+  /** `lines` formats the operations of a counterexample, one per line. */
   constructor(
     history: History,
     model: string,
@@ -30,7 +30,7 @@ export class VerdictWords {
   }
 
   holds(consistency: Consistency, procedure: string, order?: readonly number[]): ModelVerdict {
-    const summary = `${consistency}: no contradiction in ${this.#history.length} operations.`;
+    const summary = `${consistency}: no violation in ${this.#history.length} operations.`;
     return {
       ...this.#blank(consistency),
       verdict: 'holds',
@@ -42,7 +42,7 @@ export class VerdictWords {
   }
 
   notJudged(consistency: Consistency, reason: string): ModelVerdict {
-    const summary = `${consistency} was not judged: ${reason}.`;
+    const summary = `${consistency} not checked: ${reason}.`;
     return {
       ...this.#blank(consistency),
       procedure: 'none',
@@ -53,7 +53,7 @@ export class VerdictWords {
   }
 
   inconclusive(consistency: Consistency, procedure: string, reason: string): ModelVerdict {
-    const summary = `${consistency} was not decided: ${reason}`;
+    const summary = `${consistency} is inconclusive: ${reason}`;
     return {
       ...this.#blank(consistency),
       verdict: 'inconclusive',
@@ -85,7 +85,7 @@ export class VerdictWords {
       reasons,
       summary,
       because,
-      explanation: explanationText(anomaly, lines, `Why this is not ${consistency}`, reasons),
+      explanation: explanationText(anomaly, lines, `Why this violates ${consistency}`, reasons),
     };
   }
 

@@ -1,3 +1,8 @@
+// Overview: Checks sequential consistency, which is NP-complete in general. For registers with
+// distinct values, saturation.ts derives ordering constraints and frontier-search.ts backtracks
+// over the remaining choices. Other data types use the state-space search in
+// specification-search.ts. sequential-core.ts shrinks a violation to a small counterexample.
+
 import type { Memory } from '../causal/memory.ts';
 import { ALL_READERS, HappensBefore, WITHOUT_CLOCKS } from '../causal/happens-before.ts';
 import { resolveReads, type Execution } from '../causal/reads-from.ts';
@@ -9,11 +14,14 @@ import { searchSpecification, type SequentialProblem } from './specification-sea
 import type { History } from '../../../history/history.ts';
 import type { ObjectTask } from '../../linearizability/compile/search-tasks.ts';
 
-/** Limits of the search for a sequential order, in units that are the same on every machine. */
+/** Limits on the search for a sequential order, in machine-independent units. */
 export interface SequentialBudget {
-  /** Steps visited by saturation. */
+  /** The maximum number of steps that saturation visits. */
   readonly saturationWork: number;
-  /** Failed states remembered by a search; each costs 4 bytes per process and key. */
+  /**
+   * The maximum number of dead-end states that a search caches. Each takes 4 bytes per process and
+   * per key.
+   */
   readonly searchStates: number;
 }
 
@@ -23,9 +31,11 @@ export const DEFAULT_SEQUENTIAL_BUDGET: SequentialBudget = {
 };
 
 /**
- * Sequential consistency (Lamport 1979) of a memory: is there one order of all steps that keeps every process's order and
- * in which each read returns the last write? Exact within the budget: saturation refutes, a first descent finds a witness,
- * a bounded search settles the rest. (A descent without saturation comes first: it is cheap and usually enough.) Histories that write a value twice are searched over values instead.
+ * Checks sequential consistency (Lamport 1979) of a register history: some total order must respect
+ * program order, with each read returning the latest write. A greedy pass runs first, because it is
+ * cheap and usually succeeds. Then saturation looks for a cycle, and a bounded search decides the
+ * rest. The result is exact within the budget. If a value was written twice, the search runs over
+ * register values instead.
  */
 export function sequentialConsistency(
   memory: Memory,
@@ -50,7 +60,8 @@ export function sequentialConsistency(
     case 'witness':
       return {
         verdict: 'holds',
-        procedure: result.states === 0 ? 'saturation, then a witness' : 'saturation, then search',
+        procedure:
+          result.states === 0 ? 'saturation, then a greedy search' : 'saturation, then search',
         order: Array.from(result.order, (step) => execution.memory.operation[step]!),
       };
     case 'refuted':
@@ -68,16 +79,19 @@ export function sequentialConsistency(
   }
 }
 
-/** Most histories that hold follow the order in which they happened: one descent over the causal order finds it. */
+/**
+ * Tries one greedy pass in recorded order, without backtracking. This finds the order of most valid
+ * histories.
+ */
 function firstDescent(execution: Execution): SequentialOutcome | undefined {
   const relation = new HappensBefore(execution, ALL_READERS, WITHOUT_CLOCKS());
   const result = new FrontierSearch(relation).search(1);
   if (result.kind !== 'witness') return undefined;
   const order = Array.from(result.order, (step) => execution.memory.operation[step]!);
-  return { verdict: 'holds', procedure: 'a witness', order };
+  return { verdict: 'holds', procedure: 'a greedy search', order };
 }
 
-/** The same for any data type, given as the linearizability checker compiles it: one task per object. */
+/** Checks sequential consistency for any data type, given one compiled search task per object. */
 export function sequentialObjects(
   history: History,
   tasks: readonly ObjectTask[],

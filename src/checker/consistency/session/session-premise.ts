@@ -2,16 +2,18 @@ import { INITIAL, type Execution } from '../causal/reads-from.ts';
 import type { Edge } from '../causal/violation.ts';
 
 /**
- * The four session guarantees of Terry, Demers, Petersen, Spreitzer, Theimer, Welch: "Session guarantees for weakly
- * consistent replicated data" (PDIS 1994), in the axiomatic form of Viotti and Vukolić (2016), judged for each session
- * (process) by itself: there is an order of all writes, which keeps the order in which every session issued its own, such
- * that each read of the session returns the last of the writes to its key that it must see. What it must see:
+ * The four session guarantees of Terry, Demers, Petersen, Spreitzer, Theimer and Welch ("Session
+ * guarantees for weakly consistent replicated data", PDIS 1994), in the axiomatic form of Viotti
+ * and Vukolić (2016). Each session (process) is checked separately. There must be an order of all
+ * writes that respects program order, in which each read of the session returns the latest write to
+ * its key among those that must be visible:
  *
- * - read your writes: the session's own earlier writes;
- * - monotonic reads: what the session's earlier reads returned;
- * - monotonic writes: whatever a session had written before a write that this session has read;
- * - writes follow reads: whatever a session had read before a write that this session has read, and so on backwards; and
- *   the order of writes puts a write after what its session had read before it.
+ * - read your writes: the session's earlier writes;
+ * - monotonic reads: the writes that the session's earlier reads returned;
+ * - monotonic writes: every earlier write of a session whose write this session has read;
+ * - writes follow reads: every write that a session read before issuing a write that this session
+ *   has read, transitively. The order must also put each write after those that its session had
+ *   read.
  */
 export type SessionGuarantee =
   'read-your-writes' | 'monotonic-reads' | 'monotonic-writes' | 'writes-follow-reads';
@@ -19,7 +21,7 @@ export type SessionGuarantee =
 const program = (from: number, to: number): Edge => ({ from, to, reason: { by: 'program' } });
 const reads = (from: number, to: number): Edge => ({ from, to, reason: { by: 'reads' } });
 
-/** Why `read` must see `write` under the guarantee, as a path from the write to the read. */
+/** Returns the path from `write` to `read` that makes the write visible under the guarantee. */
 export function premise(
   execution: Execution,
   guarantee: SessionGuarantee,
@@ -42,7 +44,10 @@ export function premise(
   }
 }
 
-/** The path write ... seen -> earlier read -> read, over the latest earlier read for which `reach` gives a path to what it returned. */
+/**
+ * Builds the path write -> ... -> seen -> earlier read -> read. It uses the session's latest read
+ * for which `reach` finds a path to the write that it returned.
+ */
 function seenBy(
   { memory, from }: Execution,
   read: number,
@@ -57,15 +62,21 @@ function seenBy(
     if (earlier !== read) path.push(program(earlier, read));
     return path;
   }
-  throw new Error(`internal error: step ${read} need not see what it was said to have to see`);
+  throw new Error(`internal error: no visibility path leads to step ${read}`);
 }
 
-/** A shortest chain "write was read before ... was read before seen", or undefined. */
+/**
+ * Returns a shortest path of alternating reads-from and program-order edges from `write` to `seen`,
+ * or undefined.
+ */
 function readBefore({ memory, from }: Execution, write: number, seen: number): Edge[] | undefined {
   const { firstStep, process } = memory;
-  /** Per write reached backwards: the read that returned it and the write that followed. */
+  /**
+   * For each write reached by the backward search, the read that returned it and the write that
+   * followed that read.
+   */
   const origin = new Map<number, { read: number; next: number }>();
-  /** Per process: its reads before this step have been followed. */
+  /** For each process, the first step whose reads-from edge has not been followed yet. */
   const followed = new Map<number, number>();
   const queue = [seen];
   for (const next of queue) {

@@ -6,23 +6,32 @@ import { casWasRefused, isPair } from '../../models/register.ts';
 import type { RegisterModel } from '../../models/register.ts';
 import { complain } from './complain.ts';
 
-/** The operation tells nothing and does nothing: it is left out. */
+/** Marks an operation that has no effect and observes nothing, so the checker skips it. */
 export const DROPPED = 255;
 
-/** A history of registers in columns: what each operation demands and leaves, in value codes. */
+/**
+ * A register history in columns: the value code that each operation expects and the one that it
+ * writes.
+ */
 export interface RegisterColumns {
   /** `READ`, `WRITE`, `CAS`, `OTHER` or {@link DROPPED}. */
   readonly kind: Uint8Array;
-  /** What a read or a compare-and-set demands, and what a write or a compare-and-set leaves; else without meaning. */
+  /**
+   * `from` is the value that a read or cas expects, and `to` the value that a write or cas stores.
+   * Other entries are unused.
+   */
   readonly from: Int32Array;
   readonly to: Int32Array;
-  /** The register of each operation: 0 without key, else the key's index plus 1. */
+  /** The register of each operation: 0 if it has no key, otherwise the key's index plus 1. */
   readonly object: Int32Array;
   readonly objects: number;
   readonly initial: number;
 }
 
-/** @throws CheckError when a value is of the wrong shape. */
+/**
+ * Compiles a history to register columns.
+ * @throws CheckError if a value has the wrong shape.
+ */
 export function compileRegisters(
   history: History,
   model: RegisterModel,
@@ -33,7 +42,8 @@ export function compileRegisters(
   const kind = new Uint8Array(n);
   const object = new Int32Array(n);
   const functions = Array.from(c.functions, (f) => model.registerFunction(f));
-  // Of plain reads and writes the history's own columns say it: they are copied only to be changed.
+  // For plain reads and writes the history's columns already hold these values, so they are copied
+  // only before a change.
   const compares = functions.includes('cas');
   const from = compares ? c.output.slice() : c.output;
   let to = compares ? c.input.slice() : c.input;
@@ -47,14 +57,15 @@ export function compileRegisters(
     let pair = pairs.get(code);
     if (pair === undefined) {
       const value = history.values.decode(code);
-      if (!isPair(value)) return complain(history, index, 'a cas carries [from, to]');
+      if (!isPair(value)) return complain(history, index, '[from, to] as the argument of a cas');
       pair = [history.values.intern(value[0]), history.values.intern(value[1])];
       pairs.set(code, pair);
     }
     return pair;
   };
   for (let i = 0; i < n; i++) {
-    // Memory that stays 0 is never given by the system.
+    // Skipping the write of 0 leaves the pages untouched, so the operating system never allocates
+    // them.
     if (c.key[i] !== NO_KEY) object[i] = c.key[i]! - NO_KEY;
     const status = c.status[i]!;
     const f = functions[c.f[i]!];

@@ -2,7 +2,9 @@ import type { History } from '../../../history/history.ts';
 import { CheckError } from '../../check-error.ts';
 import type { Model } from '../../models/model.ts';
 
-/** Refuses an operation whose values do not have the shape that the model needs. */
+/**
+ * Throws a CheckError for an operation whose values do not have the shape that the model expects.
+ */
 export function complain(history: History, index: number, rule: string): never {
   const op = history.operation(index);
   const line = op.completeLine > 0 && op.status === 'ok' ? op.completeLine : op.line;
@@ -16,7 +18,10 @@ export function complain(history: History, index: number, rule: string): never {
   );
 }
 
-/** Refuses a history with operations that the model does not know: they are never passed over. */
+/**
+ * Throws a CheckError if the history has an operation that the model does not support. Skipping it
+ * could hide a violation.
+ */
 export function refuseUnknownFunctions(
   history: History,
   model: Pick<Model, 'name' | 'functions'>,
@@ -29,8 +34,8 @@ export function refuseUnknownFunctions(
   const line = history.columns.invokeLine[index]!;
   throw new CheckError(
     { file: history.columns.file, line: line > 0 ? line : undefined },
-    `the model "${model.name}" does not know the operation ${unknown.map((name) => `"${name}"`).join(', ')}`,
+    `the model "${model.name}" does not support the operation ${unknown.map((name) => `"${name}"`).join(', ')}`,
     `only ${model.functions.join(', ')}`,
-    'Choose the model that fits this history (--model), or leave these operations out of the file.',
+    'Choose a model that fits this history with --model, or remove these operations from the file.',
   );
 }

@@ -1,18 +1,30 @@
+// Overview: A monitor decides linearizability for one data type in polynomial time, without a
+// search. This file covers queues and stacks (with queue-monitor.ts and nesting.ts), shown-order.ts
+// covers append-only collections, and counter-monitor.ts covers counters. If its preconditions do
+// not hold, for example because values repeat, a monitor gives no verdict and the caller falls back
+// to the search.
+
 import type { History } from '../../../history/history.ts';
 import { shrink } from '../../explain/shrink.ts';
 import { passagesOf } from './passages.ts';
 import type { ContainerFinding, Passage, Passages } from './passages.ts';
 
-/** Places in `held` of values that cannot have passed like this, whatever the others did; undefined when all can. */
+/**
+ * Checks FIFO or LIFO order. Returns the indices in `held` of elements that violate it, or
+ * undefined if there are none.
+ */
 export type Discipline = (passages: Passages) => readonly number[] | undefined;
 
 const LINEARIZABLE: ContainerFinding = { outcome: 'linearizable' };
 
 /**
- * Judges a queue or a stack by the ways of its values, in O(n log n) where every value is different and every take was
- * answered. A put without answer whose value came out has no end; one whose value never came out may as well not have
- * happened. A take without answer took one of the values that never came out, or nothing; which one is a guess, and so is
- * the pairing of equal values: a guess that explains everything is a proof, one that does not proves nothing.
+ * Checks a queue or a stack by pairing each put with its take. This is exact and takes O(n log n)
+ * time if all values are distinct and every take has a result.
+ *
+ * A put with an unknown outcome has no end if its value was taken, and is dropped otherwise. A take
+ * with an unknown outcome is assigned heuristically to a value that never came out, and equal
+ * values are also paired heuristically. A heuristic pairing can prove linearizability but cannot
+ * refute it.
  */
 export function containerMonitor(
   history: History,
@@ -32,7 +44,8 @@ export function containerMonitor(
   if (guesses && judge(withGuesses(answered, kind), discipline) === undefined) return LINEARIZABLE;
   if (all.guessed) return { outcome: 'not-judged', because: 'values repeat' };
   if (!guesses) return { outcome: 'violated', operations: found };
-  // Whatever the unknown takes took never came out otherwise: without all such values nothing is left to guess.
+  // A take with an unknown outcome can only have removed a value that no other take returned.
+  // Without those values the check is exact.
   const certain = judge(
     { ...answered, held: answered.held.filter(({ take }) => take >= 0) },
     discipline,
@@ -40,25 +53,29 @@ export function containerMonitor(
   if (certain !== undefined) return { outcome: 'violated', operations: certain };
   return {
     outcome: 'not-judged',
-    because: `${all.unknown.length} ${kind === 'queue' ? 'dequeues' : 'pops'} got no answer`,
+    because: `${all.unknown.length} ${kind === 'queue' ? 'dequeues' : 'pops'} have an unknown outcome`,
   };
 }
 
-/** Operations that cannot all have happened, or undefined. */
+/** Returns the operations of a counterexample, or undefined if the pairs are linearizable. */
 function judge(passages: Passages, discipline: Discipline): readonly number[] | undefined {
   const empty = falseEmpty(passages);
   if (empty !== undefined) return empty;
   const wrong = discipline(passages);
   if (wrong === undefined) return undefined;
   const { held } = passages;
-  // Leaving out the passage of a value leaves a good history good: what few values contradict, all do.
+  // Removing an element's put and take preserves linearizability, so a violation in a subset is a
+  // violation of the whole.
   const fails = (places: ReadonlySet<number>): boolean =>
     discipline({ ...passages, held: [...places].map((place) => held[place]!) }) !== undefined;
   const few = wrong.length <= 2 ? wrong : shrink(window(wrong, fails), fails, () => true);
   return few.flatMap((place) => operationsOf(held[place]!));
 }
 
-/** The shortest run of `places` that fails and begins as late as possible, by halving. */
+/**
+ * Finds the shortest failing prefix of `indices`, then the shortest failing suffix of that, by
+ * binary search.
+ */
 function window(
   places: readonly number[],
   fails: (places: ReadonlySet<number>) => boolean,
@@ -77,7 +94,10 @@ function window(
   return places.slice(Math.max(0, upTo - from), upTo);
 }
 
-/** Gives the values that had to leave the earliest of the unknown takes, the most urgent value first. */
+/**
+ * Assigns the takes with unknown outcomes to elements that never came out: the earliest take gets
+ * the earliest deadline.
+ */
 function withGuesses(passages: Passages, kind: 'queue' | 'stack'): Passages {
   const { held, unknown, begin, end } = passages;
   const left = held.filter(({ take }) => take < 0);
@@ -103,7 +123,10 @@ function withGuesses(passages: Passages, kind: 'queue' | 'stack'): Passages {
 
 type Urge = (passage: Passage, by: number) => void;
 
-/** What went in after it cannot come out while it is there. */
+/**
+ * Sets deadlines for a queue: an element must leave before any element enqueued after it is
+ * dequeued.
+ */
 function dueOnQueue(
   left: readonly Passage[],
   taken: readonly Passage[],
@@ -112,14 +135,14 @@ function dueOnQueue(
 ): void {
   const byBegin = taken.toSorted((a, b) => begin(a.put) - begin(b.put));
   const begins = byBegin.map(({ put }) => begin(put));
-  /** The first end of a take from each place on. */
+  /** For each index, the earliest completion of a take at or after it. */
   const soonest = byBegin.map(({ take }) => end(take));
   for (let i = soonest.length - 2; i >= 0; i--) soonest[i] = Math.min(soonest[i]!, soonest[i + 1]!);
   for (const passage of left)
     urge(passage, soonest[firstAbove(begins, end(passage.put))] ?? Infinity);
 }
 
-/** What went in before it cannot come out from under it. */
+/** Sets deadlines for a stack: an element must leave before any element below it is popped. */
 function dueOnStack(
   left: readonly Passage[],
   taken: readonly Passage[],
@@ -130,7 +153,10 @@ function dueOnStack(
   const ends = byTake.map(({ take }) => end(take));
   const place = new Map(byTake.map((passage, at) => [passage, at]));
   const latestFirst = taken.toSorted((a, b) => compare(end(b.put), end(a.put)));
-  /** The first place at or after each one whose value went in before; places are struck out as we go back in time. */
+  /**
+   * Union-find pointers to the next index whose element was pushed earlier. Indices are removed as
+   * the scan moves back in time.
+   */
   const next = Int32Array.from({ length: byTake.length + 1 }, (_, at) => at);
   const from = (at: number): number => {
     let root = at;
@@ -148,7 +174,10 @@ function dueOnStack(
   }
 }
 
-/** The first place in ascending `numbers` that holds more than `least`; their length when there is none. */
+/**
+ * Returns the first index in the ascending `numbers` whose value exceeds `least`, or their length
+ * if there is none.
+ */
 function firstAbove(numbers: readonly number[], least: number): number {
   let [low, high] = [0, numbers.length];
   while (low < high) {
@@ -163,7 +192,10 @@ function compare(a: number, b: number): number {
   return a === b ? 0 : a < b ? -1 : 1;
 }
 
-/** Some values, one after the other, were surely inside all through a take that was told "empty". */
+/**
+ * Finds a take that returned "empty" although a chain of elements kept the container non-empty
+ * throughout its interval.
+ */
 function falseEmpty({ held, empties, begin, end }: Passages): readonly number[] | undefined {
   const inside = held
     .filter(({ put, take }) => end(put) < begin(take))
@@ -186,7 +218,7 @@ function falseEmpty({ held, empties, begin, end }: Passages): readonly number[] 
   for (const empty of waiting) {
     while (next < inside.length && end(inside[next]!.put) < begin(empty)) extend(inside[next++]!);
     if (from < 0 || until < begin(empty)) continue;
-    // Values that went in during the take may carry on what was inside when it began.
+    // Elements added during the take can extend the time for which the container is non-empty.
     let reach = until;
     const links = [...chain];
     for (let i = next; i < inside.length && reach < end(empty) && end(inside[i]!.put) < reach; i++)

@@ -12,8 +12,9 @@ const violated = (...operations: number[]): ContainerFinding => ({
 });
 
 /**
- * A set that only grows and is read as a whole: its reads must contain one another, which puts them in order, and every
- * add between two of them. Linear in the history and the elements read.
+ * Checks a grow-only set that is read as a whole. The reads must form a chain under inclusion,
+ * which orders them and places each add between two of them. Runs in time linear in the history and
+ * the elements read.
  */
 export function growingSetMonitor(history: History, ops: Int32Array, must: Must): ContainerFinding {
   const { f, functions, input, output, invoke, complete } = history.columns;
@@ -33,13 +34,13 @@ export function growingSetMonitor(history: History, ops: Int32Array, must: Must)
     const name = functions[f[op]!]!;
     if (name === 'add' || name === 'insert') {
       if (typeof values.decode(output[op]!) === 'boolean' && output[op] !== input[op])
-        return { outcome: 'not-judged', because: 'an add told whether it changed the set' };
+        return { outcome: 'not-judged', because: 'an add reports whether it changed the set' };
       const element = input[op] === ABSENT ? NULL_VALUE : input[op]!;
       const same = adds.get(element);
       if (same === undefined) adds.set(element, [i]);
       else same.push(i);
     } else if (name !== 'read' && name !== 'get')
-      return { outcome: 'not-judged', because: `the set also knows ${name}` };
+      return { outcome: 'not-judged', because: `the history also contains ${name}` };
     else if (must(i) && complete[op] !== NEVER) {
       const seen = values.decode(output[op]!);
       if (seen === undefined) continue;
@@ -47,13 +48,16 @@ export function growingSetMonitor(history: History, ops: Int32Array, must: Must)
     }
   }
   reads.sort((a, b) => a.size - b.size);
-  /** Per element: the rank of its add, between the reads without it and those with it. */
+  /**
+   * The rank of each element's add, which lies between the reads without the element and those with
+   * it.
+   */
   const rankOf = new Map<number, number>();
   const items: Ranked[] = [];
   let rank = 0;
   let before = -1;
   for (const { operation, size } of reads) {
-    // One set at a time: all reads together may show a great many elements.
+    // Build one set at a time, because all reads together may contain very many elements.
     const elements = elementsOf(operation);
     let known = 0;
     for (const element of elements) if (rankOf.has(element)) known++;
@@ -71,7 +75,8 @@ export function growingSetMonitor(history: History, ops: Int32Array, must: Must)
   }
   for (const [element, same] of adds) {
     const seen = rankOf.get(element);
-    // One add put it there, the one that began first if any did; the others may come whenever it is not yet missing.
+    // Treat the earliest add as the one that inserted the element. The others may take effect at
+    // any point after that.
     const source = seen === undefined ? -1 : same.reduce((a, b) => (begin(b) < begin(a) ? b : a));
     for (const i of same) {
       const happened = must(i) && end(i) < Infinity;

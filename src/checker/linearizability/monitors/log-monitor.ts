@@ -5,7 +5,10 @@ import type { ContainerFinding } from './passages.ts';
 import { againstTime } from './ranked-order.ts';
 import type { Ranked } from './ranked-order.ts';
 
-/** Whether an operation must have happened; any other may be left out, unless a read shows it. */
+/**
+ * Whether an operation must have taken effect. Any other operation may be dropped unless a read
+ * observed it.
+ */
 export type Must = (operation: number) => boolean;
 
 const notJudged = (because: string): ContainerFinding => ({ outcome: 'not-judged', because });
@@ -15,9 +18,10 @@ const violated = (...operations: (number | undefined)[]): ContainerFinding => ({
 });
 
 /**
- * A log whose entries have known places: the longest read shows them, and answered offsets do. Every operation then has a place
- * in the order, and the history is linearizable exactly when no two of them contradict real time. What no read shows came
- * after everything that one does. Linear in the history and the entries read.
+ * Checks a log whose entry offsets are known from the longest read and from the offsets that
+ * appends returned. That ranks every operation, and the history is linearizable if and only if no
+ * two ranks contradict real-time order. Entries that no read returned rank last. Runs in time
+ * linear in the history and the entries read.
  */
 export function logMonitor(history: History, ops: Int32Array, must: Must): ContainerFinding {
   const { f, functions, input, output, invoke, complete, status } = history.columns;
@@ -45,10 +49,10 @@ export function logMonitor(history: History, ops: Int32Array, must: Must): Conta
     if (entries.some((entry, at) => values.intern(entry ?? null) !== shown[at]))
       return violated(operation, longest!.operation);
 
-  /** Per place: the append that is known to have filled it. */
+  /** For each offset, the append that is known to have written it. */
   const filled: (number | undefined)[] = [];
   const unplaced = new Map<number, number[]>();
-  /** Per place: appends that took it if they happened. */
+  /** For each offset, the optional appends that wrote it if they took effect. */
   const spare = new Map<number, number[]>();
   const offsetOf = (i: number): number | undefined => {
     const op = ops[i]!;
@@ -65,7 +69,7 @@ export function logMonitor(history: History, ops: Int32Array, must: Must): Conta
       else same.push(i);
       continue;
     }
-    // Whether it took that place depends on whether it happened at all.
+    // An optional append occupies its offset only if it took effect.
     if (!must(i)) {
       const same = spare.get(offset);
       if (same === undefined) spare.set(offset, [i]);
@@ -76,7 +80,7 @@ export function logMonitor(history: History, ops: Int32Array, must: Must): Conta
     if (filled[offset] !== undefined) return violated(i, filled[offset]);
     if (offset < shown.length && shown[offset] !== input[ops[i]!])
       return violated(i, longest!.operation);
-    if (offset > 4 * ops.length) return notJudged('places are left open between known ones');
+    if (offset > 4 * ops.length) return notJudged('there are gaps between the known offsets');
     filled[offset] = i;
     certain = Math.max(certain, offset + 1);
   }
@@ -90,10 +94,10 @@ export function logMonitor(history: History, ops: Int32Array, must: Must): Conta
     );
     if (same.length + here.length === 0)
       return value === undefined
-        ? notJudged('places are left open between known ones')
+        ? notJudged('there are gaps between the known offsets')
         : violated(longest!.operation);
     if (same.length + here.length > 1)
-      return notJudged('more than one append may have filled a place');
+      return notJudged('more than one append may have written an offset');
     filled[at] = here[0] ?? same[0]!;
     if (here.length === 0) unplaced.delete(input[ops[same[0]!]!]!);
   }
@@ -116,7 +120,7 @@ export function logMonitor(history: History, ops: Int32Array, must: Must): Conta
     const answer = values.decode(output[op]!);
     if (functions[f[op]!] === 'length') {
       if (typeof answer !== 'number' || answer > known)
-        return notJudged('more entries were counted than are known');
+        return notJudged('a length exceeds the number of known entries');
       exactly(i, 2 * answer);
       continue;
     }
@@ -124,7 +128,7 @@ export function logMonitor(history: History, ops: Int32Array, must: Must): Conta
     const entry = filled[at];
     if (entry === undefined) {
       if (late > 0 || answer !== null)
-        return notJudged('an entry was read that nothing else shows');
+        return notJudged('a read by offset returned an entry that no other operation observed');
       continue;
     }
     if (input[ops[entry]!] === output[op])

@@ -2,33 +2,42 @@ import { NEVER } from '../../../history/history.ts';
 import type { History } from '../../../history/history.ts';
 import { NULL_VALUE } from '../../../history/value-table.ts';
 
-/** What a monitor found about one queue or stack; operation numbers are those of the object's task. */
+/** The result of a monitor for one object. Operation numbers refer to the object's search task. */
 export type ContainerFinding =
   | { readonly outcome: 'linearizable' }
   | {
       readonly outcome: 'violated';
       readonly operations: readonly number[];
-      /** Present when they are a core already; whether without any one of them there would be an order. */
+      /**
+       * Set if the monitor has already shrunk `operations`. True if removing any one of them
+       * removes the violation.
+       */
       readonly minimal?: boolean;
     }
   | { readonly outcome: 'not-judged'; readonly because: string };
 
-/** One value's way through a queue or stack, by numbers of operations; -1: no such operation. */
+/**
+ * The put and the take of one element of a queue or stack, as operation numbers. `take` is -1 if it
+ * never came out.
+ */
 export interface Passage {
   readonly put: number;
   readonly take: number;
 }
 
-/** The ways of all values through a queue or a stack. */
+/** The operations of a queue or stack, paired by element. */
 export interface Passages {
   readonly held: readonly Passage[];
-  /** Takes that were told "empty". */
+  /** Takes that returned "empty". */
   readonly empties: readonly number[];
-  /** Takes without answer: each took whatever was next, or nothing. */
+  /** Takes with an unknown outcome. Each removed the next element or nothing. */
   readonly unknown: readonly number[];
-  /** Whether values repeat: then which put belongs to which take is a guess. */
+  /** Whether values repeat, which makes the pairing of puts and takes heuristic. */
   readonly guessed: boolean;
-  /** Positions of an operation; `Infinity` for -1, and for the end of one without answer. */
+  /**
+   * The event positions of an operation. They are `Infinity` for operation -1, and for the end of
+   * one with an unknown outcome.
+   */
   readonly begin: (i: number) => number;
   readonly end: (i: number) => number;
 }
@@ -36,8 +45,8 @@ export interface Passages {
 const PUTS: readonly string[] = ['enqueue', 'add', 'push'];
 
 /**
- * Pairs what went in with what came out; a finding when that alone is impossible, or when the container was peeked into.
- * `lastFirst`: of equal values the latest is taken for the one that came out, as on a stack.
+ * Pairs each put with the take of the same value. Returns a result instead if no pairing exists or
+ * the history has a `peek`. With `lastFirst`, equal values are paired in stack order.
  */
 export function passagesOf(
   history: History,
@@ -65,7 +74,7 @@ export function passagesOf(
     else if (functions[f[op]!] === 'peek')
       return {
         outcome: 'not-judged',
-        because: `the ${lastFirst ? 'stack' : 'queue'} was peeked into`,
+        because: `the history peeks at the ${lastFirst ? 'stack' : 'queue'}`,
       };
     else if (complete[op] === NEVER) unknown.push(i);
     else if (output[op] === NULL_VALUE) empties.push(i);
@@ -75,7 +84,7 @@ export function passagesOf(
   let guessed = false;
   for (const { puts, takes } of ways.values()) {
     takes.sort((a, b) => end(a) - end(b));
-    // The n-th take of a value needs n puts of it that had begun by then.
+    // The nth take of a value requires n puts of it that started before the take completed.
     if (takes.some((take, at) => !(begin(puts[at] ?? -1) < end(take))))
       return { outcome: 'violated', operations: [...puts, ...takes] };
     if (puts.length > 1) guessed = true;
@@ -84,7 +93,9 @@ export function passagesOf(
   return { held, empties, unknown, guessed, begin, end };
 }
 
-/** Puts in order of their beginnings, takes in order of their ends. */
+/**
+ * Pairs the puts and takes of one value. `puts` is sorted by invocation and `takes` by completion.
+ */
 function pair(
   puts: readonly number[],
   takes: readonly number[],

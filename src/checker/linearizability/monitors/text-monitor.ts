@@ -13,9 +13,9 @@ const violated = (...operations: number[]): ContainerFinding => ({
 });
 
 /**
- * A text that only grows: when the longest read falls into appended pieces in one way only, it gives the order of the
- * appends, and two operations that contradict it and real time are all there can be wrong. Linear in the history and the
- * texts read.
+ * Checks an append-only string. If the longest read splits into the appended pieces in only one
+ * way, that gives the order of the appends, and the history is linearizable unless this order
+ * contradicts real time. Runs in time linear in the history and the strings read.
  */
 export function textMonitor(history: History, ops: Int32Array, must: Must): ContainerFinding {
   const { f, functions, input, output, invoke, complete } = history.columns;
@@ -23,23 +23,24 @@ export function textMonitor(history: History, ops: Int32Array, must: Must): Cont
   const start = typeof history.dialect.initial === 'string' ? history.dialect.initial : '';
   const pieces = new Map<string, number>();
   const readers: number[] = [];
-  // All operations are looked at before any read is called wrong: a later one may have written what it saw.
+  // Collect all operations before rejecting a read, because a later one may have written what it
+  // returned.
   for (let i = 0; i < ops.length; i++) {
     const op = ops[i]!;
     const name = functions[f[op]!]!;
     if (name === 'append') {
       const piece = values.decode(input[op]!) as string;
-      if (piece === '') return notJudged('an empty text was appended');
-      if (pieces.has(piece)) return notJudged('the same text was appended twice');
+      if (piece === '') return notJudged('an empty string was appended');
+      if (pieces.has(piece)) return notJudged('the same string was appended twice');
       pieces.set(piece, i);
     } else if (name !== 'get' && name !== 'read' && name !== 'r')
-      return notJudged('a value was also written as a whole');
+      return notJudged('the history also overwrites the whole value');
     else if (must(i) && complete[op] !== NEVER && output[op] !== ABSENT) readers.push(i);
   }
   const reads: { operation: number; text: string }[] = [];
   for (const i of readers) {
     const seen = values.decode(output[ops[i]!]!);
-    // Only an object that starts with nothing can show nothing.
+    // A read can return null only if the initial value is null.
     const nothing = seen === null && (history.dialect.initial ?? null) === null;
     if (typeof seen !== 'string' && !nothing) return violated(i);
     if (seen === '' && (history.dialect.initial ?? null) === null) return violated(i);
@@ -49,7 +50,7 @@ export function textMonitor(history: History, ops: Int32Array, must: Must): Cont
   for (const read of reads) if (read.text.length > longest!.text.length) longest = read;
   const whole = longest?.text ?? start;
   if (!whole.startsWith(start)) return violated(longest!.operation);
-  /** How many appends lie before each place where one ends. */
+  /** Maps each string offset at which a piece ends to the number of appends up to it. */
   const ends = new Map<number, number>([[start.length, 0]]);
   const items: Ranked[] = [];
   const lengths = [...new Set([...pieces.keys()].map((piece) => piece.length))];
@@ -59,7 +60,8 @@ export function textMonitor(history: History, ops: Int32Array, must: Must): Cont
       .map((length) => whole.slice(at, at + length))
       .filter((piece, i) => piece.length === lengths[i] && unseen.has(piece));
     if (next.length === 0) return violated(longest!.operation);
-    if (next.length > 1) return notJudged('the texts read can be put together in several ways');
+    if (next.length > 1)
+      return notJudged('the strings read can be split into appends in several ways');
     const rank = 2 * ends.size - 1;
     items.push({ operation: unseen.get(next[0]!)!, before: rank, after: rank });
     unseen.delete(next[0]!);

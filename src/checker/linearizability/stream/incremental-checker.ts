@@ -1,3 +1,7 @@
+// Overview: Checks linearizability online, while operations are being recorded. object-stream.ts
+// runs the frontier search for one object and keeps only the configurations that open operations
+// need. call-compiler.ts converts running calls to the integer actions that the search uses.
+
 import { canonicalJson } from '../../../history/canonical-json.ts';
 import { DEFAULT_DIALECT } from '../../../history/history.ts';
 import type { Dialect, Status } from '../../../history/history.ts';
@@ -10,19 +14,21 @@ import { plainStoreDefinition } from '../../models/register.ts';
 import type { RunningCall } from './call-compiler.ts';
 import { ObjectStream } from './object-stream.ts';
 
-/** The first event after which no order explains what clients saw. */
+/** The first event after which the history is not linearizable. */
 export interface StreamViolation {
-  /** Number of the event: invocations and completions together, from 0. */
+  /** The zero-based number of the event, counting both invocations and completions. */
   readonly event: number;
-  /** Number of the operation that completed, in order of invocation. */
+  /** The index, in invocation order, of the operation that completed. */
   readonly operation: number;
   readonly process: number | string;
   readonly key: unknown;
 }
 
 /**
- * Follows a history while it is made and tells at once when it stops being linearizable. What it keeps is what the open
- * operations need: memory falls back at quiescent moments. An object with too many possibilities is given up. Give the recorded history to `check` for the explanation.
+ * Checks a history as it is recorded, and reports the first event that makes it non-linearizable.
+ * It retains only the state that open operations need, so memory use drops at quiescent points. It
+ * gives up on an object that has too many configurations. Pass the recorded history to `check()`
+ * for an explanation.
  */
 export class IncrementalChecker {
   readonly #model: Model;
@@ -33,43 +39,62 @@ export class IncrementalChecker {
   #operations = 0;
   #violation: StreamViolation | undefined;
 
-  /** @throws CheckError when there is no such model. */
+  /** @throws CheckError if the model is unknown. */
   constructor(model: string | Model, dialect: Partial<Dialect> = {}) {
     const known = typeof model === 'string' ? modelNamed(model) : Specification.of(model);
     if (known === undefined)
-      throw new CheckError({}, `there is no model ${JSON.stringify(model)}`, 'a known model', '');
+      throw new CheckError(
+        {},
+        `unknown model ${JSON.stringify(model)}`,
+        'the name of a built-in data type',
+        '',
+      );
     this.#model = known === plainStoreDefinition ? appendStore : known;
     this.#dialect = { ...DEFAULT_DIALECT, ...dialect };
   }
 
-  /** The first violation, for good. */
+  /** The first violation. Once set, it never changes. */
   get violation(): StreamViolation | undefined {
     return this.#violation;
   }
 
-  /** Whether an object had more possibilities than may be followed: a violation of it is not told. */
+  /**
+   * Whether the checker gave up on an object with too many configurations. Violations of that
+   * object are not reported.
+   */
   get undecided(): boolean {
     return [...this.#objects.values()].some(({ gaveUp }) => gaveUp);
   }
 
-  /** Events and configurations held: a measure of memory that does not depend on the machine. */
+  /**
+   * The number of events and configurations retained, a machine-independent measure of memory use.
+   */
   get retained(): number {
     let sum = this.#open.size;
     for (const object of this.#objects.values()) sum += object.retained;
     return sum;
   }
 
-  /** A client asks. @throws CheckError when the model does not know `f`, or the client has an operation open. */
+  /**
+   * Records an invocation.
+   * @throws CheckError if the model does not support `f`, or the process already has an open
+   * operation.
+   */
   invoke(process: number | string, f: string, key: unknown, input: unknown): void {
     if (!this.#model.functions.includes(f))
       throw new CheckError(
         {},
-        `the model does not know "${f}"`,
+        `the model does not support the operation "${f}"`,
         this.#model.functions.join(', '),
         '',
       );
     if (this.#open.has(process))
-      throw new CheckError({}, `process ${process} has an operation open`, 'its completion', '');
+      throw new CheckError(
+        {},
+        `process ${process} already has an open operation`,
+        'its completion before the next invocation',
+        '',
+      );
     const call: RunningCall = {
       f,
       process,
@@ -83,7 +108,10 @@ export class IncrementalChecker {
     this.#objectOf(call).invoke(call, this.#events++);
   }
 
-  /** A client is answered. Returns the violation if there is one by now. @throws CheckError when nothing is open. */
+  /**
+   * Records a completion, and returns the first violation so far, if any.
+   * @throws CheckError if the process has no open operation.
+   */
   complete(
     process: number | string,
     status: Status,
@@ -92,7 +120,12 @@ export class IncrementalChecker {
   ): StreamViolation | undefined {
     const open = this.#open.get(process);
     if (open === undefined)
-      throw new CheckError({}, `process ${process} has no operation open`, 'an invocation', '');
+      throw new CheckError(
+        {},
+        `process ${process} has no open operation`,
+        'an invocation before each completion',
+        '',
+      );
     this.#open.delete(process);
     const { call, operation } = open;
     call.output = output;

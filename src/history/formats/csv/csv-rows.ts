@@ -6,24 +6,34 @@ import { checkLength } from '../../limits.ts';
 import { COLUMNS, isTimedOperation, type Fields } from '../timed-operation.ts';
 
 const SEPARATORS = [',', ';', '\t'];
-/** A title, an empty line or `sep=;` may stand above the head. */
+/**
+ * The number of lines searched for the header, because a title, an empty line or `sep=;` may
+ * precede it.
+ */
 const MOST_LINES_ABOVE = 5;
-/** Cells of these columns that are empty say that there was nothing; any other one leaves its field out. */
+/**
+ * An empty cell in these columns means null. In any other column it means that the field is absent.
+ */
 const ANSWERS: readonly string[] = [...COLUMNS.value, ...COLUMNS.answer];
-/** These fields stay without a value, so that an error about them has the name of the column. */
+/**
+ * These fields are set to undefined when empty, so that an error about them can name the column.
+ */
 const REQUIRED: readonly string[] = [...COLUMNS.name, ...COLUMNS.begin, ...COLUMNS.end];
 const KNOWN: readonly string[] = Object.values(COLUMNS).flat();
 const LINE_BREAK = /\r*\n|\r/;
 
 interface Head {
   readonly separator: string;
-  /** As the table has them. */
+  /** The column names as the file spells them. */
   readonly columns: readonly string[];
-  /** Names as `withLowerNames` gives them. */
+  /** The column names in lower case and without separators. */
   readonly names: readonly string[];
 }
 
-/** Whether a text begins as a table of operations: a line of names, among them an operation's name and its beginning. */
+/**
+ * Whether the text starts with a CSV header that has columns for the operation name and the start
+ * time.
+ */
 export function beginsAsTable(text: string): boolean {
   return text.split(LINE_BREAK, MOST_LINES_ABOVE).some((line) => headOf(line) !== undefined);
 }
@@ -40,13 +50,13 @@ function headOf(line: string): Head | undefined {
   return undefined;
 }
 
-/** Cuts a table (RFC 4180, also with `;` or tabs) into operations, chunk by chunk. */
+/** A streaming parser that splits CSV (RFC 4180, also with `;` or tabs) into operations. */
 export class CsvRows {
   readonly #file: string | undefined;
   readonly #each: (fields: Fields, place: { line: number; column: number }) => void;
   #head: Head | undefined;
   #text = '';
-  /** The line that the text begins with. */
+  /** The line number at the start of `#text`. */
   #line = 1;
   #shortRows = 0;
   #firstShortRow = '';
@@ -59,7 +69,7 @@ export class CsvRows {
     this.#each = each;
   }
 
-  /** A column's name as the table has it. */
+  /** Returns a column's name as the file spells it. */
   spelled(name: string): string {
     return this.#head?.columns[this.#head.names.indexOf(name)] ?? name;
   }
@@ -74,7 +84,10 @@ export class CsvRows {
     return [`Warning: ${this.#firstShortRow}${more}. Missing cells were read as empty.`];
   }
 
-  /** @throws HistoryError when a row does not fit the columns. */
+  /**
+   * Parses a chunk of text.
+   * @throws HistoryError if a row does not match the header.
+   */
   push(text: string): void {
     this.#text += text;
     const head = this.#head ?? this.#findHead();
@@ -85,7 +98,7 @@ export class CsvRows {
       if (scan.kind === 'incomplete') break;
       if (scan.kind === 'stray text')
         this.#refuse(
-          `the cell in the column ${this.#nameOf(scan.cell)} goes on after its closing quote`,
+          `the cell in the column ${this.#nameOf(scan.cell)} has text after its closing quote`,
           'a separator',
           'Put the whole cell in quotes, and double each quote inside it.',
         );
@@ -97,19 +110,22 @@ export class CsvRows {
     checkLength(this.#text.length, { file: this.#file, line: this.#line });
   }
 
-  /** @throws HistoryError when a quoted cell is still open. */
+  /**
+   * Parses the last row.
+   * @throws HistoryError if a quoted cell is not terminated.
+   */
   end(): void {
     this.push('\n');
     if (this.#head === undefined || this.#text === '') return;
     const scan = scanRow(this.#text, 0, this.#head.separator);
     this.#refuse(
-      `a quoted cell that does not end, in the column ${this.#nameOf(scan.kind === 'row' ? 0 : scan.cell)}`,
+      `unterminated quoted cell in the column ${this.#nameOf(scan.kind === 'row' ? 0 : scan.cell)}`,
       'a closing quote',
-      'Is the file truncated? Write it again.',
+      'The file may be truncated. Export it again.',
     );
   }
 
-  /** Consumes the lines up to the head. */
+  /** Consumes lines up to and including the header. */
   #findHead(): Head | undefined {
     while (this.#head === undefined) {
       const end = LINE_BREAK.exec(this.#text);
@@ -120,7 +136,7 @@ export class CsvRows {
       if (twice >= 0)
         this.#refuse(
           `the column ${this.#nameOf(twice)} occurs twice`,
-          'a name of its own for each column',
+          'unique column names',
           'Rename or remove one of them.',
         );
       this.#text = this.#text.slice(end.index + end[0].length);
@@ -135,7 +151,7 @@ export class CsvRows {
     if (extra !== undefined)
       this.#refuse(
         `the cell ${JSON.stringify(extra)} has no column`,
-        `${names.length} cells, as in the first line`,
+        `${names.length} cells, as in the header`,
         `Put quotes around each cell that contains ${JSON.stringify(separator)}.`,
       );
     const lacking = names.findIndex((name, at) => at >= cells.length && KNOWN.includes(name));
@@ -151,7 +167,10 @@ export class CsvRows {
     this.#each(fields, { line: this.#line, column: 1 });
   }
 
-  /** JSON, as `export` writes it and numbers are; anything else is a text. */
+  /**
+   * Parses a cell as JSON if possible, which covers numbers and the output of `export`. Any other
+   * cell is a string.
+   */
   #value(cell: string): unknown {
     if (/^(?:true|false|null)$/i.test(cell)) return JSON.parse(cell.toLowerCase()) as unknown;
     if (!/^[-\d["{]/.test(cell)) return cell;

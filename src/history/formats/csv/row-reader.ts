@@ -31,7 +31,7 @@ const RETURNING: readonly string[] = [
   'recv',
   'consume',
 ];
-/** Operations that mean nothing without an argument. */
+/** Operations that require an argument. */
 const CARRYING: readonly string[] = [
   'write',
   'put',
@@ -46,11 +46,17 @@ const CARRYING: readonly string[] = [
 ];
 const MAX_NAMED_COLUMNS = 20;
 
-/** Converts whole operations, rows of a table or JSON objects, to Porcupine's fields, and remembers what it did not use. */
+/**
+ * Converts CSV rows and single-object JSON operations to Porcupine's fields, and records the
+ * columns that it ignored.
+ */
 export class RowReader {
-  /** Ignored columns as the file spells them, by their plain name. */
+  /** Maps the normalized name of each ignored column to its spelling in the file. */
   readonly #ignored = new Map<string, string>();
-  /** For each part that has a default: whether any row gives it, and the line of the first row that does not. */
+  /**
+   * The optional fields that some row provides. `#blankLines` has the first line that omits each
+   * one.
+   */
   readonly #given = new Set<string>();
   readonly #blankLines = new Map<string, number | undefined>();
   #hasHttpStatus = false;
@@ -58,7 +64,10 @@ export class RowReader {
   /** The first operation that needed a value and had no column for it. */
   #valueless: { readonly f: string; readonly place: SourcePlace } | undefined;
 
-  /** `fields` has names as `withLowerNames` gives them. @throws HistoryError for a status that is not understood. */
+  /**
+   * Converts one row. The names in `fields` must be normalized by `lowerCaseKeys`.
+   * @throws HistoryError if the status is not recognized.
+   */
   convert(fields: Fields, place: SourcePlace, spell: Spell): Fields {
     const used: string[] = [];
     const pick = (names: readonly string[]): string | undefined => {
@@ -74,7 +83,8 @@ export class RowReader {
     const plain = typeof f === 'string' ? f.toLowerCase() : '';
     const asks = (answers({ f: plain }) && plain !== 'contains') || RETURNING.includes(plain);
     const [argument, answer] = [read(COLUMNS.argument), read(COLUMNS.answer)];
-    // Null is an answer, too: nothing was there.
+    // The `value` column is the fallback for the argument or result. A null in it is a valid
+    // result: nothing was found.
     const needsValue = ((asks ? answer : argument) ?? null) === null;
     const cell = needsValue ? read(COLUMNS.value) : undefined;
     const value = needsValue ? (cell ?? swapIn(fields) ?? cell) : undefined;
@@ -108,9 +118,10 @@ export class RowReader {
         pick(COLUMNS.answer)!,
         'looks like a status',
         'the result of the operation',
-        'If the column says how operations ended, name it "status".',
+        'If the column holds the outcome of each operation, name it "status".',
       );
-    // An error that does not say that nothing happened leaves it open.
+    // An error without a status does not show that the operation had no effect, so the outcome is
+    // unknown.
     said ??= isError(error) ? 'info' : 'ok';
     const status: Status = said === 'not-found' ? (asks ? 'ok' : 'fail') : said;
     if ([argument, answer, value].some((one) => one !== undefined)) this.#hasValues = true;
@@ -136,7 +147,7 @@ export class RowReader {
     return converted;
   }
 
-  /** Remembers the fields that hold something and are not among `used`. */
+  /** Records the non-empty fields that are not in `used`. */
   noteIgnored(fields: Fields, used: readonly string[], spell: Spell): void {
     for (const name of Object.keys(fields))
       if (!used.includes(name) && (fields[name] ?? null) !== null && !this.#ignored.has(name))

@@ -1,4 +1,5 @@
-// Not edn-data: it rounds 64-bit integers, and returns null for malformed input without an error.
+// The edn-data package is not used, because it rounds 64-bit integers and returns null for
+// malformed input.
 import { canonicalJson } from '../../canonical-json.ts';
 import { characterOf, stringOf } from './edn-text.ts';
 import { exactNumber, digitsEnd, integerOf } from '../exact-number.ts';
@@ -6,10 +7,13 @@ import { HistoryError } from '../../history-error.ts';
 import { checkLength, DEEPEST, refuseDepth } from '../../limits.ts';
 import { setField } from '../set-field.ts';
 
-/** Thrown by {@link EdnParser.form} when the text ends inside a form and more may come. */
+/**
+ * Thrown by {@link EdnParser.form} when the buffered text ends inside a form and more input may
+ * follow.
+ */
 export class EdnNeedsMore extends Error {}
 
-/** 1 for the code of each character that ends a token. */
+/** A lookup table with 1 for each character code that ends a token. */
 const DELIMITERS = Uint8Array.from({ length: 0x80 }, (_, code) =>
   Number(' \t\r\n,()[]{}";'.includes(String.fromCharCode(code))),
 );
@@ -17,9 +21,9 @@ const isDelimiter = (code: number): boolean => code < 0x80 && DELIMITERS[code] =
 const SYMBOLIC: Readonly<Record<string, number>> = { NaN, Inf: Infinity, '-Inf': -Infinity };
 
 /**
- * A reader for Jepsen's EDN, one form at a time. Keywords and symbols become their bare names, vectors, lists and sets become
- * arrays (a set in an order of its own: equal sets are equal), maps become objects, tagged elements become the element, `nil`
- * becomes null; numbers that no double holds stay exact.
+ * A streaming parser for Jepsen's EDN. Keywords and symbols become strings, maps become objects,
+ * `nil` becomes null, and tags are dropped. Vectors, lists and sets become arrays, with sets sorted
+ * so that equal sets compare equal. Numbers that a double cannot hold stay exact.
  */
 export class EdnParser {
   #text = '';
@@ -28,13 +32,16 @@ export class EdnParser {
   #column = 1;
   #final = false;
   #depth = 0;
-  /** A form that was cut off is read again once there is twice as much of it, so that a long one costs no squares. */
+  /**
+   * The buffer length at which an incomplete form is parsed again. Doubling it keeps the total time
+   * linear.
+   */
   #enough = 0;
   readonly #file: string | undefined;
-  /** Where events inside of other forms began. */
+  /** The source positions of event maps that are nested in other forms. */
   readonly #places = new WeakMap<object, { readonly line: number; readonly column: number }>();
 
-  /** `line` and `column` are the place where the text begins. */
+  /** `line` and `column` give the position of the first character in the file. */
   constructor(file: string | undefined, line = 1, column = 1) {
     this.#file = file;
     this.#line = line;
@@ -49,29 +56,34 @@ export class EdnParser {
     return this.#column;
   }
 
-  /** Where a map of an event began that {@link form} returned inside of another form. */
+  /** Returns the source position of an event map that was nested in a result of {@link form}. */
   placeOf(event: object): { readonly line: number; readonly column: number } | undefined {
     return this.#places.get(event);
   }
 
-  /** The line of what {@link push} will bring. */
+  /** The line number at which the next chunk will start. */
   get lineOfNext(): number {
     return this.#line + this.#text.slice(this.#at).split('\n').length - 1;
   }
 
-  /** Adds text; `final` says that nothing follows. What was read already is forgotten. */
+  /**
+   * Appends a chunk and discards the text that was already parsed. `final` marks the last chunk.
+   */
   push(text: string, final: boolean): void {
     this.#text = this.#text.slice(this.#at) + text;
     this.#at = 0;
     this.#final = final;
   }
 
-  /** Whether it is worth while to go on reading. */
+  /** Whether enough text is buffered to try parsing again. */
   get ready(): boolean {
     return this.#final || this.#text.length - this.#at >= this.#enough;
   }
 
-  /** The next character that is neither space nor comment, without taking it; undefined at the end. */
+  /**
+   * Skips whitespace and comments, and returns the next character without consuming it. Returns
+   * undefined at the end.
+   */
   peek(): string | undefined {
     this.#whole(() => {
       this.#space();
@@ -79,29 +91,36 @@ export class EdnParser {
     return this.#text[this.#at];
   }
 
-  /** What was not read yet. */
+  /** Returns the text that has not been parsed. */
   rest(): string {
     return this.#text.slice(this.#at);
   }
 
-  /** Takes the bracket that {@link peek} showed. */
+  /** Consumes the character that {@link peek} returned. */
   skip(): void {
     this.#advance(1);
   }
 
-  /** Takes the rest of the line. @throws EdnNeedsMore */
+  /**
+   * Consumes the rest of the line.
+   * @throws EdnNeedsMore if the line is incomplete.
+   */
   skipLine(): void {
     const end = this.#text.indexOf('\n', this.#at);
     if (end < 0 && !this.#final) throw new EdnNeedsMore();
     this.#advance((end < 0 ? this.#text.length : end) - this.#at);
   }
 
-  /** Reads one form. @throws EdnNeedsMore without having taken anything; HistoryError with line and column. */
+  /**
+   * Parses one form.
+   * @throws EdnNeedsMore if the form is incomplete. No input is consumed in that case.
+   * @throws HistoryError with the line and column if the form is malformed.
+   */
   form(): unknown {
     return this.#whole(() => this.#form());
   }
 
-  /** Reads all of something, or takes nothing. */
+  /** Runs `read`, and restores the position if it needs more input. */
   #whole<T>(read: () => T): T {
     const [at, line, column] = [this.#at, this.#line, this.#column];
     this.#depth = 0;
@@ -119,7 +138,7 @@ export class EdnParser {
     }
   }
 
-  /** The text ended inside a form, or something else was expected here. */
+  /** Throws a HistoryError at the current position. */
   refuse(problem: string, expected: string, fix: string): never {
     throw new HistoryError(
       { file: this.#file, line: this.#line, column: this.#column },
@@ -140,7 +159,7 @@ export class EdnParser {
   #anyForm(): unknown {
     this.#space();
     const c = this.#text[this.#at];
-    if (c === undefined) return this.#ended('a form');
+    if (c === undefined) return this.#ended('an EDN value');
     if (c === '{') return this.#map();
     if (c === '[') return this.#sequence(']');
     if (c === '(') return this.#sequence(')');
@@ -148,7 +167,11 @@ export class EdnParser {
     if (c === '#') return this.#dispatch();
     if (c === '\\') return this.#character();
     if (')]}'.includes(c))
-      this.refuse(`unexpected "${c}"`, 'a form', 'Remove it, or add the bracket that opens it.');
+      this.refuse(
+        `unexpected "${c}"`,
+        'an EDN value',
+        'Remove it, or add the matching opening bracket.',
+      );
     return this.#atom();
   }
 
@@ -172,7 +195,7 @@ export class EdnParser {
     const place = { line: this.#line, column: this.#column };
     const items = this.#sequence('}');
     if (items.length % 2 === 1)
-      this.refuse('a map with a key but no value', 'an even number of forms', 'Add the value.');
+      this.refuse('a map with a key but no value', 'a value for every key', 'Add the value.');
     const map: Record<string, unknown> = {};
     const prefix = namespace === '' ? '' : `${namespace}/`;
     for (let i = 0; i < items.length; i += 2) {
@@ -186,7 +209,7 @@ export class EdnParser {
 
   #dispatch(): unknown {
     const next = this.#text[this.#at + 1];
-    if (next === undefined) return this.#ended('a form after "#"');
+    if (next === undefined) return this.#ended('an EDN value after "#"');
     if (next === '{') {
       this.#advance(1);
       return this.#set();
@@ -197,11 +220,12 @@ export class EdnParser {
       const name = this.#token();
       const value = SYMBOLIC[name];
       return (
-        value ?? this.refuse(`##${name} is no number`, '##NaN, ##Inf or ##-Inf', 'Correct it.')
+        value ??
+        this.refuse(`##${name} is not a number`, '##NaN, ##Inf or ##-Inf', 'Correct the value.')
       );
     }
     const tag = this.#token();
-    // `#:user{:name 1}` is {:user/name 1}; any other tag says only what made the element.
+    // `#:user{:name 1}` means `{:user/name 1}`. Any other tag only names a type and is ignored.
     if (tag.startsWith(':') && this.#text[this.#at] === '{')
       return this.#map(tag.replace(/^:+/, ''));
     return this.#form();
@@ -240,11 +264,18 @@ export class EdnParser {
     const token = this.#text[this.#at] === undefined ? '' : this.#token(1);
     return (
       characterOf(token) ??
-      this.refuse(`\\${token} is no character`, '\\a, \\newline or \\u0041', 'Correct it.')
+      this.refuse(
+        `\\${token} is not a valid character`,
+        '\\a, \\newline or \\u0041',
+        'Correct the value.',
+      )
     );
   }
 
-  /** Takes the plain small integers that stand next in a sequence: the lists that were read are most of a long history. */
+  /**
+   * A fast path for consecutive small integers in a sequence, because list reads make up most of a
+   * long history.
+   */
   #integers(items: unknown[]): void {
     const text = this.#text;
     let at = this.#at;
@@ -271,9 +302,9 @@ export class EdnParser {
     if (/^[+-]?\d+\/\d+$/.test(token) || /^[\p{L}*!_?$%&=<>./+|-]/u.test(token)) return token;
     [this.#line, this.#column] = [line, column];
     return this.refuse(
-      `"${token}" is no EDN`,
+      `"${token}" is not valid EDN`,
       'nil, a number, a :keyword or a string',
-      'Correct it.',
+      'Correct the value.',
     );
   }
 
@@ -302,7 +333,10 @@ export class EdnParser {
     }
   }
 
-  /** `//`, `# ` and `#!`: what people write above a history in any format. */
+  /**
+   * Whether a `//`, `# ` or `#!` comment starts here. These are not EDN, but users put them above
+   * histories of any format.
+   */
   #isForeignComment(c: string | undefined): boolean {
     const next = this.#text[this.#at + 1];
     return c === '/' ? next === '/' : c === '#' && next !== undefined && ' \t!\n'.includes(next);
@@ -320,9 +354,9 @@ export class EdnParser {
   #ended(expected: string): never {
     if (!this.#final) throw new EdnNeedsMore();
     return this.refuse(
-      'the file ends in the middle of a form',
+      'the file ends in the middle of an EDN value',
       expected,
-      'Is the file truncated? Write it again, or close the open brackets.',
+      'The file may be truncated. Record it again, or close the open brackets.',
     );
   }
 }

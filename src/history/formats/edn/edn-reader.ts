@@ -6,19 +6,22 @@ import type { HistoryBuilder } from '../../history-builder.ts';
 import { momentOfNanoseconds, type Moment } from '../moment.ts';
 
 const NANOSECONDS_PER_MICROSECOND = 1000;
-/** The marks around a piece of Markdown that was saved as it is. */
+/**
+ * The first character of a Markdown code fence, which is skipped in case the history was pasted
+ * from Markdown.
+ */
 const FENCE = '`';
 
 /**
- * Reads Jepsen histories: a vector or list of operation maps, or one map after the other. A history whose maps carry no process
- * (Elle's examples) is read as a sequence of operations, each by a process of its own.
+ * Reads a Jepsen history in EDN: a vector or list of event maps, or a plain sequence of maps. If
+ * the maps have no `:process`, as in Elle's examples, each operation gets its own process.
  */
 export class EdnReader {
   skipped = 0;
   readonly #builder: HistoryBuilder;
   readonly #options: EventOptions;
   readonly #parser: EdnParser;
-  /** The bracket that closes the vector or list of operations; '' when there is none. */
+  /** The bracket that closes the top-level vector or list. Empty if there is none. */
   #close = '';
   #closed = false;
   #lastIndex = -1;
@@ -46,7 +49,7 @@ export class EdnReader {
       this.#parser.refuse(
         'the file ends inside the vector of operations',
         `"${this.#close}"`,
-        'Is the file truncated? Write it again, or add the closing bracket.',
+        'The file may be truncated. Record it again, or add the closing bracket.',
       );
   }
 
@@ -70,9 +73,9 @@ export class EdnReader {
           this.#closed = true;
         } else if (this.#closed)
           this.#parser.refuse(
-            'something follows the vector of operations',
+            'unexpected text after the vector of operations',
             'the end of the file',
-            'Keep one history a file.',
+            'Put each history in its own file.',
           );
         else this.#event(this.#parser.form(), line, column);
       }
@@ -84,14 +87,14 @@ export class EdnReader {
   #event(form: unknown, line: number, column: number): void {
     if (typeof form !== 'object' || form === null || Array.isArray(form))
       this.#parser.refuse(
-        'a form that is not a map',
+        'a value that is not a map',
         '{:process 0, :type :invoke, :f :read, :value nil}',
         'Write one operation map per event.',
       );
     const event = withoutNamespaces(form as Record<string, unknown>);
     const { history } = event;
     if (Array.isArray(history) && !('type' in event)) {
-      // The map of a whole test, as Jepsen stores and prints it.
+      // Jepsen stores and prints a whole test as one map, with the events under `:history`.
       for (const one of history as unknown[]) {
         const place = typeof one === 'object' && one !== null && this.#parser.placeOf(one);
         if (place) this.#event(one, place.line, place.column);
@@ -121,7 +124,7 @@ export class EdnReader {
     if (!recorded) this.skipped++;
   }
 
-  /** Jepsen counts nanoseconds. */
+  /** Converts a `:time`, which Jepsen records in nanoseconds. */
   #timeOf(time: unknown, place: { line: number; column: number }): Moment | undefined {
     if (typeof time === 'bigint' || Number.isSafeInteger(time))
       return momentOfNanoseconds(BigInt(time as number | bigint));
@@ -137,19 +140,19 @@ export class EdnReader {
   }
 
   #checkIndex(index: unknown): void {
-    // Histories that were never indexed have -1 everywhere.
+    // A history that was never indexed has -1 in every `:index`.
     if (typeof index !== 'number' || index < 0) return;
     if (index <= this.#lastIndex)
       this.#parser.refuse(
         `:index ${index} comes after :index ${this.#lastIndex}`,
-        'indices that grow from event to event',
+        'strictly increasing indices',
         'Sort the events by :index, or remove the indices if the order of the lines is right.',
       );
     this.#lastIndex = index;
   }
 }
 
-/** `{:op/process 0}` says what `{:process 0}` says. */
+/** Strips namespaces from the keys, so that `{:op/process 0}` is read as `{:process 0}`. */
 function withoutNamespaces(event: Record<string, unknown>): Record<string, unknown> {
   if ('type' in event || 'process' in event) return event;
   return Object.fromEntries(

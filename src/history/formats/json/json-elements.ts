@@ -1,22 +1,25 @@
 import { HistoryError } from '../../history-error.ts';
 import { DEEPEST, refuseDepth } from '../../limits.ts';
 
-/** One element as text, and the place where it begins. */
+/** The source text of one JSON element, and its position in the file. */
 export interface JsonElement {
   readonly text: string;
   readonly line: number;
   readonly column: number;
 }
 
-/** What wrappers call the list of events: everything around it is left out. */
+/**
+ * Matches the field of a wrapper object that holds the events. The wrapper's other fields are
+ * ignored.
+ */
 const LIST = /"(?:history|events|operations|ops)"\s*:\s*$/i;
 const LONGEST_NAME = 40;
-/** What begins a line that is no JSON: the marks around a piece of Markdown that was saved as it is, and comments. */
+/** Characters that start a line to skip: a Markdown code fence or a comment. */
 const NO_JSON = '`#/;';
 
 /**
- * Cuts JSON into the objects of a history, chunk by chunk: an array of them, an object that holds such an array, or objects
- * one after the other, each over several lines or not.
+ * A streaming splitter that extracts the objects of a history from JSON. It accepts an array, an
+ * object that contains such an array, or a sequence of objects that may span lines.
  */
 export class JsonElements {
   readonly #file: string | undefined;
@@ -24,7 +27,10 @@ export class JsonElements {
   #text = '';
   #at = 0;
   #line = 1;
-  /** Where the current line begins in the text; below zero once that part is gone. */
+  /**
+   * The offset in `#text` at which the current line starts. It is negative once that text has been
+   * discarded.
+   */
   #lineStart = 0;
   #start = -1;
   #startLine = 0;
@@ -41,7 +47,7 @@ export class JsonElements {
     this.#each = each;
   }
 
-  /** The line of what {@link push} will bring. */
+  /** The line number at which the next chunk will start. */
   get line(): number {
     return this.#line;
   }
@@ -55,7 +61,7 @@ export class JsonElements {
     while (this.#at < this.#text.length) this.#step();
   }
 
-  /** @throws HistoryError when something is still open. */
+  /** @throws HistoryError if an element or the array is not closed. */
   end(): void {
     if (this.#start < 0 && this.#list !== 'open') return;
     throw new HistoryError(
@@ -63,8 +69,8 @@ export class JsonElements {
       this.#start < 0
         ? 'the file ends inside the array of events'
         : 'the file ends in the middle of a JSON value',
-      this.#start < 0 ? '"]"' : 'the bracket that closes it',
-      'Is the file truncated? Write it again, or cut it after its last whole event and close the array.',
+      this.#start < 0 ? '"]"' : 'a closing bracket',
+      'The file may be truncated. Record it again, or cut it after the last complete event and close the array.',
     );
   }
 
@@ -105,13 +111,17 @@ export class JsonElements {
     else if (NO_JSON.includes(c)) this.#passing = true;
     else if (' \t\r,\ufeff'.includes(c)) return;
     else if (this.#list === 'closed')
-      this.#refuse(c, 'the end of the file after the array of events', 'Keep one history a file.');
+      this.#refuse(
+        c,
+        'the end of the file after the array of events',
+        'Put each history in its own file.',
+      );
     else if (c === '{' || c === '[') {
       this.#start = this.#at;
       this.#startLine = this.#line;
       this.#startColumn = this.#at - this.#lineStart + 1;
       this.#depth = 1;
-    } else this.#refuse(c, 'one JSON object an event', 'Correct it, or remove it.');
+    } else this.#refuse(c, 'one JSON object per event', 'Correct or remove this text.');
   }
 
   #isList(): boolean {

@@ -1,10 +1,11 @@
-// Not JSON.parse: histories have 64-bit integers and NaN, and errors must name the line and column.
+// JSON.parse is not enough: histories contain 64-bit integers and NaN, and errors must give the
+// line and column.
 import { exactNumber, digitsEnd, integerOf } from '../exact-number.ts';
 import { HistoryError, type SourcePlace } from '../../history-error.ts';
 import { DEEPEST, refuseDepth } from '../../limits.ts';
 import { setField } from '../set-field.ts';
 
-/** `NaN` and the infinities are no JSON, but Python and JavaScript libraries write them. */
+/** `NaN` and the infinities are not valid JSON, but Python and JavaScript libraries write them. */
 const WORDS: readonly [word: string, value: unknown][] = [
   ['null', null],
   ['true', true],
@@ -16,11 +17,11 @@ const WORDS: readonly [word: string, value: unknown][] = [
 const LONGEST_NUMBER = 400;
 
 /**
- * A JSON parser that knows the place of what is wrong and keeps numbers apart that a double cannot hold (two large ids must
- * not become one value). For the lines that the fast scanner does not take.
+ * A JSON parser that reports error positions and keeps large numbers exact, so that two 64-bit IDs
+ * never become equal. It handles the lines that the fast scanner rejects.
  */
 export class JsonParser {
-  /** The number in the outermost object's field `time`, as it is written; undefined when it is none. */
+  /** The source text of the top-level `time` field, if that is a number. */
   timeText: string | undefined;
   readonly #text: string;
   readonly #file: string | undefined;
@@ -29,7 +30,7 @@ export class JsonParser {
   #at = 0;
   #depth = 0;
 
-  /** `line` and `column` are the place where the text begins. */
+  /** `line` and `column` give the position of the first character in the file. */
   constructor(text: string, file: string | undefined, line: number, column = 1) {
     this.#text = text;
     this.#file = file;
@@ -37,7 +38,10 @@ export class JsonParser {
     this.#column = column;
   }
 
-  /** The one value that the text holds; a comma may follow it. @throws HistoryError with line and column. */
+  /**
+   * Parses the single value in the text, which may be followed by a comma.
+   * @throws HistoryError with the line and column.
+   */
   parse(): unknown {
     const value = this.#value();
     this.#space();
@@ -71,7 +75,8 @@ export class JsonParser {
     this.#at++;
     for (;;) {
       this.#space();
-      if (this.#take('}')) return object; // after a comma: somebody cut a field out
+      // A trailing comma is accepted, because hand edits often leave one.
+      if (this.#take('}')) return object;
       if (this.#text[this.#at] !== '"') this.#refuse('a quoted field name');
       const name = this.#string();
       this.#space();
@@ -120,7 +125,7 @@ export class JsonParser {
     }
   }
 
-  /** Most numbers are a few digits and nothing else; -1 for whatever is not. */
+  /** A fast path for small non-negative integers. Returns -1 for any other value. */
   #smallInteger(): number {
     const text = this.#text;
     const start = this.#at;
@@ -167,8 +172,8 @@ export class JsonParser {
         : `invalid JSON at ${JSON.stringify(this.#text.slice(this.#at, this.#at + 12))}`,
       expected,
       ended
-        ? 'Is the file truncated? Write it again, or cut it after its last whole line.'
-        : 'Write one event a line, as JSON.',
+        ? 'The file may be truncated. Record it again, or cut it after the last complete line.'
+        : 'Write one JSON event per line.',
     );
   }
 }

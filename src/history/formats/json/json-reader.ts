@@ -7,7 +7,10 @@ import { recordJsonEvent } from './json-event.ts';
 import { JsonParser } from './json-parser.ts';
 import { NamelessProcesses } from '../nameless-processes.ts';
 
-/** Reads events as JSON that is not one a line: an array, alone or in an object, or objects spread over lines. */
+/**
+ * Reads JSON events that are not one per line: an array, an object that contains an array, or
+ * multi-line objects.
+ */
 export class JsonReader {
   skipped = 0;
   readonly #builder: HistoryBuilder;
@@ -42,9 +45,9 @@ export class JsonReader {
     if (Array.isArray(value))
       throw new HistoryError(
         { file: this.#options.file, line, column },
-        'an array inside the array of events',
+        'the array of events contains a nested array',
         '{"process": 0, "type": "invoke", "f": "read", ...}',
-        'Write one list of events.',
+        'Write the events as one flat array.',
       );
     const object = value as Record<string, unknown>;
     const place = { line, column };

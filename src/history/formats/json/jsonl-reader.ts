@@ -1,3 +1,8 @@
+// Overview: Reads histories in JSON. For JSON Lines, line-shapes.ts learns the layout of the first
+// lines, and jsonl-scanner.ts then matches further lines against those templates without allocating
+// objects. Any other line goes to json-parser.ts, which keeps 64-bit integers exact.
+// json-elements.ts splits arrays and multi-line objects.
+
 import { Buffer } from 'node:buffer';
 import type { EventOptions } from '../event-record.ts';
 import type { HistoryBuilder } from '../../history-builder.ts';
@@ -10,12 +15,12 @@ import { JsonlScanner } from './jsonl-scanner.ts';
 
 const NEWLINE = 0x0a;
 const LINE_END = Buffer.from('\n');
-/** A line of Markdown around a piece that was saved as it is, or a comment. */
+/** Matches a Markdown code fence or a comment. */
 const NO_EVENT = /^\s*(?:```\w*\s*$|\/\/|#|;)/;
 
 /**
- * Reads JSON lines from chunks of bytes. Lines of the common shape are scanned without making objects; every other line
- * goes through the JSON parser. Lines that are not a client's are counted in `skipped`.
+ * Reads JSON Lines from chunks of bytes. Lines with a known layout are scanned without allocating
+ * objects, and all others go through the JSON parser. Nemesis events are counted in `skipped`.
  */
 export class JsonlReader {
   skipped = 0;
@@ -23,7 +28,7 @@ export class JsonlReader {
   readonly #options: EventOptions;
   readonly #nameless: NamelessProcesses;
   readonly #scanner: JsonlScanner;
-  /** The pieces of a line whose end is still to come. */
+  /** The chunks of an incomplete line. */
   #carry: Buffer[] = [];
   #length = 0;
 
@@ -69,7 +74,7 @@ export class JsonlReader {
     this.#lines(line, 0, line.length);
   }
 
-  /** Reads whole lines. */
+  /** Records the complete lines in `bytes[start, end)`. */
   #lines(bytes: Buffer, start: number, end: number): void {
     const scans = this.#options.independent !== true;
     for (let at = start; at < end;) {
@@ -91,9 +96,9 @@ export class JsonlReader {
     if (typeof value !== 'object' || value === null || Array.isArray(value))
       throw new HistoryError(
         { file: this.#options.file, line, column: 1 },
-        'a line that is not a JSON object',
+        'the line is not a JSON object',
         '{"process": 0, "type": "invoke", "f": "read", ...}',
-        'Write one event a line, or all of them as one JSON array.',
+        'Write one event per line, or all events as one JSON array.',
       );
     const object = value as Record<string, unknown>;
     const { timeText } = parser;
