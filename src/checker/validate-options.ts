@@ -42,7 +42,10 @@ const INITIAL_STATES: Readonly<Record<string, InitialState>> = {
   transactions: ANY_VALUE,
 };
 
-/** @throws CheckError for an option that is not among `known`, or whose value is not one of its choices. */
+/**
+ * @throws CheckError for an option that is not among `known`, or whose value is not one of its
+ * choices.
+ */
 export function validateOptionNames(
   caller: string,
   options: object,
@@ -110,8 +113,9 @@ export function validateOptions(
 }
 
 /**
- * Adds a warning for each option that makes no difference to the model. These are not errors, because one set of options often
- * serves many histories. `nilRead: 'value'` and `casFail: 'compare-if-said'` describe what every model does anyway.
+ * Adds a warning for each option that makes no difference to the model. These are not errors,
+ * because one set of options often serves many histories. `nilRead: 'value'` and
+ * `casFail: 'compare-if-said'` describe what every model does anyway.
  */
 export function warnOfUnusedOptions<T extends { readonly notes?: readonly string[] }>(
   verdict: T,

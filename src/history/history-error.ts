@@ -1,4 +1,4 @@
-/** Where in a file something was wrong; lines and columns count from 1. */
+/** A position in a file. Lines and columns start at 1. */
 export interface SourcePlace {
   readonly file?: string | undefined;
   readonly line?: number | undefined;

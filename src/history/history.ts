@@ -1,52 +1,82 @@
+// Overview: A history records the invocations and completions of client operations, in Jepsen's
+// model: each operation ends as `ok`, `fail` or `info` (unknown). To scale to millions of
+// operations, this file stores them in typed-array columns, and value-table.ts interns values as
+// 32-bit codes. history-builder.ts validates events as they are recorded, and formats/ reads and
+// writes files.
+
 import type { ValueTable } from './value-table.ts';
 
-/** {@link HistoryColumns.status} codes. Pending operations (never completed) are `INFO`: unknown outcome. */
+/**
+ * The codes in {@link HistoryColumns.status}. An operation that never completed is `INFO`, an
+ * unknown outcome.
+ */
 export const OK = 0;
 export const FAIL = 1;
 export const INFO = 2;
 
-/** {@link HistoryColumns.complete} of an operation whose end was never seen, or whose outcome is unknown. */
+/**
+ * The {@link HistoryColumns.complete} entry of an operation that never completed or whose outcome
+ * is unknown.
+ */
 export const NEVER = 0x7fffffff;
-/** {@link HistoryColumns.key} of an operation without a key. */
+/** The {@link HistoryColumns.key} entry of an operation without a key. */
 export const NO_KEY = -1;
 
 export type Status = 'ok' | 'fail' | 'info';
 export const STATUS_NAMES: readonly Status[] = ['ok', 'fail', 'info'];
 
 /**
- * The columns of a history; every array has one entry an operation, in order of invocation.
- * Positions are a total order of all invocations and completions: `a` precedes `b` in real time exactly if
+ * A history in columns, with one entry per operation in invocation order. `invoke` and `complete`
+ * are positions in a total order of events: `a` precedes `b` in real time if and only if
  * `complete[a] < invoke[b]`.
  */
 export interface HistoryColumns {
-  /** Dense index into `processes`. */
+  /** An index into `processes`. */
   readonly process: Int32Array;
-  /** Index into `functions`. */
+  /** An index into `functions`, the operation names. */
   readonly f: Uint16Array;
-  /** Index into `keys`, or {@link NO_KEY}. */
+  /** An index into `keys`, or {@link NO_KEY}. */
   readonly key: Int32Array;
-  /** Value codes ({@link ValueTable}): the argument of the invocation. */
+  /** The argument of the invocation, as a {@link ValueTable} code. */
   readonly input: Int32Array;
-  /** Value codes: the value of the completion, `ABSENT` without one. */
+  /** The result of the completion as a value code, or `ABSENT` if there is none. */
   readonly output: Int32Array;
   readonly status: Uint8Array;
-  /** Index into `errors`; 0 is "no error given". */
+  /** An index into `errors`. 0 means no error. */
   readonly error: Uint16Array;
   readonly invoke: Int32Array;
-  /** {@link NEVER} for every `INFO` operation, also when its `info` line has a place in the file. */
+  /**
+   * The position of the completion. It is {@link NEVER} for every `INFO` operation, even one with
+   * an `info` line in the file.
+   */
   readonly complete: Int32Array;
-  /** Microseconds, NaN when unknown. */
+  /** The invocation time in microseconds, or NaN if it is unknown. */
   readonly invokeTimeUs: Float64Array;
   readonly completeTimeUs: Float64Array;
-  /** What these doubles leave out (see `Moment`): 2 entries an operation, its begin and its end. Absent: nothing. */
+  /**
+   * The rounding errors of the times (see `Timestamp`), two entries per operation. Undefined if all
+   * are zero.
+   */
   readonly timeRestUs?: Float64Array | undefined;
-  /** Begin and end of each operation as its file has them, where it has them on one line: for people, in whatever unit. */
+  /**
+   * The start and end time of each operation as the file has them, for display. Set for formats
+   * with one operation per record.
+   */
   readonly writtenTimes?: readonly unknown[] | undefined;
-  /** 1 where the operation was marked `final?`: all had come to rest when it was asked. Absent: nowhere. */
+  /**
+   * 1 for an operation marked `final?`, which was invoked after the system became quiescent.
+   * Undefined if none is.
+   */
   readonly final?: Uint8Array | undefined;
-  /** Where the store itself puts the operation, NaN when unknown: a hint, and no evidence. Absent: it never said. */
+  /**
+   * The position that the store reported for each operation, or NaN. It is only a hint, which the
+   * checker verifies.
+   */
   readonly place?: Float64Array | undefined;
-  /** Source lines, from 1; 0 when the history came from no file. */
+  /**
+   * The line of the invocation in the file, starting at 1. It is 0 if the history was not read from
+   * a file.
+   */
   readonly invokeLine: Int32Array;
   readonly completeLine: Int32Array;
   readonly processes: readonly (number | string)[];
@@ -57,13 +87,19 @@ export interface HistoryColumns {
   readonly file: string | undefined;
 }
 
-/** What the format of a history says about values; a reader sets it, a caller may override it. */
+/**
+ * Conventions for interpreting a history. Each file format has defaults, which the caller can
+ * override.
+ */
 export interface Dialect {
   /** The state before the first operation. */
   readonly initial: unknown;
-  /** Whether an ok read of null saw the value null, or nobody knows what it saw. */
+  /** Whether a successful read of null observed null, or has an unknown result. */
   readonly nilRead: 'value' | 'unknown';
-  /** Whether a failed cas did not happen at all, or happened, compared and found another value. */
+  /**
+   * Whether a failed cas never ran, or ran and found another value. `compare-if-said` assumes the
+   * latter only if the error mentions "compare".
+   */
   readonly casFail: 'no-effect' | 'compare-failed' | 'compare-if-said';
 }
 
@@ -81,23 +117,29 @@ export interface Operation {
   readonly index: number;
   readonly process: number | string;
   readonly f: string;
-  /** `undefined` when the operation has no key. */
+  /** Undefined if the operation has no key. */
   readonly key: unknown;
   readonly input: unknown;
-  /** `undefined` when the operation has no completion. */
+  /** The result. Undefined if the operation has none or never completed. */
   readonly output: unknown;
   readonly status: Status;
   readonly error: string | null;
-  /** Position of the invocation in the total order of events. */
+  /** The position of the invocation in the total order of events. */
   readonly invoke: number;
-  /** Position of the completion; `Infinity` when the outcome is unknown. */
+  /** The position of the completion, or `Infinity` if the outcome is unknown. */
   readonly complete: number;
-  /** Virtual or real time in µs; NaN when unknown. */
+  /** The virtual or real time of the invocation in microseconds, or NaN if it is unknown. */
   readonly invokeTimeUs: number;
   readonly completeTimeUs: number;
-  /** Marked `final?`; absent: not. */
+  /**
+   * Set if the operation was marked `final?`, which means that it was invoked after the system
+   * became quiescent.
+   */
   readonly final?: true;
-  /** Source lines from 1, 0 when there is no file; `completeLine` is 0 for a pending operation. */
+  /**
+   * The line of the invocation, starting at 1, or 0 if there is no file. `completeLine` is 0 for a
+   * pending operation.
+   */
   readonly line: number;
   readonly completeLine: number;
 }
@@ -105,7 +147,7 @@ export interface Operation {
 /** An immutable record of the operations of clients, with their results and their order. */
 export class History {
   readonly columns: HistoryColumns;
-  /** How many operations there are. */
+  /** The number of operations. */
   readonly length: number;
   readonly dialect: Dialect;
 
@@ -119,12 +161,15 @@ export class History {
     return this.columns.values;
   }
 
-  /** The same operations read in another dialect. */
+  /** Returns the same operations with different conventions for interpreting them. */
   withDialect(dialect: Partial<Dialect>): History {
     return new History(this.columns, { ...this.dialect, ...dialect });
   }
 
-  /** @throws RangeError when there is no operation `index`. */
+  /**
+   * Returns one operation as a plain object.
+   * @throws RangeError if there is no operation `index`.
+   */
   operation(index: number): Operation {
     if (!Number.isInteger(index) || index < 0 || index >= this.length)
       throw new RangeError(`no operation ${index}: this history has ${this.length} operations`);
@@ -151,7 +196,7 @@ export class History {
     };
   }
 
-  /** Every operation as a plain object, in order of invocation. For small histories. */
+  /** Returns all operations as plain objects, in invocation order. Avoid it for large histories. */
   operations(): Operation[] {
     return Array.from({ length: this.length }, (_, index) => this.operation(index));
   }

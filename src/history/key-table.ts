@@ -1,13 +1,18 @@
 const FIRST_CODES = 1024;
-/** So many fit into an array that is quickly made. */
+/** The minimum array size. It is small, because small typed arrays are much cheaper to allocate. */
 const FEW_CODES = 16;
-/** Codes that spread over at most so many times the number of keys are looked up in an array. */
+/**
+ * Codes are looked up in a plain array while their range is at most this many times the number of
+ * keys.
+ */
 const SPREAD = 32;
 
-/** Numbers the codes of keys in order of first appearance. */
+/** Assigns dense indices to the value codes of keys, in order of first appearance. */
 export class KeyTable {
   readonly codes: number[] = [];
-  /** The number of a key plus 1 by its code; 0: it stands among the others, or was never seen. */
+  /**
+   * Maps a code to its index plus 1. An entry of 0 means that the code is in `#others` or is new.
+   */
   #indexOf = new Int32Array(0);
   readonly #others = new Map<number, number>();
 

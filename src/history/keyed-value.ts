@@ -1,18 +1,21 @@
-/** What an operation's value says when it names its key itself: `[key value]`, or a map of both. */
+/** The key and the value of an operation whose value is a `[key value]` pair or a map of both. */
 export interface KeyedValue {
   readonly key: unknown;
   readonly value: unknown;
 }
 
 const VALUE: readonly string[] = ['value', 'val', 'v'];
-/** A compare-and-set in a map names its two values. */
+/** The accepted field names for the two values of a compare-and-set. */
 const PAIRS: readonly (readonly [from: string, to: string])[] = [
   ['from', 'to'],
   ['old', 'new'],
   ['expected', 'new'],
 ];
 
-/** `{"key":"x","value":5}`, `{"key":"x"}` of a read, `{"key":"x","from":1,"to":2}`; undefined for anything that says more. */
+/**
+ * Parses `{"key":"x"}`, `{"key":"x","value":5}` or `{"key":"x","from":1,"to":2}`. Returns undefined
+ * if there are other fields.
+ */
 export function keyedMap(value: unknown): KeyedValue | undefined {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return undefined;
   const fields = new Map(
@@ -28,19 +31,19 @@ export function keyedMap(value: unknown): KeyedValue | undefined {
   return pair !== undefined && fields.size === 3 ? { key, value: pair } : undefined;
 }
 
-/** `[from to]` of a compare-and-set whose fields name them. */
+/** Returns the `[from, to]` of a compare-and-set that is given as two named fields. */
 export function swapIn(fields: Readonly<Record<string, unknown>>): readonly unknown[] | undefined {
   return swapNames(fields)?.map((name) => fields[name]);
 }
 
-/** The names of the two fields that {@link swapIn} reads. */
+/** Returns the names of the two fields that {@link readCasPair} reads. */
 export function swapNames(
   fields: Readonly<Record<string, unknown>>,
 ): readonly string[] | undefined {
   return PAIRS.find((pair) => pair.every((name) => name in fields));
 }
 
-/** The same, and `[key value]`: for whoever knows that values are keyed. */
+/** Parses a `[key value]` pair or a keyed map. Use it only if the values are known to be keyed. */
 export function keyedValue(value: unknown): KeyedValue | undefined {
   return Array.isArray(value) && value.length === 2
     ? { key: value[0], value: value[1] }

@@ -1,4 +1,7 @@
-/** Numbers names in order of first appearance: processes, functions, keys, errors. */
+/**
+ * Assigns dense indices to processes, operation names, keys or errors, in order of first
+ * appearance.
+ */
 export class NameTable<T> {
   readonly names: T[];
   readonly #indexOf = new Map<T, number>();

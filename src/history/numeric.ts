@@ -1,10 +1,10 @@
 /**
- * A number of a history, without loss: a `number` where a double holds it, a `bigint` for a larger integer, and the plain
- * digits for a longer decimal. Create one with {@link toNumeric}.
+ * A lossless number: a `number` if a double can hold it, a `bigint` for a larger integer, or a
+ * string of digits for a longer decimal. Create one with {@link toNumeric}.
  */
 export type Numeric = number | bigint | string;
 
-/** `units / 10 ** scale`, with `scale >= 0`. */
+/** A fixed-point decimal with the value `units / 10 ** scale`, where `scale >= 0`. */
 interface Decimal {
   readonly units: bigint;
   readonly scale: number;
@@ -12,15 +12,24 @@ interface Decimal {
 
 const DECIMAL = /^([+-]?)(?=\.?\d)(\d*)(?:\.(\d*))?(?:e([+-]?\d{1,3}))?$/i;
 
-/** A double with more significant digits, and more decimals than a currency has, is the result of a rounded calculation. */
+/**
+ * A double is assumed to contain rounding error if it has more significant digits than this and
+ * more decimals than a currency.
+ */
 const MAX_EXACT_DIGITS = 13;
 const MAX_CURRENCY_DECIMALS = 4;
-/** Text is exact up to this many decimals. Beyond that it may be a printed double. */
+/**
+ * A numeric string is treated as exact up to this many decimals. With more, it may be a printed
+ * double.
+ */
 const MAX_EXACT_TEXT_DECIMALS = 8;
 const RELATIVE_TOLERANCE = 1e-9;
 const MAX_TOLERANCE = 1e-3;
 
-/** Reads a number, or text that spells one, as SQL drivers return 64-bit integers. Returns undefined for anything else. */
+/**
+ * Parses a number or a numeric string, which is how SQL drivers return 64-bit integers. Returns
+ * undefined for anything else.
+ */
 export function toNumeric(value: unknown): Numeric | undefined {
   if (typeof value === 'number') return Number.isFinite(value) ? value : undefined;
   if (typeof value === 'bigint') return fromDecimal({ units: value, scale: 0 });
@@ -56,7 +65,10 @@ export function compareNumerics(a: Numeric, b: Numeric): number {
   return x < y ? -1 : x > y ? 1 : 0;
 }
 
-/** Equality that forgives the rounding error of a double such as 0.30000000000000004, and nothing else. */
+/**
+ * Compares for equality, tolerating only the rounding error of a double such as
+ * 0.30000000000000004.
+ */
 export function numericsMatch(a: Numeric, b: Numeric): boolean {
   if (compareNumerics(a, b) === 0) return true;
   if (!isRounded(a) && !isRounded(b)) return false;

@@ -1,21 +1,30 @@
 import { SequenceTable } from './sequence-table.ts';
 
-/** How the functions of packed micro-operations are spelled, also as keywords that became strings; a step names one by its place. */
+/**
+ * The micro-operation names, with and without a keyword's colon. A packed step stores an index into
+ * this list.
+ */
 export const STEP_FUNCTIONS: readonly string[] = ['r', 'w', 'append', ':r', ':w', ':append'];
 export const READ_STEP = 0;
 export const WRITE_STEP = 1;
 export const APPEND_STEP = 2;
-/** Added to the function of a step whose value is a list. */
+/** A flag that is added to the function code of a step whose value is a list. */
 export const OF_LIST = 8;
-/** A packed step: its function, the code of its key, and the code of its value or the number of its list. */
+/**
+ * The number of integers in a packed step: the function, the key's code, and the value's code or
+ * the list's ID.
+ */
 export const STEP_LENGTH = 3;
 
-/** `READ_STEP`, `WRITE_STEP` or `APPEND_STEP`, for the first code of a packed step. */
+/** Decodes the first integer of a packed step to `READ_STEP`, `WRITE_STEP` or `APPEND_STEP`. */
 export const functionOf = (code: number): number => (code % OF_LIST) % (APPEND_STEP + 1);
 
 export type Step = readonly [f: string, key: unknown, value: unknown];
 
-/** Whether a value is a list of `[function, key, value]` with the usual functions. */
+/**
+ * Whether a value is a non-empty list of `[function, key, value]` whose functions are all in
+ * `STEP_FUNCTIONS`.
+ */
 export function isPackable(value: unknown): value is readonly Step[] {
   if (!Array.isArray(value) || value.length === 0) return false;
   for (const step of value as readonly unknown[])
@@ -25,15 +34,15 @@ export function isPackable(value: unknown): value is readonly Step[] {
 }
 
 /**
- * Transactions as sequences of codes. Hardly two in a history are equal, and the reads of list-append repeat all that
- * came before: as arrays, each with its text to be found by, they would take ten times the memory.
+ * Stores transactions as sequences of integer codes. Few transactions are equal and list reads
+ * repeat all earlier elements, so arrays with JSON lookup keys would take ten times the memory.
  * @internal
  */
 export class PackedTransactions {
   readonly steps = new SequenceTable();
   readonly lists = new SequenceTable();
 
-  /** The number of a transaction among `steps`. */
+  /** Packs a transaction and returns its ID in `steps`. */
   pack(transaction: readonly Step[], codeOf: (value: unknown) => number): number {
     const packed: number[] = [];
     for (const [name, key, value] of transaction) {
@@ -59,7 +68,7 @@ export class PackedTransactions {
     return transaction;
   }
 
-  /** Whether a test holds for the codes of all values of a transaction: of a list, for those of its elements. */
+  /** Whether `test` is true for the code of every value and list element in a transaction. */
   everyValue(id: number, test: (code: number) => boolean): boolean {
     const packed = this.steps.at(id);
     for (let at = 0; at < packed.length; at += STEP_LENGTH) {

@@ -1,22 +1,23 @@
 const FIRST_SLOTS = 16;
-/** Odd, and far from any pattern that codes have. */
+/** An odd multiplier that scatters codes in the hash table. */
 const SPREAD = 0x9e3779b1;
 
 /**
- * Numbers sequences of 32-bit integers in order of first appearance, and keeps each of them once,
- * all in one array.
+ * Interns sequences of 32-bit integers in one array, and numbers them in order of first appearance.
  * @internal
  */
 export class SequenceTable {
   #items = new Int32Array(FIRST_SLOTS);
-  /** Where each sequence begins, and where the next one will. */
+  /**
+   * The offset of each sequence in `#items`, followed by the offset of the next one to be added.
+   */
   #starts = new Int32Array(FIRST_SLOTS);
   #hashes = new Int32Array(FIRST_SLOTS);
-  /** The number of a sequence plus 1, at the first free place from its hash on. */
+  /** An open-addressing hash table that holds sequence IDs plus 1. */
   #slots = new Int32Array(FIRST_SLOTS);
   #count = 0;
 
-  /** The number of the sequence that the first `length` items make. */
+  /** Interns the first `length` items as a sequence and returns its ID. */
   intern(items: readonly number[], length: number): number {
     let hash = length;
     for (let at = 0; at < length; at++) {
@@ -32,7 +33,7 @@ export class SequenceTable {
     return this.#add(slot, hash, items, length);
   }
 
-  /** The sequence itself, not a copy: do not change it. */
+  /** Returns a view of the stored sequence, which must not be modified. */
   at(id: number): Int32Array {
     return this.#items.subarray(this.#starts[id], this.#starts[id + 1]);
   }
@@ -55,7 +56,7 @@ export class SequenceTable {
     this.#hashes = withRoom(this.#hashes, id + 1);
     this.#hashes[id] = hash;
     this.#slots[slot] = id + 1;
-    // Half of the slots stay free.
+    // Keep the load factor below one half.
     if (2 * this.#count === this.#slots.length) this.#growSlots();
     return id;
   }

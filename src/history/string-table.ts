@@ -1,29 +1,32 @@
 import type { Buffer } from 'node:buffer';
 
-/** So few fit into an array that is quickly made: most runs record a handful of strings. */
+/**
+ * A small initial capacity, because most runs record few strings and small typed arrays are cheaper
+ * to allocate.
+ */
 const FIRST_SLOTS = 8;
-/** The multiplier and the start of the FNV-1a hash. */
+/** The prime and the offset basis of the FNV-1a hash. */
 const PRIME = 0x01000193;
 const BASIS = 0x811c9dc5 | 0;
-/** What a slot holds: the hash of a string, and its place in the list plus 1. */
+/** The fields of a slot: the string's hash, and its index in the list plus 1. */
 const [HASH, PLACE, FIELDS] = [0, 1, 2];
 const FIRST_NOT_ASCII = 0x80;
 
 /**
- * Finds strings in a list of values by their characters or by their bytes, and adds those that are not there. It keeps no
- * copy of them, and takes a third of the memory of a map.
+ * A hash index over the strings in a list of values, with lookup by string or by UTF-8 bytes. It
+ * keeps no copies, and takes a third of the memory of a Map.
  */
 export class StringTable {
   readonly #values: unknown[];
   #slots = new Int32Array(FIELDS * FIRST_SLOTS);
   #count = 0;
 
-  /** Others may add to `values`, too, but no strings. */
+  /** Other code may also append to `values`, as long as it adds no strings. */
   constructor(values: unknown[]) {
     this.#values = values;
   }
 
-  /** The place of a string in the list. */
+  /** Returns the index of a string in the list, and appends it if it is new. */
   placeOf(text: string): number {
     let hash = BASIS;
     for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), PRIME);
@@ -36,7 +39,10 @@ export class StringTable {
     return this.#add(slot, hash, text);
   }
 
-  /** The same for the UTF-8 in `bytes[from, to)`. Of ASCII that was seen before, no string is made. */
+  /**
+   * Like `intern`, for the UTF-8 in `bytes[from, to)`. It allocates no string for ASCII text that
+   * was seen before.
+   */
   placeOfBytes(bytes: Buffer, from: number, to: number): number {
     let hash = BASIS;
     let bits = 0;
@@ -59,7 +65,7 @@ export class StringTable {
     const length = this.#values.push(text);
     this.#slots[slot + HASH] = hash;
     this.#slots[slot + PLACE] = length;
-    // Half of the slots stay free.
+    // Keep the load factor below one half.
     if (2 * FIELDS * ++this.#count === this.#slots.length) this.#grow();
     return length - 1;
   }

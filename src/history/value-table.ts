@@ -4,33 +4,41 @@ import { canonicalJson } from './canonical-json.ts';
 import { isPackable, PackedTransactions, type Step } from './packed-transactions.ts';
 import { StringTable } from './string-table.ts';
 
-/** The code of `null`, which is a value like any other (an empty register, an empty dequeue). */
+/**
+ * The code of `null`, which is an ordinary value, such as an empty register or an empty dequeue.
+ */
 export const NULL_VALUE = 1;
-/** The code of "no value given": an operation without argument, or one whose result nobody knows. */
+/** The code for a missing value: an operation has no argument, or its result is unknown. */
 export const ABSENT = 3;
 
 const SMALLEST_DIRECT = -0x40000000;
 const LARGEST_DIRECT = 0x3fffffff;
 
 /**
- * Turns the values of a history into 32-bit codes, so that equal values have equal codes and a million operations need no
- * million objects. Integers of 31 bits are encoded directly (even codes: twice the integer); everything else lives in a
- * table (odd codes) and is told apart by its canonical JSON. Identity therefore ignores the order of object keys.
- * Transactions are kept packed, and told apart by the codes of their parts.
+ * Interns the values of a history as 32-bit codes, so that equal values have equal codes and large
+ * histories need few objects. A 31-bit integer n has the even code 2n. Other values get odd codes
+ * and are compared by canonical JSON, which ignores the order of object keys. Transactions are
+ * stored in packed form.
  */
 export class ValueTable {
-  /** An integer that has a code of its own never stands here as a value: it is the number of a packed transaction. */
+  /**
+   * The values with odd codes. Small integers are never stored here as values, so one in this array
+   * is the ID of a packed transaction.
+   */
   readonly #values: unknown[] = [null, undefined];
   readonly #strings = new StringTable(this.#values);
   readonly #byJson = new Map<string, number>([['null', NULL_VALUE]]);
-  /** Codes by the number of a packed transaction. */
+  /** Maps the ID of a packed transaction to its value code. */
   readonly #byPacked: number[] = [];
   #transactions: PackedTransactions | undefined;
   readonly #valueOf = (code: number): unknown => this.decode(code);
 
   readonly #isCompared: boolean;
 
-  /** `isCompared` false: nobody will compare codes, so equal objects may have different ones; their texts are not made. */
+  /**
+   * Pass `isCompared = false` if codes will never be compared. That skips serializing objects, so
+   * equal ones may get different codes.
+   */
   constructor(isCompared = true) {
     this.#isCompared = isCompared;
   }
@@ -39,7 +47,7 @@ export class ValueTable {
     return (this.#transactions ??= new PackedTransactions());
   }
 
-  /** The code of a plain value (JSON data, or a bigint). `undefined` is {@link ABSENT}. */
+  /** Returns the code of a JSON value or a bigint. `undefined` becomes {@link ABSENT}. */
   intern(value: unknown): number {
     if (value === null) return NULL_VALUE;
     if (value === undefined) return ABSENT;
@@ -58,36 +66,41 @@ export class ValueTable {
     return codeAt(this.#strings.placeOf(value));
   }
 
-  /** The code of the string whose UTF-8 is `bytes[from, to)`. */
+  /** Returns the code of the UTF-8 string in `bytes[from, to)`. */
   internBytes(bytes: Buffer, from: number, to: number): number {
     return codeAt(this.#strings.placeOfBytes(bytes, from, to));
   }
 
-  /** The code of the transaction whose packed steps are the first `length` items. */
+  /** Returns the code of the transaction whose packed steps are the first `length` items. */
   internPacked(steps: readonly number[], length: number): number {
     const id = this.transactions.steps.intern(steps, length);
     return (this.#byPacked[id] ??= this.#add(id));
   }
 
-  /** The value behind a code; `undefined` for {@link ABSENT}. Do not change what is returned. */
+  /**
+   * Returns the value of a code, or undefined for {@link ABSENT}. The result must not be modified.
+   */
   decode(code: number): unknown {
     if ((code & 1) === 0) return code >> 1;
     const value = this.#values[code >> 1];
     return isPackedNumber(value) ? this.transactions.unpack(value, this.#valueOf) : value;
   }
 
-  /** The number of a value among the packed {@link transactions}; `undefined` when it is not kept as one. */
+  /**
+   * Returns the ID of a value in {@link transactions}, or undefined if it is not stored in packed
+   * form.
+   */
   packedNumber(code: number): number | undefined {
     const value = (code & 1) === 0 ? undefined : this.#values[code >> 1];
     return isPackedNumber(value) ? value : undefined;
   }
 
-  /** The value as people and files write it: JSON. */
+  /** Returns the value of a code as canonical JSON. */
   text(code: number): string {
     return canonicalJson(this.decode(code));
   }
 
-  /** How many values needed the table. */
+  /** The number of values in the table, which excludes small integers. */
   get size(): number {
     return this.#values.length;
   }
@@ -106,7 +119,8 @@ export class ValueTable {
   }
 
   #internTransaction(transaction: readonly Step[]): number {
-    // `undefined` is the same value as null, but would not be unpacked as it was given.
+    // Packing turns `undefined` into null, so a transaction that contains it is also stored in its
+    // original form.
     // eslint-disable-next-line snapshots/no-closure-state -- the callback is synchronous
     let kept: readonly Step[] | undefined;
     const id = this.transactions.pack(transaction, (part) => {

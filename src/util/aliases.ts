@@ -1,6 +1,6 @@
 // Public names that have two spellings. Each table maps the current name, which text output and the
-// documentation show, to the stored name, which JSON, stored files and result objects keep. Both are
-// accepted as input. docs/reference/aliases.md lists them.
+// documentation show, to the stored name, which JSON, stored files and result objects keep. Both
+// are accepted as input. docs/reference/aliases.md lists them.
 
 export type Aliases = Readonly<Record<string, string>>;
 

@@ -1,3 +1,7 @@
+// Overview: Small helpers that depend on no other part of splitbrain. This file validates option
+// objects, nearest.ts suggests corrections for misspelled names, and package-paths.ts locates the
+// package's files. text/ has the code that decodes, escapes and aligns text.
+
 import { suggest } from './nearest.ts';
 
 /** Lists every key of an options type, so that the compiler notices when the two diverge. */

@@ -1,11 +1,17 @@
-/** Milliseconds of processor time: this thread's where Node tells them (23.9 on), else the whole process'. */
+/**
+ * Returns the CPU time of this thread in milliseconds. Before Node.js 23.9, it returns that of the
+ * whole process.
+ */
 export function cpuTimeMs(): number {
   const thread = process as { threadCpuUsage?: () => { user: number; system: number } };
   const { user, system } = thread.threadCpuUsage?.() ?? process.cpuUsage();
   return (user + system) / 1_000;
 }
 
-/** Of the whole process, its collector of garbage included: what a clock says depends on who else uses the machine. */
+/**
+ * Returns the CPU time of the whole process in seconds, including garbage collection. Unlike
+ * wall-clock time, it does not depend on other load.
+ */
 export function processorSeconds(): number {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1_000_000;

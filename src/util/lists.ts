@@ -22,7 +22,9 @@ export function firstAtLeast(rising: ArrayLike<number>, least: number): number {
   return low;
 }
 
-/** Counts the items that match, by binary search. All of them must precede the items that do not. */
+/**
+ * Counts the items that match, by binary search. All of them must precede the items that do not.
+ */
 export function countLeading<Item>(
   items: readonly Item[],
   matches: (item: Item) => boolean,

@@ -19,7 +19,9 @@ export const WORKER_SOURCES = {
   'worker-host': 'services/threads/worker-host.ts',
 } as const;
 
-/** Programs that run as simulated services. Each is built as one file, `dist/programs/<name>.js`. */
+/**
+ * Programs that run as simulated services. Each is built as one file, `dist/programs/<name>.js`.
+ */
 export const PROGRAM_SOURCES = {
   gateway: 'services/servers/gateway/program.ts',
   'self-test': 'services/runtime/self-test/program.ts',

@@ -1,22 +1,23 @@
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
 
-/** The length of a text as servers count it: in bytes. */
+/** Returns the length of a string in UTF-8 bytes, which is how servers measure it. */
 export function byteLength(text: string): number {
   for (let at = 0; at < text.length; at += 1)
     if (text.charCodeAt(at) > 0x7f) return encoder.encode(text).length;
   return text.length;
 }
 
-/** The first bytes of a text; a character that is cut in two becomes a replacement character. */
+/** Truncates a string to `maxBytes` of UTF-8. A character that is split becomes U+FFFD. */
 export function firstBytes(text: string, most: number): string {
-  // Each UTF-16 unit is at least one byte.
+  // Each UTF-16 code unit takes at least one byte, so only the first `maxBytes` units need
+  // encoding.
   return decoder.decode(encoder.encode(text.slice(0, most)).subarray(0, most));
 }
 
 /**
- * The order of two texts by their bytes in UTF-8, which is the order of their code points. JavaScript's own order puts
- * surrogates, of which the highest code points are made, before U+E000 to U+FFFF.
+ * Compares strings by their UTF-8 bytes, which is code point order. JavaScript's `<` differs,
+ * because it sorts surrogate pairs before U+E000 to U+FFFF.
  */
 export function compareBytes(a: string, b: string): number {
   if (a === b) return 0;
@@ -26,7 +27,7 @@ export function compareBytes(a: string, b: string): number {
   return rank(a.charCodeAt(at)) - rank(b.charCodeAt(at));
 }
 
-/** Surrogates go behind all other UTF-16 units. */
+/** Maps a UTF-16 code unit to a sort key that puts surrogates last. */
 function rank(unit: number): number {
   return unit >= 0xd800 && unit <= 0xdfff ? unit + 0x10000 : unit;
 }

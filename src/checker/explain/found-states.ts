@@ -9,18 +9,21 @@ import { advance, statesOf } from './late-core.ts';
 
 const WORK = 200_000;
 
-/** An operation that no order explains, and every state in which it can have found its object. */
+/** The operation at which linearization fails, and all states in which it could have run. */
 export interface FoundStates {
   readonly operation: number;
   readonly call: Call;
   readonly states: readonly unknown[];
-  /** What had begun before it ended, and may have led there. */
+  /**
+   * The updates that started before the operation completed, and so may have produced those states.
+   */
   readonly before: readonly number[];
 }
 
 /**
- * The states in which some order of everything up to the end of `asking` puts that operation, whatever it was answered.
- * Undefined when there are too many possibilities, or when the others' answers need this one's.
+ * Computes the states in which operation `target` can run, over all orders of the history up to its
+ * completion and ignoring its result. Returns undefined if there are too many, or if the other
+ * results depend on this one.
  */
 export function foundStates(task: SearchTask, asking: number): FoundStates | undefined {
   const { machine } = task;
@@ -55,11 +58,14 @@ export function foundStates(task: SearchTask, asking: number): FoundStates | und
 
 const NOT_YET = -1;
 
-/** An object that remembers in which state one operation found it, and lets that one end in any way. */
+/**
+ * Wraps a state machine to record the state in which one operation ran, and to accept any result
+ * from that operation.
+ */
 class WatchingMachine implements Machine {
   readonly #machine: ModelMachine;
   readonly #watched: number;
-  /** The number of the watched action, whatever it was answered. */
+  /** A new action number that stands for the observed operation with any result. */
   readonly asking: number;
   readonly #numbers = new Map<string, number>();
   readonly #pairs: (readonly [state: number, found: number])[] = [];
@@ -99,7 +105,7 @@ class WatchingMachine implements Machine {
     return action !== this.asking && this.#machine.isTotal(action);
   }
 
-  /** What was found stays, whatever overwrites the state. */
+  /** No action is a blind write here, because the recorded state survives every overwrite. */
   isBlind(): boolean {
     return false;
   }

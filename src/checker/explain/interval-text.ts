@@ -2,7 +2,7 @@ import type { History, Operation } from '../../history/history.ts';
 
 const US_PER_SECOND = 1e6;
 
-/** When it began and ended: lines, times as the file has them, or the numbers of the events. */
+/** Formats an operation's interval as line numbers, recorded times or event numbers. */
 export function intervalText(history: History, op: Operation): string {
   if (op.line > 0 && sharesLines(history)) {
     const place = isOneLine(history) ? '' : `line ${op.line}: `;
@@ -20,7 +20,10 @@ export function intervalText(history: History, op: Operation): string {
   return `${begin} - ${end}`;
 }
 
-/** Whether some operation begins and ends on one line of its file: then lines do not tell what came first. */
+/**
+ * Whether any operation starts and ends on the same line, in which case line numbers do not show
+ * the order.
+ */
 function sharesLines({ columns: { invokeLine, completeLine } }: History): boolean {
   return invokeLine.some((line, index) => line > 0 && line === completeLine[index]);
 }

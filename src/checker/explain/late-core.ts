@@ -6,17 +6,26 @@ import { Timeline } from '../linearizability/search/timeline.ts';
 import type { CoreBudget } from './core-budget.ts';
 import { shrink } from './shrink.ts';
 
-/** A core among the last operations before a failure, everything that had begun before them being taken as recorded. */
+/**
+ * A counterexample among the last operations before a failure. It assumes that all earlier
+ * operations happened as recorded.
+ */
 export interface LateCore {
   readonly operations: readonly number[];
   readonly minimal: boolean;
-  /** Position in the history: whatever was invoked before it is taken as recorded. */
+  /**
+   * The event position of the cut. Operations invoked before it are assumed to have happened as
+   * recorded.
+   */
   readonly settledBefore: number;
-  /** States that the object could be in there; empty when operations were open across the cut. */
+  /** The possible states of the object at the cut. Empty if operations were open across the cut. */
   readonly states: readonly number[];
 }
 
-/** How many completions before the failure a quiescent moment is looked for, and how many are taken when there is none. */
+/**
+ * Controls where the history is cut, in completions before the failure: at a quiescent point within
+ * `quiescentWithin`, or else `busy` completions back.
+ */
 export interface CutWindow {
   readonly quiescentWithin: number;
   readonly busy: number;
@@ -25,9 +34,10 @@ export interface CutWindow {
 const CUT_WINDOW: CutWindow = { quiescentWithin: 200, busy: 48 };
 
 /**
- * Cuts the task before its failing completion, at the last quiescent moment if one is near, and leaves out what it can of the
- * operations behind the cut. The configurations at the cut are computed once, so that a trial costs what lies behind it,
- * however long the history. Undefined when the budget does not even reach the cut.
+ * Cuts the history shortly before the failing completion, preferably at a quiescent point, and
+ * minimizes the operations after the cut. The configurations at the cut are computed once, so a
+ * trial's cost does not depend on the length of the history. Returns undefined if the budget runs
+ * out before the cut.
  */
 export function lateCore(
   task: SearchTask,
@@ -45,14 +55,16 @@ export function lateCore(
   const atCut = advance(timeline, start, 0, first - 1, budget);
   if (atCut === 'spent' || atCut.count === 0) return undefined;
   const settledBefore = first === 0 ? 0 : task.complete[timeline.operationAt(first - 1)]!;
-  // What is open across the cut stays required: the configurations there already stand for choices between such operations.
+  // Operations that are open across the cut stay required, because the configurations at the cut
+  // already depend on them.
   const behind: number[] = [failed];
   for (let r = first; r < last; r++)
     if (task.invoke[timeline.operationAt(r)]! >= settledBefore)
       behind.push(timeline.operationAt(r));
   const trials = { undecided: false };
   const fails = (required: ReadonlySet<number>): boolean => {
-    // Without it, everything was in order up to here.
+    // The history was linearizable up to the failing operation, so every counterexample includes
+    // it.
     if (!required.has(failed)) return false;
     for (const i of behind) optional[i] = required.has(i) ? 0 : 1;
     timeline.optionalChanged();
@@ -69,7 +81,7 @@ export function lateCore(
   };
 }
 
-/** The first completion behind the cut. */
+/** Chooses the cut, and returns the first completion after it. */
 function cutBefore(
   timeline: Timeline,
   last: number,
@@ -93,7 +105,10 @@ function cutBefore(
     : { first: Math.max(0, last - window.busy), quiescent: false };
 }
 
-/** The configurations after completions `first` to `last`; empty when there are none. */
+/**
+ * Returns the configurations that remain after completions `first` to `last`. The table is empty if
+ * none remains.
+ */
 export function advance(
   timeline: Timeline,
   start: ConfigTable,

@@ -5,36 +5,57 @@ import { lateCore } from './late-core.ts';
 import { shrink } from './shrink.ts';
 import { Trials } from './trials.ts';
 
-/** A set of operations that cannot all have happened as recorded, whatever the others did. */
+/**
+ * A counterexample: a set of operations that has no linearization, whether or not the other
+ * operations took effect.
+ */
 export interface Core {
-  /** Numbers of the operations in the task, in order of invocation. */
+  /** The numbers of the operations in the search task, in invocation order. */
   readonly operations: readonly number[];
-  /** Leaving out any one operation makes it pass. False only when the budget ended first. */
+  /** Whether removing any one operation removes the violation. False only if the budget ran out. */
   readonly minimal: boolean;
-  /** The core holds from any state the object could have been in; nothing before it matters. */
+  /**
+   * Whether the counterexample holds from any starting state, so that earlier operations do not
+   * matter.
+   */
   readonly anyStart: boolean;
-  /** Position in the history; whatever was invoked before it is taken as recorded. */
+  /**
+   * The event position before which all invoked operations are assumed to have happened as
+   * recorded, if the history was cut.
+   */
   readonly settledBefore: number | undefined;
-  /** States that the object could be in at that position; empty when that cannot be said in a word. */
+  /**
+   * The possible states of the object at `settledBefore`. Empty if operations were open at that
+   * point.
+   */
   readonly states: readonly number[];
-  /** What finding it cost: configurations, and operations gone through to prepare trials. */
+  /**
+   * The cost of minimization: generated configurations, plus the operations scanned to prepare
+   * trials.
+   */
   readonly work: number;
 }
 
 type WholeCore = Pick<Core, 'operations' | 'minimal' | 'anyStart'>;
 
 const FIRST_WINDOW = 6;
-/** Work of all trials together, and how much of it is kept for a core behind a cut. */
+/**
+ * The work budget for all trials. `CUT_BUDGET` of it is reserved for cutting the history (see
+ * late-core.ts).
+ */
 const CORE_BUDGET = 1_200_000;
 const CUT_BUDGET = 400_000;
-/** A core that is not minimal and larger than this tells nobody anything: then the history is cut. */
+/**
+ * The largest non-minimal counterexample that is still readable. For a larger one, the history is
+ * cut.
+ */
 export const READABLE = 12;
 
 /**
- * Finds a 1-minimal core of a task that is violated at the completion of `failed`: first a window of late operations that is enough,
- * then one operation after the other is left out as long as the rest still fails. Where that is too much work, the history
- * is cut before the failure and what began before the cut is taken as recorded. `leaveOutFirst` are operations that people
- * find less telling.
+ * Finds a 1-minimal counterexample for a task that fails at the completion of `failed`. It grows a
+ * window of recent operations until that fails, then removes operations while it still fails. If
+ * that is too expensive, it cuts the history and assumes that the prefix happened as recorded.
+ * `leaveOutFirst` selects the less informative operations.
  */
 export function minimalCore(
   task: SearchTask,
@@ -65,7 +86,7 @@ function wholeCore(
   const end = task.complete[failed]!;
   let required: number[] | undefined;
   if (candidates !== undefined && trials.fails(new Set(candidates))) required = [...candidates];
-  // The latest operations first: those that completed last before the failure, and those still open then.
+  // Sort the operations that completed by the time of the failure, most recent first.
   const upToEnd: number[] = [];
   for (let i = 0; i < task.op.length; i++)
     if (task.complete[i] !== NEVER && task.complete[i]! <= end) upToEnd.push(i);
@@ -82,7 +103,7 @@ function wholeCore(
   return minimised(trials, required ?? upToEnd, leaveOutFirst);
 }
 
-/** Leaves out what it can. */
+/** Shrinks a failing set of operations as far as the budget allows. */
 function minimised(
   trials: Trials,
   start: readonly number[],
@@ -91,7 +112,8 @@ function minimised(
   let core = [...start].sort((a, b) => a - b);
   trials.forgetUndecided();
   const anyStart = trials.failsFromAnyState(new Set(core));
-  // In a long history a core that holds whatever came before it is made minimal as such.
+  // In a long history, a counterexample that holds from any state is shrunk in that mode, which
+  // skips the prefix.
   const fails = (required: ReadonlySet<number>): boolean =>
     anyStart && trials.isLong ? trials.failsFromAnyState(required) : trials.fails(required);
   const others = core.filter((i) => !leaveOutFirst(i));

@@ -1,7 +1,10 @@
 import { canonicalJson } from '../../history/canonical-json.ts';
 import type { Operation } from '../../history/history.ts';
 
-/** What is wrong with the places of a list that was read, though all of its elements had been put there. */
+/**
+ * A defect in a list read whose elements were all added: two are out of order, or one occurs too
+ * many times.
+ */
 export type Misplaced =
   | { readonly wrong: 'order'; readonly shownFirst: Operation; readonly endedFirst: Operation }
   | {
@@ -11,7 +14,10 @@ export type Misplaced =
       readonly puts: readonly Operation[];
     };
 
-/** `putting`: who put an element there, or may have. */
+/**
+ * Finds two elements of a list read that are out of order, or one that occurs too often.
+ * `findWriters` returns the operations that may have added an element.
+ */
 export function misplacedIn(
   { output }: Operation,
   putting: (element: unknown) => readonly Operation[],
@@ -22,7 +28,7 @@ export function misplacedIn(
     const name = canonicalJson(element);
     times.set(name, (times.get(name) ?? 0) + 1);
   }
-  // Of all shown so far, the one that began last.
+  // The most recently invoked append among the elements scanned so far.
   let latest: Operation | undefined;
   for (const element of output as unknown[]) {
     const puts = putting(element);

@@ -3,12 +3,12 @@ import { operationTable } from '../../history/formats/operation-text.ts';
 import { visible } from '../../util/text/visible.ts';
 import { intervalText } from './interval-text.ts';
 
-/** `c1`, for a client that has a number; else its name. */
+/** Returns a client's name. A numeric process is shown as `c1`. */
 export function clientName(op: Operation): string {
   return /^\d+$/.test(String(op.process)) ? `c${op.process}` : visible(String(op.process));
 }
 
-/** Operations of a history, one a line: who, what, when, and the answer. */
+/** Formats operations of a history as table rows with the client, request, interval and outcome. */
 export function operationLines(history: History, indices: readonly number[]): string[] {
   const operations = indices.map((index) => history.operation(index));
   return operationTable(operations, clientName, (op) => intervalText(history, op));

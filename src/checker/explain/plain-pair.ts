@@ -2,7 +2,10 @@ import { canonicalJson } from '../../history/canonical-json.ts';
 import type { History, Operation } from '../../history/history.ts';
 import { PUTS, READS, STORES, TAKES, WRITES } from './core-anomaly.ts';
 
-/** An answer, and the acknowledged change that it contradicts whatever else happened. */
+/**
+ * A two-operation counterexample: an acknowledged update, and a result that contradicts it whatever
+ * else happened.
+ */
 export type PlainPair = readonly [change: number, answer: number];
 
 type Choice = (op: Operation) => boolean;
@@ -10,9 +13,9 @@ type Choice = (op: Operation) => boolean;
 const text = (value: unknown): string => canonicalJson(value ?? null);
 
 /**
- * Looks for two operations of one object that cannot both have happened as recorded: an overwritten value that was read, an
- * element that was put in and not found. A search may come upon another set first, or end before the smallest one. The answer
- * is one of the `suspects`, a set in which none is impossible by itself.
+ * Looks for a two-operation counterexample on one object, such as a stale read or a lost element.
+ * Minimization can miss one, because it finds a different set first or runs out of budget. The
+ * result must come from one of `suspects`, none of which is a violation by itself.
  */
 export function plainPair(
   history: History,
@@ -29,10 +32,13 @@ export function plainPair(
   return model === 'queue' || model === 'stack' ? leftIn(operations, model, isSuspect) : undefined;
 }
 
-/** Something is certain only of what was answered. */
+/** Only a successful operation has a known effect and result. */
 const isOk = (op: Operation): boolean => op.status === 'ok';
 
-/** A read of a value that had been overwritten before it began, and that nobody could have written again. */
+/**
+ * Finds a read of a value that was overwritten before the read started and cannot have been written
+ * again.
+ */
 function staleRead(
   history: History,
   operations: readonly Operation[],
@@ -48,7 +54,7 @@ function staleRead(
     const value = text(op.f === 'cas' ? swap(op, 1) : op.f === 'delete' ? null : op.input);
     lastWrite.set(value, Math.max(lastWrite.get(value) ?? -1, op.complete));
   }
-  // Who compared with a value that was never there is impossible without any other.
+  // Skip a cas from a value that was never written, because it is a violation by itself.
   const overwriting = latestBegun(
     changes.filter((op) => op.f !== 'cas' || lastWrite.has(text(swap(op, 0)))),
   );
@@ -64,7 +70,10 @@ function staleRead(
   return undefined;
 }
 
-/** Of the changes that had ended at a moment, the one that began last. */
+/**
+ * Returns a function that finds, among the updates completed before a position, the one that
+ * started last.
+ */
 function latestBegun(changes: readonly Operation[]): (moment: number) => Operation | undefined {
   const ended = changes.filter(isOk).sort((a, b) => a.complete - b.complete);
   const latest: Operation[] = [];
@@ -83,7 +92,10 @@ function latestBegun(changes: readonly Operation[]): (moment: number) => Operati
   };
 }
 
-/** A read without an element that had been put there, and that nobody had begun to take away. */
+/**
+ * Finds a read that lacks an element whose add was acknowledged and that no operation tried to
+ * remove.
+ */
 function missingElement(
   operations: readonly Operation[],
   isSuspect: Choice,
@@ -103,7 +115,10 @@ function missingElement(
   return undefined;
 }
 
-/** Something was taken out, or nothing found, while an element was in that had to come first. */
+/**
+ * Finds a take that returned the wrong element or "empty" while an element that had to come first
+ * was still present.
+ */
 function leftIn(
   operations: readonly Operation[],
   model: string,
@@ -111,10 +126,10 @@ function leftIn(
 ): PlainPair | undefined {
   const takes = operations.filter(({ f }) => TAKES.includes(f));
   const puts = operations.filter(({ f }) => PUTS.includes(f));
-  // Equal elements cannot be told apart.
+  // Give up if values repeat, because equal elements cannot be distinguished.
   const byElement = new Map(puts.map((op) => [text(op.input), op]));
   if (byElement.size < puts.length) return undefined;
-  // From then on somebody who got no answer may have taken anything.
+  // After this position, a take with an unknown outcome may have removed any element.
   const unsure = Math.min(...takes.filter((op) => !isOk(op)).map(({ invoke }) => invoke));
   const takenFrom = new Map<string, number>();
   for (const { output, invoke } of takes.filter(isOk))

@@ -5,31 +5,40 @@ import { frontierSearch } from '../linearizability/search/frontier-search.ts';
 import { ModelMachine } from '../linearizability/search/model-machine.ts';
 import type { SearchTask } from '../linearizability/search/search-task.ts';
 
-/** What the read of a counter could have been told, whatever the order. */
+/** The values that a read of a counter could have returned in some valid order. */
 export interface Possible {
   readonly read: number;
   readonly counts: readonly number[];
-  /** Instead of the counts, where they are too many to say: the lowest and the highest. */
+  /**
+   * The lowest and the highest possible value. Set instead of `counts` if there are too many to
+   * list.
+   */
   readonly between?: readonly [lowest: number, highest: number];
-  /** The changes that were under way while it read. */
+  /** The updates that were concurrent with the read. */
   readonly meanwhile: readonly number[];
-  /** The changes that had ended before it began, and the count that they left. */
+  /**
+   * The updates that completed before the read started. `left` is the counter's value after them.
+   */
   readonly before: readonly number[];
   readonly left: number;
-  /** Whether it was told less than any of them, and nothing was ever taken off. */
+  /**
+   * Whether the read returned less than every possible value although the counter was never
+   * decremented.
+   */
   readonly lost: boolean;
 }
 
-/** With more changes under way, only the bounds of the count are told. */
+/** With more concurrent updates than this, only the bounds of the count are reported. */
 export const MOST_MEANWHILE = 6;
 const MOST_COUNTS = 32;
 const BUDGET = { configurations: 20_000, bytes: 64 * 1024 * 1024 };
-/** Operations gone through for all counts together. */
+/** The maximum number of operations to scan, summed over all candidate counts. */
 const MOST_WORK = 400_000;
 
 /**
- * The counts that some order explains at the end of `read`, given everything that had begun by then. Undefined when it was no
- * read, or when there are too many to say.
+ * Computes the values that `read` could have returned, given all operations that started before it
+ * completed. Returns undefined if it is not a read, or if there are too many values and its result
+ * lies within their bounds.
  */
 export function possibleCounts(task: SearchTask, read: number): Possible | undefined {
   const { machine } = task;
@@ -84,7 +93,10 @@ export function possibleCounts(task: SearchTask, read: number): Possible | undef
   return { ...common, counts, lost: onlyUp && told < counts[0]! };
 }
 
-/** Whether what had begun by the end of `read` has an order in which it ends as `told`. */
+/**
+ * Whether the history up to the completion of `read` is linearizable if that read is replaced by
+ * `replacement`.
+ */
 function holds(task: SearchTask, machine: ModelMachine, read: number, told: Call): boolean {
   const end = task.complete[read]!;
   const kept = [...task.op.keys()].filter((i) => task.invoke[i]! < end);

@@ -2,11 +2,10 @@ import { NEVER } from '../../history/history.ts';
 import type { SearchTask } from '../linearizability/search/search-task.ts';
 
 /**
- * The task in which only the operations of `required` must have happened. Every other operation that completed and can change
- * the state becomes optional: it may or may not have happened, within its own interval; those that only observe vanish. If
- * the history is linearizable then so is this, so a violation of it is a violation of the history.
- * With `anyStart`, what happened before the first required operation is forgotten and the object may start in any of
- * these states.
+ * Relaxes a task so that only the `required` operations must have happened. Other updates become
+ * optional within their intervals, and other reads are dropped. Relaxing preserves linearizability,
+ * so a violation of the result is a violation of the history. With `anyStart`, operations before
+ * the first required one are dropped and the object may start in any of the given states.
  */
 export function relaxedTask(
   task: SearchTask,

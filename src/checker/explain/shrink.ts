@@ -1,6 +1,7 @@
 /**
- * Leaves out ever smaller pieces of `start` as long as the rest still fails, until no single one can be left out. `goesOn`
- * false ends it early: then what is left may hold more than is needed.
+ * Delta debugging: removes ever smaller chunks of `start` while the rest still fails, until the set
+ * is 1-minimal. If `shouldContinue` returns false, it stops early with a set that may not be
+ * minimal.
  */
 export function shrink(
   start: readonly number[],
@@ -16,7 +17,7 @@ export function shrink(
     }
     if (piece <= 1) break;
   }
-  // A late removal can make an earlier operation removable: once more, until nothing changes.
+  // One removal can make an earlier operation removable, so repeat until nothing changes.
   for (let before = core.length + 1; before !== core.length && goesOn();) {
     before = core.length;
     for (const i of [...core]) {

@@ -3,15 +3,18 @@ import type { SearchTask } from '../linearizability/search/search-task.ts';
 import type { CoreBudget } from './core-budget.ts';
 import { relaxedTask } from './relaxed-task.ts';
 
-/** More operations than this are not gone through again for every operation left out. */
+/** A task with more operations than this is too long to search from its start in every trial. */
 const LONG = 2_000;
-/** Configurations that one trial may generate. */
+/** The maximum number of configurations that one trial may generate. */
 const TRIAL_BUDGET = 200_000;
 const TRIAL_BYTES = 128 * 1024 * 1024;
-/** What going through one operation of a relaxed task costs beside its configurations. */
+/** The fixed cost of one operation in a trial, in the same unit as configurations. */
 const WORK_PER_OPERATION = 8;
 
-/** Asks of sets of operations whether they alone, all others being optional, have no order. */
+/**
+ * Runs minimization trials. Each tests whether a set of required operations has no linearization
+ * when all others are optional.
+ */
 export class Trials {
   #undecided = false;
   readonly isLong: boolean;
@@ -20,7 +23,7 @@ export class Trials {
   readonly #budget: CoreBudget;
   readonly #reserve: number;
 
-  /** Spends no more of `budget` than leaves `reserve` in it. */
+  /** The trials stop when only `reserve` is left of `budget`. */
   constructor(task: SearchTask, budget: CoreBudget, reserve: number) {
     this.#task = task;
     this.#budget = budget;
@@ -29,12 +32,12 @@ export class Trials {
     this.isLong = task.op.length > LONG;
   }
 
-  /** Some trial could not be decided, or the budget is spent: the core may hold more than is needed. */
+  /** Whether a trial ran out of budget, so that the counterexample may not be minimal. */
   get undecided(): boolean {
     return this.#undecided;
   }
 
-  /** Whether cores can be tried that hold whatever came before them. */
+  /** Whether all states of the object can be enumerated, which `failsFromAnyState` requires. */
   get knowsEveryState(): boolean {
     return this.#states !== undefined;
   }
@@ -43,12 +46,18 @@ export class Trials {
     return this.#budget.left <= this.#reserve;
   }
 
-  /** What could not be decided about other sets does not matter to the one that was found. */
+  /**
+   * Clears `undecided`, because earlier undecided trials do not affect the minimality of the
+   * current set.
+   */
   forgetUndecided(): void {
     this.#undecided = false;
   }
 
-  /** Whether the relaxed task is violated; false also when the budget does not allow to tell. */
+  /**
+   * Whether the required operations have no linearization. Also returns false if the budget runs
+   * out.
+   */
   fails(required: ReadonlySet<number>): boolean {
     if (this.failsFromAnyState(required)) return true;
     return this.#violated(required, undefined);
@@ -74,7 +83,10 @@ export class Trials {
   }
 }
 
-/** For a register: every value it could ever hold. For other objects the states cannot be listed. */
+/**
+ * Lists every value that a register can hold. Returns undefined for other data types, whose states
+ * cannot be enumerated.
+ */
 function everyState(task: SearchTask): number[] | undefined {
   const { register } = task.machine;
   if (register === undefined) return undefined;

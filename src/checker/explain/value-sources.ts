@@ -4,19 +4,19 @@ import { FAIL } from '../../history/history.ts';
 import { answers } from '../../history/formats/operation-text.ts';
 import { misplacedIn, type Misplaced } from './misplaced.ts';
 
-/** Finds the operations of one object that put a value where another one found it. */
+/** Finds the operations on one object that wrote a value which another operation observed. */
 export class ValueSources {
   readonly #history: History;
-  /** The key of the object, by number. */
+  /** The index of the object's key. */
   readonly #key: number;
 
-  /** `one`: any operation on the object. */
+  /** `one` is the index of any operation on the object. */
   constructor(history: History, one: number) {
     this.#history = history;
     this.#key = history.columns.key[one]!;
   }
 
-  /** The value that the operation found there; undefined when it found none. */
+  /** Returns the value that the operation observed, or undefined if it observed none. */
   seenBy(op: Operation): unknown {
     if (op.f === 'cas')
       return Array.isArray(op.input) && !isRefused(op) ? (op.input as unknown[])[0] : undefined;
@@ -27,30 +27,36 @@ export class ValueSources {
     return canonicalJson(value ?? null) === canonicalJson(this.#history.dialect.initial ?? null);
   }
 
-  /** Operations that left there what `op` found, in order of invocation. */
+  /** Returns the operations that wrote the value that `op` observed, in invocation order. */
   of(op: Operation): readonly number[] {
     const seen = this.seenBy(op);
     return seen === undefined ? [] : this.#leaving(seen, op.index, false);
   }
 
-  /** Operations that tried to put a value there and were told that they had failed. */
+  /** Returns the failed operations that tried to write the value. */
   failed(value: unknown): readonly number[] {
     return this.#leaving(value, -1, true);
   }
 
-  /** Operations that put a value there. */
+  /** Returns the operations that wrote the value or may have. */
   putting(value: unknown): readonly number[] {
     return this.#leaving(value, -1, false);
   }
 
-  /** An element of a list that was read in the wrong place, or too often; see {@link Misplaced}. */
+  /**
+   * Finds an element that a list read returned out of order or too many times. See
+   * {@link Misplaced}.
+   */
   misplacedIn(read: Operation): Misplaced | undefined {
     return misplacedIn(read, (element) =>
       this.putting(element).map((index) => this.#history.operation(index)),
     );
   }
 
-  /** The first element of a list that was read before anybody had begun to put it there; undefined when there is none. */
+  /**
+   * Finds the first element of a read's result that no operation had started to write. Returns
+   * undefined if there is none.
+   */
   strangeIn(read: Operation): { readonly element: unknown } | undefined {
     if (typeof read.output === 'string') return this.#failedPiece(read.output);
     if (!Array.isArray(read.output)) return undefined;
@@ -61,7 +67,7 @@ export class ValueSources {
     return undefined;
   }
 
-  /** A piece of a text that only a failed operation had tried to put there. */
+  /** Finds a substring that only a failed operation tried to append. */
   #failedPiece(text: string): { readonly element: unknown } | undefined {
     const { input, status, key } = this.#history.columns;
     const pieces = { failed: new Set<string>(), put: new Set<string>() };
@@ -99,7 +105,7 @@ export class ValueSources {
   }
 }
 
-/** A compare-and-set that said it found another value. */
+/** Whether a compare-and-set reported that it did not swap. */
 function isRefused(op: Operation): boolean {
   return op.status === 'fail' || op.output === false;
 }

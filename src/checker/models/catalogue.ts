@@ -21,13 +21,16 @@ export const MODELS: readonly Model[] = [
   log,
 ];
 
-/** The model of this name, or `undefined`. A `kv` history that appends or adds is judged by {@link appendStore}. */
+/**
+ * Finds a built-in data type by its name or an alias. For `kv`, `selectVariant` may replace the
+ * result with {@link appendStore}.
+ */
 export function modelNamed(name: string): Model | undefined {
   const known = modelEntry(name)?.name;
   return MODELS.find((model) => model.name === known);
 }
 
-/** The variant of a model that knows all of a history's functions. */
+/** Selects the variant of a model that supports all operations of the history. */
 export function variantFor(model: Model, functions: readonly string[]): Model {
   if (model === plainStoreDefinition && functions.some((f) => f === 'append' || f === 'add'))
     return appendStore;

@@ -1,6 +1,8 @@
 import type { Call, Model } from './model.ts';
 
-/** A lock without owner: `acquire` needs it free, `release` needs it held. */
+/**
+ * A lock without an owner. `acquire` requires it to be free, and `release` requires it to be held.
+ */
 export const mutex: Model<boolean> = {
   name: 'mutex',
   functions: ['acquire', 'lock', 'release', 'unlock'],
@@ -9,15 +11,15 @@ export const mutex: Model<boolean> = {
   step: (held, call) => (isAcquire(call) === held ? undefined : !held),
 };
 
-/** Holder's name (null: free) and the highest fencing token given out. */
+/** The current holder (null if the lock is free) and the highest fencing token issued. */
 interface LockState {
   readonly holder: number | string | null;
   readonly token: number | bigint;
 }
 
 /**
- * A lock that knows its holder: `acquire` needs it free, `release` needs the process to hold it. When acquire answers a number it
- * is a fencing token and must be greater than every token before it.
+ * A lock that only its holder can release. If `acquire` returns a number, it is a fencing token and
+ * must exceed all earlier tokens.
  */
 export const lock: Model<LockState> = {
   name: 'lock',

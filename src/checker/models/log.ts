@@ -2,18 +2,21 @@ import { canonicalJson } from '../../history/canonical-json.ts';
 import type { Model } from './model.ts';
 import { tellingLogs } from './shown-log.ts';
 
-/** A log as its last entry and the log before it, so that appending costs the same however long it is. */
+/** A log as a persistent linked list, so that an append takes constant time. */
 export interface LogState {
   readonly before: LogState | undefined;
   readonly entry: unknown;
   readonly length: number;
-  /** Equal logs that grew from one start have equal numbers. */
+  /** A unique ID. Equal logs that grew from the same initial state share it. */
   readonly number: number;
   readonly longer: Map<string, LogState>;
   readonly numbers: { last: number };
 }
 
-/** An append-only log: `append` (may answer its offset, from 0), `read` of all entries, `read` of the entry at an offset. */
+/**
+ * An append-only log with `append` (may return its zero-based offset), `length`, and `read` of all
+ * entries or of one offset.
+ */
 export const log: Model<LogState> = {
   name: 'log',
   functions: ['append', 'read', 'get', 'length'],
@@ -63,7 +66,7 @@ export function listEntries(state: LogState): unknown[] {
   return entries.reverse();
 }
 
-/** Null beyond the end. */
+/** Returns the entry at an offset, or null if the offset is out of range. */
 function entryAt(state: LogState, offset: number): unknown {
   if (offset < 0 || offset >= state.length) return null;
   let at = state;

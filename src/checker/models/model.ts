@@ -1,70 +1,115 @@
+// Overview: The sequential specifications that histories are checked against. This file defines the
+// `Model` interface, which users also implement, and catalogue.ts lists the built-in data types.
+// specification.ts validates user-defined models as they run. shown-log.ts and shown-text.ts shrink
+// the search by merging states that no read can distinguish.
+
 import type { Dialect } from '../../history/history.ts';
 
-/** How an operation ended, as far as its effect on the object goes. */
+/** The outcome of an operation, as it affects the object. */
 type Outcome =
-  /** It took effect, and answered `output`. */
+  /** The operation took effect and returned `output`. */
   | 'ok'
-  /** It was carried out but declined, and tells something about the state (a compare-and-set that found another value). */
+  /**
+   * The operation ran but was rejected, which reveals something about the state, like a
+   * compare-and-set that found another value.
+   */
   | 'refused'
-  /** Nobody knows whether it took effect; `output` is undefined. */
+  /** The operation may or may not have taken effect, and `output` is undefined. */
   | 'unknown';
 
-/** One operation as a sequential specification sees it. Values are plain data; do not change them. */
+/**
+ * One operation as a sequential specification receives it. The values are plain data and must not
+ * be modified.
+ */
 export interface Call {
   readonly f: string;
   readonly process: number | string;
-  /** `undefined` when the operation has no key. */
+  /** Undefined if the operation has no key. */
   readonly key: unknown;
   readonly input: unknown;
-  /** `undefined` when the answer is not known: any answer will do. */
+  /** The result. If it is undefined, the result is unknown and the model must accept any. */
   readonly output: unknown;
   readonly outcome: Outcome;
 }
 
 /**
- * A sequential specification: how one object behaves when operations run one at a time. States are
- * immutable plain data. Write one to check a data type of your own.
+ * A sequential specification, which defines how one object behaves when operations run one at a
+ * time. States are immutable plain data. Implement it to check your own data type.
  */
 export interface Model<S = unknown> {
   readonly name: string;
-  /** The operations it knows; any other is reported, never passed over. */
+  /** The supported operation names. Any other operation in a history is an error. */
   readonly functions: readonly string[];
-  /** The state before the first operation, given the dialect's initial value. */
+  /**
+   * Returns the state before the first operation, given the `initial` option or the format's
+   * default.
+   */
   init(initial: unknown): S;
-  /** The state after the call, or `undefined` when the call cannot end like this in this state. Must be deterministic. */
+  /**
+   * Returns the state after the call, or undefined if the call cannot have its recorded result in
+   * this state. It must be deterministic.
+   */
   step(state: S, call: Call): S | undefined;
   /**
-   * The same object for these calls alone, with states merged that none of them can tell apart; `undefined`: as it is.
-   * Saves the searches states that nobody looks at.
+   * An optimization: returns a model specialized for these calls, which merges the states that none
+   * of them can distinguish. Return undefined to use this model.
    */
   telling?(calls: readonly Call[]): Model | undefined;
-  /** A text that is equal for equal states; default: canonical JSON. */
+  /** Returns a string that is equal for equal states. Defaults to canonical JSON. */
   identity?(state: S): string;
-  /** Whether the call never changes a state in which it is possible. Default: never. A wrong `true` makes wrong verdicts. */
+  /**
+   * Whether the call is read-only. Defaults to false. Wrongly returning true causes wrong verdicts.
+   */
   isPure?(call: Call): boolean;
-  /** Whether the call is possible in every state. Default: not known to be. A wrong `true` makes wrong verdicts. */
+  /**
+   * Whether the call is possible in every state. Defaults to false. Wrongly returning true causes
+   * wrong verdicts.
+   */
   isTotal?(call: Call): boolean;
-  /** Whether it is total and leaves the same state whatever was there before (an overwrite). Default: not known to. */
+  /**
+   * Whether the call is a blind write: always possible, with a resulting state that does not depend
+   * on the previous one. Defaults to false.
+   */
   isBlind?(call: Call): boolean;
   /**
-   * Whether the call is possible in every state and answers nothing, and all calls for which this is true leave the same state
-   * in whatever order they come (increments). Default: not known to. A wrong `true` makes wrong verdicts.
+   * Whether the call is always possible, returns nothing and commutes with all other such calls,
+   * like an increment. Defaults to false. Wrongly returning true causes wrong verdicts.
    */
   commutes?(call: Call): boolean;
-  /** Whether the call looks at the state. A history in which nobody does shows nothing. Default: it does. */
+  /**
+   * Whether the call's result depends on the state. A history without such a call is reported as
+   * not exercised. Defaults to true.
+   */
   observes?(call: Call): boolean;
-  /** Whether a failed operation was carried out and declined, instead of not having happened. Default: it did not happen. */
+  /**
+   * Whether a failed operation ran and was rejected, as opposed to never running. Defaults to
+   * false.
+   */
   refuses?(call: Call, error: string | null, dialect: Dialect): boolean;
-  /** Operations with different partitions are on independent objects. Default: by key. `null`: one object for all. */
+  /**
+   * Assigns each call to an independent object. Defaults to the call's key. Set it to `null` to use
+   * one object for all calls.
+   */
   readonly partition?: ((call: Call) => unknown) | null;
-  /** What is wrong with the call's values, for the error message; `undefined` when they are of the right shape. */
+  /**
+   * Validates the call's values. Returns the expected shape for the error message, or undefined if
+   * they are valid.
+   */
   complaint?(call: Call): string | undefined;
-  /** Whether `process` matters to `step` (a lock's owner). Default: no; equal operations of two processes are then interchangeable. */
+  /**
+   * Whether `step` depends on `process`, as for a lock's owner. Defaults to false, which makes
+   * equal calls from different processes interchangeable.
+   */
   readonly byProcess?: boolean;
-  /** Whether the initial value of a dialect applies (otherwise the object starts empty). Default: no. */
+  /**
+   * Whether the model uses the initial value. Defaults to false, for an object that starts empty.
+   */
   readonly usesInitial?: boolean;
-  /** What a client did and was told, as explanations say it after the client's name: `withdrew 50`. Default: as recorded. */
+  /**
+   * Describes a call and its result for explanations, as a phrase that follows the client's name:
+   * `withdrew 50`. Defaults to the recorded values.
+   */
   describeCall?(call: Call): string;
-  /** A state, as explanations say what an operation found: `a balance of 30`. Default: JSON. */
+  /** Describes a state for explanations: `a balance of 30`. Defaults to JSON. */
   describeState?(state: S): string;
 }

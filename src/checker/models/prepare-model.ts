@@ -14,13 +14,13 @@ export interface PreparedModel {
   readonly history: History;
   readonly model: Model;
   /**
-   * The model to search and explain with. The fast monitors and their explanations assume an empty collection and a counter of
-   * small integers, so any other case is treated like a custom model.
+   * The model to search and explain with. The fast monitors and their explanations assume an empty
+   * collection and a counter of small integers, so any other case is treated like a custom model.
    */
   readonly searched: Model;
 }
 
-/** The operation that puts an initial element into a collection. */
+/** The operation that adds an initial element to each kind of collection. */
 const INSERTS: Readonly<Record<string, string>> = {
   set: 'add',
   queue: 'enqueue',
@@ -28,7 +28,10 @@ const INSERTS: Readonly<Record<string, string>> = {
   log: 'append',
 };
 
-/** Picks the variant of a data type that fits the history, parses its numbers and applies its initial state. */
+/**
+ * Picks the variant of a data type that fits the history, parses its numbers and applies its
+ * initial state.
+ */
 export function prepareModel(recorded: History, asked: Model): PreparedModel {
   if (asked instanceof Specification) return { history: recorded, model: asked, searched: asked };
   const variant = variantFor(asked, recorded.columns.functions);
@@ -56,13 +59,13 @@ function preload(model: Model, elements: readonly unknown[]): Model {
   );
   const describeState = (state: unknown): string => {
     if (model === log) return canonicalJson(listEntries(state as LogState));
-    // A set keeps its elements as JSON.
+    // A set's state already holds its elements as JSON strings.
     return model.name === 'set' ? `[${(state as string[]).join()}]` : canonicalJson(state);
   };
   return { ...model, init: () => start, telling: () => undefined, describeState };
 }
 
-/** Whether no sum of the numbers in the history can be rounded. */
+/** Whether the numbers in the history are small enough that no sum of them is rounded. */
 function hasSmallIntegers({ columns, values, dialect, length }: History): boolean {
   const limit = Number.MAX_SAFE_INTEGER / (length + 1);
   const isSmall = (value: unknown): boolean =>
@@ -75,7 +78,10 @@ function hasSmallIntegers({ columns, values, dialect, length }: History): boolea
   );
 }
 
-/** Whether the keys of a store are counters: in a store, a key without an add would read as null. */
+/**
+ * Whether a key-value history can be checked as counters. A read of 0 rules that out without a
+ * numeric initial value, because an unwritten key reads as null.
+ */
 function onlyCounts({ columns, dialect, values }: History): boolean {
   const { functions, f, status, output } = columns;
   if (!functions.every((name) => counter.functions.includes(name))) return false;

@@ -1,7 +1,10 @@
 import { canonicalJson } from '../../history/canonical-json.ts';
 import type { Call, Model } from './model.ts';
 
-/** How some log that was read begins; or, without `next`, a log that no read shows. */
+/**
+ * A node in the trie of prefixes of the logs that were read. A node without `next` stands for logs
+ * that no read returned.
+ */
 interface Beginning {
   readonly length: number;
   readonly name: string;
@@ -9,9 +12,9 @@ interface Beginning {
 }
 
 /**
- * The same log for one object's calls, with all states merged that none of their answers can tell apart: one that is not how any
- * log read begins stays unseen, and only its length counts, if anybody asked for one. Undefined when single entries
- * were read: then every entry counts.
+ * Specializes the log model for one object's calls. All logs that are not a prefix of any read
+ * result are merged, keeping only their length if a call observes it. Returns undefined if a call
+ * reads a single offset, because then every entry matters.
  */
 export function tellingLogs(model: Model, calls: readonly Call[]): Model | undefined {
   const isRead = (call: Call): boolean => call.f === 'read' || call.f === 'get';
@@ -26,7 +29,7 @@ export function tellingLogs(model: Model, calls: readonly Call[]): Model | undef
     next: new Map(),
   });
   const empty = beginning(0);
-  /** Per list read: the state in which it can be read. */
+  /** Maps each read result to the state in which it can be read. */
   const shows = new Map<unknown, Beginning>();
   for (const call of calls) {
     if (!isRead(call) || !Array.isArray(call.output)) continue;

@@ -1,13 +1,16 @@
 import { canonicalJson } from '../../history/canonical-json.ts';
 import type { Call, Model } from './model.ts';
 
-/** A text that no answer shows the beginning of: whatever is appended to it, nobody can have seen it. */
+/**
+ * The state of a string that is not a prefix of any result. No read can match it, whatever is
+ * appended.
+ */
 const UNSEEN = { unseen: true };
 
 /**
- * The same appending store for one object's calls, with all states merged that none of their answers can tell apart: a text
- * that is not how any text seen begins stays unseen until it is overwritten. Exact, and far fewer states: ten
- * concurrent appends leave millions of texts, of which a read shows one.
+ * Specializes the append store for one object's calls. All strings that are not a prefix of an
+ * observed string are merged into one state until they are overwritten. This is exact and removes
+ * most states: ten concurrent appends can produce millions of strings, of which a read returns one.
  */
 export function tellingTexts(model: Model, calls: readonly Call[]): Model {
   const seen = new Set<string>();
@@ -16,7 +19,7 @@ export function tellingTexts(model: Model, calls: readonly Call[]): Model {
   };
   for (const call of calls) {
     note(call.output);
-    // What a compare-and-set looked for tells states apart, whether it found it or not.
+    // The expected value of a compare-and-set also distinguishes states, whether or not it matched.
     if (call.f === 'cas' && Array.isArray(call.input)) note(call.input[0]);
   }
   const texts = [...seen].sort((a, b) => (a < b ? -1 : 1));

@@ -1,14 +1,18 @@
 import { History, NO_KEY } from '../../history/history.ts';
 
-/** Micro-operations by the names under which histories carry them. */
+/** The accepted names of micro-operations. */
 const MICRO: readonly string[] = ['r', 'read', 'w', 'write', 'append'];
 
-/** How the operations of a history carry transactions: as their value, or as the second half of a `[key value]` pair. */
+/**
+ * Where operations carry their transactions: as the whole value, or as the second element of a
+ * `[key value]` pair.
+ */
 export type TransactionShape = 'plain' | 'keyed' | undefined;
 
 /**
- * Whether the operations are transactions. Their value says so, a list of `[function, key, value]`, and not their name:
- * Jepsen's workloads call single-key ones `read` and `write`. An empty list may be a transaction; a history of nothing else is none.
+ * Detects transactions by their value, a list of `[function, key, value]`. The name is not
+ * reliable, because Jepsen workloads call single-key transactions `read` and `write`. Empty lists
+ * alone are not evidence of transactions.
  */
 export function transactionShape(history: History): TransactionShape {
   const { columns, values } = history;
@@ -17,7 +21,8 @@ export function transactionShape(history: History): TransactionShape {
   for (let index = 0; index < history.length; index++) {
     const code = columns.input[index]!;
     const found = values.packedNumber(code) === undefined ? shapeOf(values.decode(code)) : 'plain';
-    // What is called a transaction and has another shape is refused where it is read, with its place.
+    // An operation named `txn` with another shape is rejected later by the parser, which knows its
+    // line.
     if (found === undefined || (shape !== undefined && found !== 'empty' && found !== shape))
       return named ? 'plain' : undefined;
     if (found !== 'empty') shape = found;
@@ -25,7 +30,10 @@ export function transactionShape(history: History): TransactionShape {
   return shape ?? (named ? 'plain' : undefined);
 }
 
-/** The same operations, all under the name `txn`; the key of an independent object becomes part of each micro-operation's key. */
+/**
+ * Renames all operations to `txn`. If objects are independent, the object's key becomes part of
+ * each micro-operation's key.
+ */
 export function namedTransactions(history: History, shape: 'plain' | 'keyed'): History {
   const { columns, dialect, values } = history;
   const keyed = shape === 'keyed' || columns.keys.length > 0;

@@ -11,7 +11,10 @@ interface NumberFields {
 const CHANGES: readonly string[] = ['add', 'increment', 'inc', 'decrement', 'dec'];
 const TOKENS: NumberFields = { inputs: [], outputs: ['acquire', 'lock'] };
 
-/** By data type, the operations whose argument or result is a number: an amount, a count, an offset or a fencing token. */
+/**
+ * By data type, the operations whose argument or result is a number: an amount, a count, an offset
+ * or a fencing token.
+ */
 const NUMBER_FIELDS: Readonly<Record<string, NumberFields>> = {
   counter: { inputs: CHANGES, outputs: [...CHANGES, 'read', 'get'] },
   kv: { inputs: ['add'], outputs: [] },

@@ -1,11 +1,13 @@
-/** A directed graph; edges are numbered in the order they were given. */
+/** A directed graph as two parallel arrays. Edge i goes from `from[i]` to `to[i]`. */
 export interface Digraph {
   readonly nodes: number;
   readonly from: Int32Array;
   readonly to: Int32Array;
 }
 
-/** Outgoing edges of every node: edge ids `edges[start[v]] .. edges[start[v + 1] - 1]`. */
+/**
+ * Compressed adjacency lists. Node v has the edges `edges[start[v]] .. edges[start[v + 1] - 1]`.
+ */
 export interface Adjacency {
   readonly start: Int32Array;
   readonly edges: Int32Array;
@@ -24,7 +26,9 @@ export function digraph(
   return { nodes, from, to };
 }
 
-/** Edges by the node they leave; with `ends` swapped, by the node they enter. */
+/**
+ * Groups edges by an endpoint. Pass `from` as `ends` for outgoing edges, or `to` for incoming ones.
+ */
 export function adjacency(nodes: number, ends: Int32Array): Adjacency {
   const start = new Int32Array(nodes + 1);
   for (let edge = 0; edge < ends.length; edge += 1) start[ends[edge]! + 1]! += 1;
@@ -36,8 +40,8 @@ export function adjacency(nodes: number, ends: Int32Array): Adjacency {
 }
 
 /**
- * The strongly connected component of every node (Tarjan 1972, without recursion), and whether any has more than one
- * node. Components are numbered against the direction of the edges.
+ * Finds the strongly connected components with an iterative version of Tarjan's algorithm (1972).
+ * They are numbered in reverse topological order. `cyclic` is true if any has more than one node.
  */
 export function components(graph: Digraph): { component: Int32Array; cyclic: boolean } {
   const { start, edges } = adjacency(graph.nodes, graph.from);

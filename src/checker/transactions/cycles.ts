@@ -4,7 +4,7 @@ import { NOTHING, type Dependency, type DependencyGraph } from './dependency.ts'
 import { eventsOf } from './event-graph.ts';
 import { endedBefore, orderEdges, type SessionOrder } from './session-order.ts';
 
-/** A cycle of dependencies and what it is called. */
+/** A dependency cycle and its anomaly names. */
 export interface Cycle {
   readonly name: AnomalyName;
   readonly aliases: readonly AnomalyAlias[];
@@ -12,20 +12,23 @@ export interface Cycle {
 }
 
 export type Shape = 'G0' | 'G1c' | 'G-single' | 'G-nonadjacent' | 'G2-item';
-/** Kinds of cycles, the plainest first. */
+/** The kinds of cycles, simplest first. */
 export const SHAPES: readonly Shape[] = ['G0', 'G1c', 'G-single', 'G-nonadjacent', 'G2-item'];
 
-/** Edge visits spent on every kind of cycle: to find one at all, and to make it short. Verdicts do not depend on it. */
+/**
+ * The maximum number of edge visits to find a short example of one kind of cycle. Verdicts do not
+ * depend on it.
+ */
 const SEARCH_WORK = 3_000_000;
 
 /**
- * For every kind of cycle that the dependencies have, a short example. Process and real-time order come in for two
- * transactions that contradict it, and for longer cycles only when there is no cycle without: nearly everything is on
- * some long way round through time.
+ * Finds a short example of each kind of cycle in the graph. Process and real-time edges are used
+ * for two-transaction cycles, and for longer ones only if no other cycle exists, because they put
+ * almost every transaction on some long cycle.
  */
 export function findCycles(graph: DependencyGraph): Cycle[] {
   const found = new Map<Shape, Cycle>();
-  // Whoever has no cycle with all edges has none with some.
+  // If the graph with all edges is acyclic, so is every subgraph.
   if (!components(eventsOf(graph, 'realtime', false).graph).cyclic) return [];
   const search = new CycleSearch(graph);
   for (const shape of SHAPES) {
@@ -49,7 +52,7 @@ export function findCycles(graph: DependencyGraph): Cycle[] {
   return [...found.values()];
 }
 
-/** A short cycle of the first of these shapes that there is. */
+/** Finds a short cycle of the first of `shapes` that occurs in the graph. */
 export function findCycle(graph: DependencyGraph, shapes: readonly Shape[]): Cycle | undefined {
   const search = new CycleSearch(graph);
   for (const shape of shapes) {
@@ -59,7 +62,10 @@ export function findCycle(graph: DependencyGraph, shapes: readonly Shape[]): Cyc
   return undefined;
 }
 
-/** Adds process order, or real-time order, which includes it. */
+/**
+ * Returns the graph with edges for process order, or for real-time order, which includes process
+ * order.
+ */
 export function withOrder(graph: DependencyGraph, order: SessionOrder): DependencyGraph {
   const { transactions, joints } = graph;
   const edges = [...graph.edges];
@@ -69,7 +75,10 @@ export function withOrder(graph: DependencyGraph, order: SessionOrder): Dependen
   return { transactions, joints: joints + more, edges };
 }
 
-/** Pairs of transactions of which the first depends on the second although it had ended before that one began. */
+/**
+ * Finds two-transaction cycles, in which a data dependency points against process or real-time
+ * order.
+ */
 function againstOrder({ transactions, edges }: DependencyGraph, type: SessionOrder): Cycle[] {
   const found = new Map<AnomalyName, Cycle>();
   for (const edge of edges) {
@@ -83,9 +92,9 @@ function againstOrder({ transactions, edges }: DependencyGraph, type: SessionOrd
   return [...found.values()];
 }
 
-/** The name of a cycle, by its types of edges. */
+/** Classifies a cycle by the types of its edges. */
 export function named(found: readonly Dependency[]): Cycle {
-  // Told from the transaction that was invoked first.
+  // Rotate the cycle to start at the transaction that was invoked first.
   const from = found.map((edge) => edge.from);
   const first = from.indexOf(Math.min(...from));
   const edges = [...found.slice(first), ...found.slice(0, first)];
@@ -126,11 +135,14 @@ function shapeOf(edges: readonly Dependency[]): Shape {
   return adjacent ? 'G2-item' : 'G-nonadjacent';
 }
 
-/** An edge that goes through a joint counts once, with its first half. */
+/**
+ * Whether the edge leaves an auxiliary node. An rw dependency through such a node is counted once,
+ * at its first half.
+ */
 const isSecondHalf = (edge: Dependency, transactions: number): boolean =>
   edge.from >= transactions && edge.type === 'rw';
 
-/** What a path may go over after its first edge. */
+/** Selects the edges that a cycle may use after its first edge. */
 type Allowed = (edge: Dependency) => boolean;
 
 class CycleSearch {
@@ -152,7 +164,10 @@ class CycleSearch {
     this.#out = adjacency(this.#size, this.#all.from);
   }
 
-  /** A short cycle of the shape, if there is one and the work allows to find it. */
+  /**
+   * Finds a short cycle of the given shape. Returns undefined if there is none or the search budget
+   * runs out.
+   */
   find(shape: Shape): Cycle | undefined {
     if (!this.#cyclic) return undefined;
     this.#work = 0;
@@ -169,7 +184,10 @@ class CycleSearch {
     }
   }
 
-  /** Tries edges of the type `needed`, with the way back over allowed ones: those first whose way back is short. */
+  /**
+   * Tries each edge of type `needed` as the start of a cycle that returns over `allowed` edges.
+   * Short return paths are tried first.
+   */
   #within(shape: Shape, needed: Dependency['type'], allowed: Allowed): Cycle | undefined {
     const { edges } = this.#graph;
     const component = this.#componentsOf(shape, allowed);
@@ -178,7 +196,8 @@ class CycleSearch {
     for (const [index, { from, to, type }] of edges.entries()) {
       if (type !== needed || from >= length) continue;
       if (this.#component[from] !== this.#component[to]) continue;
-      // Components are numbered against the edges: the way back must not go up.
+      // Components are numbered in reverse topological order, so a return path cannot lead to a
+      // higher number.
       if (component[to]! >= component[from]!) tried.push(index);
     }
     let best: Cycle | undefined;
@@ -189,7 +208,7 @@ class CycleSearch {
         const cycle = this.#through(edges[index]!, shape, allowed, component, most);
         if (cycle === undefined || shapeOf(cycle) !== shape) continue;
         best = named(cycle);
-        // Shorter ones were looked for before.
+        // Earlier rounds already looked for shorter cycles.
         if (best.edges.length <= Math.min(steps, 3) + 1) return best;
       }
     return best;
@@ -203,9 +222,10 @@ class CycleSearch {
   }
 
   /**
-   * From the end of the edge back to its start in at most so many steps from transaction to transaction, and the fewest. In the search for G-nonadjacent a node counts
-   * twice, by whether it was entered over an rw edge: two such edges never follow each other, the first and the last
-   * included. For G2-item the second edge is an rw edge, too.
+   * Finds a shortest path from the end of `first` back to its start, with at most `maxLength`
+   * dependencies. For G-nonadjacent, each node is split by whether an rw edge entered it, so that
+   * no two rw edges are adjacent, even around the end of the cycle. For G2-item, the second edge
+   * must also be rw.
    */
   #through(
     first: Dependency,
@@ -239,7 +259,7 @@ class CycleSearch {
           if (arrival.has(target)) continue;
           arrival.set(target, { previous: place, edge });
           if (edge.to === first.from) return this.#unwind(first, arrival, target, start);
-          // A joint is on the way to the next transaction.
+          // An auxiliary node adds no length, so it stays on the current level.
           (edge.to >= length ? level : next).push(target);
         }
       }
@@ -264,7 +284,10 @@ class CycleSearch {
   }
 }
 
-/** The same cycle with one edge for every way through joints. The first edge starts at a transaction. */
+/**
+ * Merges each path through auxiliary nodes into one edge. The first edge must start at a
+ * transaction.
+ */
 export function withoutJoints(edges: readonly Dependency[], transactions: number): Dependency[] {
   const whole: Dependency[] = [];
   let open: Dependency | undefined;

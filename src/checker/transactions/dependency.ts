@@ -2,61 +2,90 @@ import type { Anomaly } from './anomaly.ts';
 import type { Transaction } from './transaction.ts';
 
 /**
- * An edge between two transactions: `ww` the second installed a later version, `wr` it read the first's version, `rw` it
- * installed a version that the first missed; `process` and `realtime`: it began after the first had ended, in the same
- * session or anywhere.
+ * An edge of the dependency graph (Adya 1999).
+ *
+ * - `ww`: `to` installed a later version than `from`.
+ * - `wr`: `to` read the version that `from` wrote.
+ * - `rw` (anti-dependency): `to` installed a version later than the one that `from` read.
+ * - `process`, `realtime`: `to` started after `from` completed, in the same process or in any.
  */
 export interface Dependency {
   readonly from: number;
   readonly to: number;
   readonly type: DependencyType;
-  /** Codes of the key and of the two versions; NOTHING for process and realtime edges. */
+  /**
+   * The value code of the key. It is NOTHING for process and real-time edges, as are the two
+   * versions.
+   */
   readonly key: number;
-  /** The version that came first: what the first wrote (ww, wr) or read (rw; NOTHING for the initial version). */
+  /**
+   * The earlier version: the one that `from` wrote (ww, wr) or read (rw). NOTHING stands for the
+   * initial version.
+   */
   readonly earlier: number;
-  /** The version that came second, or again the first for wr. */
+  /** The later version. For a wr edge it equals `earlier`. */
   readonly later: number;
-  /** Why the versions have this order when neither the values nor a single read tell. */
+  /** The path that forces this version order, if no single read shows it. */
   readonly because?: readonly Dependency[];
-  /** Why they have it under atomic visibility: who saw the first transaction by another key, and read the later version. */
+  /**
+   * The read that forces this order under atomic visibility: `reader` saw `from` on another key,
+   * and read the later version of this one.
+   */
   readonly seen?: { readonly reader: number; readonly key: number; readonly value: number };
 }
 
 export type DependencyType = 'ww' | 'wr' | 'rw' | 'process' | 'realtime';
 
-/** No key, no value: value codes are never -1. */
+/** Marks a missing key or value. No value code is -1. */
 export const NOTHING = -1;
 
-/** Transactions, the joints after them, and the known dependencies. */
+/** A dependency graph. Its nodes are the transactions, followed by auxiliary nodes. */
 export interface DependencyGraph {
   readonly transactions: readonly Transaction[];
   readonly joints: number;
   readonly edges: readonly Dependency[];
 }
 
-/** What a history of transactions tells: which took part, and in which order versions were installed and read. */
+/**
+ * Everything inferred from a transactional history: the dependency graph, the unknown version
+ * orders and the direct anomalies.
+ */
 export interface Dependencies {
-  /** Committed transactions, and unknown ones of which something was read. Edges use indices into this list. */
+  /**
+   * The committed transactions, and those with an unknown outcome whose writes were read. Edges use
+   * indices into this list.
+   */
   readonly transactions: readonly Transaction[];
-  /** Nodes after the transactions: an edge into one of them and one out of it are an edge between two transactions. */
+  /**
+   * The number of auxiliary nodes, which are numbered after the transactions. A path through one
+   * stands for an edge between two transactions, and replaces a quadratic number of direct edges.
+   */
   readonly joints: number;
   readonly edges: readonly Dependency[];
-  /** Keys of which the history does not tell all of the order of versions. */
+  /** The keys whose version order is not fully known. */
   readonly open: readonly OpenVersions[];
-  /** Orders that atomic visibility (read atomic) forces on top of ww and wr. */
+  /**
+   * The version orders that atomic visibility (read atomic) forces, in addition to the ww and wr
+   * edges.
+   */
   readonly atomicEdges: readonly Dependency[];
-  /** Contradictions that are no cycles. */
+  /** The anomalies that are not cycles. */
   readonly anomalies: readonly Anomaly[];
 }
 
-/** Versions of one key, and who read them; those whose order is known are among the edges, too. */
+/**
+ * The versions of one key whose order is not fully known, and their readers. The known part of the
+ * order is also in the edges.
+ */
 export interface OpenVersions {
   readonly key: number;
-  /** One transaction per version. */
+  /** The transaction that wrote each version. */
   readonly writers: readonly number[];
-  /** What each left behind; for lists, the first of its appends that nobody read. */
+  /** The value of each version. For a list, it is the writer's first append that was never read. */
   readonly values: readonly number[];
-  /** Reads of these versions: the reader, and the place of the version it read. */
+  /**
+   * The reads of these versions: transaction `readers[i]` read the version with index `read[i]`.
+   */
   readonly readers: readonly number[];
   readonly read: readonly number[];
 }

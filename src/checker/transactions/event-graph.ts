@@ -2,17 +2,20 @@ import type { Digraph } from './components.ts';
 import type { DependencyGraph } from './dependency.ts';
 import { MOST_ORDER_EDGES, orderEdges, type SessionOrder } from './session-order.ts';
 
-/** The nodes of transaction `t`: serializable, one for both; under snapshot isolation, its start and its commit. */
+/**
+ * Maps transactions to graph nodes. Under snapshot isolation a transaction has a start node and a
+ * commit node, and under serializability one node for both.
+ */
 export interface TransactionNodes {
   readonly start: (transaction: number) => number;
   readonly commit: (transaction: number) => number;
-  /** The transaction of a node, or -1 for a joint. */
+  /** Returns the transaction of a node, or -1 for an auxiliary node. */
   readonly owner: (node: number) => number;
 }
 
 /**
- * The graph of events of a level, and which events belong to which transaction. Its first edges are the dependencies, in
- * their order; those of `order` follow, and never become objects.
+ * Builds the graph of start and commit events for an isolation level. Its first edges correspond to
+ * the dependencies by index. The edges for `order` follow, without allocating `Dependency` objects.
  */
 export function eventsOf(
   { transactions, joints, edges }: DependencyGraph,

@@ -5,13 +5,16 @@ import { forcedCycle } from './forced-order.ts';
 import { orderOf, rulesOut, type IsolationLevel } from './isolation.ts';
 import type { Analysed } from './transaction-core.ts';
 
-/** Levels that forbid only cycles of writes, and of reads of them from the second one on. */
+/**
+ * The weak levels. The first forbids only write cycles (G0), and the others also forbid cycles with
+ * reads (G1c).
+ */
 const WEAK: readonly IsolationLevel[] = ['read-uncommitted', 'read-committed', 'read-atomic'];
 
 /**
- * Says why a few transactions contradict a level, by the plainest thing that they show: an anomaly that needs no order, a
- * cycle of what the data tell, then one that needs process or real-time order, then orders that follow from others.
- * Undefined if only a distinction of cases shows it.
+ * Explains why a few transactions violate a level, using the simplest anomaly available. It tries a
+ * non-cycle anomaly, a cycle of data dependencies, a cycle with process or real-time order, and
+ * finally a cycle of forced version orders. Returns undefined if the proof needs case analysis.
  */
 export function explainCore(
   { kind, dependencies, words }: Analysed,

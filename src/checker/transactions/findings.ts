@@ -10,18 +10,26 @@ import { NOTHING, type Dependency, type DependencyType } from './dependency.ts';
 import type { Transaction } from './transaction.ts';
 import type { TransactionWords } from './transaction-words.ts';
 
-/** Of each kind, so many are put into words: a broken store shows the same thing everywhere. */
+/**
+ * The maximum number of anomalies of one kind that are described, because a faulty store repeats
+ * the same anomaly many times.
+ */
 const MOST_OF_A_KIND = 100;
 
-/** So many edges per transaction are drawn one by one; more go through a joint. */
+/**
+ * The maximum average number of direct rw edges per transaction for one version. Above it, they go
+ * through an auxiliary node.
+ */
 export const DIRECT_EDGES = 16;
 
-/** What an analysis of a history has found so far: dependencies between transactions, and anomalies that show without them. */
+/** Accumulates the dependency edges and the non-cycle anomalies while a history is analysed. */
 export class Findings {
   readonly edges: Dependency[] = [];
   readonly anomalies: Anomaly[] = [];
   joints = 0;
-  /** How many transactions take part; joints are numbered from here. */
+  /**
+   * The number of transactions in the graph, which is also the number of the first auxiliary node.
+   */
   takingPart = 0;
   readonly #all: readonly Transaction[];
   readonly #words: TransactionWords;
@@ -34,7 +42,10 @@ export class Findings {
     this.#directEdges = directEdges;
   }
 
-  /** `from` and `to`: indices among those who take part, or -1 for who does not; such an edge is none, nor is one to itself. */
+  /**
+   * Adds an edge. It ignores self-loops, and edges with an endpoint of -1, which marks a
+   * transaction outside the graph.
+   */
   edge(
     from: number,
     to: number,
@@ -48,8 +59,9 @@ export class Findings {
   }
 
   /**
-   * Every reader of a version missed what every one of the writers installed. Where that were too many edges, those who
-   * only read share a joint; of several who read and wrote, each pair of which is a lost update, the first stands for all.
+   * Adds rw edges from every reader of a version to every later writer. If that is too many edges,
+   * the pure readers share an auxiliary node. Readers that also wrote are pairwise lost updates, so
+   * the first one represents them all.
    */
   missed(
     readers: readonly number[],
@@ -75,7 +87,10 @@ export class Findings {
     }
   }
 
-  /** `indices`: the transactions of the whole history that `sentence` names, in its order; one may be there twice. */
+  /**
+   * Records an anomaly. `describe` receives the labels of the transactions at `indices`, which may
+   * contain duplicates.
+   */
   report(
     name: DirectAnomaly,
     indices: readonly number[],

@@ -1,8 +1,9 @@
 import { adjacency } from './components.ts';
 
 /**
- * For every transaction that read several keys, its first read of each by key. `reads` has those of one key together; keys
- * and transactions keep the order in which they first stand there. One map lives at a time.
+ * Yields each transaction that read several keys, with a map of its first read of each key. `reads`
+ * must be grouped by key, and its order is preserved. Only one map is alive at a time, to save
+ * memory.
  */
 export function* readsOfSeveralKeys<
   Read extends { readonly transaction: number; readonly key: number },

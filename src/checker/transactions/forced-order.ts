@@ -2,7 +2,9 @@ import { withOrder, withoutJoints } from './cycles.ts';
 import type { Dependencies, Dependency } from './dependency.ts';
 import { eventsOf } from './event-graph.ts';
 
-/** An edge between two events; events of one transaction are linked without a dependency. */
+/**
+ * An edge between two events. The edge from a transaction's start to its commit has no dependency.
+ */
 interface EventEdge {
   readonly from: number;
   readonly to: number;
@@ -10,9 +12,9 @@ interface EventEdge {
 }
 
 /**
- * For a few transactions without any order: makes every choice between two orders of versions of which one would close a
- * cycle, until another one does, too. The cycle tells with every forced edge why it is forced. Undefined where that takes
- * a distinction of cases.
+ * Finds a cycle by unit propagation over the unknown version orders of a few transactions. If one
+ * of two alternatives would close a cycle, the other is forced, until a forced edge closes one too.
+ * Each forced edge carries its justification. Returns undefined if the proof needs case analysis.
  */
 export function forcedCycle(
   dependencies: Dependencies,
@@ -51,7 +53,7 @@ export function forcedCycle(
   return undefined;
 }
 
-/** Pairs of orders of which one holds; see `VersionRules`. */
+/** Lists the pairs of alternative edges of which at least one must hold. See `VersionRules`. */
 function choicesOf(
   { open }: Dependencies,
   snapshots: boolean,
@@ -70,7 +72,7 @@ function choicesOf(
       const source = read[index]!;
       for (const [other, to] of writers.entries())
         if (other !== source && to !== from)
-          // The first is refuted first: what a read missed is plainer than which write came before.
+          // The ww alternative is refuted first, because a forced rw edge is easier to understand.
           choices.push([
             ww(other, source),
             { from, to, type: 'rw', key, earlier: values[source]!, later: values[other]! },
@@ -83,7 +85,7 @@ function choicesOf(
   return choices;
 }
 
-/** The dependencies of a shortest path. */
+/** Returns the dependencies along a shortest path, or undefined if there is no path. */
 function path(edges: readonly EventEdge[], from: number, to: number): Dependency[] | undefined {
   const arrival = new Map<number, EventEdge>();
   const queue = [from];

@@ -7,24 +7,30 @@ interface Element {
   readonly element: number;
 }
 
-/** A transaction of which one append was seen and another one missed. */
+/** A fractured read: one append of `writer` was seen and another was missed. */
 export interface Fracture {
   readonly writer: number;
   readonly seen: Element;
   readonly missed: Element;
 }
 
-/** A writer of two keys: who sees the one list from `from` on must see the other one longer than `until`. */
+/**
+ * A constraint from a transaction that appended to two lists. A read of the first list that
+ * includes index `from` requires a read of the second that includes index `until`.
+ */
 interface Demand {
   readonly from: number;
   writer: number;
-  /** Its elements in the one list and in the other one. */
+  /** The writer's element in the first list. `missed` is its element in the second. */
   seen: number;
   missed: number;
   until: number;
 }
 
-/** The first and the last place of a transaction's appends in one list, and the elements there. */
+/**
+ * The first and last index of a transaction's appends in one list, and the elements at those
+ * indices.
+ */
 interface Span {
   first: number;
   last: number;
@@ -32,13 +38,16 @@ interface Span {
   to: number;
 }
 
-/** The place of an element that nobody read: behind all others, and still a small integer. */
+/**
+ * The index of an element that was never read. It exceeds all real indices but is still a V8 small
+ * integer.
+ */
 const UNREAD = 0x3fffffff;
 
 /**
- * Finds reads of two lists that show only part of what some transaction appended to both. For every pair of keys with a
- * common writer the demands are kept in the order of the first list, each replaced by an earlier one that asks for more:
- * a read then looks up one demand per pair and not all the writers in its lists.
+ * Finds reads of two lists that include only some of one transaction's appends to them. For each
+ * pair of keys, the constraints are sorted by position in the first list, and each holds the
+ * running maximum. A read then needs one binary search per pair of keys.
  */
 export class FracturedLists {
   readonly #demands = new Map<number, Map<number, Demand[]>>();
@@ -88,7 +97,7 @@ export class FracturedLists {
     else demands.push(demand);
   }
 
-  /** `reads`: what one transaction read first of every key. */
+  /** Finds a fractured read in `reads`, which holds one transaction's first read of each key. */
   find(reads: ReadonlyMap<number, ListRead>): Fracture | undefined {
     for (const [x, { base }] of reads) {
       const pairs = this.#demands.get(x);
@@ -104,7 +113,7 @@ export class FracturedLists {
   }
 }
 
-/** The last demand that a list of this length meets. */
+/** Returns the last constraint that applies to a list of this length. */
 function lastBefore(demands: readonly Demand[], length: number): Demand | undefined {
   let [low, high] = [0, demands.length];
   while (low < high) {

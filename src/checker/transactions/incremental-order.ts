@@ -1,6 +1,9 @@
 import { adjacency, type Adjacency, type Digraph } from './components.ts';
 
-/** Nodes from the end of a refused edge back to its start, with the added edges among them. */
+/**
+ * The path that a rejected edge would close into a cycle: its nodes, and the dynamically added
+ * edges on it.
+ */
 export interface ClosingPath {
   readonly nodes: readonly number[];
   readonly added: readonly number[];
@@ -8,42 +11,50 @@ export interface ClosingPath {
 
 const FIXED = -1;
 const CLOSES = -1;
-/** Up to so many numbers are sorted by insertion: a call of the built-in sort takes longer. */
+/**
+ * The maximum length for insertion sort, which beats the overhead of the built-in sort on short
+ * arrays.
+ */
 const FEW = 24;
 
 /**
- * A graph without cycles whose topological order is kept up while edges come and go (Pearce and Kelly, JEA 2006): an edge
- * that agrees with the order costs nothing, another one costs what lies between its ends. Removing edges keeps the order.
+ * Maintains a topological order of a DAG while edges are added and removed (Pearce and Kelly, JEA
+ * 2006). An edge that agrees with the order takes constant time, and any other one visits only the
+ * nodes between its endpoints. Removing edges keeps the order valid.
  */
 export class IncrementalOrder {
-  /** The place of every node: edges go from lower to higher ones. */
+  /** The position of each node. Every edge goes from a lower to a higher rank. */
   readonly rank: Int32Array;
-  /** Edges looked at, the measure of work. */
+  /** The number of edges visited, which the budget limits. */
   work = 0;
-  /** Nodes that got another place; the owner of the order empties it. */
+  /** The nodes whose rank has changed. The caller clears this list. */
   readonly moved: number[] = [];
   readonly #graph: Digraph;
   readonly #out: Adjacency;
   readonly #in: Adjacency;
-  /** Added edges: ends, and linked lists by start and by end. */
+  /** The added edges: their endpoints, and linked lists by source and by target. */
   readonly #from: number[] = [];
   readonly #to: number[] = [];
   readonly #nextOut: number[] = [];
   readonly #nextIn: number[] = [];
   readonly #firstOut: Int32Array;
   readonly #firstIn: Int32Array;
-  /** Visits are told apart by number, so that nothing has to be cleared. */
+  /**
+   * The number of the last search that visited each node, so that the array never needs clearing.
+   */
   readonly #seen: Int32Array;
   #visit = 0;
   readonly #previous: Int32Array;
   readonly #over: Int32Array;
-  /** The node at every place. */
+  /** The node at each rank. */
   readonly #nodeAt: Int32Array;
-  /** The nodes that the last search forward found, and those of the last one backward. */
+  /**
+   * The nodes found by the last forward search. `#before` holds those of the last backward search.
+   */
   readonly #after: Int32Array;
   readonly #before: Int32Array;
 
-  /** `rank` has to be a topological order of the graph, with the places from 0 on. */
+  /** `rank` must be a topological order of the graph, numbered from 0. */
   constructor(graph: Digraph, rank: Int32Array) {
     this.rank = rank;
     this.#graph = graph;
@@ -60,12 +71,15 @@ export class IncrementalOrder {
     for (let node = 0; node < graph.nodes; node += 1) this.#nodeAt[rank[node]!] = node;
   }
 
-  /** How many edges were added; `removeTo` takes this number. */
+  /** The number of added edges. Pass it to `removeTo` later to restore this state. */
   get added(): number {
     return this.#from.length;
   }
 
-  /** Adds an edge; if it would close a cycle, does not, and returns the shortest path from `to` to `from`. */
+  /**
+   * Adds an edge. If it would close a cycle, it is not added and the shortest path from `to` to
+   * `from` is returned.
+   */
   add(from: number, to: number): ClosingPath | undefined {
     this.work += 1;
     if (from === to) return { nodes: [from], added: [] };
@@ -84,7 +98,7 @@ export class IncrementalOrder {
     return undefined;
   }
 
-  /** Removes the edges that were added last, down to so many. */
+  /** Removes the most recently added edges until `count` remain. */
   removeTo(count: number): void {
     while (this.#from.length > count) {
       this.#firstOut[this.#from.pop()!] = this.#nextOut.pop()!;
@@ -92,7 +106,10 @@ export class IncrementalOrder {
     }
   }
 
-  /** Finds the nodes that can be reached from `start` and lie before `end`, and counts them; CLOSES if `end` can be reached. */
+  /**
+   * Collects the nodes reachable from `start` that rank before `end`, and returns their number.
+   * Returns CLOSES if `end` is reachable.
+   */
   #forward(start: number, end: number): number {
     const limit = this.rank[end]!;
     const found = this.#after;
@@ -125,7 +142,7 @@ export class IncrementalOrder {
     return true;
   }
 
-  /** Finds the nodes that lead to `end` and lie after `start`, and counts them. */
+  /** Collects the nodes that reach `end` and rank after `start`, and returns their number. */
   #backward(end: number, start: number): number {
     const limit = this.rank[start]!;
     const found = this.#before;
@@ -155,7 +172,9 @@ export class IncrementalOrder {
     return true;
   }
 
-  /** Puts the nodes that were found backward before those that were found forward, in the places that both had. */
+  /**
+   * Reassigns the ranks of the collected nodes so that those from the backward search come first.
+   */
   #reorder(afterCount: number, beforeCount: number): void {
     const { moved } = this;
     const first = moved.length;
@@ -171,7 +190,7 @@ export class IncrementalOrder {
     }
   }
 
-  /** Replaces the first `count` nodes by their places, lowest first. */
+  /** Replaces the first `count` nodes with their ranks, in ascending order. */
   #toPlaces(nodes: Int32Array, count: number): Int32Array {
     for (let next = 0; next < count; next += 1) {
       const place = this.rank[nodes[next]!]!;

@@ -1,34 +1,39 @@
 import type { Transaction } from './transaction.ts';
 
-/** A read of a key: `list` as read; its first `base` elements are what the transaction found there, own appends follow. */
+/**
+ * One read of a list. The first `base` elements were written by other transactions, and the
+ * reader's own appends follow.
+ */
 export interface ListRead {
   readonly transaction: number;
   readonly key: number;
   readonly list: Int32Array;
   readonly base: number;
-  /** Agrees with what the transaction had read and appended before. */
+  /** Whether the read agrees with the transaction's earlier reads and appends. */
   readonly internal: boolean;
-  /** Whether the transaction appended to the key, before or after. */
+  /** Whether the transaction also appended to the key, before or after the read. */
   readonly updates: boolean;
-  /** An element that the transaction appended only after this read. */
+  /** An element of the list that the transaction appended only after this read. */
   readonly future: number | undefined;
 }
 
-/** Where an element came from. */
+/** The append that wrote an element. */
 interface Append {
   readonly transaction: number;
-  /** Whether it was the transaction's last append to the key. */
+  /** Whether this was the transaction's last append to the key. */
   last: boolean;
 }
 
-/** Everything appended to and read from one key; transactions by index into the whole list. */
+/**
+ * All appends to and reads of one key. Transactions are identified by their index in the full list.
+ */
 export interface ListKey {
   readonly key: number;
   readonly appends: Map<number, Append>;
   readonly reads: ListRead[];
 }
 
-/** An element appended to one key by two transactions that may both have committed. */
+/** An element that was appended twice to one key, by transactions that may both have committed. */
 export interface AppendedTwice {
   readonly key: number;
   readonly element: number;
@@ -44,7 +49,8 @@ export function collectLists(
     if (state === undefined) keys.set(key, (state = { key, appends: new Map(), reads: [] }));
     return state;
   };
-  // Aborted ones last: an aborted append that was retried under the same element counts as the retry.
+  // Process aborted transactions last, so that an element which was retried is attributed to the
+  // retry.
   for (const aborted of [false, true])
     for (const [transaction, { outcome, steps }] of all.entries()) {
       if ((outcome === 'aborted') !== aborted) continue;
@@ -85,7 +91,10 @@ function collectReads(
     if (own === undefined) appended.set(key, [value]);
     else own.push(value);
   }
-  /** How many of its appends the transaction has done, per key; what its first read found. */
+  /**
+   * The number of appends that the transaction has made to each key so far. `found` holds its first
+   * read of each key.
+   */
   const done = new Map<number, number>();
   const found = new Map<number, ListRead>();
   for (const { f, key, value } of steps) {
@@ -119,7 +128,7 @@ const sameStart = (before: ListRead, list: Int32Array, base: number): boolean =>
   return true;
 };
 
-/** Whether the list ends with the first `count` elements of `own`. */
+/** Whether the list ends with the first `count` elements of `appends`. */
 const endsWith = (list: Int32Array, own: readonly number[], count: number): boolean => {
   const start = list.length - count;
   if (start < 0) return false;

@@ -2,14 +2,17 @@ import { ConfigTable } from '../linearizability/search/config-table.ts';
 import type { Digraph } from './components.ts';
 import { IncrementalOrder, type ClosingPath } from './incremental-order.ts';
 
-/** Called with four nodes: in every order that is asked for, `a` comes before `b` or `c` before `d`. */
+/** Reports the constraint that node `a` precedes `b`, or `c` precedes `d`. */
 export type ReportRule = (a: number, b: number, c: number, d: number) => void;
 
-/** Rules of the form "one of two orders", too many to be written down: told only where an order breaks them. */
+/**
+ * A set of either-or ordering constraints that is too large to enumerate. They are generated lazily
+ * when an order violates them.
+ */
 export interface OrderRules {
   /**
-   * Reports a broken rule, if there are any that `moved` nodes take part in (all nodes when undefined). `rank` is the
-   * place of every node. Returns the work that it took.
+   * Reports violated constraints that involve the `moved` nodes, or any nodes if that is undefined.
+   * `rank` is the current order. Returns the amount of work done.
    */
   readonly broken: (
     rank: Int32Array,
@@ -20,14 +23,17 @@ export interface OrderRules {
 
 export type OrderResult =
   | { readonly kind: 'order'; readonly work: number; readonly decisions: number }
-  /** `nodes`: those that the proof is about. */
+  /** `nodes` are the nodes that the refutation involves. */
   | { readonly kind: 'contradiction'; readonly work: number; readonly nodes: readonly number[] }
   | { readonly kind: 'budget'; readonly work: number; readonly open: number };
 
-/** What is kept to the end weighs more than what is looked at: the budget is one of memory, too. */
+/** The work charged for each stored literal, so that the budget also bounds memory. */
 const STORED = 16;
 
-/** Literals of which one is true, the nodes that this is about, and what it was derived from. */
+/**
+ * A disjunction of literals, with the nodes that it involves and the clauses from which it was
+ * derived.
+ */
 interface Clause {
   readonly literals: number[];
   readonly nodes: readonly number[];
@@ -37,11 +43,12 @@ interface Clause {
 const NO_PARENTS: readonly Clause[] = [];
 
 /**
- * Looks for an order of the nodes that agrees with the graph and with all rules: conflict-driven clause learning
- * (Marques-Silva and Sakallah, 1996) over "which of two nodes comes first", with the graph as the theory. A variable only
- * exists once some rule was broken by the order at hand, so the search costs what the order has to be mended, not what
- * there is to choose. Exact within the budget, which counts edges and versions looked at.
- * @param rank a topological order of the graph: the first attempt
+ * Searches for a node order that satisfies the graph and all constraints. It uses conflict-driven
+ * clause learning (Marques-Silva and Sakallah 1996), with variables for the order of two nodes and
+ * acyclicity as the theory. A variable is created only when the current order violates a
+ * constraint, so the cost depends on how much repair the order needs. The result is exact within
+ * the budget, which counts visited edges and versions.
+ * @param rank A topological order of the graph, used as the first guess.
  */
 export function searchOrder(
   graph: Digraph,
@@ -57,26 +64,29 @@ class OrderSearch {
   readonly #rules: OrderRules;
   #work = 0;
   #decisions = 0;
-  /** Per variable, a pair of nodes: the literal 2v says that the first comes before the second, 2v + 1 the opposite. */
+  /**
+   * The pair of nodes of each variable v. Literal 2v means that the first node precedes the second,
+   * and 2v + 1 is its negation.
+   */
   readonly #variables = new ConfigTable(2);
-  /** What is looked up among `variables` or `known`. */
+  /** A scratch key for lookups in `#variables` and `#known`. */
   readonly #pair = new Int32Array(2);
-  /** 0 open, 1 true, -1 false. */
+  /** The assignment of each variable: 0 unassigned, 1 true, -1 false. */
   readonly #value: number[] = [];
   readonly #level: number[] = [];
   readonly #reason: (Clause | undefined)[] = [];
   readonly #marked: boolean[] = [];
-  /** Clauses by a literal that, when it becomes false, may leave them with one. */
+  /** For each literal, the clauses that watch it and may become unit when it turns false. */
   readonly #watches: (Clause[] | undefined)[] = [];
-  /** The two literals of every rule that is watched. */
+  /** The literal pairs of the constraints that are already watched. */
   readonly #known = new ConfigTable(2);
   readonly #trail: number[] = [];
   #propagated = 0;
-  /** Literals of the edges that were added to the order. */
+  /** The literal of each edge that was added to the order. */
   readonly #edgeLiterals: number[] = [];
-  /** Length of the trail and number of edges when each level began. */
+  /** The trail length and the edge count at the start of each decision level. */
   readonly #levels: { trail: number; edges: number }[] = [];
-  /** Broken rules still to be looked at, four nodes each. */
+  /** A stack of violated constraints to process, four nodes each. */
   readonly #pending: number[] = [];
 
   constructor(graph: Digraph, rank: Int32Array, rules: OrderRules) {
@@ -105,7 +115,8 @@ class OrderSearch {
       const b = pending.pop()!;
       const a = pending.pop()!;
       if (rank[a]! < rank[b]! || rank[c]! < rank[d]!) continue;
-      // It stays until the order keeps it: a conflict may take back what mends it now.
+      // Keep the constraint on the stack until the order satisfies it, because backtracking may
+      // undo the repair.
       pending.push(a, b, c, d);
       let conflict = this.#mend(a, b, c, d) ?? this.#propagate();
       while (conflict !== undefined) {
@@ -121,7 +132,10 @@ class OrderSearch {
     }
   }
 
-  /** Makes one of two orders true; the nearer one is tried first. */
+  /**
+   * Satisfies a violated constraint. It first tries the alternative whose nodes are closer in the
+   * current order.
+   */
   #mend(a: number, b: number, c: number, d: number): Clause | undefined {
     const one = this.#literal(a, b);
     const other = this.#literal(c, d);
@@ -169,14 +183,17 @@ class OrderSearch {
     this.#watchBy(clause.literals[1]!, clause);
   }
 
-  /** Most literals watch one clause or none, and an empty array that grows makes room for 17. */
+  /**
+   * Creates a one-element array on first use. Most literals have at most one clause, and V8
+   * reserves 17 slots when an empty array grows.
+   */
   #watchBy(literal: number, clause: Clause): void {
     const watching = this.#watches[literal];
     if (watching === undefined) this.#watches[literal] = [clause];
     else watching.push(clause);
   }
 
-  /** Makes a literal true and adds its edge; a cycle is a conflict. */
+  /** Assigns a literal and adds its edge. Returns a conflict clause if the edge closes a cycle. */
   #assign(literal: number, reason: Clause | undefined): Clause | undefined {
     const variable = literal >> 1;
     const swapped = (literal & 1) === 1;
@@ -193,13 +210,13 @@ class OrderSearch {
     return this.#cycle(literal, closing);
   }
 
-  /** Of the orders that close a cycle, at least one is false. */
+  /** Builds the conflict clause for a cycle: at least one of its edges must be reversed. */
   #cycle(literal: number, { nodes, added }: ClosingPath): Clause {
     const literals = [literal ^ 1, ...added.map((edge) => this.#edgeLiterals[edge]! ^ 1)];
     return { literals, nodes, parents: NO_PARENTS };
   }
 
-  /** Follows clauses of which one literal is left. */
+  /** Runs unit propagation. Returns a conflict clause, or undefined. */
   #propagate(): Clause | undefined {
     while (this.#propagated < this.#trail.length) {
       const wrong = this.#trail[this.#propagated]! ^ 1;
@@ -236,8 +253,9 @@ class OrderSearch {
   }
 
   /**
-   * The clause that would have prevented a conflict (first unique implication point), with the literal first that it now
-   * makes true; goes back to where that follows. Undefined if the conflict depends on no decision.
+   * Learns a clause from a conflict (first unique implication point) and backjumps. The asserting
+   * literal comes first. Returns undefined if the conflict depends on no decision, which means that
+   * no order exists.
    */
   #learn(conflict: Clause): Clause | undefined {
     const top = Math.max(...conflict.literals.map((literal) => this.#level[literal >> 1]!));
@@ -286,7 +304,7 @@ class OrderSearch {
     return learnt;
   }
 
-  /** Takes back everything above a level. */
+  /** Undoes all assignments above a decision level. */
   #backTo(level: number): void {
     const next = this.#levels[level];
     if (next === undefined) return;
@@ -297,7 +315,7 @@ class OrderSearch {
     this.#levels.length = level;
   }
 
-  /** All nodes that a conflict without decisions goes back to. */
+  /** Collects the nodes of all clauses from which a top-level conflict was derived. */
   #involved(conflict: Clause): number[] {
     const clauses = new Set([conflict]);
     const nodes = new Set<number>();

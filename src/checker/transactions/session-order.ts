@@ -1,20 +1,28 @@
 import { NEVER } from '../../history/history.ts';
 import type { Transaction } from './transaction.ts';
 
-/** What a level may ask of the order of transactions beyond reads and writes. */
+/** An order that an isolation level may require in addition to the data dependencies. */
 export type SessionOrder = 'process' | 'realtime';
 
-/** Hears of one edge of such an order. */
+/** Receives one edge of process or real-time order. */
 export type Follows = (from: number, to: number, type: SessionOrder) => void;
 
-/** At most so many edges does a transaction bring: one of its process, one at its beginning, two at its end. */
+/**
+ * The maximum number of order edges per transaction: one for its process, one at its start and two
+ * at its completion.
+ */
 export const MOST_ORDER_EDGES = 4;
 
-/** Whether `a` had ended before `b` began. What got no answer may still happen at any time. */
+/**
+ * Whether `a` completed before `b` started. A transaction with an unknown outcome never completes.
+ */
 export const endedBefore = (a: Transaction, b: Transaction): boolean =>
   a.complete !== NEVER && a.complete < b.invoke;
 
-/** Tells the edges of process order, or of real-time order, which includes it. Returns how many joints they need. */
+/**
+ * Emits the edges of process order, or of real-time order, which includes it. Returns the number of
+ * auxiliary nodes used.
+ */
 export function orderEdges(
   transactions: readonly Transaction[],
   order: SessionOrder,
@@ -25,7 +33,10 @@ export function orderEdges(
   return order === 'process' ? 0 : realtimeEdges(transactions, firstJoint, follows);
 }
 
-/** Successive transactions of one process. Nothing follows one of unknown outcome: it may take effect later. */
+/**
+ * Links consecutive transactions of each process. One with an unknown outcome has no successor,
+ * because it may take effect later.
+ */
 function processEdges(transactions: readonly Transaction[], follows: Follows): void {
   const last = new Map<number, number>();
   for (let to = 0; to < transactions.length; to += 1) {
@@ -37,8 +48,9 @@ function processEdges(transactions: readonly Transaction[], follows: Follows): v
 }
 
 /**
- * "Ended before the other began", with a chain of joints for the passing time: who ends leads to the present joint, from
- * which whoever begins later can be reached. Edges grow with the history, not with its pairs.
+ * Emits real-time order through a chain of auxiliary nodes that represent points in time. A
+ * completing transaction links to the current node, which links to those that start later. This
+ * needs a linear number of edges.
  */
 function realtimeEdges(
   transactions: readonly Transaction[],
@@ -55,7 +67,10 @@ function realtimeEdges(
   }
   events.subarray(0, count).sort((a, b) => a - b);
   let joints = 0;
-  /** Whether someone began after the present joint, so that who ends now needs another one. */
+  /**
+   * Whether a transaction has started since the current time node was created, so that the next
+   * completion needs a new node.
+   */
   let left = true;
   for (let at = 0; at < count; at += 1) {
     const place = events[at]! % places;

@@ -1,14 +1,14 @@
 import { adjacency, type Digraph } from './components.ts';
 
 /**
- * The place of every node in a topological order that takes, among the nodes that may come next, the one with the smallest
- * preference. Nodes on or behind a cycle get none (-1).
+ * Returns each node's rank in a topological order that always picks the available node with the
+ * lowest preference. Nodes on or after a cycle get -1.
  */
 export function topologicalOrder(graph: Digraph, preference: Float64Array): Int32Array {
   const out = adjacency(graph.nodes, graph.from);
   const indegree = new Int32Array(graph.nodes);
   for (const to of graph.to) indegree[to]! += 1;
-  // A plain array: its sort makes use of what is in order already, and most is.
+  // A plain array is used because its sort is adaptive, and the input is nearly sorted.
   const byPreference = Array.from({ length: graph.nodes }, (_, node) => node);
   byPreference.sort((a, b) => preference[a]! - preference[b]! || a - b);
   const place = new Int32Array(graph.nodes);

@@ -12,23 +12,23 @@ export interface TransactionCore {
   readonly minimal: boolean;
 }
 
-/** Steps spent on each attempt to make a core smaller. */
+/** The search budget for one shrinking trial, in steps. */
 const TRIAL_WORK = 2_000_000;
-/** Attempts per core. */
+/** The maximum number of shrinking trials per counterexample. */
 const MOST_TRIALS = 400;
-/** When the suspects alone contradict nothing, so many transactions are tried as a whole. */
+/** The largest set of transactions from which shrinking may start. */
 const MOST_TRANSACTIONS = 2_000;
 
 /**
- * Finds few transactions that contradict a level whatever the others did: what these read of the others was written by
- * someone at some time, and nothing else is known of them.
+ * Finds a small set of transactions that violates an isolation level whatever the others did. A
+ * value written outside the set is assumed only to have been written at some time.
  */
 export class TransactionCores {
   readonly #history: History;
   readonly #whole: Analysed;
-  /** Per key: who wrote each value. */
+  /** For each key, maps a value to the transaction that wrote it. */
   readonly #writers = new Map<number, Map<number, Transaction>>();
-  /** Per key of lists, the transaction that read the longest one: it knows the order of versions. */
+  /** For each list, the transaction with the longest read, which determines the version order. */
   readonly #longest = new Map<number, { transaction: Transaction; length: number }>();
 
   constructor(history: History, whole: Analysed) {
@@ -48,7 +48,7 @@ export class TransactionCores {
           this.#longest.set(key, { transaction, length: value.length });
   }
 
-  /** Whether a read of the history shows an element of a list. */
+  /** Whether any read in the history returned this list element. */
   isRead(key: number, element: number): boolean {
     const longest = this.#longest.get(key)?.transaction;
     return (
@@ -62,7 +62,10 @@ export class TransactionCores {
     );
   }
 
-  /** `suspects`: operations that take part in a contradiction. Undefined if it cannot be narrowed down to a few. */
+  /**
+   * Shrinks a counterexample, starting from the operations in `suspects`. Returns undefined if it
+   * cannot be reduced to a small set.
+   */
   find(level: IsolationLevel, suspects: readonly number[]): TransactionCore | undefined {
     const wanted = new Set(suspects);
     const { all } = this.#whole;
@@ -83,7 +86,10 @@ export class TransactionCores {
     return [...more].sort((a, b) => a.operation - b.operation);
   }
 
-  /** Leaves out half of the transactions, a quarter, ..., one, as long as the rest still contradicts the level. */
+  /**
+   * Removes chunks of half the transactions, then a quarter, down to one, while the rest still
+   * violates the level.
+   */
   #reduce(level: IsolationLevel, start: readonly Transaction[]): TransactionCore {
     let current = start;
     let trials = 0;
@@ -118,7 +124,10 @@ export class TransactionCores {
     });
   }
 
-  /** Values that others wrote, each by a transaction that did nothing else, at an unknown time. */
+  /**
+   * Adds a synthetic transaction for each value that was read but written outside the set. It has
+   * that single write and an unknown time.
+   */
   #withSources(some: readonly Transaction[]): Transaction[] {
     const present = new Set(some.map(({ operation }) => operation));
     const sources = new Map<string, Transaction>();

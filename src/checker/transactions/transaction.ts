@@ -28,7 +28,9 @@ export interface Transaction {
   readonly process: number;
   readonly outcome: Outcome;
   readonly steps: readonly MicroOperation[];
-  /** Positions in the history's total order of events; `complete` is NEVER for an unknown outcome. */
+  /**
+   * Positions in the history's total order of events; `complete` is NEVER for an unknown outcome.
+   */
   readonly invoke: number;
   readonly complete: number;
 }

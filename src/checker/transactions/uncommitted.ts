@@ -1,8 +1,8 @@
 import type { MicroOperation, Transaction } from './transaction.ts';
 
 /**
- * A history as read uncommitted looks at it. Reads may show what never committed, so that says nothing: only who committed takes
- * part, and of what these read only what somebody of them, or nobody at all, had written.
+ * Reduces a history to the part that read uncommitted constrains. Dirty reads are allowed at that
+ * level, so it drops the uncommitted transactions and all reads of their values.
  */
 export function committedAlone(all: readonly Transaction[]): readonly Transaction[] {
   const committed = all.filter(({ outcome }) => outcome === 'committed');
@@ -11,7 +11,7 @@ export function committedAlone(all: readonly Transaction[]): readonly Transactio
   for (const [key, values] of writtenBy(committed))
     for (const value of values) dirty.get(key)?.delete(value);
   if ([...dirty.values()].every(({ size }) => size === 0)) return committed;
-  // Few transactions read what is dirty: the others are not copied.
+  // Few transactions have dirty reads, so only those are copied.
   return committed.map((transaction) =>
     transaction.steps.some((step) => readsDirty(step, dirty))
       ? { ...transaction, steps: transaction.steps.flatMap((step) => withoutDirty(step, dirty)) }

@@ -4,18 +4,21 @@ import type { TransactionNodes } from './event-graph.ts';
 import type { OrderRules, ReportRule } from './order-search.ts';
 
 /**
- * What an order must do for keys whose order of versions is open. A read returns the last version before it: another
- * writer comes before the writer it read from, or after the reader. Under snapshot isolation also, of two writers of one
- * key one has committed before the other starts.
+ * The ordering constraints for keys whose version order is unknown. A read returns the latest
+ * version, so every other writer must precede the writer that was read or follow the reader. Under
+ * snapshot isolation, two writers of one key also must not overlap.
  */
 export class VersionRules implements OrderRules {
   readonly #keys: readonly KeyVersions[];
   readonly #nodes: TransactionNodes;
-  /** Keys and versions that a transaction writes or reads, by transaction. */
+  /** For each transaction, the entries of `#key` and `#version` that it writes or reads. */
   readonly #of: Adjacency;
   readonly #key: Int32Array;
   readonly #version: Int32Array;
-  /** Where each key's versions begin among those of all keys, and for each of these the last round that touched it. */
+  /**
+   * The offset of each key's versions in `#touchedIn`, which records the last round that touched
+   * each version.
+   */
   readonly #firstVersion: Int32Array;
   readonly #touchedIn: Int32Array;
   #round = 0;
@@ -84,15 +87,15 @@ export class VersionRules implements OrderRules {
   }
 }
 
-/** The versions of one key in the order in which their writers commit, kept up as the order changes. */
+/** Keeps the versions of one key sorted by commit order as the transaction order changes. */
 class KeyVersions {
   readonly #writers: readonly number[];
   readonly #readers: readonly number[];
-  /** Entries of `readers` by version. */
+  /** For each version, its indices in `#readers`. */
   readonly #reads: Adjacency;
   readonly #nodes: TransactionNodes;
   readonly #snapshots: boolean;
-  /** Versions by place, and places by version. */
+  /** The version at each position in commit order. `#position` is the inverse. */
   readonly #sorted: Int32Array;
   readonly #place: Int32Array;
 
@@ -121,7 +124,7 @@ class KeyVersions {
     return work;
   }
 
-  /** Looks at versions of which the writer or a reader moved, and at their neighbours. */
+  /** Checks the versions whose writer or reader moved, and their neighbours. */
   checkSome(rank: Int32Array, versions: readonly number[], report: ReportRule): number {
     let first = this.#sorted.length;
     let last = 0;
@@ -146,7 +149,10 @@ class KeyVersions {
     return rank[this.#nodes.commit(this.#writers[version]!)]!;
   }
 
-  /** Insertion sort of what lies between two places, and beyond as far as that moves; returns the first and last change. */
+  /**
+   * Insertion-sorts the positions from `first` to `last`, and continues while entries move. Returns
+   * the range that changed.
+   */
   #sort(rank: Int32Array, first: number, last: number): [number, number] {
     const sorted = this.#sorted;
     let from = sorted.length;
@@ -170,7 +176,10 @@ class KeyVersions {
     return [from, to];
   }
 
-  /** Whether the writer at a place, and the readers of its version, get along with the next writer. */
+  /**
+   * Checks the writer at one position, and the readers of its version, against the next writer.
+   * Returns the work done.
+   */
   #check(rank: Int32Array, place: number, report: ReportRule): number {
     const { start, commit } = this.#nodes;
     const version = this.#sorted[place]!;
@@ -179,7 +188,8 @@ class KeyVersions {
     const next = this.#writers[this.#sorted[place + 1]!]!;
     if (this.#snapshots && rank[start(next)]! < rank[commit(writer)]!)
       report(commit(writer), start(next), commit(next), start(writer));
-    // Of the readers that come too late only the last one is told: the others show when that is mended.
+    // Only the latest of the readers that come too late is reported. The others are found after
+    // that one is repaired.
     let late = -1;
     let other = -1;
     const from = this.#reads.start[version]!;

@@ -48,7 +48,9 @@ export function because(kind: string, told: Fact): Fact {
   return { ...told, kind };
 }
 
-/** Display titles for the kinds that do not read well as one. Kinds are stored and cannot change. */
+/**
+ * Display titles for the kinds that do not read well as one. Kinds are stored and cannot change.
+ */
 const TITLES: ReadonlyMap<string, string> = new Map([
   ['answer of the wrong shape', 'Malformed result'],
   ['cas from a value that was never there', 'Compare-and-set from a value that was never written'],

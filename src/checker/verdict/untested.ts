@@ -78,7 +78,9 @@ export function findUntested(history: History, model: Model | 'transactions'): U
   );
 }
 
-/** The result for a history in which none of the `attempted` writes is known to have taken effect. */
+/**
+ * The result for a history in which none of the `attempted` writes is known to have taken effect.
+ */
 export function noWriteSucceeded(attempted: number, noun = 'write'): Untested {
   return attempted === 0
     ? vacuous('nothing-to-compare', `the history contains no ${noun}`)
@@ -139,7 +141,9 @@ function fitsInitialState(call: Call, model: Model, { initial }: Dialect): boole
   return model.step(model.init(initial ?? null), call) !== undefined;
 }
 
-/** A custom model does not list its writes, so each successful call is tried on the initial state. */
+/**
+ * A custom model does not list its writes, so each successful call is tried on the initial state.
+ */
 function classifyCustomCall(
   { status }: Operation,
   call: Call,

@@ -139,7 +139,10 @@ function findUntested(
     : undefined;
 }
 
-/** Accepts a map, or a list of balances, of `[account, balance]` pairs or of rows. Returns undefined for any other shape. */
+/**
+ * Accepts a map, or a list of balances, of `[account, balance]` pairs or of rows. Returns undefined
+ * for any other shape.
+ */
 function parseBalances(value: unknown): Balance[] | undefined {
   if (typeof value !== 'object' || value === null) return undefined;
   const balances: Balance[] = [];

@@ -23,8 +23,9 @@ interface Sight {
 const valueOf = (op: Operation): unknown => (op.f === 'write' ? op.input : op.output);
 
 /**
- * Clients write distinct values to a register and read in between; `read-init` comes first. The writes must have one order that
- * respects real time, and a client that has written or read a value never reads an older one.
+ * Clients write distinct values to a register and read in between; `read-init` comes first. The
+ * writes must have one order that respects real time, and a client that has written or read a value
+ * never reads an older one.
  */
 export const causalRegister: Workload = {
   name: 'causal-register',

@@ -137,7 +137,9 @@ export const strongReads: Workload = {
   },
 };
 
-/** The values that a successful operation shows to be present. A read may also return true or false. */
+/**
+ * The values that a successful operation shows to be present. A read may also return true or false.
+ */
 function listConfirmed({ f, input, output }: Operation): readonly unknown[] {
   if (f === 'strong-read') return listOf(output);
   if (f === 'write' || output === true) return [input];

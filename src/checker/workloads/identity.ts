@@ -3,7 +3,10 @@ import { canonicalJson } from '../../history/canonical-json.ts';
 /** Only the usual spelling counts: "007" and "1e3" are names. */
 const PLAIN_NUMBER = /^-?(?:0|[1-9]\d*)(?:\.\d*[1-9])?$/;
 
-/** The key of a value in a Map or a Set. A number and its text, such as 7 and "7", have the same key. */
+/**
+ * The key of a value in a Map or a Set. A number and its text, such as 7 and "7", have the same
+ * key.
+ */
 export function identityOf(value: unknown): string | number {
   if (typeof value === 'number') return value;
   if (typeof value === 'bigint' || (typeof value === 'string' && PLAIN_NUMBER.test(value))) {

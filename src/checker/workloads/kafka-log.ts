@@ -59,7 +59,10 @@ export class KafkaLog {
     });
   }
 
-  /** A committed message that no consumer polled is lost if a later one was polled. Otherwise it may still be on its way. */
+  /**
+   * A committed message that no consumer polled is lost if a later one was polled. Otherwise it may
+   * still be on its way.
+   */
   findUnpolled(committed: ReadonlySet<Operation>): { lost: Finding[]; unseen: Message[] } {
     const top = this.#polled.reduce<Message | undefined>(
       (a, b) => (b.offset !== undefined && b.offset > (a?.offset ?? -Infinity) ? b : a),

@@ -69,7 +69,10 @@ export function parseTransaction(op: Operation): Transaction | string {
 const isPair = (value: unknown): value is readonly unknown[] =>
   Array.isArray(value) && value.length === 2;
 
-/** Returns undefined for an unknown offset, which Kafka reports as -1, and null for a value that is no offset. */
+/**
+ * Returns undefined for an unknown offset, which Kafka reports as -1, and null for a value that is
+ * no offset.
+ */
 function parseOffset(value: unknown): Offset | undefined | null {
   if (value === null || value === undefined) return undefined;
   const offset = toNumeric(value);

@@ -141,7 +141,10 @@ function checkStep(before: Message, next: Message, known: readonly Offset[]): Fi
   );
 }
 
-/** Equal offsets are left to the check for clashes: an idempotent producer gets the same offset for a retry. */
+/**
+ * Equal offsets are left to the check for clashes: an idempotent producer gets the same offset for
+ * a retry.
+ */
 function checkProducers(
   transactions: readonly Transaction[],
   logs: Logs,
@@ -166,7 +169,10 @@ function checkProducers(
   );
 }
 
-/** A message is visible only after its transaction commits, so each sender commits before the transactions that poll from it. */
+/**
+ * A message is visible only after its transaction commits, so each sender commits before the
+ * transactions that poll from it.
+ */
 function checkCommitOrder(
   sources: readonly (readonly [poll: Message, send: Message])[],
   committed: ReadonlySet<Operation>,

@@ -33,8 +33,9 @@ const accessesOf = (op: Operation, steps: readonly Micro[]): Access[] =>
   steps.map(([, key, value]) => ({ op, key, value: value ?? null }));
 
 /**
- * Each key is written once, and groups of keys are read together. The writes must have one order of which every read sees a
- * prefix: a read that sees x but not y, and one that sees y but not x, order the two writes differently.
+ * Each key is written once, and groups of keys are read together. The writes must have one order of
+ * which every read sees a prefix: a read that sees x but not y, and one that sees y but not x,
+ * order the two writes differently.
  */
 export const longFork: Workload = {
   name: 'long-fork',

@@ -88,7 +88,10 @@ function findUntested(attempts: readonly Operation[], rows: readonly Row[]): Unt
 const addedValueOf = ({ output }: Operation): Numeric | undefined =>
   toNumeric(isMap(output) ? output['val'] : output);
 
-/** Rows without timestamps are taken in the order of the list. Returns undefined if a row has another shape. */
+/**
+ * Rows without timestamps are taken in the order of the list. Returns undefined if a row has
+ * another shape.
+ */
 function parseRows(output: unknown): Row[] | undefined {
   const items: unknown = output === null ? [] : output;
   if (!Array.isArray(items) || !items.every(isMap)) return undefined;

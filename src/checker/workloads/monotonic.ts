@@ -18,8 +18,9 @@ const isCounts = (value: unknown): value is Readonly<Record<string, unknown>> =>
   isMap(value) && Object.values(value).every((count) => count === null || isNumeric(count));
 
 /**
- * Counts that only grow, read in groups (`{key count}`). The reads must have one order that respects real time and in which no
- * count decreases. An increment that returns its count is a read of that key.
+ * Counts that only grow, read in groups (`{key count}`). The reads must have one order that
+ * respects real time and in which no count decreases. An increment that returns its count is a read
+ * of that key.
  */
 export const monotonicKeys: Workload = {
   name: 'monotonic',

@@ -3,7 +3,9 @@ import { compareNumerics, type Numeric } from '../../history/numeric.ts';
 import { adjacency, components, type Adjacency } from '../transactions/components.ts';
 import { addToGroup } from './identity.ts';
 
-/** The reason of an edge between two operations of which the first ended before the second began. */
+/**
+ * The reason of an edge between two operations of which the first ended before the second began.
+ */
 export const REAL_TIME = Symbol('real time');
 
 /** One step of a cycle: `from` must come before `to`. */
@@ -14,8 +16,8 @@ export interface Step<Reason> {
 }
 
 /**
- * Constraints of the form "this operation comes before that one". An order that relates all pairs is stored as a chain of
- * helper nodes, so the graph stays linear in the size of the history.
+ * Constraints of the form "this operation comes before that one". An order that relates all pairs
+ * is stored as a chain of helper nodes, so the graph stays linear in the size of the history.
  */
 export class OrderGraph<Reason> {
   readonly #operations: readonly Operation[];
@@ -67,7 +69,10 @@ export class OrderGraph<Reason> {
     }
   }
 
-  /** Returns one short cycle from each strongly connected component. Empty if one order satisfies all constraints. */
+  /**
+   * Returns one short cycle from each strongly connected component. Empty if one order satisfies
+   * all constraints.
+   */
   findCycles(): Step<Reason>[][] {
     const [from, to] = [Int32Array.from(this.#from), Int32Array.from(this.#to)];
     const { component, cyclic } = components({ nodes: this.#size, from, to });

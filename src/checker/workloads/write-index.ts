@@ -2,7 +2,10 @@ import type { Operation } from '../../history/history.ts';
 import { groupByValue, identityOf } from './identity.ts';
 import { isFailed, precedes } from './workload.ts';
 
-/** Finds the write behind a value that a read returned, in constant time however often the value was written. */
+/**
+ * Finds the write behind a value that a read returned, in constant time however often the value was
+ * written.
+ */
 export class WriteIndex {
   readonly #all: ReadonlyMap<string | number, readonly Operation[]>;
   readonly #possible: ReadonlyMap<string | number, readonly Operation[]>;
@@ -16,7 +19,10 @@ export class WriteIndex {
     );
   }
 
-  /** The first write of `value` that began before `read` ended. It is a failed one only if all of those failed. */
+  /**
+   * The first write of `value` that began before `read` ended. It is a failed one only if all of
+   * those failed.
+   */
   find(value: unknown, read: Operation): Operation | undefined {
     const id = identityOf(value);
     return [this.#possible.get(id)?.[0], this.#all.get(id)?.[0]].find(

@@ -1,9 +1,12 @@
 const ZERO = 0x30;
 const NINE = 0x39;
-/** So many digits fit into a small integer, with which processors are faster. */
+/** The number of digits that always fit in a V8 small integer, for which arithmetic is faster. */
 const SMALL_DIGITS = 9;
 
-/** Behind the digits that begin at `start`, or behind as many of them as a small integer has. */
+/**
+ * Returns the offset after the digits that start at `start`, reading at most `SMALL_DIGITS` of
+ * them.
+ */
 export function digitsEnd(text: string, start: number): number {
   const limit = Math.min(text.length, start + SMALL_DIGITS);
   let end = start;
@@ -11,19 +14,19 @@ export function digitsEnd(text: string, start: number): number {
   return end;
 }
 
-/** The number that the digits in `text[start, end)` write. */
+/** Parses the decimal digits in `text[start, end)`. */
 export function integerOf(text: string, start: number, end: number): number {
   let integer = 0;
   for (let at = start; at < end; at++) integer = integer * 10 + text.charCodeAt(at) - ZERO;
   return integer;
 }
 
-/** Every decimal with so many digits survives as a double. */
+/** A double represents every decimal with at most this many digits without loss. */
 const DOUBLE_DIGITS = 15;
 
 /**
- * The number that `text` writes, such that different numbers stay different: a bigint where a double is no longer exact, and
- * the digits themselves where a fraction has more of them than a double.
+ * Parses a number without making different numbers equal. An integer that is too large for a double
+ * becomes a bigint, and a decimal with too many digits stays a string.
  */
 export function exactNumber(text: string): number | bigint | string {
   const value = Number(text);
@@ -33,6 +36,6 @@ export function exactNumber(text: string): number | bigint | string {
     .replace(/e.*$/i, '')
     .replace(/[^\d]/g, '')
     .replace(/^0+|0+$/g, '');
-  // Up to 17 digits is how programs print a double; what is longer is a decimal of its own.
+  // Programs print doubles with up to 17 digits, so only a longer decimal needs to stay a string.
   return digits.length <= DOUBLE_DIGITS + 2 || !Number.isFinite(value) ? value : text;
 }

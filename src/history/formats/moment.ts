@@ -1,6 +1,6 @@
 /**
- * A moment in microseconds, as a sum: nanoseconds since 1970 have 19 digits and a double holds 16. `us` is the double
- * nearest to it, `restUs` what that double leaves out.
+ * A time in microseconds, as the sum of two doubles, because epoch nanoseconds have 19 digits and a
+ * double holds 16. `us` is the nearest double and `restUs` is its rounding error.
  */
 export interface Moment {
   readonly us: number;
@@ -10,31 +10,35 @@ export interface Moment {
 const NS_PER_US = 1000n;
 const US_PER_SECOND = 1e6;
 const US_PER_MINUTE = 60 * US_PER_SECOND;
-/** As microseconds this would be the year 5138: whole numbers from here on count nanoseconds since 1970. */
+/**
+ * Integers from this value on are read as nanoseconds since 1970, because as microseconds they
+ * would be after the year 5138.
+ */
 const SMALLEST_NANOSECONDS = 100_000_000_000_000_000n;
-/** From 1 March of the year 0 on. */
+/** The number of days from 1 March of the year 0 to 1 January 1970. */
 const DAYS_BEFORE_1970 = 719_468;
-/** A fraction has more digits than clocks do; beyond these nothing is told apart. */
+/** The number of fractional digits that are parsed, which exceeds the precision of any clock. */
 const FRACTION_DIGITS = 15;
 
 const DATE =
   /^(\d{4})-(\d\d)-(\d\d)[T ](\d\d):(\d\d)(?::(\d\d)(?:[.,](\d+))?)? ?(Z|UTC|GMT|[+-]\d\d(?::?\d\d)?)?(?: [A-Z]{3,5})?(?: m=\S+)?$/i;
 const DECIMAL = /^([+-]?\d+)(?:\.(\d*))?$/;
 
-/** Of a whole number of nanoseconds. */
+/** Converts an integer number of nanoseconds to a timestamp. */
 export function momentOfNanoseconds(ns: bigint): Moment {
   return sum(Number(ns / NS_PER_US), Number(ns % NS_PER_US) / Number(NS_PER_US));
 }
 
-/** A moment as a whole number, to be compared with others. */
+/** Converts a timestamp to integer nanoseconds, for exact comparison. */
 export function nanosecondsOf({ us, restUs }: Moment): bigint {
   const whole = Math.floor(us);
   return BigInt(whole) * NS_PER_US + BigInt(Math.round((us - whole + restUs) * Number(NS_PER_US)));
 }
 
 /**
- * Of what a history has in a field for time: a number, the digits of one, or a date (ISO 8601; without a zone: UTC).
- * `text` is the number as written, when it has more digits than a double. Undefined when it is no time.
+ * Parses a time given as a number, a numeric string or an ISO 8601 date, which defaults to UTC.
+ * `text` is the source text of a number with more digits than a double holds. Returns undefined for
+ * anything else.
  */
 export function momentOf(value: unknown, text?: string): Moment | undefined {
   if (typeof value === 'number' && text === undefined)
@@ -72,7 +76,10 @@ function momentOfDate(text: string): Moment | undefined {
   );
 }
 
-/** Of the Gregorian calendar; a year begins in March here, so that leap days come last. */
+/**
+ * Converts a Gregorian date to days since 1970. The calculation starts each year in March, so that
+ * the leap day comes last.
+ */
 function daysSince1970(year: number, month: number, day: number): number {
   const y = month <= 2 ? year - 1 : year;
   const dayOfYear = Math.floor((153 * ((month + 9) % 12) + 2) / 5) + day - 1;
@@ -80,7 +87,7 @@ function daysSince1970(year: number, month: number, day: number): number {
   return 365 * y + leapDays + dayOfYear - DAYS_BEFORE_1970;
 }
 
-/** `whole` is an integer that a double holds; `part` is less than one. */
+/** Adds an integer and a fraction, and keeps the rounding error. */
 function sum(whole: number, part: number): Moment {
   const us = whole + part;
   return { us, restUs: whole - us + part };

@@ -1,6 +1,6 @@
 import type { Numeric } from '../numeric.ts';
 
-/** What one of Porcupine's `Operation`s asked, and what it was told. */
+/** The request and the response of a Porcupine `Operation`. */
 export interface PorcupineRequest {
   readonly f: unknown;
   readonly key: unknown;
@@ -10,13 +10,16 @@ export interface PorcupineRequest {
   readonly error: unknown;
 }
 
-/** An operation with its place. Moments are compared as they are written: int64, exact, in any one unit. */
+/**
+ * A Porcupine operation with its position in the file. Its times are compared exactly, in whatever
+ * unit the file uses.
+ */
 export interface PorcupineOperation extends PorcupineRequest {
   readonly client: unknown;
   readonly call: Numeric;
-  /** Infinity: nobody knows when, or whether, it happened. */
+  /** The return time, or Infinity if the operation never returned. */
   readonly return: Numeric;
-  /** Beginning and end as the file has them, for people. */
+  /** The start and end times as the file has them, for display. */
   readonly written: readonly [unknown, unknown];
   readonly callUs: number;
   readonly returnUs: number;

@@ -1,4 +1,7 @@
-/** Gives an object a field of its own, also under the one name that an assignment would take for something else. */
+/**
+ * Sets an own property, even one named `__proto__`, where plain assignment would change the
+ * prototype.
+ */
 export function setField(object: Record<string, unknown>, name: string, value: unknown): void {
   const everything = { enumerable: true, configurable: true, writable: true };
   if (name === '__proto__') Object.defineProperty(object, name, { value, ...everything });

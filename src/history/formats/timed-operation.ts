@@ -1,6 +1,6 @@
 export type Fields = Readonly<Record<string, unknown>>;
 
-/** What programs call the two moments of an operation that they write as one object; names without case and underscores. */
+/** The accepted names for an operation's start time, in lower case and without underscores. */
 const BEGINS: readonly string[] = [
   'start',
   'begin',
@@ -62,7 +62,10 @@ const CLIENTS: readonly string[] = [
 const NAMES: readonly string[] = ['f', 'op', 'operation', 'function', 'action', 'method', 'type'];
 export const EVENT_TYPE = /^:?(?:invoke|ok|fail|info)$/i;
 
-/** The names under which each part of an operation is read. Of several in one row, the first counts. */
+/**
+ * The accepted names for each field of an operation. If a row has several, the first one listed
+ * wins.
+ */
 export const COLUMNS = {
   begin: BEGINS,
   end: ENDS,
@@ -79,10 +82,13 @@ export const COLUMNS = {
 const firstOf = (fields: Fields, names: readonly string[]): string | undefined =>
   names.find((name) => name in fields);
 
-/** Whether an object is a whole operation with its beginning and its end, and no event. Names as `withLowerNames` gives them. */
+/**
+ * Whether an object is a whole operation with a start time, as opposed to a single event. Its keys
+ * must be normalized by `lowerCaseKeys`.
+ */
 export function isTimedOperation(fields: Fields): boolean {
   const { type, input } = fields;
-  // Porcupine's own struct has the name of the operation inside its input.
+  // Porcupine's struct has the operation name inside its input, and is handled separately.
   const isStruct = isObject(input) && typeof (fields['f'] ?? fields['op']) !== 'string';
   if (firstOf(fields, BEGINS) === undefined || isStruct) return false;
   const isEvent = typeof type === 'string' && EVENT_TYPE.test(type);
@@ -90,7 +96,10 @@ export function isTimedOperation(fields: Fields): boolean {
   return !/invoke/i.test(type) && firstOf(fields, ENDS) !== undefined;
 }
 
-/** The names under which an operation says when it began and ended; those of Porcupine's struct where it says neither. */
+/**
+ * Returns the names of an operation's start and end fields. Defaults to Porcupine's `call` and
+ * `return`.
+ */
 export function momentNames(fields: Fields): readonly [begin: string, end: string] {
   return [firstOf(fields, BEGINS) ?? 'call', firstOf(fields, ENDS) ?? 'return'];
 }

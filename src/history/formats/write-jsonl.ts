@@ -2,7 +2,10 @@ import { canonicalJson } from '../canonical-json.ts';
 import type { History, Operation } from '../history.ts';
 import { INFO } from '../history.ts';
 
-/** Of a microsecond: clocks tell no more. */
+/**
+ * The number of fractional digits of a microsecond to write, which exceeds the precision of any
+ * clock.
+ */
 const FRACTION_DIGITS = 6;
 
 /**
@@ -15,7 +18,10 @@ export function writeJsonl(history: History): string {
   return text;
 }
 
-/** The lines of {@link writeJsonl}, each with its newline: one at a time, so that a large history is never held twice. */
+/**
+ * Yields the lines of {@link writeJsonl} one at a time, so that a large history is never held in
+ * memory twice.
+ */
 export function* jsonlLines(history: History): Generator<string, void, undefined> {
   for (const event of eventsInOrder(history)) {
     const op = history.operation(event >> 1);
@@ -26,7 +32,9 @@ export function* jsonlLines(history: History): Generator<string, void, undefined
   }
 }
 
-/** Twice the operation's index, plus 1 for a completion. */
+/**
+ * Lists the events of a history in order, each encoded as `2 * operation`, plus 1 for a completion.
+ */
 export function eventsInOrder(history: History): Int32Array {
   const { status, invoke, complete, completeLine, completeTimeUs, error } = history.columns;
   const events = new Int32Array(2 * history.length);
@@ -36,7 +44,8 @@ export function eventsInOrder(history: History): Int32Array {
     const ended = completeLine[i]! > 0 || error[i] !== 0 || !Number.isNaN(completeTimeUs[i]!);
     if (status[i] !== INFO || ended) events[count++] = 2 * i + 1;
   }
-  // An info line binds nothing: it goes to the end, where it cannot be mistaken for the operation's last moment.
+  // An `info` event does not bound when the operation took effect, so it is written at the end of
+  // the file.
   const at = (event: number): number =>
     (event & 1) === 0 ? invoke[event >> 1]! : complete[event >> 1]!;
   return events.subarray(0, count).sort((a, b) => at(a) - at(b) || a - b);
@@ -60,7 +69,9 @@ function lineOf(
   );
 }
 
-/** A time with all its digits, also those that a double has no room for; '' when there is none. */
+/**
+ * Formats a time with full precision, including its rounding error. Returns '' if there is no time.
+ */
 function timeText(us: number, restUs: number): string {
   if (Number.isNaN(us)) return '';
   if (restUs === 0) return String(us);
@@ -69,7 +80,7 @@ function timeText(us: number, restUs: number): string {
   const part = us - below + restUs;
   const carried = Math.floor(part);
   const digits = (part - carried).toFixed(FRACTION_DIGITS);
-  // Rounded up to a whole one, the fraction begins with 1.
+  // If the fraction rounds up to 1, its first digit carries into the integer part.
   const whole = BigInt(below) + BigInt(carried) + BigInt(digits[0]!);
   return `${whole}.${digits.slice(2)}`.replace(/\.?0+$/, '');
 }

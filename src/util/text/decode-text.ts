@@ -5,8 +5,9 @@ import { gunzipSync } from 'node:zlib';
 import { NotText, TextStream } from './text-stream.ts';
 
 /**
- * The text of a whole file's bytes: UTF-8 or UTF-16, with or without byte-order mark, gzipped or not.
- * @throws TextError naming the line that is not text.
+ * Decodes the bytes of a whole file. It accepts UTF-8 and UTF-16, with or without a byte-order
+ * mark, and gzip.
+ * @throws TextError with the line that contains invalid bytes.
  */
 export function decodeText(bytes: Uint8Array): string {
   const raw = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
@@ -21,7 +22,10 @@ export function decodeText(bytes: Uint8Array): string {
   }
 }
 
-/** The text of a file. @throws TextError as {@link decodeText}, or an Error of node:fs. */
+/**
+ * Reads and decodes a text file.
+ * @throws TextError like {@link decodeText}, or an error from `node:fs`.
+ */
 export function readTextFile(path: string | URL): string {
   return decodeText(readFileSync(path));
 }
@@ -30,7 +34,7 @@ export function isGzip(bytes: Uint8Array): boolean {
   return bytes[0] === 0x1f && bytes[1] === 0x8b;
 }
 
-/** The line in which the text after `before` begins. */
+/** Returns the number of the line on which `before` ends. */
 function lineAfter(before: Buffer): number {
   let line = 1;
   for (let at = before.indexOf(0x0a); at >= 0; at = before.indexOf(0x0a, at + 1)) line++;

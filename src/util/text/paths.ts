@@ -1,4 +1,7 @@
-/** Loaded on demand: the report's page bundles callers of this file, and a browser has no paths. */
+/**
+ * Loads `node:path` on demand, because the HTML report bundles callers of this file and runs in a
+ * browser.
+ */
 export function nodePath(): typeof import('node:path') {
   return process.getBuiltinModule('node:path');
 }
@@ -10,7 +13,10 @@ export function isInside(directory: string, file: string): boolean {
   return path !== '' && path.split(paths.sep)[0] !== '..' && !paths.isAbsolute(path);
 }
 
-/** The absolute path with the symbolic links among its directories resolved, as in `process.cwd()`. The file need not exist. */
+/**
+ * The absolute path with the symbolic links among its directories resolved, as in `process.cwd()`.
+ * The file need not exist.
+ */
 export function realPath(file: string): string {
   const paths = nodePath();
   const absolute = paths.resolve(file);

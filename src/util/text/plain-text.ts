@@ -1,19 +1,25 @@
+// Overview: Text handling for input files and output. text-stream.ts decodes UTF-8 and UTF-16
+// strictly, and table.ts aligns columns by display width. This file escapes untrusted text for each
+// kind of output: a terminal or CI log, a GitHub workflow command, Markdown and a spreadsheet.
+// Callers build single lines with `visible()`, and apply these functions last.
+
 import { spelledOut, visible } from './visible.ts';
 
 /**
- * What users wrote, as text for whoever reads it. There is one function for each reader: a terminal or a CI log, a workflow
- * command, Markdown, a spreadsheet. Those who print compose their lines with {@link visible}; these have the last word.
+ * Control and bidirectional characters, except newline and tab. The second pattern also allows
+ * splitbrain's colour codes.
  */
-
-/** Not the end of a line, a tab, or (in the second group) a colour of our own. */
 const CONTROLS =
   /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]/g;
 const CONTROLS_BUT_COLORS =
   /(?!\u001b\[(?:0|1|2|31|32|33|36)m)[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]/g;
-/** `::error::` at the beginning of a line, and `##[error]`, `##vso[` anywhere, are commands to a CI runner. */
+/** CI runners execute `::error::` at the start of a line, and `##[error]` or `##vso[` anywhere. */
 const WORKFLOW_COMMAND = /^([^\S\n]*):(?=:[a-z])|#(?=#(?:\[|[a-z]+\[))/gim;
 
-/** Lines for a terminal or a log: they can neither steer the one nor command the other. JSON stays the same JSON. */
+/**
+ * Escapes terminal control sequences and CI commands. It uses JSON escapes, so valid JSON keeps its
+ * meaning.
+ */
 export function terminalText(text: string, colors: boolean): string {
   return text
     .replace(colors ? CONTROLS_BUT_COLORS : CONTROLS, spelledOut)
@@ -22,7 +28,7 @@ export function terminalText(text: string, colors: boolean): string {
     );
 }
 
-/** The message of a workflow command of GitHub: `::error::<message>`. */
+/** Escapes the message of a GitHub workflow command: `::error::<message>`. */
 export function workflowMessage(text: string): string {
   return text
     .replaceAll('%', '%25')
@@ -31,23 +37,26 @@ export function workflowMessage(text: string): string {
     .join('%0A');
 }
 
-/** A parameter of a workflow command: `file=<parameter>,title=...`. */
+/** Escapes a parameter of a GitHub workflow command: `file=<parameter>,title=...`. */
 export function workflowParameter(text: string): string {
   return workflowMessage(text).replaceAll(':', '%3A').replaceAll(',', '%2C');
 }
 
-/** Markdown that shows the text as it is, on one line; also in a table, where `|` would begin a cell. */
+/** Escapes text as one literal line of Markdown, which is also safe in a table cell. */
 export function markdownText(text: string): string {
   return (
     visible(text.replace(/\s+/g, ' '))
       .replace(/[\\`*_[\]<>#|~&$]/g, '\\$&')
-      // GitHub would tell the person of this name.
+      // A word joiner after the @ stops GitHub from notifying the user with this name.
       .replace(/(?<!\w)@(?=[a-z\d])/gi, '@\u2060')
       .replace(/^([+-]|\d+[.)])(?= )/, '\\$1')
   );
 }
 
-/** A piece of code in a line or a table's cell of Markdown: the fence is longer than any run of backticks in it. */
+/**
+ * Formats text as inline Markdown code that is safe in a table cell. The fence is longer than any
+ * run of backticks in the text.
+ */
 export function markdownCode(text: string): string {
   const line = visible(text.replace(/\s+/g, ' ')).replaceAll('|', '\\|');
   const longest = Math.max(0, ...[...line.matchAll(/`+/g)].map(([ticks]) => ticks.length));
@@ -56,14 +65,17 @@ export function markdownCode(text: string): string {
   return `${fence}${room}${line}${room}${fence}`;
 }
 
-/** Text that a spreadsheet would take for a formula begins with an apostrophe; numbers are no formulas. */
+/**
+ * Prefixes an apostrophe to text that a spreadsheet would evaluate as a formula. Numbers are left
+ * unchanged.
+ */
 export function spreadsheetText(text: string): string {
   return /^[=+\-@\t\r]/.test(text) && !/^[+-]?\d+(\.\d+)?(e[+-]?\d+)?$/i.test(text)
     ? `'${text}`
     : text;
 }
 
-/** Begins with a capital letter, unless one of `names` begins it: names are written as they are. */
+/** Capitalizes the first letter, unless the text starts with one of `names`. */
 export function asSentence(text: string, names: readonly string[]): string {
   const [first = ''] = /^\S+/.exec(text) ?? [];
   return names.includes(first.replace(/'s$/, ''))

@@ -33,7 +33,9 @@ export function alignLeft(text: string, width: number): string {
   return text + ' '.repeat(Math.max(0, width - measureWidth(text)));
 }
 
-/** Returns the longest start of `text` that fits in `width` columns. It never splits a character. */
+/**
+ * Returns the longest start of `text` that fits in `width` columns. It never splits a character.
+ */
 export function truncateToWidth(text: string, width: number): string {
   let used = 0;
   for (const { 0: character, index } of text.matchAll(CHARACTER)) {

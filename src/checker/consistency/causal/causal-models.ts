@@ -1,3 +1,9 @@
+// Overview: Checks causal consistency of register histories in polynomial time, by looking for the
+// bad patterns of Bouajjani et al. (POPL 2017). memory.ts stores a history as a shared memory with
+// one "step" per operation, and reads-from.ts matches each read with its write. happens-before.ts
+// represents the causal order with vector clocks, and path-finder.ts extracts the proof of a
+// violation.
+
 import { HappensBefore } from './happens-before.ts';
 import { KeyWriters } from './key-writers.ts';
 import { NO_VALUE } from './memory.ts';
@@ -6,22 +12,28 @@ import { INITIAL, THIN_AIR, type Execution } from './reads-from.ts';
 import type { Edge, Violation } from './violation.ts';
 
 /**
- * The causal models, after Bouajjani, Enea, Guerraoui, Hamza: "On verifying causal consistency", POPL 2017. The causal
- * order CO is the transitive closure of program order and reads-from. With every read's writer known:
+ * The causal order (CO) of an execution: the transitive closure of program order and reads-from.
+ * The models follow Bouajjani, Enea, Guerraoui and Hamza, "On verifying causal consistency" (POPL
+ * 2017):
  *
- * - CC (weak causal): CO has no cycle, no read is out of thin air, no read returns a write (or the initial value) that
- *   another write in its causal past had overwritten in CO.
- * - CCv (causal convergence): CC, and one order of all writes to a key explains every read: writes that a read had in
- *   its past come before the write it returned, and this together with CO has no cycle.
- * - CM (causal memory): CC, and for every process one order of what it saw explains all its reads together.
+ * - CC (weak causal consistency): CO is acyclic, no read is out of thin air, and no read returns a
+ *   value that another write in its causal past overwrote.
+ * - CCv (causal convergence): CC, and one order of the writes to each key explains all reads. Every
+ *   write in a read's causal past precedes the write that it returned, and these edges plus CO are
+ *   acyclic.
+ * - CM (causal memory): CC, and each process has one order of the writes it saw that explains all
+ *   its reads.
  *
- * A compare-and-set that succeeded counts as a read and a write in one step.
+ * A successful compare-and-set counts as a read and a write in one step.
  */
 export class CausalOrder {
   readonly execution: Execution;
   readonly relation: HappensBefore;
   readonly writers: KeyWriters;
-  /** Set when even the causal order itself is broken; then no model holds. */
+  /**
+   * Set if the causal order has a cycle or a read is out of thin air, which violates every causal
+   * model.
+   */
   readonly broken: Violation | undefined;
 
   constructor(execution: Execution) {
@@ -31,7 +43,7 @@ export class CausalOrder {
     this.broken = thinAir(execution) ?? (this.relation.settle() ? undefined : this.#cycle());
   }
 
-  /** The first contradiction to CC, or undefined. */
+  /** Returns the first violation of weak causal consistency (CC), or undefined. */
   weakCausal(): Violation | undefined {
     if (this.broken !== undefined) return this.broken;
     let found: Violation | undefined;
@@ -50,7 +62,10 @@ export class CausalOrder {
     return found;
   }
 
-  /** The first contradiction to CCv in an execution that is CC, or undefined. */
+  /**
+   * Returns the first violation of causal convergence (CCv), or undefined. The execution must
+   * satisfy CC.
+   */
   convergence(): Violation | undefined {
     const convergent = new HappensBefore(this.execution);
     this.forEachOverwrite((read, write, writer) => {
@@ -59,7 +74,8 @@ export class CausalOrder {
       return true;
     });
     if (convergent.derived.length === 0 || convergent.settle()) return undefined;
-    // What stands behind a derived edge is the causal order alone: CCv derives in one round.
+    // CCv derives all its edges in one round, so each is justified by a path in the causal order
+    // alone.
     const causal = new PathFinder(this.relation);
     const edges = new PathFinder(convergent).shortCycle(convergent.stepOnCycle(), (edge) =>
       causal.path(edge.from, edge.read)!,
@@ -68,8 +84,9 @@ export class CausalOrder {
   }
 
   /**
-   * Calls `visit(read, write, writer)` for every read and, per process, the last other write to its key in its causal
-   * past. Earlier writes of that process come before it. Stops when `visit` returns false.
+   * Calls `visit(read, write, writer)` for each read and, for each process, that process's last
+   * write to the key in the read's causal past, unless it is `writer`. Earlier writes follow by
+   * program order. Stops when `visit` returns false.
    */
   forEachOverwrite(visit: (read: number, write: number, writer: number) => boolean): void {
     const { memory, from } = this.execution;
@@ -83,7 +100,7 @@ export class CausalOrder {
       const end = this.writers.endRun(key);
       for (let run = this.writers.firstRun(key); run < end; run += 1) {
         const p = this.writers.processOf(run);
-        // A step that reads and writes does not have its own write in its past.
+        // A compare-and-set does not have its own write in its causal past.
         const count = clocks[step * processes + p]! - Number(p === own);
         if (count <= 0) continue;
         const write = this.writers.lastWithin(run, count);
@@ -107,7 +124,7 @@ export class CausalOrder {
   }
 }
 
-/** The first read of a value that nobody wrote. */
+/** Finds the first read of a value that was never written. */
 export function thinAir(execution: Execution): Violation | undefined {
   const read = execution.from.indexOf(THIN_AIR);
   return read < 0 ? undefined : { kind: 'thin-air', read };

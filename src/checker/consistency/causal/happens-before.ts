@@ -1,38 +1,46 @@
 import type { Execution } from './reads-from.ts';
 
-/** A derived order: `from` comes before `to` because `read` had `from` in its past and yet returned `to`'s write. */
+/**
+ * An ordering constraint inferred from a read: `from` must come before `to` because of the value
+ * that `read` returned.
+ */
 export interface DerivedEdge {
   readonly from: number;
   readonly to: number;
   readonly read: number;
-  /** Whether the read forces a write before the write it returned, or itself before a later write. */
+  /**
+   * The rule that applied: a write in the read's past precedes the write that it returned, or the
+   * read precedes a later overwrite.
+   */
   readonly rule: 'write-before-writer' | 'read-before-overwrite';
 }
 
-/** {@link HappensBefore} reader: every reads-from edge counts, or none does. */
+/** Values for the `reader` of a {@link HappensBefore}: include every reads-from edge, or none. */
 export const ALL_READERS = -1;
 export const NO_READER = -2;
-/** Clocks of a relation that is only asked whether it has a cycle. */
+/** An empty clock array, for a relation that is only tested for cycles. */
 export const WITHOUT_CLOCKS = (): Int32Array => new Int32Array(0);
 
 /**
- * A happens-before relation as one vector clock per step: `clocks[step * processes + p]` is how many steps of process p
- * come before the step or are it. The relation is the program order, the chosen reads-from edges and derived edges.
+ * A happens-before relation made of program order, selected reads-from edges and derived edges.
+ * Each step has a vector clock: `clocks[step * processes + p]` counts the steps of process p that
+ * precede or equal `step`.
  */
 export class HappensBefore {
   readonly execution: Execution;
   readonly clocks: Int32Array;
-  /** Derived edges so far, in the order they were found: each was derived from earlier ones only. */
+  /** The derived edges in order of discovery. Each depends only on earlier ones. */
   readonly derived: DerivedEdge[] = [];
   readonly #derivedInto: Int32Array;
   readonly #nextDerived: number[] = [];
-  /** The process whose reads count, or ALL_READERS, or NO_READER. */
+  /** The process whose reads-from edges are included, or ALL_READERS, or NO_READER. */
   readonly #reader: number;
   readonly #done: Uint8Array;
 
   /**
-   * `reader`: the process whose reads make edges, ALL_READERS (the causal order) or NO_READER.
-   * `clocks`: what is known so far, to start from; taken over.
+   * @param reader The process whose reads create edges, ALL_READERS (the causal order) or
+   * NO_READER.
+   * @param clocks The initial vector clocks. The array is modified in place.
    */
   constructor(execution: Execution, reader = ALL_READERS, clocks?: Int32Array) {
     const { steps, processes } = execution.memory;
@@ -43,14 +51,16 @@ export class HappensBefore {
     this.#reader = reader;
   }
 
-  /** True if `a` comes before `b` or is `b`, as far as the clocks know. */
+  /** Whether `a` precedes or equals `b` according to the current clocks. */
   reaches(a: number, b: number): boolean {
     const { processes, process, firstStep } = this.execution.memory;
     const p = process[a]!;
     return this.clocks[b * processes + p]! > a - firstStep[p]!;
   }
 
-  /** The writer whose edge into `step` counts in this relation, or -1. */
+  /**
+   * Returns the write that `step` read from if this relation includes that edge, and otherwise -1.
+   */
   writerOf(step: number): number {
     const reader = this.#reader;
     if (reader !== ALL_READERS && this.execution.memory.process[step] !== reader) return -1;
@@ -58,7 +68,10 @@ export class HappensBefore {
     return writer >= 0 ? writer : -1;
   }
 
-  /** Adds a derived edge and at once what it implies for its target; the rest follows with the next `settle`. */
+  /**
+   * Adds a derived edge and updates the clock of its target. The next `settle()` updates the other
+   * clocks.
+   */
   derive(edge: DerivedEdge): void {
     this.#nextDerived.push(this.#derivedInto[edge.to]!);
     this.#derivedInto[edge.to] = this.derived.length;
@@ -66,13 +79,13 @@ export class HappensBefore {
     this.#join(edge.to, edge.from);
   }
 
-  /** Brings all clocks up to date in one topological pass. Returns false when the relation has a cycle. */
+  /** Recomputes all clocks in one topological pass. Returns false if the relation has a cycle. */
   settle(): boolean {
     const { steps, processes, firstStep } = this.execution.memory;
     const { clocks } = this;
     const cursor = firstStep.slice(0, processes);
     const done = this.#done.fill(0);
-    /** Per step: the first process waiting for it; then chained by process. */
+    /** For each step, the first process that is blocked on it. `nextWaiter` links the others. */
     const waiters = new Int32Array(steps).fill(-1);
     const nextWaiter = new Int32Array(processes).fill(-1);
     const ready: number[] = Array.from({ length: processes }, (_, p) => p);
@@ -104,12 +117,12 @@ export class HappensBefore {
     return finished === steps;
   }
 
-  /** Whether all predecessors of `step` outside its own process are in the set `done`. */
+  /** Whether all predecessors of `step`, apart from its program-order one, are marked in `done`. */
   predecessorsIn(step: number, done: Uint8Array): boolean {
     return this.#blocker(step, done) < 0;
   }
 
-  /** After `settle` returned false: a step that comes before itself. */
+  /** Returns a step that lies on a cycle. Call it only after `settle()` returned false. */
   stepOnCycle(): number {
     const { firstStep, process } = this.execution.memory;
     const seen = new Set<number>();
@@ -123,7 +136,7 @@ export class HappensBefore {
     return step;
   }
 
-  /** Some predecessor of `step`, other than its program-order one, that is not done; -1 if there is none. */
+  /** Returns a predecessor of `step` that is not done, ignoring program order, or -1. */
   #blocker(step: number, done: Uint8Array): number {
     const writer = this.writerOf(step);
     if (writer >= 0 && done[writer] === 0) return writer;

@@ -1,13 +1,16 @@
 import { NO_VALUE, type Memory } from './memory.ts';
 
-/** For every key and process, the steps that write the key, in program order: finds "the last write before" fast. */
+/**
+ * An index of writes by key and process, for finding the latest earlier write by binary search. A
+ * "run" is the writes of one process to one key, in program order.
+ */
 export class KeyWriters {
-  /** Writing steps ordered by key, then process, then program order. */
+  /** The writes, sorted by key, then by process, then by program order. */
   readonly #steps: Int32Array;
-  /** Runs of one key and one process: `#steps[#runStart[i]] .. #steps[#runStart[i + 1] - 1]`. */
+  /** Run i occupies `#steps[#runStart[i]] .. #steps[#runStart[i + 1] - 1]`. */
   readonly #runStart: Int32Array;
   readonly #runProcess: Int32Array;
-  /** Runs of key k: `#keyRuns[k] .. #keyRuns[k + 1] - 1`. */
+  /** Key k has the runs `#keyRuns[k] .. #keyRuns[k + 1] - 1`. */
   readonly #keyRuns: Int32Array;
   readonly #memory: Memory;
   readonly #runOf: Int32Array;
@@ -54,12 +57,12 @@ export class KeyWriters {
         this.#runOf[this.#steps[at]!] = run;
   }
 
-  /** How many (key, process) pairs write. */
+  /** The number of (key, process) pairs that have a write. */
   get runs(): number {
     return this.#runProcess.length;
   }
 
-  /** The run of a writing step. */
+  /** Returns the run (the key and process) to which a write belongs. */
   runOf(write: number): number {
     return this.#runOf[write]!;
   }
@@ -68,7 +71,7 @@ export class KeyWriters {
     return this.#keyRuns[key]!;
   }
 
-  /** One past the last run of the key. */
+  /** Returns the exclusive end of the key's range of runs. */
   endRun(key: number): number {
     return this.#keyRuns[key + 1]!;
   }
@@ -77,7 +80,9 @@ export class KeyWriters {
     return this.#runProcess[run]!;
   }
 
-  /** The last step of the run among the first `count` steps of its process, or -1. */
+  /**
+   * Returns the last write of the run that is among the first `count` steps of its process, or -1.
+   */
   lastWithin(run: number, count: number): number {
     const bound = this.#memory.firstStep[this.#runProcess[run]!]! + count;
     let low = this.#runStart[run]!;
@@ -91,7 +96,10 @@ export class KeyWriters {
     return low === start ? -1 : this.#steps[low - 1]!;
   }
 
-  /** The first step of the run for which `holds` is true, or -1; `holds` must stay true once it is. */
+  /**
+   * Finds the first write of the run for which `holds` is true, or -1. The predicate must be
+   * monotonic.
+   */
   firstWhere(run: number, holds: (step: number) => boolean): number {
     let low = this.#runStart[run]!;
     const end = this.#runStart[run + 1]!;

@@ -1,30 +1,36 @@
-/** A step that reads or writes nothing has this in `read` or `write`. */
+/** The entry in `read` or `write` for a step that does not read or does not write. */
 export const NO_VALUE = -1;
 
 /**
- * A history of a shared memory, as columns: one step per operation, grouped by process and in program order inside
- * one. A step may read, write, or both (a compare-and-set that succeeded). Values and keys are small integers.
+ * A register history as a shared memory, in columns. Each operation is one step, and steps are
+ * grouped by process in program order. A step reads, writes, or does both (a successful
+ * compare-and-set). Keys and values are small integers.
  *
- * Only operations that may have taken effect are here: failed ones and reads of unknown outcome are left out by
- * `memoryOf`. An `optional` step is a write of unknown outcome; it is always the last of its process.
+ * `toMemory` omits failed operations and reads with an unknown outcome. A write with an unknown
+ * outcome is an `optional` step, and is always the last of its process.
  */
 export interface Memory {
   readonly steps: number;
   readonly processes: number;
   readonly keys: number;
-  /** First step of each process, and the number of steps at the end: `processes + 1` entries. */
+  /**
+   * The first step of each process, followed by the total number of steps: `processes + 1` entries.
+   */
   readonly firstStep: Int32Array;
   readonly process: Int32Array;
   readonly key: Int32Array;
-  /** Value read, or NO_VALUE. */
+  /** The value that each step read, or NO_VALUE. */
   readonly read: Int32Array;
-  /** Value written, or NO_VALUE. */
+  /** The value that each step wrote, or NO_VALUE. */
   readonly write: Int32Array;
-  /** 1 where nobody knows whether the step took effect. */
+  /** 1 for a step that may or may not have taken effect. */
   readonly optional: Uint8Array;
-  /** Index of the operation in the history. */
+  /** The index of each step's operation in the history. */
   readonly operation: Int32Array;
-  /** Positions in the history's order of events: searches follow them, no verdict depends on them. */
+  /**
+   * Event positions in the history. Searches use them as a heuristic, and no verdict depends on
+   * them.
+   */
   readonly invoke: Int32Array;
   readonly complete: Int32Array;
   /** The value every key holds before the first write. */
@@ -42,7 +48,10 @@ export interface MemoryColumns {
   readonly complete: Int32Array;
 }
 
-/** Sorts columns that keep each process's order into a memory: stable counting sort by process, dense ids. */
+/**
+ * Builds a `Memory` from columns with a stable counting sort by process. Processes and keys get
+ * dense IDs.
+ */
 export function groupByProcess(columns: MemoryColumns, initial: number): Memory {
   const steps = columns.process.length;
   const processIds = denseIds(columns.process);
@@ -82,7 +91,7 @@ export function groupByProcess(columns: MemoryColumns, initial: number): Memory 
   return memory;
 }
 
-/** The memory with only the steps for which `keep` is true; each keeps its operation index. */
+/** Returns a copy with only the steps for which `keep` is true. Operation indices are preserved. */
 export function restrict(memory: Memory, keep: (step: number) => boolean): Memory {
   const kept: number[] = [];
   for (let step = 0; step < memory.steps; step += 1) if (keep(step)) kept.push(step);

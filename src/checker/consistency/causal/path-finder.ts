@@ -11,14 +11,15 @@ interface Hop {
   /** PROGRAM, READS, or the index of a derived edge. */
   readonly edge: number;
 }
-/** The path behind a derived edge, where it is not simply the shortest one. */
+/** Supplies the path that justifies a derived edge, in place of the shortest path. */
 export type Premise = (edge: DerivedEdge) => readonly Edge[];
 const PROGRAM = -1;
 const READS = -2;
 
 /**
- * Finds shortest paths in a happens-before relation, a run of one process counting as one edge. Only the first
- * `derivedLimit` derived edges are used, so that what an edge was derived from never rests on the edge itself.
+ * Finds shortest paths in a happens-before relation. Any number of consecutive program-order steps
+ * count as one edge. Only the first `derivedLimit` derived edges are used, so that the proof of an
+ * edge never relies on that edge.
  */
 export class PathFinder {
   readonly #relation: HappensBefore;
@@ -44,12 +45,15 @@ export class PathFinder {
     });
   }
 
-  /** A shortest path from `from` to `to` of at least one edge, or undefined. */
+  /** Returns a shortest non-empty path from `from` to `to`, or undefined. */
   path(from: number, to: number, derivedLimit = Infinity): Edge[] | undefined {
     return this.#arrivals(from, to, derivedLimit)?.map((hop) => this.#edge(hop));
   }
 
-  /** A short cycle: the shortest through any step of the shortest cycle through `step`, which must be on one. */
+  /**
+   * Finds the shortest cycle through `step`, which must be on one, then tries its other steps for a
+   * shorter cycle.
+   */
   shortCycle(step: number, premise?: Premise): Edge[] {
     let best = this.#arrivals(step, step, Infinity)!;
     for (const { from } of [...best]) {
@@ -68,7 +72,7 @@ export class PathFinder {
       const path = premise?.(derived) ?? this.path(from, derived.read, edge)!;
       return { from, to, reason: { by: 'past', read: derived.read, path } };
     }
-    // Every write comes after the initial value: that needs no path.
+    // Every write follows the initial value, so that case needs no path.
     const source = sources[derived.read]!;
     const path = source < 0 ? [] : this.path(source, to, edge)!;
     return { from, to, reason: { by: 'overwrite', path } };
@@ -90,7 +94,10 @@ export class PathFinder {
   #search(from: number, to: number, limit: number): Map<number, Arrival> | undefined {
     const { process, firstStep } = this.#relation.execution.memory;
     const arrivals = new Map<number, Arrival>();
-    /** Per process: the first step reached along program order; everything after it is reached too. */
+    /**
+     * For each process, the earliest step reached by program order. All later steps have been
+     * reached too.
+     */
     const reachedFrom = new Map<number, number>();
     let level = [from];
     const arrive = (step: number, previous: number, edge: number, next: number[]): boolean => {

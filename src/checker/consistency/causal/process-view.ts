@@ -6,7 +6,10 @@ import { PathFinder } from './path-finder.ts';
 import { INITIAL, type Execution } from './reads-from.ts';
 import type { Violation } from './violation.ts';
 
-/** Causal memory (CM): one order for every process's view, on top of the causal order. Expects an execution that is CC. */
+/**
+ * Checks causal memory (CM): each process's view must have an order that extends the causal order.
+ * The execution must satisfy CC.
+ */
 export function causalMemory(causal: CausalOrder): Violation | undefined {
   const { execution, writers } = causal;
   const clocks = causal.relation.clocks.slice();
@@ -20,8 +23,8 @@ export function causalMemory(causal: CausalOrder): Violation | undefined {
 }
 
 /**
- * PRAM (pipelined memory, Lipton and Sandberg 1988): for every process there is an order of all writes and its own reads
- * that keeps program order and explains its reads.
+ * Checks PRAM (Lipton and Sandberg 1988). For each process, some order of all writes and its own
+ * reads must respect program order and explain those reads.
  */
 export function pipelinedMemory(execution: Execution): Violation | undefined {
   const nothing = thinAir(execution);
@@ -39,10 +42,11 @@ export function pipelinedMemory(execution: Execution): Violation | undefined {
 }
 
 /**
- * The least relation that contains the given one and in which every other write that a read of `process` has in its past
- * comes before the write it returned. The view of the process exists exactly if this relation has no cycle and no read of
- * the initial value has a write to its key in its past: its reads are totally ordered, so each can be placed as soon as
- * all that must come before it is placed.
+ * Extends the relation to a fixed point: every other write to the key in the past of a read of
+ * `process` precedes the write that the read returned. The process has a valid view if and only if
+ * the result is acyclic and no read of the initial value has a write to its key in its past. That
+ * suffices because the process's reads are totally ordered, so each can be placed as soon as its
+ * predecessors are.
  */
 function saturate(
   relation: HappensBefore,

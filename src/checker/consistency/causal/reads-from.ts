@@ -1,20 +1,23 @@
 import { NO_VALUE, restrict, type Memory } from './memory.ts';
 
-/** `from` of a step that reads nothing. */
+/** The `from` entry of a step that does not read. */
 const READS_NOTHING = -3;
-/** `from` of a read whose value nobody wrote and which is not the initial value. */
+/** The `from` entry of a read whose value was never written and is not the initial value. */
 export const THIN_AIR = -2;
-/** `from` of a read of the initial value. */
+/** The `from` entry of a read of the initial value. */
 export const INITIAL = -1;
 
-/** A memory together with, for every read, the step whose write it returned. Every step took effect. */
+/** A register history with its reads-from relation. Every step in it took effect. */
 export interface Execution {
   readonly memory: Memory;
-  /** Per step: the step read from, or INITIAL, THIN_AIR, READS_NOTHING. */
+  /** For each step, the write that it read from, or INITIAL, THIN_AIR or READS_NOTHING. */
   readonly from: Int32Array;
 }
 
-/** All candidate writers of (key, value), chained: the open-addressing table holds the first, `next` the others. */
+/**
+ * Maps (key, value) to its writes. An open-addressing table holds the first write, and `next` links
+ * the others.
+ */
 class WriterTable {
   readonly #slots: Int32Array;
   readonly #next: Int32Array;
@@ -54,18 +57,24 @@ class WriterTable {
   }
 }
 
-/** How the reads of a memory map to writes: one way, or many because a value was written twice. */
+/**
+ * The reads-from relation of a history. It is ambiguous if a read returned a value that was written
+ * more than once.
+ */
 export type Resolution =
   | { readonly kind: 'unique'; readonly execution: Execution }
   | {
       readonly kind: 'ambiguous';
-      /** One read with several possible writers, for the report. */
+      /** One read with several possible writers, to name in the report. */
       readonly step: number;
-      /** Every way, lazily; the caller stops when its budget is spent. */
+      /** Lazily enumerates all reads-from relations. The caller stops when its budget runs out. */
       readonly executions: Iterable<Execution>;
     };
 
-/** Finds the writer of every read. Writes of unknown outcome that nobody read are dropped: they need not have happened. */
+/**
+ * Matches each read with its write. A write with an unknown outcome is dropped if nothing read it,
+ * because it may never have happened.
+ */
 export function resolveReads(memory: Memory): Resolution {
   const table = new WriterTable(memory);
   const from = new Int32Array(memory.steps).fill(READS_NOTHING);
@@ -99,8 +108,8 @@ export function resolveReads(memory: Memory): Resolution {
 }
 
 /**
- * The memory without the reads whose writer is not certain. Whatever this contradicts, every way to pair reads with writes
- * contradicts, too.
+ * Removes the reads that have several possible writers. A violation in the result is a violation
+ * under every reads-from relation.
  */
 export function withCertainReads(memory: Memory): Memory {
   const table = new WriterTable(memory);
@@ -131,7 +140,8 @@ function dropDead(memory: Memory, from: Int32Array, live: Uint8Array): Execution
   for (let step = 0; step < memory.steps; step += 1)
     renumbered[step] = live[step] === 1 ? count++ : -1;
   const kept = restrict(memory, (step) => live[step] === 1);
-  // `restrict` keeps the order of processes by first appearance, which is the order they had.
+  // `restrict` preserves the order of the processes, so the steps that remain are renumbered
+  // consecutively.
   const keptFrom = new Int32Array(count);
   for (let step = 0; step < memory.steps; step += 1) {
     if (live[step] === 0) continue;
@@ -141,14 +151,20 @@ function dropDead(memory: Memory, from: Int32Array, live: Uint8Array): Execution
   return { memory: kept, from: keptFrom };
 }
 
-/** The likeliest first: the write that had begun last when the read ended. */
+/**
+ * Sorts a read's possible writers by likelihood: the last one invoked before the read completed
+ * comes first.
+ */
 function byLikelihood({ invoke, complete }: Memory, read: number, writers: number[]): number[] {
   const rank = (writer: number): number =>
     writer < 0 ? -1 : invoke[writer]! > complete[read]! ? -2 : invoke[writer]!;
   return writers.sort((a, b) => rank(b) - rank(a));
 }
 
-/** Depth-first over the choice of each read; an optional write is live from the moment a live read chose it. */
+/**
+ * Enumerates reads-from relations by backtracking over each read's writer. An optional write is
+ * included once an included read chooses it.
+ */
 function* allExecutions(memory: Memory, table: WriterTable): Iterable<Execution> {
   const from = new Int32Array(memory.steps).fill(READS_NOTHING);
   const live = new Uint8Array(memory.steps);
@@ -161,7 +177,7 @@ function* allExecutions(memory: Memory, table: WriterTable): Iterable<Execution>
   interface Choice {
     readonly options: readonly number[];
     taken: number;
-    /** The optional write this choice made live, or -1. */
+    /** The optional write that this choice included, or -1. */
     revived: number;
   }
   const stack: Choice[] = [];

@@ -1,12 +1,14 @@
-/** Why one step comes before another. */
+/** The reason why the step `from` of an edge precedes the step `to`. */
 type Reason =
-  /** Same process, earlier. */
+  /** Program order: the same process issued `from` earlier. */
   | { readonly by: 'program' }
-  /** The second read what the first wrote. */
+  /** Reads-from: `to` read the value that `from` wrote. */
   | { readonly by: 'reads' }
-  /** `read` returned the second's write although the first, to the same key, was in its past along `path`. */
+  /**
+   * `read` returned the write `to`, although the write `from` was in its causal past along `path`.
+   */
   | { readonly by: 'past'; readonly read: number; readonly path: readonly Edge[] }
-  /** The first read a write that the second overwrote: along `path` the second comes after that write. */
+  /** `from` read a value that `to` overwrote. `path` leads from that value's write to `to`. */
   | { readonly by: 'overwrite'; readonly path: readonly Edge[] };
 
 export interface Edge {
@@ -15,15 +17,17 @@ export interface Edge {
   readonly reason: Reason;
 }
 
-/** What contradicts a model, in terms of the steps of one execution. */
+/** The proof that an execution violates a model, in terms of its steps. */
 export type Violation =
   | { readonly kind: 'thin-air'; readonly read: number }
-  /** `read` returned the initial value although `write` was in its past. */
+  /**
+   * `read` returned the initial value, although `path` puts a write to that key in its causal past.
+   */
   | { readonly kind: 'lost-from-past'; readonly read: number; readonly path: readonly Edge[] }
-  /** The steps would have to come before themselves. */
+  /** The edges form a cycle, so no order satisfies them. */
   | { readonly kind: 'cycle'; readonly edges: readonly Edge[] };
 
-/** Every step that a violation speaks of, in ascending order. */
+/** Lists every step that a violation mentions, in ascending order. */
 export function stepsOf(violation: Violation): number[] {
   const found = new Set<number>();
   const visit = (edges: readonly Edge[]): void => {

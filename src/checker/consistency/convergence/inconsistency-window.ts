@@ -2,22 +2,27 @@ import type { History } from '../../../history/history.ts';
 import type { Memory } from '../causal/memory.ts';
 import { measuredReads, type StaleRead } from './stale-reads.ts';
 
-/** The inconsistency window that a history shows. */
+/** Statistics on how stale the reads of a history were. */
 export interface InconsistencyWindow {
-  /** Reads whose writer is known; only these are measured. */
+  /**
+   * The number of reads that were measured, which excludes reads of values that were never written.
+   */
   readonly reads: number;
   readonly staleReads: number;
-  /** 0 when no read was stale; NaN when stale reads have no times. */
+  /**
+   * The age of the stalest read in microseconds. It is 0 if no read was stale, and NaN if the
+   * history has no times.
+   */
   readonly longestUs: number;
   readonly longestEvents: number;
   readonly mostVersionsBehind: number;
-  /** The stalest reads, by age in events, at most ten. */
+  /** Up to ten of the stalest reads, ordered by their age in events. */
   readonly worst: readonly StaleRead[];
 }
 
 const WORST = 10;
 
-/** How old the values were that reads returned, at least. */
+/** Computes lower bounds on the staleness of the values that reads returned. */
 export function inconsistencyWindow(history: History, memory: Memory): InconsistencyWindow {
   let reads = 0;
   let staleReads = 0;

@@ -1,32 +1,39 @@
 import { NEVER, type History } from '../../../history/history.ts';
 import { NO_VALUE, type Memory } from '../causal/memory.ts';
 
-/** One read that returned a value which had certainly been replaced before the read began. */
+/** A read that returned a value which had definitely been overwritten before the read started. */
 export interface StaleRead {
-  /** Operation index of the read, of the write it returned (undefined: the initial value), and of the first newer write. */
+  /**
+   * The operation index of the read. `returned` is the write that it saw (undefined for the initial
+   * value), and `newer` is the first write that superseded it.
+   */
   readonly read: number;
   readonly returned: number | undefined;
   readonly newer: number;
-  /** From the acknowledgement of the first newer write to the invocation of the read; NaN without times. */
+  /**
+   * The time from the acknowledgement of `newer` to the invocation of the read. NaN if the history
+   * has no times.
+   */
   readonly ageUs: number;
-  /** The same in events (invocations and completions of anyone). */
+  /** The same age, as the number of invocations and completions in between. */
   readonly ageEvents: number;
-  /** How many newer writes had been acknowledged: k of k-staleness. */
+  /** The number of newer writes that had been acknowledged: the k of k-staleness. */
   readonly versionsBehind: number;
 }
 
-/** What one read shows: the write that it returned, and how stale that was. */
+/** The staleness of one read. */
 export interface MeasuredRead {
-  /** Operation index. */
+  /** The operation index of the read. */
   readonly read: number;
-  /** Null: it may have been current. */
+  /** Null if the value may have been current. */
   readonly stale: StaleRead | null;
 }
 
 /**
- * Measures every read of a memory. A write is newer than another only if it was invoked after the other had completed, and
- * of several writes of one value the read is taken to have returned the newest it can have seen: staleness is never
- * overestimated. Reads of a value that nobody wrote are left out.
+ * Measures the staleness of every read without overestimating it. A write counts as newer only if
+ * it was invoked after the other one completed. If a value was written several times, the read is
+ * attributed to the newest write that it could have seen. Reads of values that were never written
+ * are skipped.
  */
 export function* measuredReads(history: History, memory: Memory): Generator<MeasuredRead> {
   const { invoke, complete, invokeTimeUs, completeTimeUs } = history.columns;
@@ -66,13 +73,13 @@ export function* measuredReads(history: History, memory: Memory): Generator<Meas
 
 /** The writes of one value to one key. */
 interface SameWrites {
-  /** In order of invocation. */
+  /** Operation indices, in invocation order. */
   readonly operations: number[];
-  /** For every place, the write up to it that completed last. */
+  /** `latest[i]` is the write among `operations[0..i]` that completed last. */
   latest: Int32Array | null;
 }
 
-/** Who wrote which value to which key. */
+/** An index of writes by key and value. */
 class Writers {
   readonly #history: History;
   readonly #memory: Memory;
@@ -90,7 +97,10 @@ class Writers {
     }
   }
 
-  /** Of the writes that the read can have returned, the one that completed last; undefined: there is none. */
+  /**
+   * Returns the last-completing write that the read could have returned, or undefined if there is
+   * none.
+   */
   newestSeenBy(step: number): number | undefined {
     const { invoke, complete } = this.#history.columns;
     const { key, read, operation } = this.#memory;
@@ -101,7 +111,7 @@ class Writers {
     const begun = firstInvokedAfter(same.operations, invoke, complete[reader]!);
     const newest = same.latest[begun - 1];
     if (newest !== reader) return newest;
-    // A compare-and-set of a value with itself did not read what it wrote.
+    // A compare-and-set from a value to itself cannot have read its own write.
     const others = same.operations.slice(0, begun).filter((writer) => writer !== reader);
     return latestUpTo(others, complete).at(-1);
   }
@@ -123,9 +133,9 @@ function latestUpTo(operations: number[], complete: Int32Array): Int32Array {
 }
 
 interface KeyWrites {
-  /** Writes in order of invocation. */
+  /** The writes to the key, in invocation order. */
   readonly operations: readonly number[];
-  /** For every place, the write at it or after it that completed first. */
+  /** `earliest[i]` is the write among `operations[i..]` that completed first. */
   readonly earliest: Int32Array;
 }
 
@@ -147,7 +157,9 @@ function writesByKey(history: History, memory: Memory): KeyWrites[] {
   });
 }
 
-/** Place of the first write invoked after the position; none is when the position is NEVER. */
+/**
+ * Returns the index of the first write invoked after `position`, or the length if there is none.
+ */
 function firstInvokedAfter(
   operations: readonly number[],
   invoke: Int32Array,

@@ -9,35 +9,42 @@ export type SearchResult =
   | {
       readonly kind: 'budget';
       readonly states: number;
-      /** Most steps that any attempt could order. */
+      /** The largest number of steps that any attempt ordered. */
       readonly longest: number;
     };
 
 interface Frame {
-  /** Steps placed when the choice was made. */
+  /** The number of steps that were already ordered at this choice point. */
   readonly placed: number;
   readonly candidates: readonly number[];
   next: number;
 }
 
 /**
- * Looks for a sequential order of an execution: depth first over the writes that may come next, first settled first, so
- * that the first descent is the guess "as it happened" (the order of zones of a linearizable history). Reads are placed as soon as they can be, which never hurts. A write may
- * only replace a value that nobody still has to read. States that failed are remembered (exactly, not by hash alone).
+ * Searches depth-first for a sequential order of an execution by choosing the next write. Writes
+ * are tried in the order in which they were first known to be complete, so the first attempt
+ * follows the recorded order. Reads are placed as soon as they are enabled, which is always safe. A
+ * write may overwrite a value only after all its reads are placed. Dead-end states are cached in
+ * full, so hash collisions cannot cause errors.
  */
 export class FrontierSearch {
   readonly #relation: HappensBefore;
   readonly #cursor: Int32Array;
-  /** Per key: the step whose value it holds, or INITIAL. */
+  /** For each key, the write whose value it currently holds, or INITIAL. */
   readonly #current: Int32Array;
-  /** Per writing step: reads of it not yet placed; per key for the initial value. */
+  /**
+   * For each write, the number of its reads that are not yet placed. `#unreadInitial` counts reads
+   * of each key's initial value.
+   */
   readonly #unread: Int32Array;
   readonly #unreadInitial: Int32Array;
-  /** Per writing step: when the first of it and its reads had completed. Writes are tried in this order. */
+  /**
+   * For each write, the earliest completion among it and its reads. Writes are tried in this order.
+   */
   readonly #settled: Int32Array;
   readonly #placed: Uint8Array;
   readonly #trail: Int32Array;
-  /** Per trail entry: what the key held before. */
+  /** For each trail entry, the previous value of `#current` for its key, to undo the step. */
   readonly #held: Int32Array;
   #depth = 0;
 
@@ -63,7 +70,10 @@ export class FrontierSearch {
     }
   }
 
-  /** Searches until an order is found, none is left, or `stateLimit` states have been left behind as failed. */
+  /**
+   * Searches until it finds an order, exhausts all choices, or has cached `stateLimit` dead-end
+   * states.
+   */
   search(stateLimit: number): SearchResult {
     const { steps, processes, keys } = this.#relation.execution.memory;
     const failed = new StateSet(processes + keys);
@@ -83,7 +93,7 @@ export class FrontierSearch {
       if (frame === undefined) return { kind: 'refuted', states: failed.size };
       this.#undoTo(frame.placed);
       const step = frame.candidates[frame.next];
-      // A frame without candidates left is a failed state; its predecessor goes on.
+      // A frame with no candidates left is a dead end, so the search backtracks to its parent.
       known = step === undefined;
       if (step !== undefined) {
         frame.next += 1;

@@ -7,18 +7,18 @@ import { INITIAL, type Execution } from '../causal/reads-from.ts';
 import type { Violation } from '../causal/violation.ts';
 
 export interface Saturated {
-  /** What every sequential order of the execution must respect. */
+  /** The constraints that every sequential order of the execution must respect. */
   readonly relation: HappensBefore;
   readonly violation: Violation | undefined;
-  /** Steps visited; a round visits each once. */
+  /** The number of steps visited. Each round visits every step once. */
   readonly work: number;
 }
 
 /**
- * Everything about the order of steps that follows from two rules (Zennou, Bouajjani, Enea, Erradi: "Gradual consistency
- * checking", CAV 2019), repeated until nothing new follows or `workLimit` is spent. With r reading from w1 and w2 another
- * write to the same key: if w2 comes before r then before w1; if w2 comes after w1 then after r. A cycle proves that the
- * execution is not sequentially consistent; no cycle proves nothing.
+ * Derives ordering constraints until a fixed point or `workLimit` is reached (Zennou, Bouajjani,
+ * Enea and Erradi, "Gradual consistency checking", CAV 2019). If r reads from w1 and w2 is another
+ * write to the key, then w2 < r implies w2 < w1, and w1 < w2 implies r < w2. A cycle refutes
+ * sequential consistency, but the absence of one does not prove it.
  */
 export function saturate(execution: Execution, workLimit: number): Saturated {
   const relation = new HappensBefore(execution);
@@ -46,7 +46,10 @@ export function saturate(execution: Execution, workLimit: number): Saturated {
   return found(undefined, work);
 }
 
-/** Both rules for one read. A read of the initial value comes before every write: the second rule is enough for it. */
+/**
+ * Applies both saturation rules to one read. A read of the initial value needs only the second: it
+ * precedes every write.
+ */
 function apply(relation: HappensBefore, writers: KeyWriters, read: number): void {
   const { memory, from } = relation.execution;
   const { processes, process } = memory;
@@ -60,7 +63,8 @@ function apply(relation: HappensBefore, writers: KeyWriters, read: number): void
     const write = count > 0 ? writers.lastWithin(run, count) : -1;
     if (write >= 0 && writer !== INITIAL && write !== writer && !relation.reaches(write, writer))
       relation.derive({ from: write, to: writer, read, rule: 'write-before-writer' });
-    // Clocks grow along a process, so "after the writer" holds from some write of the run on.
+    // Vector clocks only grow along a process, so the writes that follow `writer` form a suffix of
+    // the run.
     const overwrite = writers.firstWhere(
       run,
       (candidate) =>

@@ -10,15 +10,20 @@ export interface SequentialCore {
   readonly minimal: boolean;
 }
 
-/** States that one trial, and all of them together, may visit. */
+/**
+ * The maximum number of states that one trial may visit. `ALL_STATES` limits all trials together.
+ */
 const TRIAL_STATES = 20_000;
 const ALL_STATES = 300_000;
-/** Of these an element that no operation of the core speaks of can be taken out, and every order stays one. */
+/**
+ * Data types whose elements are independent: removing all operations on one element keeps a valid
+ * order valid.
+ */
 const BY_ELEMENT: readonly string[] = ['queue', 'stack', 'set'];
 
 /**
- * Few operations that no order of the clients' own orders explains, whatever became of the others: each of those may have
- * happened or not. They are looked for among the suspects. Undefined when those are not enough, or the budget ends before.
+ * Shrinks the suspects to a few operations that have no sequential order, whether or not the other
+ * operations took effect. Returns undefined if the suspects show no violation within the budget.
  */
 export function sequentialCore(
   history: History,
@@ -51,7 +56,10 @@ export function sequentialCore(
   };
 }
 
-/** The steps of each process that may matter beside those required: who only looks does not, nor who moves other elements. */
+/**
+ * Lists, for each process, the required steps and the optional ones that can affect them. Reads and
+ * updates of unrelated elements cannot.
+ */
 function stepsBeside(
   problem: ModelProblem,
   required: ReadonlySet<number>,
@@ -70,7 +78,10 @@ function stepsBeside(
   });
 }
 
-/** What an operation put in, took out or showed; undefined when nobody knows. */
+/**
+ * Returns the elements that an operation added, removed or returned. Returns undefined if it did
+ * not succeed.
+ */
 function elementsOf(history: History, operation: number): ReadonlySet<string> | undefined {
   if (history.columns.status[operation] !== OK) return undefined;
   const { input, output } = history.operation(operation);
@@ -79,7 +90,10 @@ function elementsOf(history: History, operation: number): ReadonlySet<string> | 
   return new Set(named.map(canonicalJson));
 }
 
-/** Whether no order has the required steps in it; undefined when the states do not suffice to tell. */
+/**
+ * Decides whether no valid order contains all required steps. `refuted` is undefined if the search
+ * exceeds `maxStates`.
+ */
 function refutes(
   problem: ModelProblem,
   required: ReadonlySet<number>,

@@ -4,7 +4,10 @@ import type { ObjectTask } from '../../linearizability/compile/search-tasks.ts';
 import { IMPOSSIBLE } from '../../linearizability/search/machine.ts';
 import type { SequentialProblem } from './specification-search.ts';
 
-/** A memory as a search problem: an object per key, whose state is the code of its value (never -1). */
+/**
+ * Converts a register history to a search problem. Each key is an object whose state is its value
+ * code, which is never -1.
+ */
 export function memoryProblem(memory: Memory): SequentialProblem {
   const { read, write } = memory;
   return {
@@ -26,11 +29,14 @@ export function memoryProblem(memory: Memory): SequentialProblem {
 }
 
 export interface ModelProblem extends SequentialProblem {
-  /** The history's operation behind a step. */
+  /** The index in the history of each step's operation. */
   readonly operation: Int32Array;
 }
 
-/** Any data type's objects, all together: sequential consistency is not a property of each object alone. */
+/**
+ * Combines all objects into one search problem, because sequential consistency, unlike
+ * linearizability, is not local.
+ */
 export function modelProblem(history: History, tasks: readonly ObjectTask[]): ModelProblem {
   const rows = tasks.flatMap(({ task }, object) =>
     Array.from(task.op, (operation, at) => ({ operation, object, action: task.action[at]! })),

@@ -2,24 +2,30 @@ import { IMPOSSIBLE } from '../../linearizability/search/machine.ts';
 import { StateSet } from './state-set.ts';
 
 /**
- * What a search for a sequential order needs to know: steps grouped by process, each on one object, and what objects do.
- * Objects and their states are numbers.
+ * The input of the search for a sequential order: steps grouped by process, each on one object, and
+ * a transition function. Objects and states are integers.
  */
 export interface SequentialProblem {
   readonly steps: number;
   readonly processes: number;
-  /** First step of each process, and the number of steps at the end. */
+  /** The first step of each process, followed by the total number of steps. */
   readonly firstStep: Int32Array;
   readonly objects: number;
   objectOf(step: number): number;
   initialState(object: number): number;
-  /** The state after the step, or IMPOSSIBLE when the step cannot end like this in this state. */
+  /**
+   * Returns the state after the step, or IMPOSSIBLE if the step cannot have its recorded result in
+   * this state.
+   */
   after(state: number, step: number): number;
-  /** Whether the step never changes a state in which it is possible. */
+  /** Whether the step is read-only. */
   isPure(step: number): boolean;
-  /** Whether nobody knows if the step happened; always the last of its process. */
+  /** Whether the step has an unknown outcome. Such a step is always the last of its process. */
   isOptional(step: number): boolean;
-  /** Positions in the history, on one scale: the search follows them where it can, and no verdict depends on them. */
+  /**
+   * The event position of the invocation. With `endOf`, it guides the search, but no verdict
+   * depends on either.
+   */
   startOf(step: number): number;
   endOf(step: number): number;
 }
@@ -38,9 +44,11 @@ interface Frame {
 }
 
 /**
- * Looks for one order of all steps that keeps every process's order and that the specification allows: depth first, as it
- * happened, steps that change nothing as soon as they can be, remembering failed states exactly. A state that somebody still has
- * to see is left last. Steps of unknown outcome may be left out. Exact within `stateLimit` remembered states.
+ * Searches depth-first for a total order that respects program order and satisfies the
+ * specification. It follows the recorded order where it can, places read-only steps as soon as they
+ * are enabled, and postpones overwriting a state that a read still needs. Steps with an unknown
+ * outcome may be omitted. The result is exact unless more than `stateLimit` dead-end states must be
+ * cached.
  */
 export function searchSpecification(problem: SequentialProblem, stateLimit: number): SearchResult {
   const { firstStep, processes, objects } = problem;
@@ -83,7 +91,7 @@ export function searchSpecification(problem: SequentialProblem, stateLimit: numb
   };
   const values = new SeenStates(problem);
   const isLeft = (step: number): boolean => step >= cursor[processOf[step]!]!;
-  /** Those that may come next, the likeliest first. */
+  /** Returns the steps that can come next, the most likely first. */
   const candidatesAmong = (left: readonly number[]): number[] =>
     left
       .flatMap((step) => {
@@ -93,7 +101,7 @@ export function searchSpecification(problem: SequentialProblem, stateLimit: numb
         const start = problem.startOf(step);
         const missed =
           from !== to && !values.returns(object, from) && values.lookers(object, from).some(isLeft);
-        // It had taken effect when somebody saw what it did.
+        // A step must have taken effect by the time a read that observed its result completed.
         const seen = left.filter(
           (head) => start < problem.endOf(head) && values.lookers(object, to).includes(head),
         );
@@ -126,7 +134,7 @@ export function searchSpecification(problem: SequentialProblem, stateLimit: numb
     if (frame === undefined) return { kind: 'refuted', states: failed.size };
     undoTo(frame.placed);
     const step = frame.candidates[frame.next];
-    // A frame without candidates left is a failed state; its predecessor goes on.
+    // A frame with no candidates left is a dead end, so the search backtracks to its parent.
     known = step === undefined;
     if (step !== undefined) {
       frame.next += 1;
@@ -139,19 +147,22 @@ export function searchSpecification(problem: SequentialProblem, stateLimit: numb
   }
 }
 
-/** The process of each step. */
+/** Maps each step to its process. */
 export function processesOf({ steps, processes, firstStep }: SequentialProblem): Int32Array {
   const processOf = new Int32Array(steps);
   for (let p = 0; p < processes; p += 1) processOf.fill(p, firstStep[p], firstStep[p + 1]);
   return processOf;
 }
 
-/** What is known of the states of objects: who may look at them, and whether they come back. */
+/**
+ * Heuristic data about object states: which reads are possible in each, and whether a state can be
+ * reached again.
+ */
 class SeenStates {
   readonly #problem: SequentialProblem;
   readonly #pure: number[][];
   readonly #lookers: Map<number, readonly number[]>[];
-  /** Per object, by state: the step that leads there, or SEVERAL. */
+  /** For each object, maps a state to the step that produces it, or to SEVERAL. */
   readonly #makers: Map<number, number>[];
 
   constructor(problem: SequentialProblem) {
@@ -166,7 +177,7 @@ class SeenStates {
     }
   }
 
-  /** The steps that change nothing and are possible in this state. */
+  /** Returns the read-only steps that are possible in this state. */
   lookers(object: number, state: number): readonly number[] {
     const known = this.#lookers[object]!.get(state);
     if (known !== undefined) return known;
@@ -183,7 +194,7 @@ class SeenStates {
     if (known !== by) makers.set(state, known === undefined ? by : SEVERAL);
   }
 
-  /** Whether several steps are known to lead to this state. */
+  /** Whether several steps are known to produce this state. */
   returns(object: number, state: number): boolean {
     return this.#makers[object]!.get(state) === SEVERAL;
   }

@@ -1,4 +1,4 @@
-/** A set of integer vectors of one length, compared exactly; the vectors lie in chunks of one growing array. */
+/** A hash set of fixed-length integer vectors, stored in one growing array and compared exactly. */
 export class StateSet {
   readonly #length: number;
   #rows: Int32Array;
@@ -38,7 +38,7 @@ export class StateSet {
     }
   }
 
-  /** The slot that holds the state, or the free one where it belongs. */
+  /** Returns the slot that holds the state, or the empty slot where it would be inserted. */
   #slotOf(state: Int32Array): number {
     let hash = 0x811c9dc5;
     for (const part of state) hash = Math.imul(hash ^ part ^ (part >>> 15), 0x01000193) + 0x9e37;

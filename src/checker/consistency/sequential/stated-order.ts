@@ -3,8 +3,9 @@ import type { ModelProblem } from './sequential-problems.ts';
 import { processesOf } from './specification-search.ts';
 
 /**
- * The operations in the order that the store itself gave them, if that explains every answer and keeps each process's order: then
- * it is a proof, and no search is needed. `places`: by operation. Null: it is none, which proves nothing.
+ * Verifies the order that the store reported in `positions`, indexed by operation. If it respects
+ * program order and explains every result, it is returned and no search is needed. Returns null
+ * otherwise, which is not a violation.
  */
 export function statedOrder(problem: ModelProblem, places: Float64Array): readonly number[] | null {
   const { steps, processes, firstStep, objects, operation } = problem;
@@ -12,7 +13,10 @@ export function statedOrder(problem: ModelProblem, places: Float64Array): readon
   const cursor = firstStep.slice(0, processes);
   const processOf = processesOf(problem);
   const order: number[] = [];
-  /** False: not now, or not with this answer. */
+  /**
+   * Appends a step to the order. Returns false if it is not next in its process or its result is
+   * impossible here.
+   */
   const place = (step: number): boolean => {
     const object = problem.objectOf(step);
     const state = problem.after(states[object]!, step);
@@ -24,7 +28,7 @@ export function statedOrder(problem: ModelProblem, places: Float64Array): readon
   };
   const all = Array.from({ length: steps }, (_, step) => step);
   const unknown = all.filter((step) => problem.isOptional(step));
-  /** Somebody sees what an operation of unknown outcome has done: it has happened. */
+  /** Places an operation with an unknown outcome if `step` observed its effect. */
   const placeUnknownFor = (step: number): boolean => {
     const object = problem.objectOf(step);
     const cause = unknown.find((one) => {
@@ -40,7 +44,7 @@ export function statedOrder(problem: ModelProblem, places: Float64Array): readon
     .sort(
       (a, b) =>
         placeOf(a) - placeOf(b) ||
-        // Who stands at the same place as a write has seen it.
+        // A read at the same position as a write has seen that write, so it sorts after it.
         Number(problem.isPure(a)) - Number(problem.isPure(b)) ||
         problem.startOf(a) - problem.startOf(b),
     );

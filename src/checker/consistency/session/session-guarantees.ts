@@ -1,3 +1,8 @@
+// Overview: Checks the four session guarantees of Terry et al. (1994) for register histories. For
+// each read, a guarantee determines which writes must be visible, and so must precede the write
+// that the read returned. A cycle among these constraints is a violation. session-premise.ts
+// defines the guarantees and reconstructs the path that explains each constraint.
+
 import { thinAir } from '../causal/causal-models.ts';
 import {
   ALL_READERS,
@@ -13,7 +18,10 @@ import { INITIAL, type Execution } from '../causal/reads-from.ts';
 import type { Edge, Violation } from '../causal/violation.ts';
 import { premise, type SessionGuarantee } from './session-premise.ts';
 
-/** What a session must see, found read by read: calls `require(read, write)` for same-key writes, the latest per writer. */
+/**
+ * Calls `require(read, write)` for each read of a session and each write to its key that must be
+ * visible to it. Only the latest such write of each process is needed.
+ */
 type Requirements = (
   execution: Execution,
   writers: KeyWriters,
@@ -28,7 +36,10 @@ const requirements: Readonly<Record<SessionGuarantee, Requirements>> = {
   'writes-follow-reads': readsBeforeSeen,
 };
 
-/** The first contradiction to the guarantee, or undefined. Linear in steps times the writers of a key. */
+/**
+ * Returns the first violation of the guarantee, or undefined. The cost is linear in the steps times
+ * the writers per key.
+ */
 export function sessionGuarantee(
   execution: Execution,
   guarantee: SessionGuarantee,
@@ -50,7 +61,7 @@ export function sessionGuarantee(
     if (lost !== undefined) return lost;
     if (edges.length > 0 || session === 0) sessions.push(edges);
   }
-  // One order that suits all sessions suits each; only if there is none is each asked by itself.
+  // Try one write order for all sessions first. Sessions are checked separately only if that fails.
   if (cycle(execution, guarantee, sessions.flat()) === undefined) return undefined;
   for (const edges of sessions) {
     const edgesOfCycle = cycle(execution, guarantee, edges);
@@ -96,7 +107,8 @@ function earlierReads(
   const last = new Map<number, number>();
   for (let step = memory.firstStep[session]!; step < memory.firstStep[session + 1]!; step += 1) {
     if (memory.read[step] === NO_VALUE) continue;
-    // The one returned last is enough: it in turn came after the ones before it.
+    // Only the most recently read write is needed, because it was itself required to follow the
+    // earlier ones.
     const before = last.get(memory.key[step]!);
     if (before !== undefined) require(step, before);
     if (from[step]! >= 0) last.set(memory.key[step]!, from[step]!);
@@ -110,7 +122,10 @@ function writesBeforeSeen(
   require: (read: number, write: number) => void,
 ): void {
   const { firstStep, process, key } = memory;
-  /** Per process: how many of its steps come before the latest of its writes that the session has read. */
+  /**
+   * For each process, the number of its steps that precede its latest write that this session has
+   * read.
+   */
   const before = new Int32Array(memory.processes);
   for (let step = firstStep[session]!; step < firstStep[session + 1]!; step += 1) {
     if (memory.read[step] === NO_VALUE) continue;
@@ -134,9 +149,9 @@ function readsBeforeSeen(
   require: (read: number, write: number) => void,
 ): void {
   const { firstStep, process, key } = memory;
-  /** Per process: how many of its steps have been searched for reads. */
+  /** For each process, the number of its steps that have been scanned for reads. */
   const searched = new Int32Array(memory.processes);
-  /** Per key and writing process: the latest write that must be seen. */
+  /** For each key and writing process, the latest write that must be visible. */
   const latest = new Int32Array(writers.runs).fill(-1);
   const reached: number[] = [];
   const search = (): void => {

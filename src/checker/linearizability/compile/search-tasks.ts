@@ -1,3 +1,8 @@
+// Overview: Compiles a history to the integer arrays that the linearizability algorithms use. This
+// file partitions the operations by object and builds one search task for each.
+// compile-registers.ts has the faster path for registers, and complain.ts reports operations that
+// do not fit the model.
+
 import { FAIL, NEVER } from '../../../history/history.ts';
 import type { Dialect, History } from '../../../history/history.ts';
 import { canonicalJson } from '../../../history/canonical-json.ts';
@@ -9,16 +14,16 @@ import { complain } from './complain.ts';
 import { DROPPED } from './compile-registers.ts';
 import type { RegisterColumns } from './compile-registers.ts';
 
-/** One object of a history, ready to be searched. */
+/** The operations on one object, and their search task. */
 export interface ObjectTask {
-  /** The object's name as people write it; `undefined` when the history has only one. */
+  /** The display name of the object. Undefined if the operations have no key. */
   readonly name: string | undefined;
-  /** Indices of its operations in the history. */
+  /** The indices of the object's operations in the history. */
   readonly op: Int32Array;
   readonly task: SearchTask;
 }
 
-/** Tasks for the registers in `wanted`. */
+/** Builds a search task for each register in `wanted`. */
 export function registerTasks(
   history: History,
   columns: RegisterColumns,
@@ -50,7 +55,10 @@ export function registerTasks(
   return tasks;
 }
 
-/** Tasks for every object of a history under any other model. @throws CheckError on values of the wrong shape. */
+/**
+ * Builds a search task for each object of a history whose model is not a register.
+ * @throws CheckError if a value has the wrong shape.
+ */
 export function modelTasks(history: History, model: Model, dialect: Dialect): ObjectTask[] {
   const objects = new Map<string, { name: string | undefined; ops: number[]; calls: Call[] }>();
   for (let i = 0; i < history.length; i++) {
@@ -95,7 +103,7 @@ export function modelTasks(history: History, model: Model, dialect: Dialect): Ob
   );
 }
 
-/** Most objects are judged without a search: compiled is what needs one. */
+/** Compiles the search task on first use, because monitors decide most objects without a search. */
 class CompiledLater implements ObjectTask {
   readonly name: string | undefined;
   readonly op: Int32Array;
@@ -135,7 +143,7 @@ function isUnknownRead(call: Call, dialect: Dialect): boolean {
   return call.output === null && dialect.nilRead === 'unknown';
 }
 
-/** An ok cas that answers false compared and found another value. */
+/** Whether a cas completed with the result false, which means that its comparison failed. */
 function isRefusal(model: Model, call: Call): boolean {
   return call.f === 'cas' && call.output === false && model.functions.includes('cas');
 }
@@ -153,7 +161,10 @@ function timesOf(
   return { op, invoke: picked(invoke, op), complete: picked(complete, op), optional: undefined };
 }
 
-/** A loop: `map` of a typed array is several times slower, and every run of a campaign comes here. */
+/**
+ * Gathers entries with a plain loop. `TypedArray.map` is several times slower, and every fuzz run
+ * calls this.
+ */
 function picked(column: Int32Array, indices: Int32Array): Int32Array {
   const values = new Int32Array(indices.length);
   for (let at = 0; at < indices.length; at++) values[at] = column[indices[at]!]!;

@@ -1,19 +1,23 @@
 import { FAIL, OK, type History, type Operation } from '../../../history/history.ts';
 import type { ContainerFinding } from './passages.ts';
 
-/** Where fewer changes are under way during every read, a search tries their choices at once. */
+/** If no read overlaps more updates than this, the ordinary search is fast enough. */
 const FEW = 10;
-/** The sums of one half of the changes are looked up among those of the other. */
+/**
+ * The maximum number of updates that overlap a read, which bounds the meet-in-the-middle subset-sum
+ * check.
+ */
 const MOST = 36;
-/** Reads times changes: each is compared with each. */
+/** The maximum of reads times updates, because every pair is compared. */
 const MOST_PAIRS = 4_000_000;
 
 const DOWN: readonly string[] = ['decrement', 'dec'];
 const READS: readonly string[] = ['read', 'get'];
 
 /**
- * Proves a counter linearizable where a read overlaps many changes, and each read can be looked at alone: no change is under
- * way during two of them, and those during one all overlap, so that any choice of them may come first. Undefined: not proven.
+ * Proves a counter linearizable by solving a subset-sum problem for each read. This requires that
+ * no update overlaps two reads, and that the updates overlapping a read all overlap each other.
+ * Returns undefined if it cannot prove linearizability.
  */
 export function counterMonitor(
   history: History,
@@ -29,7 +33,7 @@ export function counterMonitor(
   const changes = happened.filter((op) => !READS.includes(op.f));
   if (reads.length * changes.length > MOST_PAIRS) return undefined;
   const start = typeof initial === 'number' ? initial : 0;
-  // Who is told a count reads, too.
+  // An update that returns the count is also a read, which this monitor does not handle.
   const isSilent = ({ input, output }: Operation): boolean =>
     typeof output !== 'number' || output === input;
   if (!changes.every((op) => isSilent(op) && Number.isSafeInteger(amountOf(op)))) return undefined;

@@ -1,7 +1,9 @@
-/** How many intervals cover each of a row of moments, in a tree that finds a moment that none covers. */
+/**
+ * A segment tree that counts the intervals covering each point, and finds a point that none covers.
+ */
 export class CoverTree {
   readonly #size: number;
-  /** Per node: the least cover below it, without what covers a whole node above it. */
+  /** For each node, the minimum count in its range, excluding intervals stored at its ancestors. */
   readonly #least: Int32Array;
   readonly #whole: Int32Array;
 
@@ -13,12 +15,12 @@ export class CoverTree {
     this.#whole = new Int32Array(2 * size);
   }
 
-  /** Adds `by` to the cover of the moments from `first` up to, not including, `end`. */
+  /** Adds `by` to the count of each point in [first, end). */
   add(first: number, end: number, by: number): void {
     if (first < end) this.#add(1, 0, this.#size, first, end, by);
   }
 
-  /** A moment from `first` up to `end` that nothing covers, or -1. */
+  /** Returns a point in [first, end) that no interval covers, or -1. */
   uncovered(first: number, end: number): number {
     return first < end ? this.#find(1, 0, this.#size, first, end, 0) : -1;
   }

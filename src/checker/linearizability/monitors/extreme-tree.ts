@@ -1,4 +1,4 @@
-/** Numbers by place, in a tree that finds the greatest of a range; `-Infinity` where there is none. */
+/** A segment tree for range-maximum queries. Unset entries are `-Infinity`. */
 export class ExtremeTree {
   readonly #size: number;
   readonly #values: Float64Array;
@@ -22,7 +22,7 @@ export class ExtremeTree {
     return this.#values[this.#size + place]!;
   }
 
-  /** The place of the greatest number from `first` to `last`, or -1 when there is none. */
+  /** Returns the index of the maximum in [first, last], or -1 if no entry there is set. */
   greatest(first: number, last: number): number {
     const values = this.#values;
     let best = -1;

@@ -2,7 +2,10 @@ import { CoverTree } from './cover-tree.ts';
 import { ExtremeTree } from './extreme-tree.ts';
 import type { Passages } from './passages.ts';
 
-/** One value's time on a stack: positions of its push and pop; `Infinity` for what never came or never ended. */
+/**
+ * The event positions of one element's push and pop. A position is `Infinity` if the event never
+ * happened.
+ */
 interface Stay {
   readonly pushBegan: number;
   readonly pushEnded: number;
@@ -11,15 +14,17 @@ interface Stay {
 }
 
 /**
- * Whether values that were pushed once each can have lain on one stack, in O(n log n). Returns those that cannot, by their
- * places in `stays`, or undefined.
+ * Checks in O(n log n) time whether distinct elements can obey stack order. Returns the indices in
+ * `stays` of a set that cannot, or undefined.
  *
- * A value is surely on the stack from the end of its push to the beginning of its pop. One without such a time can be
- * pushed and popped in one go. At a moment when no value is surely there the stack may as well be empty, so what lies
- * before and after it is judged apart. Where there is no such moment, some value was pushed first and popped last: any one
- * whose push could be the first and whose pop the last will do, and what is left without it is judged in the same way.
- * (The idea of taking values away one by one: Lee and Mathur, "Efficient decrease-and-conquer linearizability
- * monitoring", OOPSLA 2025; here derived anew for stacks.)
+ * An element is definitely on the stack from the completion of its push to the invocation of its
+ * pop. If that interval is empty, the element can be ignored. At a point that no interval covers,
+ * the stack may be empty, so the two sides are checked separately. Otherwise some element must be
+ * pushed first and popped last. Any candidate works, so it is removed and the rest is checked in
+ * the same way.
+ *
+ * Removing elements one at a time follows Lee and Mathur, "Efficient decrease-and-conquer
+ * linearizability monitoring" (OOPSLA 2025). The rule for stacks was derived independently.
  */
 function impossibleNesting(stays: readonly Stay[]): number[] | undefined {
   const sure = [...stays.keys()]
@@ -31,18 +36,21 @@ function impossibleNesting(stays: readonly Stay[]): number[] | undefined {
 
 class Nesting {
   readonly #stays: readonly Stay[];
-  /** Moments between neighbouring ends of pushes and beginnings of pops, by number. */
+  /** The interval in which each element is definitely on the stack, in compressed coordinates. */
   readonly #from: Int32Array;
   readonly #until: Int32Array;
   readonly #cover: CoverTree;
-  /** Of the values left: the latest beginning of a pop; the earliest beginning of a push, negated; and the latest end of a pop. */
+  /**
+   * Range-maximum trees over the remaining elements: pop invocations, negated push invocations, and
+   * pop completions.
+   */
   readonly #popBegan: ExtremeTree;
   readonly #pushBegan: ExtremeTree;
   readonly #popEnded: ExtremeTree;
-  /** The next value that is left, at or after each place. */
+  /** Union-find pointers to the next remaining element at or after each index. */
   readonly #next: Int32Array;
 
-  /** `stays` in the order in which the pushes ended. */
+  /** `stays` must be sorted by the completion of the push. */
   constructor(stays: readonly Stay[]) {
     const n = stays.length;
     this.#stays = stays;
@@ -72,7 +80,10 @@ class Nesting {
     }
   }
 
-  /** Values among which none can be the outermost; undefined when there are none such. */
+  /**
+   * Returns a set of elements of which none can be at the bottom of the stack, or undefined if all
+   * can be removed.
+   */
   stuck(): number[] | undefined {
     const ranges: [first: number, last: number][] = [[0, this.#stays.length - 1]];
     for (let range = ranges.pop(); range !== undefined; range = ranges.pop()) {
@@ -94,13 +105,14 @@ class Nesting {
     return undefined;
   }
 
-  /** A value whose push may come before all others of the range, and whose pop after all others; or -1. */
+  /** Returns an element that can be pushed first and popped last within the range, or -1. */
   #outermost(first: number, last: number, lastPopBegan: number): number {
     const firstPushEnded = this.#stays[first]!.pushEnded;
     for (;;) {
       const place = this.#pushBegan.greatest(first, last);
       if (place < 0 || -this.#pushBegan.at(place) > firstPushEnded) break;
-      // What may be first here may be first in every part of the range, too: it is looked at once.
+      // An element that can be pushed first in this range can also be first in any subrange, so it
+      // is examined only once.
       this.#pushBegan.set(place, -Infinity);
       this.#popEnded.set(place, this.#stays[place]!.popEnded);
     }
@@ -135,7 +147,7 @@ class Nesting {
     return root;
   }
 
-  /** The last place of the range whose push had ended by that moment. */
+  /** Returns the last index in the range whose push had completed by `point`. */
   #lastPushedBy(moment: number, first: number, last: number): number {
     let low = first;
     let high = last;
@@ -152,7 +164,9 @@ function ascending(a: number, b: number): number {
   return a === b ? 0 : a < b ? -1 : 1;
 }
 
-/** Last in, first out: values whose times on the stack cannot lie within one another as they must. */
+/**
+ * Checks LIFO order. Returns elements whose lifetimes on the stack cannot be nested, or undefined.
+ */
 export function outOfNest({ held, begin, end }: Passages): readonly number[] | undefined {
   return impossibleNesting(
     held.map(({ put, take }) => ({

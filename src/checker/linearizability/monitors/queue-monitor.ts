@@ -1,8 +1,9 @@
 import type { Passages } from './passages.ts';
 
 /**
- * First in, first out: `a` went in strictly before `b`, and `b` came out strictly before `a` (which may never have come
- * out). With different values no other disorder is possible (Henzinger, Sezgin and Vafeiadis 2013; Bouajjani, Emmi, Enea and
+ * Checks FIFO order by looking for elements `a` and `b` where `a` was enqueued strictly before `b`,
+ * but `b` was dequeued strictly before `a`, or `a` never was. With distinct values, this is the
+ * only possible order violation (Henzinger, Sezgin and Vafeiadis 2013; Bouajjani, Emmi, Enea and
  * Hamza 2015).
  */
 export function outOfTurn({ held, begin, end }: Passages): readonly number[] | undefined {

@@ -1,18 +1,23 @@
 /**
- * An operation whose place among the others is known from what was read: it comes after everything of a lower rank and before
- * everything of a higher one; within a rank any order will do.
+ * An operation whose rank in the linearization is known from the reads. Lower ranks come first, and
+ * equal ranks may be in any order.
  */
 export interface Ranked {
   readonly operation: number;
-  /** Nothing of a higher rank than this comes before it; `Infinity`: it only has to come late enough. */
+  /**
+   * The operation precedes all ranks above this one. `Infinity` means that it has no upper bound.
+   */
   readonly before: number;
-  /** Nothing of a lower rank than this comes after it; `-Infinity`: it only has to come early enough. */
+  /**
+   * The operation follows all ranks below this one. `-Infinity` means that it has no lower bound.
+   */
   readonly after: number;
 }
 
 /**
- * Two operations in an order that real time forbids, the one that has to come first first; undefined when all ranks fit.
- * Whatever has no such pair has an order: each operation at the latest beginning of its own and all lower ranks.
+ * Finds two operations whose ranks contradict real-time order, and returns them in rank order. If
+ * there are none, a linearization exists: each operation takes effect at the latest invocation
+ * among its own and all lower ranks.
  */
 export function againstTime(
   items: readonly Ranked[],
@@ -24,7 +29,7 @@ export function againstTime(
   let next = 0;
   let latest = -1;
   for (const item of waiting) {
-    // Whoever must come before a rank below this one's.
+    // Track the latest invocation among the operations that must precede this one.
     for (; next < placed.length && placed[next]!.before < item.after; next++) {
       const { operation } = placed[next]!;
       if (latest < 0 || begin(operation) > begin(latest)) latest = operation;

@@ -12,17 +12,20 @@ import { textMonitor } from './text-monitor.ts';
 
 type Monitor = (history: History, ops: Int32Array, must: Must) => ContainerFinding;
 
-/** Collections that only grow, whose reads give away the order of what was added. */
+/** The monitors for append-only collections, whose reads reveal the order of the updates. */
 const MONITORS: ReadonlyMap<Model, Monitor> = new Map<Model, Monitor>([
   [log, logMonitor],
   [appendStore, textMonitor],
   [set, growingSetMonitor],
 ]);
 
-/** How often the history may be gone through for the core. */
+/** The maximum number of times that the monitor is rerun to shrink a counterexample. */
 const MOST_TRIALS = 400;
 
-/** Judges one object of a type whose reads may show the order; undefined for any other type. */
+/**
+ * Checks one append-only object and shrinks its counterexample. Returns undefined for other data
+ * types.
+ */
 export function shownOrder(
   model: Model,
   history: History,
@@ -32,14 +35,16 @@ export function shownOrder(
   if (monitor === undefined) return undefined;
   const finding = monitor(history, ops, () => true);
   if (finding.outcome !== 'violated') return finding;
-  // What they contradict, they contradict whatever else may have been added.
+  // Operations outside the required set are optional, so a violation holds whether or not they took
+  // effect.
   const trials = { left: MOST_TRIALS, undecided: false };
   const fails = (required: ReadonlySet<number>): boolean => {
     const { outcome } = monitor(history, ops, (i) => required.has(i));
     if (outcome === 'not-judged') trials.undecided = true;
     return outcome === 'violated';
   };
-  // Some contradictions need operations that only count places: then all of them are the beginning.
+  // Some violations depend on other appends occupying offsets. In that case, shrinking starts from
+  // all operations.
   const start = fails(new Set(finding.operations)) ? finding.operations : [...ops.keys()];
   const operations = shrink(start, fails, () => trials.left-- > 0);
   return { outcome: 'violated', operations, minimal: !trials.undecided && trials.left > 0 };

@@ -1,8 +1,11 @@
-/** What a judgement may spend. Counted in work and bytes, never in time, so that running out is reproducible. */
+/**
+ * Limits on a linearizability search. They count work and bytes, never time, so running out is
+ * reproducible.
+ */
 export interface Budget {
-  /** Configurations that the searches may generate in all. */
+  /** The maximum total number of configurations (search states) to generate. */
   readonly configurations: number;
-  /** Bytes that the searches may hold at once. */
+  /** The maximum memory that the search may hold at once, in bytes. */
   readonly bytes: number;
 }
 

@@ -1,6 +1,6 @@
 const LOAD = 2;
 
-/** A set of equally long integer records, found by content and numbered in order of insertion. */
+/** A hash set of fixed-length integer records, which are numbered in insertion order. */
 export class ConfigTable {
   readonly stride: number;
   data: Int32Array;
@@ -21,7 +21,10 @@ export class ConfigTable {
     return this.#capacity * (this.stride + LOAD + 1) * Int32Array.BYTES_PER_ELEMENT;
   }
 
-  /** Adds a copy of the record at `offset` of `source`; its number, or -1 when the set held it already. */
+  /**
+   * Adds a copy of the record at `offset` in `source`. Returns its number, or -1 if it was already
+   * present.
+   */
   add(source: Int32Array, offset: number): number {
     const { stride } = this;
     const mask = this.#index.length - 1;
@@ -47,7 +50,7 @@ export class ConfigTable {
     return id;
   }
 
-  /** The number of the record at `offset` of `source`, or -1. */
+  /** Returns the number of the record at `offset` in `source`, or -1 if it is not present. */
   find(source: Int32Array, offset: number): number {
     const mask = this.#index.length - 1;
     let slot = hashOf(source, offset, this.stride) & mask;

@@ -1,6 +1,7 @@
 /**
- * How many operations of each crashed kind a configuration has used, as numbered vectors of counts. Crashed operations with
- * the same action are interchangeable, so they are used in order of invocation and a count says which ones.
+ * Interns vectors that count how many crashed operations (those with an unknown outcome) of each
+ * kind a configuration has linearized. Crashed operations with the same action are interchangeable,
+ * so they are used in invocation order and a count identifies them.
  */
 export class CrashTable {
   readonly #vectors: Uint16Array[] = [new Uint16Array(0)];
@@ -8,12 +9,12 @@ export class CrashTable {
   readonly #known = new Map<string, number>([['', 0]]);
   readonly #successors: Map<number, number>[] = [new Map<number, number>()];
 
-  /** How many operations of a kind the vector has used. */
+  /** Returns the number of crashed operations of one kind that the vector has used. */
   count(vector: number, kind: number): number {
     return this.#vectors[vector]![kind] ?? 0;
   }
 
-  /** The same for all kinds; it may end before those of which none was used. */
+  /** Returns the counts for all kinds. Trailing zeros are omitted. */
   counts(vector: number): Uint16Array {
     return this.#vectors[vector]!;
   }
@@ -26,7 +27,7 @@ export class CrashTable {
     return this.#vectors.length * 160;
   }
 
-  /** The vector with one more operation of a kind used. */
+  /** Returns the vector that has used one more operation of this kind. */
   plus(vector: number, kind: number): number {
     const successors = this.#successors[vector]!;
     let next = successors.get(kind);
@@ -49,13 +50,13 @@ export class CrashTable {
     return next;
   }
 
-  /** Whether `a` has used no more of any kind than `b`. */
+  /** Whether `a[kind] <= b[kind]` for every kind. */
   atMost(a: number, b: number): boolean {
     if (a === b) return true;
     if (this.#totals[a]! > this.#totals[b]!) return false;
     const x = this.#vectors[a]!;
     const y = this.#vectors[b]!;
-    // The last count of a vector is never 0.
+    // Vectors have no trailing zeros, so a longer one cannot be smaller.
     if (x.length > y.length) return false;
     for (let i = 0; i < x.length; i++) if (x[i]! > y[i]!) return false;
     return true;

@@ -7,14 +7,14 @@ import { Timeline } from './timeline.ts';
 import { orderOf } from './witness-order.ts';
 
 /**
- * Depth-first with a memory of every configuration visited (Wing and Gong 1993, Lowe 2017): follows the first
- * possibility until it fails, then takes back the latest choice. Finds a witness fast where most choices are right.
+ * A backtracking search with a cache of visited configurations (Wing and Gong 1993, Lowe 2017). It
+ * finds a linearization quickly if most first choices are right.
  */
 export function depthFirstSearch(task: SearchTask, budget: Budget, witness = false): SearchResult {
   const timeline = new Timeline(task, witness);
   const { engine } = timeline;
   const { stride } = engine;
-  /** Records are a configuration and, in the last word, how many completions it has behind it. */
+  /** Each record is a configuration followed by the number of completions that it has processed. */
   const visited = new ConfigTable(stride + 1);
   const starts = new ConfigTable(stride);
   timeline.start(starts);
@@ -33,7 +33,7 @@ export function depthFirstSearch(task: SearchTask, budget: Budget, witness = fal
   let deepest = 0;
   const bytes = (): number => engine.bytes + visited.bytes + stack.length * 8;
   const isSpent = (): boolean => engine.work > budget.configurations || bytes() > budget.bytes;
-  /** The configuration that is being extended, and how many completions it has behind it. */
+  /** The configuration being extended. `r` is the number of completions that it has processed. */
   let number = 0;
   let r = 0;
   const accept = (config: Int32Array, ops: readonly number[]): void => {
@@ -63,7 +63,8 @@ export function depthFirstSearch(task: SearchTask, budget: Budget, witness = fal
     }
     const first = stack.length;
     timeline.extend(visited.data, base, r, accept, isSpent);
-    // The shortest extension was found first: visit it first.
+    // Reverse the new entries, so that the shortest extension, which was found first, is visited
+    // first.
     for (let i = first, j = stack.length - 1; i < j; i++, j--) {
       const later = stack[j]!;
       stack[j] = stack[i]!;

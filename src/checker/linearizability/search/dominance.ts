@@ -3,13 +3,17 @@ import type { ConfigTable } from './config-table.ts';
 import type { CrashTable } from './crash-table.ts';
 import { CRASH, STATE, USED } from './open-operations.ts';
 
-/** A configuration is compared with at most this many better ones of its state: a bound on time, not on what is found. */
+/**
+ * The maximum number of dominance tests per configuration. The limit saves time and does not affect
+ * the verdict.
+ */
 const MOST_COMPARISONS = 128;
 
 /**
- * Copies the configurations that no other one makes superfluous. `a` makes `b` superfluous when both are in the same
- * state, `a` has used no more crashed operations, and every open operation is at least as well off in `a`
- * (spared is better than used and than free; used and free cannot be compared).
+ * Copies the configurations that no other one dominates. `a` dominates `b` if they have the same
+ * state, `a` has used no more crashed operations, and each open operation has the same or a better
+ * status in `a`. Spared is better than both used and free, which are incomparable (see
+ * `JitEngine`).
  */
 export function keepUndominated(
   from: ConfigTable,

@@ -1,3 +1,9 @@
+// Overview: The general linearizability search, after Wing and Gong (1993) and Lowe (2017). This
+// file implements just-in-time linearization, the step that both search orders share.
+// depth-first-search.ts finds linearizations quickly, frontier-search.ts refutes in bounded memory,
+// and portfolio.ts combines them. States and operations are interned as integers (machine.ts), and
+// dominance.ts prunes redundant configurations.
+
 import { ConfigTable } from './config-table.ts';
 import { CrashTable } from './crash-table.ts';
 import { IMPOSSIBLE } from './machine.ts';
@@ -6,47 +12,58 @@ import { CRASH, lowestSlot, STATE, USED } from './open-operations.ts';
 import type { OpenOperations } from './open-operations.ts';
 import { RegisterGoals } from './register-goals.ts';
 
-/** Receives each configuration that survives a completion, and (when tracing) the operations used for it, in order. */
+/**
+ * Receives each configuration that survives a completion. With tracing, `used` lists the operations
+ * that were linearized to reach it.
+ */
 export type Found = (config: Int32Array, used: readonly number[]) => void;
 
 const UNTRACED: readonly number[] = [];
 
 /**
- * The moves that all searches share: just-in-time linearization (Lowe 2017). A configuration is what one partial
- * linearization leaves behind: the object's state, and for each open operation whether it is
- *   - free: not linearized yet;
- *   - used: linearized, and its effect was needed;
- *   - spared: it can be said to have been linearized already at a point where it changed nothing (it preserves the state
- *     there, or is overwritten at once), yet may still be used later. Spared is never worse than used or free.
- * When an operation completes, configurations in which it is free are extended by open operations, in every order that
- * can matter, until it is not. Crashed operations have no completion; equal ones are used in order of invocation.
+ * Just-in-time linearization (Lowe 2017), the transition step of all searches.
+ *
+ * A configuration summarizes a partial linearization: the object's state, and a status for each
+ * open operation.
+ *
+ * - free: not linearized yet.
+ * - used: linearized, and its effect was needed.
+ * - spared: it could have been linearized at a point where it changed nothing or was immediately
+ *   overwritten, but it may still be used later. Spared is never worse than used or free.
+ *
+ * When an operation completes, each configuration in which it is free is extended with open
+ * operations, in every relevant order, until it is linearized. Crashed operations (those with an
+ * unknown outcome) never complete, and equal ones are used in invocation order.
  */
 export class JitEngine implements OpenOperations {
   readonly machine: Machine;
   readonly words: number;
   readonly stride: number;
   readonly crash = new CrashTable();
-  /** Configurations generated so far: the measure of work. */
+  /** The number of configurations generated so far, which the budget limits. */
   work = 0;
   readonly pending: Int32Array;
   readonly slotOp: number[] = [];
   readonly slotAction: number[] = [];
-  /** Per slot: the position of the completion, as far as it is known. */
+  /** For each slot, the event position of its operation's completion. */
   readonly slotDeadline: number[] = [];
-  /** Per slot: whether the operation may be left out altogether. */
+  /** For each slot, whether its operation may be omitted from the linearization. */
   readonly slotOptional: boolean[] = [];
   readonly crashActions: number[] = [];
   readonly crashAvailable: number[] = [];
-  /** Operations of each crashed kind, in order of invocation. */
+  /** The crashed operations of each kind, in invocation order. */
   readonly crashOps: number[][] = [];
   readonly #crashKinds = new Map<number, number>();
-  /** Among the open slots, those whose action never changes a state, and those whose action changes any state. */
+  /**
+   * Bit masks of the open slots whose action is read-only (`#pureMask`), or is an update that is
+   * possible in every state (`#totalMask`).
+   */
   readonly #pureMask: Int32Array;
   readonly #totalMask: Int32Array;
   readonly #goals: RegisterGoals | undefined;
   readonly #open: ConfigTable;
   readonly #scratch: Int32Array;
-  /** With tracing: for each configuration in `#open`, where it came from and the operation used. */
+  /** With tracing, the parent of each configuration in `#open` and the operation that led to it. */
   #traceParent: number[] = [];
   #traceOp: number[] = [];
   readonly #tracing: boolean;
@@ -68,12 +85,12 @@ export class JitEngine implements OpenOperations {
     return this.#open.bytes + this.crash.bytes + (this.machine.bytes ?? 0);
   }
 
-  /** How many slots are open. */
+  /** The number of open operations. */
   get openCount(): number {
     return this.slotOp.filter((op) => op >= 0).length;
   }
 
-  /** The kind of a crashed operation; new actions get new kinds. */
+  /** Returns the kind of a crashed operation. Each distinct action is one kind. */
   crashKind(action: number): number {
     let kind = this.#crashKinds.get(action);
     if (kind === undefined) {
@@ -86,7 +103,7 @@ export class JitEngine implements OpenOperations {
     return kind;
   }
 
-  /** Occupies a free slot. */
+  /** Assigns an invoked operation to a free slot. */
   open(slot: number, op: number, action: number, deadline: number, optional: boolean): void {
     this.slotOp[slot] = op;
     this.slotAction[slot] = action;
@@ -99,7 +116,7 @@ export class JitEngine implements OpenOperations {
     else if (this.machine.isTotal(action)) this.#totalMask[word]! |= bit;
   }
 
-  /** Frees a slot. */
+  /** Frees the slot of a completed operation. */
   close(slot: number): void {
     this.slotOp[slot] = -1;
     const word = slot >> 5;
@@ -110,9 +127,9 @@ export class JitEngine implements OpenOperations {
   }
 
   /**
-   * Extends one configuration over the completion of the operation in slot `goal` and hands each result to `found`.
-   * `fresh` are the slots that were opened since the configuration was made. The configuration that `found` gets is
-   * reused: copy it. Stops before its end when `isSpent`: what was found then is not all.
+   * Extends one configuration past the completion of the operation in slot `goal`, and passes each
+   * result to `found`, which must copy it. `fresh` lists the slots opened since the configuration
+   * was created. If `isSpent` returns true, the method stops early and the results are incomplete.
    */
   extend(
     source: Int32Array,
@@ -138,7 +155,8 @@ export class JitEngine implements OpenOperations {
     const bit = 1 << (goal & 31);
     const wasUsed = (config[word]! & bit) !== 0;
     const wasSpared = (config[word + words]! & bit) !== 0;
-    // A spared operation counts as done; or its effect is wanted after all, and this is the last chance to use it.
+    // A spared operation counts as linearized. A spared update is also expanded, because this is
+    // the last chance to use its effect.
     const isDone = wasUsed || (wasSpared && this.machine.isPure(this.slotAction[goal]!));
     if (!isDone) {
       this.#open.clear();
@@ -197,8 +215,8 @@ export class JitEngine implements OpenOperations {
   }
 
   /**
-   * Whether the goal and everything else that is still to be used commute: nobody can tell what came before the goal, so it
-   * comes first, and the others when they are needed.
+   * Whether the goal commutes with all operations that are not yet linearized. If so, their order
+   * is unobservable, and the goal can go first.
    */
   #orderIsIdle(data: Int32Array, base: number, goal: number): boolean {
     const { machine, words } = this;
@@ -212,7 +230,10 @@ export class JitEngine implements OpenOperations {
     return this.crashActions.every((action) => machine.commutes!(action) || machine.isPure(action));
   }
 
-  /** Of open operations with equal actions the one that must complete first is used first; see the class comment. */
+  /**
+   * Whether another open operation has the same action and an earlier completion. Using that one
+   * first is never worse.
+   */
   #hasBetterRival(slot: number, spared: boolean, data: Int32Array, base: number): boolean {
     const { words, slotAction, slotDeadline } = this;
     for (let word = 0; word < words; word++) {
@@ -261,7 +282,8 @@ export class JitEngine implements OpenOperations {
     const goalUsed = (config[word]! & bit) !== 0;
     const goalSpared = (config[word + words]! & bit) !== 0;
     if (!goalUsed && !(goalSpared && machine.isPure(this.slotAction[goal]!))) {
-      // A goal that was only spared may still be used, after other operations: the way goes on, too.
+      // A goal that is only spared may still be used after other operations, so this configuration
+      // is expanded further.
       const added = this.#open.add(config, 0);
       if (this.#tracing && added >= 0) {
         this.#traceParent[added] = id;
@@ -274,7 +296,10 @@ export class JitEngine implements OpenOperations {
     found(config, this.#tracing ? this.#wayOf(id, slot, kind, data[base + CRASH]!) : UNTRACED);
   }
 
-  /** The operations that led to a configuration, and the one that is used after it. */
+  /**
+   * Returns the operations that led to configuration `id`, followed by the one in `slot` or of the
+   * crashed `kind`.
+   */
   #wayOf(id: number, slot: number, kind: number, crash: number): number[] {
     const used = [this.#operationOf(slot, kind, crash)];
     for (let at = id; this.#traceParent[at]! >= 0; at = this.#traceParent[at]!)

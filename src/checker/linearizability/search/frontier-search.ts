@@ -8,9 +8,9 @@ import { Timeline } from './timeline.ts';
 import { orderOf } from './witness-order.ts';
 
 /**
- * Breadth-first: keeps every configuration that is possible after each completion (less those that others make
- * superfluous). Memory is the largest such set, whatever the length of the history; at a quiescent moment only states are left.
- * Refutes well. With `witness`, keeps the way to each configuration and so memory grows with the history.
+ * A breadth-first search that keeps all undominated configurations after each completion. It is
+ * good at refuting. Memory use depends on the largest frontier, not on the length of the history,
+ * unless `witness` requires the path to each configuration.
  */
 export function frontierSearch(task: SearchTask, budget: Budget, witness = false): SearchResult {
   const timeline = new Timeline(task, witness);

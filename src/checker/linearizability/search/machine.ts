@@ -1,30 +1,41 @@
-/** {@link Machine.step}: the action is impossible in this state. */
+/** The result of {@link Machine.step} for an action that is impossible in the given state. */
 export const IMPOSSIBLE = -1;
 
 /**
- * A deterministic object as the searches see it: states and actions are small natural numbers. An action is an operation
- * with its argument and, when known, its answer.
+ * A deterministic state machine whose states and actions are small non-negative integers. An action
+ * is an operation with its argument and, if known, its result.
  */
 export interface Machine {
-  /** The state after the action, or {@link IMPOSSIBLE}. */
+  /** Returns the state after the action, or {@link IMPOSSIBLE}. */
   step(state: number, action: number): number;
-  /** Never changes a state in which it is possible (a read, a cas that compared and failed). */
+  /** Whether the action is read-only, like a read or a cas whose comparison failed. */
   isPure(action: number): boolean;
-  /** Possible in every state. */
+  /** Whether the action is possible in every state. */
   isTotal(action: number): boolean;
-  /** Total, and the state after it does not depend on the state before (an overwrite). */
+  /**
+   * Whether the action is a blind write: always possible, with a resulting state that does not
+   * depend on the previous one.
+   */
   isBlind(action: number): boolean;
-  /** Total, and the order among all such actions does not matter (increments). Absent when there are none. */
+  /**
+   * Whether the action is always possible and commutes with all other such actions, like an
+   * increment.
+   */
   commutes?(action: number): boolean;
-  /** Bytes that the machine remembers, roughly; absent when it is little. */
+  /** The approximate memory used by the machine's caches. Undefined if it is negligible. */
   readonly bytes?: number;
-  /** The state behind a number, for people; absent when the machine cannot say. */
+  /** Decodes a state for display, if the machine supports that. */
   stateValue?(state: number): unknown;
-  /** Present when the machine is a register, whose actions can be searched towards a goal. */
+  /**
+   * Set if the machine is a register, which enables goal-directed pruning (see `RegisterGoals`).
+   */
   readonly register?: RegisterActions;
 }
 
-/** What a register's action does; `READ` demands `from`, `CAS` demands `from` and leaves `to`, `OTHER` demands anything but `from`. */
+/**
+ * The kinds of register actions. `READ` expects `from`, `WRITE` stores `to`, `CAS` does both, and
+ * `OTHER` (a failed comparison) expects any value except `from`.
+ */
 export const READ = 0;
 export const WRITE = 1;
 export const CAS = 2;
@@ -32,8 +43,8 @@ export const OTHER = 3;
 
 export interface RegisterActions {
   kind(action: number): number;
-  /** The value demanded; meaningless for `WRITE`. */
+  /** Returns the value that the action expects. It is meaningless for `WRITE`. */
   from(action: number): number;
-  /** The value left; meaningless for `READ` and `OTHER`. */
+  /** Returns the value that the action stores. It is meaningless for `READ` and `OTHER`. */
   to(action: number): number;
 }

@@ -3,12 +3,15 @@ import type { Call, Model } from '../../models/model.ts';
 import { IMPOSSIBLE } from './machine.ts';
 import type { Machine } from './machine.ts';
 
-/** Beyond this many states every transition is computed anew instead of remembered. */
+/** The maximum number of cached transitions. Further ones are recomputed each time. */
 const MOST_REMEMBERED = 4_000_000;
 const BYTES_PER_STATE = 240;
 const BYTES_PER_TRANSITION = 80;
 
-/** A {@link Model} as a machine: states and calls are interned, transitions are computed when first asked for. */
+/**
+ * Adapts a {@link Model} to a `Machine` by interning its states and calls and memoizing its
+ * transitions.
+ */
 export class ModelMachine implements Machine {
   readonly #model: Model;
   readonly #states: unknown[] = [];
@@ -23,7 +26,7 @@ export class ModelMachine implements Machine {
   readonly #actionLimit: number;
   #bytes = 0;
 
-  /** `actionLimit`: no more different actions than this will be asked for. */
+  /** `actionLimit` is an upper bound on the number of distinct actions. */
   constructor(model: Model, actionLimit: number) {
     this.#model = model;
     this.#actionLimit = actionLimit;
@@ -33,7 +36,7 @@ export class ModelMachine implements Machine {
     return this.#bytes + BYTES_PER_TRANSITION * this.#next.size;
   }
 
-  /** Numbers a state. */
+  /** Interns a state and returns its number. */
   state(state: unknown): number {
     const name = this.#model.identity?.(state) ?? canonicalJson(state);
     let number = this.#stateNumbers.get(name);
@@ -41,13 +44,16 @@ export class ModelMachine implements Machine {
       number = this.#states.length;
       this.#states.push(state);
       this.#stateNumbers.set(name, number);
-      // The name, and the state itself, which is about as large.
+      // Two bytes per character for the key, and about as much again for the state itself.
       this.#bytes += BYTES_PER_STATE + 4 * name.length;
     }
     return number;
   }
 
-  /** Numbers a call; calls that the model cannot tell apart get one number. */
+  /**
+   * Interns a call and returns its action number. Calls that the model cannot distinguish share a
+   * number.
+   */
   action(call: Call): number {
     const process = this.#model.byProcess === true ? `${typeof call.process}${call.process}` : '';
     const output = call.output === undefined ? '' : canonicalJson(call.output);
@@ -76,7 +82,10 @@ export class ModelMachine implements Machine {
     return next;
   }
 
-  /** The state after a call of which only the answer may be wrong; one that is impossible whatever it answers changes nothing. */
+  /**
+   * Applies an action while ignoring its recorded result. If it is impossible even then, the state
+   * is unchanged.
+   */
   stepWhateverAnswered(state: number, action: number): number {
     const call: Call = { ...this.#calls[action]!, output: undefined, outcome: 'unknown' };
     const after = this.#model.step(this.#states[state], call);
@@ -99,17 +108,17 @@ export class ModelMachine implements Machine {
     return this.#commuting[action]!;
   }
 
-  /** How many states, calls and transitions are remembered. */
+  /** The number of cached states, calls and transitions. */
   get size(): number {
     return this.#states.length + this.#calls.length + this.#next.size;
   }
 
-  /** The call behind an action. */
+  /** Returns the call that an action number stands for. */
   call(action: number): Call {
     return this.#calls[action]!;
   }
 
-  /** The state behind a number. */
+  /** Returns the state that a state number stands for. */
   stateValue(state: number): unknown {
     return this.#states[state];
   }

@@ -1,28 +1,37 @@
 import type { CrashTable } from './crash-table.ts';
 import type { Machine } from './machine.ts';
 
-/** Layout of a configuration: state, crash vector, then the `used` words, then the `spared` words. */
+/**
+ * Offsets into a configuration, which holds the state, the crash vector, the `used` bit set and the
+ * `spared` bit set.
+ */
 export const STATE = 0;
 export const CRASH = 1;
 export const USED = 2;
 export const WORD_BITS = 32;
 
-/** The slot of the lowest bit that is set in a word of slots; `bits & (bits - 1)` are the others. */
+/** Returns the slot of the lowest set bit in word number `word` of a bit set. */
 export const lowestSlot = (word: number, bits: number): number =>
   (word << 5) + 31 - Math.clz32(bits & -bits);
 
-/** The operations that are open just before a completion, by slot (a bit of a configuration). */
+/**
+ * The operations that are open just before a completion. Each occupies a slot, which is one bit in
+ * a configuration's bit sets.
+ */
 export interface OpenOperations {
   readonly machine: Machine;
-  /** How many 32-bit words the slots take. */
+  /** The number of 32-bit words in a bit set of slots. */
   readonly words: number;
-  /** The slots that are open, as bits. */
+  /** The bit set of the occupied slots. */
   readonly pending: Int32Array;
-  /** Per slot: the open operation and its action. */
+  /** The operation in each slot. `slotAction` holds its action. */
   readonly slotOp: readonly number[];
   readonly slotAction: readonly number[];
   readonly crash: CrashTable;
-  /** Per crashed kind: its action, and how many operations of it were invoked so far. */
+  /**
+   * The action of each kind of crashed operation. `crashAvailable` counts how many of that kind
+   * have been invoked.
+   */
   readonly crashActions: readonly number[];
   readonly crashAvailable: readonly number[];
 }

@@ -4,16 +4,17 @@ import { frontierSearch } from './frontier-search.ts';
 import type { SearchResult } from './search-result.ts';
 import type { SearchTask } from './search-task.ts';
 
-/** Which search answered. */
+/** A search result, with the algorithm that produced it. */
 export type PortfolioResult = SearchResult & { readonly by: 'depth-first' | 'frontier' };
 
-/** The depth-first search may generate this many configurations per operation before the frontier search takes over. */
+/** The budget of the first depth-first attempt, in configurations per operation. */
 const FIRST_TRY = 8;
 const FIRST_TRY_LEAST = 4_000;
 
 /**
- * A short depth-first try, which finds the order of most good histories almost at once; then the frontier search, which
- * refutes; and if that runs out of memory, the depth-first search with what is left.
+ * Runs a short depth-first search, which decides most linearizable histories quickly. If that is
+ * inconclusive, the frontier search gets half of the remaining budget, and a second depth-first
+ * search gets the rest.
  */
 export function portfolioSearch(
   task: SearchTask,
@@ -36,7 +37,7 @@ export function portfolioSearch(
   const third = depthFirstSearch(task, { configurations: rest, bytes }, witness);
   work += third.work;
   if (third.outcome !== 'exhausted') return { ...third, work, by: 'depth-first' };
-  // Nobody answered: report whoever proved the longest prefix.
+  // Every search ran out of budget, so report the one that linearized the longest prefix.
   const tries: PortfolioResult[] = [
     { ...first, by: 'depth-first' },
     { ...second, by: 'frontier' },

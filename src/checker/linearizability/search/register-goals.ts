@@ -4,17 +4,19 @@ import { CRASH, lowestSlot, USED } from './open-operations.ts';
 import type { OpenOperations } from './open-operations.ts';
 
 /**
- * For a register, the values that open operations wait for: what reads and compare-and-sets demand, closed backwards over
- * the compare-and-sets that lead there. Passing through any other value only makes sense to be overwritten at once, and
- * such a configuration is never better than the one without it.
+ * Prunes a register search to the values that open operations need: those that reads and
+ * compare-and-sets expect, and transitively those from which a cas leads to them. Any other value
+ * would just be overwritten, so a configuration that writes it is never better.
  */
 export class RegisterGoals {
   readonly #open: OpenOperations;
   readonly #register: RegisterActions;
-  /** Of the configuration that was looked at last; the first `count` entries are valid. */
+  /**
+   * The goal values of the most recent configuration. Only the first `#count` entries are valid.
+   */
   readonly #values: number[] = [];
   #count = 0;
-  /** Compare-and-sets that it may still use. */
+  /** The compare-and-sets that the most recent configuration may still use. */
   readonly #sources: number[] = [];
 
   constructor(open: OpenOperations, register: RegisterActions) {
@@ -22,7 +24,10 @@ export class RegisterGoals {
     this.#register = register;
   }
 
-  /** Finds the values of one configuration; false when everything may help. */
+  /**
+   * Computes the goal values of one configuration. Returns false if any value may help, so nothing
+   * can be pruned.
+   */
   find(data: Int32Array, base: number, goal: number): boolean {
     const { words, pending, slotAction, crash, crashActions, crashAvailable } = this.#open;
     const register = this.#register;
@@ -37,7 +42,8 @@ export class RegisterGoals {
         const kind = register.kind(action);
         if (kind === CAS) sources[sourceCount++] = action;
         if (kind === WRITE || ((spared & (1 << slot)) !== 0 && slot !== goal)) continue;
-        // Free and refused here: the register holds the very value it must differ from, so any change may help.
+        // A failed comparison is still free, so the register holds the very value that it must
+        // differ from. Any write may help.
         if (kind === OTHER) return false;
         this.#add(register.from(action));
       }
@@ -49,7 +55,7 @@ export class RegisterGoals {
       const taken = kind < counts.length ? counts[kind]! : 0;
       if (taken < crashAvailable[kind]!) sources[sourceCount++] = action;
     }
-    // The list grows while it is walked: each value is followed back once.
+    // The list grows during the loop, so each value is followed backwards exactly once.
     for (let next = 0; next < this.#count; next++) {
       const value = this.#values[next]!;
       for (let at = 0; at < sourceCount; at++)
@@ -58,10 +64,14 @@ export class RegisterGoals {
     return true;
   }
 
-  /** Whether using this action can help; `owed`: it must take effect before its own completion. */
+  /**
+   * Whether linearizing this action can help. `owed` means that it must still be linearized before
+   * its own completion.
+   */
   admits(action: number, owed: boolean): boolean {
     if (this.#has(this.#register.to(action))) return true;
-    // A write that nobody looks at is better spared by the write after it; a cas that is owed has no such way out.
+    // An unread write can be hidden behind the next write, but a cas that is owed has no such
+    // alternative.
     return owed && this.#register.kind(action) === CAS;
   }
 

@@ -2,10 +2,13 @@ import { ConfigTable } from './config-table.ts';
 import { CAS, IMPOSSIBLE, OTHER, READ, WRITE } from './machine.ts';
 import type { Machine, RegisterActions } from './machine.ts';
 
-/** So few fit into arrays that are quickly made. */
+/** A small initial capacity, because small typed arrays are much cheaper to allocate. */
 const FIRST_ACTIONS = 4;
 
-/** A register whose states are value codes: reads, writes, compare-and-set, and compare-and-set that found another value. */
+/**
+ * The state machine of a register whose states are value codes. It supports reads, writes,
+ * compare-and-sets and failed comparisons.
+ */
 export class RegisterMachine implements Machine, RegisterActions {
   readonly register = this;
   readonly #kinds: number[] = [];
@@ -14,7 +17,10 @@ export class RegisterMachine implements Machine, RegisterActions {
   readonly #known = new ConfigTable(3, FIRST_ACTIONS);
   readonly #asked = new Int32Array(3);
 
-  /** The action of this kind with these value codes; `from` or `to` is ignored where it has no meaning. */
+  /**
+   * Interns an action and returns its number. `from` or `to` is ignored if the kind does not use
+   * it.
+   */
   action(kind: number, from: number, to: number): number {
     const a = kind === WRITE ? 0 : from;
     const b = kind === READ || kind === OTHER ? a : to;
@@ -32,7 +38,7 @@ export class RegisterMachine implements Machine, RegisterActions {
     return action;
   }
 
-  /** How many actions are remembered. */
+  /** The number of interned actions. */
   get size(): number {
     return this.#kinds.length;
   }

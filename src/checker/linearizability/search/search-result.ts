@@ -1,25 +1,31 @@
-/** What a search found out about one object. Operation numbers are the task's. */
+/** The result of searching one object. Operation numbers refer to its search task. */
 export type SearchResult =
   | {
       readonly outcome: 'linearizable';
       readonly work: number;
-      /** The order found, when it was asked for. Crashed operations that were not needed are left out. */
+      /**
+       * The linearization, if a witness was requested. It omits crashed operations that were not
+       * needed.
+       */
       readonly order: readonly number[] | undefined;
     }
   | {
       readonly outcome: 'violated';
       readonly work: number;
-      /** The completion that no linearization survives, and its operation. */
+      /**
+       * The index of the first completion that no configuration survives. `failedOperation` is its
+       * operation.
+       */
       readonly failedReturn: number;
       readonly failedOperation: number;
-      /** States the object could be in just before. */
+      /** The possible states of the object just before that completion. */
       readonly statesBefore: readonly number[];
     }
   | {
       readonly outcome: 'exhausted';
       readonly work: number;
       readonly resource: 'configurations' | 'bytes';
-      /** So many completions, from the first, were proven to linearize. */
+      /** The number of completions in the longest prefix that was proven linearizable. */
       readonly provenReturns: number;
       readonly open: number;
       readonly crashed: number;

@@ -1,24 +1,30 @@
 import { NEVER } from '../../../history/history.ts';
 import type { Machine } from './machine.ts';
 
-/** One object's operations, compiled for a search; all arrays are in order of invocation. */
+/** The operations on one object, compiled for a search. All arrays are in invocation order. */
 export interface SearchTask {
   readonly machine: Machine;
-  /** States the object may start in; normally one. */
+  /** The possible initial states. Usually there is one. */
   readonly starts: readonly number[];
-  /** Index of each operation in the history. */
+  /** The index of each operation in the history. */
   readonly op: Int32Array;
   readonly action: Int32Array;
-  /** Real-time positions; `NEVER` as completion: a crashed operation, which may or may not take effect. */
+  /**
+   * Event positions. An operation whose completion is `NEVER` has crashed, and may or may not take
+   * effect.
+   */
   readonly invoke: Int32Array;
   readonly complete: Int32Array;
-  /** Non-zero: may be left out even though it completed (a relaxed sub-history). */
+  /**
+   * Non-zero for an operation that may be omitted although it completed. Used to minimize
+   * counterexamples.
+   */
   readonly optional: Uint8Array | undefined;
 }
 
 const MOST_OVERTAKEN = 32;
 
-/** Events of a task in order of position: twice the operation's number, plus 1 for a completion. */
+/** Lists a task's events in order, each encoded as `2 * operation`, plus 1 for a completion. */
 export function eventsOf(task: SearchTask): Int32Array {
   const n = task.op.length;
   const completed = inOrderOfCompletion(task.complete);
@@ -34,7 +40,10 @@ export function eventsOf(task: SearchTask): Int32Array {
   return events;
 }
 
-/** Few operations overtake one that began before them: insertion sorts those, until it has cost more than a sort. */
+/**
+ * Sorts the completed operations by completion. The input is nearly sorted, so it uses insertion
+ * sort until that becomes too expensive.
+ */
 function inOrderOfCompletion(complete: Int32Array): number[] {
   const completed: number[] = [];
   let steps = MOST_OVERTAKEN * complete.length;
@@ -49,7 +58,7 @@ function inOrderOfCompletion(complete: Int32Array): number[] {
   return steps > 0 ? completed : completed.sort((a, b) => complete[a]! - complete[b]! || a - b);
 }
 
-/** The task with only these of its operations, by their numbers. */
+/** Returns a task with only the given operations. */
 export function subTask(task: SearchTask, operations: readonly number[]): SearchTask {
   const kept = [...operations].sort((a, b) => a - b);
   const take = (column: Int32Array): Int32Array => Int32Array.from(kept, (i) => column[i]!);

@@ -7,14 +7,15 @@ import { eventsOf } from './search-task.ts';
 import type { SearchTask } from './search-task.ts';
 
 /**
- * A recorded task as a sequence of completions that a search can visit in any order. Operations are numbered as in the task;
- * slots are handed out once for the whole history, so that a configuration means the same whenever it is visited.
+ * Presents a task as a sequence of completions that a search can visit in any order. Slots are
+ * assigned once for the whole history, so a configuration has the same meaning whenever it is
+ * visited.
  */
 export class Timeline {
   readonly task: SearchTask;
   readonly engine: JitEngine;
   readonly events: Int32Array;
-  /** Event numbers of the completions, in order. */
+  /** The indices in `events` of the completions. */
   readonly returns: Int32Array;
   readonly slotOf: Int32Array;
   #at = 0;
@@ -41,12 +42,12 @@ export class Timeline {
     for (let i = 0; i < this.slotOf.length; i++) if (this.slotOf[i]! < 0) this.#kindOps(i).push(i);
   }
 
-  /** The operation that completion `r` completes. */
+  /** Returns the operation of completion number `r`. */
   operationAt(r: number): number {
     return this.events[this.returns[r]!]! >> 1;
   }
 
-  /** Adds the configurations before the first event. */
+  /** Adds the initial configurations to a table. */
   start(into: ConfigTable): void {
     const config = new Int32Array(this.engine.stride);
     for (const state of this.task.starts) {
@@ -55,7 +56,10 @@ export class Timeline {
     }
   }
 
-  /** Extends a configuration, as it was after completion `r - 1`, over completion `r`, unless `isSpent` before the end. */
+  /**
+   * Extends a configuration from completion `r - 1` past completion `r`. It stops early if
+   * `isSpent` returns true.
+   */
   extend(
     source: Int32Array,
     offset: number,
@@ -68,7 +72,7 @@ export class Timeline {
     this.engine.extend(source, offset, this.#fresh, goal, found, isSpent);
   }
 
-  /** To be called when the contents of `task.optional` have changed. */
+  /** Must be called after `task.optional` is modified. */
   optionalChanged(): void {
     this.#current = -1;
   }

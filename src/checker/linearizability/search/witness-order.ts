@@ -1,8 +1,9 @@
 import type { Timeline } from './timeline.ts';
 
 /**
- * The whole linearization behind a chain of configurations. `steps[r]` are the operations whose effect was needed before
- * completion `r`; every other operation is put at the first point where it changed nothing.
+ * Reconstructs a full linearization from a search path. `steps[r]` lists the operations whose
+ * effects were needed before completion `r`. Every other operation is inserted at the first point
+ * where it changes nothing.
  */
 export function orderOf(
   timeline: Timeline,

@@ -9,10 +9,12 @@ import type { Machine } from '../search/machine.ts';
 import { ModelMachine } from '../search/model-machine.ts';
 import { RegisterMachine } from '../search/register-machine.ts';
 
-/** No more different calls than this between two quiescent moments. */
+/** The maximum number of distinct calls between two quiescent points. */
 const MOST_CALLS = 1 << 24;
 
-/** An operation of a running history; `status` is undefined while nobody knows how it ends. */
+/**
+ * An operation of a history that is still being recorded. `status` is undefined until it completes.
+ */
 export interface RunningCall {
   readonly f: string;
   readonly process: number | string;
@@ -23,7 +25,7 @@ export interface RunningCall {
   error: string | null;
 }
 
-/** Turns running operations of one object into actions of a machine. */
+/** Converts the running operations on one object to actions of a state machine. */
 export class CallCompiler {
   readonly machine: Machine;
   readonly #model: Model;
@@ -39,12 +41,12 @@ export class CallCompiler {
     else this.machine = this.#others = new ModelMachine(model, MOST_CALLS);
   }
 
-  /** The number of a state. */
+  /** Interns a state and returns its number. */
   state(value: unknown): number {
     return this.#others?.state(value) ?? this.#values.intern(value ?? null);
   }
 
-  /** The state behind a number. */
+  /** Returns the state that a state number stands for. */
   value(state: number): unknown {
     return this.#others === undefined ? this.#values.decode(state) : this.#others.stateValue(state);
   }
@@ -53,12 +55,15 @@ export class CallCompiler {
     return this.state(this.#model.init(this.#dialect.initial ?? null));
   }
 
-  /** How much has been interned: what a fresh compiler would give back. */
+  /** The number of interned entries, which replacing the compiler would free. */
   get size(): number {
     return this.#others?.size ?? this.#registers!.size;
   }
 
-  /** The action of a call as far as its end is known, or -1 when it neither does nor tells anything. */
+  /**
+   * Returns the action for a call, given what is known of its outcome. Returns -1 if it has no
+   * effect and observes nothing.
+   */
   action(call: RunningCall): number {
     return isRegisterModel(this.#model)
       ? this.#registerAction(this.#model, call)

@@ -8,10 +8,16 @@ import { CRASH, STATE, WORD_BITS } from '../search/open-operations.ts';
 import { CallCompiler } from './call-compiler.ts';
 import type { RunningCall } from './call-compiler.ts';
 
-/** At a quiescent moment with more than this interned, everything but the possible states is forgotten. */
+/**
+ * If more entries than this are interned at a quiescent point, the caches are rebuilt from the
+ * possible states.
+ */
 const FORGET_AT = 2_000;
 const WORDS = 4;
-/** What one completion may cost; a search of the whole history, which knows all ends, does better than one that waits on. */
+/**
+ * The budget for one completion. It is small, because an offline search knows all outcomes and
+ * handles hard cases better.
+ */
 const AN_EVENT: Budget = { configurations: 200_000, bytes: 64 * 1024 * 1024 };
 
 interface StreamEvent {
@@ -21,10 +27,10 @@ interface StreamEvent {
 }
 
 /**
- * One object of a running history. Events are settled in order as soon as the end of every operation that began before them
- * is known; the configurations after the last settled event are all that is kept of the past. The few events behind an
- * operation that is still open are looked at with that operation's end unknown. With too many possibilities, or operations
- * open at once, it gives up.
+ * Checks one object of a running history. An event is settled once the outcomes of all earlier
+ * invocations are known, and only the configurations after the last settled event are kept. Later
+ * events are checked tentatively, treating open operations as crashed. The stream gives up if there
+ * are too many configurations or concurrent operations.
  */
 export class ObjectStream {
   readonly #model: Model;
@@ -33,7 +39,7 @@ export class ObjectStream {
   #engine: JitEngine;
   #current: ConfigTable;
   #queue: StreamEvent[] = [];
-  /** Open slots of settled invocations. */
+  /** The slots of the operations whose invocation is settled and whose completion is not. */
   #slots = new Map<RunningCall, number>();
   #freeSlots: number[] = [];
   #slotCount = 0;
@@ -53,12 +59,12 @@ export class ObjectStream {
     this.#current.add(config, 0);
   }
 
-  /** Events that cannot be settled yet, and configurations kept. */
+  /** The number of unsettled events plus retained configurations. */
   get retained(): number {
     return this.#queue.length + this.#current.count;
   }
 
-  /** Whether it tells nothing any more. */
+  /** Whether the stream exceeded its limits and stopped checking. */
   get gaveUp(): boolean {
     return this.#gaveUp;
   }
@@ -68,7 +74,10 @@ export class ObjectStream {
     this.#queue.push({ call, isReturn: false, position });
   }
 
-  /** The call's end has just been written into it. False: no order explains what has been seen so far. */
+  /**
+   * Processes a completion whose outcome is already stored in `call`. Returns false if the history
+   * is no longer linearizable.
+   */
   complete(call: RunningCall, position: number): boolean {
     if (this.#gaveUp) return true;
     if (call.status !== 'info') {
@@ -97,7 +106,7 @@ export class ObjectStream {
     return true;
   }
 
-  /** Whether the events that wait behind an open operation still have an order. Everything is put back afterwards. */
+  /** Tentatively checks the unsettled events, then restores the previous state. */
   #lookAhead(): boolean {
     if (this.#queue.length === 0) return true;
     const kept = {
@@ -132,7 +141,7 @@ export class ObjectStream {
     return holds;
   }
 
-  /** False when no order is left, or when it has given up. */
+  /** Applies one event. Returns false if no configuration survives or the stream gives up. */
   #apply(event: StreamEvent, ahead: boolean): boolean {
     const { call } = event;
     if (!event.isReturn) {
@@ -181,12 +190,15 @@ export class ObjectStream {
     return true;
   }
 
-  /** Starts afresh from the possible states and what crashed operations may still do. */
+  /**
+   * Rebuilds the compiler and the engine from the possible states and the crashed operations, to
+   * free their caches.
+   */
   #forget(): void {
     const [before, old] = [this.#compiler, this.#engine];
     this.#compiler = new CallCompiler(this.#model, this.#dialect);
     this.#engine = new JitEngine(this.#compiler.machine, WORDS);
-    // Only crashed operations that some configuration has not used yet can still matter; kinds keep their order.
+    // Re-register the crashed operations, and map their old kind numbers to the new ones.
     const kinds = new Map<number, number>();
     for (const call of this.#crashed) {
       const kind = this.#engine.crashKind(this.#compiler.action(call));

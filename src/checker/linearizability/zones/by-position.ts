@@ -1,8 +1,9 @@
 import { bitCount } from '../search/bit-count.ts';
 
 /**
- * The operations that have a position (not -1), in its order. No two have the same one, and all lie below `positions`. A
- * counting sort with one bit for each position: linear in time, and small beside the history.
+ * Sorts operations by position, skipping those at -1. Positions must be distinct and less than
+ * `positions`. It is a counting sort with one bit per position, so it takes linear time and little
+ * memory.
  */
 export function byPosition(
   operations: number,

@@ -1,20 +1,25 @@
 import type { RegisterColumns } from '../compile/compile-registers.ts';
 import { WRITE } from '../search/machine.ts';
 
-/** Codes that spread over at most so many times the number of operations are looked up in an array. */
+/**
+ * Value codes are looked up in a plain array if their range is at most this many times the number
+ * of operations.
+ */
 const SPREAD = 16;
-/** Odd, and far from any pattern that codes or registers have. */
+/** Odd multipliers that scatter value codes and register numbers in the hash table. */
 const [SPREAD_CODES, SPREAD_REGISTERS] = [0x9e3779b1, 0x85ebca6b];
 
-/** Finds the write of a value to a register. */
+/** Maps a register and a value to the operation that wrote it. */
 export class WriterTable {
   readonly #columns: RegisterColumns;
   readonly #lowest: number;
-  /** 1 where all codes are even, or all odd: every other one is then left out. */
+  /** 1 if all value codes have the same parity, which halves the array. Otherwise 0. */
   readonly #shift: number;
-  /** Operation plus 1 by value code; used while no value is written to two registers. */
+  /**
+   * Maps a value code to its write plus 1. Used as long as no value is written to two registers.
+   */
   #byCode: Int32Array | undefined;
-  /** Operation plus 1 by value code and register, at the first free place from their hash on. */
+  /** An open-addressing table from value code and register to the write plus 1. */
   #byBoth = new Int32Array(0);
   readonly #writes: number;
 
@@ -40,7 +45,7 @@ export class WriterTable {
     else this.#byBoth = this.#places();
   }
 
-  /** Notes a write; false when its value was written to its register before. */
+  /** Adds a write. Returns false if its value was already written to its register. */
   add(write: number): boolean {
     const { to, object } = this.#columns;
     if (this.#byCode !== undefined) {
@@ -62,7 +67,7 @@ export class WriterTable {
     return true;
   }
 
-  /** The write of a value code to a register, or -1. */
+  /** Returns the write of a value code to a register, or -1. */
   find(register: number, code: number): number {
     if (this.#byCode === undefined) return this.#byBoth[this.#placeOf(register, code)]! - 1;
     const write = (this.#byCode[(code - this.#lowest) >> this.#shift] ?? 0) - 1;
@@ -70,14 +75,17 @@ export class WriterTable {
     return write >= 0 && to[write] === code && object[write] === register ? write : -1;
   }
 
-  /** Half of the places stay free. */
+  /** Allocates a hash table with a load factor of at most one half. */
   #places(): Int32Array<ArrayBuffer> {
     let places = 2;
     while (places < 2 * this.#writes + 2) places *= 2;
     return new Int32Array(places);
   }
 
-  /** Where the write of a code to a register stands, or would stand. */
+  /**
+   * Returns the slot that holds the write of `code` to `register`, or the empty slot where it would
+   * go.
+   */
   #placeOf(register: number, code: number): number {
     const { to, object } = this.#columns;
     const mask = this.#byBoth.length - 1;

@@ -1,3 +1,9 @@
+// Overview: Checks read/write registers with distinct written values in linear time, using the
+// zones of Gibbons and Korach (1997). A value's zone is the interval between the earliest
+// completion and the latest invocation among its write and its reads. zone-order.ts builds a
+// linearization from the zones, and zone-task.ts extracts a small search task from a violation so
+// that it can be explained.
+
 import { NEVER } from '../../../history/history.ts';
 import type { HistoryColumns } from '../../../history/history.ts';
 import { CAS, OTHER, READ, WRITE } from '../search/machine.ts';
@@ -5,10 +11,16 @@ import type { RegisterColumns } from '../compile/compile-registers.ts';
 import { byPosition } from './by-position.ts';
 import { WriterTable } from './writer-table.ts';
 
-/** Why the zones cannot judge a register: it compares and sets, or a value was written twice (or is the initial one). */
+/**
+ * The reason why the zone check does not apply to a register: it uses cas, or a written value
+ * repeats or equals the initial one.
+ */
 type Unjudged = 'cas' | 'repeated';
 
-/** A value's cluster by its write; -1 stands for the initial value. */
+/**
+ * A violation found by the zone check. `first` and `second` identify values by their writes, with
+ * -1 for the initial value.
+ */
 export type ZoneViolation =
   | { readonly rule: 'never-written'; readonly object: number; readonly read: number }
   | {
@@ -18,7 +30,10 @@ export type ZoneViolation =
       readonly write: number;
     }
   | {
-      /** `overlap`: two forward zones; `inside`: the second zone, a backward one, lies inside the first. */
+      /**
+       * `overlap`: two forward zones overlap. `inside`: the second zone is a backward zone inside
+       * the first.
+       */
       readonly rule: 'overlap' | 'inside';
       readonly object: number;
       readonly first: number;
@@ -27,9 +42,12 @@ export type ZoneViolation =
 
 export interface ZoneResult {
   readonly unjudged: ReadonlyMap<number, Unjudged>;
-  /** The violation whose first position comes first; `undefined` when every judged register is linearizable. */
+  /** The earliest violation. Undefined if every register that was checked is linearizable. */
   readonly violation: ZoneViolation | undefined;
-  /** Per write: the end of the earliest operation and the beginning of the latest one of its cluster. */
+  /**
+   * For each write, the earliest completion among it and its reads. `lastBegin` is their latest
+   * invocation.
+   */
   readonly firstEnd: Int32Array;
   readonly lastBegin: Int32Array;
   readonly initialLastBegin: Int32Array;
@@ -45,18 +63,23 @@ const ONE_WITH_CAS: ZoneResult = {
 };
 
 /**
- * Linearizability of read/write registers whose written values are all different, in linear time (Gibbons and Korach
- * 1997). The cluster of a value is its write and the reads of it; f is the first completion in it, s the last invocation.
- * With f < s the value must be held all through [f, s] (a forward zone), else some moment in [s, f] is enough (a backward zone).
- * Linearizable exactly if every value read was written, no read ends before its write begins, no two forward zones overlap,
- * and no backward zone lies inside a forward one. The initial value is a write before everything. A crashed write that was
- * read has no end; one that was not read is left out.
+ * Checks linearizability of read/write registers with distinct written values in linear time
+ * (Gibbons and Korach 1997).
+ *
+ * For a value's write and reads, let f be the first completion and s the last invocation. If f < s,
+ * the register must hold the value throughout [f, s] (a forward zone). Otherwise one instant in [s,
+ * f] is enough (a backward zone). The history is linearizable if and only if every value read was
+ * written, no read completes before its write starts, no two forward zones overlap, and no backward
+ * zone lies inside a forward one.
+ *
+ * The initial value counts as a write before all operations. A crashed write never completes if it
+ * was read, and is dropped otherwise.
  */
 export function zoneCheck(columns: HistoryColumns, registers: RegisterColumns): ZoneResult {
   const { kind, from, to, object, objects, initial } = registers;
   const { invoke, complete } = columns;
   const n = kind.length;
-  // The one register of a history that compares and sets leaves nothing to judge.
+  // If the only register uses compare-and-set, the zone check has nothing to do.
   if (objects === 1 && (kind.includes(CAS) || kind.includes(OTHER))) return ONE_WITH_CAS;
   const reasons = new Uint8Array(objects);
   const writers = new WriterTable(registers);

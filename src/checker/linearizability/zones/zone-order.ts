@@ -7,8 +7,9 @@ import { WriterTable } from './writer-table.ts';
 import type { ZoneResult } from './zone-check.ts';
 
 /**
- * Gives `maker` an order for every register that the zones found linearizable: forward zones as they come, each backward zone
- * at a moment that no forward zone covers; within a zone the write, then the reads as they began.
+ * Records a linearization for each register that passed the zone check. Forward zones keep their
+ * order, and each backward zone goes at a point that no forward zone covers. Within a zone the
+ * write comes first, then the reads in invocation order.
  */
 export function zoneOrder(
   history: History,
@@ -30,7 +31,7 @@ export function zoneOrder(
     if (!orders.has(o)) orders.set(o, []);
     if (kind[i] === WRITE) continue;
     const w = writers.find(o, from[i]!);
-    // Reads of the initial value come before everything else.
+    // Reads of the initial value come before all writes.
     if (w < 0) orders.get(o)!.push(i);
     else if (readers.has(w)) readers.get(w)!.push(i);
     else readers.set(w, [i]);
@@ -69,7 +70,7 @@ function momentsOf(
   for (const write of sorted) {
     const forward = firstEnd[write]! < lastBegin[write]!;
     if (forward) heldUntil = lastBegin[write]!;
-    // Half a position after the zone that covers its beginning, else at its beginning.
+    // A backward zone goes at its start, or just after the forward zone that covers its start.
     const at = forward ? firstEnd[write]! : Math.max(lastBegin[write]!, heldUntil + 0.5);
     moments.push({ write, at });
   }

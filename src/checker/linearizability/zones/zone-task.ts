@@ -7,7 +7,10 @@ import { READ, WRITE } from '../search/machine.ts';
 import { RegisterMachine } from '../search/register-machine.ts';
 import type { ZoneViolation } from './zone-check.ts';
 
-/** A zone violation as a small task: the operations on the values at fault, and those of them that make the zones. */
+/**
+ * A zone violation as a small search task. It holds the operations on the conflicting values, and
+ * `candidates` are those at the zone boundaries.
+ */
 export interface ZoneTask {
   readonly task: ObjectTask;
   readonly candidates: readonly number[] | undefined;
@@ -15,8 +18,9 @@ export interface ZoneTask {
 }
 
 /**
- * Leaving out every operation on the other values of a plain register keeps a linearizable history linearizable, so a violation
- * of what remains is one of the whole.
+ * Extracts the operations on the conflicting values. Removing the operations on other values of a
+ * read/write register preserves linearizability, so a violation of this task is a violation of the
+ * history.
  */
 export function zoneTask(
   history: History,

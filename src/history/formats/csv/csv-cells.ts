@@ -1,14 +1,15 @@
-/** The result of reading one row from the beginning of a text. */
+/** The result of scanning one CSV row. */
 export type RowScan =
   | { readonly kind: 'row'; readonly cells: string[]; readonly end: number }
-  /** The text ends inside the row. */
+  /** The text ends before the row does. */
   | { readonly kind: 'incomplete'; readonly cell: number }
-  /** Something other than a separator follows the closing quote of this cell. */
+  /** The closing quote of this cell is followed by something other than a separator. */
   | { readonly kind: 'stray text'; readonly cell: number };
 
 /**
- * Reads the row that begins at `start` and ends with a line break (RFC 4180). A quote is special only at the beginning of a cell,
- * so `5" disk` is plain text. `end` is the position after the line break.
+ * Scans the row that starts at `start` and ends with a line break (RFC 4180). A quote is special
+ * only at the start of a cell, so `5" disk` is plain text. `end` is the offset after the line
+ * break.
  */
 export function scanRow(text: string, start: number, separator: string): RowScan {
   const cells: string[] = [];
@@ -32,7 +33,7 @@ export function scanRow(text: string, start: number, separator: string): RowScan
       cells.push(text.slice(from, at).trim());
     }
     if (text[at] === separator) continue;
-    // A carriage return at the very end may be the first half of a line break.
+    // A CR at the end of the chunk may be the first half of a CRLF.
     while (text[at] === '\r' && (text[at + 1] === '\r' || text[at + 1] === '\n')) at++;
     if (at >= text.length || (text[at] === '\r' && at + 1 === text.length))
       return { kind: 'incomplete', cell };

@@ -1,4 +1,9 @@
-// Not csv-parse: most of this reader detects headers and maps columns, which would still be needed.
+// Overview: Reads histories that have one whole operation per row. csv-cells.ts scans RFC 4180
+// cells, and this file detects the header and the separator. row-reader.ts maps the columns to
+// Porcupine's fields, and row-status.ts interprets status words and HTTP codes.
+
+// The csv-parse package is not used, because most of this code detects headers and maps columns,
+// which would still be needed.
 import { scanRow } from './csv-cells.ts';
 import { HistoryError } from '../../history-error.ts';
 import { JsonParser } from '../json/json-parser.ts';

@@ -154,7 +154,10 @@ export class RowReader {
         this.#ignored.set(name, spell(name));
   }
 
-  /** Returns the warnings about all rows. @throws HistoryError when operations need values and no column holds any. */
+  /**
+   * Returns the warnings about all rows. @throws HistoryError when operations need values and no
+   * column holds any.
+   */
   finish(): string[] {
     const names = [...this.#ignored.values()].map((name) => JSON.stringify(name));
     const more =

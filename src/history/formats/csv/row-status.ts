@@ -1,6 +1,9 @@
 import type { Status } from '../../history.ts';
 
-/** The outcome that a status cell gives. `not-found` is HTTP 404: a read saw nothing, and any other operation failed. */
+/**
+ * The outcome in a status cell. `not-found` is HTTP 404, which means that a read returned null or
+ * that another operation failed.
+ */
 export type RowStatus = Status | 'not-found';
 
 const WORDS: Readonly<Record<Status, readonly string[]>> = {
@@ -18,7 +21,7 @@ export const STATUS_CHOICES =
 export const HTTP_STATUS_NOTE =
   'Statuses were read as HTTP: 2xx succeeded, 4xx failed, and 202, 408, 499 and 5xx may have taken effect. A read with 404 found nothing.';
 
-/** Reads a word or a boolean. Returns undefined for anything else. */
+/** Parses a status word or a boolean. Returns undefined for anything else. */
 export function parseStatusWord(cell: unknown): Status | undefined {
   if (typeof cell !== 'string' && typeof cell !== 'boolean') return undefined;
   const word = String(cell)
@@ -27,7 +30,10 @@ export function parseStatusWord(cell: unknown): Status | undefined {
   return (['ok', 'fail', 'info'] as const).find((status) => WORDS[status].includes(word));
 }
 
-/** Reads `200`, `"503"` or `"404 Not Found"`. A redirect says nothing about the outcome, so it is not understood. */
+/**
+ * Parses `200`, `"503"` or `"404 Not Found"`. Returns undefined for a redirect, which does not
+ * determine the outcome.
+ */
 export function parseHttpStatus(cell: unknown): RowStatus | undefined {
   if (typeof cell !== 'string' && typeof cell !== 'number') return undefined;
   const code = Number(/^([245]\d\d)(?:\.0+)?(?: \D.*)?$/.exec(String(cell).trim())?.[1]);
@@ -36,7 +42,7 @@ export function parseHttpStatus(cell: unknown): RowStatus | undefined {
   return code < 300 ? 'ok' : code === 404 ? 'not-found' : 'fail';
 }
 
-/** Reads the cell of an `ok` or `success` column, where 1 and 0 are unambiguous. */
+/** Parses the cell of an `ok` or `success` column, where 1 and 0 are unambiguous. */
 export function parseSuccess(cell: unknown): Status | undefined {
   const letter = typeof cell === 'string' || typeof cell === 'number' ? String(cell) : '';
   if (/^[1ty]$/i.test(letter)) return 'ok';

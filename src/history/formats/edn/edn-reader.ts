@@ -1,3 +1,7 @@
+// Overview: Reads Jepsen histories in EDN, Clojure's data notation. edn-parser.ts is a streaming
+// recursive-descent parser that retries a form when a chunk ends inside it, and edn-text.ts decodes
+// escapes. This file converts the parsed maps to events.
+
 import type { Buffer } from 'node:buffer';
 import { EdnNeedsMore, EdnParser } from './edn-parser.ts';
 import { recordEvent, timeOf } from '../event-record.ts';

@@ -1,4 +1,4 @@
-/** Characters and strings of EDN, as Clojure prints and reads them. */
+/** The named character literals of EDN, such as `\newline`. */
 
 const NAMED = new Map([
   ['newline', '\n'],
@@ -19,7 +19,10 @@ const ESCAPES: Readonly<Record<string, string>> = {
   '/': '/',
 };
 
-/** What stands after the backslash of `\a`, `\newline`, `\u00e9` or `\o101`; undefined when it is no character. */
+/**
+ * Decodes a character literal such as `\a`, `\newline`, `\u00e9` or `\o101`, given without its
+ * backslash. Returns undefined if it is invalid.
+ */
 export function characterOf(token: string): string | undefined {
   const code = /^u([0-9a-fA-F]{4})$/.exec(token)?.[1];
   if (code !== undefined) return String.fromCharCode(parseInt(code, 16));
@@ -28,7 +31,7 @@ export function characterOf(token: string): string | undefined {
   return NAMED.get(token) ?? (Array.from(token).length === 1 ? token : undefined);
 }
 
-/** What stands between the quotes of a string; undefined when it has an unknown escape. */
+/** Decodes the contents of a string literal. Returns undefined if it has an unknown escape. */
 export function stringOf(literal: string): string | undefined {
   if (!literal.includes('\\')) return literal;
   const unknown: string[] = [];

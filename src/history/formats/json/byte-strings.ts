@@ -2,13 +2,19 @@ import type { Buffer } from 'node:buffer';
 
 const FIRST_SLOTS = 1024;
 const FIRST_BYTES = 1 << 14;
-/** The multiplier and the start of the FNV-1a hash. */
+/** The prime and the offset basis of the FNV-1a hash. */
 const PRIME = 0x01000193;
 const BASIS = 0x811c9dc5 | 0;
-/** What a slot holds: the string's hash, its first byte's place, its length plus 1, its number. */
+/**
+ * The fields of a slot: the string's hash, the offset of its bytes, its length plus 1, and its
+ * code.
+ */
 const [HASH, START, LENGTH, CODE, FIELDS] = [0, 1, 2, 3, 4];
 
-/** Finds the number of a string by its bytes, so that a string that was seen before is never made again. */
+/**
+ * A cache from UTF-8 bytes to a numeric code, which avoids allocating a string that was seen
+ * before.
+ */
 export class ByteStrings {
   #slots = new Int32Array(FIELDS * FIRST_SLOTS);
   #bytes = new Uint8Array(FIRST_BYTES);
@@ -16,12 +22,12 @@ export class ByteStrings {
   #count = 0;
   readonly #codeOf: (text: string) => number;
 
-  /** `codeOf` numbers a string that is seen for the first time. */
+  /** `codeOf` computes the code of a string that is not in the cache. */
   constructor(codeOf: (text: string) => number) {
     this.#codeOf = codeOf;
   }
 
-  /** The number of the string in `bytes[from, to)`, which is UTF-8. */
+  /** Returns the code of the UTF-8 string in `bytes[from, to)`. */
   code(bytes: Buffer, from: number, to: number): number {
     let hash = BASIS;
     for (let at = from; at < to; at++) hash = Math.imul(hash ^ bytes[at]!, PRIME);
@@ -57,7 +63,7 @@ export class ByteStrings {
     this.#slots[slot + START] = start;
     this.#slots[slot + LENGTH] = to - from + 1;
     this.#slots[slot + CODE] = code;
-    // Half of the slots stay free.
+    // Keep the load factor below one half.
     if (2 * FIELDS * ++this.#count === this.#slots.length) this.#grow();
     return code;
   }

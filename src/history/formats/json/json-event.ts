@@ -4,7 +4,7 @@ import type { NamelessProcesses } from '../nameless-processes.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Records one event that was written as a JSON object. Returns false when it is not a client's. */
+/** Records one event from a parsed JSON object. Returns false for a nemesis event. */
 export function recordJsonEvent(
   builder: HistoryBuilder,
   object: Fields,
@@ -33,14 +33,14 @@ export function recordJsonEvent(
   );
 }
 
-/** As Go writes the fields of a struct: `Process`, `Type`. */
+/** Normalizes field names, so that Go's `Process` and `Type` are accepted. */
 export function withLowerNames(object: Fields): Fields {
   const named: Record<string, unknown> = {};
   for (const name of Object.keys(object)) named[lowerName(name)] = object[name];
   return named;
 }
 
-/** A field's name without case and underscores. */
+/** Converts a field name to lower case and removes its underscores. */
 export function lowerName(name: string): string {
   return /^[a-z]+$/.test(name) ? name : name.toLowerCase().replaceAll('_', '');
 }

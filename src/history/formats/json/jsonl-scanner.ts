@@ -1,4 +1,4 @@
-// Not JSON.parse: this scanner allocates no object for a line, which makes large files load faster.
+// This scanner is faster than JSON.parse on large files, because it allocates no object per line.
 import type { Buffer } from 'node:buffer';
 
 import { ByteStrings } from './byte-strings.ts';
@@ -26,23 +26,28 @@ const MINUS = 0x2d;
 const ZERO = 0x30;
 const NINE = 0x39;
 const BRACKET = 0x5b;
-/** Scanned lines begin with the event's brace. */
+/** The column of every scanned event, because a scanned line starts with its opening brace. */
 const EVENT_COLUMN = 1;
-/** Integers longer than this many digits are left to the parser, which keeps them exact. */
+/** Integers with more digits are left to the parser, which keeps them exact. */
 const LONGEST_INTEGER = 15;
-/** So many digits fit into a small integer, with which processors are faster. */
+/** The number of digits that always fit in a V8 small integer, for which arithmetic is faster. */
 const SMALL_DIGITS = 9;
 const SMALL_PROCESSES = 4096;
-/** Longer lists are seldom the same twice: remembering them would cost more than it saves. */
+/**
+ * The maximum length of a cached array or object. Longer ones rarely repeat, so caching them costs
+ * more than it saves.
+ */
 const LONGEST_COMPOSITE = 64;
 const NOT_OURS: readonly string[] = ['nemesis', ':nemesis'];
 
 /**
- * Records lines straight from their bytes, as far as they have the shape of lines that came before. Anything else is left,
- * untouched, to the parser.
+ * Records events directly from bytes, for lines that have the same layout as an earlier line. It
+ * leaves all other lines to the parser.
  */
 export class JsonlScanner {
-  /** Lines that were read so far; whoever reads one in its place counts it. */
+  /**
+   * The number of lines read so far. The caller increments it for each line that it parses itself.
+   */
   line = 0;
   readonly #builder: HistoryBuilder;
   readonly #shapes = new LineShapes();
@@ -51,9 +56,9 @@ export class JsonlScanner {
   readonly #composites: ByteStrings;
   readonly #transactions: TransactionScanner;
   #at = 0;
-  /** Whether the line's value was scanned as a transaction. */
+  /** Whether the current line's value was scanned as a packed transaction. */
   #isPacked = false;
-  /** What the line says went wrong. */
+  /** The `error` field of the current line. */
   #error: string | undefined;
 
   constructor(builder: HistoryBuilder) {
@@ -65,14 +70,16 @@ export class JsonlScanner {
     this.#transactions = new TransactionScanner(builder.values);
   }
 
-  /** Takes the shape of a line that {@link scan} did not know; the newline belongs to it. */
+  /**
+   * Learns the layout of a line that {@link scan} did not recognize. The line includes its newline.
+   */
   learn(line: Buffer): void {
     this.#shapes.learn(line);
   }
 
   /**
-   * Records the lines in `bytes[start, end)`, of which each has its newline. Returns where the first one begins that is not
-   * recorded.
+   * Records the newline-terminated lines in `bytes[start, end)`. Returns the offset of the first
+   * line that it could not record.
    */
   scan(bytes: Buffer, start: number, end: number): number {
     const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
@@ -124,7 +131,7 @@ export class JsonlScanner {
     const { type } = piece;
     if (piece.f < 0) piece.f = builder.functionIndex(piece.name);
     if (type === INVOKE) {
-      if (!builder.isFree(process)) return false; // what the slow path says, or allows
+      if (!builder.isFree(process)) return false; // The parser handles the error or the assumption.
       builder.invokeIndexed(process, piece.f, key, value, time, line, EVENT_COLUMN);
       this.line = line;
       return true;
@@ -136,7 +143,10 @@ export class JsonlScanner {
     return true;
   }
 
-  /** Only in a `txn` do micro-operations get their short names, and a line may say its function last. */
+  /**
+   * Normalizes the value once the operation name is known, which may come last. Only a `txn` gets
+   * short micro-operation names.
+   */
   #valueFor({ isTransaction }: Piece, code: number): number {
     if (this.#isPacked) return isTransaction || !this.#transactions.isRenamed ? code : UNKNOWN;
     if (!isTransaction) return code;
@@ -146,7 +156,10 @@ export class JsonlScanner {
     return normal === value ? code : values.intern(normal);
   }
 
-  /** The integer that begins here; NaN for what is none, or has to be kept exact. */
+  /**
+   * Scans the integer at the current offset. Returns NaN if there is none or it needs the parser's
+   * exact arithmetic.
+   */
   #integer(bytes: Buffer): number {
     let at = this.#at;
     const isNegative = bytes[at] === MINUS;
@@ -160,13 +173,16 @@ export class JsonlScanner {
     for (; digit >= 0 && digit <= 9; digit = bytes[++at]! - ZERO) integer = integer * 10 + digit;
     const digits = at - first;
     if (digits === 0 || digits > LONGEST_INTEGER) return NaN;
-    // No JSON, or minus zero.
+    // Leading zeros are invalid JSON, and negative zero needs the parser.
     if (bytes[first] === ZERO && (digits > 1 || isNegative)) return NaN;
     this.#at = at;
     return isNegative ? -integer : integer;
   }
 
-  /** The number of a process or the code of a value that is no integer; {@link UNKNOWN}: the parser has to look at it. */
+  /**
+   * Scans a non-integer field and returns its process index or value code. Returns {@link UNKNOWN}
+   * if it needs the parser.
+   */
   #code(bytes: Buffer, first: number, meant: number): number {
     const at = this.#at;
     if (
@@ -190,7 +206,7 @@ export class JsonlScanner {
     if (first === QUOTE) {
       if (meant === PROCESS) return this.#processNames.code(bytes, at + 1, end - 1);
       if (meant === ERROR) this.#error = bytes.toString('utf8', at + 1, end - 1);
-      // A date is a time, too.
+      // A time given as a string may be a date, which only the parser handles.
       if (meant === TIME) return UNKNOWN;
       return meant === VALUE || meant === KEY
         ? this.#builder.values.internBytes(bytes, at + 1, end - 1)
@@ -214,17 +230,20 @@ export class JsonlScanner {
   }
 }
 
-/** The code of a value by its text, as the parser reads it within its event. */
+/**
+ * Parses and interns a JSON value. It is wrapped in an object so that the depth limit matches that
+ * of a whole event.
+ */
 function codeOfJson(text: string, values: ValueTable): number {
   try {
     const event = new JsonParser(`{"value":${text}}`, undefined, 1).parse();
     return values.intern((event as { readonly value: unknown }).value);
   } catch {
-    return UNKNOWN; // the parser says what is wrong, and where
+    return UNKNOWN; // The parser will report the error with its position.
   }
 }
 
-/** Which of these pieces stands at a place; the line that it belongs to ends before `end`. */
+/** Returns the piece whose text occurs at offset `at` and ends by `end`, or undefined. */
 function pieceAt(
   bytes: Buffer,
   view: DataView,

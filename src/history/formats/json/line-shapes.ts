@@ -3,32 +3,38 @@ import { Buffer } from 'node:buffer';
 import { FAIL, INFO, OK } from '../../history.ts';
 import { valueEnd } from './value-end.ts';
 
-/** What a line says between two pieces of its shape; `END`: nothing, the line is over. */
+/** The fields that can follow a constant piece of a line. `END` marks the end of the line. */
 export const PROCESS = 0;
 export const KEY = 1;
 export const VALUE = 2;
 export const TIME = 3;
 export const ERROR = 4;
-/** A field that no history has. */
+/** A field that the checker does not use. */
 const OTHER = 5;
 export const END = 6;
 
-/** The type of an event that is no completion. */
+/** The event type of an invocation. Completions use the status codes 0 to 2. */
 export const INVOKE = 3;
 
-/** Text that lines of one shape have in the same place, and what follows it. */
+/** A constant piece of text in a line layout, and the field that follows it. */
 export interface Piece {
   readonly text: Uint8Array;
-  /** The same, eight bytes at a time as doubles, the last ones overlapping; empty for less than eight. */
+  /**
+   * The text as 8-byte doubles for fast comparison. The last one may overlap its predecessor. Empty
+   * for text under 8 bytes.
+   */
   readonly words: Float64Array;
   readonly next: number;
-  /** What may stand behind that which follows; several where lines begin alike. */
+  /**
+   * The pieces that can come after the following field. There are several if layouts share a
+   * prefix.
+   */
   readonly after: Piece[];
-  /** Of the event that ends with this piece: its type and its function. */
+  /** The event type, for a piece that ends a line. `name` is the operation name. */
   readonly type: number;
   readonly name: string;
   readonly isTransaction: boolean;
-  /** The function's number in the history; -1 before its first operation. */
+  /** The index of the operation name in the history, or -1 until its first use. */
   f: number;
 }
 
@@ -44,7 +50,10 @@ const TYPES = new Map([
   ['"fail"', FAIL],
   ['"info"', INFO],
 ]);
-/** Other spellings are the parser's. */
+/**
+ * Matches a plain ASCII operation name. Names with escapes or a leading colon are left to the
+ * parser.
+ */
 const FUNCTION = /^"([^":\\\x80-\xff][^"\\\x80-\xff]*)"$/;
 const HOLES = new Map([
   ['process', PROCESS],
@@ -53,24 +62,26 @@ const HOLES = new Map([
   ['time', TIME],
   ['error', ERROR],
 ]);
-/** A field's name, with what stands around it. */
+/** Matches a field name with the punctuation around it. */
 const NAME = /[{,] *"([^"\\]+)" *: */y;
 const LINE_END = / *\} *\r?\n$/y;
-/** Files have a handful of shapes; where every line has its own, none is looked for any more. */
+/**
+ * Limits on learning. Most files have only a few layouts, so learning stops if every line differs.
+ */
 const MOST_LINES = 4096;
 const MOST_SHAPES = 256;
 export const WORD = 8;
 
 /**
- * The shapes of a file's lines. Most lines have the same fields in the same order as others, and differ only in what these
- * say. Shapes that begin alike share their pieces.
+ * A trie of the line layouts in a file. Most lines have the same fields in the same order and
+ * differ only in their values.
  */
 export class LineShapes {
   readonly first: Piece[] = [];
   #lines = 0;
   #shapes = 0;
 
-  /** Notes the shape of a line, newline included, if it has one that can be scanned. */
+  /** Adds the layout of a line, including its newline, if the scanner can handle it. */
   learn(line: Buffer): void {
     if (this.#shapes === MOST_SHAPES || this.#lines === MOST_LINES) return;
     this.#lines++;
@@ -115,7 +126,7 @@ function shapeOf(bytes: Buffer): Shape | undefined {
     if (at < 0 || said.has(name!)) return undefined;
     said.set(name!, line.slice(value, at));
     if (name === 'type' || name === 'f') continue;
-    // Whoever is answered has named the key already.
+    // The key of a completion is ignored, because its invocation already gave it.
     const isRepeated = name === 'key' && said.has('type') && said.get('type') !== '"invoke"';
     pieces.push([line.slice(piece, value), isRepeated ? OTHER : (HOLES.get(name!) ?? OTHER)]);
     piece = at;

@@ -11,23 +11,26 @@ const MINUS = 0x2d;
 const ZERO = 0x30;
 const OPEN = 0x5b;
 const CLOSE = 0x5d;
-/** Longer integers are left to the parser, which keeps them exact. */
+/** Integers with more digits are left to the parser, which keeps them exact. */
 const LONGEST_INTEGER = 15;
-/** No code: the parser has to look at the value. */
+/** Returned instead of a code if the value needs the parser. */
 export const UNKNOWN = -1;
 
-/** Functions as they are written, with their quotes. */
+/** The micro-operation names as they appear in JSON, with their quotes. */
 const NAMES: readonly { readonly text: string; readonly f: number; readonly isLong: boolean }[] = [
   ...STEP_FUNCTIONS.map((name, f) => ({ text: `"${name}"`, f, isLong: false })),
   { text: '"read"', f: READ_STEP, isLong: true },
   { text: '"write"', f: WRITE_STEP, isLong: true },
 ];
 
-/** Packs a transaction straight from its JSON, where keys, values and elements are integers, plain strings or null. */
+/**
+ * Packs a transaction directly from its JSON bytes, if all keys and values are integers, unescaped
+ * strings or null.
+ */
 export class TransactionScanner {
-  /** Behind the transaction that was scanned last. */
+  /** The offset after the most recently scanned transaction. */
   end = 0;
-  /** Whether it said `read` or `write`, which were packed as `r` and `w`. */
+  /** Whether the last transaction used `read` or `write`, which were packed as `r` and `w`. */
   isRenamed = false;
   readonly #values: ValueTable;
   readonly #steps: number[] = [];
@@ -37,7 +40,10 @@ export class TransactionScanner {
     this.#values = values;
   }
 
-  /** The code of the transaction that begins at `start`, or {@link UNKNOWN}. The line has its newline. */
+  /**
+   * Returns the value code of the transaction at `start`, or {@link UNKNOWN}. The line must end
+   * with a newline.
+   */
   scan(bytes: Buffer, start: number): number {
     this.end = start;
     this.isRenamed = false;
@@ -94,7 +100,7 @@ export class TransactionScanner {
     for (let digit = bytes[at]! - ZERO; digit >= 0 && digit <= 9; digit = bytes[++at]! - ZERO)
       integer = integer * 10 + digit;
     if (at === first) return this.#word(bytes);
-    // No JSON, minus zero, or not exact.
+    // Leave leading zeros, negative zero and very large integers to the parser.
     if ((bytes[first] === ZERO && at - start > 1) || at - first > LONGEST_INTEGER) return UNKNOWN;
     this.end = at;
     return this.#values.internNumber(isNegative ? -integer : integer);

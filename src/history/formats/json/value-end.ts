@@ -5,8 +5,8 @@ const QUOTE = 0x22;
 const BACKSLASH = 0x5c;
 
 /**
- * Where the JSON value ends that begins at `at`, or -1 when it has to be parsed to tell: when a string in it has escapes, or
- * the line ends first. Whatever stands between brackets is not looked at any closer.
+ * Returns the offset after the JSON value that starts at `at`, without validating it. Returns -1 if
+ * it contains an escape or the line ends first.
  */
 export function valueEnd(bytes: Buffer, at: number): number {
   const first = bytes[at]!;
@@ -28,7 +28,10 @@ export function valueEnd(bytes: Buffer, at: number): number {
   return -1;
 }
 
-/** Behind the closing quote of the string that begins at `at`; -1 for one with escapes. */
+/**
+ * Returns the offset after the string that starts at `at`, or -1 if it contains an escape or is not
+ * terminated.
+ */
 export function stringEnd(bytes: Buffer, at: number): number {
   for (let i = at + 1; i < bytes.length; i++) {
     const c = bytes[i]!;
