@@ -1,5 +1,5 @@
-# Copy to .github/workflows/simulation.yml. Four machines share the seeds; the last job adds them up and decides.
-# `fuzz` runs the scenarios of the folder `scenarios`, unless it is given others.
+# Copy to .github/workflows/simulation.yml. Four machines split the seeds, and the last job merges
+# their results. By default, `fuzz` runs the scenarios in `scenarios/`.
 name: simulation
 on:
   pull_request:
@@ -16,9 +16,9 @@ jobs:
           node-version: 22
           cache: npm
       - run: npm ci
-      # Pinned seeds, twice each: CI=true, which GitHub sets, says so.
+      # GitHub sets CI=true, so the tests run only their fixed seeds, twice each.
       - run: npm test
-      # Failures that were found once say whether what was mended stays mended.
+      # Rerun the saved failures as regression tests.
       - name: corpus
         if: hashFiles('corpus/**') != ''
         run: npx splitbrain corpus verify
@@ -36,7 +36,7 @@ jobs:
           node-version: 22
           cache: npm
       - run: npm ci
-      # CI=true runs every seed twice and compares. GITHUB_ACTIONS makes annotations and the summary.
+      # Every seed runs twice to check determinism. Failures appear as annotations and in the job summary.
       - name: fuzz
         run: >
           npx splitbrain fuzz --seeds 1..2000 --shard ${{ matrix.shard }}/4
@@ -45,7 +45,7 @@ jobs:
         if: always()
         with:
           name: shard-${{ matrix.shard }}
-          # What shrinking found lies in .splitbrain/, which is hidden and would be left out.
+          # The shrunk scenarios are in .splitbrain/, and hidden folders are skipped by default.
           include-hidden-files: true
           path: |
             shard-*.json

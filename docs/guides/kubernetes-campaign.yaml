@@ -1,5 +1,5 @@
-# A campaign over many machines: each completion of an Indexed Job runs its own, disjoint part of the seeds.
-# The image holds Node (>= 20.19), this package and your scenarios; every pod runs the same image and the same command.
+# Shards a fuzz run across pods: each completion of this Indexed Job runs a disjoint range of seeds.
+# The image must contain Node.js 20.19 or later, splitbrain and your scenarios.
 #
 #   kubectl apply -f kubernetes-campaign.yaml
 #   kubectl wait --for=condition=complete --timeout=2h job/splitbrain-campaign
@@ -8,8 +8,8 @@
 #   done
 #   npx splitbrain merge shard-*.json --require-coverage
 #
-# A pod that found a violation has done its work and completes like the others: the verdict is that of `merge`, which refuses
-# shards that overlap or belong to different campaigns, and ends with 2 while one is missing.
+# A pod that finds a violation still completes successfully, and `merge` reports the result. It rejects
+# shards that overlap or come from different campaigns, and exits with code 2 if one is missing.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -18,7 +18,7 @@ spec:
   completionMode: Indexed
   completions: 8
   parallelism: 8
-  # A shard that could not be run (a wrong scenario, no memory) fails alone, and once.
+  # A shard that cannot run (an invalid scenario, no memory) is not retried and does not stop the others.
   backoffLimitPerIndex: 0
   maxFailedIndexes: 8
   podFailurePolicy:
@@ -28,7 +28,7 @@ spec:
           containerName: splitbrain
           operator: NotIn
           values: [0]
-      # An evicted pod comes back and begins its part anew.
+      # An evicted pod is replaced, and its shard starts over.
       - action: Ignore
         onPodConditions:
           - type: DisruptionTarget
@@ -45,7 +45,7 @@ spec:
             - name: CI
               value: 'true'
           command: ['sh', '-c']
-          # The log is the shard's JSON and nothing else. Codes up to 3 are verdicts; above them the log says what went wrong.
+          # Exit codes 0 to 3 are test results, and the log is then the shard's JSON. Otherwise it is the error.
           args:
             - >-
               npx splitbrain fuzz default-faults --seeds 1..80000 --shard env --swarm --workers 2
@@ -53,7 +53,7 @@ spec:
               code=$?;
               if [ $code -gt 3 ]; then cat /tmp/problems; exit $code; fi;
               cat /tmp/shard.json
-          # Two workers take about 300 MiB; without `--workers` there would be one for each core of the machine.
+          # Two workers need about 300 MiB. Without `--workers`, there is one for each core of the machine.
           resources:
             requests: { cpu: '2', memory: 512Mi }
             limits: { cpu: '2', memory: 1Gi }

@@ -12,16 +12,17 @@ import {
 import { hasCopies, STORE_ROWS } from '../../src/bench/stores/store-rows.ts';
 import type { ScenarioDocument } from '../../src/search/documents/document.ts';
 
-/** Enough for every weakness that the page tells of, but for those that it found late. */
+/** These seeds find the documented violations, except the rare ones. */
 const SEEDS = Array.from({ length: 12 }, (_, at) => String(at + 1));
 
 const read = (path: string): string =>
   readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
 
-/** The marks of docs/protocols/replication.md by store and column. */
+/** Parses the matrix in docs/protocols/replication.md, by store and column. */
 function pageMatrix(): ReadonlyMap<string, Readonly<Record<Column, string>>> {
   const [, table = ''] =
-    /<!-- table: matrix -->\n([\s\S]*?)<!-- end -->/.exec(read('docs/protocols/replication.md')) ?? [];
+    /<!-- table: matrix -->\n([\s\S]*?)<!-- end -->/.exec(read('docs/protocols/replication.md')) ??
+    [];
   const rows = table
     .split('\n')
     .filter((line) => /[✓✗]/.test(line))
@@ -42,14 +43,17 @@ function pageMatrix(): ReadonlyMap<string, Readonly<Record<Column, string>>> {
   );
 }
 
-describe('stores against levels', () => {
+describe('the store consistency matrix', () => {
   const page = pageMatrix();
 
   it.each(STORE_ROWS.map((row) => [row.id, row] as const))(
-    '%s keeps what docs/protocols/replication.md says that it keeps',
+    '%s provides the guarantees that the documentation lists',
     (id, row) => {
       const told = page.get(id);
-      expect(told, `docs/protocols/replication.md has no row "${id}": npm run docs:copies`).toBeDefined();
+      expect(
+        told,
+        `docs/protocols/replication.md has no row "${id}": npm run docs:copies`,
+      ).toBeDefined();
       for (const [at, name] of SITUATIONS.entries()) {
         const base = parse(read(`scenarios/replication/${name}.yaml`)) as ScenarioDocument;
         const broken = judgeStore(base, row, SEEDS);
@@ -61,7 +65,7 @@ describe('stores against levels', () => {
     },
   );
 
-  it('has a weak and a strong store for every level', () => {
+  it('has a passing store for every level, and a failing one for all but convergence', () => {
     for (const column of COLUMNS) {
       const marks = [...page.values()].map((row) => row[column]);
       expect(marks).toContain('✓✓✓');

@@ -11,7 +11,7 @@ import { matchMessage } from '../message.ts';
 
 const entries = selectScenarios(['inconsistency-window']);
 
-it('changes keys of a scenario for one time, whether the file has them or not', () => {
+it('overrides existing keys and adds missing ones', () => {
   const [changed] = withChanges(entries, [
     'duration=700ms',
     'config.reads=pinned',
@@ -23,14 +23,17 @@ it('changes keys of a scenario for one time, whether the file has them or not', 
   expect(withChanges(entries, [])).toBe(entries);
 });
 
-it.each(['faults.cut.for=2s', 'faults[0].for=2s'])('changes one fault of a list: %s', (written) => {
-  const [changed] = withChanges(selectScenarios(['showcase']), [written]);
-  const [cut, moves] = loadScenario(changed!.file).faults;
-  expect(cut).toMatchObject({ id: 'cut', end: { forUs: 2_000_000 } });
-  expect(moves!.id).toBe('c1-moves-on');
-});
+it.each(['faults.cut.for=2s', 'faults[0].for=2s'])(
+  'overrides one fault in a list: %s',
+  (written) => {
+    const [changed] = withChanges(selectScenarios(['showcase']), [written]);
+    const [cut, moves] = loadScenario(changed!.file).faults;
+    expect(cut).toMatchObject({ id: 'cut', end: { forUs: 2_000_000 } });
+    expect(moves!.id).toBe('c1-moves-on');
+  },
+);
 
-it('names what a list has when it lacks what is to be changed', () => {
+it('lists the available IDs if a list item does not exist', () => {
   expect(() => withChanges(selectScenarios(['showcase']), ['faults.cot.for=2s'])).toThrow(
     matchMessage('cot', 'cut, c1-moves-on'),
   );
@@ -40,29 +43,29 @@ it.each([
   ['ttl', matchMessage('--set ttl')],
   ['config..ttl=1', matchMessage('config..ttl')],
   ['config.ttl={', matchMessage('YAML')],
-])('refuses --set %s', (written, said) => {
+])('rejects --set %s', (written, said) => {
   expect(() => withChanges(entries, [written])).toThrow(said);
 });
 
-it('tells by its place what a scenario does not know', () => {
+it('reports an unknown key with a suggestion', () => {
   const [changed] = withChanges(entries, ['config.shipEvry=1ms']);
   expect(() => loadScenario(changed!.file)).toThrow(/shipEvry[^]*did you mean "shipEvery"/);
 });
 
-it('sweeps a key over values, and finds where a figure changes the most', async () => {
-  const options = { over: 'config.shipEvery=0s,10ms,100ms', figure: ['window-max'], seeds: 1 };
+it('sweeps a key and finds where a metric changes most', async () => {
+  const options = { over: 'config.shipEvery=0s,10ms,100ms', metric: ['window-max'], seeds: 1 };
   const { code, stdout } = await captured(() => sweep('inconsistency-window', options));
   expect(code).toBe(0);
   expect(stdout).toMatch(/^config\.shipEvery +window-max\n0s +\S+ ms\n10ms +\S+ ms\n100ms /);
   expect(stdout).toEqual(matchMessage('config.shipEvery', '10ms', '100ms'));
-  expect(() => sweep('inconsistency-window', { ...options, figure: ['speed'] })).toThrow(
-    matchMessage('--figure', 'speed'),
+  expect(() => sweep('inconsistency-window', { ...options, metric: ['speed'] })).toThrow(
+    matchMessage('--metric', 'speed'),
   );
 });
 
 const ORDERS = 'examples/orders.yaml';
 
-/** As a command does it: what a change starts is loaded before. */
+/** Loads the changed services first, as a command does. */
 async function ordersWith(...set: readonly string[]): Promise<ReturnType<typeof loadScenario>> {
   await loadOwnCode([ORDERS], []);
   await loadChanged([ORDERS], { set });
@@ -70,7 +73,7 @@ async function ordersWith(...set: readonly string[]): Promise<ReturnType<typeof 
   return loadScenario(changed!.file);
 }
 
-it('changes a file with services as it is written, and translates it then', async () => {
+it('applies overrides to a services file before translating it', async () => {
   const changed = await ordersWith('clients.count=3', 'services.cache={ redis: {} }', 'model=log');
   expect(changed).toMatchObject({
     name: 'orders-file',
@@ -82,7 +85,7 @@ it('changes a file with services as it is written, and translates it then', asyn
   expect(nemesis?.profile.weights['clock-freeze']).toBe(2);
 });
 
-it('leaves services as they were where only their run changes: what is found belongs to their file', async () => {
+it('keeps the original protocol if only run settings are overridden', async () => {
   const { protocol, disk } = await ordersWith('disk.sync=5ms');
   expect(protocol.name).toBe('orders-file');
   expect(disk.syncLatency).toEqual({ kind: 'constant', us: 5_000 });
@@ -93,12 +96,12 @@ it.each([
   ['services.cache=redsi', matchMessage('services.cache', '"redis"')],
   ['disk.snyc=5ms', matchMessage('disk.snyc', '"snyc"')],
   ['faults=defualt', matchMessage('faults', '"default"')],
-])('names the key of a file with services that --set %s gets wrong', async (written, said) => {
+])('names the invalid key of a services file for --set %s', async (written, said) => {
   await expect(ordersWith(written)).rejects.toThrow(said);
 });
 
-it('sweeps keys of a file with services', async () => {
-  const options = { over: 'clients.count=1,2', figure: ['requests-answered'], seeds: 1 };
+it('sweeps a key of a services file', async () => {
+  const options = { over: 'clients.count=1,2', metric: ['requests-answered'], seeds: 1 };
   await loadOwnCode([ORDERS], []);
   await loadChanged([ORDERS], options);
   const { code, stdout } = await captured(() => inHostTurn(() => sweep(ORDERS, options)));

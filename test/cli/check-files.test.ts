@@ -38,26 +38,26 @@ function check(files: readonly string[], consistency?: readonly string[]): Promi
   );
 }
 
-it('a file that cannot be read does not cost the others their verdicts', async () => {
+it('checks the other files if one is unreadable', async () => {
   const files = ['bad.jsonl', 'broken.jsonl', 'missing.jsonl', 'good.jsonl'];
   const { code, stdout, stderr } = await check(files);
   expect(code).toBe(64);
   expect(stdout).toContain('bad.jsonl: unique-ids: violated');
-  expect(stdout).toContain('good.jsonl: unique-ids: holds');
+  expect(stdout).toContain('good.jsonl: unique-ids: passed');
   expect(stdout).toEqual(matchMessage('1 passed', '1 failed', '0 inconclusive', 2));
   expect(stderr).toContain('broken.jsonl:1');
   expect(stderr).toEqual(matchMessage('missing.jsonl:'));
 });
 
-it('a workload is judged by its rules also when every consistency is asked for', async () => {
+it("checks a workload's own invariants with --consistency all", async () => {
   expect((await check(['bad.jsonl'], ['all'])).code).toBe(1);
 });
 
-it('what no consistency can be asked about is not green', async () => {
+it('is inconclusive if the consistency level does not apply to the history', async () => {
   expect((await check(['good.jsonl'], ['linearizable'])).code).toBe(2);
 });
 
-it('a file after -c is a file', () => {
+it('treats a file name after -c as a history file', () => {
   const options = {
     format: 'auto',
     order: 'line',

@@ -6,14 +6,14 @@ import { completionScript, SHELLS } from '../../src/cli/completion.ts';
 const program = new Command('splitbrain');
 program
   .command('export')
-  .description("writes it for others' tools")
+  .description("write it for users' tools")
   .addArgument(new Argument('<run>'))
-  .addOption(new Option('-f, --format <name>', 'which').choices(['edn', 'dot']))
-  .option('--max <n>', 'how many');
+  .addOption(new Option('-f, --format <name>', 'output format').choices(['edn', 'dot']))
+  .option('--max <n>', 'maximum count');
 const corpus = program.command('corpus').description('pinned failures');
 corpus.command('add').description('pin one').option('--name <name>', 'under this name');
 
-/** What bash offers after these words. */
+/** Returns the completions that bash offers after these words. */
 function offered(...words: readonly string[]): string[] {
   const script = `${completionScript(program, 'bash')}
 splitbrain() { printf '      "name": "raft/showcase",\\n'; }
@@ -44,9 +44,9 @@ describe('completion', () => {
       expect(script).toContain(word);
   });
 
-  it('fish gets quotes right', () => {
+  it('fish escapes single quotes', () => {
     expect(completionScript(program, 'fish')).toContain(
-      "-d 'writes it for others'\\''' tools'".replace("'\\'''", "'\\''"),
+      "-d 'write it for users'\\''' tools'".replace("'\\'''", "'\\''"),
     );
   });
 });

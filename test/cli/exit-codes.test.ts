@@ -13,7 +13,7 @@ vi.mock('node:fs', async (importOriginal) => {
   return { ...real, writeSync: vi.fn() };
 });
 
-/** What was told to people in the present test. */
+/** The output of the current test. */
 let told = '';
 
 beforeEach(() => {
@@ -25,7 +25,7 @@ beforeEach(() => {
 });
 
 describe('exit codes', () => {
-  it('of runs: a failure outranks a run that proves nothing, which outranks a pass', () => {
+  it('rank failed above inconclusive, and inconclusive above passed', () => {
     expect(exitFor([])).toBe(0);
     expect(exitFor(['passed', 'passed'])).toBe(0);
     expect(exitFor(['passed', 'inconclusive'])).toBe(2);
@@ -33,51 +33,51 @@ describe('exit codes', () => {
   });
 
   it.each([
-    ['a mistake at the keyboard', new CommandError('no such thing'), 64, 'error: no such thing\n'],
-    ['nothing selected', new CommandError('nothing', 4), 4, 'error: nothing\n'],
+    ['a usage error', new CommandError('no such thing'), 64, 'error: no such thing\n'],
+    ['an empty selection', new CommandError('nothing', 4), 4, 'error: nothing\n'],
     [
-      'a bad scenario',
+      'an invalid scenario',
       new ScenarioError('s.yaml', [
-        { line: 1, column: 2, path: 'a', message: 'is bad', fix: 'mend it' },
+        { line: 1, column: 2, path: 'a', message: 'is bad', fix: 'correct it' },
       ]),
       64,
-      's.yaml:1:2: a: is bad\n    fix: mend it\n',
+      's.yaml:1:2: a: is bad\n    fix: correct it\n',
     ],
     [
-      'a bad history',
+      'an invalid history',
       new HistoryError({ file: 'h', line: 3, column: 1 }, 'it ends', 'more', 'Add it.'),
       64,
       'h:3:1: it ends; expected more. Add it.\n',
     ],
     [
-      'a history that the model does not know',
+      'a history that does not fit the model',
       new CheckError({ file: 'h' }, 'a dequeue', 'a read', 'Choose another model.'),
       64,
       'h: a dequeue; expected a read. Choose another model.\n',
     ],
-  ])('%s', (_, error, code, text) => {
+  ])('are set for %s', (_, error, code, text) => {
     expect(exitForError(error)).toBe(code);
     expect(told).toBe(text);
   });
 
-  it('ambient access is non-determinism (3), told with its stack', () => {
+  it('are 3 for access to the host, with a stack trace', () => {
     expect(exitForError(new AmbientAccessError('Date.now'))).toBe(3);
     expect(told).toEqual(matchMessage(/^! NON-DETERMINISTIC/, 'AmbientAccessError', 'Date.now'));
     expect(told).toMatch(/\n +at .*exit-codes\.test\.ts:\d+/);
   });
 
-  it('anything else is a bug of ours (70), told with its stack', () => {
+  it('are 70 for an unexpected error, with a stack trace', () => {
     expect(exitForError(new RangeError('index 5 of 3'))).toBe(70);
     expect(told).toEqual(matchMessage('RangeError: index 5 of 3'));
     expect(told).toMatch(STACK_FRAME);
   });
 
-  it('what is thrown and is no error is one too', () => {
+  it('are 70 for a thrown value that is not an Error', () => {
     expect(exitForError('a string')).toBe(70);
     expect(told).toEqual(matchMessage('a string'));
   });
 
-  it('nobody to tell it to does not change the code', () => {
+  it('do not change if stderr is closed', () => {
     vi.mocked(fs.writeSync).mockImplementation(() => {
       throw Object.assign(new Error('write EPIPE'), { code: 'EPIPE' });
     });

@@ -27,32 +27,32 @@ afterAll(() => {
 const names = (...args: readonly string[]): string[] =>
   selectScenarios(args).map(({ qualifiedName }) => qualifiedName);
 
-describe('what an argument selects', () => {
-  it('own scenarios beside those that came with the package, in order of their names', () => {
+describe('selecting scenarios', () => {
+  it('lists project and bundled scenarios in name order', () => {
     const all = allScenarios().map(({ qualifiedName }) => qualifiedName);
     expect(all).toContain('mine/one');
     expect(all).toContain('raft/default-faults');
     expect(all).toEqual([...all].sort((a, b) => (a < b ? -1 : 1)));
   });
 
-  it('a name, with or without its family, and a pattern', () => {
+  it('accepts a name with or without its family, and a pattern', () => {
     expect(names('one')).toEqual(['mine/one']);
     expect(names('mine/two')).toEqual(['mine/two']);
     expect(names('mine/*')).toEqual(['mine/one', 'mine/two']);
     expect(names('o*e')).toContain('mine/one');
   });
 
-  it('each scenario once, however often it was meant', () => {
+  it('returns each scenario once, even if several arguments match it', () => {
     expect(names('mine/*', 'one', 'mine/one')).toEqual(['mine/one', 'mine/two']);
   });
 
-  it('a part of a name that only one has', () => {
+  it('accepts an unambiguous part of a name', () => {
     expect(names('planned')).toEqual(['redlock/redis-planned-restart']);
     expect(names('planned restart')).toEqual(['redlock/redis-planned-restart']);
     expect(names('mine/two', 'redlock/planned')).toHaveLength(2);
   });
 
-  it('a part of several names is exit 4, with the names, the shortest first', () => {
+  it('exits with code 4 for an ambiguous part, and lists the shortest match first', () => {
     const error = refused(() => names('herd'));
     expect(error.exitCode).toBe(4);
     expect(error.message.split('\n').slice(0, 2)).toEqual([
@@ -64,18 +64,18 @@ describe('what an argument selects', () => {
     );
   });
 
-  it('a pattern is no regular expression', () => {
+  it('does not treat a pattern as a regular expression', () => {
     expect(() => names('mine/.*')).toThrow(CommandError);
   });
 
-  it('what selects nothing is exit 4, with the nearest name', () => {
+  it('exits with code 4 for an unknown name, and suggests the closest one', () => {
     const error = refused(() => names('defualt-faults'));
     expect(error.exitCode).toBe(4);
     expect(error.message).toEqual(matchMessage('"defualt-faults"', '"default-faults"'));
     expect(refused(() => names('zzzzzzzzzzzz')).message).toContain('`splitbrain list`');
   });
 
-  it('a file that cannot be read is named with the reason', () => {
+  it('names an unreadable file and the reason', () => {
     const error = refused(() => loadScenario('nowhere.yaml'));
     expect(error.exitCode).toBe(64);
     expect(error.message).toEqual(matchMessage('nowhere.yaml'));
@@ -89,5 +89,5 @@ function refused(action: () => unknown): CommandError {
     if (error instanceof CommandError) return error;
     throw error;
   }
-  throw new Error('nothing was refused');
+  throw new Error('expected a CommandError');
 }

@@ -8,7 +8,7 @@ import { emptyTally } from '../../src/search/campaign/tally.ts';
 import { loadScenario, readText } from '../../src/cli/inputs/find-scenarios.ts';
 import { matchMessage } from '../message.ts';
 
-describe('a file that a command reads', () => {
+describe('an input file', () => {
   let folder: string;
   beforeAll(() => {
     folder = mkdtempSync(join(tmpdir(), 'reading-'));
@@ -27,19 +27,19 @@ describe('a file that a command reads', () => {
     ['UTF-16', (text: string) => Buffer.from(`\ufeff${text}`, 'utf16le')],
     ['carriage returns and newlines', (text: string) => text.replaceAll('\n', '\r\n')],
     ['carriage returns alone', (text: string) => text.replaceAll('\n', '\r')],
-  ])('is the same scenario with %s', (_, save) => {
+  ])('gives the same scenario with %s', (_, save) => {
     const plain = 'scenarios/raft/default-faults.yaml';
     const saved = written('saved.yaml', save(readFileSync(plain, 'utf8')));
     const textOf = (file: string): string => JSON.stringify({ ...loadScenario(file), file: '' });
     expect(textOf(saved)).toBe(textOf(plain));
   });
 
-  it('is refused with its line when it is not UTF-8', () => {
+  it('is rejected with a line number if it is not UTF-8', () => {
     const file = written('latin1.yaml', Buffer.from('name: a\ntitle: caf\xe9\n', 'latin1'));
     expect(() => readText(file)).toThrow(matchMessage('latin1.yaml:2', '0xe9', '"title: caf"'));
   });
 
-  it("is a campaign's state, too, after an editor saved it again", () => {
+  it('is accepted as a campaign state file after being saved as UTF-16', () => {
     const header: CampaignHeader = {
       format: 'splitbrain-campaign/1',
       splitbrain: '0',

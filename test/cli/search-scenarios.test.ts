@@ -12,7 +12,10 @@ import { matchMessage } from '../message.ts';
 
 const FOLDER = fileURLToPath(new URL('../../scenarios', import.meta.url));
 const FAMILIES = readdirSync(FOLDER).filter((name) => !name.includes('.'));
-/** What stands before the first section that is not text; the sections are long, and nobody is found by them. */
+/**
+ * Parses only the descriptive keys at the top of each file, because the rest is long and is not
+ * searched.
+ */
 const bundled = FAMILIES.flatMap((family) =>
   readdirSync(join(FOLDER, family)).map((file): Searchable => {
     const text = readFileSync(join(FOLDER, family, file), 'utf8');
@@ -24,14 +27,14 @@ const bundled = FAMILIES.flatMap((family) =>
 const search = new ScenarioSearch(bundled);
 const found = (question: string): string[] => search.find(question).map(({ name }) => name);
 
-describe('finding scenarios by words', () => {
-  it('the scenario that a question is about comes first', () => {
+describe('scenario search', () => {
+  it('ranks the most relevant scenario first', () => {
     expect(found('lock after redis restart')[0]).toBe('redlock/redis-planned-restart');
     expect(found('stale read')[0]).toContain('stale');
     expect(found('circuit breaker')[0]).toMatch(/^load\/cascade/);
   });
 
-  it('a word in any of its forms, also where only the claim has it', () => {
+  it('matches inflected forms, and words that occur only in the claim', () => {
     expect(found('restarting')).toEqual(found('restart'));
     expect(found('systemctl')).toEqual(['redlock/redis-planned-restart']);
     expect(found('append-only')).toContain('redlock/redis-planned-restart');
@@ -46,17 +49,17 @@ describe('finding scenarios by words', () => {
     expect(found(question).slice(0, 3)).toContain(name);
   });
 
-  it('分布式锁 finds the locks of all three services, and nothing else', () => {
+  it('分布式锁 finds all three lock services and nothing else', () => {
     const families = new Set(found('分布式锁').map((name) => name.split('/')[0]));
     expect(families).toEqual(new Set(['redlock', 'zookeeper', 'etcd']));
   });
 
-  it('every Chinese term and every family is about scenarios that there are', () => {
+  it('has matching scenarios for every Chinese term and every family', () => {
     expect(Object.keys(CHINESE_TERMS).filter((term) => found(term).length === 0)).toEqual([]);
     expect(new Set(Object.keys(FAMILY_WORDS))).toEqual(new Set(FAMILIES));
   });
 
-  it('what finds nothing has near words to offer, in its own language', () => {
+  it("suggests similar terms in the query's language if nothing matches", () => {
     expect(found('restrat')).toEqual([]);
     expect(search.words('restrat')).toContain('restart');
     expect(search.words('击穿')).toContain('穿透');
@@ -64,7 +67,7 @@ describe('finding scenarios by words', () => {
   });
 });
 
-describe('a list that was searched for', () => {
+describe('a list of search results', () => {
   const listed = Array.from({ length: 40 }, (_, index) => ({
     name: `mine/number-${index}`,
     claim: '',
@@ -75,7 +78,7 @@ describe('a list that was searched for', () => {
     declaredViolated: ['linearizable', 'liveness'],
   }));
 
-  it('fits the terminal, breaks between words and counts the rest', () => {
+  it('fits the terminal, wraps between words and counts the omitted results', () => {
     const lines = screenful(listed, 80, 24);
     expect(lines.length).toBeLessThan(24);
     expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(80);
@@ -84,7 +87,7 @@ describe('a list that was searched for', () => {
     expect(lines.at(-1)).toEqual(matchMessage('--json', 40 - shown));
   });
 
-  it('says nothing of a rest that there is not', () => {
+  it('omits the count if all results fit', () => {
     expect(screenful(listed.slice(0, 1), Infinity, 24)).toHaveLength(1);
   });
 });

@@ -21,7 +21,7 @@ beforeEach(() => {
   stepper = new Stepper(run, { style: PLAIN, width: Infinity, whole: false });
 });
 
-/** Carries out commands and returns what the last one said. */
+/** Runs commands and returns the output of the last one. */
 function says(...commands: readonly string[]): string {
   return commands.map((line) => [...runLine(stepper, line)].join('\n')).at(-1)!;
 }
@@ -41,7 +41,7 @@ function expectRefusal(line: string, ...details: readonly Detail[]): void {
 }
 
 describe('replay --step', () => {
-  it('goes forth and back, by one and by many', () => {
+  it('steps forwards and backwards by one or many events', () => {
     expect(says('step')).toEqual(matchMessage(1, 'n1'));
     expect(says('s 9', 'back 3')).toContain(' 7 ');
     expect(stepper.event).toBe(7);
@@ -51,13 +51,13 @@ describe('replay --step', () => {
     expectRefusal('step', events);
   });
 
-  it('shows the same event whichever way one came', () => {
+  it('shows the same event from either direction', () => {
     const there = says('goto 300');
     expect(says('step', 'back')).toBe(there);
     expect(says('goto 500', 'goto 300')).toBe(there);
   });
 
-  it('stops where the next fault begins, a role changes, a node acts, an operation goes on, a property breaks', () => {
+  it('stops at the next fault, role change, node event, operation event or violation', () => {
     expect(eventAfter('fault')).toBe(cut!.startEvent);
     expect(eventAfter('fault')).toBe(movesOn!.startEvent);
     expect(says('state')).toContain('⇒ n2: candidate t2');
@@ -70,7 +70,7 @@ describe('replay --step', () => {
     expect(stepper.event).toBe(completed);
   });
 
-  it('inspects what an event changed of a node, and all of it', () => {
+  it("shows what an event changed in a node, or the node's full state", () => {
     const changed = says('goto cut', 'state', 'inspect');
     expect(changed).toContain('n2 (up): candidate t2 log 1..3 commit 3');
     expect(changed).toContain('  - raft.currentTerm: 1\n  + raft.currentTerm: 2');
@@ -81,7 +81,7 @@ describe('replay --step', () => {
     expectRefusal('inspect', 'step');
   });
 
-  it('tells why, and what else happened around', () => {
+  it('shows the causes, nearby events, faults and operations', () => {
     expect(says('goto cut', 'state', 'why').split('\n').at(-1)).toEqual(matchMessage('fault'));
     expect(says('goto 100', 'list 2').match(/^ +(98|99|100|101|102) /gm)!.length).toBeGreaterThan(
       4,
@@ -90,7 +90,7 @@ describe('replay --step', () => {
     expect(says('ops')).toEqual(matchMessage('#3', invoked, completed, 'c2', 'read x ok -> 1'));
   });
 
-  it('what if: the same event while the runs are equal, else where they part; undo comes back', () => {
+  it('keeps the position after what-if until the runs diverge, and supports undo', () => {
     const before = says('goto 100', 'what-if cut');
     expect(before).toEqual(matchMessage('cut', cut!.startEvent - 1));
     expect(before).toEqual(matchMessage(/linearizable.*violated.*holds/));
@@ -116,13 +116,13 @@ describe('replay --step', () => {
     ['goto 99999', [99999, 1, events]],
     ['what-if', ['cut, c1-moves-on']],
     ['what-if f9', ['f9', 'cut, c1-moves-on']],
-  ])('%s is refused, and one stays where one is', (line, details) => {
+  ])('rejects %s without moving', (line, details) => {
     says('goto 50');
     expect(() => says(line)).toThrow(matchMessage(...details));
     expect(stepper.event).toBe(50);
   });
 
-  it('help names every command', () => {
+  it('lists every command in help', () => {
     for (const name of [
       'step',
       'back',
@@ -139,7 +139,7 @@ describe('replay --step', () => {
   });
 });
 
-it('a state is compared leaf by leaf', () => {
+it('diffs two states leaf by leaf', () => {
   const before = { term: 1, log: { last: 3, entries: ['a'] }, gone: true };
   const after = { term: 2, log: { last: 3, entries: ['a'] }, come: null };
   expect(stateDiff(before, after)).toEqual([

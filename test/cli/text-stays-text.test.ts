@@ -17,7 +17,7 @@ import { shellWord } from '../../src/report/reproduce-words.ts';
 import { cliIn } from '../e2e/cli.ts';
 import { STACK_FRAME } from '../message.ts';
 
-/** Pieces of text that something reads as more than text. */
+/** Strings that a terminal, a CI runner, a spreadsheet or a Markdown renderer would interpret. */
 const NASTY = [
   '\n::error::hi',
   '\n  ::set-output name=x::y',
@@ -36,7 +36,7 @@ const nasty = fc
   .array(fc.constantFrom(...NASTY, 'Grüße, 東京', 'a', ' '), { minLength: 1, maxLength: 5 })
   .map((parts) => parts.join(''));
 
-/** Long enough to have most of them in three samples. */
+/** Each sample is long enough that three of them cover most of the strings. */
 const severalNasty = fc
   .shuffledSubarray([...NASTY], { minLength: 6, maxLength: 9 })
   .map((parts) => parts.join(''));
@@ -50,23 +50,26 @@ function expectPlain(text: string): void {
   expect(text).not.toMatch(COMMAND);
 }
 
-describe('text for one reader', () => {
-  property.prop([nasty])('steers no terminal and commands no runner', (text) => {
+describe('escaped text', () => {
+  property.prop([nasty])('contains no terminal or CI commands', (text) => {
     expectPlain(terminalText(text, false));
     expect(JSON.parse(terminalText(JSON.stringify([text], null, 2), false))).toEqual([text]);
   });
 
-  property.prop([nasty])('is one command, one line of Markdown, one cell', (text) => {
-    expect(workflowMessage(text)).not.toMatch(/[\n\r\u001b]/);
-    expect(workflowParameter(text)).not.toMatch(/[\n\r:,]/);
-    for (const one of [markdownText(text), markdownCode(text)]) {
-      expect(one).not.toMatch(CONTROL);
-      expect(one).not.toMatch(/\n|(?<!\\)\|/);
-    }
-    expect(spreadsheetText(text)).not.toMatch(/^[=+\-@]/);
-  });
+  property.prop([nasty])(
+    'stays within one CI command, Markdown line or spreadsheet cell',
+    (text) => {
+      expect(workflowMessage(text)).not.toMatch(/[\n\r\u001b]/);
+      expect(workflowParameter(text)).not.toMatch(/[\n\r:,]/);
+      for (const one of [markdownText(text), markdownCode(text)]) {
+        expect(one).not.toMatch(CONTROL);
+        expect(one).not.toMatch(/\n|(?<!\\)\|/);
+      }
+      expect(spreadsheetText(text)).not.toMatch(/^[=+\-@]/);
+    },
+  );
 
-  it('keeps letters of any language, ordinary punctuation, numbers and our own colours', () => {
+  it('preserves non-ASCII letters, punctuation, numbers and our own colour codes', () => {
     const plain = 'Grüße, 東京 — “naïve” café: שלום, x::y #1 ## a';
     expect(terminalText(plain, false)).toBe(plain);
     expect(terminalText('\u001b[31mred\u001b[0m', true)).toBe('\u001b[31mred\u001b[0m');
@@ -78,7 +81,7 @@ describe('text for one reader', () => {
   });
 });
 
-describe('what users wrote', () => {
+describe('user-supplied text', () => {
   let folder = '';
   let printed = '';
 
@@ -90,7 +93,7 @@ describe('what users wrote', () => {
   });
 
   const cli = async (...args: readonly string[]): Promise<number | null> => {
-    // The sources, so that `npm run coverage` counts what these commands reach.
+    // Run the sources and not the build, so that `npm run coverage` counts these commands.
     const { code, stdout, stderr } = await cliIn(folder, args, { run: runInProcess });
     printed = stdout + stderr;
     expectPlain(printed);
@@ -99,7 +102,7 @@ describe('what users wrote', () => {
   };
 
   it.each(fc.sample(severalNasty, { numRuns: 3, seed: 18 }))(
-    'reaches no terminal and no log as a command, whatever prints it: %j',
+    'is escaped in the output of every command: %j',
     { timeout: 300_000 },
     async (text) => {
       fs.writeFileSync(join(folder, 'nasty.yaml'), scenarioWith(text));
@@ -109,7 +112,7 @@ describe('what users wrote', () => {
       expect(await cli('run', 'nasty.yaml', '--json', '--seed', text)).toBe(1);
       expect(JSON.parse(printed)).toMatchObject({ runs: [{ seed: text }] });
       expect(await cli('replay', 'last', '-v')).toBe(1);
-      for (const flags of [['--story'], ['--why', 'violation'], ['--full'], ['--op', '1']])
+      for (const flags of [['--timeline'], ['--why', 'violation'], ['--full'], ['--op', '1']])
         expect(await cli('show', 'last', ...flags)).toBe(0);
       expect(await cli('diff', 'last', '--without', 'cut')).toBe(3);
       expect(await cli('check', 'nasty.jsonl')).toBe(1);
@@ -155,7 +158,7 @@ faults:
 `;
 }
 
-/** A stale read by a process of this name, of a key and a value of this text. */
+/** Builds a history with a stale read, using the text as the process, key and value. */
 function historyWith(text: string): string {
   const events = [
     { process: text, type: 'invoke', f: 'write', key: text, value: text },

@@ -12,7 +12,7 @@ const HEAD: Readonly<Record<string, string>> = {
   workload: 'workload: { mix: { read: 1, write: 1 }, think: [1ms, 5ms] }',
 };
 
-/** A campaign's subject of the toy protocol; lines replace those of the default with the same key. */
+/** Builds a subject for the toy protocol. Each line replaces the default line with the same key. */
 export function toySubject(lines: readonly string[] = [], protocols: Protocols = { toy }): Subject {
   const kept = Object.entries(HEAD).filter(
     ([key]) => !lines.some((line) => line.startsWith(`${key}:`)),
@@ -21,5 +21,5 @@ export function toySubject(lines: readonly string[] = [], protocols: Protocols =
   return readSubject(text, 'toy-run.yaml', protocols);
 }
 
-/** A nemesis that comes and goes often. */
+/** A nemesis with short, frequent faults. */
 export const NEMESIS = 'nemesis: { profile: default, gap: [10ms, 40ms], for: [10ms, 40ms] }';

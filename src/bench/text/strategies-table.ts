@@ -5,10 +5,7 @@ interface Facts {
   readonly repeats: number;
 }
 
-/**
- * Compares the strategies in Markdown: a summary, then each bug's median seeds (or states) and CPU
- * seconds.
- */
+/** Compares the strategies in Markdown: a summary, then each bug's median seeds or states. */
 export function strategiesTable(result: ZooResult, { budget, repeats }: Facts): string[] {
   const names = (result.bugs[0]?.hunts ?? []).map(({ strategy }) => strategy);
   const of = (index: number): HuntSummary[] => result.bugs.map(({ hunts }) => hunts[index]!);
@@ -20,10 +17,10 @@ export function strategiesTable(result: ZooResult, { budget, repeats }: Facts): 
     '| --- | --- | --- | --- | --- |',
     ...names.map((name, index) => summaryRow(name, of(index), result.bugs, index)),
     '',
-    'Each cell shows the median seeds to detection (states, for exhaustive), then CPU seconds. `-` means not found, and `(1 of 3)` means found by one of three searches.',
+    'Each cell is the median number of seeds to detection, or of states for exhaustive. `-` means not found, and `(1/3)` means found by one of three searches.',
     '',
-    `| bug | rarity | ${names.join(' | ')} | caught by |`,
-    `| --- | --- | ${names.map(() => '---').join(' | ')} | --- |`,
+    `| bug | ${names.join(' | ')} | caught by |`,
+    `| --- | ${names.map(() => '---').join(' | ')} | --- |`,
     ...result.bugs.map(bugRow),
   ];
 }
@@ -48,10 +45,10 @@ function summaryRow(
 
 function bugRow({ definition, hunts }: ZooBug): string {
   const by = hunts.find((hunt) => hunt.by !== null)?.by ?? '';
-  const cells = hunts.map(({ foundIn, repeats, seeds, milliseconds }) => {
+  const cells = hunts.map(({ foundIn, repeats, seeds }) => {
     if (foundIn === 0) return '-';
-    const share = foundIn === repeats ? '' : ` (${foundIn} of ${repeats})`;
-    return `${seeds}${share}, ${(milliseconds / 1_000).toFixed(1)} s`;
+    const share = foundIn === repeats ? '' : ` (${foundIn}/${repeats})`;
+    return `${seeds}${share}`;
   });
-  return `| ${definition.id} | ${definition.rarity} | ${cells.join(' | ')} | ${by} |`;
+  return `| ${definition.id} | ${cells.join(' | ')} | ${by} |`;
 }

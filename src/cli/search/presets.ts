@@ -58,7 +58,7 @@ export const PRESET_GROUPS: readonly PresetGroup[] = [
   },
   {
     title: 'Queue redelivery policies',
-    where: `redelivery:` in `protocol: tiers`,
+    where: '`redelivery:` in `protocol: tiers`',
     presets: noted(REDELIVERY_NOTES),
   },
   {

@@ -4,11 +4,11 @@ import { boundsOf } from '../../../src/bench/locks/bounds.ts';
 import { LOCK_SCHEMES } from '../../../src/bench/locks/scheme.ts';
 
 it.each(LOCK_SCHEMES.map((scheme) => [scheme.title, scheme] as const))(
-  '%s keeps within every bound derived from its parameters, and comes near it',
+  '%s stays within each derived bound and comes within a tenth of it',
   (_, scheme) => {
     for (const { what, boundUs, measuredUs } of boundsOf(scheme)) {
       expect(measuredUs, what).toBeLessThanOrEqual(boundUs);
-      // A bound that is never approached is no bound but a guess.
+      // A bound that no run approaches may simply be too loose.
       expect(measuredUs, what).toBeGreaterThan(0.9 * boundUs);
     }
   },

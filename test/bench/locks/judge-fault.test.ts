@@ -8,8 +8,8 @@ const scheme = (id: string) => LOCK_SCHEMES.find((one) => one.id === id)!;
 const fault = (id: string) => LOCK_FAULTS.find((one) => one.id === id)!;
 const cell = (schemeId: string, faultId: string) => judgeFault(scheme(schemeId), fault(faultId));
 
-describe('the smallest fault that breaks a lock', () => {
-  it('is a pause of the lease, less what had passed of it', () => {
+describe('the smallest fault that violates mutual exclusion', () => {
+  it('is a pause as long as the remaining lease', () => {
     const { smallest, overrunUs } = cell('redlock', 'pause');
     expect(smallest.grant).toBeNull();
     expect(smallest.belief).toBeGreaterThan(9_400_000);
@@ -17,7 +17,7 @@ describe('the smallest fault that breaks a lock', () => {
     expect(overrunUs).toBeGreaterThan(5_000_000);
   });
 
-  it('breaks no effect when tokens are checked', () => {
+  it('does not affect the resource if fencing tokens are checked', () => {
     expect(cell('redlock-fenced', 'pause').smallest.effect).toBeNull();
     expect(cell('redlock', 'pause').smallest.effect).not.toBeNull();
   });
@@ -27,7 +27,7 @@ describe('the smallest fault that breaks a lock', () => {
     expect(cell('zookeeper', 'disk-loss').broken.grant).toBe(false);
   });
 
-  it('is a fail-over right after the grant for an asynchronous replica', () => {
+  it('is a failover right after the grant for Redis with an asynchronous replica', () => {
     expect(cell('redis-failover', 'server-kill').broken).toEqual({
       grant: true,
       belief: true,
@@ -36,7 +36,7 @@ describe('the smallest fault that breaks a lock', () => {
   });
 });
 
-it.each(LOCK_SCHEMES.map(({ id }) => id))('without a fault nothing is broken: %s', (id) => {
+it.each(LOCK_SCHEMES.map(({ id }) => id))('%s has no violation without a fault', (id) => {
   const harmless = { ...fault('pause'), most: 0, shown: 0 };
   const { broken, overrunUs } = judgeFault(scheme(id), harmless);
   expect(broken).toEqual({ grant: false, belief: false, effect: false });

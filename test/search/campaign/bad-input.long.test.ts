@@ -30,8 +30,8 @@ afterAll(() => {
 const fuzz = (file: string, ...args: readonly string[]) =>
   shop.cli(['fuzz', file, '-j', '0', '--seeds', '3', '--no-state', ...args]);
 
-describe('a campaign that proves nothing', () => {
-  it('because a protocol never goes idle names the limit, the seed and the way out', async () => {
+describe('an inconclusive campaign', () => {
+  it('names the event limit, the seed and the fix if a protocol never goes idle', async () => {
     const { code, stdout } = await fuzz('endless.yaml');
     expect(code).toBe(2);
     expect(stdout).toEqual(matchMessage('3 of 3', 'endless seed 1', 'liveness'));
@@ -41,7 +41,7 @@ describe('a campaign that proves nothing', () => {
     expect(stdout.trimEnd()).toMatch(/0 passed, 0 failed, 3 inconclusive$/);
   });
 
-  it('because no operation is ever asked for says what to add', async () => {
+  it('explains what to add if there are no client operations', async () => {
     const { code, stdout } = await fuzz('silent.yaml');
     expect(code).toBe(2);
     expect(stdout).toEqual(matchMessage(/silent\/\w+/));
@@ -51,7 +51,7 @@ describe('a campaign that proves nothing', () => {
     expect(run.stdout).toEqual(matchMessage('topology.clients'));
   });
 
-  it('because what it requires during faults never happened: nothing was broken', async () => {
+  it('reports missing coverage if operations are required during faults but there are no faults', async () => {
     const { code, stdout } = await fuzz('needs.yaml');
     expect(code).toBe(2);
     expect(stdout.trimEnd()).toMatch(/0 passed, 0 failed, 3 inconclusive$/);
@@ -60,7 +60,7 @@ describe('a campaign that proves nothing', () => {
 });
 
 describe('a full disk', () => {
-  it('under the stream of events costs the stream, not the campaign', async () => {
+  it('ends the event stream but not the campaign', async () => {
     const { code, stdout, stderr } = await fuzz('sound.yaml', '--jsonl', '/dev/full');
     expect(code).toBe(70);
     expect(stderr).toEqual(matchMessage('error:', '/dev/full', 'ENOSPC'));
@@ -68,14 +68,14 @@ describe('a full disk', () => {
     expect(stdout.trimEnd()).toMatch(/3 passed, 0 failed, 0 inconclusive$/);
   });
 
-  it('under the JUnit file is named after the results were told', async () => {
+  it('is reported for the JUnit file after the results are printed', async () => {
     const { code, stdout, stderr } = await fuzz('sound.yaml', '--junit', '/dev/full');
     expect(code).toBe(70);
     expect(stderr).toEqual(matchMessage('/dev/full', 'ENOSPC'));
     expect(stdout.trimEnd()).toMatch(/3 passed, 0 failed, 0 inconclusive$/);
   });
 
-  it('under the state file stops the campaign, tells what is known, and resumes when there is room', (context) => {
+  it('stops the campaign if it affects the state file, which can be resumed later', (context) => {
     const folder = shop.path('tiny');
     mkdirSync(folder);
     const mount = spawnSync('mount', ['-t', 'tmpfs', '-o', 'size=512k', 'tmpfs', folder]);
@@ -106,8 +106,8 @@ describe('a full disk', () => {
   });
 });
 
-describe('files of another kind', () => {
-  it('a corpus entry of another version is named, with what to do', async () => {
+describe('incompatible files', () => {
+  it('a corpus entry of another version is reported with a fix', async () => {
     mkdirSync(shop.path('corpus'), { recursive: true });
     shop.write('corpus/old.yaml', `name: old${RAFT}`);
     shop.write('corpus/old.expect.json', '{"format": "splitbrain-corpus/0", "seed": "1"}');
@@ -118,7 +118,7 @@ describe('files of another kind', () => {
     );
   });
 
-  it('shards that ran some of the same seeds are not added up', async () => {
+  it('overlapping shards are not merged', async () => {
     const shard = async (name: string, seeds: string, index: string): Promise<string> => {
       const args = ['--seeds', seeds, '--shard', index, '--json'];
       return shop.write(
@@ -133,15 +133,15 @@ describe('files of another kind', () => {
   });
 });
 
-describe('a campaign killed at any moment', () => {
-  it('resumes from whatever its state file says, to the very sum of one that was not', async () => {
+describe('a campaign that is killed at any point', () => {
+  it('resumes from its state file and reaches the same tally as an uninterrupted one', async () => {
     const args = ['fuzz', 'sound.yaml', '-j', '1', '--seeds', '90', '--no-shrink', '--json'];
     const state = ['--state', 'killed/state.jsonl'];
     const whole = JSON.parse((await shop.cli([...args, '--no-state'])).stdout) as {
       tally: unknown;
     };
     let done = 0;
-    // Each time it may come a little further: before the first line, between lines, while one is written.
+    // The growing delays aim to kill it before the first line, between lines, and during a write.
     for (const afterMs of [150, 500, 700, 900, 1_100]) {
       const resume = afterMs === 150 ? [] : ['--resume'];
       await killed([...args, ...state, ...resume], afterMs);
@@ -179,8 +179,8 @@ describe('a campaign killed at any moment', () => {
   }
 });
 
-describe('run, interrupted', () => {
-  it('ends at once, with the summary of what was done and the code of the signal', async () => {
+describe('an interrupted run command', () => {
+  it("exits promptly with a summary and the signal's exit code", async () => {
     shop.write('long.yaml', `name: long${RAFT.replace('300ms', '20m')}maxEvents: 900000000\n`);
     const args = ['run', 'sound.yaml', 'long.yaml', '--no-files'];
     const child = spawn(process.execPath, [BIN, ...args], { cwd: shop.folder });

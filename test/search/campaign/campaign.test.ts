@@ -22,7 +22,7 @@ const campaign = (subject: Subject, seeds: string, options: Partial<CampaignOpti
   runCampaign({ subjects: [subject], seeds: parseSeeds(seeds), ...options });
 
 describe('a campaign', () => {
-  it('puts failures of one kind into one bucket and keeps the shortest', async () => {
+  it('groups failures by signature and keeps the shortest run of each', async () => {
     const result = await campaign(toySubject(['bug: stale']), '30');
     const buckets = bucketsOf(result.tally);
     expect(result.tally).toMatchObject({ runs: 30, failed: 30, passed: 0 });
@@ -35,7 +35,7 @@ describe('a campaign', () => {
     }
   });
 
-  it('has seen together what any of its runs has', async () => {
+  it('covers the union of the outcome pairs of its runs', async () => {
     const subject = toySubject([NEMESIS]);
     const pairsOf = async (seeds: string): Promise<string[]> =>
       Object.keys((await campaign(subject, seeds)).tally.pairs);
@@ -55,7 +55,7 @@ describe('a campaign', () => {
   });
 
   it.each(['pct', 'guided'] as const)(
-    'that changes a scenario’s messages and faults (%s) asks for no ending that belongs to the unchanged ones',
+    'with the %s strategy drops requirements that apply only to the original scenario',
     async (strategy) => {
       const file = 'scenarios/commit/2pc-partition.yaml';
       const subject = readSubject(readFileSync(file, 'utf8'), file);
@@ -65,7 +65,7 @@ describe('a campaign', () => {
     },
   );
 
-  it('runs every failure twice, and passes as often as asked', async () => {
+  it('repeats every failing run, and the requested percentage of passing runs', async () => {
     const failing = await campaign(toySubject(['bug: stale']), '10', {
       plan: { verifyPercent: 0 },
     });
@@ -78,7 +78,7 @@ describe('a campaign', () => {
     expect(every.tally).toMatchObject({ verified: 10, divergenceCount: 0 });
   });
 
-  it('names the first divergent event of code that is not deterministic', async () => {
+  it('names the first divergent event of non-deterministic code', async () => {
     let boots = 0;
     const leaky = {
       ...toy,
@@ -102,16 +102,16 @@ describe('a campaign', () => {
     const { verdict, reasons } = judgeCampaign(result, false);
     expect(verdict).toBe('nondeterministic');
     expect(reasons[0]).toEqual(matchMessage('toy-run seed 1', /event \d+: n\d /));
-    expect(reasons[0]).toContain('Suspect: ');
+    expect(reasons[0]).toContain('Likely cause: ');
   });
 
-  it('calls code that reads the clock non-deterministic, with the call', async () => {
+  it("reports code that reads the host's clock as non-deterministic, and names the call", async () => {
     const result = await campaign(toySubject(['bug: reads-the-clock']), '1');
     expect(judgeCampaign(result, false)).toMatchObject({ verdict: 'nondeterministic' });
     expect(result.tally.divergences[0]).toContain('Date');
   });
 
-  it('names a property that throws, goes on with the other seeds, and does not call it a pass', async () => {
+  it('reports a property that throws as an error, and continues with the other seeds', async () => {
     const broken = {
       ...toy,
       view: {
@@ -129,7 +129,7 @@ describe('a campaign', () => {
     expect(reasons[0]).toEqual(matchMessage('toy-run seed 1', 'RangeError: no such register'));
   });
 
-  it('without any operation proves nothing, and says what to add', async () => {
+  it('is inconclusive without operations, and explains what to add', async () => {
     const subject = toySubject();
     const { name, title, protocol, duration } = subject.document;
     const silent = { name, title, protocol, duration, topology: { servers: 2 } };
@@ -139,7 +139,7 @@ describe('a campaign', () => {
     expect(reasons.join()).toEqual(matchMessage());
   });
 
-  it('misses a coverage goal when a fault never bites, and only then cares when asked to', async () => {
+  it('is inconclusive for a fault that never has an effect only if coverage is required', async () => {
     const subject = toySubject([
       'faults: [{ id: late, when: { mark: leader, nth: 9 }, kind: kill, target: n2, mayMiss: true }]',
     ]);
@@ -150,7 +150,7 @@ describe('a campaign', () => {
     expect(strict.missed).toEqual(matchMessage('kill', 3));
   });
 
-  it('fails when a declared violation never occurs', async () => {
+  it('fails if an expected violation never occurs', async () => {
     const subject = toySubject(['properties: { linearizable: violated }']);
     const result = await campaign(subject, '3');
     expect(judgeCampaign(result, false)).toMatchObject({
@@ -159,7 +159,7 @@ describe('a campaign', () => {
     });
   });
 
-  it('counts what faults did and what clients got while they lasted', async () => {
+  it('counts the effects of faults and the operations that succeeded during them', async () => {
     const { tally } = await campaign(toySubject([NEMESIS]), '10');
     expect(tally.operations['read']!.okDuringFaults).toBeGreaterThan(0);
     expect(tally.marks['leader']).toBe(10);
@@ -169,10 +169,10 @@ describe('a campaign', () => {
   });
 });
 
-describe('the state of a campaign', () => {
+describe('the campaign state file', () => {
   const subject = toySubject(['bug: counts']);
 
-  it('is resumed to the same sum, half a last line and all', async () => {
+  it('resumes to the same tally despite a partial last line', async () => {
     const whole = await campaign(subject, '400');
     const stateFile = join(folder, 'state.jsonl');
     const controller = new AbortController();
@@ -191,14 +191,14 @@ describe('the state of a campaign', () => {
     expect(second.tally).toEqual(whole.tally);
   });
 
-  it('goes on where fewer runs are run twice, as at home after CI', async () => {
+  it('can be resumed with a lower verification percentage, as after CI', async () => {
     const stateFile = join(folder, 'twice.jsonl');
     await campaign(subject, '4', { stateFile, plan: { verifyPercent: 100 } });
     const second = await campaign(subject, '4', { stateFile, resume: true });
     expect(second.resumed).toBe(4);
   });
 
-  it('is not continued by another campaign', async () => {
+  it('cannot be resumed by a different campaign', async () => {
     const stateFile = join(folder, 'other.jsonl');
     await campaign(subject, '2', { stateFile });
     await expect(campaign(subject, '3', { stateFile, resume: true })).rejects.toThrow(
@@ -209,13 +209,13 @@ describe('the state of a campaign', () => {
     ).rejects.toThrow('--resume: cannot read');
   });
 
-  it('that cannot be written ends the campaign with everything known so far', async () => {
+  it('ends the campaign with its results so far if it cannot be written', async () => {
     const result = await campaign(subject, '5000', { stateFile: '/dev/full' });
     expect(result.ended).toBe('state-file');
     expect(result.stateError).toContain('ENOSPC');
   });
 
-  it('stops at once when told to, and keeps what is done', async () => {
+  it('keeps the finished seeds when the campaign is aborted', async () => {
     const controller = new AbortController();
     const result = await campaign(subject, '100000', {
       signal: controller.signal,

@@ -30,7 +30,7 @@ const WORKFLOW = z.looseObject({
 });
 
 const docs = (name: string): unknown =>
-  parse(readFileSync(new URL(`../../../docs/${name}`, import.meta.url), 'utf8'));
+  parse(readFileSync(new URL(`../../../docs/guides/${name}`, import.meta.url), 'utf8'));
 
 let shop: Workshop;
 beforeAll(() => {
@@ -41,7 +41,7 @@ afterAll(() => {
 });
 
 describe('the Indexed Job', () => {
-  /** The manifest's own command, as a pod runs it, for two pods and few seeds. */
+  /** Runs the manifest's command as a pod would, with two pods and only a few seeds. */
   const shards = (change: (script: string) => string): { code: number | null; file: string }[] => {
     const { completions, template } = JOB.parse(docs('kubernetes-campaign.yaml')).spec;
     const [{ command, args, env }] = template.spec.containers;
@@ -71,7 +71,7 @@ describe('the Indexed Job', () => {
     });
   });
 
-  it('completes with its result when a shard finds a violation, and merge tells of it', async () => {
+  it('completes even if a shard finds a violation, which merge then reports', async () => {
     shop.write('broken.yaml', BROKEN);
     const pods = shards((script) => script.replace('default-faults', 'broken.yaml'));
     expect(pods.map(({ code }) => code)).toEqual([0, 0]);
@@ -80,7 +80,7 @@ describe('the Indexed Job', () => {
     expect(merged.stdout).toContain('one-vote-a-term');
   });
 
-  it('fails, and says why, when a shard cannot run', () => {
+  it('fails with the reason if a shard cannot run', () => {
     const [pod] = shards((script) => script.replace('default-faults', 'no-such-scenario'));
     expect(pod!.code).toBe(4);
     expect(readFileSync(shop.path(pod!.file), 'utf8')).toContain('no-such-scenario');
@@ -112,7 +112,7 @@ describe('the GitHub workflow', () => {
     }
   });
 
-  it('keeps what shrinking found: hidden folders are left out unless they are asked for', () => {
+  it('uploads hidden files, so that the shrunk scenarios are included', () => {
     const text = readFileSync(
       new URL('../../../docs/guides/github-workflow.yml', import.meta.url),
       'utf8',

@@ -16,8 +16,8 @@ function talliesOf(runs: readonly (readonly [seed: string, value: number])[]): F
 
 const RUNS = Array.from({ length: 200 }, (_, index) => [String(index + 1), index + 1] as const);
 
-describe('a figure over many runs', () => {
-  it('knows half of the runs, 99 of 100, and the worst with its seed', () => {
+describe('a metric tally', () => {
+  it('gives the median, the 99th percentile, and the extremes with their seeds', () => {
     const figure = talliesOf(RUNS)['store/outage-max']!;
     expect(figure.runs).toBe(200);
     expect([valueWithin(figure, 50, false), valueWithin(figure, 99, false)]).toEqual([100, 198]);
@@ -27,11 +27,11 @@ describe('a figure over many runs', () => {
     ]);
   });
 
-  it('counts from the other end where low values are bad', () => {
+  it('counts percentiles from the top if low values are bad', () => {
     expect(valueWithin(talliesOf(RUNS)['store/outage-max']!, 99, true)).toBe(3);
   });
 
-  it('names the first of the seeds that were equally bad', () => {
+  it('breaks a tie with the smallest seed', () => {
     const figure = talliesOf([
       ['10', 7],
       ['9', 7],
@@ -40,7 +40,7 @@ describe('a figure over many runs', () => {
     expect(figure.highest.seed).toBe('9');
   });
 
-  it('adds up to the same, whoever ran which seed', () => {
+  it('does not depend on the merge order', () => {
     const [some, others] = [RUNS.slice(0, 70), RUNS.slice(70)].map(talliesOf) as [
       FigureTallies,
       FigureTallies,
@@ -51,7 +51,7 @@ describe('a figure over many runs', () => {
     expect(total).toEqual(talliesOf(RUNS));
   });
 
-  it('keeps few different values of many', () => {
+  it('rounds values to keep the histogram small', () => {
     const many = Array.from({ length: 5_000 }, (_, at) => [String(at), 1_000_000 + at] as const);
     const { counts } = talliesOf(many)['store/outage-max']!;
     expect(Object.keys(counts).length).toBeLessThan(10);

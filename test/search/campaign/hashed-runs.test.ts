@@ -11,9 +11,9 @@ const bundled = (name: string, change = (text: string) => text) =>
 
 const NEVER_TWICE = { ...DEFAULT_PLAN, verifyPercent: 0 };
 
-describe('a run of which only the verdicts are read', () => {
+describe('a run with verdictsOnly', () => {
   it.each(['raft/default-faults', 'commit/2pc-nemesis', 'messaging/mq-nemesis'])(
-    'is the same run of %s',
+    'differs only in its hash for %s',
     (name) => {
       const scenario = compileDocument(bundled(name));
       const [whole, quick] = [false, true].map((verdictsOnly) => {
@@ -27,11 +27,11 @@ describe('a run of which only the verdicts are read', () => {
   );
 });
 
-describe('the hash that a campaign tells', () => {
+describe('the hash that a campaign reports', () => {
   const hashOf = (runner: SeedRunner, seed: string) =>
     runScenario(runner.scenarioOf(seed), { seed }).hash;
 
-  it('of a rare failure is the one that a replay gives', () => {
+  it("equals the replay's hash for a rare failure", () => {
     const forgetful = bundled('redlock/redlock-faults', (text) =>
       text.replace('aof: always', "aof: 'off'"),
     );
@@ -45,8 +45,8 @@ describe('the hash that a campaign tells', () => {
 
   it.each([
     ['are run twice', bundled('commit/2pc-nemesis'), { ...DEFAULT_PLAN, verifyPercent: 100 }],
-    ["are of people's own code", toySubject(), NEVER_TWICE],
-  ])('of runs that %s is whole', (_, subject, plan) => {
+    ['use a user-defined protocol', toySubject(), NEVER_TWICE],
+  ])('is the full hash for runs that %s', (_, subject, plan) => {
     const runner = new SeedRunner(subject, plan);
     for (const seed of ['1', '2', '3'])
       expect(runner.run(seed)).toMatchObject({ hash: hashOf(runner, seed), divergence: null });

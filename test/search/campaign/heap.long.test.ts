@@ -6,7 +6,10 @@ import { Workshop } from '../../e2e/cli.ts';
 import { matchMessage } from '../../message.ts';
 import { skipUnless } from '../../support/skip.ts';
 
-/** Leaks `LEAK_MB` in each run. A few seeds are unlucky: they violate a rule, and with `GREEDY` they allocate without end. */
+/**
+ * Leaks `LEAK_MB` in each run. A few seeds violate an invariant, and with `GREEDY` those seeds
+ * allocate without bound.
+ */
 const LEAKY = `
 import { simulation } from 'splitbrain';
 import { postgres } from 'splitbrain/services';

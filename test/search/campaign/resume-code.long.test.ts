@@ -93,7 +93,7 @@ describe('--resume', () => {
     ['shop.yaml --state shop.jsonl', ['server.js', 'client.js', 'lib/rare.js', 'data.txt']],
     ['shop.yaml --state shop.jsonl', ['shop.yaml', 'node_modules/greeting/package.json']],
     ['own.sim.js', ['own.sim.js', 'limit.ts', 'rules.cjs', 'most.cjs', 'name.txt']],
-  ])('of %s is refused after a change to %j', (words, names) => {
+  ])('of %s is rejected after a change to %j', (words, names) => {
     const changed = createProject(original);
     edit(changed, ...names);
     const { code, stderr } = fuzz(changed, `${words} --resume`);
@@ -101,7 +101,7 @@ describe('--resume', () => {
     for (const name of names) expect(stderr).toContain(`${name} changed`);
   });
 
-  it('is refused after files that the service looks for were added or removed', () => {
+  it('is rejected after files that the service looks for were added or removed', () => {
     const changed = createProject(original);
     edit(changed, '.env', 'migrations/2.sql');
     rmSync(changed.path('lib/rare.js'));
@@ -110,7 +110,7 @@ describe('--resume', () => {
       expect(stderr).toContain(change);
   });
 
-  it('opens a state file without fingerprints, and says that the code was not compared', () => {
+  it('accepts a state file without fingerprints, and warns that the code was not compared', () => {
     const old = createProject(original);
     const text = readFileSync(old.path('shop.jsonl'), 'utf8');
     old.write('shop.jsonl', text.replaceAll(/,"inputBase":"[^"]*"|,"inputs":\{[^}]*\}/g, ''));

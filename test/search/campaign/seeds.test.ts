@@ -14,7 +14,7 @@ const all = (seeds: SeedList): string[] =>
   Array.from({ length: seeds.count }, (_, position) => seeds.at(position));
 
 describe('seeds', () => {
-  it('are a number from 1, a range with both ends, or lines of a file', () => {
+  it('are parsed from a count, an inclusive range, or the lines of a file', () => {
     expect(all(parseSeeds('3'))).toEqual(['1', '2', '3']);
     expect(all(parseSeeds('17..19'))).toEqual(['17', '18', '19']);
     expect(all(seedsOfLines('# mine\n a \n\n18446744073709551616\n', 's.txt'))).toEqual([
@@ -23,7 +23,7 @@ describe('seeds', () => {
     ]);
   });
 
-  it('lose no digits beyond 2^53', () => {
+  it('stay exact beyond 2^53', () => {
     expect(all(parseSeeds('0xffffffffffffffff..18446744073709551616'))).toEqual([
       '18446744073709551615',
       '18446744073709551616',
@@ -35,21 +35,21 @@ describe('seeds', () => {
     ['0', matchMessage()],
     ['many', matchMessage(500, '17..40')],
     ['1..', matchMessage()],
-  ])('%s is refused, with what was expected', (text, message) => {
+  ])('%s is rejected with the expected format', (text, message) => {
     expect(() => parseSeeds(text)).toThrow(message);
   });
 
-  it('of shards are disjoint and together all', () => {
+  it('are split into disjoint shards that cover all of them', () => {
     const seeds = parseSeeds('11..113');
     const shards = [1, 2, 3, 4, 5, 6, 7].map((index) => all(shardSeeds(seeds, { index, of: 7 })));
     expect(shards.flat()).toEqual(all(seeds));
   });
 
-  it('refuse more shards than seeds', () => {
+  it('cannot be split into more shards than there are seeds', () => {
     expect(() => shardSeeds(parseSeeds('2'), { index: 1, of: 3 })).toThrow(matchMessage(3));
   });
 
-  it('take a shard from what an Indexed Job sets', () => {
+  it('take their shard from the environment of an Indexed Job', () => {
     const env = { JOB_COMPLETION_INDEX: '2', SPLITBRAIN_SHARDS: '8' };
     expect(parseShard('env', env)).toEqual({ index: 3, of: 8 });
     expect(() => parseShard('env', {})).toThrow('JOB_COMPLETION_INDEX');
@@ -57,8 +57,8 @@ describe('seeds', () => {
   });
 });
 
-describe('positions that are done', () => {
-  it('are merged whatever the order, and leave the gaps to do', () => {
+describe('a range set', () => {
+  it('merges ranges in any order and finds the gaps', () => {
     const done = new RangeSet();
     for (const [from, to] of [
       [10, 12],

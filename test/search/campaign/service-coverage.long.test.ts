@@ -133,7 +133,7 @@ describe('a simTest', () => {
     );
   });
 
-  it('tells a worker that gives up after a restart from a script that finishes', async () => {
+  it('distinguishes a worker that gives up after a restart from a script that finishes', async () => {
     const runWorker = (env: Record<string, number>) =>
       runSimTest({ services: { worker: createService('worker.mjs', env) } }, (sim) => {
         sim.at('450ms').kill('worker', '100ms');

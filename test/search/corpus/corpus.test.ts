@@ -13,8 +13,8 @@ const FAULT = 'faults: [{ id: f1, at: 20ms, for: 30ms, kind: isolate, target: n2
 const story = (...lines: readonly string[]) => toySubject([FAULT, ...lines]);
 const pinned = expectationOf(story('bug: stale'), '3', 'violated', '0.1.0');
 
-describe('a pinned failure', () => {
-  it('is read back as it was written', () => {
+describe('a corpus entry', () => {
+  it('survives a JSON round trip', () => {
     expect(parseExpectation(JSON.stringify(pinned), 'x.expect.json')).toEqual(pinned);
     expect(pinned).toMatchObject({
       format: CORPUS_FORMAT,
@@ -24,7 +24,7 @@ describe('a pinned failure', () => {
     });
   });
 
-  it('still fails while the code is as it was', () => {
+  it('still fails if the code is unchanged', () => {
     expect(verifyEntry(story('bug: stale'), pinned)).toMatchObject({
       status: 'still failing',
       asExpected: true,
@@ -39,22 +39,22 @@ describe('a pinned failure', () => {
     expect(verifyEntry(story(), pinned).asExpected).toBe(false);
   });
 
-  it('is stale, and proves nothing, when its story does not happen any more', () => {
+  it('is stale if its faults no longer hit the same nodes', () => {
     const other = toySubject([FAULT.replace('target: n2', 'target: n3')]);
     expect(verifyEntry(other, pinned)).toMatchObject({ status: 'stale', asExpected: false });
     expect(verifyEntry(other, pinned).sentence).toEqual(matchMessage('f1', 'n3', 'n2'));
     expect(verifyEntry(toySubject(), pinned).sentence).toEqual(matchMessage('f1'));
   });
 
-  it('says when another property fails now', () => {
+  it('is reported as changed if another property fails', () => {
     expect(verifyEntry(story('bug: counts'), pinned)).toMatchObject({
       status: 'changed',
       asExpected: false,
     });
   });
 
-  it('cannot be made of a run that passes', () => {
-    expect(() => expectationOf(story(), '3', 'holds', '0.1.0')).toThrow('violates nothing');
+  it('cannot be created from a passing run', () => {
+    expect(() => expectationOf(story(), '3', 'holds', '0.1.0')).toThrow('has no violation');
   });
 
   it.each([
@@ -64,7 +64,7 @@ describe('a pinned failure', () => {
       matchMessage('"splitbrain-corpus/0"', 'splitbrain-corpus/1'),
     ],
     [JSON.stringify({ ...pinned, seed: 17 }), matchMessage('x.expect.json:')],
-  ])('in a file that is no entry of this version is refused: %s', (text, message) => {
+  ])('is rejected if its file is invalid or has another version: %s', (text, message) => {
     expect(() => parseExpectation(text, 'x.expect.json')).toThrow(message);
   });
 });

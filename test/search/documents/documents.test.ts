@@ -27,28 +27,28 @@ const bundled = readdirSync(RAFT).filter((file) => file.endsWith('.yaml'));
 const read = (file: string) => readSubject(readFileSync(new URL(file, RAFT), 'utf8'), file);
 const redlock = (file: string) => read(`../redlock/${file}`);
 
-describe('a scenario written back as a file', () => {
+describe('a scenario written as YAML', () => {
   it.each(bundled)('%s compiles to the same scenario', (file) => {
     const subject = read(file);
     const again = readSubject(writeScenario(subject.document), file);
     expect(compileDocument(again)).toEqual(compileDocument(subject));
   });
 
-  it('has one line for a fault, with what is known of it behind', () => {
+  it('has one line per fault, with its comment', () => {
     const { document } = toySubject([
       'faults: [{ id: f1, at: 10ms, kind: kill, target: n1, for: 5ms }]',
     ]);
     const text = writeScenario(document, {
-      head: ['A story.'],
+      head: ['A comment.'],
       faults: new Map([['f1', 'needed']]),
     });
-    expect(text).toMatch(/^# A story\.\n/);
+    expect(text).toMatch(/^# A comment\.\n/);
     expect(text).toContain('  - { id: f1, at: 10ms, kind: kill, target: n1, for: 5ms } # needed\n');
   });
 });
 
 describe('an explicit schedule', () => {
-  it('of everything a nemesis draws reads back as the very same faults', () => {
+  it('round-trips every fault that a nemesis generates', () => {
     for (const profile of Object.values(NEMESIS_PROFILES)) {
       const drawn = drawSchedule(profile, 0, 9_000_000, new RandomStream('7', 'test'));
       const subject = toySubject(['duration: 10s', 'topology: { servers: 5, clients: 2 }']);
@@ -58,7 +58,7 @@ describe('an explicit schedule', () => {
     }
   });
 
-  it('has the hash of the run that drew it', () => {
+  it('has the same hash as the run that generated it', () => {
     const subject = toySubject([NEMESIS, 'topology: { servers: 5, clients: 2 }']);
     const drawn = runScenario(compileDocument(subject), { seed: '5' });
     expect(drawn.schedule.length).toBeGreaterThan(3);
@@ -68,7 +68,7 @@ describe('an explicit schedule', () => {
     expect(explicit.hash).toBe(drawn.hash);
   });
 
-  it('of operations asks for the same things at the same times', () => {
+  it('invokes the same operations at the same times as the workload', () => {
     const subject = toySubject();
     const drawn = runScenario(compileDocument(subject), { seed: '5' });
     const document = withExplicitOperations(subject.document, drawn);
@@ -82,17 +82,17 @@ describe('an explicit schedule', () => {
   });
 });
 
-describe('drawn configurations', () => {
+describe('generated configurations', () => {
   const raft = read('default-faults.yaml');
 
-  it('compile for any seed, differ between seeds, and are a matter of the seed alone', () => {
+  it('compile for any seed, differ between seeds, and depend only on the seed', () => {
     const drawn = Array.from({ length: 60 }, (_, seed) => swarmDocument(raft, String(seed)));
     for (const document of drawn) compileDocument(withDocument(raft, document));
     expect(new Set(drawn.map((document) => JSON.stringify(document))).size).toBe(60);
     expect(swarmDocument(raft, '17')).toEqual(drawn[17]);
   });
 
-  it('gives a queue the time that correct code may need, on links that neither double nor overtake', () => {
+  it('keep FIFO links ordered, and allow a queueing lock enough recovery time', () => {
     const happy = readSubject(
       readFileSync(new URL('../../../scenarios/zookeeper/zk-happy.yaml', import.meta.url), 'utf8'),
       'zk-happy.yaml',
@@ -104,7 +104,7 @@ describe('drawn configurations', () => {
     }
   });
 
-  it('tie no fault to a minority of two servers', () => {
+  it('never target a minority of two servers', () => {
     const fair = redlock('fair-lock-faults.yaml');
     const targets = (subject: Subject): unknown[] =>
       Array.from({ length: 30 }, (_, seed) => swarmDocument(subject, String(100 + seed))).flatMap(
@@ -118,7 +118,7 @@ describe('drawn configurations', () => {
     expect(targets(redlock('redlock-faults.yaml'))).toContain('minority');
   });
 
-  it('ask for no liveness where servers answer later than their clients wait', () => {
+  it('skip liveness if responses are slower than the client timeout', () => {
     const subject = redlock('redlock-faults.yaml');
     const drawn = Array.from({ length: 40 }, (_, seed) => swarmDocument(subject, String(seed)));
     const slow = ['1ms', '40ms'];
@@ -133,7 +133,7 @@ describe('drawn configurations', () => {
     }
   });
 
-  it('leave some fault kinds out, and every kind of the profile in somewhere', () => {
+  it('disable some fault kinds in each seed, and use every kind in some seed', () => {
     const kinds = Array.from({ length: 60 }, (_, seed) => {
       const { nemesis } = swarmDocument(raft, String(seed));
       return typeof nemesis === 'object' ? Object.keys(nemesis.weights ?? {}) : [];
@@ -143,7 +143,7 @@ describe('drawn configurations', () => {
     expect(new Set(kinds.flat()).size).toBe(all.length);
   });
 
-  it('with priorities delay every server but the first, in every stretch between changes', () => {
+  it('with PCT delay the lower-priority servers between change points', () => {
     const document = priorityDocument(raft.document, '3');
     compileDocument(withDocument(raft, document));
     const delays = (document.faults ?? []).filter(({ id }) => id.startsWith('pct-'));
@@ -152,12 +152,12 @@ describe('drawn configurations', () => {
   });
 });
 
-/** The bound after the heal that a drawn document asks for. */
+/** Returns the document's liveness bound. */
 function boundUs(subject: Subject, document: ScenarioDocument): number {
   return compileDocument(withDocument(subject, document)).livenessUs!;
 }
 
-/** What correct code may need there: the default of a file that says nothing. */
+/** Returns the default liveness bound, which is the time that correct code may need. */
 function neededUs(subject: Subject, document: ScenarioDocument): number {
   const silent = { ...document };
   delete silent.liveness;

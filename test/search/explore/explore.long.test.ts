@@ -31,7 +31,7 @@ const ALL: ExploreOptions = {
 
 interface Explored extends Exploring {
   readonly end: ExploreEnd;
-  /** For each violation: the properties that a plain run of its story violates. */
+  /** For each violation, the properties that an ordinary run of its counterexample violates. */
   readonly replays: readonly (readonly string[])[];
 }
 
@@ -56,7 +56,7 @@ function exploreText(
     const replays = reached!.violations.map(({ path }) => {
       const story = writeScenario(storyDocument(world.subject.document, world.exploration, path));
       const replay = compileDocument(
-        withDocument(world.subject, readSubject(story, 'story.yaml', protocols).document),
+        withDocument(world.subject, readSubject(story, 'counterexample.yaml', protocols).document),
       );
       return runScenario(replay, { seed: replay.defaultSeed })
         .properties.filter(({ verdict }) => verdict === 'violated')
@@ -96,7 +96,7 @@ const RAFT = [
   'script: [{ at: 1ms, client: c1, do: write, key: x, value: 1 }]',
 ];
 
-describe('counts of states and steps', () => {
+describe('state and transition counts', () => {
   it.each([
     [2, 1, true],
     [2, 2, true],
@@ -107,7 +107,7 @@ describe('counts of states and steps', () => {
     [3, 1, false],
     [3, 2, false],
   ])(
-    'of %i greeters with %i timeouts, telling: %s, are those of a count by other means',
+    'match an independent model for %i greeters, %i timeouts, exposed state: %s',
     (servers, timeouts, telling) => {
       const { states, transitions, ends, end } = greeting(servers, `timeouts=${timeouts}`, {
         telling,
@@ -117,8 +117,9 @@ describe('counts of states and steps', () => {
     },
   );
 
-  it('are small enough to be known by heart: two greeters, one timeout', () => {
-    // Nobody has greeted; either has, and its greeting is under way; or has arrived.
+  it('match a manual count for two greeters and one timeout', () => {
+    // There is the initial state, and for each server one with its greeting in flight and one with
+    // it delivered.
     expect(greeting(2, 'timeouts=1')).toMatchObject({
       states: 5,
       transitions: 4,
@@ -127,7 +128,7 @@ describe('counts of states and steps', () => {
     });
   });
 
-  it('are the same depth first', () => {
+  it('are the same in depth-first order', () => {
     const { states, transitions } = greeting(3, 'timeouts=2');
     expect(greeting(3, 'timeouts=2', { order: 'depth-first' })).toMatchObject({
       states,
@@ -135,7 +136,7 @@ describe('counts of states and steps', () => {
     });
   });
 
-  it('are fewer when servers differ in nothing but their names: by almost their orders', () => {
+  it('shrink by almost the number of server permutations with symmetry', () => {
     const plain = greeting(3, 'timeouts=2', { telling: false }).states;
     const symmetric = greeting(3, 'timeouts=2,symmetry=1', { telling: false });
     expect(symmetric.end).toBe('covered');
@@ -145,17 +146,17 @@ describe('counts of states and steps', () => {
 });
 
 describe('bounds', () => {
-  it('that end stories are told apart from an end of all stories', () => {
+  it('on depth, messages and states are reported separately from terminal states', () => {
     expect(greeting(3, 'timeouts=3,depth=3')).toMatchObject({ end: 'covered', depth: 3, ends: 0 });
     expect(greeting(3, 'timeouts=3,depth=3').cutByDepth).toBeGreaterThan(0);
     expect(greeting(3, 'timeouts=3,messages=3').cutByMessages).toBeGreaterThan(0);
     expect(greeting(3, 'timeouts=3', { maxStates: 20 })).toMatchObject({ end: 'states' });
   });
 
-  it('on drops and duplicates add exactly their stories', () => {
-    // One greeting: lost, or arrived.
+  it('on drops and duplicates add exactly the expected states', () => {
+    // Each server's greeting adds a state in which it was dropped.
     expect(greeting(2, 'timeouts=1,drops=1').states).toBe(5 + 2);
-    // One greeting: arrived and still under way, then arrived twice, which the bag of the heard does not tell.
+    // Each greeting adds two states: delivered but still in flight, and delivered twice.
     expect(greeting(2, 'timeouts=1,duplicates=1').states).toBe(5 + 4);
   });
 
@@ -163,13 +164,13 @@ describe('bounds', () => {
     ['timeout=1', matchMessage('"timeout"')],
     ['timeouts=many', matchMessage(0, 1000)],
     ['syncs=2', matchMessage(0, 1)],
-  ])('that cannot be are refused: %s', (text, message) => {
+  ])('are rejected if invalid: %s', (text, message) => {
     expect(() => parseBounds(text)).toThrow(message);
   });
 });
 
-describe('taking equal states as one', () => {
-  it.each(['third-hears-second-first', 'hears-thrice'])('loses no violation: %s', (bug) => {
+describe('state deduplication', () => {
+  it.each(['third-hears-second-first', 'hears-thrice'])('misses no violation: %s', (bug) => {
     const bounds = 'timeouts=2,duplicates=1';
     const found = ({ violations }: Explored): unknown[] =>
       violations.map(({ property, path }) => [property, path.length]);
@@ -180,7 +181,7 @@ describe('taking equal states as one', () => {
     expect(pruned.transitions).toBeLessThan(everything.transitions / 4);
   });
 
-  it('of Raft, as it tells them or by what it was given, finds the same of a wrong vote', () => {
+  it("finds Raft's double vote whether states are exposed or identified by inputs", () => {
     const lines = [...RAFT, 'bug: double-vote'];
     const bounds = 'requests=0,timeouts=2,depth=5';
     const summary = ({ violations }: Explored): unknown =>
@@ -197,7 +198,7 @@ describe('taking equal states as one', () => {
 });
 
 describe('real protocols', () => {
-  it('Raft within small bounds is covered without an alarm', () => {
+  it('Raft has no violation within small bounds', () => {
     expect(exploreText(RAFT, 'requests=0,timeouts=1,crashes=1,messages=3')).toMatchObject({
       end: 'covered',
       violations: [],
@@ -211,7 +212,7 @@ describe('real protocols', () => {
     ['vote-before-sync', 'promise-after-durable', 'requests=0,timeouts=1,syncs=1'],
     ['term-not-saved-on-campaign', 'promise-after-durable', 'requests=0,timeouts=1'],
     ['repeated-vote-counted', 'election-quorum', 'requests=0,timeouts=1,duplicates=1,messages=6'],
-  ])('Raft with %s breaks %s, in a story that a plain run repeats', (bug, property, bounds) => {
+  ])('Raft with %s violates %s, and an ordinary run reproduces it', (bug, property, bounds) => {
     const topology = bug.includes('repeated')
       ? RAFT.map((line) => line.replace('servers: 3', 'servers: 5'))
       : RAFT;
@@ -221,7 +222,7 @@ describe('real protocols', () => {
     expect(explored.replays[0]).toContain(property);
   });
 
-  it('two-phase commit within small bounds is covered without an alarm', () => {
+  it('two-phase commit has no violation within small bounds', () => {
     const commit = [
       'protocol: commit',
       'topology: { servers: 2, clients: 1 }',

@@ -36,15 +36,16 @@ class Greeter implements NodeProgram {
   }
 }
 
-/** What an order of greetings may break, by bug. */
+/** For each bug, the order of greetings that counts as a violation. */
 const RULES: Readonly<Record<string, (heard: readonly NodeId[], id: NodeId) => boolean>> = {
   'third-hears-second-first': (heard, id) => id === 2 && heard[0] === 1 && heard.length === 2,
   'hears-thrice': (heard) => heard.length === 3,
 };
 
 /**
- * Servers that greet each other once, when their timer fires; how many states that gives is easily counted by other means.
- * `telling`: they tell their state, as a bag of who was heard.
+ * A toy protocol in which each server greets the others once, when its timer fires. Its states are
+ * easy to count independently. With `exposesState`, a server's state is the set of servers that it
+ * has heard from.
  */
 export function greeters(telling: boolean): ProtocolDefinition {
   return {
@@ -94,7 +95,7 @@ function sorted(texts: Iterable<string>): string[] {
 }
 
 interface Model {
-  /** By server: what it was given, as the count wants it told. */
+  /** Each server's inputs. */
   readonly given: readonly (readonly string[])[];
   readonly greeted: readonly boolean[];
   readonly onTheirWay: readonly {
@@ -105,8 +106,9 @@ interface Model {
 }
 
 /**
- * Counts states and steps of greeters with lists and strings, and with nothing of the explorer. `telling`: a state is who
- * was heard; else all that was given, messages standing for all that their senders had been given.
+ * Counts the states and transitions of the greeters without using the explorer. With
+ * `exposesState`, a state is the set of servers heard from. Otherwise it is the list of inputs, in
+ * which a message includes its sender's inputs.
  */
 export function countGreeters(
   servers: number,

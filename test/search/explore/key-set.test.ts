@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 
 import { KeySet } from '../../../src/search/explore/key-set.ts';
 
-it('knows each key again while it grows, also those that want the same place', () => {
+it('finds every key after growing, including keys that collide', () => {
   const alike = Array.from({ length: 50 }, (_, index) => index * 2 ** 32);
   const many = Array.from({ length: 20_000 }, (_, index) => index * 7_919 + 1);
   const keys = [...alike, 2 ** 53 - 1, ...many];

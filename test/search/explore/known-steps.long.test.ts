@@ -39,21 +39,21 @@ it.each([
     .concat(['replication', 'saga', 'tcc', 'three-phase', 'zookeeper'])
     .map((protocol) => `defaults/${protocol}-defaults`),
   'multi-paxos/multi-paxos-default-faults',
-  // Its nodes have a capacity.
+  // This scenario covers nodes with a limited capacity.
   'load/stampede',
-])('an exploration of %s is the same as one that executes every story anew', (name) => {
+])('exploring %s gives the same result with and without the cache', (name) => {
   const subject = subjectOf(name);
   for (const order of ['depth-first', 'breadth-first'] as const)
     expect(explored(subject, order, 150)).toEqual(explored(asOwn(subject), order, 150));
 });
 
-it('executes few of the steps where the monitor is told', () => {
+it("executes fewer than half of the steps if the monitor's state is declared", () => {
   const apply = vi.spyOn(ExploredCluster.prototype, 'apply');
   const { transitions } = explored(subjectOf('defaults/commit-defaults'), 'breadth-first', 5_000);
   expect(apply.mock.calls.length).toBeLessThan(transitions / 2);
 });
 
-it('is the same where wall clocks order the writes, for it notices the steps that read one', () => {
+it('gives the same result if wall clocks order the writes', () => {
   const lines = [
     'name: stamps',
     'title: stamps',
@@ -72,7 +72,7 @@ it('is the same where wall clocks order the writes, for it notices the steps tha
   expect(new Set(ends.mock.calls.map(([{ isTimed }]) => isTimed))).toEqual(new Set([false, true]));
 });
 
-it('begins again and executes every step when one has not led to what was looked up', () => {
+it('restarts without the cache if a cached step turns out to be wrong', () => {
   const subject = subjectOf('defaults/commit-defaults');
   const expected = explored(subject, 'breadth-first', 300);
   const cameOf = vi.spyOn(ClusterState.prototype, 'cameOf').mockReturnValue(false);

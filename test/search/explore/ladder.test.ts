@@ -5,7 +5,7 @@ import { parseBounds } from '../../../src/search/explore/bounds.ts';
 import { withSetup } from '../../../src/search/explore/ladder.ts';
 import { smallWorld } from '../../../src/search/explore/small-world.ts';
 
-it('a scenario that says what becomes of its script can be explored without the script', () => {
+it('a scenario with requirements on its script can be explored without the script', () => {
   const file = 'scenarios/commit/2pc-coordinator-crash-in-window.yaml';
   const subject = readSubject(readFileSync(file, 'utf8'), file);
   expect(Object.keys(subject.document)).toEqual(expect.arrayContaining(['script', 'require']));

@@ -10,7 +10,7 @@ import { simulation } from '../../../src/scenario/spec/own-simulation.ts';
 import type { Message, NodeEnv, NodeId } from '../../../src/sim/engine/env.ts';
 import { inHostTurn } from '../../../src/sim/engine/promise-jobs.ts';
 
-/** Forgets at a crash what it has counted. */
+/** A counter that loses its value in a crash. */
 class Counter {
   count = 0;
   readonly env: NodeEnv;
@@ -29,7 +29,7 @@ interface Counted extends Message {
   readonly count: number;
 }
 
-/** Asks as soon as it has started, and again after a while. */
+/** Sends a request at startup, and another one 10 ms after each result. */
 class Asker {
   counts: number[] = [];
   readonly env: NodeEnv;
@@ -83,7 +83,7 @@ function explored(bounds: string) {
   });
 }
 
-it('a crash between two answers is found, and its story runs again', async () => {
+it('finds a crash between two responses, and its counterexample replays', async () => {
   const { reached, stories } = await explored('crashes=1,timeouts=2');
   expect(reached.violations.map(({ property }) => property)).toEqual(['no count is given twice']);
   const story = compileDocument(withDocument(subject, stories[0]!));
@@ -93,7 +93,7 @@ it('a crash between two answers is found, and its story runs again', async () =>
   );
 });
 
-it('without a crash every order is visited, and nothing breaks', async () => {
+it('visits every order without a violation if there is no crash', async () => {
   const { reached } = await explored('timeouts=2');
   expect(reached.transitions).toBeGreaterThan(100);
   expect(reached.frontier).toBe(0);

@@ -5,13 +5,13 @@ import { INNER_STATE } from '../../../src/sim/engine/inner-state.ts';
 import { Numbered } from '../../../src/sim/engine/numbered.ts';
 import { RaftLog } from '../../../src/protocols/consensus/raft/log.ts';
 
-const hasher = new StateHasher(['door']);
+const hasher = new StateHasher(['env']);
 const same = (one: unknown, other: unknown): boolean => {
   const [first, second] = [hasher.of(one), hasher.of(other)];
   return first.a === second.a && first.b === second.b;
 };
 
-/** A class that the build knows nothing of. */
+/** An uninstrumented class. */
 class Own {
   value: unknown;
   constructor(value: unknown) {
@@ -19,7 +19,7 @@ class Own {
   }
 }
 
-it('remembers the hash of what the protocol says never changes, and tells apart what happened from what never did', () => {
+it('caches the hashes of immutable objects, and distinguishes finite from infinite times', () => {
   const told = new StateHasher([], ['voters'], 'decisive');
   const lasting = { voters: [1, 2], heardUs: 5 };
   const first = told.of(lasting);
@@ -56,7 +56,7 @@ it.each([
   [1, 1.5],
   ['1', 1],
   [logOf(1, 1), logOf(1, 2)],
-])('%o and %o are two states', (one, other) => {
+])('%o and %o have different hashes', (one, other) => {
   expect(same(one, other)).toBe(false);
 });
 
@@ -66,18 +66,18 @@ it.each([
     { b: 2, a: 1 },
   ],
   [
-    { a: 1, sentUs: 1, door: 1, act: () => 1 },
-    { a: 1, sentUs: 2, door: 2, act: () => 2 },
+    { a: 1, sentUs: 1, env: 1, act: () => 1 },
+    { a: 1, sentUs: 2, env: 2, act: () => 2 },
   ],
   [new Set([1, 2]), new Set([2, 1])],
   [new Own([1]), new Own([1])],
   [logOf(1, 2), logOf(1, 2)],
-])('%o and %o are one state', (one, other) => {
+])('%o and %o have the same hash', (one, other) => {
   expect(same(one, other)).toBe(true);
 });
 
-it('as a whole tells times, the order of collections and private fields, and says where it cannot', () => {
-  const whole = new StateHasher(['door'], [], 'whole');
+it('in whole mode covers times, collection order and private fields, and flags unknown classes', () => {
+  const whole = new StateHasher(['env'], [], 'whole');
   expect(whole.of({ atUs: 20 })).not.toEqual(whole.of({ atUs: 40 }));
   expect(whole.of(new Set([1, 2]))).not.toEqual(whole.of(new Set([2, 1])));
   const [one, other] = [new Numbered<string>(), new Numbered<string>()];

@@ -34,14 +34,15 @@ function explorationOf(subject: Subject, bounds: string): Exploration {
   return smallWorld(subject, parseBounds(bounds), size).exploration;
 }
 
-/** All that an exploration sees of a state. */
+/** Returns everything that an exploration uses from a state. */
 function told({ state, violation }: Reached): unknown {
   return { violation, key: violation === null ? state.key() : null, enabled: state.enabled() };
 }
 
 /**
- * Goes on, and back a little or far, and on again: on a trail, which knows what steps have led to before, and with one cluster. Both must
- * be where a cluster is that was built for the story. Returns how many steps were executed again, and how many would have been.
+ * Takes a random walk with backtracking. At each step, the transition cache and the path replayer
+ * must agree with a fresh cluster. Returns the number of replayed steps, and the number that fresh
+ * clusters executed.
  */
 function wander(exploration: Exploration, seed: string, stories: number): [number, number] {
   const chance = new RandomStream(seed, 'wander');
@@ -70,9 +71,9 @@ function wander(exploration: Exploration, seed: string, stories: number): [numbe
   return [way.replayed, executed];
 }
 
-describe('a cluster that goes back is in every state as one that never left it', () => {
+describe('a restored cluster equals a fresh one', () => {
   it.each(['', 'crashes=2,powerLosses=1', 'syncs=1,powerLosses=2', 'drops=2,duplicates=2'])(
-    'of Raft, with %s',
+    'for Raft with %s',
     (more) => {
       const bounds = `requests=2,timeouts=6,clientTimeouts=2,messages=30,${more}`;
       const [replayed, executed] = wander(explorationOf(RAFT, bounds), more, 250);
@@ -94,7 +95,7 @@ describe('a cluster that goes back is in every state as one that never left it',
     'three-phase',
     'zookeeper',
     'multi-paxos',
-  ])('of %s', (protocol) => {
+  ])('for %s', (protocol) => {
     const name = protocol === 'multi-paxos' ? 'multi-paxos/multi-paxos-default-faults' : null;
     const file = `scenarios/${name ?? `defaults/${protocol}-defaults`}.yaml`;
     const subject = readSubject(readFileSync(file, 'utf8'), file);
@@ -110,7 +111,10 @@ describe('a cluster that goes back is in every state as one that never left it',
   });
 });
 
-/** As people's own: executed from the beginning each time, and every state looked at. */
+/**
+ * A copy counts as user-defined, so every path is replayed from the start and every state is
+ * observed.
+ */
 const ANEW: Subject = {
   ...RAFT,
   protocols: {
@@ -123,7 +127,7 @@ it.each([
   ['depth-first', 'requests=1,timeouts=2,crashes=1,syncs=1'],
   ['breadth-first', 'requests=1,timeouts=2,symmetry=1'],
   ['depth-first', 'requests=1,timeouts=2,clientTimeouts=1,powerLosses=1,drops=1'],
-] as const)('%s, with %s, an exploration is the same without going back', (order, bounds) => {
+] as const)('%s exploration with %s gives the same result without snapshots', (order, bounds) => {
   const [back, anew] = [RAFT, ANEW].map((subject) => {
     let reached: Exploring | null = null;
     const options = { order, stopAtFirst: false, maxStates: 800, prune: true };

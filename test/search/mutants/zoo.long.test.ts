@@ -5,7 +5,9 @@ import { matchMessage } from '../../message.ts';
 import { toy } from '../../scenario/toy-protocol.ts';
 import { toySubject } from '../toy-subject.ts';
 
-/** The toy keeps its register in memory: it survives what happens to its messages, not to its process. */
+/**
+ * The toy protocol keeps its register in memory, so it tolerates network faults but not crashes.
+ */
 const NETWORK_FAULTS = 'nemesis: { profile: network, gap: [10ms, 40ms], for: [10ms, 40ms] }';
 
 const options: ZooOptions = {
@@ -23,8 +25,8 @@ const options: ZooOptions = {
   workers: null,
 };
 
-describe('the zoo', () => {
-  it('finds the planted bugs by the properties that must catch them, and nothing in the correct code', async () => {
+describe('mutation testing', () => {
+  it('finds each planted bug with the expected property, and raises no false alarm', async () => {
     const { bugs, correct } = await runZoo({ ...options, bugs: ['throws', 'stale', 'counts'] });
     expect(correct).toMatchObject({ seeds: 8, falseAlarms: 0 });
     expect(bugs.map(({ id, hunts }) => [id, hunts[0]!.by, hunts[0]!.foundIn])).toEqual([
@@ -56,8 +58,8 @@ describe('the zoo', () => {
     expect(guided).toMatchObject({ strategy: 'guided', foundIn: 2, repeats: 2 });
   });
 
-  it('does not count what the correct code shows in the same run', async () => {
-    // Liveness within 1 ms is more than even the correct code can do.
+  it('ignores a violation that the correct code has in the same run', async () => {
+    // Even the correct code cannot meet this liveness bound.
     const hurried = toySubject(['liveness: 1us', 'tags: [campaign]']);
     const { bugs, correct } = await runZoo({
       ...options,
@@ -69,18 +71,18 @@ describe('the zoo', () => {
     expect(bugs[0]!.hunts[0]).toMatchObject({ foundIn: 0, seeds: 8 });
   });
 
-  it('tells what the scenario made for a bug shows', async () => {
-    const scripted = toySubject(['name: stale-story', 'bug: stale']);
+  it("reports the result of a bug's scripted scenario", async () => {
+    const scripted = toySubject(['name: stale-scripted', 'bug: stale']);
     const { bugs } = await runZoo({
       ...options,
       subjects: [...options.subjects, scripted],
       bugs: ['stale'],
     });
-    expect(bugs[0]!.scripted).toEqual({ scenario: 'stale-story', by: 'linearizable' });
+    expect(bugs[0]!.scripted).toEqual({ scenario: 'stale-scripted', by: 'linearizable' });
   });
 
-  it('runs only the scenarios made for bugs when a protocol has no other', async () => {
-    const scripted = toySubject(['name: stale-story', 'bug: stale']);
+  it('runs only the scripted scenarios if a protocol has no others', async () => {
+    const scripted = toySubject(['name: stale-scripted', 'bug: stale']);
     const { bugs, correct } = await runZoo({ ...options, subjects: [scripted], bugs: ['stale'] });
     expect(bugs[0]!.hunts[0]).toMatchObject({ foundIn: 0, repeats: 0 });
     expect(bugs[0]!.scripted?.by).toBe('linearizable');
@@ -92,7 +94,7 @@ describe('the zoo', () => {
     [{ bugs: ['lazy'] }, matchMessage('"lazy"')],
     [{ bugs: ['stael'] }, matchMessage('"stael"', '"stale"')],
     [{ subjects: [], names: ['toy'] }, matchMessage('toy')],
-  ])('refuses %o', async (part, message) => {
+  ])('rejects %o', async (part, message) => {
     await expect(runZoo({ ...options, ...part })).rejects.toThrow(message);
   });
 });

@@ -6,7 +6,7 @@ import { PROTOCOLS } from '../../../src/scenario/registry.ts';
 
 const zookeeper = PROTOCOLS['zookeeper']!;
 
-/** A ZooKeeper scenario on which a setup's configuration was laid. */
+/** Builds a ZooKeeper scenario with the given configuration. */
 function laid(config: Record<string, unknown>): ScenarioDocument {
   return {
     name: 't',
@@ -20,21 +20,21 @@ function laid(config: Record<string, unknown>): ScenarioDocument {
   };
 }
 
-it('has clients read, all in all as often, where what they would write is lost by nature', () => {
+it('replaces unsupported writes with reads of the same total weight', () => {
   const setup = { lock: 'semaphore' };
   const { workload, script } = fitSetup(laid(setup), setup, zookeeper);
   expect(workload?.mix).toEqual({ read: 4 });
   expect(script?.map((step) => step.do)).toEqual(['read']);
 });
 
-it('leaves out an option of the document that the setup switches off, and nothing else', () => {
+it('drops only the option that conflicts with the setup', () => {
   const setup = { lock: 'mutex' };
   const document = laid({ permits: 3, hold: '5ms', ...setup });
   const fitted = fitSetup(document, setup, zookeeper);
   expect(fitted).toEqual({ ...document, config: { hold: '5ms', lock: 'mutex' } });
 });
 
-it('does not hide what is wrong with the setup itself', () => {
+it('throws if the setup itself is invalid', () => {
   const setup = { sessionTimeout: '1s' };
   expect(() => fitSetup(laid(setup), setup, zookeeper)).toThrow('outside [2, 20] ticks');
 });

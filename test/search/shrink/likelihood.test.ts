@@ -5,7 +5,7 @@ import { compileScenario } from '../../../src/scenario/compile/compile.ts';
 import { runScenario } from '../../../src/scenario/run/run.ts';
 import { toy } from '../../scenario/toy-protocol.ts';
 
-/** Two coins, thrown at 10 ms and at 20 ms; both heads is the bug. */
+/** Flips a coin at 10 ms and another at 20 ms. Two heads is a violation. */
 const coins: ProtocolDefinition = {
   ...(toy as ProtocolDefinition),
   name: 'coins',
@@ -38,7 +38,7 @@ const scenario = compileScenario(
   { coins },
 );
 
-/** A seed under which both coins show heads, and the event at which that was seen. */
+/** Finds a seed with two heads, and the event of the violation. */
 function failing(): { readonly seed: string; readonly event: number } {
   for (let seed = 1; seed < 100; seed += 1) {
     const { properties } = runScenario(scenario, { seed: String(seed) });
@@ -66,7 +66,7 @@ describe('bug likelihood over time', () => {
     return point.failed / point.runs;
   };
 
-  it('of two coins is a quarter, a half after the first head, and certain after the second', () => {
+  it('for two coins is 1/4 at first, 1/2 after the first head, and 1 after the second', () => {
     expect(share(0)).toBeGreaterThan(0.17);
     expect(share(0)).toBeLessThan(0.33);
     expect(share(event - 1)).toBeGreaterThan(0.42);
@@ -74,11 +74,11 @@ describe('bug likelihood over time', () => {
     expect(share(event)).toBe(1);
   });
 
-  it('rises most where the second coin fell', () => {
+  it('rises most at the second flip', () => {
     expect([jump!.before.event, jump!.after.event]).toEqual([event - 1, event]);
   });
 
-  it('is the same every time', () => {
+  it('is deterministic', () => {
     expect(measure()).toEqual({ points, jump });
   });
 });

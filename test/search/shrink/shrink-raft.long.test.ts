@@ -10,8 +10,8 @@ const read = (name: string): Subject => {
 };
 
 /**
- * Rules of voting, one of logs, one of clients, and liveness; `splitbrain bench shrink` has all of them. The operations of the
- * first only shift chance.
+ * A sample of bugs in voting, logs, clients and liveness; `splitbrain bench shrink` covers all
+ * cases. In the first, the operations only shift the timing.
  */
 const BUGS = [
   'double-vote',
@@ -22,14 +22,14 @@ const BUGS = [
 ];
 
 describe('the size of a schedule', () => {
-  it('counts faults, operations, servers, clients, and entries that were planted in logs', () => {
+  it('counts faults, operations, servers, clients and preloaded log entries', () => {
     expect(scheduleSize(read('figure8-bug').document)).toBe(14 + 2 + 5 + 1);
     expect(scheduleSize(read('log-matching-no-check').document)).toBe(1 + 3 + 10);
   });
 });
 
 describe.each(BUGS)('failing seeds of the planted bug %s', (bug) => {
-  it('shrink to at most twice what a person wrote, within a minute, and replay alike', () => {
+  it('shrink to at most twice the scripted size within a minute, and replay identically', () => {
     const cases = [{ bug, handMade: read(SHRINK_CASES[bug]!) }];
     const { rows, missing } = benchShrink(read('default-faults'), cases, 1);
     expect(missing).toEqual([]);

@@ -17,7 +17,7 @@ import { NEMESIS, toySubject } from '../toy-subject.ts';
 
 describe('minimizing a list', () => {
   property.prop([fc.uniqueArray(fc.nat(40), { minLength: 1 }), fc.func(fc.boolean())])(
-    'keeps exactly what is needed when the need is a set',
+    'keeps exactly the required items if they form a fixed set',
     (items, isNeeded) => {
       const needed = items.filter((item) => isNeeded(item));
       const kept = minimizeList(items, (some) => needed.every((item) => some.includes(item)));
@@ -26,7 +26,7 @@ describe('minimizing a list', () => {
   );
 
   property.prop([fc.array(fc.nat(9), { minLength: 1, maxLength: 20 })])(
-    'ends where no single item can go',
+    'ends when no single item can be removed',
     (items) => {
       const isOdd = (some: readonly number[]): boolean =>
         some.reduce((sum, item) => sum + item, 0) % 3 ===
@@ -40,7 +40,7 @@ describe('minimizing a list', () => {
 });
 
 describe('removing a node', () => {
-  it('takes along what is about this node alone, and its name from lists', () => {
+  it('removes the settings that concern only that node, and its name from lists', () => {
     const { document } = toySubject([
       'clocks: { n2: { offset: 1s } }',
       'script: [{ id: a, client: c2, do: read }, { id: b, client: c1, do: read }]',
@@ -65,7 +65,7 @@ describe('shrinking', () => {
     ['throws', 'no-exceptions', 0, 3],
     ['mute', 'liveness', 0, 0],
   ])(
-    'the planted bug %s (%s) ends at %i faults and %i operations',
+    'reduces the planted bug %s (%s) to %i faults and %i operations',
     (bug, name, faults, operations) => {
       const subject = toySubject([`bug: ${bug}`, NEMESIS]);
       const shrunk = shrink({ subject, seed: '4' });
@@ -78,7 +78,7 @@ describe('shrinking', () => {
     },
   );
 
-  it('without any time gives the run as it failed, and calls it unfinished', () => {
+  it('returns the original run, marked as not minimal, if it has no time', () => {
     const subject = toySubject(['bug: stale', NEMESIS]);
     const found: number[] = [];
     const limits = { maxMs: 0, explainMs: 0 };
@@ -90,7 +90,7 @@ describe('shrinking', () => {
     expect(whole).toMatchObject({ minimal: true, explained: true });
   });
 
-  it('takes the failure, not the violation that the scenario declares, whichever was seen first', () => {
+  it('prefers an unexpected violation to an earlier expected one', () => {
     const tired: typeof toy = {
       ...toy,
       createServer: (context) => {
@@ -116,14 +116,14 @@ describe('shrinking', () => {
     expect(asked.failure.property).toBe('at-most-five-writes');
   });
 
-  it('takes a declared violation when there is nothing else', () => {
+  it('uses an expected violation if there is no other', () => {
     const subject = toySubject(['bug: stale', 'properties: { linearizable: violated }']);
     const shrunk = shrink({ subject, seed: '9' });
     expect(shrunk.failure.property).toBe('linearizable');
     expect(shrunk.document.properties).toEqual({ linearizable: 'violated' });
   });
 
-  it('leaves a file that fails the same way, in which nothing can be left out', () => {
+  it('writes a scenario with the same failure, from which no operation can be removed', () => {
     const subject = toySubject(['bug: stale', NEMESIS]);
     const shrunk = shrink({ subject, seed: '9' });
     const again = readSubject(writeScenario(shrunk.document), 'shrunk.yaml', { toy });
@@ -141,15 +141,16 @@ describe('shrinking', () => {
     }
   });
 
-  it('says of each fault whether it is needed, within which times, and where the nearest passing run parts', () => {
-    // A server that cannot stand a request in its second life: it must die before the last of the requests, at 50 ms.
+  it('reports whether each fault is required, its time range, and the nearest passing run', () => {
+    // This server throws on any request after a restart, so it must crash before the last request
+    // at 50 ms.
     const fragile: typeof toy = {
       ...toy,
       createServer: (context) => {
         const server = toy.createServer(context);
         return {
           onMessage: (from, message, call) => {
-            if (context.env.incarnation > 1) throw new RangeError('not in this life');
+            if (context.env.incarnation > 1) throw new RangeError('request after a restart');
             server.onMessage?.(from, message, call);
           },
         };
@@ -184,7 +185,7 @@ describe('shrinking', () => {
     expect(shrunk.twin?.event).toBeGreaterThan(0);
   });
 
-  it('lets a fault go that only others waited for', () => {
+  it('removes a fault that only served as a trigger', () => {
     const subject = toySubject([
       'bug: throws',
       'topology: { servers: 1, clients: 1 }',
@@ -204,7 +205,7 @@ describe('shrinking', () => {
     expect(shrunk.document.script!.every(({ at }) => at !== undefined)).toBe(true);
   });
 
-  it('refuses a run that does not fail', () => {
+  it('rejects a run that does not fail', () => {
     expect(() => shrink({ subject: toySubject(), seed: '1' })).toThrow(
       matchMessage('toy-run seed 1'),
     );

@@ -18,7 +18,7 @@ const subjects = yamlFiles('scenarios')
   .map(({ file, text }) => readSubject(text, file));
 
 it.each(shippedProtocols().map((protocol) => [protocol.name, protocol] as const))(
-  'every scenario drawn for a planted bug of %s can run',
+  'every scenario generated for a planted bug of %s is valid',
   (name, { bugs }) => {
     const refused = subjects
       .filter(({ document }) => document.protocol === name)

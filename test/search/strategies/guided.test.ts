@@ -18,7 +18,7 @@ const large = withDocument(small, {
   faults: [{ id: 'ring', at: '100ms', kind: 'ring', for: '200ms' }],
 });
 
-it('takes over faults from runs with as many servers only: some need a certain number', () => {
+it('copies faults only between runs with the same topology', () => {
   let drawn = 0;
   const draw = () => ((drawn += 1) % 2 === 0 ? small : large).document;
   const search = new GuidedSearch(small, 'mixed', draw);

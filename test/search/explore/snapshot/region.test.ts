@@ -29,7 +29,7 @@ it('reports a generator, which it cannot restore', () => {
   expect(createRegion({ task: task() }).snapshot()?.hasIterator).toBe(true);
 });
 
-it('refuses an iterator in a readonly field', () => {
+it('rejects an iterator in a field', () => {
   const create = (atUs: unknown): object => new JournalEntry(atUs as number, () => {}, null);
   expect(createRegion(create([1])).snapshot()).not.toBeNull();
   expect(createRegion(create([1].values())).snapshot()).toBeNull();
@@ -38,11 +38,11 @@ it('refuses an iterator in a readonly field', () => {
 it.each([
   ['a weak collection', new WeakMap()],
   ['an object of a class that is not instrumented', new URL('file:///')],
-])('refuses %s', (_, value) => {
+])('rejects %s', (_, value) => {
   expect(createRegion({ value }).snapshot()).toBeNull();
 });
 
-it('refuses an object of a class that is marked as keeping state in closures', () => {
+it('rejects an object of a class that is marked as keeping state in closures', () => {
   const createSubclass = (statics: object): object => {
     const subclass = Object.assign(class extends RandomStream {}, statics);
     // This file is not instrumented.

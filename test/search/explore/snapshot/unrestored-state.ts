@@ -16,7 +16,7 @@ const bridge: { target?: object; scopes?: readonly Scope[] } = {};
 const BRIDGE = `globalThis[Symbol.for('unrestored-state')]`;
 Reflect.set(globalThis, Symbol.for('unrestored-state'), bridge);
 
-/** Sends an inspector command. A session in the same thread answers synchronously. */
+/** Sends an inspector command. A session in the same thread responds synchronously. */
 function post<T>(session: Session, method: string, params: object): T {
   let answer: { error: Error | null; result: unknown } | undefined;
   session.post(method, params, (error, result) => (answer = { error, result }));
@@ -46,7 +46,7 @@ function readCaptured(session: Session, target: object): [string, unknown][] {
 
 function readContents(object: object): unknown[] {
   const contents: unknown[] = [];
-  // A restore gives the events of a queue other slots, so only their number is compared.
+  // A restore moves a queue's events to other slots, so only their number is compared.
   if (object instanceof EventQueue) return [object.size];
   findLayout(object)?.read?.(object, contents, 0);
   return contents;

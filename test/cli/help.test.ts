@@ -1,0 +1,63 @@
+import type { Command } from 'commander';
+import { describe, expect, it } from 'vitest';
+
+import { runInProcess } from '../../src/cli/main.ts';
+import { createProgram } from '../../src/cli/program.ts';
+
+const createCli = (): Command => createProgram(() => undefined);
+
+/** Parses a command line without running the command. Returns the command that it selected. */
+async function parse(line: string): Promise<Command> {
+  const program = createCli();
+  let selected = program;
+  for (const command of program.commands)
+    command.action(() => {
+      selected = command;
+    });
+  await program.parseAsync(line.split(' '), { from: 'user' });
+  return selected;
+}
+
+describe('--help', () => {
+  it('lists every command on one line under a heading, starting with the basic ones', async () => {
+    const { stdout } = await runInProcess(['--help']);
+    const groups = stdout.slice(stdout.indexOf('Getting started:'), stdout.indexOf('Examples:'));
+    const rows = groups.split('\n').filter((line) => line.startsWith(' '));
+    const listed = rows.map((row) => row.trim().split(' ')[0]);
+    expect(listed.slice(0, 5)).toEqual(['init', 'run', 'fuzz', 'replay', 'report']);
+    expect(listed).toEqual(createCli().commands.map((command) => command.name()));
+    expect(stdout).not.toContain('Commands:');
+  });
+});
+
+describe('old spellings', () => {
+  it.each([
+    ['zoo', 'zoo raft --budget 5', 'mutants raft --budget 5', { budget: 5 }],
+    ['--story', 'show showcase --story', 'show showcase --timeline', { timeline: true }],
+    ['--figures', 'fuzz showcase --figures', 'fuzz showcase --metrics', { metrics: true }],
+    ['--figures', 'list --figures', 'list --metrics', { metrics: true }],
+    [
+      '--figure',
+      'sweep showcase --over duration=1s,2s --figure a b',
+      'sweep showcase --over duration=1s,2s --metric a b',
+      { metric: ['a', 'b'] },
+    ],
+    [
+      '--twin-without',
+      'export showcase -f shiviz --twin-without a b',
+      'export showcase -f shiviz --compare-without a b',
+      { compareWithout: ['a', 'b'] },
+    ],
+    ['--cuts', 'likelihood showcase --cuts 7', 'likelihood showcase --points 7', { points: 7 }],
+  ])('%s is accepted but hidden from help: %s', async (spelling, oldLine, newLine, options) => {
+    const [old, current] = [await parse(oldLine), await parse(newLine)];
+    expect(old.name()).toBe(current.name());
+    expect(current.opts()).toMatchObject(options);
+    expect(old.opts()).toEqual(current.opts());
+    expect(current.helpInformation()).not.toContain(spelling);
+  });
+
+  it('are rejected in the same flag combinations as the current ones', async () => {
+    await expect(parse('show showcase --story --why violation')).rejects.toThrow('--timeline');
+  });
+});
