@@ -31,35 +31,47 @@ import {
   type SeedOptions,
 } from './runner.ts';
 
-/** The failure of a campaign, and what is known of it. */
+/** The details of a failed `campaign()` test. */
 export interface FailedCampaign {
   readonly name: string;
-  /** The scenario as its seed drew it. */
+  /** The scenario as it was generated for the failing seed. */
   readonly subject: Subject;
   readonly result: CampaignResult;
   readonly bucket: Bucket;
-  /** The smallest run that fails alike, or the failing run as it was. */
+  /** The smallest run with the same failure, or null if shrinking is disabled. */
   readonly shrunk: ShrinkResult | null;
   readonly run: RunResult;
 }
 
-/** How a failed campaign is told. */
+/** Formats the error message of a failed campaign. */
 export type TellCampaign = (failed: FailedCampaign) => string;
 
 /** The options of `campaign()`. */
 export interface CampaignTestOptions extends SeedOptions {
-  /** Named in errors; default: the file that was read. */
+  /** The file name for error messages. Defaults to the file that was read. */
   readonly file?: string;
-  /** Protocols the scenario may name; default: those of splitbrain. */
+  /** The protocols that the scenario may use. Defaults to the built-in ones. */
   readonly protocols?: Protocols;
   readonly swarm?: boolean;
-  /** Real time of the whole test; the campaign ends well before it. Default 60 s. */
+  /**
+   * The real time limit of the whole test. Seeds may use 60% of it.
+   * @defaultValue 60000
+   */
   readonly timeoutMs?: number;
-  /** Shrink the first failure. Default true. */
+  /**
+   * Whether to shrink the first failure.
+   * @defaultValue true
+   */
   readonly shrink?: boolean;
-  /** Fail when a kind of fault never bit or an operation never succeeded. Default false. */
+  /**
+   * Whether to fail if a kind of fault never had an effect or an operation never succeeded.
+   * @defaultValue false
+   */
   readonly requireCoverage?: boolean;
-  /** Keys of the scenario as its file has them, changed for this test: `faults`, `require`, `duration`, ... */
+  /**
+   * Overrides top-level keys of the scenario for this test, such as `faults`, `require` or
+   * `duration`.
+   */
   readonly change?: Partial<WrittenScenario> | Partial<ServiceFile>;
 }
 
@@ -82,9 +94,10 @@ const ADVICE = Object.fromEntries(
 );
 
 /**
- * `campaign(name, scenario, options)` for a test runner: one test that runs a scenario (its YAML text, a name, a file, or
- * `file:export`) under many seeds and fails with the smallest story of the first failure. `SPLITBRAIN_SEED` (one) and `SPLITBRAIN_SEEDS` (a range)
- * in the environment replace the seeds.
+ * Creates `campaign(name, scenario, options)` for a test runner. It registers one test that runs a
+ * scenario (YAML text, a name, a file or `file:export`) with many seeds and reports the first
+ * failure, shrunk. The environment variables `SPLITBRAIN_SEED` (one seed) and `SPLITBRAIN_SEEDS` (a
+ * range) override the seeds.
  */
 export function createCampaignTest(
   register: RegisterTest,
@@ -108,7 +121,7 @@ export function createCampaignTest(
   };
 }
 
-/** The campaign of a test, for tests that want to look at the sums themselves. */
+/** Runs the campaign of a test and returns its result without checking it. */
 export function runTestCampaign(
   subject: Subject,
   options: CampaignTestOptions,
@@ -123,7 +136,7 @@ export function runTestCampaign(
   });
 }
 
-/** Null when the campaign is green; otherwise what the test fails with. */
+/** Returns the error message of the test, or null if the campaign passed. */
 function failureText(
   name: string,
   result: CampaignResult,

@@ -3,7 +3,7 @@ import type { NodesOfServices } from '../scenario/spec/services.ts';
 import type { SimTestOptions } from './sim-test.ts';
 import type { SimWorld } from './sim-world.ts';
 
-/** What a `simTest` was declared with. */
+/** The arguments of a `simTest` call. */
 export interface DeclaredTest extends Pick<ParsedSpec, 'spec' | 'numeric'> {
   readonly name: string;
   readonly options: Omit<SimTestOptions, keyof NodesOfServices> & NodesOfServices;
@@ -12,7 +12,7 @@ export interface DeclaredTest extends Pick<ParsedSpec, 'spec' | 'numeric'> {
 
 let collected: DeclaredTest[] | null = null;
 
-/** Reads a file of tests without running them, and returns those that it declared. */
+/** Loads a test file without running it, and returns the tests that it declared. */
 export async function collectTests(read: () => Promise<unknown>): Promise<DeclaredTest[]> {
   const found: DeclaredTest[] = [];
   collected = found;
@@ -24,7 +24,10 @@ export async function collectTests(read: () => Promise<unknown>): Promise<Declar
   return found;
 }
 
-/** True when somebody only collects tests: then no runner is to hear of this one. */
+/**
+ * Records the test if {@link collectTests} is active. If this returns true, the test must not be
+ * registered with a runner.
+ */
 export function isCollected(test: DeclaredTest): boolean {
   collected?.push(test);
   return collected !== null;

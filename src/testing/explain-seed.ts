@@ -6,17 +6,17 @@ import type { DeclaredTest } from './declared-test.ts';
 import { testSubject } from './test-run.ts';
 import type { SimWorld } from './sim-world.ts';
 
-/** A failing seed of a test as what a scenario's failing run is. */
+/** A failing seed of a test, converted to a scenario run. */
 export interface ExplainedSeed {
   readonly subject: Subject;
   readonly run: RunResult;
-  /** The smallest run that fails alike; null: nobody asked for it. */
+  /** The smallest run with the same failure, or null if shrinking is disabled. */
   readonly shrunk: ShrinkResult | null;
 }
 
 /**
- * Runs a failed seed again as a scenario, and makes it as small as it goes within `maxMs` (0: as it is). Otherwise
- * returns why it cannot be told so.
+ * Reruns a failing seed as a scenario and shrinks it for at most `maxMs` (0 disables shrinking). If
+ * the test cannot be rerun that way, returns the reason.
  */
 export function explainSeed(
   test: DeclaredTest,

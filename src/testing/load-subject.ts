@@ -37,7 +37,10 @@ interface SubjectOptions {
   readonly change?: object;
 }
 
-/** Loads the scenario of a `campaign()` test, and its code. A string of several lines is the scenario's text. */
+/**
+ * Loads the scenario of a `campaign()` test and its code. A multi-line string is treated as YAML
+ * text.
+ */
 export async function loadSubject(
   scenario: string | URL,
   options: SubjectOptions,
@@ -79,14 +82,14 @@ function findNamedScenario(name: string): string {
   return matches[0]!.file;
 }
 
-/** No file has these services, so their protocol is not registered. */
+/** The changed services exist in no file, so their protocol is not registered globally. */
 async function loadChangedServices(services: object, file: string): Promise<Subject> {
   const { scenario, protocol } = simulationOfFile(JSON.stringify(services), file, false);
   await servicesReady();
   return { document: scenario, file, protocols: { ...PROTOCOLS, [protocol.name]: protocol } };
 }
 
-/** `wanted`: the name of a scenario or an export; default: the first scenario. */
+/** `wanted` is a scenario name or an export name. It defaults to the first scenario. */
 async function loadModuleSubject(file: string, wanted?: string): Promise<Subject> {
   const own = await loadOwnModule(file);
   if (wanted !== undefined) {

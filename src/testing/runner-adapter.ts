@@ -1,3 +1,8 @@
+// Overview: The test runner integration. `sim-test.ts` implements `simTest()`, which runs a test
+// body once per seed with the `sim` object from `sim-world.ts`, and `campaign-test.ts` implements
+// `campaign()`. A failing seed is converted to a scenario (`test-run.ts`), shrunk, and formatted by
+// `test-failure.ts`. This file binds both functions to a specific runner.
+
 import { relative } from 'node:path';
 
 import { shellWord } from '../report/reproduce-words.ts';
@@ -8,7 +13,8 @@ import type { SimWorld } from './sim-world.ts';
 import { campaignFailure, seedFailure, type RerunTest } from './test-failure.ts';
 import { AmbientGuard } from '../sim/guard/guard.ts';
 
-// Every way into the library comes through here, and people's files that are loaded after it take out guarded functions.
+// Every entry point loads this module before any user file, so references that user code takes to
+// built-in functions are already guarded.
 AmbientGuard.prepare();
 
 /** Connects splitbrain to a test runner. */
@@ -55,9 +61,12 @@ export function campaignWith(face: RunnerFace): CampaignTest {
   );
 }
 
-/** The line for a shell that runs a file's tests of one name again: `npx jest -t 'one holder' lock.test.ts`. */
+/**
+ * Returns the shell command that reruns one test of a file:
+ * `npx jest -t 'one holder' lock.test.ts`.
+ */
 export function testLine(words: readonly string[], name: string, file = ''): string {
-  // Runners read a pattern, in which some signs of a name would mean something else.
+  // Runners treat the name as a regular expression, so special characters are escaped.
   const pattern = name.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
   const path = file === '' ? [] : [relative(process.cwd(), file)];
   return [...words, pattern, ...path].map(shellWord).join(' ');

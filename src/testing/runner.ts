@@ -2,29 +2,38 @@ import { visible } from '../util/text/visible.ts';
 import { endlessSeeds, listedSeeds, parseSeeds, type SeedList } from '../search/campaign/seeds.ts';
 import { userFrames } from './user-frames.ts';
 
-/** What a test needs of the runner; vitest's `test` is one, and so is a line around `node:test`. */
+/** Registers a test with a test runner. Vitest's `test` has this signature. */
 export type RegisterTest = (name: string, body: () => Promise<void>, timeoutMs: number) => void;
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
 export interface SeedOptions {
-  /** `17..40`, `500`, or a list. Under CI only these run. Default: 20 seeds. */
+  /**
+   * The seeds to run: a range (`'17..40'`), a count (`500`) or a list. In CI, only these run.
+   * @defaultValue 20
+   */
   readonly seeds?: string | number | readonly string[];
-  /** Outside CI, so many fresh seeds besides. Default 5. */
+  /**
+   * Number of new seeds to add outside CI.
+   * @defaultValue 5
+   */
   readonly freshSeeds?: number;
 }
 
 export const DEFAULT_TIMEOUT_MS = 60_000;
-/** Share of the runner's own timeout that seeds may use; the rest is for shrinking and telling. */
+/** The fraction of the test timeout that seeds may use. The rest is for shrinking and reporting. */
 export const SEED_SHARE = 0.6;
-/** Share of it that shrinking may use. */
+/** The fraction of the test timeout that shrinking may use. */
 export const SHRINK_SHARE = 0.25;
 
 export function isCi(env: Environment): boolean {
   return env['CI'] === 'true' || env['CI'] === '1';
 }
 
-/** Pinned seeds always; fresh ones, drawn from the clock, only where a person is there to see them. */
+/**
+ * Returns the seeds for a test. New seeds are derived from the clock and added only outside CI, so
+ * that CI results are repeatable.
+ */
 export function seedsFor(
   { seeds = '20', freshSeeds = 5 }: SeedOptions,
   env: Environment,
@@ -42,8 +51,8 @@ export function seedsFor(
 }
 
 /**
- * What the runner shows: `message`, at the line in people's own code that threw, with the values that it compared; without
- * such a line, where the test is declared, for there a person looks first.
+ * Creates the error that the test runner shows. Its stack and compared values come from the user
+ * code that threw. Without such code, the stack points at the test's declaration.
  */
 export function errorAt(
   message: string,
@@ -58,15 +67,15 @@ export function errorAt(
   return Object.assign(error, comparedBy(source));
 }
 
-/** Test runners draw a difference from these fields of an assertion's error. */
+/** Copies the fields from which test runners render a diff. */
 function comparedBy(thrown: object | null): object {
   const fields = ['actual', 'expected', 'showDiff', 'operator', 'diff'];
   return Object.fromEntries(Object.entries(thrown ?? {}).filter(([key]) => fields.includes(key)));
 }
 
 /**
- * Says when time ended a test before its seeds did. Null when enough of them ran; under CI a test that was to try many
- * seeds and tried the smaller half is no proof, and what is returned is its failure.
+ * Warns if the time budget ran out before all seeds had run. In CI, running fewer than half of them
+ * fails the test: the error message is returned. Otherwise returns null.
  */
 export function shortfallOf(
   name: string,
@@ -89,7 +98,7 @@ export function printNote(testName: string, message: string): void {
   console.warn(`${testName}: note: ${visible(message)}`);
 }
 
-/** Where a test is declared: the caller of `callee`. */
+/** Captures the stack of the caller of `callee`, which is where the test is declared. */
 export function declaredAt(callee: (...parts: never[]) => unknown): { readonly stack?: string } {
   const at: { stack?: string } = {};
   Error.captureStackTrace(at, callee);

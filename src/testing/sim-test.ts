@@ -101,7 +101,7 @@ const OPTION_KEYS: KeySet<Omit<SimTestOptions, keyof SimulationSpec>> = {
 };
 const SIM_TEST: EntryPoint = {
   name: 'simTest()',
-  // A definition that is shared with simulation() brings its labels along.
+  // `name` and `title` are allowed so that one definition can be shared with simulation().
   keys: { ...OPTION_KEYS, name: true, title: true },
   advice: {
     sometimes: 'call sim.sometimes(name, rule) in the body',
@@ -122,21 +122,22 @@ function declareTest(
   return test;
 }
 
-/** What a seed did that failed. */
+/** The details of a failing seed. */
 export interface FailedSeed {
   readonly name: string;
   readonly world: SimWorld;
   readonly error: Error;
-  /** The same as a run of a scenario, or why it cannot be told as one. */
+  /** The seed as a scenario run, or the reason why it cannot be rerun as one. */
   readonly explained: ExplainedSeed | string;
 }
 
-/** How a failing seed is told. */
+/** Formats the error message of a failing seed. */
 export type TellSeed = (failed: FailedSeed) => string;
 
 /**
- * `simTest(name, { nodes, seeds }, async (sim) => { ... })` for a test runner: one test that runs the body for every seed.
- * A failing seed is run twice: when the second run differs, the test says so, for nothing else counts then.
+ * Creates `simTest(name, options, body)` for a test runner. It registers one test that runs the
+ * body once for each seed. A failing seed is run twice. If the two runs differ, the test reports
+ * the non-determinism instead, because the failure could not be reproduced.
  */
 export function createSimTest(
   register: RegisterTest,
@@ -188,7 +189,7 @@ export function createSimTest(
 
 interface Problem {
   readonly text: string;
-  /** What people's code threw; null: the test itself is wrong. */
+  /** The error that user code threw, or null if the problem is with the test itself. */
   readonly thrown: Error | null;
 }
 
@@ -208,7 +209,7 @@ async function runSeed(
   const { name, options } = test;
   const { packages } = verify;
   let told = await attempt(test, seed, packages.prepare);
-  // Every further run would take as long, and end as this one.
+  // A rerun would hang for just as long and end in the same way.
   if (told.error instanceof EndlessEventError) return { text: told.error.message, thrown: null };
   const { limit } = told.world;
   if (limit !== null)
@@ -248,7 +249,7 @@ async function runSeed(
   }
   const { timeoutMs = DEFAULT_TIMEOUT_MS, shrink = true } = options;
   const maxMs = shrink ? timeoutMs * SHRINK_SHARE : 0;
-  // Async code of the body goes on only there while the run is told.
+  // Shrinking reruns the async body synchronously, which only works in a fresh macrotask.
   const text = await inHostTurn(() =>
     tell({ name, world, error, explained: explainSeed(test, world, file, maxMs) }),
   );

@@ -13,14 +13,14 @@ import type { Fault, FaultAction, Moment, Trigger } from '../sim/faults/fault.ts
 /** The event that `sim.when()` waits for. `nth` selects an occurrence, and defaults to 1. */
 export type Happening =
   | {
-      /** As in `env.mark('leader', { term: 3 })`. */
+      /** The name of a mark, such as `leader` for `env.mark('leader', { term: 3 })`. */
       readonly mark: string;
       readonly node?: string;
       readonly where?: Readonly<Record<string, unknown>>;
       readonly nth?: number;
     }
   | {
-      /** A message's type. */
+      /** The type of a message. */
       readonly message: string;
       readonly from?: string;
       readonly to?: string;
@@ -28,22 +28,22 @@ export type Happening =
       readonly nth?: number;
     }
   | {
-      /** Of services: `POST /seats/*`, `SET lock *`; `*` stands for anything. */
+      /** A request to a service, such as `POST /seats/*` or `SET lock *`. `*` is a wildcard. */
       readonly request: string;
       readonly from?: string;
       readonly to?: string;
-      /** Default: `delivered`. `answered`: its answer is sent. */
+      /** Defaults to `delivered`. `answered` fires when the response is sent. */
       readonly on?: 'sent' | 'delivered' | 'answered';
       readonly nth?: number;
     }
   | {
-      /** What a client records that it asks: `record('add', ...)`. */
+      /** The name of an operation that a client records, such as `add` for `record('add', ...)`. */
       readonly operation: string;
       readonly on?: 'invoked' | 'completed';
       readonly nth?: number;
     };
 
-/** A rule that a run broke: an `always`, or an exception that left a node. */
+/** Thrown by `sim.run()` if a rule is violated or a node throws an uncaught exception. */
 export class BrokenRule extends Error {
   readonly rule: string;
   readonly run: SimulatedRun;
@@ -68,22 +68,27 @@ export class FaultPlan {
     this.#add({ kind: 'pause', target: named(node) }, forTime);
   }
 
-  /** The process dies and starts again when the time is over; what it had not synced is kept by the page cache. */
+  /**
+   * Kills the process and restarts it after `forTime`. Unsynced writes survive in the page cache.
+   */
   kill(node: string, forTime: string): void {
     this.#add({ kind: 'kill', target: named(node) }, forTime);
   }
 
-  /** A planned stop: `onStop` of the node may put things in order; it starts again when the time is over. */
+  /**
+   * Shuts the node down gracefully (SIGTERM), which calls its `onStop`, and restarts it after
+   * `forTime`.
+   */
   stop(node: string, forTime: string): void {
     this.#add({ kind: 'stop', target: named(node) }, forTime);
   }
 
-  /** As {@link kill}, and what was not synced is gone. */
+  /** Like {@link kill}, but writes that were not fsynced may be lost. */
   powerLoss(node: string, forTime: string): void {
     this.#add({ kind: 'power-loss', target: named(node) }, forTime);
   }
 
-  /** Nobody hears the node, and it hears nobody. */
+  /** Cuts the node off from the other nodes in both directions. */
   isolate(node: string, forTime: string): void {
     this.#add({ kind: 'isolate', target: named(node) }, forTime);
   }
@@ -92,7 +97,7 @@ export class FaultPlan {
     this.#add({ kind: 'partition', groups }, forTime);
   }
 
-  /** The wall clock of the node jumps; nothing puts it back. */
+  /** Moves the node's wall clock forward or back, permanently. */
   clockStep(node: string, by: string): void {
     this.#add({ kind: 'clock-step', target: named(node), byUs: durationUs(by) }, null);
   }
@@ -106,7 +111,7 @@ function named(node: string): { readonly kind: 'nodes'; readonly names: readonly
   return { kind: 'nodes', names: [node] };
 }
 
-/** The further keys of each kind of happening, and the values of its `on`. */
+/** The additional keys and the `on` values that each kind of trigger accepts. */
 const HAPPENINGS: Readonly<Record<string, { readonly keys: string[]; readonly on: string[] }>> = {
   mark: { keys: ['node', 'where'], on: [] },
   operation: { keys: ['on'], on: ['invoked', 'completed'] },
@@ -157,10 +162,12 @@ function durationUs(text: string): number {
   return parseDurationUs(text);
 }
 
-/** Runs a world whose rules and faults are known, and returns what {@link SimWorld.run} does. */
+/**
+ * Executes the simulation for {@link SimWorld.run}, after the body has added its rules and faults.
+ */
 export type Drive = (world: SimWorld) => Promise<SimulatedRun>;
 
-/** The options of a test that its world needs. */
+/** The test options that `SimWorld` needs. */
 interface BodyOptions {
   readonly duration?: string | undefined;
   readonly always?: Rules;
@@ -173,15 +180,15 @@ interface BodyOptions {
  */
 export class SimWorld implements RunningSimulation {
   readonly seed: string;
-  /** What the run came to; null before {@link run}. */
+  /** The result of the run, or null before {@link run} has finished. */
   result: SimulatedRun | null = null;
-  /** Names of `sometimes` goals, and whether this seed reached them. */
+  /** Maps the name of each `sometimes` condition to whether this seed satisfied it. */
   readonly goals = new Map<string, boolean>();
-  /** Virtual time that was asked of {@link run}. */
+  /** The virtual duration that was passed to {@link run}, in microseconds. */
   durationUs = 0;
-  /** The body has come to {@link run}. */
+  /** True once the body has called {@link run}. */
   hasRun = false;
-  /** The faults that the body plans; those drawn from the seed come beside them. */
+  /** The faults that the body has scheduled. Random faults are injected in addition to these. */
   readonly faults: Fault[] = [];
   readonly rules: Record<string, Rule> = {};
   /** @internal */
@@ -200,7 +207,10 @@ export class SimWorld implements RunningSimulation {
     for (const [name, rule] of Object.entries(rulesOfRun(eventually))) this.eventually(name, rule);
   }
 
-  /** Must hold after every event, from when all nodes have started; return false, or a sentence that says what is wrong. */
+  /**
+   * Adds an invariant that is checked after every event, once all nodes have started. The rule
+   * reports a violation by returning false or a message, or by throwing.
+   */
   always(name: string, holds: Rule): void {
     this.rules[name] = this.#catchErrors(name, holds);
   }
@@ -223,8 +233,9 @@ export class SimWorld implements RunningSimulation {
   }
 
   /**
-   * Must be so at some time, in some seed; else the test proves nothing and says so. Before {@link run} it is asked after
-   * every event, afterwards at once.
+   * Adds a condition that must be true at some point in at least one seed, or the test fails as not
+   * exercised. If added before {@link run}, it is evaluated after every event, and otherwise
+   * immediately.
    */
   sometimes(name: string, reached: () => boolean): void {
     if (this.result === null) {
@@ -237,7 +248,10 @@ export class SimWorld implements RunningSimulation {
     return this.#plan({ atUs: durationUs(time) });
   }
 
-  /** Faults that begin when something happens, or `after` it: `sim.when({ mark: 'leader' }, '5ms').kill('n1', '1s')`. */
+  /**
+   * Schedules faults that start when an event occurs, or a delay `after` it.
+   * @example sim.when({ mark: 'leader' }, '5ms').kill('n1', '1s');
+   */
   when(happening: Happening, after = '0s'): FaultPlan {
     return this.#plan({ when: triggerOf(happening), delayUs: durationUs(after) });
   }
@@ -253,34 +267,42 @@ export class SimWorld implements RunningSimulation {
     });
   }
 
-  /** The running programs of this name, or of this name and a number: `c` means c1, c2, ... Of a service it is its process. */
+  /**
+   * Returns the running programs of a node or a group: `c` selects c1, c2 and so on. For a service,
+   * it returns the process.
+   */
   nodes<T extends NodeProgram = NodeProgram>(name: string): T[] {
     return programsNamed<T>(this.running, name);
   }
 
-  /** Virtual time in µs since the start, whatever the nodes' clocks say. */
+  /** The virtual time since the start in microseconds, unaffected by clock faults. */
   get nowUs(): number {
     return this.#watch?.nowUs ?? 0;
   }
 
-  /** The running programs by name, in the order of the nodes. */
+  /** The running programs by node name, in topology order. */
   get running(): RunningSimulation['running'] {
     return this.#watch?.running ?? new Map();
   }
 
-  /** Set if the run used an unsupported feature, so that a body that catches the error cannot pass. */
+  /**
+   * Set if the run used an unsupported feature, so that a body that catches the error cannot pass.
+   */
   limit: UnsupportedFeatureError | null = null;
-  /** The body has read the run's history, so it checks the recorded operations itself. */
+  /** True if the body has read the run's history, and so checks the recorded operations itself. */
   hasReadHistory = false;
   /** The error that the violated rule threw, such as a failed `expect`. */
   thrown: unknown = null;
-  /** What the model says is wrong with the answers of the run; null: nothing, or there is no model. */
+  /**
+   * The consistency violation that the model found, or null if there is none or no model is set.
+   */
   wrongAnswers: Pick<BrokenRule, 'rule' | 'message'> | null = null;
 
   /**
-   * Runs the simulation, once for each seed.
-   * @param time The virtual time until the faults end. Default: the test's `duration`, or `'5s'`.
-   * @throws BrokenRule for an `always` that was false, an exception that left a node, and answers that the model does not allow.
+   * Runs the simulation. Call it once in the test body.
+   * @param time The virtual time until the faults end. Defaults to the test's `duration`, or
+   * `'5s'`.
+   * @throws BrokenRule if a rule is violated, a node throws, or the history violates the model.
    */
   async run(time: string = this.#duration ?? SIMULATION_DEFAULTS.duration): Promise<SimulatedRun> {
     if (this.hasRun)
@@ -318,7 +340,10 @@ export class SimWorld implements RunningSimulation {
     return Object.keys({ ...this.rules, ...this.eventualRules });
   }
 
-  /** To be called after every event, before the rules are asked. */
+  /**
+   * Updates the `sometimes` conditions. It must be called after every event, before the rules are
+   * checked.
+   */
   look(watch: RunningSimulation): void {
     this.#watch = watch;
     for (const [name, reached] of this.#watched)
@@ -326,7 +351,7 @@ export class SimWorld implements RunningSimulation {
   }
 }
 
-/** An assertion says what is wrong; any other error is the rule's own. */
+/** A failed assertion describes the violation. Any other error is a bug in the rule itself. */
 function thrownText(error: unknown): string {
   const isAssertion = error instanceof Error && ('actual' in error || 'matcherResult' in error);
   return isAssertion ? error.message : `the rule threw ${String(error)}`;

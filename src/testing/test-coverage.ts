@@ -13,7 +13,7 @@ import {
 import type { DeclaredTest } from './declared-test.ts';
 import type { Attempt } from './test-run.ts';
 
-/** Decides whether the seeds of a `simTest` that passed have tested anything. */
+/** Decides whether the passing seeds of a `simTest` exercised anything. */
 export class TestCoverage {
   readonly #test: DeclaredTest;
   readonly #tally: CoverageTally = {};
@@ -25,7 +25,10 @@ export class TestCoverage {
     this.#test = test;
   }
 
-  /** The notes of a run, without those about a model that the body has made unnecessary. */
+  /**
+   * Returns the notes of a run. Notes about the model are omitted if the body checks the history
+   * itself.
+   */
   listNotes({ world, result }: Attempt): RunNote[] {
     const omitted = world.hasReadHistory ? [INFERRED_MODEL, UNCHECKED_HISTORY] : [];
     if (result === null) return [];
@@ -39,7 +42,7 @@ export class TestCoverage {
     const { options } = this.#test;
     const checksItself = options.model === undefined && world.hasReadHistory;
     const properties = result.properties.filter(({ name }) =>
-      // Without services, the body's own expectations say what the run has to achieve.
+      // Without services, the body's assertions define what the run has to achieve.
       name === COVERAGE ? 'services' in options : isConsistencyLevel(name) && !checksItself,
     );
     mergeCoverage(this.#tally, measureCoverage('test', result, properties));
@@ -54,7 +57,7 @@ export class TestCoverage {
       this.#undecided ??= `? INCONCLUSIVE  ${this.#test.name}, seed ${result.seed}: ${[open.sentence, ...open.because].join(' ')}`;
   }
 
-  /** The message that the test fails with. Null: it has tested something. */
+  /** Returns the error message of the test, or null if its checks were exercised. */
   describeProblem(): string | null {
     const [idle] = this.#idleFaults ?? [];
     if (idle !== undefined)

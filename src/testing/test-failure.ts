@@ -18,14 +18,17 @@ import { formatFailureName } from '../report/text/verdict-text.ts';
 
 const WIDTH = 100;
 
-/** How a test is run again: the part after `SPLITBRAIN_SEED=7 `. */
+/** Returns the command that reruns a test, without the `SPLITBRAIN_SEED=7 ` prefix. */
 export type RerunTest = (name: string) => string;
 
-/** A failed campaign in the frame of every failure: what, how it came, the smallest run, the passing twin, how to repeat it. */
+/**
+ * Formats a failed campaign: the violation, its causes, the shrunk run, the nearest passing run,
+ * and the command that reproduces it.
+ */
 export function campaignFailure(failed: FailedCampaign, rerun: RerunTest): string {
   const { name, subject, result, bucket, shrunk, run } = failed;
   const count = `${formatFailureName(bucket.signature, bucket.sentence)}: ${bucket.count} of ${result.tally.runs} runs, shortest seed ${bucket.seed}`;
-  // People's own protocols were given as objects: no command could find them again.
+  // A protocol that was passed as an object has no file, so the CLI could not load a saved run.
   const isKnown =
     PROTOCOLS[subject.document.protocol] === subject.protocols[subject.document.protocol];
   const code = fileOfProtocol(subject.document.protocol);
@@ -37,7 +40,7 @@ export function campaignFailure(failed: FailedCampaign, rerun: RerunTest): strin
   );
 }
 
-/** A failing seed of people's own nodes, in the same frame. */
+/** Formats a failing `simTest` seed in the same layout as {@link formatCampaignFailure}. */
 export function seedFailure(failed: FailedSeed, rerun: RerunTest): string {
   const { name, world, explained } = failed;
   const reproduce = `SPLITBRAIN_SEED=${shellWord(world.seed)} ${rerun(name)}`;
@@ -49,7 +52,7 @@ interface Failure {
   readonly subject: Subject;
   readonly run: RunResult;
   readonly shrunk: ShrinkResult | null;
-  /** Where the protocol comes from; null: no file has it. */
+  /** The files that define the protocol, or null if no file does. */
   readonly modules: readonly string[] | null;
 }
 
@@ -68,7 +71,7 @@ function failureText(
   );
   const chain = chainLines(compileDocument(smallest), told.seed, WIDTH);
   return [
-    // A runner would take frames of the text for those of the error.
+    // A test runner would parse `at` lines in the message as the error's own stack frames.
     ...story.map((line) => line.replace(/^( +)at (?=.*:\d+:\d+\)?$)/, '$1in ')),
     ...(chain.length === 0 ? [] : [...chain, '']),
     ...(shrunk === null || isAsItWas(shrunk) ? [] : [...shrinkStory(shrunk), '']),
@@ -84,17 +87,17 @@ function withoutVacuous(run: RunResult): RunResult {
   return { ...run, properties, figures: run.figures };
 }
 
-/** Nothing could go, and there is no fault to speak of. */
+/** Returns whether shrinking changed nothing and there are no faults to explain. */
 function isAsItWas({ before, after }: ShrinkResult): boolean {
   return before.faults === 0 && before.events === after.events;
 }
 
-/** Leaves the run as `splitbrain run` would, and says how to look at it. */
+/** Saves the run as `splitbrain run` does, and returns the lines that explain how to inspect it. */
 function openingLines(run: RunResult, { document }: Subject, modules: readonly string[]): string[] {
   try {
-    // The file is the test's, not the scenario's.
+    // `scenario.file` is the test file, which must not be recorded as a scenario file.
     const scenario = { ...run.scenario, file: null };
-    // The figures are measured when they are asked for, and no copy has them by itself.
+    // `figures` is a lazy getter that the spread does not copy.
     const copy = { ...run, scenario, figures: run.figures };
     const folder = writeRunFiles(copy, writeScenario(document), modules);
     return [
@@ -106,7 +109,7 @@ function openingLines(run: RunResult, { document }: Subject, modules: readonly s
   }
 }
 
-/** Of a run that cannot be told as a scenario's: what is known of it. */
+/** Formats a failure that could not be rerun as a scenario. */
 function plainFailure(
   { name, world, error }: FailedSeed,
   reason: string,

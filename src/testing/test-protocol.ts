@@ -10,19 +10,23 @@ import { SERVICE_INVARIANTS } from '../scenario/checks/services/service-watch.ts
 import type { DeclaredTest } from './declared-test.ts';
 import type { SimWorld } from './sim-world.ts';
 
-/** The property that a test's own expectations are, once its run is over. */
+/** The property that represents the assertions in a test body after `sim.run()`. */
 export const EXPECTATIONS = 'expectations';
 
-/** Who stands behind the runs of a test's nodes. */
+/** Connects one run of a test's nodes to the test body. */
 export interface TestRun {
   readonly world: SimWorld;
-  /** What the test says of a run whose rules all held; empty: it is content, or speaks for itself. */
+  /**
+   * Returns the body's failed assertions after a run without violations. It is empty if they
+   * passed, or if the body reports them itself.
+   */
   end(run: EndedRun): readonly InvariantViolation[];
 }
 
 /**
- * The nodes of a test as a protocol: what they do is judged by the rules of its body. `rules`: their names; `begin` is called
- * for each run.
+ * Wraps the nodes of a test in a protocol whose invariants are the body's rules.
+ * @param rules The names of the rules.
+ * @param begin Called at the start of each run.
  */
 export function testProtocol(
   { name, options }: DeclaredTest,
@@ -42,7 +46,7 @@ export function testProtocol(
     }),
     invariants: [
       ...rules.map((rule) => ({ name: rule, statement: rule, source: name })),
-      // By its body the test sees the end of a run as any other rule.
+      // The service checks run at the end of the run, and are reported like any other rule.
       ...(watched === undefined
         ? []
         : SERVICE_INVARIANTS.map(({ name: rule, statement, source }) => ({
@@ -66,7 +70,7 @@ export function testProtocol(
     createMonitor: (_servers, _config, _nameOf, report, nowUs, seed = '') => {
       const run = begin(seed);
       const { world } = run;
-      // The body looks at the nodes first, then its rules are asked.
+      // The first rule is a hook that updates `sim` before the body's rules are checked.
       const look: Rule = (sim) => {
         world.look(sim);
         return true;

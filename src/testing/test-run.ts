@@ -21,18 +21,18 @@ import { EXPECTATIONS, testProtocol, type TestRun } from './test-protocol.ts';
 import { compileTest, writeTestDocument } from './test-scenario.ts';
 import { userFrames } from './user-frames.ts';
 
-/** What came of a test's body under one seed. */
+/** The result of running a test body with one seed. */
 export interface Attempt {
   readonly world: SimWorld;
-  /** Null: it passed. */
+  /** The error that the test failed with, or null if it passed. */
   readonly error: Error | null;
-  /** Null: the body did not come to the end of a run. */
+  /** The result of the run, or null if the body did not complete one. */
   readonly result: RunResult | null;
 }
 
 type AttemptOptions = Pick<RunOptions, 'prepare' | 'schedule'>;
 
-/** Runs the body as its test runner does: it calls, and the simulation runs meanwhile. */
+/** Runs a test body for one seed. The simulation executes when the body calls `sim.run()`. */
 export async function attempt(
   test: DeclaredTest,
   seed: string,
@@ -41,7 +41,7 @@ export async function attempt(
   const ran = await runBody(test, seed, prepare === undefined ? {} : { prepare });
   const { world, error, result } = ran;
   if (error !== null || result === null) return ran;
-  // These verdicts have to wait for the end of the body.
+  // These checks depend on what the body did after the run.
   const late =
     (world.hasReadHistory ? null : findWrongAnswers(result)) ?? (await judgeRestarts(test, result));
   if (late === null) return ran;
@@ -70,7 +70,10 @@ async function runBody(
   }
 }
 
-/** The run without faults gets a body of its own, because a body's variables belong to one run. */
+/**
+ * Compares exits after a restart with a fault-free run. That run calls the body again, because the
+ * body's variables belong to one run.
+ */
 async function judgeRestarts(test: DeclaredTest, run: RunResult): Promise<PropertyResult | null> {
   const exits = listExitsAfterRestart(run);
   if (exits.length === 0) return null;
@@ -113,8 +116,8 @@ function deliverRun(test: DeclaredTest, world: SimWorld, result: RunResult): Sim
 }
 
 /**
- * The same the other way round: the run goes first, and the body is carried along, up to `sim.run` before it and to its end
- * after it. So a test can be run by all that runs scenarios.
+ * Inverts control so that a test can be run like any scenario, for example by the shrinker. The
+ * body executes up to `sim.run()` before the run starts, and is resumed when the run ends.
  */
 class CarriedBody implements TestRun {
   readonly world: SimWorld;
@@ -122,7 +125,7 @@ class CarriedBody implements TestRun {
   #goOn: (run: SimulatedRun) => void = () => undefined;
   #error: unknown = null;
 
-  /** @throws Error when the body waits for something else before it calls `sim.run`. */
+  /** @throws Error if the body awaits anything before it calls `sim.run()`. */
   constructor({ name, options, body }: DeclaredTest, seed: string) {
     this.#nodes = nodeNamesOf(options.nodes);
     this.world = new SimWorld(
@@ -141,7 +144,7 @@ class CarriedBody implements TestRun {
   }
 
   end(run: EndedRun): readonly InvariantViolation[] {
-    // There `sim.run` throws, and the verdict is known.
+    // In these cases `sim.run()` would throw, so the rest of the body does not run.
     if (run.failures.length > 0 || run.unsupported.length > 0) return [];
     this.#goOn({ ...run, nodes: this.#nodes, always: this.world.listRules(), broken: null });
     runPromiseJobs();
@@ -149,7 +152,10 @@ class CarriedBody implements TestRun {
   }
 }
 
-/** An expectation at the end of a body, by its line: others of the same body are other mistakes. */
+/**
+ * Converts a failed assertion to a violation. Its kind includes the line number, so that different
+ * assertions count as different failures.
+ */
 function unmet(thrown: unknown): InvariantViolation {
   const error = thrown instanceof Error ? thrown : new Error(String(thrown));
   const [frame] = userFrames(error);
@@ -167,7 +173,7 @@ function unmet(thrown: unknown): InvariantViolation {
   };
 }
 
-/** The test for all that runs scenarios; `file`: where it is declared. */
+/** Converts a test to a scenario and its protocol. `file` is the file that declares the test. */
 export function testSubject(test: DeclaredTest, world: SimWorld, file: string): Subject {
   const protocol = testProtocol(test, world.listRules(), (seed) => new CarriedBody(test, seed));
   return { document: writeTestDocument(test, world), file, protocols: { [test.name]: protocol } };

@@ -16,7 +16,7 @@ import type { DeclaredTest } from './declared-test.ts';
 import { SimWorld } from './sim-world.ts';
 import { testProtocol } from './test-protocol.ts';
 
-/** The name also names the folder of the test's runs. */
+/** The name is also used for the directory of the test's saved runs. */
 const MAX_NAME_LENGTH = 60;
 
 /**

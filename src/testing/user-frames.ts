@@ -2,7 +2,10 @@ import { fileURLToPath } from 'node:url';
 
 import { isInternalFrame } from '../util/package-paths.ts';
 
-/** The lines of a stack that lead to people's own code, the innermost first: neither this package's nor Node's. */
+/**
+ * Returns the stack frames in user code, innermost first, without those of this package and
+ * Node.js.
+ */
 export function userFrames({ stack = '' }: { readonly stack?: string }): string[] {
   return stack
     .split('\n')
@@ -10,7 +13,7 @@ export function userFrames({ stack = '' }: { readonly stack?: string }): string[
     .filter((line) => !isInternalFrame(line) && !/\(?node:/.test(line));
 }
 
-/** The file that the innermost line of a stack in people's own code names. */
+/** Returns the file of the innermost stack frame in user code. */
 export function fileOfFrame(thrown: { readonly stack?: string }): string | null {
   const [frame = ''] = userFrames(thrown);
   const place =

@@ -1,10 +1,9 @@
-import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { format, resolveConfig } from 'prettier';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
-import { Installed } from './installed.ts';
+import { Installed, type Output } from './installed.ts';
 
 let installed: Installed;
 
@@ -15,29 +14,9 @@ afterAll(() => {
   installed.remove();
 });
 
-interface Output {
-  readonly code: number | null;
-  readonly text: string;
-}
-
 /** Skips npx, which takes half a second to find a command that is on the PATH here. */
 function run(project: string, line: string): Output {
-  return runAsTyped(project, `npx() { "$@"; }; ${line}`);
-}
-
-function runAsTyped(project: string, line: string): Output {
-  // Set by the runner of these tests, some would make another runner behave as part of it.
-  const inherited = Object.entries(process.env).filter(
-    ([name]) => !/^(?:VITEST|NODE_TEST|FORCE_COLOR|NODE_ENV$|TEST$)/.test(name),
-  );
-  const path = `${join(installed.folder, 'node_modules', '.bin')}:${process.env['PATH']!}`;
-  const own = { CI: 'true', NO_COLOR: '1', npm_config_offline: 'true', PATH: path };
-  const { status, stdout, stderr } = spawnSync('bash', ['-c', line], {
-    cwd: project,
-    encoding: 'utf8',
-    env: { ...Object.fromEntries(inherited), ...own },
-  });
-  return { code: status, text: stdout + stderr };
+  return installed.run(project, `npx() { "$@"; }; ${line}`);
 }
 
 const manifest = (fields: object): string => JSON.stringify(fields);
@@ -101,7 +80,7 @@ describe.each(Object.entries(PROJECTS))('splitbrain init: %s', (name, [line, fil
     const { code, text } = run(project, 'npx splitbrain init');
     expect(text).toContain(line);
     expect(code).toBe(0);
-    first = runAsTyped(project, line);
+    first = installed.run(project, line);
   });
 
   it('the first test finds the bug, the same run in every runner', () => {

@@ -1,4 +1,4 @@
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import {
   existsSync,
   mkdirSync,
@@ -16,6 +16,11 @@ import { requireBuild } from '../e2e/cli.ts';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 const TOOLS = fileURLToPath(new URL('node_modules/', import.meta.url));
+
+export interface Output {
+  readonly code: number | null;
+  readonly text: string;
+}
 
 const COMMANDS = {
   bun: 'bun/bin/bun.exe',
@@ -57,6 +62,22 @@ export class Installed {
       writeFileSync(join(project, file), text);
     }
     return project;
+  }
+
+  /** Runs a shell command in a project, with the installed commands on the PATH. */
+  run(project: string, line: string): Output {
+    // These variables would make the inner test runner behave as a worker of the outer one.
+    const inherited = Object.entries(process.env).filter(
+      ([name]) => !/^(?:VITEST|NODE_TEST|FORCE_COLOR|NODE_ENV$|TEST$)/.test(name),
+    );
+    const path = `${join(this.folder, 'node_modules', '.bin')}:${process.env['PATH']!}`;
+    const overrides = { CI: 'true', NO_COLOR: '1', npm_config_offline: 'true', PATH: path };
+    const { status, stdout, stderr } = spawnSync('bash', ['-c', line], {
+      cwd: project,
+      encoding: 'utf8',
+      env: { ...Object.fromEntries(inherited), ...overrides },
+    });
+    return { code: status, text: stdout + stderr };
   }
 
   remove(): void {

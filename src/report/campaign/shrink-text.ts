@@ -4,18 +4,12 @@ import type { ScenarioNotes } from '../../search/documents/write-scenario.ts';
 import { compileDocument, withDocument } from '../../search/documents/document.ts';
 import type { Fault } from '../../sim/faults/fault.ts';
 import { describeFault } from '../text/describe-fault.ts';
-import {
-  wrapMessage,
-  formatDuration,
-  paint,
-  verdictSign,
-  wrap,
-  type Style,
-} from '../text/format.ts';
+import { wrapMessage, paint, verdictSign, wrap, type Style } from '../text/format.ts';
 import { displayName } from '../../util/aliases.ts';
 import { formatFailureName } from '../text/verdict-text.ts';
 import { formatFaultReport } from '../text/fault-lines.ts';
 import { measureWidest } from '../../util/text/table.ts';
+import { shortTime } from '../text/measure-lines.ts';
 
 const WIDTH = 100;
 
@@ -124,12 +118,12 @@ function listNecessity(fault: FaultNecessity): string[] {
   const need = needed
     ? `Required: the run passes without this fault.${others}`
     : NOT_NEEDED[unproven ?? 'same'];
-  if (slack.length === 0) return [need];
-  return [need, `The run still fails if this fault ${slack.map(slackText).join(' and ')}.`];
+  // Each range was measured with the other timings unchanged, so each gets its own sentence.
+  return [need, ...slack.map((range) => `Still fails if it ${slackText(range)}.`)];
 }
 
 function slackText({ of, fromUs, toUs, passesBelowUs, passesAboveUs }: Slack): string {
-  const [from, to] = [fromUs, toUs].map(formatDuration) as [string, string];
+  const [from, to] = [fromUs, toUs].map(shortTime) as [string, string];
   const pick = (start: string, length: string): string =>
     of === 'at'
       ? `starts ${start}`

@@ -13,13 +13,13 @@ const ASCII_BARS = '_.:-=+*#';
 interface Chart {
   readonly name: string;
   readonly unit: Figure['unit'];
-  /** Of each cell, from the start of the run to its end. */
+  /** One value for each chart cell, from the start of the run to its end. */
   readonly values: readonly number[];
 }
 
 /**
- * How a run went from start to end, a small chart for each line. Only where users come by themselves: clients that wait for answers
- * ask as often as they are answered.
+ * Draws a sparkline for each time series of an open-loop workload. A closed-loop workload gets
+ * none, because its request rate only mirrors its response rate.
  */
 export function chartLines(result: RunResult, style: Style): string[] {
   if (result.scenario.workload?.arrivals === undefined || result.virtualUs === 0) return [];
@@ -59,7 +59,6 @@ function requestCharts({ history, virtualUs }: RunResult): Chart[] {
   ];
 }
 
-/** But one of a hundred. */
 function slowest(tookUs: number[]): number {
   tookUs.sort((a, b) => a - b);
   return tookUs[Math.ceil(0.99 * tookUs.length) - 1] ?? 0;

@@ -8,24 +8,24 @@ import { describeFaultBegun } from './describe-fault.ts';
 import { counted, formatDuration } from './format.ts';
 import { formatEndpoints, lineText, segmentText } from './segment-text.ts';
 
-/** What a row alone does not know; every part may be missing. */
+/** Optional details that a row does not store itself. */
 export interface RowContext {
-  /** Payload fields in full, however long. */
+  /** Prints payload fields without shortening them. */
   readonly whole?: boolean;
-  /** The faults that took a lost message: `cut`. */
+  /** Returns the ids of the faults that could have dropped a message. */
   readonly lostTo?: (row: TraceRow) => string;
-  /** How a node's clock stands after a change: `5s ahead`. */
+  /** Describes a node's clock after a change, such as `now 5 s ahead of true time`. */
   readonly clock?: (row: TraceRow) => string;
 }
 
-/** Marks that name what a node did; all others name what it has become. */
+/** Marks that read as "n1 has acquired". All other marks read as "n1 is leader". */
 const DONE: ReadonlySet<string> = new Set(
   'acquired claimed committed decided discarded downgraded ended evicted lost prewritten released reread'.split(
     ' ',
   ),
 );
 
-/** What a row says, in words; two spaces before what happened inside an event. */
+/** Describes a trace row. Rows that occur inside an event are indented by two spaces. */
 export function describeRow(
   row: TraceRow,
   names: readonly string[],
@@ -106,12 +106,12 @@ export function describeRow(
   }
 }
 
-/** What a client asked, as its row keeps it. */
+/** Formats the request of an operation: `write x 1`. */
 export function operationText({ f, key, value }: OperationRequest): string {
   return requestText({ f, key, input: value });
 }
 
-/** What the client learned. */
+/** Formats the outcome of an operation: `ok -> 1`. */
 export function learnedText(
   { f, key, value }: OperationRequest,
   { type, value: output, error }: Outcome,
@@ -138,7 +138,7 @@ function commaBefore(text: string | undefined): string {
   return text === undefined || text === '' ? '' : `, ${text}`;
 }
 
-/** `AppendEntries term=2 entries=[3]`. */
+/** Formats a message as `AppendEntries term=2 entries=[3]`. */
 function messageText(payload: unknown, whole = false): string {
   if (payload === undefined) return 'a message';
   const segment = whole ? null : segmentText(payload);

@@ -1,7 +1,7 @@
 import type { ScenarioDocument } from '../../search/documents/document.ts';
 import { writeScenario } from '../../search/documents/write-scenario.ts';
 
-/** What a swarm draws; the rest is as the scenario says. */
+/** The scenario keys that swarm testing randomizes. */
 const DRAWN = [
   'topology',
   'config',
@@ -14,7 +14,7 @@ const DRAWN = [
   'nemesis',
 ] as const;
 
-/** The drawn part of a configuration in the words of a scenario file, a line each. */
+/** Formats the randomized part of a configuration as the lines of a scenario file. */
 export function drawnConfiguration(document: ScenarioDocument): string[] {
   const drawn = Object.fromEntries(
     DRAWN.flatMap((key) => (document[key] === undefined ? [] : [[key, document[key]]])),

@@ -9,10 +9,13 @@ import { clip, counted, grouped, textWidth, visible, wrapBeside, type Style } fr
 import { displayName } from '../../util/aliases.ts';
 
 const WIDTH = 100;
-/** More faults than this are counted by kind. */
+/** With more faults than this, they are counted by kind instead of named. */
 const MOST_NAMED = 3;
 
-/** What a run that passed stands on, a line each: what clients got done, what the faults did, what `require:` found. */
+/**
+ * Lists the evidence that a passing run tested something: successful operations, responses,
+ * effective faults and satisfied `require:` conditions.
+ */
 export function evidence(result: RunResult): string[] {
   return evidenceWith(result, result.world.required.found());
 }
@@ -24,7 +27,10 @@ function evidenceWith(result: RunResult, found: readonly string[]): string[] {
   );
 }
 
-/** {@link evidence} for a terminal, in one or two lines; what has its moment stands there. */
+/**
+ * Formats {@link listEvidence} for a terminal. Required events are left out, because the key events
+ * list them.
+ */
 export function evidenceLines(result: RunResult, style: Style, verbose: boolean): string[] {
   const [work = '', ...rest] = evidenceWith(result, result.world.required.foundStates());
   const width = textWidth(style, WIDTH);
@@ -45,7 +51,7 @@ export function evidenceLines(result: RunResult, style: Style, verbose: boolean)
     );
 }
 
-/** `41 of 43 operations succeeded (20 read, 21 write), 12 during faults`. */
+/** Returns, for example, `41 of 43 operations succeeded (20 read, 21 write), 12 during faults`. */
 function workText({ history, scenario, operations }: RunResult): string {
   const asked = [...askedOperations(history, scenario.durationUs)];
   const sum = (of: 'asked' | 'done'): number => asked.reduce((all, [, one]) => all + one[of], 0);
@@ -59,14 +65,16 @@ function workText({ history, scenario, operations }: RunResult): string {
   return `${grouped(sum('done'))} of ${counted(sum('asked'), 'operation')} succeeded${each}${during}`;
 }
 
-/** `31 requests answered (2xx: 28, 5xx: 3)`, of services. */
+/**
+ * Returns, for example, `31 responses (2xx: 28, 5xx: 3)`. It is empty for a run without services.
+ */
 function answersText({ figures, world }: RunResult): string {
   const summary = summarizeServices(world.simulation);
   const figure = figures.find(({ name }) => name === ANSWERED);
   if (summary === null) return '';
   const counts = formatRequestCounts(summary);
   const responses = Object.values(summary.responses).reduce((sum, count) => sum + count, 0);
-  // The figure also covers protocols other than HTTP.
+  // The metric also covers protocols other than HTTP.
   const answered = responses > 0 ? responses : (figure?.value ?? 0);
   if (answered > 0) return `${counted(answered, 'response')}${counts === '' ? '' : ` (${counts})`}`;
   if (counts !== '') return `no responses (${counts})`;
@@ -74,14 +82,14 @@ function answersText({ figures, world }: RunResult): string {
   return 'no responses: `splitbrain show last --timeline` shows the logs of the services';
 }
 
-/** The response counts of a run that did not pass, which shows no other evidence. */
+/** Formats the response counts of a run that did not pass. */
 export function formatResponseLines(result: RunResult, style: Style): string[] {
   const summary = summarizeServices(result.world.simulation);
   if (summary === null || formatRequestCounts(summary) === '') return [];
   return wrapBeside('    ', answersText(result), textWidth(style, WIDTH));
 }
 
-/** `faults with an effect: cut (isolate n2), 2 kill`. */
+/** Returns, for example, `1 of 2 faults had an effect: cut (isolate n2)`. */
 function faultText({ faults }: RunResult): string {
   const bit = faults.filter(({ effect }) => effect > 0);
   if (faults.length === 0) return '';

@@ -2,23 +2,26 @@ import { visible } from '../../util/text/visible.ts';
 import { formatDuration } from '../../scenario/spec/units.ts';
 import { measureWidth, truncateToWidth } from '../../util/text/table.ts';
 
-/** As many digits of a trace hash as people are shown. */
+/** Number of trace hash digits that text output shows. */
 export const SHORT_HASH_DIGITS = 8;
 
-/** Characters and colours for one output stream; `NO_COLOR`, TTY and `--ascii` decide (reference: no-color.org). */
+/**
+ * The characters and colours for one output stream, chosen from `NO_COLOR` (no-color.org), the TTY
+ * status and `--ascii`.
+ */
 export interface Style {
   readonly color: boolean;
   readonly ascii: boolean;
-  /** Columns of the terminal; without one, texts have a width of their own. */
+  /** The terminal width in columns. Without a terminal, each text uses its default width. */
   readonly width?: number;
 }
 
-/** Longer lines are hard to read, however wide a terminal is. */
+/** Longer lines are hard to read, however wide the terminal is. */
 const MAX_WIDTH = 140;
-/** Narrower than this, a line would hold no sentence. */
+/** Narrower text would wrap every few words. */
 const MIN_WIDTH = 40;
 
-/** Columns of a text for people. */
+/** Returns the terminal width clamped to a readable range, or `fallback` without a terminal. */
 export function textWidth({ width }: Style, usual: number): number {
   return width === undefined ? usual : Math.min(MAX_WIDTH, Math.max(MIN_WIDTH, width));
 }
@@ -27,7 +30,7 @@ export const PLAIN: Style = { color: false, ascii: false };
 
 const CODES = { red: 31, green: 32, yellow: 33, dim: 2, bold: 1, cyan: 36 } as const;
 
-/** Colours `text`; colour never carries meaning alone. */
+/** Colours `text`. Output must remain understandable without colour. */
 export function paint(style: Style, color: keyof typeof CODES, text: string): string {
   return style.color ? `\u001b[${CODES[color]}m${text}\u001b[0m` : text;
 }
@@ -48,24 +51,24 @@ export function verdictSign(style: Style, verdict: string): string {
 
 export { formatDuration, visible };
 
-/** Shortens `text` to at most `width` columns, and marks the cut. */
+/** Truncates `text` to at most `width` columns, ending in an ellipsis. */
 export function clip(text: string, width: number, { ascii }: Pick<Style, 'ascii'>): string {
   if (measureWidth(text) <= width) return text;
   const mark = ascii ? '...' : '…';
   return truncateToWidth(text, width - mark.length) + mark;
 }
 
-/** `12,345`: the same on every machine. */
+/** Formats a count as `12,345`, regardless of the locale. */
 export function grouped(count: number): string {
   return String(count).replace(/\B(?=(\d{3})+(?!\d))/g, ',');
 }
 
-/** `1 row`, `2,000 rows`. */
+/** Formats a count with its noun: `1 row`, `2,000 rows`. */
 export function counted(count: number, one: string, many = `${one}s`): string {
   return `${grouped(count)} ${count === 1 ? one : many}`;
 }
 
-/** What stands side by side, in as many lines as it takes; none of them breaks. */
+/** Packs entries side by side into lines, without breaking an entry. */
 export function wrapEntries(entries: readonly string[], width: number): string[] {
   const lines: string[] = [];
   for (const entry of entries) {
@@ -76,7 +79,7 @@ export function wrapEntries(entries: readonly string[], width: number): string[]
   return lines;
 }
 
-/** Text behind a label: broken at spaces, all lines begin below its first word. */
+/** Wraps text after a label, with a hanging indent as wide as the label. */
 export function wrapBeside(label: string, text: string, width: number): string[] {
   const labelWidth = measureWidth(label);
   const [first = '', ...rest] = wrap(text, width - labelWidth, '');

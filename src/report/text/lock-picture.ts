@@ -6,7 +6,7 @@ import type { NodeId } from '../../sim/engine/env.ts';
 import { alignLeft, measureWidest } from '../../util/text/table.ts';
 import { textWidth, wrapEntries, type Style } from './format.ts';
 
-/** Of the time axis, when there is no terminal to fill. */
+/** The width of the time axis when there is no terminal. */
 const USUAL_COLUMNS = 72;
 const MAX_KEYS = 3;
 const WRITES = { applied: 'w', harmful: 'X', refused: 'r' } as const;
@@ -25,8 +25,9 @@ interface Span {
 }
 
 /**
- * Who held, waited for and wrote under each lock, one row a client, over the time in which anything happened; empty for
- * what is no lock service. Needs a run whose trace was kept.
+ * Draws a timeline of each lock with one row per client, showing when it waited, held the lock and
+ * wrote. It needs a run with a recorded trace, and returns no lines if the protocol is not a lock
+ * service.
  */
 export function lockPicture(result: RunResult, style: Style): string[] {
   const timeline = result.world.lockTimeline();
@@ -69,7 +70,7 @@ function keyLines(result: RunResult, timeline: LockTimeline, key: string, style:
     for (const hold of holds.filter((one) => one.client === client)) {
       const endUs = hold.beliefEndUs ?? result.virtualUs;
       const grantEndUs = Math.max(hold.fromUs, Math.min(hold.grantEndUs ?? endUs, endUs));
-      // What overran shows in one column at least, whatever else is drawn there.
+      // An overrun must stay visible, so an empty grant is not drawn over it.
       if (grantEndUs > hold.fromUs || grantEndUs === endUs)
         scale.fill(row, { fromUs: hold.fromUs, toUs: grantEndUs }, '=');
       if (grantEndUs < endUs) scale.fill(row, { fromUs: grantEndUs, toUs: endUs }, '!');
@@ -84,7 +85,9 @@ function keyLines(result: RunResult, timeline: LockTimeline, key: string, style:
   return [...lines, ''];
 }
 
-/** From each request of an operation on this key until its client holds the lock, or gives up. */
+/**
+ * Returns each client's waits for a lock: from the invocation until it holds the lock or gives up.
+ */
 function waitingFor(
   result: RunResult,
   { holds }: LockTimeline,
@@ -121,7 +124,7 @@ function faultRow(result: RunResult, scale: Scale): string {
   return row.join('').trimEnd();
 }
 
-/** Time on the paper: so many columns for a run. */
+/** Maps virtual time to character columns. */
 class Scale {
   readonly #fromUs: number;
   readonly #toUs: number;
@@ -146,7 +149,7 @@ class Scale {
     row[this.#column(atUs)] = sign;
   }
 
-  /** At least one column, so that what is short can be seen. */
+  /** Fills at least one column, so that short spans are visible. */
   fill(row: string[], { fromUs, toUs }: Span, sign: string): void {
     if (toUs < this.#fromUs) return;
     const [first, last] = [this.#column(fromUs), this.#column(toUs)];

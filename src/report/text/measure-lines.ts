@@ -4,9 +4,9 @@ import { alignLeft, measureWidest } from '../../util/text/table.ts';
 import { formatDuration, grouped, wrap } from './format.ts';
 
 const WIDTH = 80;
-/** Fewer answers say nothing of what is usual. */
+/** Latency percentiles of fewer responses are not meaningful. */
 const FEWEST_ANSWERS = 20;
-/** So many times the usual wait: longer than a slow answer. */
+/** A gap counts as an outage if it exceeds the median latency by this factor. */
 const MANY_TIMES = 10;
 
 const SIDES = ['larger', 'smaller'] as const;
@@ -14,8 +14,8 @@ const SIDES = ['larger', 'smaller'] as const;
 type Values = Readonly<Partial<Record<StoreFigureName, number>>>;
 
 /**
- * What was measured of a store, in words, a line each: only what says something. `latencies`: also how long answers took, which
- * explains no failure.
+ * Formats the notable metrics of a data store, one per line. `latencies` adds the response times,
+ * which are omitted for failures because they do not explain them.
  */
 export function measureLines({ figures }: RunResult, latencies: boolean): string[] {
   const values: Values = Object.fromEntries(figures.map(({ name, value }) => [name, value]));
@@ -35,7 +35,7 @@ export function measureLines({ figures }: RunResult, latencies: boolean): string
   );
 }
 
-/** `12 of 340, at most 410 ms old, 3 versions behind`. */
+/** Returns, for example, `12 of 340, up to 410 ms old, 3 versions behind`. */
 function staleText(values: Values): string {
   const { reads = 0, 'stale-reads': stale = 0 } = values;
   if (stale === 0) return '';
@@ -44,7 +44,7 @@ function staleText(values: Values): string {
   return `${ofAll(stale, reads)}, up to ${shortTime(values['staleness-max']!)} old, ${versions} behind`;
 }
 
-/** `412 of 430; for 1.2 s nobody was served`. */
+/** Returns, for example, `412 of 430; longest outage 1.2 s`. */
 function answeredText(values: Values): string {
   const { requests = 0, answered = 0, 'outage-max': outageUs = 0 } = values;
   const isDivided = SIDES.some((side) => values[`${side}-side-requests`] !== undefined);
@@ -52,7 +52,7 @@ function answeredText(values: Values): string {
   return servedText(answered, requests, outageUs, values);
 }
 
-/** The same of one side of a partition. */
+/** Formats the availability of one side of a partition. */
 function sideText(values: Values, side: (typeof SIDES)[number]): string {
   const asked = values[`${side}-side-requests`];
   if (asked === undefined) return '';
@@ -70,7 +70,7 @@ function isLong(outageUs: number, values: Values): boolean {
   return outageUs > MANY_TIMES * Math.max(...medians);
 }
 
-/** `median 25 ms, 99% within 469 ms`. */
+/** Returns, for example, `median 25 ms, p99 469 ms`. */
 function latencyText(values: Values, kind: 'read' | 'write'): string {
   const median = values[`${kind}-latency-median`];
   if (median === undefined || (values.answered ?? 0) < FEWEST_ANSWERS) return '';
@@ -82,7 +82,7 @@ function latencyText(values: Values, kind: 'read' | 'write'): string {
 
 const ofAll = (some: number, all: number): string => `${grouped(some)} of ${grouped(all)}`;
 
-/** Three digits are enough to compare by. */
+/** Formats a duration with about three significant digits. */
 export function shortTime(us: number): string {
   const unit = us >= 1_000_000 ? 10_000 : us >= 100_000 ? 1_000 : us >= 10_000 ? 100 : 10;
   const rounded = us < 1_000 ? us : Math.round(us / unit) * unit;

@@ -4,7 +4,10 @@ import { clip, textWidth, visible, type Style } from './format.ts';
 const WIDTH = 100;
 const MOST = 6;
 
-/** What a scenario is about, as it happened, a line each. `all`: none is left out. */
+/**
+ * Formats the key events of a run, which are those that `require:` lists. `all` removes the limit
+ * on their number.
+ */
 export function momentLines({ world }: RunResult, style: Style, all: boolean): string[] {
   const { moments } = world.required;
   const shown = moments.slice(0, all ? Infinity : MOST);

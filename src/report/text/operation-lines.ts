@@ -3,7 +3,10 @@ import { operationTable } from '../../history/formats/operation-text.ts';
 import { visible } from '../../util/text/visible.ts';
 import { clientOf } from '../../scenario/run/client-names.ts';
 
-/** Operations of a run, one a line: client, what was asked, when, and the answer. `clients` in topology order. */
+/**
+ * Formats operations as a table of client, request, time and result. `clients` must be in topology
+ * order.
+ */
 export function operationLines(
   operations: readonly Operation[],
   clients: readonly string[],
@@ -12,7 +15,7 @@ export function operationLines(
     operations,
     ({ process }) => visible(clientOf(process, clients)),
     ({ invokeTimeUs, complete, completeTimeUs }) =>
-      // Nobody saw the end of one without an answer.
+      // An operation without a response has no known end time.
       `${seconds(invokeTimeUs)} - ${complete === Infinity ? '...' : seconds(completeTimeUs)}`,
   );
 }

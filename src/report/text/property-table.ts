@@ -4,7 +4,10 @@ import { textWidth, verdictSign, wrapBeside, type Style } from './format.ts';
 import { displayName } from '../../util/aliases.ts';
 import { formatUnchecked, formatVerdict } from './verdict-text.ts';
 
-/** Every property of a run with its verdict. Those of which there is no more to say share lines where a terminal has room. */
+/**
+ * Lists every property with its verdict. On a terminal, those that simply passed are arranged in
+ * columns.
+ */
 export function propertyTable(properties: readonly PropertyResult[], style: Style): string[] {
   const width = style.width === undefined ? Infinity : textWidth(style, 0);
   const nameWidth = measureWidest(properties.map(({ name }) => displayName(name)));
@@ -31,7 +34,7 @@ export function propertyTable(properties: readonly PropertyResult[], style: Styl
   return [...told, ...inColumns(cells, width)];
 }
 
-/** Cells of about the same width, read from left to right. */
+/** Arranges cells in columns, in row-major order. */
 function inColumns(cells: readonly string[], width: number): string[] {
   const cellWidth = measureWidest(cells);
   const columns = Math.max(1, Math.floor(width / cellWidth));

@@ -11,7 +11,10 @@ const MAX_OPERATIONS = 8;
 const MAX_OTHER_LINES = 2;
 const MIN_REASONS = 4;
 
-/** A property in full: its sentence, the operations of the witness, the reasons; at most `room` lines. */
+/**
+ * Formats a property in full: its message, the operations of its witness, and its reasons. The
+ * reasons are truncated to fit `maxLines`.
+ */
 export function propertyText(
   result: RunResult,
   property: PropertyResult,
@@ -37,7 +40,7 @@ export function propertyText(
   return lines;
 }
 
-/** A property in its sentence only, two usual lines at most. */
+/** Formats only the message of a property, truncated to about two lines. */
 export function propertyLine(result: RunResult, property: PropertyResult, style: Style): string[] {
   const width = textWidth(style, WIDTH);
   const most = Math.ceil((MAX_OTHER_LINES * WIDTH) / width);
@@ -55,7 +58,7 @@ function sentenceLines(result: RunResult, property: PropertyResult, style: Style
   ).map((line) => `  ${line}`.trimEnd());
 }
 
-/** As whoever made the rule wrote it, unless it goes on after a full stop. */
+/** Returns the message unchanged, unless it follows a full stop and must be capitalized. */
 function sentenceOf(
   { scenario }: RunResult,
   { verdict, declared, sentence }: PropertyResult,
@@ -74,7 +77,7 @@ function labelOf({ verdict, name: storedName, declared }: PropertyResult): strin
   return declared === 'violated' ? `As expected, ${name} is violated. ` : '';
 }
 
-/** The because-chain; frames of a stack are shown as they are. */
+/** Formats the reasons as a list. Stack frames are not wrapped. */
 function reasonLines({ reasons, because }: PropertyResult, style: Style): string[] {
   const facts = reasons ?? because.map((line) => fact`${line}`);
   return facts.flatMap((reason) =>
@@ -84,7 +87,10 @@ function reasonLines({ reasons, because }: PropertyResult, style: Style): string
   );
 }
 
-/** A stack frame in at most {@link WIDTH} columns: paths lose their scheme, the working directory, then their front. */
+/**
+ * Shortens a stack frame to {@link WIDTH} columns by removing the URL scheme, the working
+ * directory, and then the start of the path.
+ */
 function frame(line: string): string {
   const short = line.replace('file://', '').replace(`${workingFolder()}/`, '');
   const tooMuch = short.length + 4 - WIDTH;
@@ -93,7 +99,7 @@ function frame(line: string): string {
   return `${short.slice(0, path)}...${short.slice(path + tooMuch + 3)}`;
 }
 
-/** A browser, in which a report runs again, has none. */
+/** A report can rerun its simulation in a browser, which has no working directory. */
 function workingFolder(): string {
   return typeof process === 'undefined' ? '' : process.cwd();
 }

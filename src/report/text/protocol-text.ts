@@ -8,7 +8,10 @@ import { displayConfigKeys, displayName } from '../../util/aliases.ts';
 const WIDTH = 80;
 const LABELS = 17;
 
-/** What a scenario can say of a protocol, for `list --protocols`: each config key as a file would have its preset. */
+/**
+ * Describes a protocol for `list --protocols`: its operations, marks, message types, config keys
+ * and metrics.
+ */
 export function protocolText(protocol: ProtocolDefinition): readonly string[] {
   const { name, operations, marks, messageTypes, configTable, configKeys, product } = protocol;
   const model = modelNameOf(protocol);
@@ -35,7 +38,7 @@ export function protocolText(protocol: ProtocolDefinition): readonly string[] {
   ];
 }
 
-/** What a run measures and `require: figures:` can bound. */
+/** Lists the metrics that `require: metrics:` can set limits on. */
 function figureRows(protocol: ProtocolDefinition): readonly string[] {
   const table = figureTableOf(protocol);
   if (table.length === 0) return [];
@@ -47,7 +50,7 @@ function figureRows(protocol: ProtocolDefinition): readonly string[] {
   ];
 }
 
-/** As people write it. */
+/** Returns the display name of a unit. */
 export function figureUnit(unit: Figure['unit']): string {
   return unit === 'us' ? 'duration' : unit;
 }

@@ -1,3 +1,8 @@
+// Overview: The terminal text of a single run. This file assembles a failure in a fixed order: what
+// went wrong (`property-text.ts`), the evidence, the injected faults (`fault-lines.ts`), and the
+// command that reproduces it. `describe-row.ts` and `describe-fault.ts` describe trace rows and
+// faults for all other views. This code also runs in the HTML report, so it must work in a browser.
+
 import { FULLY_SIMULATED } from '../../scenario/checks/property-names.ts';
 import {
   isFailure,
@@ -34,7 +39,7 @@ import { displayName } from '../../util/aliases.ts';
 import { formatFailureName, formatVerdict } from './verdict-text.ts';
 
 const WIDTH = 100;
-/** Of the whole text of a failure, unless everything is asked for. */
+/** The line budget for a failure without `-v`. The violation message itself is never truncated. */
 const MAX_LINES = 40;
 const MAX_OTHERS = 3;
 /** The properties that passed are named if there are at most this many. */
@@ -50,8 +55,9 @@ const OUTCOMES: Readonly<
 const EXPECTED_FAILURE = { sign: 'expected failure', color: 'cyan' } as const;
 
 /**
- * A run in words: one line and its evidence when all is as declared, the story of the failure otherwise, at most 40 lines of 100 columns
- * (only the `Reproduce` line may be longer). `verbose`: every property and nothing left out.
+ * Formats a run: a headline and its evidence if it passed, or else the explanation of the failure.
+ * Lines have at most 100 columns, except for the `Reproduce` line. `verbose` lists every property
+ * and fault.
  */
 export function runText(
   result: RunResult,
@@ -63,7 +69,9 @@ export function runText(
   return [...story, ...again];
 }
 
-/** As {@link runText}, with the line that says how to repeat the run by itself: there is none when all is as declared. */
+/**
+ * Like {@link formatRun}, but returns the `Reproduce` line separately. A run that passed has none.
+ */
 export function runStory(
   result: RunResult,
   style: Style,
@@ -92,7 +100,7 @@ export function runStory(
   if (outcome === 'passed') lines.push(...context);
   const told = toldProperties(properties, outcome);
   const [main, ...others] = told;
-  // All figures and what held come last: who reads a run asks first what went wrong.
+  // The full tables come last, because a reader first wants to know what went wrong.
   const table = verbose
     ? [...(figures.length > 0 ? ['', ...figures] : []), '', ...propertyTable(properties, style)]
     : [];
@@ -118,7 +126,10 @@ export function runStory(
   return { story: [...lines, ...propertyText(result, main, style, room), ...tail], again };
 }
 
-/** What has to be told, the most telling first: a broken rule explains an unserved client, never the other way round. */
+/**
+ * Returns the properties to report, most informative first. A broken invariant can explain a
+ * liveness failure, but not the reverse.
+ */
 export function toldProperties(
   properties: readonly PropertyResult[],
   outcome: RunOutcome,
@@ -137,7 +148,9 @@ export function toldProperties(
     .map(({ property }) => property);
 }
 
-/** One line that tools can find; on a terminal that is too narrow for it, several. */
+/**
+ * Formats the headline as one line that tools can match, unless the terminal is too narrow for it.
+ */
 function headlines(result: RunResult, outcome: RunOutcome, style: Style): string[] {
   const width = textWidth(style, WIDTH);
   const isExpectedFailure =
@@ -202,7 +215,10 @@ function formatOthersPassed(
   return wrap(text, textWidth(style, WIDTH) - 4, '  ').map((line) => `    ${line}`);
 }
 
-/** What correct code broke by a rule is no alarm, and still news. */
+/**
+ * Lists the properties that this run was exempt from. They do not fail it, but the user should
+ * know.
+ */
 function excusedLines(properties: readonly PropertyResult[], style: Style): string[] {
   return properties.flatMap(({ name, notJudged, procedure }) =>
     notJudged === undefined || procedure !== 'none'
@@ -228,7 +244,7 @@ function findCutoff({ history }: RunResult, reported: readonly PropertyResult[])
   };
 }
 
-/** What a run measured, a line each: what the scenario asks for; `all`: everything. */
+/** Formats the metrics that the scenario requires, or every metric if `all` is set. */
 function figureLines({ figures, scenario }: RunResult, all: boolean): string[] {
   const asked = Object.keys(scenario.required.figures);
   const shown = figures.filter(({ name }) => all || asked.includes(name));

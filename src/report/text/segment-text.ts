@@ -10,14 +10,17 @@ const SIGNALS: Readonly<Record<string, string>> = {
 };
 const LONGEST_WORDS = 100;
 
-/** With the body where it is data. */
+/** Summarizes an application protocol message, and includes its body if that is JSON. */
 function protocolWords(text: string): string | null {
   const spoken = spokenIn(text);
   if (spoken === null) return null;
   return /^[{[]/.test(spoken.body) ? `${spoken.words} ${spoken.body}` : spoken.words;
 }
 
-/** A segment as a report's file keeps it: its words, made where its bytes still were. */
+/**
+ * A segment as the HTML report stores it. The summary is precomputed, because the bytes are not
+ * stored.
+ */
 interface ToldSegment {
   readonly said: string;
   readonly fromClient: boolean;
@@ -29,7 +32,7 @@ function isTold(payload: unknown): payload is ToldSegment {
   return typeof payload === 'object' && payload !== null && 'said' in payload && 'line' in payload;
 }
 
-/** What a report's file keeps of a payload. */
+/** Converts a payload to the form that the HTML report stores. */
 export function toldPayload(payload: unknown): unknown {
   if (!(payload instanceof Segment)) return payload;
   const { type, connection, sequence, acknowledged, length, line, fromClient } = payload;
@@ -38,7 +41,7 @@ export function toldPayload(payload: unknown): unknown {
   return { type, connection, sequence, acknowledged, length, line, fromClient, serverPort, said };
 }
 
-/** A TCP segment in the words of what it carries; null: the payload is none. */
+/** Summarizes a TCP segment by its flag or its content. Returns null for any other payload. */
 export function segmentText(payload: unknown): string | null {
   if (isTold(payload)) return payload.said;
   if (!(payload instanceof Segment)) return null;
@@ -68,13 +71,13 @@ function getServerPort({ fromClient, fromPort, toPort }: Segment): number {
   return fromClient ? toPort : fromPort;
 }
 
-/** ` (server.js:12)`: where people's own code sent it. */
+/** Returns the source line that sent a segment, as ` (server.js:12)`, or an empty string. */
 export function lineText(payload: unknown): string {
   const line = payload instanceof Segment || isTold(payload) ? payload.line : null;
   return line === null ? '' : ` (${line})`;
 }
 
-/** Whether it begins a message in a protocol that is known here. */
+/** Returns whether a segment starts a message of a recognized application protocol. */
 export function speaks(payload: unknown): boolean {
   return (
     payload instanceof Segment &&

@@ -21,13 +21,14 @@ const STORY_KINDS: ReadonlySet<number> = new Set([
   Kind.COMPLETE,
 ]);
 
-/** What clients ask and learn in a row is told up to here; what is between its first and last lines is counted. */
+/** A longer sequence of client operations is folded: only its first and last rows are shown. */
 const MOST_IN_A_ROW = 24;
 const FIRST_AND_LAST = 3;
 
 /**
- * What `run -v` tells: faults, changes of role, crashes and what clients asked and learned; messages left out. A service under load
- * answers thousands of requests: between two other events only the first and the last are told.
+ * Formats the timeline for `run -v`: faults, marks, crashes and client operations, without routine
+ * messages. Long sequences of operations are folded, because a service under load handles
+ * thousands.
  */
 export function* story(
   result: RunResult,
@@ -60,7 +61,7 @@ export function* story(
   }
 }
 
-/** Of what clients ask and learn in a long row, all but the first and the last: that is counted. */
+/** Returns the indexes of the client operation rows that the timeline only counts. */
 export function foldedRows(trace: Trace, mostInARow = MOST_IN_A_ROW): ReadonlySet<number> {
   const folded = new Set<number>();
   let inARow: number[] = [];
@@ -78,12 +79,12 @@ export function foldedRows(trace: Trace, mostInARow = MOST_IN_A_ROW): ReadonlySe
   return folded;
 }
 
-/** Whether a row is more than the traffic of a healthy run. */
+/** Returns whether a row is notable enough for the timeline. */
 export function belongsToStory(row: TraceRow): boolean {
   return STORY_KINDS.has(row.kind) || isRestart(row) || isHeal(row) || isSpoken(row);
 }
 
-/** A request or an answer of a service. */
+/** Returns whether a row sends a request or a response of a service. */
 function isSpoken({ kind, payload }: TraceRow): boolean {
   return kind === Kind.SEND && speaks(payload);
 }

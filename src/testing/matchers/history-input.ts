@@ -25,7 +25,10 @@ export interface HistoryEvent {
  */
 export type HistoryInput = History | readonly HistoryEvent[] | string;
 
-/** @throws HistoryError when it is no history. */
+/**
+ * Converts a {@link HistoryInput} to a `History`.
+ * @throws HistoryError if the input is not a history.
+ */
 export function historyOf(input: unknown): History {
   if (input instanceof History) return input;
   if (typeof input === 'string') return fromFile(input);

@@ -1,3 +1,7 @@
+// Overview: Custom `expect` matchers that check recorded histories, such as `toBeLinearizable()`.
+// They wrap the checker in `src/checker` and use its explanation as the failure message.
+// `history-input.ts` converts the value passed to `expect()` to a history.
+
 import type { CheckOptions } from '../../checker/check-options.ts';
 import { check } from '../../checker/check.ts';
 import {
@@ -61,18 +65,21 @@ const ANOMALIES: readonly string[] = [
  * negation.
  */
 export const historyMatchers = {
-  /** Every object of the history is linearizable under its data type. */
+  /** Asserts that the history of every key is linearizable with respect to its data type. */
   toBeLinearizable(received: unknown, options: MatcherOptions = {}): MatcherResult {
     return satisfies(received, 'linearizable', options);
   },
 
-  /** The history satisfies a consistency model, by name or alias ('causal', 'serializable', ...), or a workload's rules ('bank', ...). */
+  /**
+   * Asserts that the history satisfies a consistency model (`'causal'`, `'serializable'`, ...) or
+   * the rules of a workload (`'bank'`, ...).
+   */
   toSatisfy(
     received: unknown,
     consistency: string | ((value: unknown) => boolean),
     options: MatcherOptions = {},
   ): MatcherResult {
-    // Vitest's own matcher of this name takes a predicate; it keeps working.
+    // This overrides Vitest's own `toSatisfy`, so it must still accept a predicate.
     if (typeof consistency === 'function')
       return {
         pass: consistency(received),
@@ -90,7 +97,10 @@ export const historyMatchers = {
     return satisfies(received, name, options);
   },
 
-  /** A transactional history shows the anomaly, by Adya's or Elle's name or a usual one ('write-skew', 'long-fork', ...). */
+  /**
+   * Asserts that a transactional history has an anomaly, given its Adya or Elle name or a common
+   * one (`'write-skew'`, `'long-fork'`, ...).
+   */
   toHaveAnomaly(received: unknown, name: string, options: MatcherOptions = {}): MatcherResult {
     const wanted = ANOMALIES.find((known) => known.toLowerCase() === name.toLowerCase());
     if (wanted === undefined)
@@ -151,7 +161,7 @@ function refuseFailedOperations(name: string, { vacuous, vacuousCause }: Unteste
     throw new Error(`${name} was not exercised by this history: ${vacuous}`);
 }
 
-/** Neither `expect` nor `expect.not` may pass on a verdict that says nothing. */
+/** An inconclusive verdict must fail both `expect` and `expect.not`. */
 function refuseUndecided(verdict: ModelVerdict, report: LatticeReport): void {
   if (verdict.verdict === 'holds' || verdict.verdict === 'violated') return;
   throw new Error(

@@ -10,7 +10,10 @@ import { packageUrl, workerUrl } from '../../util/package-paths.ts';
 import { isProgramFile } from './program-file.ts';
 import { userFrames } from '../user-frames.ts';
 
-/** A module that cannot be used: names the file, what is wrong, and what to do. */
+/**
+ * Thrown for a user module that cannot be used. The message names the file, the problem and the
+ * fix.
+ */
 export class ModuleError extends Error {
   constructor(file: string, problem: string) {
     super(`${file}: ${problem}`);
@@ -18,17 +21,17 @@ export class ModuleError extends Error {
   }
 }
 
-/** What people import besides `splitbrain` itself. */
+/** The subpath exports of the package, such as `splitbrain/vitest`. */
 const FACES = ['vitest', 'jest', 'node-test', 'bun', 'services', 'resilience'];
 
-/** What a file exports, by name. */
+/** The exports of a module. */
 export type Exported = Readonly<Record<string, unknown>>;
 
-// The hooks of a thread are registered before its first import.
+// The files imported so far. The module hooks are registered before the first one.
 const asked = new Set<string>();
 
 /**
- * Imports a TypeScript or JavaScript file of somebody's own, without a build.
+ * Imports a user's TypeScript or JavaScript file without a build step.
  * @throws ModuleError
  */
 export async function importFile(path: string): Promise<Exported> {
@@ -74,7 +77,10 @@ function registerModuleHooks(): void {
   });
 }
 
-/** Named exports, the default one, and what a CommonJS file exports as a whole. */
+/**
+ * Returns the named exports, the default export and its properties, which hold a CommonJS module's
+ * exports.
+ */
 export function valuesOf(exported: Exported): unknown[] {
   const whole = exported['default'];
   const inner: readonly unknown[] =

@@ -7,12 +7,15 @@ import { transform } from 'sucrase';
 
 import { readTextFile } from '../../util/text/decode-text.ts';
 
-/** What `import './queue'` and `import './queue.js'` may mean where sources are not built. */
+/** The suffixes to try for an import without an extension, such as `import './queue'`. */
 const ENDINGS = ['.ts', '.tsx', '.mts', '.cts', '.js', '.mjs', '.cjs', '/index.ts', '/index.js'];
 const TYPED = /\.([cm]?)tsx?$/;
 const MODULE_SYNTAX = /^\s*(?:import\s*(?:[\w*{'"]|type\s)|export\s*[\w*{])/m;
 
-/** Says in a URL that a module stands for a test runner's; what it imports itself is the runner's own. */
+/**
+ * The URL parameter that marks a stub for a test runner's module. The stub's own imports resolve to
+ * the real runner.
+ */
 const STAND_IN = 'stand-in-for';
 const IGNORED: readonly string[] = [
   'test',
@@ -25,7 +28,7 @@ const IGNORED: readonly string[] = [
   'beforeAll',
   'afterAll',
 ];
-/** Test runners, and what of theirs works outside of them. */
+/** For each test runner, the extra source of its stub: the exports that work outside the runner. */
 const RUNNERS: Readonly<Record<string, string>> = {
   vitest: "export * from 'vitest';",
   'node:test': "export * from 'node:test'; export default ignored;",
@@ -34,7 +37,7 @@ const RUNNERS: Readonly<Record<string, string>> = {
   'bun:test': 'export { ignored as expect, ignored as mock, ignored as spyOn };',
 };
 
-/** Where the running package's own entries are, by the name that people import. */
+/** The URLs of this package's entry points, indexed by import specifier. */
 let own: Readonly<Record<string, string>> = {};
 
 let loadedUrls: MessagePort | null = null;
@@ -46,7 +49,10 @@ export function initialize(data: {
   ({ entries: own, loadedUrls } = data);
 }
 
-/** Finds TypeScript sources, and gives everybody the copy of splitbrain that runs: its classes must be the same. */
+/**
+ * Resolves imports to TypeScript sources, and `splitbrain` to the running copy so that its classes
+ * are identical.
+ */
 export const resolve: ResolveHook = (specifier, context, next) => {
   const entry = own[specifier];
   if (entry !== undefined) return { url: entry, shortCircuit: true };
@@ -63,7 +69,10 @@ export const resolve: ResolveHook = (specifier, context, next) => {
   return next(found === null ? specifier : pathToFileURL(found).href + wanted.search, context);
 };
 
-/** Takes the types out of a file, an installed one as well; every line stays in its place, so stacks name the right one. */
+/**
+ * Strips the types from a TypeScript file, even in `node_modules`. Line numbers are preserved for
+ * stack traces.
+ */
 export const load: LoadHook = async (url, context, next) => {
   const runner = new URL(url).searchParams.get(STAND_IN);
   if (runner !== null) return { format: 'module', source: standIn(runner), shortCircuit: true };
@@ -72,7 +81,7 @@ export const load: LoadHook = async (url, context, next) => {
   if (typed === null) {
     const loaded = await next(url, context);
     if (loaded.format !== 'commonjs' || url.includes('/node_modules/')) return loaded;
-    // Test runners and bundlers take `import` in such files, too.
+    // Test runners and bundlers accept `import` syntax in CommonJS packages, so this does too.
     const source = readTextFile(fileURLToPath(url));
     return MODULE_SYNTAX.test(source) ? { ...loaded, format: 'module', source } : loaded;
   }
@@ -89,7 +98,10 @@ export const load: LoadHook = async (url, context, next) => {
   return { format, source: code, shortCircuit: true };
 };
 
-/** Reads tests without running them: only what a `simTest` says of itself is wanted. */
+/**
+ * Returns the source of a runner stub, which lets a test file declare its `simTest`s without
+ * running any test.
+ */
 function standIn(runner: string): string {
   return [
     `import { group, ignored } from ${JSON.stringify(own['stand-ins'])};`,

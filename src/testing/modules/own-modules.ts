@@ -1,3 +1,8 @@
+// Overview: Loads user code without a build step. This file imports a module and registers its
+// protocols, simulations and `simTest`s. `module-hooks.ts` has the Node.js loader hooks that strip
+// TypeScript types and replace test runners with stubs, and `protocol-file.ts` finds the code that
+// a saved scenario refers to.
+
 import { resolve } from 'node:path';
 
 import { stringify } from 'yaml';
@@ -15,8 +20,9 @@ import { has, importFile, ModuleError, valuesOf, type Exported } from './import-
 import { addOwnModule, ownModule, type OwnModule } from '../../search/pool/loaded-modules.ts';
 
 /**
- * Imports a TypeScript or JavaScript file, without a build, and adds the protocols that it exports to those that scenarios
- * can name. A scenario file with services is such a module, too: its services are its protocol. Its export `scenarios` holds scenarios as objects, or as the text of their files.
+ * Imports a TypeScript or JavaScript file and registers the protocols that it exports, so that
+ * scenarios can use them. Its `scenarios` export may hold scenarios as objects or YAML text. A YAML
+ * file with `services` is loaded as a module too, with the services as its protocol.
  * @throws ModuleError
  */
 export async function loadOwnModule(path: string): Promise<OwnModule> {
@@ -76,7 +82,9 @@ async function importTests(
   return { exported, tests };
 }
 
-/** The properties of the default export count too: that is where a CommonJS file has its exports. */
+/**
+ * The properties of the default export are included, because they hold a CommonJS module's exports.
+ */
 function exportedSimulations(exported: Exported): ReadonlyMap<string, string> {
   const entries = [...Object.entries(exported['default'] ?? {}), ...Object.entries(exported)];
   return new Map(

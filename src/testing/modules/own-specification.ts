@@ -3,7 +3,8 @@ import { shapeProblem, SPECIFICATION_SHAPE } from '../../checker/models/specific
 import { has, importFile, ModuleError, valuesOf } from './import-file.ts';
 
 /**
- * The sequential specification that a file exports: the one of this name, or the only one.
+ * Loads the sequential specification that a file exports: the one named `wanted`, or else the
+ * default or only one.
  * @throws ModuleError
  */
 export async function loadSpecification(path: string, wanted?: string): Promise<Model> {
@@ -34,7 +35,7 @@ export async function loadSpecification(path: string, wanted?: string): Promise<
   );
 }
 
-/** Whether a value was meant to be a specification, complete or not. */
+/** Returns whether a value looks like a specification, even an incomplete one. */
 function isMeant(value: unknown): value is object {
   const parts = ['functions', 'init', 'step'].filter((part) => has(value, part));
   return parts.length >= 2 || (parts.length === 1 && has(value, 'name'));

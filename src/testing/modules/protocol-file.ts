@@ -48,14 +48,17 @@ function ancestors(file: string): string[] {
   return directory === file ? [] : [directory, ...ancestors(directory)];
 }
 
-/** Looks beside the scenario file, then in each directory above it, then in the working directory. */
+/** Searches the scenario file's directory, then its ancestors, then the working directory. */
 function findProtocolFile(stored: string, scenarioFile: string): string | undefined {
   const above = ancestors(realPath(scenarioFile));
   const directories = /^\.\.?[\\/]/.test(stored) ? above.slice(0, 1) : [...above, process.cwd()];
   return directories.map((directory) => resolve(directory, stored)).find(definesProtocol);
 }
 
-/** A corpus entry can have the name of the services file that it came from. */
+/**
+ * A YAML file counts only if it has services, because a corpus entry can have the same name as its
+ * services file.
+ */
 function definesProtocol(file: string): boolean {
   if (statSync(file, { throwIfNoEntry: false })?.isFile() !== true) return false;
   return !/\.ya?ml$/i.test(file) || hasServices(readTextFile(file));

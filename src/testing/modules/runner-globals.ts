@@ -4,12 +4,13 @@ import { overrideRequire } from '../../node-internals/host/module-loading.ts';
 import { createSimTest } from '../sim-test.ts';
 import { group, ignored } from './runner-stand-ins.ts';
 
-/** What test runners give a file beside `describe` and `expect`. */
+/** The globals that test runners provide in addition to `describe` and `expect`. */
 const IGNORED = ['test', 'it', 'beforeAll', 'beforeEach', 'afterAll', 'afterEach', 'jest', 'vi'];
 
 /**
- * Has a file that is only read find what its test runner would give it: as globals, and to `require`, which asks no module hooks.
- * What there is already stays. To be ended by the returned function when the file is read.
+ * Stubs a test runner's API so that a test file can be loaded without running. The stubs are
+ * installed as globals, unless those exist, and in `require`, which bypasses module hooks. Call the
+ * returned function after loading to restore `require`.
  */
 export function standInForRunners(file: string): () => void {
   const runner = {
@@ -38,7 +39,10 @@ export function standInForRunners(file: string): () => void {
   return overrideRequire(answers);
 }
 
-/** The project's own `expect`: what a test expects after its run is judged by it. */
+/**
+ * Returns the project's `expect` package if it is installed, so that assertions after the run are
+ * still checked.
+ */
 function expectOf(require: NodeJS.Require): unknown {
   try {
     return (require('expect') as { readonly expect: unknown }).expect;

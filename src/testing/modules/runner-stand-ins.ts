@@ -1,14 +1,17 @@
-// What stands for a test runner's functions while a file is only read for the `simTest`s that it declares.
+// Stubs for a test runner's functions, used while a file is loaded only to collect its `simTest`s.
 
 type Anything = (...parts: unknown[]) => unknown;
 
-/** Can be called, and asked for anything, and does nothing: `test`, `test.each(...)`, `beforeAll`. */
+/** A no-op that supports any call and property access: `test`, `test.each(...)`, `beforeAll`. */
 export const ignored: Anything = new Proxy(() => undefined, {
   get: (_target, key) => (key === 'then' || typeof key === 'symbol' ? undefined : ignored),
   apply: () => ignored,
 });
 
-/** As {@link ignored}, but calls the functions that it is given: a `describe` may hold a `simTest`. */
+/**
+ * Like {@link ignored}, but calls its function arguments, because a `describe` block may contain a
+ * `simTest`.
+ */
 export const group: Anything = new Proxy(() => undefined, {
   get: (_target, key) => (key === 'then' || typeof key === 'symbol' ? undefined : group),
   apply: (_target, _self, parts: unknown[]) => {
@@ -17,11 +20,11 @@ export const group: Anything = new Proxy(() => undefined, {
   },
 });
 
-/** A group that needs what only its runner has is left out. */
+/** Runs a `describe` block, and ignores errors from features that only the real runner has. */
 function read(describing: Anything): void {
   try {
     describing();
   } catch {
-    // What it declared before that stays.
+    // The tests that the block declared before the error are kept.
   }
 }
