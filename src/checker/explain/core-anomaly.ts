@@ -97,7 +97,7 @@ function afterwards(op: Operation): Fact {
       ? fact`cas${where} ${text(op.input[0])} -> ${text(op.input[1])}`
       : op.f === 'delete'
         ? fact`delete${where}`
-        : fact`${op.f}${where} := ${text(op.input)}`;
+        : fact`${op.f}${where === '' ? ' of' : `${where} :=`} ${text(op.input)}`;
   return fact`after ${clientName(op)}'s ${what} had already been acknowledged`;
 }
 

@@ -132,7 +132,7 @@ function minimality(core: readonly number[], context: readonly number[], minimal
     ];
   if (core.length === 1) return [];
   return [
-    context.length === 0
+    context.length === 0 && core.length > 2
       ? because(
           'minimal',
           fact`The counterexample is minimal: without any one of these ${core.length} operations, a valid order exists.`,

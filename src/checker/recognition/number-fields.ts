@@ -46,7 +46,7 @@ export function parseNumberFields(history: History, model: Model): History {
     const isLength = nameOf(index) === 'length' && columns.status[index] === OK;
     if (isLength && toNumeric(values.decode(code) ?? 0) === undefined)
       complain(history, index, 'a number as the result of length');
-    // A result that repeats the argument carries no number of its own.
+    // A result that echoes the argument is converted only if the argument was.
     return code === columns.input[index] ? input[index]! : parse(code);
   });
   const initial = model.name === 'counter' ? toNumeric(dialect.initial) : undefined;

@@ -21,10 +21,10 @@ export class TransactionWords {
     return this.#history.values.text(code);
   }
 
-  /** Formats a key. A string key has no quotes. */
-  key(code: number): string {
+  /** Formats a key as `x`, or as `key 3` if it could be mistaken for a value. */
+  key(code: number, prefix = 'key '): string {
     const key: unknown = this.#history.values.decode(code);
-    return typeof key === 'string' ? visible(key) : this.value(code);
+    return typeof key === 'string' ? visible(key) : prefix + this.value(code);
   }
 
   /** Formats a list, omitting the middle of a long one. */
@@ -53,8 +53,8 @@ export class TransactionWords {
     const steps = transaction.steps.map((step) => {
       const value = typeof step.value === 'number' ? this.value(step.value) : this.list(step.value);
       return step.f === 'read'
-        ? `read ${this.key(step.key)} → ${value}`
-        : `${step.f} ${this.key(step.key)} ${value}`;
+        ? `read ${this.key(step.key, '')} → ${value}`
+        : `${step.f} ${this.key(step.key, '')} ${value}`;
     });
     const outcome = { committed: '', aborted: ', aborted', unknown: ', outcome unknown' };
     return `${this.name(index)} (process ${process}${outcome[transaction.outcome]}): ${steps.join(', ')}`;

@@ -13,7 +13,10 @@ import { READS } from '../recognition/independent-keys.ts';
 export type VacuousCause =
   'operations-failed' | 'reads-failed' | 'writes-failed' | 'nothing-to-compare';
 
-/** The gaps in a history that satisfies its model. Empty if it tested both reads and writes. */
+/**
+ * Describes what a passing history did not exercise. It is empty if both reads and writes were
+ * tested.
+ */
 export interface Untested {
   /**
    * Set if no result could have been wrong, so `holds` proves nothing. The text gives the reason.
@@ -28,13 +31,13 @@ export interface Untested {
 export const NO_READ_NOTE =
   'The history contains no read, so a lost or stale write could not be detected. Record reads to test that.';
 
-/** The contribution of one operation to the test. */
+/** Classifies one operation by what it contributes to the test. */
 interface Contribution {
   readonly isRead: boolean;
   readonly isWrite: boolean;
-  /** Its result depends on the state, so it could have been wrong. */
+  /** Whether its result depends on the state, so that it could have been wrong. */
   readonly observed: boolean;
-  /** It changed the state, or saw a state other than the initial one. */
+  /** Whether it changed the state, or saw a state other than the initial one. */
   readonly provesWrite: boolean;
 }
 
@@ -67,7 +70,7 @@ export function findUntested(history: History, model: Model | 'transactions'): U
   if (model === 'transactions' && reads + writes === 0)
     return vacuous('nothing-to-compare', 'every transaction is empty');
   if (!hasWritten && writes > 0) return noWriteSucceeded(writes);
-  // A custom model may have no state to write: its results can be wrong all the same.
+  // A user-defined model may have no writes at all, and its results can still be wrong.
   if (!hasWritten && !isCustom(model)) return noWriteSucceeded(0);
   if (hasObserved) return {};
   if (model === 'transactions' || model.observes === undefined) return { notes: [NO_READ_NOTE] };

@@ -106,7 +106,7 @@ export interface Verdict {
    * exercised.
    */
   readonly vacuous?: string;
-  /** Present with `vacuous`: the reason as a value that programs can compare. */
+  /** The machine-readable reason for `vacuous`, set whenever that is. */
   readonly vacuousCause?: VacuousCause;
   /** One sentence for each inference or assumption that was made to interpret the history. */
   readonly evidence?: readonly string[];

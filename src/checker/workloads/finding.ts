@@ -20,7 +20,7 @@ export function finding(
 export const indicesOf = (operations: readonly (Operation | undefined)[]): number[] =>
   [...new Set(operations.flatMap((op) => op?.index ?? []))].sort((a, b) => a - b);
 
-/** One sentence for each step of a cycle. */
+/** Describes each edge of a cycle in one sentence. */
 export function describeCycle<Reason>(
   cycle: readonly Step<Reason>[],
   describe: (from: Operation, to: Operation, reason: Reason) => Fact,

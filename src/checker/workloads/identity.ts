@@ -1,6 +1,9 @@
 import { canonicalJson } from '../../history/canonical-json.ts';
 
-/** Only the usual spelling counts: "007" and "1e3" are names. */
+/**
+ * Matches a number in canonical notation. Strings such as "007" and "1e3" stay distinct from
+ * numbers.
+ */
 const PLAIN_NUMBER = /^-?(?:0|[1-9]\d*)(?:\.\d*[1-9])?$/;
 
 /**
@@ -14,7 +17,7 @@ export function identityOf(value: unknown): string | number {
     return isDouble ? Number(value) : String(value);
   }
   if (typeof value === 'string') return value;
-  // No text begins with this character, so a list never equals the string that spells it.
+  // The NUL prefix keeps a list distinct from a string that contains its JSON.
   return `\u0000${canonicalJson(value ?? null)}`;
 }
 

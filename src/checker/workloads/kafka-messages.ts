@@ -11,7 +11,7 @@ export interface Message {
   readonly op: Operation;
   readonly key: string;
   readonly value: unknown;
-  /** Undefined if the client did not learn it. */
+  /** The message's offset, or undefined if the client did not learn it. */
   readonly offset: Offset | undefined;
 }
 
@@ -48,7 +48,7 @@ export function parseTransaction(op: Operation): Transaction | string {
   for (const [at, [f, target, result]] of (steps as readonly (readonly unknown[])[]).entries()) {
     if (f === 'send') {
       const isEcho = identityOf(steps[at]) === identityOf(asked[at]);
-      // In a history of completions alone, the request is a copy of the result.
+      // In a history without invocations, the request is a copy of the result.
       const isPlaced =
         isPair(result) &&
         (!isEcho || (isOk(op) && steps === op.output && parseOffset(result[0]) !== null));

@@ -72,7 +72,7 @@ export const monotonicRows: Workload = {
       notes:
         silent === 0
           ? []
-          : [`${counted(silent, 'add')} returned no row, so a loss of it could not be detected.`],
+          : [`${counted(silent, 'add')} returned no row, so a lost row could not be detected.`],
       untested: findUntested(attempts, rows),
     };
   },

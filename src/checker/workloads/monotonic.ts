@@ -43,7 +43,8 @@ export const monotonicKeys: Workload = {
     for (const [key, counts] of ranks) graph.requireAscending(counts, key);
     const describe = (cycle: readonly Step<string>[]): Finding => oppositeOrders(cycle, sights);
     let findings = [...graph.findCycles().map(describe), ...findSetbacks(sights, initial)];
-    // Real time joins unrelated anomalies into one component, so it is added only as a last resort.
+    // Real-time edges merge unrelated anomalies into one strongly connected component, so they are
+    // added last.
     if (findings.length === 0) {
       graph.requireRealTime();
       findings = graph.findCycles().map(describe);

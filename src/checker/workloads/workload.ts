@@ -53,7 +53,10 @@ export interface Workload {
   readonly name: string;
   /** The supported operations. Any other operation is an error. */
   readonly functions: readonly string[];
-  /** Absent if the workload has no initial state. The `initial` option is then rejected. */
+  /**
+   * The initial states that the workload accepts. If it is undefined, the `initial` option is
+   * rejected.
+   */
   readonly initial?: InitialState;
   /**
    * Returns a description of the expected shape if the operation's values are malformed, and

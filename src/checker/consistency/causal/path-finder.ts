@@ -8,7 +8,10 @@ interface Arrival {
 interface Hop {
   readonly from: number;
   readonly to: number;
-  /** PROGRAM, READS, or the index of a derived edge. */
+  /**
+   * The type of the hop: PROGRAM (program order), READS (reads-from), or the index of a derived
+   * edge.
+   */
   readonly edge: number;
 }
 /** Supplies the path that justifies a derived edge, in place of the shortest path. */

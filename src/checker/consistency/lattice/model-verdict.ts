@@ -4,8 +4,8 @@ import type { VacuousCause } from '../../verdict/untested.ts';
 import type { Consistency } from './consistency.ts';
 
 /**
- * The verdict on one consistency model. Members that `Verdict` also has mean the same. `not judged`
- * means that the model does not apply to the history, not that it holds.
+ * The verdict for one consistency model. Fields shared with `Verdict` have the same meaning.
+ * `not judged` means that the model was not checked because it does not apply to the history.
  */
 export interface ModelVerdict {
   readonly verdict: 'holds' | 'violated' | 'inconclusive' | 'not judged';
@@ -44,7 +44,7 @@ export interface ModelVerdict {
    * exercised.
    */
   readonly vacuous?: string;
-  /** Present with `vacuous`: the reason as a value that programs can compare. */
+  /** The machine-readable reason for `vacuous`, set whenever that is. */
   readonly vacuousCause?: VacuousCause;
   /** Caveats that do not change the verdict. */
   readonly notes?: readonly string[];

@@ -107,7 +107,7 @@ export class TransactionVerdicts {
         procedure,
         { operations: listed, minimal: core?.minimal ?? false },
         anomaly?.anomaly ??
-          noOrder(fact`versions makes these ${listed.length} transactions ${level}`),
+          noOrder(fact`versions lets these ${listed.length} transactions satisfy ${level}`),
         anomaly?.reasons ?? [tried],
       ),
       anomalies: anomaly === undefined ? this.anomalies : [anomaly, ...this.anomalies],

@@ -85,7 +85,7 @@ export class VerdictWords {
       reasons,
       summary,
       because,
-      explanation: explanationText(anomaly, lines, `Why this violates ${consistency}`, reasons),
+      explanation: explanationText(anomaly, lines, `Why the ${consistency} check failed`, reasons),
     };
   }
 

@@ -14,7 +14,7 @@ export const DROPPED = 255;
  * writes.
  */
 export interface RegisterColumns {
-  /** `READ`, `WRITE`, `CAS`, `OTHER` or {@link DROPPED}. */
+  /** The kind of each operation: `READ`, `WRITE`, `CAS`, `OTHER` or {@link DROPPED}. */
   readonly kind: Uint8Array;
   /**
    * `from` is the value that a read or cas expects, and `to` the value that a write or cas stores.

@@ -1,5 +1,4 @@
 /** The named character literals of EDN, such as `\newline`. */
-
 const NAMED = new Map([
   ['newline', '\n'],
   ['space', ' '],
