@@ -1,6 +1,7 @@
 import { visible } from '../util/text/visible.ts';
 import { endlessSeeds, listedSeeds, parseSeeds, type SeedList } from '../search/campaign/seeds.ts';
 import { userFrames } from './user-frames.ts';
+import { isError } from '../util/to-error.ts';
 
 /** Registers a test with a test runner. Vitest's `test` has this signature. */
 export type RegisterTest = (name: string, body: () => Promise<void>, timeoutMs: number) => void;
@@ -60,7 +61,7 @@ export function errorAt(
   thrown: Error | null = null,
 ): Error {
   const error = new Error(message);
-  const source = thrown?.cause instanceof Error ? thrown.cause : thrown;
+  const source = isError(thrown?.cause) ? thrown.cause : thrown;
   const own = source === null ? [] : userFrames(source);
   const frames = own.length > 0 ? own : (declared.stack ?? '').split('\n').slice(1);
   if (frames.length > 0) error.stack = `Error: ${message}\n${frames.join('\n')}`;

@@ -9,6 +9,7 @@ import { parseDurationUs, SIGNED_DURATION_PATTERN } from '../scenario/spec/units
 import type { UnsupportedFeatureError } from '../scenario/run/unsupported-feature-error.ts';
 import type { NodeProgram } from '../sim/engine/env.ts';
 import type { Fault, FaultAction, Moment, Trigger } from '../sim/faults/fault.ts';
+import { isError } from '../util/to-error.ts';
 
 /** The event that `sim.when()` waits for. `nth` selects an occurrence, and defaults to 1. */
 export type Happening =
@@ -353,6 +354,6 @@ export class SimWorld implements RunningSimulation {
 
 /** A failed assertion describes the violation. Any other error is a bug in the rule itself. */
 function thrownText(error: unknown): string {
-  const isAssertion = error instanceof Error && ('actual' in error || 'matcherResult' in error);
+  const isAssertion = isError(error) && ('actual' in error || 'matcherResult' in error);
   return isAssertion ? error.message : `the rule threw ${String(error)}`;
 }

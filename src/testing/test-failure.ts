@@ -15,6 +15,8 @@ import { runStory } from '../report/text/run-text.ts';
 import { chainLines } from '../report/show/chain-lines.ts';
 import { shrinkStory } from '../report/campaign/shrink-text.ts';
 import { formatFailureName } from '../report/text/verdict-text.ts';
+import { isError } from '../util/to-error.ts';
+import { EXPECTATIONS } from './test-protocol.ts';
 
 const WIDTH = 100;
 
@@ -64,7 +66,7 @@ function failureText(
   const smallest = shrunk === null ? subject : withDocument(subject, shrunk.document);
   const told = shrunk?.result ?? run;
   const { story, again } = runStory(
-    shrunk === null ? told : withoutVacuous(told),
+    omitMisleadingVerdicts(told, shrunk !== null),
     PLAIN,
     false,
     reproduce,
@@ -81,9 +83,16 @@ function failureText(
   ].join('\n');
 }
 
-/** Shrinking removes clients and faults on purpose, so advice on what the shrunk run leaves untested would mislead. */
-function withoutVacuous(run: RunResult): RunResult {
-  const properties = run.properties.filter(({ verdict }) => verdict !== 'vacuous');
+/**
+ * Shrinking removes clients and faults on purpose, so advice on what the shrunk run leaves untested
+ * would mislead. The body's assertions never ran if the run failed, so they must not count as
+ * passed.
+ */
+function omitMisleadingVerdicts(run: RunResult, isShrunk: boolean): RunResult {
+  const properties = run.properties.filter(
+    ({ name, verdict }) =>
+      !(isShrunk && verdict === 'vacuous') && !(name === EXPECTATIONS && verdict === 'holds'),
+  );
   return { ...run, properties, figures: run.figures };
 }
 
@@ -126,7 +135,7 @@ function plainFailure(
   const rule =
     error instanceof BrokenRule ? ` › ${formatFailureName(error.rule, error.message)}` : '';
   const broken = result?.broken ?? null;
-  const stack = error.cause instanceof Error ? userFrames(error.cause)[0] : undefined;
+  const stack = isError(error.cause) ? userFrames(error.cause)[0] : undefined;
   return [
     [`✗ ${name}${rule}`, `seed ${seed}`, ...facts].join('   '),
     '',

@@ -20,6 +20,7 @@ import { BrokenRule, SimWorld } from './sim-world.ts';
 import { EXPECTATIONS, testProtocol, type TestRun } from './test-protocol.ts';
 import { compileTest, writeTestDocument } from './test-scenario.ts';
 import { userFrames } from './user-frames.ts';
+import { toError } from '../util/to-error.ts';
 
 /** The result of running a test body with one seed. */
 export interface Attempt {
@@ -66,7 +67,7 @@ async function runBody(
     await test.body(world);
     return { world, error: null, result };
   } catch (error) {
-    return { world, error: error instanceof Error ? error : new Error(String(error)), result };
+    return { world, error: toError(error), result };
   }
 }
 
@@ -157,7 +158,7 @@ class CarriedBody implements TestRun {
  * assertions count as different failures.
  */
 function unmet(thrown: unknown): InvariantViolation {
-  const error = thrown instanceof Error ? thrown : new Error(String(thrown));
+  const error = toError(thrown);
   const [frame] = userFrames(error);
   const [, line = ''] = /:(\d+):\d+\)?$/.exec(frame ?? '') ?? [];
   return {

@@ -161,7 +161,7 @@ function headlines(result: RunResult, outcome: RunOutcome, style: Style): string
   const trace = `trace ${result.hash.slice(0, SHORT_HASH_DIGITS)}`;
   const facts = [`seed ${visible(result.seed)}`, `${formatDuration(result.virtualUs)} virtual`];
   const line = (all: readonly string[]): string => [what, ...all].join('   ');
-  const long = [...facts, `${result.events} events`, trace];
+  const long = [...facts, `${result.events} ${result.events === 1 ? 'event' : 'events'}`, trace];
   const chosen = line(long).length <= width ? long : [...facts, trace];
   if (style.width === undefined || line(chosen).length <= width)
     return [`${paint(style, color, what)}   ${paint(style, 'dim', chosen.join('   '))}`];

@@ -186,7 +186,7 @@ const UNANSWERED = /^E(?:CONN|HOST|NET|PIPE|TIMEDOUT)/;
  * below them do not help to find the bug.
  */
 function ownFrames({ stack = '' }: Error): string[] {
-  const all = stack.split('\n').slice(1);
+  const all = stack.split('\n').filter((line) => /^\s+at /.test(line));
   const theirs = all.findLastIndex((frame) => !OF_NODE.test(frame) && !isInternalFrame(frame));
   // An error that Node.js throws itself, such as ECONNREFUSED, has no user frame. Only the Node.js
   // frames are useful then.

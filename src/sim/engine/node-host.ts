@@ -10,6 +10,7 @@ import { settle } from './settle.ts';
 import type { Simulation } from './simulation.ts';
 import { TaskRunner, type RunningTask } from './tasks.ts';
 import { NamedTimers } from './timers.ts';
+import { toError } from '../../util/to-error.ts';
 
 /**
  * The status of a node. A `paused` node is alive but not running, as after SIGSTOP or in a long
@@ -392,7 +393,7 @@ export class NodeHost {
       return;
     }
     if (this.onUncaught?.(error, origin, promise) === true) return;
-    const failure = error instanceof Error ? error : new Error(String(error));
+    const failure = toError(error);
     this.simulation.recordFailure(this, failure);
     this.crash('exception');
   }
