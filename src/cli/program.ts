@@ -36,6 +36,7 @@ import { addSeeingCommands } from './registration/seeing.ts';
 import { packageVersion } from '../report/package-version.ts';
 import { formatTable } from '../util/text/table.ts';
 import { needsCode, OWN_SCENARIOS } from './runs/service-files.ts';
+import { CAS_FAIL_ALIASES, toCurrentName } from '../util/aliases.ts';
 
 /** Runs the command line and returns its exit code. */
 export async function runProgram(args: readonly string[]): Promise<number> {
@@ -146,6 +147,16 @@ Examples:
 
 const MODEL_ROWS = MODEL_TABLE.map(({ name, rule }) => [name, rule]);
 
+function casFailOption(): Option {
+  const option = new Option(
+    '--cas-fail <meaning>',
+    'what a failed compare-and-set implies; compare-if-reported assumes a mismatch only if the error mentions "compare"',
+  ).choices(['no-effect', 'compare-failed', 'compare-if-reported']);
+  // The old spelling is accepted, but is not listed among the choices.
+  const parseChoice = option.parseArg!;
+  return option.argParser((value) => parseChoice(toCurrentName(value, CAS_FAIL_ALIASES), ''));
+}
+
 function addCheck(program: Command, setExit: SetExit): void {
   program
     .command('check')
@@ -174,12 +185,7 @@ function addCheck(program: Command, setExit: SetExit): void {
         'whether a read of null saw the value null, or gives no information',
       ).choices(['value', 'unknown']),
     )
-    .addOption(
-      new Option(
-        '--cas-fail <meaning>',
-        'what a failed compare-and-set implies; compare-if-said assumes a mismatch only if the error mentions "compare"',
-      ).choices(['no-effect', 'compare-failed', 'compare-if-said']),
-    )
+    .addOption(casFailOption())
     .option(
       '--independent',
       'treat values as [key, value] pairs (default: detected from the values)',

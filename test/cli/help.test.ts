@@ -48,6 +48,12 @@ describe('old spellings', () => {
       'export showcase -f shiviz --compare-without a b',
       { compareWithout: ['a', 'b'] },
     ],
+    [
+      'compare-if-said',
+      'check --cas-fail compare-if-said',
+      'check --cas-fail compare-if-reported',
+      { casFail: 'compare-if-reported' },
+    ],
     ['--cuts', 'likelihood showcase --cuts 7', 'likelihood showcase --points 7', { points: 7 }],
   ])('%s is accepted but hidden from help: %s', async (spelling, oldLine, newLine, options) => {
     const [old, current] = [await parse(oldLine), await parse(newLine)];
@@ -55,6 +61,17 @@ describe('old spellings', () => {
     expect(current.opts()).toMatchObject(options);
     expect(old.opts()).toEqual(current.opts());
     expect(current.helpInformation()).not.toContain(spelling);
+  });
+
+  it.each([
+    ['--properties', 'faults-bite', 'faults-took-effect'],
+    ['--metrics', 'under-way-max', 'in-flight-max'],
+    ['--nemesis', 'failing-names', 'dns-failure'],
+  ])('list %s finds %s and prints it as %s', async (flag, old, current) => {
+    const { stdout } = await runInProcess(['list', flag, old]);
+    expect(stdout).toContain(current);
+    expect(stdout).not.toContain(old);
+    expect((await runInProcess(['list', flag, current])).stdout).toBe(stdout);
   });
 
   it('are rejected in the same flag combinations as the current ones', async () => {

@@ -93,7 +93,7 @@ describe('replay --step', () => {
   it('keeps the position after what-if until the runs diverge, and supports undo', () => {
     const before = says('goto 100', 'what-if cut');
     expect(before).toEqual(matchMessage('cut', cut!.startEvent - 1));
-    expect(before).toEqual(matchMessage(/linearizable.*violated.*holds/));
+    expect(before).toEqual(matchMessage(/linearizable.*violated.*passed/));
     expect(before).toEqual(matchMessage('undo'));
     expect(stepper.event).toBe(100);
     says('undo', 'violation');

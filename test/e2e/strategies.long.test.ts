@@ -184,7 +184,7 @@ describe('splitbrain mutants --compare', () => {
     expect(HUNTED.parse(JSON.parse(again.stdout)).bugs[0]!.strategies).toEqual(bug!.strategies);
     expect(readFileSync(shop.path('zoo.jsonl'), 'utf8').trimEnd().split('\n')).toHaveLength(8);
     const doc = readFileSync(shop.path('doc.md'), 'utf8');
-    expect(doc).toMatch(/^Before\.[\s\S]*\| double-vote +\| easy[\s\S]*After\.\n$/);
+    expect(doc).toMatch(/^Before\.[\s\S]*\| double-vote +\| \d+[\s\S]*After\.\n$/);
     expect(doc).not.toContain('old');
     expect(existsSync(shop.path('doc.md.part'))).toBe(false);
   });

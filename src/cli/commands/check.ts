@@ -25,6 +25,7 @@ import { print, tell } from '../io/output.ts';
 import { catchSignals, hasBeenInterrupted } from '../io/signals.ts';
 import { basename, dirname, join } from 'node:path';
 import { readTextFile } from '../../util/text/decode-text.ts';
+import { formatVerdict } from '../../report/text/verdict-text.ts';
 
 export interface CheckCommandOptions {
   readonly consistency?: readonly string[];
@@ -244,19 +245,13 @@ function parseInitial(text: string): unknown {
   }
 }
 
-/** Text output uses these labels, while JSON keeps the stored values. */
-const VERDICT_LABELS: Readonly<Record<string, string>> = {
-  holds: 'passed',
-  vacuous: 'not exercised',
-  'not judged': 'not checked',
-};
-
 function printVerdict(file: string, verdict: JudgedVerdict): void {
   // A workload model checks its own invariants, so it has no consistency level to print.
   const question = verdict.consistency === 'invariant' ? '' : `${verdict.consistency} `;
   const { vacuous } = verdict;
   const value = answerOf(verdict);
-  print(`${file}: ${question}${verdict.model}: ${VERDICT_LABELS[value] ?? value}`);
+  const label = value === 'not judged' ? 'not checked' : formatVerdict(value);
+  print(`${file}: ${question}${verdict.model}: ${label}`);
   if (vacuous !== undefined) print(`  ${vacuous}`);
   if (verdict.verdict === 'not judged') {
     print(`  ${'reason' in verdict ? (verdict.reason ?? '') : ''}`);

@@ -18,6 +18,7 @@ import { writeWhole } from '../runs/scenario-files.ts';
 import { catchSignals } from '../io/signals.ts';
 import { packageVersion } from '../../report/package-version.ts';
 import { openFailure } from './shrink.ts';
+import { displayName } from '../../util/aliases.ts';
 
 export interface CorpusOptions {
   readonly dir: string;
@@ -69,10 +70,10 @@ function pin(arg: string, options: CorpusAddOptions): Expectation & { readonly a
   );
   writeWhole(expectFile, `${JSON.stringify(pinned, null, 2)}\n`);
   if (options.json !== true)
-    print(`added ${scenarioFile}: ${pinned.signature}, expected ${pinned.expected}`);
+    print(`added ${scenarioFile}: ${displayName(pinned.signature)}, expected ${pinned.expected}`);
   if (before !== null && before.signature !== pinned.signature)
     tell(
-      `replaced the entry ${scenarioFile}, which recorded ${before.signature}, seed ${before.seed}. To keep both, restore it from git and add the new one with --name`,
+      `replaced the entry ${scenarioFile}, which recorded ${displayName(before.signature)}, seed ${before.seed}. To keep both, restore it from git and add the new one with --name`,
     );
   return { added: scenarioFile, ...pinned };
 }
@@ -88,7 +89,7 @@ export function corpusList(options: CorpusOptions): number {
     return unreadCode;
   }
   for (const { name, expected, signature, seed } of rows)
-    printLines([`${name}  ${expected}  ${signature}  seed ${seed}`]);
+    printLines([`${name}  ${expected}  ${displayName(signature)}  seed ${seed}`]);
   return unreadCode;
 }
 

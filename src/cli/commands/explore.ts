@@ -24,6 +24,7 @@ import { print, printLines, stdoutStyle } from '../io/output.ts';
 import { ProgressPrinter } from '../io/progress.ts';
 import { writeScenarioFile } from '../runs/scenario-files.ts';
 import { catchSignals } from '../io/signals.ts';
+import { displayName } from '../../util/aliases.ts';
 
 export interface ExploreCommandOptions {
   readonly bounds: string;
@@ -148,7 +149,7 @@ function writeStory(
   const document = {
     ...storyDocument(subject.document, exploration, path),
     name,
-    title: `${property} violated in ${path.length} steps`,
+    title: `${displayName(property)} violated in ${path.length} steps`,
   };
   writeScenarioFile(file, document, storyNotes(violation, describeBounds(exploration.bounds)));
   return file;

@@ -17,6 +17,7 @@ import { print, printLines } from '../io/output.ts';
 import { PRESET_GROUPS } from '../search/presets.ts';
 import { listScenarios } from '../search/list-scenarios.ts';
 import { alignLeft, formatTable, measureWidest } from '../../util/text/table.ts';
+import { displayName } from '../../util/aliases.ts';
 
 export interface ListOptions {
   readonly protocols?: boolean;
@@ -53,10 +54,11 @@ function chooser(
   what: string,
   known: readonly string[],
 ): <T>(listed: Listed<T>) => T[] {
-  const isMeant = pattern === undefined ? () => true : namePattern(pattern);
+  const isMatch = pattern === undefined ? () => true : namePattern(pattern);
+  const isMeant = (name: string): boolean => isMatch(name) || isMatch(displayName(name));
   if (pattern !== undefined && !known.some(isMeant))
     throw new CommandError(
-      `no ${what} matches "${pattern}": ${suggest(pattern, [...new Set(known)])}`,
+      `no ${what} matches "${pattern}": ${suggest(pattern, [...new Set(known.map(displayName))])}`,
       EXIT.nothingSelected,
     );
   return (listed) => listed.flatMap(([thing, names]) => (names.some(isMeant) ? [thing] : []));
@@ -123,7 +125,7 @@ function listBugs(pattern: string | undefined, json: boolean): void {
     protocol,
     id,
     rarity,
-    `${mutation} [${caughtBy.join(', ')}]`,
+    `${mutation} [${caughtBy.map(displayName).join(', ')}]`,
   ]);
   printLines(formatTable(rows, { minWidths: [0, 0, 6] }));
 }
@@ -167,10 +169,10 @@ function listProperties(pattern: string | undefined, json: boolean): void {
     print(JSON.stringify({ builtIn, meanings, levels, invariants }, null, 2));
     return;
   }
-  for (const name of builtIn) print(`every run  ${name}: ${BUILT_IN_MEANINGS[name]}`);
+  for (const name of builtIn) print(`every run  ${displayName(name)}: ${BUILT_IN_MEANINGS[name]}`);
   if (levels.length > 0) print(`consistency levels: ${levels.join(', ')}`);
   for (const { protocol, name, statement, source } of invariants)
-    print(`${protocol}  ${name}: ${statement} (${source})`);
+    print(`${protocol}  ${displayName(name)}: ${statement} (${source})`);
 }
 
 /**
@@ -207,7 +209,7 @@ function listFigures(pattern: string | undefined, json: boolean): void {
     );
   const rows = figures.map(({ protocol, name, unit, sentence }) => [
     protocol,
-    name,
+    displayName(name),
     figureUnit(unit),
     sentence,
   ]);
@@ -225,16 +227,17 @@ function listNemesis(pattern: string | undefined, json: boolean): void {
     print(JSON.stringify(data, null, 2));
     return;
   }
-  const width = measureWidest(allWords);
+  const width = measureWidest(allWords.map(displayName));
   if (profiles.length > 0)
     print(
       'Fault profiles, for `faults: default` or `faults: { profile: default, gap: [50ms, 200ms] }`',
     );
   for (const [name, { weights }] of profiles) {
-    const drawn = Object.entries(weights).map(([word, weight]) => `${word} ${weight}`);
+    const drawn = Object.entries(weights).map(([word, weight]) => `${displayName(word)} ${weight}`);
     print(`  ${alignLeft(name, width)}  ${drawn.join(', ')}`);
   }
   if (words.length > 0)
     print('Fault types, for `faults: { weights: { kill-one: 2, drop-clients: 1 } }`');
-  for (const [word, meaning] of words) print(`  ${alignLeft(word, width)}  ${meaning}`);
+  for (const [word, meaning] of words)
+    print(`  ${alignLeft(displayName(word), width)}  ${meaning}`);
 }

@@ -7,6 +7,7 @@ import { shrinkInBackground } from '../background/shrink-in-background.ts';
 import { tell } from '../io/output.ts';
 import type { ProgressPrinter } from '../io/progress.ts';
 import { writeShrunk } from './shrink.ts';
+import { displayName } from '../../util/aliases.ts';
 
 /**
  * The number of buckets and the time for each are limited, so that a campaign finishes promptly.
@@ -46,7 +47,7 @@ async function shrinkBucket(
   progress: ProgressPrinter,
 ): Promise<ShrunkRun | null> {
   const subject = subjects.find(({ document }) => document.name === scenario)!;
-  progress.show(`shrinking ${scenario} seed ${seed}: ${signature}`);
+  progress.show(`shrinking ${scenario} seed ${seed}: ${displayName(signature)}`);
   try {
     const { shrunk, cut } = await shrinkInBackground(
       background,
@@ -57,12 +58,12 @@ async function shrinkBucket(
     );
     if (shrunk === null && cut === 'time')
       tell(
-        `note: ${signature} was not shrunk, because no run finished in time. Raise --shrink-time.`,
+        `note: ${displayName(signature)} was not shrunk, because no run finished in time. Raise --shrink-time.`,
       );
     return shrunk;
   } catch (error) {
     // The campaign's result is valid without shrinking.
-    tell(`note: ${signature} was not shrunk: ${(error as Error).message}`);
+    tell(`note: ${displayName(signature)} was not shrunk: ${(error as Error).message}`);
     return null;
   }
 }

@@ -22,6 +22,7 @@ import { readRunFolder, resolveRunFolder } from '../runs/run-folder.ts';
 import { writeScenarioFile } from '../runs/scenario-files.ts';
 import { catchSignals } from '../io/signals.ts';
 import { omit } from '../../search/documents/omit.ts';
+import { displayName } from '../../util/aliases.ts';
 
 export interface ShrinkCommandOptions {
   readonly seed?: string;
@@ -104,7 +105,7 @@ function shrunkDocument({ document, failure }: ShrunkRun, name: string): Scenari
   return {
     ...omit(document, 'claim', 'source', 'tags'),
     name,
-    title: `${failure.property} violated (shrunk run)`,
+    title: `${displayName(failure.property)} violated (shrunk run)`,
   };
 }
 

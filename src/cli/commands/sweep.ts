@@ -7,6 +7,7 @@ import { loadScenario, selectScenarios } from '../inputs/find-scenarios.ts';
 import { print } from '../io/output.ts';
 import { ProgressPrinter } from '../io/progress.ts';
 import { formatTable } from '../../util/text/table.ts';
+import { displayName, toStoredName } from '../../util/aliases.ts';
 
 export interface SweepOptions {
   /** The key and its values, such as `network.latency=1ms,10ms,100ms`. */
@@ -27,7 +28,8 @@ interface Step {
  * Implements `splitbrain sweep`, which runs a scenario with several values of one key and shows
  * where each metric changes most.
  */
-export function sweep(name: string, options: SweepOptions): number {
+export function sweep(name: string, flags: SweepOptions): number {
+  const options = { ...flags, metric: flags.metric.map((metric) => toStoredName(metric)) };
   const { key, values } = sweptOver(options.over);
   const entries = selectScenarios([name]);
   if (entries.length > 1)
@@ -43,7 +45,7 @@ export function sweep(name: string, options: SweepOptions): number {
   const unknown = options.metric.find((figure) => steps.every((step) => !step.figures.has(figure)));
   if (unknown !== undefined)
     throw new CommandError(
-      `--metric ${unknown}: no run measured it. \`splitbrain list --metrics\` lists the names`,
+      `--metric ${displayName(unknown)}: no run measured it. \`splitbrain list --metrics\` lists the names`,
     );
   if (options.json === true) {
     const plain = steps.map(({ value, figures }) => ({ value, figures: [...figures.values()] }));
@@ -76,7 +78,7 @@ function tableOf(key: string, steps: readonly Step[], figures: readonly string[]
   const shown = (figure: Figure | undefined): string =>
     figure === undefined ? '-' : figureText(figure);
   const rows = [
-    [key, ...figures],
+    [key, ...figures.map(displayName)],
     ...steps.map((step) => [step.value, ...figures.map((name) => shown(step.figures.get(name)))]),
   ];
   return [
@@ -97,7 +99,7 @@ function cliffText(key: string, steps: readonly Step[], name: string): string {
     if (Math.abs(valueOf(next) - valueOf(step)) > Math.abs(valueOf(to) - valueOf(from)))
       [from, to] = [step, next];
   }
-  if (valueOf(from) === valueOf(to)) return `${name} is the same for all values.`;
+  if (valueOf(from) === valueOf(to)) return `${displayName(name)} is the same for all values.`;
   const [before, after] = [from, to].map((step) => figureText(step.figures.get(name)!));
-  return `${name} changes the most between ${key} ${from.value} and ${to.value}: from ${before!} to ${after!}.`;
+  return `${displayName(name)} changes the most between ${key} ${from.value} and ${to.value}: from ${before!} to ${after!}.`;
 }

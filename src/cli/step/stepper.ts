@@ -15,6 +15,8 @@ import * as Kind from '../../sim/engine/event-kind.ts';
 import { scheduleWithout } from '../runs/schedule-without.ts';
 import { inspectNode } from './inspect-node.ts';
 import { leavesOf, stateDiff } from './state-diff.ts';
+import { displayName } from '../../util/aliases.ts';
+import { formatVerdict } from '../../report/text/verdict-text.ts';
 
 const MAX_CHANGES = 40;
 
@@ -252,7 +254,8 @@ export class Stepper {
     const at = firstActing ?? first;
     yield `  before: ${this.#rowWords(this.#run, at.a)}`;
     yield `  now:    ${this.#rowWords(other, at.b)}`;
-    for (const { property, a, b } of verdicts) yield `  ${property}: ${a} before, ${b} now`;
+    for (const { property, a, b } of verdicts)
+      yield `  ${displayName(property)}: ${formatVerdict(a)} before, ${formatVerdict(b)} now`;
     if (!stays) this.#event = Math.min(equalEvents + 1, other.result.events);
     yield stays
       ? 'You are at the same event in the new run (`undo` goes back):'

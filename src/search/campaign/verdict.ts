@@ -5,6 +5,7 @@ import type { CampaignResult } from './campaign.ts';
 import { listCoverageGaps } from './coverage-tally.ts';
 import { UNANSWERED } from './one-run.ts';
 import type { Tally } from './tally.ts';
+import { displayName } from '../../util/aliases.ts';
 
 /** The possible results of a campaign, worst first. */
 export type CampaignVerdict = 'nondeterministic' | 'violated' | 'error' | 'inconclusive' | 'passed';
@@ -31,7 +32,7 @@ export function judgeCampaign(
   const missed = missedGoals(result);
   const notFound = declaredNotFound(result).map(
     ({ scenario, property }) =>
-      `${scenario}: ${property} is expected to fail, but no run violated it`,
+      `${scenario}: ${displayName(property)} is expected to fail, but no run violated it`,
   );
   const vacuous = vacuousEverywhere(result);
   const first = [...tally.divergences, ...notFound];
@@ -52,7 +53,7 @@ export function judgeCampaign(
     const example =
       open === undefined
         ? 'Raise maxEvents, or make the history easier to check (fewer clients, more keys)'
-        : `${open.scenario} seed ${open.seed}, ${open.name}: ${open.message}`;
+        : `${open.scenario} seed ${open.seed}, ${displayName(open.name)}: ${open.message}`;
     rest.push(`${undecided} of ${tally.runs} runs were inconclusive. ${example}`);
   }
   rest.push(...vacuous);
@@ -158,7 +159,7 @@ function vacuousEverywhere({
   const reasons = neverTested(tally).map(([name, runs]) => {
     const gap = gaps.find((one) => one.name === name);
     const example = gap === undefined ? '' : `. Seed ${gap.seed}: ${gap.reason}`;
-    return `${name} was not exercised in any of ${runs} runs${example}`;
+    return `${displayName(name)} was not exercised in any of ${runs} runs${example}`;
   });
   const silent =
     tally.unsupported === undefined &&

@@ -10,6 +10,7 @@ import type { RunResult } from '../../scenario/run/run-result.ts';
 import { compileDocument, type Subject } from '../documents/document.ts';
 import { CampaignError } from '../campaign/seeds.ts';
 import { failuresFirst, failuresOf, violationsOf } from '../campaign/signature.ts';
+import { displayName } from '../../util/aliases.ts';
 
 export const CORPUS_FORMAT = 'splitbrain-corpus/1';
 
@@ -131,7 +132,7 @@ export function verifyEntry(subject: Subject, pinned: Expectation): CorpusVerdic
     return verdict(
       'changed',
       false,
-      `It now fails differently: ${other.signature}: ${other.sentence}`,
+      `It now fails differently: ${displayName(other.signature)}: ${other.sentence}`,
     );
   if (result.unsupported.length > 0)
     return verdict(

@@ -144,7 +144,7 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
     throw new CampaignError(
       violations.length === 0
         ? `${subject.document.name} seed ${seed} has no violation, so there is nothing to shrink`
-        : `${subject.document.name} seed ${seed} does not violate ${wanted ?? ''}; it violates ${violations.map(({ signature }) => signature).join(', ')}`,
+        : `${subject.document.name} seed ${seed} does not violate ${wanted ?? ''}; it violates ${violations.map(({ signature }) => displayName(signature)).join(', ')}`,
     );
   const maxMs = options.limits?.maxMs ?? DEFAULT_LIMITS.maxMs;
   const limits = { ...DEFAULT_LIMITS, explainMs: maxMs, ...options.limits };
