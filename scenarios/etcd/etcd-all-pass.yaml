@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: etcd-all-pass
-title: Everybody passes when the wait is over
+title: A waiter treats a watch timeout as acquiring the lock
 claim: >
-  A wait that brings no news in a second counts as the lock.
+  The planted bug takes the lock when a watch delivers no event for one second, although c1 still
+  holds it.
 source: 'etcd-io/etcd#664'
 protocol: etcd
 bug: all-pass-after-timeout

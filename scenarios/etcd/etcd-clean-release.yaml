@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: etcd-clean-release
-title: A release is no loss
+title: A clean release skips the lock-delay
 claim: >
-  The longest lock-delay there is, and a holder that deletes its key: the next in the queue has the lock at once.
+  Even with the maximum lock-delay, the next waiter acquires the lock immediately when the holder
+  deletes its key.
 source: 'Burrows 2006, The Chubby lock service, §2.4'
 protocol: etcd
 topology: { servers: [e1, e2, e3, store], clients: 2 }

@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: etcd-cut-off-holder-clientv3
-title: A holder that counts its lease as clientv3 does stops too late
+title: A partitioned holder that measures its lease like clientv3 stops too late
 claim: >
-  c1 is cut off from the servers while it holds the lock, but not from the resource. It counts its lease from when the answer
-  came, as clientv3 does, and looks once a second whether that time is over: it believes after its lease has ended, c2 takes
-  the lock and writes, and c1 writes over it.
+  c1 holds the lock and is partitioned from the servers, but not from the resource. Like clientv3,
+  it measures its lease from the response and checks the deadline once per second. It therefore
+  continues after the lease has expired. c2 acquires the lock and writes, and c1 overwrites that
+  write.
 source: 'etcd-io/etcd 3.4, clientv3/lease.go, recvKeepAlive and deadlineLoop'
 protocol: etcd
 topology: { servers: [e1, e2, e3, store], clients: 2 }

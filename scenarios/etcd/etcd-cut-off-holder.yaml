@@ -1,11 +1,12 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: etcd-cut-off-holder
-title: A holder that is cut off stops before its lease ends
+title: A partitioned holder stops before its lease expires
 claim: >
-  c1 is cut off while it holds the lock. It counts its lease from when it asked for it, the leader from when it heard: it
-  stops in time even where the leader looks for leases that are over every millisecond, and c2 takes the lock after it.
-  clientv3 is less careful: see etcd-cut-off-holder-clientv3.
-source: 'Gray & Cheriton 1989, Leases; not what clientv3/lease.go of etcd-io/etcd does'
+  c1 is isolated while it holds the lock. It measures its lease from the time it sent the request,
+  and the leader from the time it received it. c1 therefore stops in time even if the leader checks
+  for expired leases every millisecond, and c2 acquires the lock afterwards. clientv3 is less
+  careful: see etcd-cut-off-holder-clientv3.
+source: Gray & Cheriton 1989, Leases; differs from clientv3/lease.go in etcd-io/etcd
 protocol: etcd
 topology: { servers: [e1, e2, e3, store], clients: 2 }
 config: { ttl: 500ms, expiryCheck: 1ms, electionTimeout: 200ms, heartbeat: 40ms, holds: { c1: 2s } }

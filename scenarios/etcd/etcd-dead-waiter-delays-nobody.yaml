@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: etcd-dead-waiter-delays-nobody
-title: Who dies in the queue held nothing
+title: A crashed waiter causes no lock-delay
 claim: >
-  The second of three dies while the first holds. Its lease ends, and its key goes with it: there is a lock-delay for holders
-  only, and when the first releases, the third has the lock at once.
+  The second of three clients crashes while the first holds the lock. Its key is deleted when its
+  lease expires, because the lock-delay applies only to holders. The third client acquires the lock
+  as soon as the first releases it.
 source: 'Burrows 2006, The Chubby lock service, §2.4'
 protocol: etcd
 topology: { servers: [e1, e2, e3, store], clients: 3 }

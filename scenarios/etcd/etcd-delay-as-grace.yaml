@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: etcd-delay-as-grace
-title: A lock-delay that is taken for a grace period
+title: A server mistakes the lock-delay for a grace period
 claim: >
-  The twin of etcd-slow-clock-delayed: the keepalive in the lock-delay is answered as if the lease still lived. The holder
-  believes on, and the lock is somebody else's when the delay is over.
+  The buggy variant of etcd-slow-clock-delayed. The server accepts a keepalive during the lock-delay
+  as if the lease were alive. The holder still believes that it holds the lock when the delay ends
+  and another client acquires it.
 source: 'Burrows 2006, The Chubby lock service, §2.4 and §2.8'
 protocol: etcd
 bug: holder-may-return

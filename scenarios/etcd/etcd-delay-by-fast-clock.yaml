@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: etcd-delay-by-fast-clock
-title: A lock-delay counted by a clock that is fast
+title: A fast leader clock shortens the lock-delay
 claim: >
-  The pause of etcd-pause-holder-delayed, and a leader whose clock gains half a second every second: lease and lock-delay
-  are over by its clock, and so it keeps its word, while the holder still sleeps. Lock-delay leans on clocks where fencing
-  does not.
+  The holder pauses as in etcd-pause-holder-delayed, and the leader's clock runs 50% fast. The lease
+  and the lock-delay both end on that clock while the holder is still paused. Unlike fencing, a
+  lock-delay depends on clocks.
 source: 'Burrows 2006, The Chubby lock service, §2.4; Kleppmann 2016'
 protocol: etcd
 topology: { servers: [e1, e2, e3, store], clients: 2 }

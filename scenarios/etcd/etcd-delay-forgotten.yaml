@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: etcd-delay-forgotten
-title: A new leader that knows nothing of lock-delays
+title: A new leader forgets the lock-delay
 claim: >
-  The twin of etcd-leader-crash-in-delay: the lost holder's lock is free as soon as there is a leader again, and the holder
-  wakes up to write over the next one.
+  The buggy variant of etcd-leader-crash-in-delay. The new leader frees the expired lock
+  immediately, and the paused holder resumes and overwrites the next holder's write.
 source: 'Burrows 2006, The Chubby lock service, §2.4, §2.9'
 protocol: etcd
 bug: delay-forgotten-by-new-leader

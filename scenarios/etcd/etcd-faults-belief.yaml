@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: etcd-faults-belief
-title: Everything but pauses and broken clocks, and leases that end on time
+title: Random faults without pauses or clock jumps, with prompt lease expiry
 claim: >
-  The leader looks for leases that are over every 5 ms. Clients are cut off, killed and kept waiting; none is paused and no
-  clock jumps: then nobody believes in a lock that the service has ended, and no two believe at once. What a holder wrote may
-  still arrive late; fencing is for that.
+  The leader checks for expired leases every 5 ms. Clients are partitioned, killed and delayed, but
+  never paused, and no clock jumps. No client then believes that it holds an expired lock, and no
+  two clients believe that they hold it at once. A holder's write may still arrive late, which
+  fencing handles.
 source: 'etcd-io/etcd, clientv3/concurrency'
 protocol: etcd
 topology: { servers: [e1, e2, e3, store], clients: 4 }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: etcd-faults-clients
-title: Faults between the clients and the cluster, with fencing
+title: Random faults between the clients and the cluster, with fencing
 claim: >
-  Requests and answers are lost and late, clients are cut off, paused and killed, a server is out of the clients' reach,
-  leaders die. Grants follow the revisions, a key lives no longer than its lease, and nothing that the resource applied
-  is lost. Belief is not judged: it is false by nature under pauses.
+  Requests and responses are lost or delayed, clients are partitioned, paused and killed, servers
+  become unreachable, and leaders crash. Grants follow the revisions, no key outlives its lease, and
+  no applied write is lost. Belief is not checked, because pauses always violate it.
 source: 'etcd-io/etcd, clientv3/concurrency'
 protocol: etcd
 topology: { servers: [e1, e2, e3, store], clients: 4 }

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: etcd-faults-lock-delay
-title: Everything at once, with a lock-delay
+title: Random faults of all kinds, with a lock-delay
 claim: >
-  The faults of etcd-faults, and a lock-delay of half a lease. Nobody takes a lost holder's lock before it is over, whichever
-  leader counts it; all else is as without it. Belief is not judged: it is false by nature under pauses.
+  The faults of etcd-faults, with a lock-delay of half the TTL. No client acquires an expired lock
+  before the delay has passed, even across leader changes, and all other guarantees still hold.
+  Belief is not checked, because pauses always violate it.
 source: 'Burrows 2006, The Chubby lock service, §2.4; etcd-io/etcd, clientv3/concurrency'
 protocol: etcd
 topology: { servers: [e1, e2, e3, store], clients: 4 }

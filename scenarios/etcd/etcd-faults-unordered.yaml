@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: etcd-faults-unordered
-title: All kinds of drawn faults, on links that keep no order
+title: Random faults of all kinds on links that reorder and duplicate messages
 claim: >
-  Every kind of fault among servers, at clients, and between them; messages overtake each other and come twice, which no
-  TCP connection does, and what stands on TCP must make up for. Grants follow the revisions, tokens rise, and nothing that the
-  resource applied is lost. Belief is not judged: it is false by nature under pauses.
+  Faults hit servers, clients and the links between them. Messages are also reordered and
+  duplicated, which TCP would prevent. Grants follow the revisions, tokens increase, and no applied
+  write is lost. Belief is not checked, because pauses always violate it.
 source: 'etcd-io/etcd, clientv3/concurrency'
 protocol: etcd
 topology: { servers: [e1, e2, e3, store], clients: 4 }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: etcd-faults
-title: Everything at once, with fencing
+title: Random faults of all kinds, with fencing
 claim: >
-  Partitions, loss, delay, kills, power losses, paused clients and servers. Grants follow the revisions,
-  tokens rise, and nothing that the resource applied is lost. Belief is not judged: it is false by nature
-  under pauses.
+  Partitions, message loss, delays, crashes, power losses, and pauses of clients and servers. Grants
+  follow the revisions, tokens increase, and no applied write is lost. Belief is not checked,
+  because pauses always violate it.
 source: 'etcd-io/etcd, clientv3/concurrency'
 protocol: etcd
 topology: { servers: [e1, e2, e3, store], clients: 4 }

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: etcd-happy
-title: Four clients, one etcd, no faults
+title: Four clients share etcd locks without faults
 claim: >
-  The queue is ordered by create revision; each waits for the key right before its own.
+  The queue is ordered by create revision, and each client waits for the key directly before its
+  own.
 source: 'etcd-io/etcd, clientv3/concurrency'
 protocol: etcd
 topology: { servers: [e1, e2, e3, store], clients: 4 }

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: etcd-holder-crash-delayed
-title: A holder dies, and its lock is free a lock-delay after its lease
+title: A crashed holder's lock is freed after its lease plus the lock-delay
 claim: >
-  The price of the lock-delay, beside etcd-holder-crash: nobody can tell a dead holder from a slow one, so the next contender
-  waits for the end of the lease, for 5 s more, and for the leader to look.
+  This shows the cost of a lock-delay compared with etcd-holder-crash. A crashed holder cannot be
+  distinguished from a slow one, so the next client waits for the lease, for another 5 s, and for
+  the leader's next expiry check.
 source: 'Burrows 2006, The Chubby lock service, §2.4'
 protocol: etcd
 topology: { servers: [e1, e2, e3, store], clients: 2 }

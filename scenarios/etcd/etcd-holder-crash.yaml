@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: etcd-holder-crash
-title: A holder dies, and its lock is free when its lease ends
+title: A crashed holder's lock is freed when its lease expires
 claim: >
-  Nobody can tell a dead holder from a slow one before the time to live is over.
+  A crashed holder cannot be distinguished from a slow one until the TTL has passed.
 source: 'etcd-io/etcd, clientv3/concurrency'
 protocol: etcd
 topology: { servers: [e1, e2, e3, store], clients: 2 }

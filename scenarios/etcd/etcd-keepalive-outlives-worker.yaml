@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: etcd-keepalive-outlives-worker
-title: A lease that is kept alive for nobody
+title: Keepalives continue after a lost release
 claim: >
-  The delete is lost, the worker takes it for done, and the session goes on renewing.
+  The delete request is lost and is not retried. The session keeps renewing the lease, so the lock
+  is never freed.
 source: 'etcd-io/etcd#17470'
 protocol: etcd
 bug: keepalive-outlives-worker

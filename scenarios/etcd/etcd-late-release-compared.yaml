@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: etcd-late-release-compared
-title: A release that arrives late finds another key than its own, and deletes nothing
+title: A delayed release with a revision check deletes nothing
 claim: >
-  The twin of etcd-late-release: the delete compares the create revision of the key it means.
+  The fixed variant of etcd-late-release. The delete compares the key's create revision, so it does
+  not affect the next lock.
 source: 'clientv3/concurrency, Mutex.Unlock: a delete without a comparison'
 protocol: etcd
 topology: { servers: [e1, e2, e3, store], clients: 2 }

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: etcd-late-release
-title: A release that arrives late deletes the key of the next lock
+title: A delayed release deletes the key of the next lock
 claim: >
-  The delete is slow, is sent again and answered, and the client locks again: its key has the same name, for its lease is the
-  same. Then the first delete arrives. The key goes while its owner writes, and another takes the lock.
+  A delete is delayed, and its retry succeeds. The client locks again, and its key has the same name
+  because the lease is the same. The first delete then arrives and removes the key during the
+  critical section, so another client acquires the lock.
 source: 'clientv3/concurrency, Mutex.Unlock: a delete without a comparison'
 protocol: etcd
 bug: release-deletes-blindly

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: etcd-leader-crash-in-delay
-title: The leader dies during the lock-delay
+title: The leader crashes during the lock-delay
 claim: >
-  That a lease has ended is in the log, how much of the lock-delay has passed is not: the new leader lets the whole of it
-  pass again. The paused holder wakes up in that time and harms nobody.
+  The log records that a lease has expired, but not how much of the lock-delay has passed, so the
+  new leader restarts the delay. The paused holder resumes within that time and causes no harm.
 source: 'Burrows 2006, The Chubby lock service, §2.4, §2.9'
 protocol: etcd
 topology: { servers: [e1, e2, e3, store], clients: 2 }

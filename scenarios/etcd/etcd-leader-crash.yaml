@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: etcd-leader-crash
-title: The leader and the holder die
+title: The leader and the lock holder crash
 claim: >
-  Leases are in the log, their deadlines are not: the new leader gives each its whole time again, and the dead
-  holder's ends after that.
+  Leases are in the log but their deadlines are not. The new leader resets the TTL of every lease,
+  and the crashed holder's lease expires after that.
 source: 'etcd-io/etcd, lessor, Promote'
 protocol: etcd
 topology: { servers: [e1, e2, e3, store], clients: 3 }

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: etcd-lease-dies-unnoticed
-title: A lock granted to a dead lease
+title: A waiter acquires the lock with an expired lease
 claim: >
-  The same loss, and a waiter that believes what it waited for.
+  The buggy variant of etcd-lease-dies-waiting. The waiter does not check that its key still exists,
+  and takes the lock anyway.
 source: 'etcd-io/etcd#11456; Jepsen, etcd 3.4.3'
 protocol: etcd
 bug: lease-dies-waiting

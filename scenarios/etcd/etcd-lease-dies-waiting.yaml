@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: etcd-lease-dies-waiting
-title: A lease that ends while its owner waits
+title: A lease expires while its owner waits for the lock
 claim: >
-  The waiter's keepalives are lost for longer than its lease; its key goes, and the holder leaves. After
-  waiting it looks for its own key, finds none, and is not granted a lock that it has not got.
+  The waiter's keepalives are lost for longer than its TTL, so its key is deleted. When the holder
+  releases, the waiter finds that its own key is gone and does not take the lock.
 source: 'etcd-io/etcd#11456; Jepsen, etcd 3.4.3'
 protocol: etcd
 topology: { servers: [e1, e2, e3, store], clients: 2 }

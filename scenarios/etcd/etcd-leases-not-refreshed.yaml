@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: etcd-leases-not-refreshed
-title: A new leader that knows no deadlines
+title: A new leader never expires the inherited leases
 claim: >
-  The same, and leases of the dead that never end.
+  The buggy variant of etcd-leader-crash. The crashed holder's lease never expires, so its lock is
+  never freed.
 source: 'etcd-io/etcd, lessor, Promote'
 protocol: etcd
 bug: leases-not-refreshed

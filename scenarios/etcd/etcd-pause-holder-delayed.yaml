@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: etcd-pause-holder-delayed
-title: A paused holder that comes back within the lock-delay
+title: A paused holder resumes within the lock-delay
 claim: >
-  The twin of etcd-pause-holder with a lock-delay of 10 s, and without fencing. The lease ends during the pause and nobody
-  takes the lock: the holder wakes up, writes, and learns that its lease is over; the next one comes after that. What it
-  believes is wrong as before, for the service has given it up; no two believe at once, and the resource is not harmed.
+  etcd-pause-holder with a 10 s lock-delay and no fencing. The lease expires during the pause, but
+  no other client acquires the lock yet. The holder resumes, writes, and then learns of the expiry.
+  It still outlives its grant, but no two clients believe that they hold the lock at once, and no
+  update is lost.
 source: 'Burrows 2006, The Chubby lock service, §2.4'
 protocol: etcd
 topology: { servers: [e1, e2, e3, store], clients: 2 }

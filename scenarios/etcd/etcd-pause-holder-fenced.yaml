@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: etcd-pause-holder-fenced
-title: The create revision as fencing token
+title: The create revision as a fencing token stops a paused holder
 claim: >
-  Belief is wrong as before; the resource is not fooled.
+  The paused holder still believes that it holds the lock, but the resource rejects its write.
 source: 'Kleppmann 2016, How to do distributed locking'
 protocol: etcd
 topology: { servers: [e1, e2, e3, store], clients: 2 }

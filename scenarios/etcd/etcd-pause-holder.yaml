@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: etcd-pause-holder
-title: A paused holder writes over the next one
+title: A GC pause makes a holder overwrite the next holder's write
 claim: >
-  A lease is a lease: the pause outlives it, the next contender writes, and the first wakes up and writes over
-  it.
+  The pause outlasts the lease. The next client acquires the lock and writes, and then the first one
+  resumes and overwrites that write.
 source: 'Kleppmann 2016, How to do distributed locking'
 protocol: etcd
 topology: { servers: [e1, e2, e3, store], clients: 2 }

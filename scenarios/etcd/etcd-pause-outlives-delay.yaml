@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: etcd-pause-outlives-delay
-title: A pause that outlives the lease and the lock-delay
+title: A pause outlasts both the lease and the lock-delay
 claim: >
-  The same pause, and a lock-delay of 2 s: it is over before the holder wakes up. A lock-delay is a guess about how late a
-  write can be, and no fencing.
+  The pause of etcd-pause-holder-delayed with a lock-delay of only 2 s, which ends before the holder
+  resumes. A lock-delay is a guess about how late a write can be, and does not replace fencing.
 source: 'Burrows 2006, The Chubby lock service, §2.4: "imperfect"; Kleppmann 2016'
 protocol: etcd
 topology: { servers: [e1, e2, e3, store], clients: 2 }

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: etcd-prefix-collision
-title: A lock that waits for another one
+title: A prefix collision makes one lock wait for another
 claim: >
-  Without the slash, who wants x waits for xy too.
+  Without the trailing slash in the prefix, a contender for x also waits for xy.
 source: 'etcd-io/etcd, clientv3/concurrency, NewMutex'
 protocol: etcd
 bug: prefix-collision

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: etcd-slow-clock-delayed
-title: A holder whose clock is slow learns in time that its lease is over
+title: The lock-delay protects against a holder with a slow clock
 claim: >
-  The holder's clock runs at a fifth of the speed: it renews too late, and the lease ends while it believes. In the lock-delay
-  its next keepalive tells it so; nobody else has believed meanwhile.
+  The holder's clock runs at one fifth of the speed, so it renews too late and its lease expires
+  unnoticed. Its next keepalive, during the lock-delay, reports the expiry before any other client
+  has acquired the lock.
 source: 'Burrows 2006, The Chubby lock service, §2.4; Gray & Cheriton 1989, Leases: clocks'
 protocol: etcd
 topology: { servers: [e1, e2, e3, store], clients: 2 }

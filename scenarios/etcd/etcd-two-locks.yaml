@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: etcd-two-locks
-title: Two locks, one the beginning of the other
+title: Two locks whose names share a prefix are independent
 claim: >
-  A slash ends the prefix: who waits for x has nothing to do with xy.
+  The key prefix ends with a slash, so contenders for x do not wait for xy.
 source: 'etcd-io/etcd, clientv3/concurrency, NewMutex'
 protocol: etcd
 topology: { servers: [e1, e2, e3, store], clients: 2 }

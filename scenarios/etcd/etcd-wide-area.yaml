@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: etcd-wide-area
-title: On a slow network clients must wait longer than their default
+title: A wide-area network needs a longer request timeout
 claim: >
-  Every message takes an eighth of a second. A change goes to a server, to the leader, to the quorum and all the way back: six
-  ways, three quarters of a second. A client that waits for so long gets its lock; one that asks the next server after the
-  default of 500 ms never gets so much as a lease.
+  Every message takes about 125 ms. A write needs six hops (server, leader, quorum and back), or 750
+  ms. A client that waits that long gets its lock. With the default timeout of 500 ms, it would
+  never even get a lease.
 source: 'etcd, Tuning: round trip times, heartbeat interval and election timeout'
 protocol: etcd
 topology: { servers: [e1, e2, e3, store], clients: 2 }

@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: avalanche-equal-expiry
-title: A thousand entries of a cache expire together
+title: 'Cache avalanche: 1,000 entries expire at the same time'
 claim: >
-  The shop has filled its cache when it started, and all 1,000 entries live for 10 s. When they are over, 1,000 questions a
-  second reach a database that answers 300, and most are turned away until everything is in the cache again.
-source: 'peak of reads = keys x questions a second for each'
+  The shop warms its cache at startup, and all 1,000 entries have a TTL of 10 s. When they expire,
+  1,000 requests per second reach a database that can serve 300. Most are rejected until the cache
+  is full again.
+source: peak reads = keys x requests per second for each key
 protocol: tiers
 topology: { servers: [shop, redis, db], clients: 1 }
 config:

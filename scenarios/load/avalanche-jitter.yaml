@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: avalanche-jitter
-title: A thousand entries of a cache expire one after the other
+title: TTL jitter prevents a cache avalanche
 claim: >
-  The same shop, but each entry lives for up to 60 % less than 10 s, by chance: no more than 1,000 / 6 s = 167 expire in a
-  second, and nobody is turned away.
-source: 'peak of reads = keys / time over which their ends are spread'
+  Like avalanche-equal-expiry, but each TTL is randomly shortened by up to 60%. At most 1,000 / 6 s
+  = 167 entries expire per second, and no request is rejected.
+source: peak reads = keys / interval over which they expire
 protocol: tiers
 topology: { servers: [shop, redis, db], clients: 1 }
 config:

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: black-hole-ejected
-title: 'A server that fails gets no requests for a while'
+title: Outlier ejection removes a failing server from the load balancer
 claim: >
-  The same four servers. After a failure the broken one is left out for 10 s, as by nginx. Envoy as delivered would go
-  on: since 1.28 it takes out a tenth of the servers at most, and a tenth of four is none.
+  The four servers of black-hole, with nginx's policy of ejecting a server for 10 s after a failure.
+  Envoy's defaults would not help: since 1.28 it ejects at most 10% of the servers, which is none of
+  four.
 source: 'nginx.org/docs: ngx_http_upstream_module, max_fails and fail_timeout'
 protocol: tiers
 topology: { servers: [shop, stock1, stock2, stock3, stock4, db], clients: 1 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: black-hole
-title: 'The idlest server is the one that fails, and gets most of the requests'
+title: 'Black hole: least-requests load balancing favors a server that fails fast'
 claim: >
-  One of four servers turns requests away at once. It never has much under way, so whoever sends each request to the
-  idlest server sends it there.
+  One of four servers rejects requests immediately. It always has the fewest requests in progress,
+  so the load balancer sends most of the traffic to it.
 source: 'classic: a server that fails fast'
 protocol: tiers
 topology: { servers: [shop, stock1, stock2, stock3, stock4, db], clients: 1 }

@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: cache-delete-after
-title: The entry is deleted after its key was written
+title: 'Cache-aside: deleting the entry after a write still allows stale reads'
 claim: >
-  Who found nothing, read the old value and puts it there after the delete, leaves it for everybody until the entry expires.
-  It is rare: the read must be slower than the write and the delete together.
-source: 'cache-aside, with what a write does to the entry'
+  A reader misses, reads the old value, and stores it after the writer's delete. The stale entry
+  stays until it expires. This is rare, because the read must be slower than the write and the
+  delete together.
+source: cache-aside invalidation
 protocol: tiers
 topology: { servers: [shop, redis, db], clients: 1 }
 config:

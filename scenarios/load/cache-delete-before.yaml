@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: cache-delete-before
-title: The entry is deleted before its key is written
+title: 'Cache-aside: deleting the entry before a write causes stale reads'
 claim: >
-  Whoever reads between the two puts the old value back, and everybody reads it until the next write deletes it, or it
-  expires.
-source: 'cache-aside, with what a write does to the entry'
+  A read between the delete and the write caches the old value again. It stays until the next write
+  deletes it or it expires.
+source: cache-aside invalidation
 protocol: tiers
 topology: { servers: [shop, redis, db], clients: 1 }
 config:

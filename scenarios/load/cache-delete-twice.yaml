@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: cache-delete-twice
-title: The entry is deleted before the write, and again a little later
+title: 'Cache-aside: a delayed double delete bounds the staleness'
 claim: >
-  No old value stays for longer than the second delete waits, 100 ms. Until then many read it.
-source: 'cache-aside, with what a write does to the entry'
+  A stale value lasts only until the second delete, 100 ms after the write. Many reads see it until
+  then.
+source: cache-aside invalidation
 protocol: tiers
 topology: { servers: [shop, redis, db], clients: 1 }
 config:

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: cache-in-process
-title: 'Each server has a cache of its own, and none hears what the others write'
+title: In-process caches serve stale values after another server's write
 claim: >
-  A cache in the memory of the service is asked without a network. But a write clears the entry of one server alone: the
-  other gives its old value until the time of the entry is over.
-source: 'page and object caches within a process'
+  An in-process cache needs no network call, but a write invalidates the entry on only one server.
+  The other server returns the old value until its entry expires.
+source: in-process page and object caches
 protocol: tiers
 topology: { servers: [shop1, shop2, db], clients: 1 }
 config:

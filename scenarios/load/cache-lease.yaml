@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: cache-lease
-title: Only who was given leave may fill in a missing key
+title: Cache leases prevent stale fills
 claim: >
-  The same requests. A delete takes back the leave of whoever is about to fill the key in, so that nobody puts an old value
-  back.
-source: 'cache-aside, with what a write does to the entry'
+  The workload of cache-delete-before. A delete invalidates the lease of a reader that is about to
+  fill the key, so an old value is never cached again.
+source: cache-aside invalidation
 protocol: tiers
 topology: { servers: [shop, redis, db], clients: 1 }
 config:

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: cache-least-frequent
-title: 'A cache that takes nothing in that is wanted less often than what it has'
+title: TinyLFU eviction keeps the most frequently used keys
 claim: >
-  The same questions. Keys that somebody asks for once push nothing out, as with Caffeine.
+  The workload of cache-least-recent. As in Caffeine, a key that is requested only once evicts
+  nothing, which raises the hit rate.
 source: 'Einziger et al. 2017, TinyLFU'
 protocol: tiers
 topology: { servers: [shop, redis, db], clients: 1 }

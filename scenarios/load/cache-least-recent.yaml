@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: cache-least-recent
-title: 'A cache that forgets what was unused the longest'
+title: LRU eviction under a Zipf workload
 claim: >
-  Keys are wanted as in many real systems, the n-th 1/n times as often as the first; the cache has room for a tenth of them.
+  As in many real systems, the nth most popular key is requested 1/n as often as the first. The
+  cache has room for 10% of the keys.
 source: 'Che et al. 2002'
 protocol: tiers
 topology: { servers: [shop, redis, db], clients: 1 }

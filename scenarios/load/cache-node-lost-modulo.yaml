@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: cache-node-lost-modulo
-title: 'A cache server dies, and the keys of all others move, too'
+title: With modulo sharding, losing one cache server remaps most keys
 claim: >
-  One of five cache servers is silent, and is left out as by twemproxy. Keys live where their number modulo the number of
-  servers says: with four in place of five, four fifths of them are elsewhere. The database has to answer for nearly all of
+  One of five cache servers stops responding and is ejected, as in twemproxy. With modulo sharding
+  over four servers instead of five, 80% of the keys move, and the database must serve nearly all of
   them at once.
 source: 'keys that move = 1 - 1 / servers'
 protocol: tiers

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: cache-node-lost-ring
-title: 'A cache server dies, and the others have its keys as well'
+title: With consistent hashing, losing one cache server moves only its keys
 claim: >
-  The same end. On a ring only the keys of the dead server move, a fifth of all.
+  The failure of cache-node-lost-modulo. On a hash ring only the crashed server's keys move, which
+  is 20% of them.
 source: 'Karger et al. 1997; libketama'
 protocol: tiers
 topology: { servers: [shop, cache1, cache2, cache3, cache4, cache5, db], clients: 1 }

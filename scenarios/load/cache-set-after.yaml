@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: cache-set-after
-title: The entry is set after its key was written
+title: 'Cache-aside: updating the entry after a write races with other writes'
 claim: >
-  Two writes of one key reach the data in one order and the cache in the other. When the
-  entry expires, the key goes back to the value that had been replaced.
-source: 'cache-aside, with what a write does to the entry'
+  Two writes to one key reach the database in one order and the cache in the other. When the entry
+  expires, the key reverts to a value that had been replaced.
+source: cache-aside invalidation
 protocol: tiers
 topology: { servers: [shop, redis, db], clients: 1 }
 config:

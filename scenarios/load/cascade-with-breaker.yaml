@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: cascade-with-breaker
-title: One tier hangs, and the shop before it serves all others
+title: A circuit breaker and a bulkhead prevent a cascading failure
 claim: >
-  The same 200 questions a second. Of those for the stock 10 may be under way, as Hystrix allows, and when half of the last
-  10 s have failed none goes there at all for 5 s. Whoever only needs the prices is served, always.
-source: "Little's law: under way = rate x time"
+  The 200 requests per second of cascade-without-breaker, with Hystrix's defaults. At most 10 calls
+  to the stock service are in progress, and once half of the calls in 10 s have failed, none is sent
+  for 5 s. Requests that need only prices always succeed.
+source: "Little's law: concurrency = rate x latency"
 protocol: tiers
 topology: { servers: [shop, prices, stock], clients: 1 }
 config:

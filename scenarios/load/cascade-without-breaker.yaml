@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: cascade-without-breaker
-title: One tier hangs, and the shop before it serves nobody
+title: 'Cascading failure: one hung dependency exhausts the thread pool'
 claim: >
-  Half of 200 questions a second go to the stock, which hangs for 20 s. Each waits for its timeout of 1 s and holds a thread
-  meanwhile: 100 a second x 1 s = 100 threads, and the shop has 50. So the other half, which only needs the prices, is turned
-  away, too.
-source: "Little's law: under way = rate x time"
+  Half of 200 requests per second go to the stock service, which hangs for 20 s. Each holds a thread
+  for its 1 s timeout, so 100 threads are needed and the shop has 50. Requests that need only prices
+  are rejected too.
+source: "Little's law: concurrency = rate x latency"
 protocol: tiers
 topology: { servers: [shop, prices, stock], clients: 1 }
 config:

@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: cold-cache
-title: 'A service starts with an empty cache, and its database is overrun'
+title: 'Cold start: an empty cache overloads the database'
 claim: >
-  1,000 questions a second for 1,000 keys begin at once. Nothing is in the cache, the database answers 300 a second,
-  and hundreds are turned away until everything has been asked for once.
-source: 'peak of reads = questions for keys that are not there yet'
+  Traffic of 1,000 requests per second for 1,000 keys starts at once. The cache is empty and the
+  database serves 300 per second, so hundreds of requests are rejected until every key has been
+  loaded.
+source: peak reads = requests for keys that are not cached yet
 protocol: tiers
 topology: { servers: [shop, redis, db], clients: 1 }
 config: { tiers: { shop: { asks: { db: {} }, cache: { at: redis, ttl: 60s, warmUp: 0 } } } }

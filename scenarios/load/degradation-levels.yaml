@@ -1,11 +1,12 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: degradation-levels
-title: A shop does without more and more, level by level
+title: Graceful degradation by levels sheds optional features first
 claim: >
-  From 10 s on 3 % of the requests to the database fail: a warning, and recommendations (x) are left out. From 25 s on 7 %
-  fail, which is still a warning. From 40 s on three times as many users come, and no thread is free: an error, and only the
-  cart (y) is served, which alone is no overload. When all is well for 10 s the shop does everything again.
-source: 'levels by success: 100 %, 95 % and more, less than 90 %'
+  From 10 s, 3% of the database requests fail. The level becomes warning, and recommendations (x)
+  are shed. From 25 s, 7% fail, which is still a warning. From 40 s, traffic triples and no thread
+  is free. The level becomes error, and only the cart (y) is served, which the database can handle.
+  After 10 healthy seconds the shop serves everything again.
+source: 'levels by success rate: 100%, at least 95%, below 90%'
 protocol: tiers
 topology: { servers: [shop, db], clients: 1 }
 config:

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: degradation-none
-title: The same shop does everything for as long as it can
+title: Without degradation, overload hits essential and optional requests alike
 claim: >
-  The same faults and users. When three times as many come, the cart (y) is turned away as often as recommendations (x).
-source: 'levels by success: 100 %, 95 % and more, less than 90 %'
+  The faults and traffic of degradation-levels. When traffic triples, the cart (y) is rejected as
+  often as recommendations (x).
+source: 'levels by success rate: 100%, at least 95%, below 90%'
 protocol: tiers
 topology: { servers: [shop, db], clients: 1 }
 config:

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: fan-out-hedged
-title: 'A part that takes long is asked for at another server as well'
+title: Hedged requests cut the tail latency of a fan-out
 claim: >
-  The same page. After 10 ms without an answer another server is asked, and the first answer counts: both are slow one time
-  in ten thousand. It costs one request in a hundred more.
+  The page of fan-out. After 10 ms without a response, the request also goes to another server, and
+  the first response wins. Both are slow only once in 10,000 times, at the cost of 1% more requests.
 source: 'Dean and Barroso 2013, The Tail at Scale'
 protocol: tiers
 topology: { servers: [page, p1, p2, p3, p4, p5, p6, p7, p8, p9, p10, db], clients: 1 }

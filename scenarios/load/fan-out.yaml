@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: fan-out
-title: 'A page of ten parts waits for the slowest of them'
+title: 'Tail latency: a fan-out to ten servers waits for the slowest'
 claim: >
-  Each of ten servers answers in 1 ms, and one time in a hundred in 100 ms. The page needs them all: 1 - 0.99^10,
-  nearly one page in ten, takes 100 ms.
+  Each of ten servers responds in 1 ms, but takes 100 ms once in 100 times. The page needs all ten,
+  so 1 - 0.99^10, or nearly one page in ten, takes 100 ms.
 source: 'P(any of n is slow) = 1 - (1 - p)^n'
 protocol: tiers
 topology: { servers: [page, p1, p2, p3, p4, p5, p6, p7, p8, p9, p10, db], clients: 1 }

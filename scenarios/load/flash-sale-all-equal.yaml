@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: flash-sale-all-equal
-title: A flash sale at 1.6 times what the shop can do
+title: A flash sale at 1.6 times capacity, without load shedding
 claim: >
-  480 requests a second, half of them for the cart (y) and half for recommendations (x), and the database answers 300. Both
-  lose the same: 1 - 1 / 1.6 = 37.5 %.
-source: 'lost = 1 - capacity / load, where lines are short'
+  Of 480 requests per second, half are for the cart (y) and half for recommendations (x). The
+  database serves 300, so both lose the same fraction: 1 - 1 / 1.6 = 37.5%.
+source: lost = 1 - capacity / load, for short queues
 protocol: tiers
 topology: { servers: [shop, db], clients: 1 }
 config:

@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: flash-sale-degraded
-title: Recommendations make room for the cart
+title: Load shedding drops recommendations to protect the cart
 claim: >
-  The same 480 requests a second. When 10 are under way, the shop answers nothing for recommendations (x): the cart (y)
-  needs 240 a second of the 300 that the database can do, and always gets them.
-source: 'what is essential is served for as long as it alone is no overload'
+  The 480 requests per second of flash-sale-all-equal. With 10 requests in progress, the shop
+  rejects recommendations (x). The cart (y) needs 240 of the database's 300 requests per second, and
+  always gets them.
+source: essential requests are served as long as they alone fit the capacity
 protocol: tiers
 topology: { servers: [shop, db], clients: 1 }
 config:

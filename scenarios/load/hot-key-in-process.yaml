@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: hot-key-in-process
-title: 'Each shop keeps for a second what everybody wants'
+title: An in-process cache absorbs a hot key
 claim: >
-  The same questions. A small cache in each process answers the hottest keys before anybody else is asked, and for a second
-  the answers may be old.
-source: 'reads of the data = keys x processes / life of an entry'
+  The workload of hot-key. A small cache in each process serves the hottest keys without a remote
+  call, and its values may be up to one second old.
+source: database reads = keys x processes / TTL
 protocol: tiers
 topology: { servers: [shop1, shop2, db], clients: 1 }
 config:

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: hot-key
-title: 'One of four cache servers has the key that everybody wants'
+title: A hot key overloads one of four cache servers
 claim: >
-  Half of all questions are for x. Its cache server can answer 1,000 a second, and the other three have time to spare: more
-  servers would not help.
-source: 'load of a server >= share of its hottest key x all questions'
+  Half of all requests are for x. Its cache server can serve 1,000 per second while the other three
+  have spare capacity, so adding servers would not help.
+source: load of a server >= fraction for its hottest key x all requests
 protocol: tiers
 topology: { servers: [shop1, shop2, cache1, cache2, cache3, cache4, db], clients: 1 }
 config:

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: limit-fixed-window
-title: 'A limit that is counted by the clock lets twice as many through'
+title: A fixed-window rate limit admits twice its limit at a boundary
 claim: >
-  Ten requests a second are allowed. Ten come at the end of one second and ten at the beginning of the next: each second has
-  its ten, and the database gets twenty within 20 ms.
+  The limit is ten requests per second. Ten arrive at the end of one second and ten at the start of
+  the next, so the database receives twenty within 20 ms.
 source: 'classic: rate limiting at the edge of a window'
 protocol: tiers
 topology: { servers: [shop, db], clients: 1 }

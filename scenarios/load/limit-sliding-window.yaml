@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: limit-sliding-window
-title: 'A limit over the last second keeps what it says'
+title: A sliding-window rate limit holds at a window boundary
 claim: >
-  The same requests. Whoever counts the last second instead of the current one refuses the second ten.
+  The requests of limit-fixed-window. The limiter counts the last second instead of the current one,
+  and rejects the second ten.
 source: 'classic: rate limiting at the edge of a window'
 protocol: tiers
 topology: { servers: [shop, db], clients: 1 }

@@ -1,11 +1,12 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: peak-with-queue
-title: A queue keeps the peak until the database has time for it
+title: A message queue absorbs a write peak (load leveling)
 claim: >
-  The same orders. The queue answers when they are on its disk, and passes them on at the pace of the database. (600 - 300)
-  x 5 s = 1,500 wait at the end of the peak, the last of them for 5 s; 7.5 s later none does. Nobody is turned away and
-  nothing is lost, but who reads meanwhile finds old values.
-source: 'waiting = (peak - pace) x time; delay = waiting / pace'
+  The orders of peak-without-queue. The queue acknowledges each one once it is durable, and delivers
+  at the database's rate. At the end of the peak, (600 - 300) x 5 s = 1,500 orders are waiting, the
+  last of them for 5 s, and 7.5 s later the queue is empty. Nothing is rejected or lost, but reads
+  return old values in the meantime.
+source: backlog = (peak - capacity) x time; delay = backlog / capacity
 protocol: tiers
 topology: { servers: [shop, queue, db], clients: 1 }
 config:

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: peak-without-queue
-title: A peak of writes reaches the database
+title: A write peak overloads the database
 claim: >
-  For 5 s 600 orders a second come in place of 100, and the database takes 300: what finds its line full is turned away,
-  half of the peak.
-source: 'turned away = peak - pace'
+  For 5 s, orders arrive at 600 per second instead of 100. The database handles 300, and rejects
+  half of the peak because its queue is full.
+source: rejected = peak - capacity
 protocol: tiers
 topology: { servers: [shop, db], clients: 1 }
 config:

@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: penetration-filter
-title: 'A Bloom filter knows which keys there are'
+title: A Bloom filter stops cache penetration
 claim: >
-  The same questions. Each process keeps 10 bits for each key that has a row, and asks nobody for others: one absent key of
-  120 is still looked for, whether or not it was asked for before.
-source: 'taken for known = (1 - e^(-k/b))^k, b bits for each key, k = b ln 2'
+  The workload of penetration. Each process stores 10 bits for each key that has a row, and skips
+  the lookup for other keys. About 1 in 120 absent keys is a false positive, whether or not it was
+  requested before.
+source: false positive rate = (1 - e^(-k/b))^k, with b bits per key and k = b ln 2
 protocol: tiers
 topology: { servers: [shop, redis, db], clients: 1 }
 config:

@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: penetration-null-entries
-title: The cache remembers for a while what does not exist
+title: Negative caching stops cache penetration
 claim: >
-  The same questions. The cache keeps for 5 s that a key has no row: about 100 such keys cost the database 20 reads a second
-  in place of 500. It helps only where the same keys are asked for again.
-source: 'reads for nothing = absent keys / life of their entries'
+  The workload of penetration. The cache remembers for 5 s that a key has no row, so about 100 such
+  keys cause 20 database reads per second instead of 500. This helps only if the same keys are
+  requested repeatedly.
+source: wasted reads = absent keys / TTL of their entries
 protocol: tiers
 topology: { servers: [shop, redis, db], clients: 1 }
 config:

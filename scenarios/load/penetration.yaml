@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: penetration
-title: Questions for what does not exist go past the cache
+title: 'Cache penetration: requests for missing keys always reach the database'
 claim: >
-  Half of 1,000 questions a second are for keys that have no row. A cache that keeps only rows finds nothing for them, each
-  time again, and the database answers 300 a second: questions for good keys are turned away with the rest.
-source: 'two look-ups for nothing: one in the cache, one in the database'
+  Half of 1,000 requests per second are for keys that have no row. The cache stores only rows, so
+  these always miss. The database serves 300 per second, so requests for existing keys are rejected
+  too.
+source: 'two wasted lookups: one in the cache, one in the database'
 protocol: tiers
 topology: { servers: [shop, redis, db], clients: 1 }
 config:

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: poison-message-dropped
-title: 'An order that cannot be done is written into a log, and gone'
+title: A poison message is logged and dropped
 claim: >
-  The same orders. After ten deliveries the error handler of Spring for Kafka skips the order, unless it is told where to
-  put it: its buyer was told that all is well.
+  The orders of poison-message. By default, Spring Kafka's error handler skips an order after ten
+  deliveries. The order is lost although it was acknowledged to the buyer.
 source: 'docs.spring.io: DefaultErrorHandler'
 protocol: tiers
 topology: { servers: [shop, queue, db], clients: 1 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: poison-message-set-aside
-title: 'An order that cannot be done is put aside, and the others go on'
+title: A poison message goes to a dead-letter queue
 claim: >
-  The same orders. After 20 more deliveries the queue puts the order where people look at it, as a quorum queue of RabbitMQ
-  does.
+  The orders of poison-message. After 20 redeliveries the queue dead-letters the order, like a
+  RabbitMQ quorum queue, and the other orders proceed.
 source: 'rabbitmq.com/docs: Quorum queues, poison message handling'
 protocol: tiers
 topology: { servers: [shop, queue, db], clients: 1 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: poison-message
-title: 'One order that cannot be done holds up all behind it'
+title: A poison message blocks its partition
 claim: >
-  The database can never take an order for x. The consumer of its line tries again for ever, as one of Kafka does that
-  commits only what is done: a quarter of all keys waits behind it.
+  The database always rejects orders for x. The partition's consumer retries forever, like a Kafka
+  consumer that commits only after processing, so a quarter of all keys are blocked behind it.
 source: 'kafka.apache.org/documentation: consumer position'
 protocol: tiers
 topology: { servers: [shop, queue, db], clients: 1 }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: region-lost-with-headroom
-title: 'One of three regions is lost, and the others have room for its users'
+title: Region failover succeeds with enough spare capacity
 claim: >
-  Each region can answer 100 requests a second and has 57. Two regions can do what three did as long as they were at most
-  two thirds busy.
-source: 'busy before a loss <= (regions - 1) / regions'
+  Each of three regions can serve 100 requests per second and receives 57. Two regions can take over
+  the load of three if utilization was at most two thirds.
+source: utilization before a failure <= (regions - 1) / regions
 protocol: tiers
 topology: { servers: [front, europe, america, asia, db], clients: 1 }
 config:

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: region-lost-without-headroom
-title: 'One of three regions is lost, and the others go down with it'
+title: Region failover overloads the remaining regions
 claim: >
-  Each region has 90 requests a second of the 100 that it can answer. With two left each gets 135.
-source: 'busy before a loss <= (regions - 1) / regions'
+  Each of three regions receives 90 requests per second and can serve 100. After one fails, the
+  other two receive 135 each.
+source: utilization before a failure <= (regions - 1) / regions
 protocol: tiers
 topology: { servers: [front, europe, america, asia, db], clients: 1 }
 config:

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: resharding-modulo
-title: 'A fourth database takes over three quarters of all keys'
+title: Resharding by modulo moves three quarters of the keys
 claim: >
-  Keys live where their number modulo the number of databases says. With four in place of three nearly all belong elsewhere,
-  and each is fetched from its old place when it is first asked for.
+  Keys are sharded modulo the number of databases. Going from three to four reassigns most keys, and
+  each is fetched from its old shard on first access.
 source: 'keys that move = 1 - 1 / servers'
 protocol: tiers
 topology: { servers: [shop, db1, db2, db3, db4], clients: 4 }

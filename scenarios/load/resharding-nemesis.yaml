@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: resharding-nemesis
-title: 'A database gets new servers under drawn faults, and no key is lost on its way'
+title: Online resharding under random faults loses no keys
 claim: >
-  Three databases become five while servers die, lose power and are cut off. Each key has one server that answers for it, before
-  and after its move.
+  Three databases grow to five while servers crash, lose power and are partitioned. Exactly one
+  server is responsible for each key, before and after it moves.
 tags: [campaign]
 protocol: tiers
 topology: { servers: [shop, db1, db2, db3, db4, db5], clients: 3 }

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: resharding-ring
-title: 'A fourth database takes over its own quarter of the keys'
+title: Resharding with consistent hashing moves a quarter of the keys
 claim: >
-  The same on a ring: keys move to the new database alone, a quarter of them.
+  Like resharding-modulo, but on a hash ring. A quarter of the keys move, all to the new database.
 source: 'Karger et al. 1997'
 protocol: tiers
 topology: { servers: [shop, db1, db2, db3, db4], clients: 4 }

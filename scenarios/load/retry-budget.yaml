@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: retry-budget
-title: 'With a budget for retries the same server recovers from the same peak'
+title: A retry budget lets a server recover from overload
 claim: >
-  The same requests, and at most ten retries for a hundred requests. After the peak the database works off what waits,
-  and answers everybody again.
+  The traffic of retry-storm, with at most ten retries per 100 requests. After the peak, the
+  database works off its backlog and serves all requests again.
 source: 'Bronson et al. 2021, Metastable failures in distributed systems'
 protocol: tiers
 topology: { servers: [shop, db], clients: 1 }

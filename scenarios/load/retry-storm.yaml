@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: retry-storm
-title: 'Retries keep a server down long after the peak that overloaded it'
+title: 'Retry storm: a metastable failure outlasts the overload that caused it'
 claim: >
-  A database answers 100 requests a second and is asked 50 times. For ten seconds there are four times as many. Each
-  request that waits too long is asked again, twice, while the old ones are still worked on: when the peak is over,
-  the retries alone are more than the database can do, and it does not come back.
+  A database can serve 100 requests per second and receives 50. For ten seconds, traffic quadruples.
+  Each request that times out is retried twice while the original is still queued. After the peak,
+  the retries alone exceed the capacity, and the database never recovers.
 source: 'Bronson et al. 2021, Metastable failures in distributed systems'
 protocol: tiers
 topology: { servers: [shop, db], clients: 1 }

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: sessions-in-process
-title: 'Sessions in the memory of three web servers: one restarts, and a third of the users are logged out'
+title: 'Sticky sessions in memory: a restart logs out a third of the users'
 claim: >
-  Each user comes back to the same server, which has the session in its own memory. After a restart it knows nobody of them.
+  Each user is always routed to the same one of three web servers, which stores the session in
+  memory. A restart loses all sessions on that server.
 source: 'users logged out = 1 / servers'
 protocol: tiers
 topology: { servers: [web1, web2, web3], clients: 2 }

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: sessions-shared
-title: 'Sessions in a store of their own: a web server restarts, and nobody notices'
+title: A shared session store survives a web server restart
 claim: >
-  The same users and the same restart. Any web server can answer, since none of them has a session for itself.
+  The users and the restart of sessions-in-process. The web servers are stateless, so any of them
+  can serve any user.
 protocol: tiers
 topology: { servers: [web1, web2, web3, sessions], clients: 2 }
 config:

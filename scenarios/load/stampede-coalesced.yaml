@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: stampede-coalesced
-title: 'Of all who miss a key, the first asks for the others'
+title: Request coalescing (single-flight) prevents a cache stampede
 claim: >
-  The same key and the same questions. Whoever finds that somebody asks already waits for that answer: one read of the
-  database each time that the entry expires.
-source: 'questions that miss = 1 + rate x time of a read'
+  The workload of stampede. A request that finds a load in progress waits for its result, so each
+  expiry causes one database read.
+source: misses = 1 + rate x read latency
 protocol: tiers
 topology: { servers: [shop, redis, db], clients: 1 }
 config: { tiers: { shop: { asks: { db: {} }, cache: { at: redis, ttl: 1s, coalesce: true } } } }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: stampede
-title: 'One key expires, and everybody who wants it asks the database'
+title: 'Cache stampede: all readers of an expired key hit the database'
 claim: >
-  500 questions a second go to one key that lives for a second, and the database takes 100 ms. Between the end of an
-  entry and the next one fifty of them find nothing, and each asks the database.
-source: 'questions that miss = 1 + rate x time of a read'
+  One key with a TTL of 1 s receives 500 requests per second, and a database read takes 100 ms.
+  After each expiry, 50 requests miss before the entry is refilled, and each reads the database.
+source: misses = 1 + rate x read latency
 protocol: tiers
 topology: { servers: [shop, redis, db], clients: 1 }
 config: { tiers: { shop: { asks: { db: {} }, cache: { at: redis, ttl: 1s, coalesce: false } } } }

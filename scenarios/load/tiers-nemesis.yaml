@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: tiers-nemesis
-title: 'A service before a database, under drawn faults'
+title: A service in front of a database, under random faults
 claim: >
-  Requests are repeated, brought twice and lost. Each write takes effect once or not at all, and readers find what was
-  written.
+  Requests are retried, duplicated and lost. Each write takes effect at most once, and reads return
+  what was written.
 tags: [campaign]
 protocol: tiers
 topology: { servers: [shop, db], clients: 3 }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: warmed-cache
-title: 'The same service reads what it will need before anybody asks'
+title: Cache warming prevents a cold-start overload
 claim: >
-  The same questions, after four seconds in which the service has put all keys into its cache, twenty at a time.
-  Nobody is turned away.
-source: 'peak of reads = questions for keys that are not there yet'
+  The traffic of cold-cache starts after four seconds in which the service preloads all keys, twenty
+  at a time. No request is rejected.
+source: peak reads = requests for keys that are not cached yet
 protocol: tiers
 topology: { servers: [shop, redis, db], clients: 1 }
 config: { tiers: { shop: { asks: { db: {} }, cache: { at: redis, ttl: 60s, warmUp: 1000 } } } }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: write-behind-evicted
-title: 'A cache that is full throws away writes that nobody else has'
+title: A write-behind cache loses writes when it evicts dirty entries
 claim: >
-  The same cache with room for 50 keys, and 200 are written. To make room it forgets what was used the longest ago, whether
-  the database has it or not. A cache is no place to keep data.
+  Like write-behind, but the cache has room for 50 keys and 200 are written. It evicts the least
+  recently used entry even if the database does not have it yet, so acknowledged writes are lost.
 source: 'redis.io/docs: Key eviction, allkeys-lru'
 protocol: tiers
 topology: { servers: [shop, redis, db], clients: 1 }

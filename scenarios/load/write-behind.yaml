@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: write-behind
-title: 'The cache takes writes at once, and the database comes to know later'
+title: A write-behind cache absorbs more writes than the database can handle
 claim: >
-  300 writes a second of 20 keys come to a database that can do 100. The cache answers them all, and passes on the last value
-  of each key twice a second.
+  20 keys receive 300 writes per second, and the database can handle 100. The cache acknowledges all
+  of them and flushes the latest value of each key twice per second.
 source: 'write-behind caching'
 protocol: tiers
 topology: { servers: [shop, redis, db], clients: 1 }

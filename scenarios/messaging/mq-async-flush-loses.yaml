@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: mq-async-flush-loses
-title: 'Asynchronous flush: the broker loses power and with it the half message'
+title: 'Asynchronous flush: a broker power loss loses the half message'
 claim: >
-  The broker says that it has the half message before its disk has it. A commits, the broker loses power, and nobody remembers that there was something to ask about.
+  The broker acknowledges the half message before its fsync. A commits and the broker loses power,
+  so no record remains to check back on.
 source: 'RocketMQ ASYNC_FLUSH is the default'
 protocol: messaging
 topology: { servers: [a, mq, b], clients: 2 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: mq-async-replica-loses
-title: 'Asynchronous flush and replication: the same power loss loses the half message'
+title: 'Asynchronous flush and replication: a power loss loses the half message'
 claim: >
-  The replica is cut off for a moment when the half message is stored, and nobody waits for it. After the power loss no machine
-  has the half message, and A has committed.
+  The replica is briefly unreachable when the half message is stored, and the broker does not wait
+  for it. After the power loss neither server has the half message, although A has committed.
 source: 'RocketMQ ASYNC_MASTER with ASYNC_FLUSH: both are the defaults'
 protocol: messaging
 topology: { servers: [a, mq, mq2, b], clients: 2 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: mq-async-replica-nemesis
-title: A broker that does not wait for its replica, under all kinds of drawn faults
+title: A broker with asynchronous replication, under random faults
 claim: >
-  The broker answers when its own disk has a message; its replica may be behind, and agrees with it again after every restart
-  of either.
+  The broker responds once its own disk has a message. The replica may lag, and the logs are
+  reconciled after either server restarts.
 source: 'RocketMQ ASYNC_MASTER'
 protocol: messaging
 topology: { servers: [a, mq, mq2, b], clients: 3 }

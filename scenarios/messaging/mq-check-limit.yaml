@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: mq-check-limit
-title: 'A stays silent beyond the last check: the half message is discarded, with an alarm'
+title: A half message is discarded with an alert after the last failed check-back
 claim: >
-  The broker gives a half message up after checkMax questions. What A committed is then not delivered, and a person is told.
+  The broker discards a half message after checkMax checks without a response. A's committed
+  transfer is not delivered, and an operator is alerted.
 source: 'apache/rocketmq#8311'
 protocol: messaging
 topology: { servers: [a, mq, b], clients: 2 }

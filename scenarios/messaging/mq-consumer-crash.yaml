@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: mq-consumer-crash
-title: 'B dies after its commit and before its answer; the redelivery is recognised'
+title: An idempotent consumer crashes before its acknowledgement
 claim: >
-  The credit and its inbox row are one local transaction. The message comes again after the restart and changes nothing.
+  The credit and its inbox row are one local transaction. The message is redelivered after the
+  restart and has no further effect.
 protocol: messaging
 topology: { servers: [a, mq, b], clients: 2 }
 network: { latency: 5ms }

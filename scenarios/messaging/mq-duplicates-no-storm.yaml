@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: mq-duplicates-no-storm
-title: 'Most messages arrive twice, and nothing multiplies'
+title: Duplicated messages do not cause a message storm
 claim: >
-  A consumer pulls again when it has its answer. If every copy of an answer were pulled for, and every copy of a pull answered,
-  messages would multiply without end (the Sorcerer's Apprentice of TFTP); pulls have numbers, and old answers count for nothing.
+  A consumer pulls again after each response. If every duplicate response triggered a pull and every
+  duplicate pull a response, messages would multiply without limit (TFTP's Sorcerer's Apprentice
+  bug). Pulls are numbered, so old responses are ignored.
 source: 'RFC 1123 §4.2.3.1'
 protocol: messaging
 topology: { servers: [a, mq, b], clients: 3 }

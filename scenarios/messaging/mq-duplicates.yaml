@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: mq-duplicates
-title: 'Everything arrives twice; B gives once'
+title: Every message is duplicated, and B credits only once
 claim: >
-  Ends, deliveries and acknowledgements are all repeated. The end of a half message is final, and the inbox knows the key.
+  Commits, deliveries and acknowledgements are all duplicated. The outcome of a half message is
+  final, and the inbox deduplicates by key.
 source: 'apache/rocketmq#5574'
 protocol: messaging
 topology: { servers: [a, mq, b], clients: 2 }

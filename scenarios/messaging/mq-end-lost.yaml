@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: mq-end-lost
-title: 'The end of the half message is lost: the check-back finds it'
+title: Check-back recovers a lost commit of a half message
 claim: >
-  EndTx is one way and lost. The broker asks A after a while, A looks into its database and says commit.
+  The one-way EndTx message is lost. The broker later checks with A, which finds the transaction in
+  its database and responds with commit.
 source: 'RocketMQ transactional messages'
 protocol: messaging
 topology: { servers: [a, mq, b], clients: 2 }

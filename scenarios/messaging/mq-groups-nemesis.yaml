@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: mq-groups-nemesis
-title: Two services A and two consumer groups, under all kinds of drawn faults
+title: Two producers and two consumer groups, under random faults
 claim: >
-  Each group carries every message out once, at its own pace; each half message is checked with the service that sent it.
+  Each group processes every message once, at its own pace. Each half message is checked with the
+  service that sent it.
 source: 'RocketMQ producer and consumer groups'
 protocol: messaging
 topology: { servers: [a, a2, mq, b, c], clients: 4 }

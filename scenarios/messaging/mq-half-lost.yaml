@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: mq-half-lost
-title: 'The half message is lost: A does nothing'
+title: A lost half message prevents the local transaction
 claim: >
-  A runs its local transaction only when the broker holds the half message. All of them are lost, so the transfer fails and nothing has happened.
+  A runs its local transaction only after the broker has stored the half message. All attempts are
+  lost, so the transfer fails without any effect.
 source: 'RocketMQ transactional messages'
 protocol: messaging
 topology: { servers: [a, mq, b], clients: 2 }

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: mq-instances-nemesis
-title: Two processes of A share one database and answer checks for each other, under all kinds of drawn faults
+title: Two producer instances with a shared database, under random faults
 claim: >
-  A check may go to another process than the one that runs the transaction; the row it writes before it says no makes the local
-  transaction fail. A client that asks another process with the same key gets one transfer and one answer.
+  A check may reach a different process than the one that runs the transaction. That process writes
+  a barrier row before it responds with rollback, which makes the local transaction fail. A client
+  that retries on another process with the same key gets one transfer and one result.
 source: 'RocketMQ producer groups; dtm QueryPrepared'
 protocol: messaging
 topology: { servers: [a, a1, a2, mq, b], clients: 3 }

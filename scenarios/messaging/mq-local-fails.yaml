@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: mq-local-fails
-title: 'The local transaction fails: the message is rolled back'
+title: A failed local transaction rolls back the half message
 claim: >
-  A has no cover. It ends the half message with rollback; B never sees it.
+  A has insufficient funds and rolls the half message back. B never sees it.
 source: 'RocketMQ transactional messages'
 protocol: messaging
 topology: { servers: [a, mq, b], clients: 2 }

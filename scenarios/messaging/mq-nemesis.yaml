@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: mq-nemesis
-title: Transfers by half messages, under all kinds of drawn faults
+title: Transactional messages (half messages) under random faults
 claim: >
-  A debits only what the broker holds as a half message; B sees a message only when A has committed; every committed
-  debit reaches B once, or is taken back, or a person is alarmed. At every instant, debits are credits and what is
-  under way.
+  A debits only after the broker has stored the half message, and B sees the message only after A
+  has committed. Every committed debit reaches B once, is reversed, or raises an alert. Debits
+  always equal credits plus transfers in flight.
 source: 'RocketMQ transactional messages'
 protocol: messaging
 topology: { servers: [a, mq, b], clients: 3 }

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: mq-op-batch-crash
-title: 'The broker dies before the batch of ends is written: it asks again, and the message comes twice'
+title: A broker crash before the op queue is written duplicates a message
 claim: >
-  The message is in its queue, its end waits for the op queue's batch (3 s in RocketMQ). After the restart the half message is
-  open again; A says commit again; a second message of the same key stands in the queue, and B knows the key.
+  The message is in its queue, but its outcome is waiting for the op queue's batch (3 s in
+  RocketMQ). After the restart the half message is unresolved again, and A commits it again. A
+  second message with the same key is queued, and B deduplicates it.
 source: 'RocketMQ TransactionalMessageServiceImpl, op queue batches'
 protocol: messaging
 topology: { servers: [a, mq, b], clients: 2 }

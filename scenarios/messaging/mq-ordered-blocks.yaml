@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: mq-ordered-blocks
-title: 'An ordered consumer stands still behind a message that fails'
+title: 'Head-of-line blocking: a poison message stalls an ordered consumer'
 claim: >
-  Order has a price: the transfer behind the poison message has its effect only when that one is given up, after 200 + 400 +
-  800 ms. Unordered (mq-unordered-passes) it waits for nobody.
+  The transfer behind the poison message takes effect only after that message is given up, 200 + 400
+  + 800 ms later. An unordered consumer does not wait (mq-unordered-passes).
 source: 'RocketMQ MessageListenerOrderly, SUSPEND_CURRENT_QUEUE_A_MOMENT'
 protocol: messaging
 topology: { servers: [a, mq, b], clients: 2 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: mq-ordered-nemesis
-title: Two processes of B work their queues off in order, under all kinds of drawn faults
+title: Two ordered consumers under random faults
 claim: >
-  The messages of one account have their effects in the order of their queue, also when the queue goes to another process. A
-  message that fails holds up those behind it until it is given up.
+  The messages of one account take effect in queue order, even when the queue is reassigned to
+  another process. A failing message blocks the later ones until it is given up.
 source: 'RocketMQ MessageListenerOrderly'
 protocol: messaging
 topology: { servers: [a, mq, b, w1, w2], clients: 3 }

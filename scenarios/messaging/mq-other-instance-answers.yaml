@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: mq-other-instance-answers
-title: 'The process that ran the transaction is dead; another of its group answers the check'
+title: Another producer instance responds to the check-back after a crash
 claim: >
-  a2 commits and dies before its EndTx arrives. The broker asks the processes of A in turn, a1 looks into the database they
-  share, and the message is visible while a2 is still down.
+  a2 commits and crashes, and its EndTx is lost. The broker checks with the processes of A in turn.
+  a1 finds the transaction in the shared database, so the message becomes visible while a2 is still
+  down.
 source: 'RocketMQ transactional messages'
 protocol: messaging
 topology: { servers: [a, a1, a2, mq, b], clients: 1 }

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: mq-poison-alarm
-title: 'B cannot do it, ever: retries, dead letter, alarm (the third ending of step 5)'
+title: A poison message is retried, dead-lettered and raises an alert
 claim: >
-  The account is closed. After the last redelivery B refuses for good, the message is dead, and a person is told.
+  The target account is closed. After the last redelivery B rejects the message permanently, the
+  broker dead-letters it, and an operator is alerted.
 protocol: messaging
 topology: { servers: [a, mq, b], clients: 2 }
 network: { latency: 5ms }

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: mq-poison-reverse
-title: 'B cannot do it, ever: A takes it back (the second ending of step 5)'
+title: A poison message is compensated by reversing the transfer
 claim: >
-  B writes down that it refuses, then A is asked to reverse until it has. A late redelivery finds the refusal: never both.
+  B records its rejection, and the broker then sends Reverse to A until A confirms. A late
+  redelivery finds the rejection, so a transfer is never both reversed and applied.
 protocol: messaging
 topology: { servers: [a, mq, b], clients: 2 }
 network: { latency: 5ms }

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: mq-producer-restarts
-title: 'A dies before it tells the end; its restart answers the check'
+title: A producer crashes after its commit and responds to the check-back after restarting
 claim: >
-  A loses power right after its commit. What it committed is on disk: the check-back of the restarted A says commit.
+  A loses power right after its commit. The transaction is durable, so the restarted A responds to
+  the check with commit.
 source: 'RocketMQ transactional messages'
 protocol: messaging
 topology: { servers: [a, mq, b], clients: 2 }

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: mq-replica-away-goes-on
-title: 'Asynchronous replication, and the replica is down: no transfer is refused'
+title: Asynchronous replication stays available while the replica is down
 claim: >
-  The twin of mq-replica-away-refuses. The replica has everything again after its restart.
+  The counterpart of mq-replica-away-refuses. No transfer is rejected, and the replica catches up
+  after its restart.
 source: 'RocketMQ ASYNC_MASTER'
 protocol: messaging
 topology: { servers: [a, mq, mq2, b], clients: 2 }

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: mq-replica-away-refuses
-title: 'Synchronous replication, and the replica is down: every transfer is refused'
+title: Synchronous replication rejects all transfers while the replica is down
 claim: >
-  The price of waiting for a replica. A is told SLAVE_NOT_AVAILABLE, rolls back and runs no local transaction; nothing is wrong,
-  and nothing is done until the replica is back. Without waiting (mq-replica-away-goes-on) all of them succeed.
+  A receives SLAVE_NOT_AVAILABLE and rolls back without running its local transaction. The data
+  stays correct, but no transfer succeeds until the replica is back. With asynchronous replication,
+  all of them succeed (mq-replica-away-goes-on).
 source: 'apache/rocketmq#3885'
 protocol: messaging
 topology: { servers: [a, mq, mq2, b], clients: 2 }

@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: mq-replica-keeps
-title: 'Asynchronous flush, synchronous replication: the broker loses power and has it back from its replica'
+title: Synchronous replication recovers an unflushed message after a power loss
 claim: >
-  Neither disk has the half message when A hears that it is stored; two machines have it in memory. The broker loses power, asks
-  its replica before it serves anybody, and goes on.
-source: 'RocketMQ SYNC_MASTER with ASYNC_FLUSH; the twin of mq-async-replica-loses'
+  When A receives the acknowledgement, the half message is in the memory of two servers and on
+  neither disk. The broker loses power, fetches the log from its replica before it serves requests,
+  and continues.
+source: RocketMQ SYNC_MASTER with ASYNC_FLUSH; compare mq-async-replica-loses
 protocol: messaging
 topology: { servers: [a, mq, mq2, b], clients: 2 }
 network: { latency: 5ms }

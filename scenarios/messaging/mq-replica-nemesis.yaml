@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: mq-replica-nemesis
-title: A broker with a replica that has every message before A hears of it, under all kinds of drawn faults
+title: A broker with synchronous replication, under random faults
 claim: >
-  With synchronous replication A goes on only when broker and replica have the half message; whichever of the two loses power,
-  nothing that was answered is lost.
+  A continues only after both the broker and the replica have the half message. No acknowledged
+  message is lost, whichever server loses power.
 source: 'RocketMQ SYNC_MASTER'
 protocol: messaging
 topology: { servers: [a, mq, mq2, b], clients: 3 }

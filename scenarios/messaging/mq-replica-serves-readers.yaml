@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: mq-replica-serves-readers
-title: 'The broker is down, and B reads what it missed from the replica'
+title: A consumer reads from the replica while the broker is down
 claim: >
-  B was cut off from the broker when the message became visible. The broker dies; after one silent pull B asks the replica, and
-  has the effect while the broker is still down. The offset is reported when it is back, and the message comes again: nothing
-  happens twice.
+  B misses the message when it becomes visible, and then the broker crashes. After one pull times
+  out, B reads from the replica and applies the message while the broker is still down. The offset
+  is committed once the broker is back, and the redelivery has no further effect.
 source: 'RocketMQ: consumers read from a slave'
 protocol: messaging
 topology: { servers: [a, mq, mq2, b], clients: 2 }

@@ -1,8 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: mq-slow-local-naive
-title: 'A naive check says rollback while the local transaction runs: money is lost'
+title: A naive check-back rolls back a running transaction and loses money
 claim: >
-  The local transaction takes longer than the immunity. The naive check looks for a row, finds none, and says rollback; then the transaction commits, and this broker, as dtm's, takes no commit after a rollback: nobody will ever tell B.
+  The local transaction takes longer than the immunity period. The naive check finds no row and
+  responds with rollback, and then the transaction commits. Like dtm, this broker rejects a commit
+  after a rollback, so B never gets the message.
 source: 'dtm QueryPrepared'
 protocol: messaging
 topology: { servers: [a, mq, b], clients: 2 }

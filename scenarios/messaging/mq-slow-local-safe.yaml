@@ -1,8 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: mq-slow-local-safe
-title: 'The same slow transaction with a check that knows it is running'
+title: A correct check-back waits for a slow local transaction
 claim: >
-  The check answers unknown while the transaction runs, and is asked again. Had A forgotten it, it would first bar the key: a late commit would find the door shut.
+  The check responds with unknown while the transaction is running, and is repeated later. If A no
+  longer knew about the transaction, it would first write a barrier row, which makes a late commit
+  fail.
 source: 'dtm QueryPrepared'
 protocol: messaging
 topology: { servers: [a, mq, b], clients: 2 }

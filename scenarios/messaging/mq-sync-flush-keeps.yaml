@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: mq-sync-flush-keeps
-title: 'Synchronous flush: the same power loss loses nothing'
+title: Synchronous flush survives a broker power loss
 claim: >
-  The twin of mq-async-flush-loses with the presets.
+  The power loss of mq-async-flush-loses with the default settings. Nothing is lost.
 source: 'RocketMQ SYNC_FLUSH'
 protocol: messaging
 topology: { servers: [a, mq, b], clients: 2 }

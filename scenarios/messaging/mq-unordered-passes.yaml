@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: mq-unordered-passes
-title: 'An unordered consumer puts the failing message aside and goes on'
+title: An unordered consumer is not blocked by a poison message
 claim: >
-  The twin of mq-ordered-blocks: the failing message waits in the retry table, and what stands behind it has its effect at once.
+  The counterpart of mq-ordered-blocks. The failing message waits in the retry table, and the next
+  message takes effect immediately.
 source: 'RocketMQ MessageListenerConcurrently'
 protocol: messaging
 topology: { servers: [a, mq, b], clients: 2 }

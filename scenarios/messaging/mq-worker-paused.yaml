@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: mq-worker-paused
-title: 'A process of B stands still with a message in its hands; another takes its queues over'
+title: Rebalancing reassigns the queues of a paused consumer
 claim: >
-  The second process begins where the group had finished, so the message is carried out again by it. When the first wakes up its
-  own local transaction finds the row in the inbox.
+  The second worker starts at the group's committed offset and processes the message. When the first
+  worker resumes, its local transaction finds the inbox row and does nothing.
 source: 'RocketMQ rebalance'
 protocol: messaging
 topology: { servers: [a, mq, b, w1, w2], clients: 2 }

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: mq-workers-nemesis
-title: Three processes of B share the queues and one database, under all kinds of drawn faults
+title: Consumer group rebalancing among three workers, under random faults
 claim: >
-  Queues change hands whenever a process is silent; two may work on one message for a while, and it has its effect once.
+  Queues are reassigned whenever a worker stops responding. Two workers may process one message at
+  the same time, but it takes effect once.
 source: 'RocketMQ consumer groups, rebalance'
 protocol: messaging
 topology: { servers: [a, mq, b, w1, w2, w3], clients: 3 }

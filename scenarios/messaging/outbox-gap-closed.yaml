@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: outbox-gap-closed
-title: 'The same transactions, and a relay that takes what is committed and not sent'
+title: An outbox relay that polls for unsent rows misses none
 claim: >
-  The twin of outbox-id-gap: rows are taken in the order of their commits, and a row is open until the broker has it.
+  The fixed variant of outbox-id-gap. Rows are sent in commit order, and each stays unsent until the
+  broker acknowledges it.
 source: 'outbox pattern'
 protocol: messaging
 topology: { servers: [a, mq, b], clients: 6 }

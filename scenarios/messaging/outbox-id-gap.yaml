@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: outbox-id-gap
-title: 'The outbox is polled by id, and a row with a lower id appears behind the cursor'
+title: An outbox relay that polls by id skips a late commit
 claim: >
-  The first transfer draws id 1 and takes 60 ms, the second draws id 2 and takes less. The relay sends row 2 and asks for higher
-  ids from then on. Row 1 is committed, and nobody will ever send it.
+  The first transfer gets id 1 and takes 60 ms. The second gets id 2 and commits first. The relay
+  sends row 2 and then polls only for higher ids, so row 1 is never sent.
 source: 'https://event-driven.io/en/ordering_in_postgres_outbox/'
 protocol: messaging
 bug: outbox-polled-by-id

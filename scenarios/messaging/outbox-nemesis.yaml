@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: outbox-nemesis
-title: Transfers by an outbox and its relay, under all kinds of drawn faults
+title: The transactional outbox pattern under random faults
 claim: >
-  The debit and the row to be sent are one local transaction, a relay sends until the broker has it; B sees a message only when A has committed; every committed
-  debit reaches B once, or is taken back, or a person is alarmed. At every instant, debits are credits and what is
-  under way.
+  The debit and the outbox row are one local transaction, and a relay resends the row until the
+  broker acknowledges it. B sees a message only after A has committed. Every committed debit reaches
+  B once, is reversed, or raises an alert. Debits always equal credits plus transfers in flight.
 source: 'RocketMQ transactional messages'
 protocol: messaging
 topology: { servers: [a, mq, b], clients: 3 }

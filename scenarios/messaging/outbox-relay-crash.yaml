@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: outbox-relay-crash
-title: 'The relay dies between the broker and its mark: the broker knows the key'
+title: An outbox relay crashes before marking a row as sent
 claim: >
-  The row is sent again after the restart, and is recognised. A row is marked only when the broker has it.
+  The row is resent after the restart, and the broker deduplicates it by key. A row is marked only
+  after the broker has acknowledged it.
 source: 'outbox pattern'
 protocol: messaging
 topology: { servers: [a, mq, b], clients: 2 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: outbox-relays-by-account
-title: 'Two relays claim whole accounts: shared work, and order kept'
+title: Two outbox relays preserve order by claiming whole accounts
 claim: >
-  The twin of outbox-relays-by-row. One of the two is paused beyond its claim, and what it sends when it wakes up is known to
-  the broker.
+  The fixed variant of outbox-relays-by-row. One relay is paused beyond its claim, and the broker
+  deduplicates what it sends after resuming.
 source: 'outbox pattern'
 protocol: messaging
 topology: { servers: [a, r1, r2, mq, b], clients: 4 }

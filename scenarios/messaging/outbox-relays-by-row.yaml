@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: outbox-relays-by-row
-title: 'Two relays skip rows that the other has locked: one account, two rows on the way, order lost'
+title: Two outbox relays with SKIP LOCKED reorder messages
 claim: >
-  FOR UPDATE SKIP LOCKED shares work out evenly, and with it the rows of one account. The second row overtakes the first.
+  FOR UPDATE SKIP LOCKED distributes rows evenly, including the rows of one account. The second row
+  overtakes the first.
 source: 'outbox pattern'
 protocol: messaging
 bug: outbox-claimed-by-row

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: outbox-relays-nemesis
-title: Two relays share an outbox, and B answers with receipts, under all kinds of drawn faults
+title: Two outbox relays and delivery receipts, under random faults
 claim: >
-  A relay claims all rows of an account for a while. Whichever relay is slow, dead or cut off, every committed row reaches the
-  broker, those of one account in the order of their commits, and A books one receipt for each.
+  A relay claims all rows of an account for a limited time. Even if a relay is slow, crashed or
+  partitioned, every committed row reaches the broker, each account's rows stay in commit order, and
+  A records one receipt for each.
 source: 'outbox and inbox patterns'
 protocol: messaging
 topology: { servers: [a, r1, r2, mq, b], clients: 3 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: notify-away-for-ever
-title: 'B never answers: ten calls in three hours, then a record and one alarm'
+title: A receiver that never responds gets ten calls in three hours, then an alert
 claim: >
-  The whole schedule of WeChat Pay is used up. Nothing more is called, and a person is told; that is the end which best
-  effort promises.
+  The notifier exhausts WeChat Pay's retry schedule, records the failure and alerts an operator.
+  Best-effort delivery guarantees no more than that.
 source: 'WeChat Pay, notification of payment'
 protocol: notification
 topology: { servers: [a, notifier, b], clients: 2 }

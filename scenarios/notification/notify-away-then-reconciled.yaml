@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: notify-away-then-reconciled
-title: 'The schedule has ended with an alarm; the hourly reconciliation repairs it'
+title: Hourly reconciliation delivers a fact after the retries have failed
 claim: >
-  B is away for longer than the schedule and learns the fact when it compares itself with A, once an hour. No call is made
-  for it.
+  B is down for longer than the retry schedule. It learns the fact at its next hourly reconciliation
+  with A, without another call.
 source: 'WeChat Pay and Alipay: order query and daily bill'
 protocol: notification
 topology: { servers: [a, notifier, b], clients: 2 }

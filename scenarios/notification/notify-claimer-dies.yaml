@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: notify-claimer-dies
-title: 'The notifier that claimed the row dies: the row is free again when the lease is over'
+title: A crashed notifier's claim is released when its lease expires
 claim: >
-  n1 claims the row and is killed before its call. The attempt is counted and lost; after the lease n2 makes the next one.
+  n1 claims the row and is killed before its call, so that attempt is counted and lost. After the
+  lease expires, n2 makes the next attempt.
 protocol: notification
 topology: { servers: [a, db, n1, n2, b], clients: 2 }
 config: { storage: shared, notifiers: 2, claimLease: 1s }

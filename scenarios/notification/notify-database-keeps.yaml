@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: notify-database-keeps
-title: 'The same restart with a database row: B is told'
+title: A durable notification table survives a notifier restart
 claim: >
-  The row was on disk before the message was acknowledged; the restarted notifier goes on with the schedule where it was.
+  The row was durable before the message was acknowledged, so the restarted notifier resumes the
+  retry schedule. Compare notify-memory-queue-loses.
 protocol: notification
 topology: { servers: [a, notifier, b], clients: 2 }
 network: { latency: 5ms }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: notify-dual-write-gap
-title: 'A message after the commit: A dies between the two'
+title: 'Dual write: A crashes between its commit and its message'
 claim: >
-  A commits, then sends. It dies between the two: nobody will ever tell B, and nobody was told. An outbox row in the
-  same local transaction closes the gap.
+  A commits and then sends a message, and crashes in between. B is never notified and no alert is
+  raised. An outbox row in the same local transaction closes this gap.
 protocol: notification
 topology: { servers: [a, notifier, b], clients: 2 }
 network: { latency: 5ms }

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: notify-gives-up
-title: 'B is away for longer than the schedule: a record and an alarm'
+title: The notifier gives up and raises an alert after its last retry
 claim: >
-  The schedule ends. The notification is marked as failed and a person is told: that is all that best effort promises.
+  B is down for longer than the schedule. The notification is marked as failed and an operator is
+  alerted, which is all that best-effort delivery guarantees.
 protocol: notification
 topology: { servers: [a, notifier, b], clients: 2 }
 network: { latency: 5ms }

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: notify-lease-and-frozen-clock
-title: 'What a lease rests on: a clock that stands still while its notifier sleeps'
+title: A frozen clock breaks a lease during a pause
 claim: >
-  The same sleep on a machine whose clock stood still with it, as that of a suspended virtual machine. n1 believes that no
-  time has passed and makes attempt 1 after attempt 2. A lease needs clocks within `clockDrift`; B, idempotent, is unharmed.
+  The pause of notify-paused-before-call, on a machine whose clock also stops, like a suspended
+  virtual machine. n1 sees no time pass and makes attempt 1 after attempt 2. A lease requires clocks
+  that stay within `clockDrift`. B is idempotent and unharmed.
 source: 'Kleppmann 2016, How to do distributed locking'
 protocol: notification
 topology: { servers: [a, db, n1, n2, b], clients: 2 }

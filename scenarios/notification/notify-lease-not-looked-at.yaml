@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: notify-lease-not-looked-at
-title: 'The same sleep without a look at the clock: the attempt of a claim that is over'
+title: A paused notifier makes a call with an expired lease
 claim: >
-  The planted bug calls for whatever it was given. n1 wakes and makes attempt 1, which the database has given up, after n2
-  has made attempt 2.
+  The planted bug does not check the lease before the call. n1 resumes and makes attempt 1 after its
+  claim has expired and n2 has made attempt 2.
 source: 'Kleppmann 2016, How to do distributed locking'
 protocol: notification
 bug: lease-not-looked-at

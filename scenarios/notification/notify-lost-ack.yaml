@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: notify-lost-ack
-title: 'B has done it and its answer is lost: told again, applied once'
+title: A lost acknowledgement causes a retry that B applies only once
 claim: >
-  The repetition carries the same key and version; B answers again and changes nothing.
-source: 'WeChat Pay asks receivers for idempotence'
+  The retry has the same key and version. B acknowledges it again and changes nothing.
+source: WeChat Pay requires idempotent receivers
 protocol: notification
 topology: { servers: [a, notifier, b], clients: 2 }
 network: { latency: 5ms }

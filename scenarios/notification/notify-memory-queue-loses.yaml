@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: notify-memory-queue-loses
-title: 'An in-memory queue: a restart of the notifier loses it'
+title: An in-memory queue loses notifications in a restart
 claim: >
-  The notifier has acknowledged the message and keeps it in memory. B is away, the notifier restarts, and nothing is
-  left.
+  The notifier acknowledges the message and stores it only in memory. It restarts while B is down,
+  and the notification is lost.
 protocol: notification
 topology: { servers: [a, notifier, b], clients: 2 }
 network: { latency: 5ms }

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: notify-nemesis
-title: Notifications from an outbox, by a schedule, under all kinds of drawn faults
+title: Best-effort notification with an outbox and retries, under random faults
 claim: >
-  What A commits reaches B, or the schedule ends with a record and an alarm. B is never called more often than the
-  schedule says, never goes back to an older state, and applies a repetition once.
+  Every fact that A commits reaches B, or ends with a failure record and an alert. B is never called
+  more often than the schedule allows, never reverts to an older version, and applies each version
+  once.
 protocol: notification
 tags: [campaign]
 topology: { servers: [a, notifier, b], clients: 3 }

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: notify-one-hangs-all-wait
-title: 'The same with one call after the other: everybody waits for the one that hangs'
+title: 'Head-of-line blocking: one hung receiver delays all notifications'
 claim: >
-  The planted bug waits for each answer before the next call. What is due for b1 is passed over while b2 is called again.
+  The planted bug waits for each response before the next call. The due call to b1 is skipped while
+  b2 is retried.
 protocol: notification
 bug: one-after-the-other
 topology: { servers: [a, notifier, b1, b2, b3], clients: 2 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: notify-one-of-three-hangs
-title: 'One of three receivers hangs: the others are told as if nothing was'
+title: One hung receiver does not delay the other two
 claim: >
-  Every receiver is called by itself. What is meant for b2 goes through its schedule and ends with an alarm; b1 and b3 know
-  their facts within a poll and the way.
+  Calls to different receivers are independent. The notification for b2 exhausts its schedule and
+  raises an alert. b1 and b3 receive theirs within one poll interval plus the network latency.
 protocol: notification
 topology: { servers: [a, notifier, b1, b2, b3], clients: 2 }
 config: { receivers: 3, schedule: [0s, 200ms, 500ms] }

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: notify-outbox-closes-gap
-title: 'The same crash with an outbox: B is told'
+title: A transactional outbox closes the dual-write gap
 claim: >
-  The row is on disk with the fact. A sends it again after its restart, until the notifier has it.
+  The crash of notify-dual-write-gap. The outbox row is durable together with the fact, so A resends
+  it after its restart until the notifier acknowledges it.
 source: 'outbox pattern'
 protocol: notification
 topology: { servers: [a, notifier, b], clients: 2 }

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: notify-paid-refunded-reordered
-title: 'Paid arrives after refunded: the old state is no news'
+title: 'Out-of-order notifications: paid arrives after refunded'
 claim: >
-  The first notification is held back until the second one has arrived. B keeps the newer version.
+  The first notification is delayed until the second has arrived. B keeps the newer version.
 protocol: notification
 topology: { servers: [a, notifier, b], clients: 2 }
 network: { latency: 5ms }

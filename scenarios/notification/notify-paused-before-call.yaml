@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: notify-paused-before-call
-title: 'A notifier sleeps between its claim and its call: it asks its clock, and does not call'
+title: A paused notifier checks its lease and skips the call
 claim: >
-  n1 gets the row and stands still before it can call. When it wakes its claim is another's, and its own clock tells it so,
-  counted from its question and less than the lease by as much as clocks may be wrong.
+  n1 claims the row and pauses before the call. When it resumes, another notifier owns the claim. n1
+  detects this on its own clock, because it measures the lease from its request and subtracts the
+  drift margin.
 source: 'Kleppmann 2016, How to do distributed locking'
 protocol: notification
 topology: { servers: [a, db, n1, n2, b], clients: 2 }

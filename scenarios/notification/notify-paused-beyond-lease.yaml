@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: notify-paused-beyond-lease
-title: 'A notifier sleeps beyond its lease and wakes with an old result: it is refused'
+title: The database rejects a stale result from a notifier whose lease expired
 claim: >
-  n1 has called and hears no answer; it stands still for longer than its lease. n2 claims the next attempt and B answers
-  that. When n1 wakes, it writes "unanswered" for attempt 1: the database compares, and the row stays delivered.
+  n1 calls B, gets no response and pauses for longer than its lease. n2 claims the next attempt,
+  which B acknowledges. n1 resumes and writes "unanswered" for attempt 1. The database compares the
+  attempt number, and the row stays delivered.
 protocol: notification
 topology: { servers: [a, db, n1, n2, b], clients: 2 }
 config: { storage: shared, notifiers: 2, claimLease: 500ms }

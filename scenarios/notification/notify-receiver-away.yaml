@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: notify-receiver-away
-title: 'B is away for a while: the schedule reaches it later'
+title: Retries reach a receiver after a short outage
 claim: >
-  The notifier calls again by its schedule; B learns the fact when it is back.
+  The notifier retries on its schedule, and B learns the fact once it is back.
 protocol: notification
 topology: { servers: [a, notifier, b], clients: 2 }
 network: { latency: 5ms }

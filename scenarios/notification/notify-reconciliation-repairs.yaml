@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: notify-reconciliation-repairs
-title: 'What the schedule could not, the reconciliation does'
+title: Reconciliation repairs a failed notification
 claim: >
-  The schedule has ended without success. B compares itself with A now and then, and learns the fact after all.
+  The retry schedule ends without success. B periodically reconciles with A and learns the fact that
+  way.
 source: 'WeChat Pay and Alipay: order query and daily bill'
 protocol: notification
 topology: { servers: [a, notifier, b], clients: 2 }

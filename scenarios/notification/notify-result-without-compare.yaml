@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: notify-result-without-compare
-title: 'The same sleep with a blind update: a delivered row is told again'
+title: A blind update makes a delivered notification pending again
 claim: >
-  The planted bug writes the result without comparing the attempt. n1 wakes, and its "unanswered" makes the delivered row
-  pending again.
+  The buggy variant of notify-paused-beyond-lease. The database does not compare the attempt number,
+  so n1's stale "unanswered" result causes another call.
 protocol: notification
 bug: result-without-compare
 topology: { servers: [a, db, n1, n2, b], clients: 2 }

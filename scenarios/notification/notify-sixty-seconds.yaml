@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: notify-sixty-seconds
-title: 'B is away for a minute: the schedule of WeChat Pay reaches it within five'
+title: WeChat Pay's retry schedule recovers from a one-minute outage within five minutes
 claim: >
-  Calls after 0, 15, 15, 30 and 180 seconds, each pause up to a tenth shorter or longer. The first call after B is back
-  tells it: the convergence window follows from the schedule and the outage.
+  The delays are 0, 15, 15, 30 and 180 seconds, each with up to 10% jitter. The first call after B
+  is back succeeds, so the convergence window follows from the schedule and the outage.
 source: 'WeChat Pay, notification of payment'
 protocol: notification
 topology: { servers: [a, notifier, b], clients: 2 }

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: notify-two-notifiers-nemesis
-title: Two notifiers share a database and tell two receivers, under all kinds of drawn faults
+title: Two notifiers with a shared database and two receivers, under random faults
 claim: >
-  A due row is claimed by compare-and-set with a lease of the database's clock. No attempt is made twice, no result is
-  written over a newer one, and a claim whose notifier died comes up again when its lease is over.
+  A due row is claimed by compare-and-set, with a lease on the database's clock. No attempt is made
+  twice, no result overwrites a newer one, and a crashed notifier's row becomes due again when its
+  lease expires.
 protocol: notification
 tags: [campaign]
 topology: { servers: [a, db, n1, n2, b1, b2], clients: 3 }

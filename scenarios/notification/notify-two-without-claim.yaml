@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: notify-two-without-claim
-title: 'Two notifiers read the same due row: B is called twice for one attempt'
+title: Two notifiers without row claims send duplicate calls
 claim: >
-  The planted bug selects what is due and writes nothing. The second notifier looks before the first has its answer.
+  The planted bug selects due rows without claiming them. The second notifier polls before the first
+  has its response, so B is called twice for one attempt.
 protocol: notification
 bug: no-claim
 topology: { servers: [a, db, n1, n2, b], clients: 2 }

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: notify-wall-clock-step
-title: 'The wall clock jumps a day: the schedule does not care'
+title: A one-day wall clock jump does not affect the retry schedule
 claim: >
-  The schedule follows a clock that nobody sets. With the bug wall-clock-schedule all calls would be made at once.
+  The schedule uses the monotonic clock. With the bug wall-clock-schedule, all calls would be made
+  at once.
 protocol: notification
 topology: { servers: [a, notifier, b], clients: 2 }
 network: { latency: 5ms }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: client-clock-set-back
-title: The holder's wall clock is set back, and nothing happens
+title: Setting the holder's wall clock back has no effect
 claim: >
-  Validity is measured on the monotonic clock. A client that reads the wall clock instead (bug wall-clock-for-
-  validity) would believe for five seconds too long.
+  Validity is measured on the monotonic clock. A client that used the wall clock (bug
+  wall-clock-for-validity) would believe that it held the lock for five seconds too long.
 source: 'Kleppmann 2016, How to do distributed locking'
 protocol: redlock
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: 2 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: clock-jump-monotonic-servers
-title: The same clock jump on servers that count time to live on a monotonic clock
+title: Servers with a monotonic clock survive a clock jump
 claim: >
-  What Redis does not do: a server that measures time to live on a clock nobody can set is not moved by the jump, and
-  no second majority forms.
+  The jump of kleppmann-clock-jump, on servers that expire keys by a monotonic clock, which real
+  Redis does not. The key survives, and no second majority forms.
 source: 'Kleppmann 2016; redis/redis#416, valkey-io/valkey#2651'
 protocol: redlock
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: 2 }

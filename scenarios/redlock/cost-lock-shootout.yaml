@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: cost-lock-shootout
-title: Fifty clients, ten locks, healthy nodes
+title: 'Lock benchmark workload: fifty clients, ten locks, no faults'
 claim: >
-  The workload on which lock schemes are compared: `splitbrain bench locks` runs it for each of them and counts messages,
-  fsyncs, waiting times and overtakes; docs/protocols/lock-comparison.md has the table. Here it must simply be right.
+  `splitbrain bench locks` runs this workload for each lock algorithm and counts messages, fsyncs,
+  waiting times and overtakes. docs/protocols/lock-comparison.md has the results. This scenario
+  checks only correctness.
 protocol: redlock
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: 50 }
 config: { aof: always, ttl: 10s, retryCount: -1, hold: [5ms, 20ms] }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: extend-ignores-elapsed
-title: An extension counted from its answers
+title: A lock extension ignores the elapsed time
 claim: >
-  The holder adds the whole time to live to the moment at which the answers came, and forgets the drift margin. It
-  believes for longer than the nodes keep the lock.
+  The holder adds the full TTL to the time of the responses and omits the drift margin. It believes
+  that it holds the lock for longer than the nodes store it.
 source: 'go-redsync/redsync#71'
 protocol: redlock
 bug: extend-ignores-elapsed

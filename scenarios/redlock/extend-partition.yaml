@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: extend-partition
-title: A holder that cannot extend stops before its lease is over
+title: A partitioned holder fails to extend its lock and stops in time
 claim: >
-  The holder extends in time until it is cut off from three nodes. The extension fails, and it is told so at
-  once: it stops and does not write; the other client goes on when the lease is over.
+  The holder extends its lock until it is partitioned from three nodes. The failed extension
+  notifies it immediately, so it stops without writing. The other client acquires the lock once it
+  expires.
 source: 'Redis documentation, Distributed Locks with Redis, making the algorithm more reliable: extending the lock'
 protocol: redlock
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: 2 }

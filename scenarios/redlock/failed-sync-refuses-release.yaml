@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: failed-sync-refuses-release
-title: After a failed fsync a lock server refuses even the release
+title: After a failed fsync, Redis rejects even the lock release
 claim: >
-  With fsync every second Redis answers MISCONF to every write after an fsync that failed, a release among them, so the
-  lock stays until its time is over. The expiry is the next change that is written: it makes Redis try its disk again,
-  and when that is well, the lock can be had again.
-source: 'Redis 7.0, server.c, processCommand and writeCommandsDeniedByDiskError; seen on a real 7.0.15 with a failing fdatasync'
+  With `aof: everysec`, Redis responds with MISCONF to every write after a failed fsync, including a
+  release, so the lock stays until it expires. The expiry is the next change to be written. It makes
+  Redis retry the disk, and if that succeeds the lock is available again.
+source: Redis 7.0, server.c, processCommand and writeCommandsDeniedByDiskError; observed on 7.0.15 with a failing fdatasync
 protocol: redlock
 topology: { servers: [redis, store], clients: 2 }
 config: { allowEven: true, aof: everysec, ttl: 3s, hold: 500ms, retryCount: -1 }

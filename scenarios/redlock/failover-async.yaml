@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: failover-async
-title: A primary fails over to a replica that has not heard of the lock
+title: Redis failover with asynchronous replication grants a lock twice
 claim: >
-  One primary with an asynchronous replica is not a lock service: the primary answers, dies before the replica
-  hears of it, and the replica gives the lock away again. RedLock exists because of this.
+  The primary grants the lock and crashes before replicating it. The promoted replica grants the
+  same lock again. RedLock was designed to avoid this.
 source: 'Redis documentation, Distributed Locks with Redis, why failover-based implementations are not enough; aphyr.com/posts/283'
 protocol: redlock
 topology: { servers: [primary, replica, store], clients: 2 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: fair-key-gone-unheard
-title: The same, and the first of the queue sleeps until its own timeout
+title: A fair lock waiter sleeps until its timeout after a missed notification
 claim: >
-  As in fair-key-gone nobody is told of the release. This waiter asks no more until its place runs out, half a minute later, while
-  nobody holds the lock.
+  As in fair-key-gone, the release sends no notification. This waiter does not retry until its queue
+  position times out, half a minute later, although the lock is free.
 source: 'redisson/redisson#3829'
 protocol: redlock
 bug: fair-waiter-sleeps-its-timeout

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: fair-key-gone
-title: The key of a fair lock is evicted while it is held, and its release tells nobody
+title: A fair lock recovers after its key is evicted
 claim: >
-  The lock's key goes, its queue stays. The holder's release finds nothing to delete, and so does not tell the first of the queue;
-  but who waits asks now and then all the same, to keep its place.
+  The lock key is evicted, but its queue remains. The holder's release finds nothing to delete, so
+  it does not notify the first waiter. That waiter still gets the lock, because it retries
+  periodically to keep its position.
 source: 'redisson/redisson#3829'
 protocol: redlock
 topology: { servers: [redis, store], clients: 2 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: fair-lock-client-clock
-title: A client whose clock runs ahead empties the queue of a fair lock
+title: A client with a clock that is ahead empties the queue of a fair lock
 claim: >
-  Each client sends its own time, and the server takes it for true. c4's clock is ten seconds ahead: when it asks, the
-  timeouts of all who wait are over, and it is served before them.
+  Each client sends its own time, and the server trusts it. c4's clock is ten seconds ahead, so its
+  request makes all waiters appear timed out, and it is served before them.
 source: 'redisson RedissonFairLock, System.currentTimeMillis() as a script argument'
 protocol: redlock
 bug: fair-queue-client-clock

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: fair-lock-happy
-title: One Redis server gives its lock in the order in which it was asked for
+title: A fair lock on one Redis server is granted in FIFO order
 claim: >
-  A list of waiters and a sorted set of their timeouts, kept by scripts on the server. Whoever was told that it is queued
-  has the lock before all who came later: nobody is overtaken, however many contend.
+  Server-side scripts maintain a list of waiters and a sorted set of their timeouts. A queued client
+  gets the lock before all later ones, regardless of contention.
 source: 'Redisson, RedissonFairLock'
 protocol: redlock
 topology: { servers: [redis, store], clients: 6 }

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: fair-lock-long-hold-drops
-title: The same long hold, and timeouts that do not move with the lock
+title: A fair lock drops waiters if extensions do not move their timeouts
 claim: >
-  The timeouts of c2 and c3 were right for a lease of 1.5 s. The lock is extended and they are not, so that while it is
-  held whoever asks drops the first of the queue, which keeps asking and comes in again at the end.
+  The buggy variant of fair-lock-long-hold. The timeouts of c2 and c3 assume a lease of 1.5 s and
+  are not extended with the lock. Any request then drops the first waiter, which rejoins at the end
+  of the queue.
 source: 'redisson/redisson#3004'
 protocol: redlock
 bug: fair-queue-timeouts-stay-behind

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: fair-lock-long-hold
-title: A holder extends its lock for longer than waiters may stay silent
+title: A fair lock keeps its queue during a long, extended hold
 claim: >
-  c1 holds for 8 s, with a watchdog; a waiter may be dropped 1 s after the lock is free at the latest, and every extension
-  moves that. Nobody is dropped, and nobody is overtaken.
+  c1 holds the lock for 8 s with a watchdog. The first waiter times out 1 s after the lock expires,
+  and every extension moves that deadline. No waiter is dropped or overtaken.
 source: 'redisson/redisson#3004'
 protocol: redlock
 topology: { servers: [redis, store], clients: 4 }

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: fair-lock-notified-faults
-title: A fair lock whose waiters are told, under faults, with clients whose clocks are wrong
+title: A fair lock with release notifications, under random faults and client clock skew
 claim: >
-  Lost and late messages, kills and power losses of the one server, paused clients, and client clocks that are ahead,
-  behind, fast, and set while they wait. Who keeps asking is never overtaken, grants never overlap, and nothing that the
-  resource applied is lost: all timeouts are counted on the server's clock. Belief is not judged: it is false by nature
-  under pauses.
+  Messages are lost and delayed, the server crashes and loses power, clients pause, and client
+  clocks are skewed, drift and jump. All timeouts use the server's clock, so a waiter that keeps
+  retrying is never overtaken, grants never overlap, and no applied write is lost. Belief is not
+  checked, because pauses always violate it.
 source: 'Redisson, RedissonFairLock'
 protocol: redlock
 topology: { servers: [redis, store], clients: 5 }

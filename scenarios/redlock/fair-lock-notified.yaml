@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: fair-lock-notified
-title: The first of the queue is told that the lock is free
+title: A fair lock notifies only the first waiter
 claim: >
-  The queue on the server knows who is next, so that one waiter is told and no other: as fair as the queue that is polled,
-  and the lock does not lie idle until the first waiter happens to ask.
+  The server's queue identifies the next waiter, so only that one is notified. This is as fair as
+  polling, and the lock is not idle until the first waiter's next retry.
 source: 'Redisson, RedissonFairLock: one channel for each waiter'
 protocol: redlock
 topology: { servers: [redis, store], clients: 6 }

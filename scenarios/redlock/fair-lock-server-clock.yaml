@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: fair-lock-server-clock
-title: The same clocks, and timeouts that the server counts
+title: A fair lock that uses the server's clock tolerates client clock skew
 claim: >
-  The script asks the server for the time (TIME, allowed in scripts that write since Redis 5). Whose clock is wrong does
-  not matter: c4 waits behind c2 and c3, and nobody is overtaken.
+  The fixed variant of fair-lock-client-clock. The script reads the server's time (TIME, allowed in
+  scripts that write since Redis 5). c4 waits behind c2 and c3, and no waiter is overtaken.
 source: 'redisson RedissonFairLock, System.currentTimeMillis() as a script argument'
 protocol: redlock
 topology: { servers: [redis, store], clients: 4 }

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: fair-lock-waiter-crash
-title: A waiter dies in the queue of a fair lock, and those behind it wait for its timeout
+title: A crashed waiter blocks a fair lock until its timeout
 claim: >
-  c2 dies as the first of the queue. The lock is free when c1 releases it, and stays free: c3 is not served before c2's
-  timeout is over, which c1's release began anew. Then whoever asks first drops c2, and c3 has the lock. A dead waiter
-  costs everybody fairWait, and no more than that.
-source: 'Redisson, RedissonFairLock: threads that are gone are dropped when their time is over'
+  c2 crashes at the head of the queue. After c1's release the lock stays free until c2's timeout,
+  which that release restarted. The next request then drops c2, and c3 gets the lock. A crashed
+  waiter delays the others by at most fairWait.
+source: 'Redisson, RedissonFairLock: dead threads are dropped after their timeout'
 protocol: redlock
 topology: { servers: [redis, store], clients: 3 }
 config:
@@ -26,7 +26,8 @@ script:
   - { id: a, at: 10ms, client: c1, do: increment, key: x }
   - { id: b, at: 200ms, client: c2, do: increment, key: x }
   - { id: c, at: 400ms, client: c3, do: increment, key: x }
-# c2 dies 500 ms before c1 releases: fairWait + 500 ms + a pause between two questions, and what messages and disks take.
+# c2 crashes 500 ms before c1 releases. The bound is fairWait + 500 ms + one retry delay + network
+# and disk latency.
 require:
   { metrics: { dead-waiter-max: { atLeast: 2400ms, atMost: 2800ms }, grants: { atLeast: 2 } } }
 faults:

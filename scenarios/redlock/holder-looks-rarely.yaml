@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: holder-looks-rarely
-title: Each instance looks every five minutes whether it still is the one that works
+title: A holder that checks its lock only every five minutes keeps working after losing it
 claim: >
-  The extension of c1's lock fails, and c2 gets it. c1 works on until it looks, up to five minutes later.
+  c1 fails to extend its lock, and c2 acquires it. c1 continues until its next check, up to five
+  minutes later.
 source: 'samcook/RedLock.net#93'
 protocol: redlock
 topology: { servers: [redis, store], clients: 2 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: kleppmann-check-then-write
-title: Looking at the deadline right before the write does not help
+title: Checking the lease right before the write does not prevent a lost update
 claim: >
-  The holder checks that its lock is still valid, is paused for longer than the time to live between this check
-  and the write, and writes. No check in the client can close this gap; a fencing token can.
+  The holder checks that its lock is valid, pauses for longer than the TTL, and then writes. No
+  client-side check can close this gap, but a fencing token can.
 source: 'Kleppmann 2016, How to do distributed locking'
 protocol: redlock
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: 2 }
@@ -14,7 +14,8 @@ script:
   - { id: a, at: 10ms, client: c1, do: increment, key: x }
   - { id: b, at: 200ms, client: c2, do: increment, key: x }
 faults:
-  # Acquired, a read, 100 ms of holding, the check; then 100 ms pass before the write.
+  # The holder reads, holds for 100 ms and checks its lock. The pause falls into the 100 ms before
+  # the write.
   - { id: gc, when: { mark: acquired, node: c1 }, after: 150ms, kind: pause, target: c1, for: 15s }
 properties:
   mutual-exclusion-belief: violated

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: kleppmann-clock-jump
-title: One node's clock jumps ahead, and a second majority forms
+title: A clock jump on one Redis node lets a second client win a majority
 claim: >
-  The first client holds three of five nodes. The wall clock of one of them jumps by the time to live: that node's
-  key is gone, and the second client gets it together with the two nodes that were free. Time to live is judged on
-  a wall clock, so a step of one clock is enough.
+  The first client holds three of five nodes. The wall clock of one of them jumps by more than the
+  TTL, which expires its key. The second client locks that node and the two free ones. Redis expires
+  keys by the wall clock, so one jump is enough.
 source: 'Kleppmann 2016, How to do distributed locking; redis/redis#416'
 protocol: redlock
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: 2 }

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: kleppmann-delayed-write-fenced
-title: A write stays in the network until the next holder has written; its token is refused
+title: A fencing token rejects a write that the network delayed
 claim: >
-  The same delayed write with a token: the resource refuses it when it arrives.
+  The delayed write of kleppmann-delayed-write carries a token, and the resource rejects it when it
+  arrives.
 source: 'Kleppmann 2016, How to do distributed locking'
 protocol: redlock
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: 2 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: kleppmann-delayed-write
-title: A write stays in the network until the next holder has written
+title: A delayed write arrives after the next holder has written
 claim: >
-  The holder sends its write in time and does everything right. The network keeps it for longer than the lease.
-  Nobody believes wrongly and no promise is broken, and still the write lands in the middle of nowhere.
+  The holder sends its write in time, but the network delays it for longer than the lease. Every
+  client and server behaves correctly, and the write still overwrites the next holder's update.
 source: 'Kleppmann 2016, How to do distributed locking'
 protocol: redlock
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: 2 }

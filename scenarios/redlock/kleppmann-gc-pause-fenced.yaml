@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: kleppmann-gc-pause-fenced
-title: A holder sleeps through its lease and writes when it wakes up; its token is refused
+title: A fencing token rejects the write of a holder after a GC pause
 claim: >
-  The same pause with a fencing token: the resource has seen a greater one and refuses the write. Two clients
-  still believe to hold the lock at once; it does no harm any more.
+  The pause of kleppmann-gc-pause, with fencing. The resource has seen a higher token and rejects
+  the write. Two clients still believe that they hold the lock at once, but that causes no harm.
 source: 'Kleppmann 2016, How to do distributed locking'
 protocol: redlock
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: 2 }

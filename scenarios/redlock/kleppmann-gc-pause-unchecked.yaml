@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: kleppmann-gc-pause-unchecked
-title: A holder sleeps through its lease; tokens are carried, and nobody looks at them
+title: Fencing tokens do not help if the resource ignores them
 claim: >
-  A fencing token protects only where the resource compares it. The same pause with a resource that does not.
+  The pause of kleppmann-gc-pause-fenced, with a resource that does not compare tokens. The stale
+  write is applied.
 source: 'Kleppmann 2016, How to do distributed locking'
 protocol: redlock
 bug: tokens-ignored

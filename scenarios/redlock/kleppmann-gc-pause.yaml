@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: kleppmann-gc-pause
-title: A holder sleeps through its lease and writes when it wakes up
+title: A GC pause outlasts a RedLock lease and causes a lost update
 claim: >
-  The holder is paused for longer than the time to live. The nodes give the lock to another, which reads and
-  writes; the first wakes up, still believes, and writes over it. The nodes did what they promised: grant
-  exclusion holds, belief and effect do not.
+  The holder pauses for longer than the TTL. Another client acquires the lock, reads and writes. The
+  first one resumes, still believes that it holds the lock, and overwrites that write. The nodes'
+  grants never overlap, but mutual exclusion of belief and of effect is violated.
 source: 'Kleppmann 2016, How to do distributed locking'
 protocol: redlock
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: 2 }
@@ -14,7 +14,7 @@ duration: 20s
 script:
   - { id: a, at: 10ms, client: c1, do: increment, key: x }
   - { id: b, at: 200ms, client: c2, do: increment, key: x }
-# From the parameters: pause - ttl + what had passed of it.
+# The expected overrun is pause - ttl + the time that had already elapsed.
 require: { metrics: { overrun-max: { atLeast: 5s, atMost: 5200ms } } }
 faults:
   - { id: gc, when: { mark: acquired, node: c1 }, after: 50ms, kind: pause, target: c1, for: 15s }

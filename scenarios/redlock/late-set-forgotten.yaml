@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: late-set-forgotten
-title: A SET arrives after its lock was released, and its answer is ignored
+title: An ignored late SET leaves an orphaned lock key
 claim: >
-  The same late SET, and a client that takes no notice of answers to what is over: the key stays until it expires.
+  The buggy variant of late-set. The client ignores responses for a finished attempt, so the key
+  stays until it expires.
 protocol: redlock
 bug: late-set-forgotten
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: 2 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: late-set
-title: A SET arrives after its lock was released
+title: A SET that arrives after the release is released again
 claim: >
-  The command to the fifth node takes 300 ms; the lock is gained, used and released meanwhile. The late answer
-  makes the client release that node once more.
+  The SET to the fifth node takes 300 ms, during which the lock is acquired, used and released. The
+  late response makes the client release that node again.
 protocol: redlock
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: 2 }
 config: { ttl: 10s }

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: lease-shorter-than-acquisition
-title: A lease that is shorter than it takes to get all of them
+title: A lease expires before all nodes are locked
 claim: >
-  The nodes are asked in turn for a short lease that is lengthened once all have been taken. The network is
-  slow, and the first lease is over before the last begins: the holder counts votes that have expired.
+  The client locks the nodes one by one with a short lease, and extends it once it has all of them.
+  On a slow network the first lease expires before the last begins, so the client counts expired
+  votes.
 source: 'redisson/redisson#624, #2172'
 protocol: redlock
 bug: lease-shorter-than-acquisition

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: lock-set-extended
-title: Two locks at once, kept alive together
+title: A watchdog extends a multi-resource lock atomically
 claim: >
-  The holder works for longer than the time to live; its watchdog renews both locks with one script, where both still stand.
-  Neither runs out under it.
+  The holder works for longer than the TTL. Its watchdog renews both keys with one script on each
+  node that has both, so neither expires.
 source: 'node-redlock, extend of several resources'
 protocol: redlock
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: 2 }

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: lock-set-faults
-title: Two locks at once, under everything but broken clocks and lost memory
+title: A multi-resource lock under random faults, without clock faults or data loss
 claim: >
-  The faults of redlock-extend-faults for sections that need both locks, named in either order. A node keeps both or
-  neither, whatever is lost, late, doubled or killed. Grants never overlap, and nothing that the resource applied is lost.
+  The faults of redlock-extend-faults, for critical sections that need two locks in either order.
+  Each node stores both keys or neither, despite lost, delayed and duplicated messages and crashes.
+  Grants never overlap, and no applied write is lost.
 source: 'Redis documentation, Distributed Locks with Redis'
 protocol: redlock
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: 4 }

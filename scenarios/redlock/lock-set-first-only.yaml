@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: lock-set-first-only
-title: Two locks are wanted, and one is taken
+title: A multi-resource lock acquires only its first key
 claim: >
-  The holder of x believes that it holds y as well, and never asked for it. Another is given y, and both are in their sections.
+  The holder of x believes that it also holds y, but never requested it. Another client acquires y,
+  and both are in their critical sections.
 source: 'node-redlock, acquire of several resources'
 protocol: redlock
 bug: locks-the-first-only

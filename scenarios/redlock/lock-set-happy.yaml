@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: lock-set-happy
-title: Two locks at once, all or nothing
+title: A multi-resource lock is acquired atomically, without deadlock
 claim: >
-  A section on x needs y as well, and one on y needs x. One script takes both on a node or neither, so that nobody holds the
-  half that another waits for: contenders that name them in opposite orders never block each other.
+  A critical section on x also needs y, and one on y needs x. One script locks both keys on a node
+  or neither, so clients that request them in opposite orders never deadlock.
 source: 'node-redlock, acquire of several resources'
 protocol: redlock
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: 4 }

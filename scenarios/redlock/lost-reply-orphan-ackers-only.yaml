@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: lost-reply-orphan-ackers-only
-title: Release only where an answer came from, and a key is left behind
+title: Releasing only on nodes that responded leaves an orphaned key
 claim: >
-  The same lost answer; the release spares the node that did not answer, and its key blocks until it expires.
+  The buggy variant of lost-reply-orphan. The release skips the node whose response was lost, so its
+  key stays until it expires.
 source: 'Redis documentation, Distributed Locks with Redis'
 protocol: redlock
 bug: release-only-ackers

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: lost-reply-orphan
-title: A node sets the key, and the answer is lost
+title: A release reaches a node whose response was lost
 claim: >
-  The holder does not know of the key on the fourth node, and releases it all the same: release goes to all nodes.
+  The holder does not know that the fourth node set the key, but releases it anyway, because a
+  release goes to all nodes.
 source: 'Redis documentation, Distributed Locks with Redis'
 protocol: redlock
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: 1 }

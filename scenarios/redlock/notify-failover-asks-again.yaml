@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: notify-failover-asks-again
-title: Waiters that hear nothing for two seconds listen anew and ask again
+title: Waiters that resubscribe every two seconds survive a failover
 claim: >
-  The cure for notify-failover-unheard: after a fail-over they find the new primary within two seconds, and the lock with it.
+  The fixed variant of notify-failover-unheard. After the failover, the waiters find the new primary
+  within two seconds and acquire the lock.
 source: 'redisson/redisson#4822, #6026'
 protocol: redlock
 topology: { servers: [primary, replica, store], clients: 3 }

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: notify-failover-unheard
-title: The server that waiters listen at fails over, and they do not hear of the release
+title: Waiters miss the release notification after a Redis failover
 claim: >
-  Two waiters listen at the old primary. The holder releases its lock on the new one, which tells nobody. They ask again when the
-  lock must have run out by what they were told: half a minute later.
+  Two waiters are subscribed on the old primary. The holder releases on the new one, which has no
+  subscribers. The waiters retry only when the TTL that they last saw has passed, half a minute
+  later.
 source: 'redisson/redisson#4822, #6026'
 protocol: redlock
 topology: { servers: [primary, replica, store], clients: 3 }

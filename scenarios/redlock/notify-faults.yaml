@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: notify-faults
-title: Everything but broken clocks and lost memory, for contenders that are told
+title: RedLock with Pub/Sub notifications under random faults, without clock faults or data loss
 claim: >
-  The same faults as redlock-faults where contenders listen for the release: messages that tell of it are lost, late and
-  doubled, servers forget who listens. Everybody is served after the heal. Grants never overlap, tokens rise, releases
-  hit only their own, and nothing that the resource applied is lost. Belief is not judged: it is false by nature under
-  pauses.
+  The faults of redlock-faults, with contenders that subscribe to releases. Notifications are lost,
+  delayed and duplicated, and servers lose their subscriptions. All clients are served after the
+  faults end. Grants never overlap, tokens increase, no client releases another's lock, and no
+  applied write is lost. Belief is not checked, because pauses always violate it.
 source: 'Redis documentation, Distributed Locks with Redis'
 protocol: redlock
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: 4 }

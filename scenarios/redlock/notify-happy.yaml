@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: notify-happy
-title: Contenders that are told of a release instead of asking again and again
+title: RedLock contenders wait for a Pub/Sub notification instead of polling
 claim: >
-  Whoever does not get the lock listens for its release on all servers, asks once more, and waits to be told. It is a lock as
-  good as the one whose contenders poll, and nobody waits for news of a release that came before it listened.
+  A client that fails to get the lock subscribes on all servers, retries once, and then waits for a
+  notification. The lock is as safe as with polling, and no client waits for a release that happened
+  before it subscribed.
 source: 'Redisson, RedissonLock.lock; Redis documentation, Pub/Sub'
 protocol: redlock
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: 4 }

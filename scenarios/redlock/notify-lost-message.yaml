@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: notify-lost-message
-title: No message tells of a release, and everybody gets the lock all the same
+title: Contenders get the lock even if all release notifications are lost
 claim: >
-  What Redis publishes is a hint: it reaches whoever listens at that moment, at most once. All of it is lost here. Who waits
-  knows from the refusal how long the lock has to live at most, and asks again then: slower, and never stuck.
+  Redis Pub/Sub delivers at most once, and here every notification is lost. A waiter learns the
+  remaining TTL from the rejection and retries after it. This is slower, but never blocks forever.
 source: 'Redis documentation, Pub/Sub: at-most-once delivery'
 protocol: redlock
 topology: { servers: [redis, store], clients: 3 }

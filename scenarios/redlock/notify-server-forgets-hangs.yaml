@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: notify-server-forgets-hangs
-title: Who waits to be told, and for nothing else, waits for ever
+title: A waiter without a timeout hangs after Redis loses its subscription
 claim: >
-  As in notify-server-forgets the server is killed under a contender that listens. This one has no other reason to ask again
-  than a message, and nobody knows any more that it wants one: the lock is free, and it is never served.
+  The buggy variant of notify-server-forgets. This waiter retries only after a notification, and the
+  restarted server has lost its subscription. The lock is free, but the waiter is never served.
 source: 'Redis documentation, Pub/Sub'
 protocol: redlock
 bug: waits-for-news-alone

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: notify-server-forgets
-title: The server restarts, and has forgotten who listens
+title: A waiter recovers after a Redis restart loses its subscription
 claim: >
-  Subscriptions live in memory. The one server is killed under a contender that waits to be told; its append-only file
-  brings the lock back and not the listener. The contender asks again when the lock must have run out.
+  The server is killed while a contender waits for a notification. The append-only file restores the
+  lock but not the subscription. The contender retries when the lock must have expired.
 source: 'Redis documentation, Pub/Sub'
 protocol: redlock
 topology: { servers: [redis, store], clients: 2 }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: notify-subscribes-too-late
-title: Released between the question and the subscription
+title: 'Lost wakeup: the lock is released before the waiter subscribes'
 claim: >
-  A contender asks, is refused, subscribes and waits. The holder released in between and told whoever listened then: nobody.
-  Only the time to live gets the contender its lock.
-source: 'Redisson, RedissonLock.lock: tries again after it has subscribed'
+  A contender is rejected, subscribes and waits. The holder released in between, when there was no
+  subscriber. The contender gets the lock only after the TTL.
+source: 'Redisson, RedissonLock.lock: retries after subscribing'
 protocol: redlock
 bug: subscribes-too-late
 topology: { servers: [redis, store], clients: 2 }

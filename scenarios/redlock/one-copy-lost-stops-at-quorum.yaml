@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: one-copy-lost-stops-at-quorum
-title: Stopping at a bare majority makes one lost copy fatal
+title: A lock on a bare majority does not survive one node restart
 claim: >
-  The same restart with a client that stopped after the third vote: two copies are left, and three nodes for the
-  next one.
+  The buggy variant of one-copy-lost. The client stops after the third vote, so the restart leaves
+  two keys, and the next client can lock the other three nodes.
 source: 'go-redsync/redsync#186, redisson/redisson#1445'
 protocol: redlock
 bug: stops-at-quorum

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: one-copy-lost
-title: A copy more than the majority outlives the loss of a node
+title: A lock on all five nodes survives one node restart
 claim: >
-  The holder asks the nodes in turn and goes on after the third vote: it has five copies. One node restarts without
-  memory, and four are left; nobody else gets a majority.
+  The holder contacts the nodes in sequence and continues after the third vote. One node restarts
+  without its data, but four keys remain, so no other client gets a majority.
 source: 'go-redsync/redsync#186, redisson/redisson#1445'
 protocol: redlock
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: 2 }

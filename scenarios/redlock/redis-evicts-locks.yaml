@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: redis-evicts-locks
-title: The lock lies in a cache, and is evicted like anything else there
+title: Redis evicts a held lock under memory pressure
 claim: >
-  Another application fills the same Redis. With allkeys-lru the key that nobody has used for longest goes first: that of a
-  lock whose holder works, and need not ask for it.
+  Another application uses the same Redis as a cache. With allkeys-lru, the least recently used key
+  is evicted first, and a holder does not touch its lock key while it works.
 source: 'Redis documentation, Key eviction; Redis 7.0, evict.c'
 protocol: redlock
 topology: { servers: [redis, store], clients: 2 }

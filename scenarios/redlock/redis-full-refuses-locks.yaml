@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: redis-full-refuses-locks
-title: The same cache with noeviction, as installed, refuses new locks and keeps those that were given
+title: A full Redis with noeviction rejects new locks and keeps existing ones
 claim: >
-  Once the memory is full Redis answers OOM to whatever needs more. Who holds a lock can extend and release it; nobody gets one.
+  Once memory is full, Redis responds with OOM to commands that need more. The holder can still
+  extend and release its lock, but no client can acquire one.
 source: 'Redis documentation, Key eviction; Redis 7.0.15, COMMAND INFO: denyoom'
 protocol: redlock
 topology: { servers: [redis, store], clients: 2 }

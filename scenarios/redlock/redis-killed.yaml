@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: redis-killed
-title: The same Redis is killed, and has forgotten the lock
+title: Redis with default persistence loses a lock in a crash
 claim: >
-  A Redis as installed saves a snapshot an hour after a change, and sooner only when much has changed. What came after the
-  last one is gone with a kill or the power: the lock of redis-planned-restart, and with it the other client's write.
+  By default, Redis saves a snapshot an hour after a change, or sooner after many changes. A crash
+  or power loss discards everything since then. Unlike in redis-planned-restart, the lock is lost,
+  and so is the other client's write.
 source: 'Redis documentation, Redis persistence; Redis 7.0.15, CONFIG GET save'
 protocol: redlock
 topology: { servers: [redis, store], clients: 2 }

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: redis-planned-restart
-title: systemctl restart redis, while somebody holds the lock
+title: A lock survives a graceful Redis restart (systemctl restart redis)
 claim: >
-  A Redis as installed has no append-only file. Asked to end, it saves a snapshot first, and the lock is there again when it is back.
+  By default, Redis has no append-only file. On SIGTERM it saves a snapshot before it exits, so the
+  lock still exists after the restart.
 source: 'Redis documentation, Redis signal handling and SHUTDOWN; Redis 7.0.15'
 protocol: redlock
 topology: { servers: [redis, store], clients: 2 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: redlock-2-2-split-hangs
-title: Two clients get two of four nodes each, and wait for ever
+title: A 2-2 split vote makes two clients hang forever
 claim: >
-  A client that counts only majorities, for or against, has neither here: two votes each way, all nodes heard, and
-  no decision. The attempt never ends, and its keys lie there until they expire.
+  The buggy client waits for a majority for or against. All four nodes have responded with two votes
+  each way, so the attempt never ends, and its keys stay until they expire.
 source: 'redlock 5.0.0-beta.2: a promise that never settles'
 protocol: redlock
 bug: never-settles

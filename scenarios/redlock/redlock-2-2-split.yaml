@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: redlock-2-2-split
-title: Two clients get two of four nodes each
+title: Two clients recover from a 2-2 split vote
 claim: >
-  With an even number of nodes two clients can block each other. Both have heard all nodes, give up, release, and
-  come back after a random pause: one of them wins.
+  With an even number of nodes, two clients can block each other. Once all nodes have responded or
+  timed out, both release their keys and retry after a random delay, and one of them wins.
 source: 'mike-marcacci/node-redlock: a promise that never settles'
 protocol: redlock
 topology: { servers: [r1, r2, r3, r4, store], clients: 2 }

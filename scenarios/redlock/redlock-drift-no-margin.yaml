@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: redlock-drift-no-margin
-title: Without the drift margin the holder believes for longer than the nodes
+title: Without a clock drift margin, the holder outlives its lock
 claim: >
-  The validity without a margin is time to live less time spent. With nodes that gain one per cent the holder believes
-  about 600 ms too long.
+  Without the margin, validity is the TTL minus the elapsed time. The nodes' clocks run 1% fast, so
+  the holder believes that it holds the lock for about 600 ms too long.
 source: 'Redis documentation, Distributed Locks with Redis'
 protocol: redlock
 bug: no-drift-margin

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: redlock-drift
-title: Clocks run fast by what the margin allows for
+title: The drift margin covers clocks that run 1% fast
 claim: >
-  All nodes gain one per cent. The drift margin is what keeps the holder from believing for longer than they do.
+  All node clocks run 1% fast. The drift margin makes the holder stop before its keys expire.
 source: 'Redis documentation, Distributed Locks with Redis, step 3'
 protocol: redlock
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: 2 }

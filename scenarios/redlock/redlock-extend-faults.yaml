@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: redlock-extend-faults
-title: Everything but broken clocks and lost memory, with extension
+title: RedLock with lock extension under random faults, without clock faults or data loss
 claim: >
-  The same faults as redlock-faults for holders that extend: sections last up to a whole lease and more. Grants never
-  overlap, extensions are bounded, and nothing that the resource applied is lost.
+  The faults of redlock-faults, with holders that extend their locks and critical sections that may
+  outlast a lease. Grants never overlap, extensions are bounded, and no applied write is lost.
 source: 'Redis documentation, Distributed Locks with Redis'
 protocol: redlock
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: 4 }

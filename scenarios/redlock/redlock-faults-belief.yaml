@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: redlock-faults-belief
-title: Everything but pauses and broken clocks, with belief judged
+title: RedLock under random faults without client pauses or clock jumps, with belief checks
 claim: >
-  Servers lose power with fsync before every answer; clients are cut off, killed and kept waiting; none is paused, and
-  clocks drift within the margin: then nobody believes in a lock for longer than a majority keeps it, and no two believe at
-  once. What a holder wrote may still arrive late; fencing is for that.
+  Servers fsync before every response and lose power. Clients are partitioned, killed and delayed,
+  but never paused, and clocks drift within the margin. No client then believes that it holds a lock
+  for longer than a majority stores it, and no two clients believe that they hold it at once. A
+  holder's write may still arrive late, which fencing handles.
 source: 'Redis documentation, Distributed Locks with Redis'
 protocol: redlock
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: 4 }

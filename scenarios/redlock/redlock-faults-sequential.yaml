@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: redlock-faults-sequential
-title: The same faults, one server after the other
+title: RedLock with sequential requests under random faults
 claim: >
-  A client asks one server after the other, as the algorithm was first written down, and is given up with its release
-  half sent when it dies or is paused: the copies that it leaves end with their time to live. What redlock-faults
-  promises holds.
+  The client contacts one server after another, as in the original description of the algorithm. A
+  crash or pause may interrupt its release, and the remaining keys then expire by their TTL. The
+  guarantees of redlock-faults still hold.
 source: 'Redis documentation, Distributed Locks with Redis'
 protocol: redlock
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: 4 }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: redlock-faults
-title: Everything but broken clocks and lost memory, with fencing
+title: RedLock with fencing under random faults, without clock faults or data loss
 claim: >
-  Partitions, lost and late messages, kills, power losses with fsync before every answer, paused clients. Grants
-  never overlap, tokens rise, releases hit only their own, and nothing that the resource applied is lost. Belief
-  is not judged: it is false by nature under pauses.
+  Partitions, lost and delayed messages, crashes, paused clients, and power losses with an fsync
+  before every response. Grants never overlap, tokens increase, no client releases another's lock,
+  and no applied write is lost. Belief is not checked, because pauses always violate it.
 source: 'Redis documentation, Distributed Locks with Redis'
 protocol: redlock
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: 4 }

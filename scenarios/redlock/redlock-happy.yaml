@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: redlock-happy
-title: Four clients, one lock, five healthy nodes
+title: Four clients share RedLock locks on five nodes without faults
 claim: >
-  With sound clocks and a healthy network RedLock is what it says: one holder at a time, by the nodes' promises, by the
-  clients' belief and by what the resource saw.
+  With correct clocks and a healthy network, RedLock has one holder at a time: by the nodes' grants,
+  by the clients' belief and by the writes to the resource.
 source: 'Redis documentation, Distributed Locks with Redis'
 protocol: redlock
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: 4 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: redlock-holder-crash
-title: A holder dies, and its lock is free when its lease is over
+title: A crashed holder's lock is freed when its TTL expires
 claim: >
-  Nobody can tell a dead holder from a slow one before the time to live; then the keys are gone by themselves, and the
-  next contender has the lock within one retry.
+  A crashed holder cannot be distinguished from a slow one until the TTL has passed. The keys then
+  expire, and the next client acquires the lock within one retry.
 source: 'Redis documentation, Distributed Locks with Redis, liveness arguments'
 protocol: redlock
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: 2 }
@@ -13,7 +13,7 @@ duration: 12s
 script:
   - { id: a, at: 10ms, client: c1, do: increment, key: x }
   - { id: b, at: 200ms, client: c2, do: increment, key: x }
-# From the parameters: ttl + active expiry; active expiry.
+# The bounds are ttl + activeExpiry for the orphan, and activeExpiry for the late expiry.
 require: { metrics: { orphan-life-max: { atMost: 5100ms }, late-expiry-max: { atMost: 100ms } } }
 faults:
   - { id: dies, when: { mark: acquired, node: c1 }, after: 300ms, kind: kill, target: c1 }

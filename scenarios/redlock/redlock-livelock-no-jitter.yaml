@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: redlock-livelock-no-jitter
-title: The same five clients without jitter never get anywhere
+title: 'Livelock: five clients that retry without jitter never acquire the lock'
 claim: >
-  All come back after the same pause, and collide again, for ever.
+  The buggy variant of redlock-livelock. All clients retry after the same delay, so they collide
+  again forever.
 source: 'Redis documentation, Distributed Locks with Redis, retry on failure'
 protocol: redlock
 bug: no-jitter

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: redlock-livelock
-title: Five clients, each nearest to its own node, start at once
+title: Retry jitter resolves a five-way split vote
 claim: >
-  Every client gets its nearest node and nobody a majority. The random part of the pause between attempts takes
-  them apart.
+  Five clients start at once. Each locks its nearest node, so none gets a majority. The random part
+  of the retry delay separates them.
 source: 'Redis documentation, Distributed Locks with Redis, retry on failure'
 protocol: redlock
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: 5 }

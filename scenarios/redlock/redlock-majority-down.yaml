@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: redlock-majority-down
-title: 'Three of five nodes are down: nobody locks, nobody is hurt'
+title: RedLock is unavailable but safe with three of five nodes down
 claim: >
-  Without a majority no lock is granted; after the restart everything goes on.
+  No lock is granted without a majority. Locking resumes after the nodes restart.
 source: 'Redis documentation, Distributed Locks with Redis'
 protocol: redlock
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: 4 }

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: redlock-minority-down
-title: Two of five nodes are down for good, and the lock still works
+title: RedLock stays available with two of five nodes down
 claim: >
-  A majority is all that is asked: three nodes of five lock, and RedLock rides out a minority.
+  Three of five nodes are a majority, so RedLock tolerates the permanent loss of the other two.
 source: 'Redis documentation, Distributed Locks with Redis'
 protocol: redlock
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: 20 }

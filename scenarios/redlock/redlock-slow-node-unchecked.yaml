@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: redlock-slow-node-unchecked
-title: A lock is returned after its validity is over
+title: A lock is returned after its validity has run out
 claim: >
-  The same slow node without the check: the caller gets a lock with less than no time left.
+  The buggy variant of redlock-slow-node-validity. Without the validity check, the caller gets a
+  lock with negative time remaining.
 source: 'mike-marcacci/node-redlock#296'
 protocol: redlock
 bug: validity-never-checked

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: redlock-slow-node-validity
-title: The deciding vote comes when the lease is nearly over
+title: An attempt fails if the deciding vote arrives too late
 claim: >
-  Two nodes are down, and the fifth answers after 9.96 s of a lease of 10 s. A majority has been reached and
-  nothing is left of it: the attempt fails and is released everywhere.
+  Two nodes are down, and the fifth responds 9.96 s into a 10 s lease. There is a majority but no
+  validity left, so the attempt fails and is released on all nodes.
 source: 'Redis documentation, Distributed Locks with Redis, step 3'
 protocol: redlock
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: 1 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: release-after-expiry
-title: A client releases a lock that is no longer its own
+title: Releasing an expired lock does not affect the new holder
 claim: >
-  Paused past its lease, the first client releases what the second holds by now. The release compares values
-  first: nothing happens.
+  The first client pauses past its lease and then releases the lock, which the second client holds
+  by now. The release compares the value first and deletes nothing.
 source: 'Redis documentation, Distributed Locks with Redis'
 protocol: redlock
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: 2 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: release-plain-delete
-title: A release without comparing deletes another's lock
+title: A release with plain DEL deletes another client's lock
 claim: >
-  A contender that got too few nodes cleans up behind itself with a plain DEL, and takes the lock from under its
-  holder.
+  A contender that failed to get a majority cleans up with DEL, without comparing the value, and
+  deletes the holder's keys.
 source: 'Redis documentation, Distributed Locks with Redis'
 protocol: redlock
 bug: plain-delete

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: renewal-finds-lock-lost
-title: A renewal that comes too late leaves the lock alone, and the holder learns that it is lost
+title: A late renewal does not recreate an expired lock
 claim: >
-  As in renewal-takes-anew c1 stands still for longer than its lock lives, and c2 writes meanwhile. A renewal lengthens what is
-  there and never creates it: c1 does not write.
+  The fixed variant of renewal-takes-anew. c1 pauses for longer than the TTL, and c2 writes in the
+  meantime. A renewal only extends an existing key, so c1 learns that it lost the lock and does not
+  write.
 source: 'swarthy/redis-semaphore#177'
 protocol: redlock
 topology: { servers: [redis, store], clients: 2 }

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: renewal-takes-anew
-title: A late renewal takes the lock again, as if it had never been lost
+title: A late renewal silently reacquires an expired lock
 claim: >
-  c1 stands still for longer than its lock lives. c2 takes it, writes and releases it. Then c1's renewal finds no key and sets it
-  anew, and c1 never learns that somebody was in its critical section.
+  c1 pauses for longer than the TTL. c2 acquires the lock, writes and releases it. c1's renewal then
+  finds no key and sets it again, so c1 never learns that another client entered its critical
+  section.
 source: 'swarthy/redis-semaphore#175'
 protocol: redlock
 bug: renewal-takes-anew

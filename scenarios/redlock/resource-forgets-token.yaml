@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: resource-forgets-token
-title: A resource that keeps the greatest token in memory
+title: A resource loses its highest fencing token in a restart
 claim: >
-  The paused holder's write would be refused; but the resource restarts before it comes, and remembers its counter and
-  not the token.
+  The paused holder's write should be rejected. The resource restarts before it arrives, and
+  recovers its counter but not the token.
 source: 'Kleppmann 2016, How to do distributed locking'
 protocol: redlock
 bug: resource-forgets-token

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: restart-always-answers-early
-title: fsync before every answer, except that the answer does not wait
+title: A server that responds before its fsync loses a lock in a power loss
 claim: >
-  The server is set to force every change to the disk, and answers before the disk has it. The power goes in between:
-  what was promised is gone.
+  The server is configured with aof: always, but responds before the fsync completes. It loses power
+  in between, and the acknowledged key is gone.
 source: 'Redis documentation, Distributed Locks with Redis, performance, crash recovery and fsync'
 protocol: redlock
 bug: answer-before-fsync

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: restart-always-power-loss
-title: fsync before every answer survives a power loss
+title: With appendfsync always, a lock survives a power loss
 claim: >
-  What a node has answered is on its disk: it finds the key again and keeps its promise.
+  Every acknowledged write is durable, so the node recovers the key.
 source: 'Redis documentation, Distributed Locks with Redis, performance, crash recovery and fsync'
 protocol: redlock
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: 2 }

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: restart-delay-too-short
-title: A restart delay shorter than the time to live
+title: A restart delay shorter than the TTL lets a second client lock
 claim: >
-  The restarted node keeps silent, for a tenth of what would be safe: the lease that it has forgotten still runs.
+  The restarted node waits for only a tenth of the safe delay. The lock that it has lost is still
+  valid when it grants the key again.
 source: 'Redis documentation, Distributed Locks with Redis, performance, crash recovery and fsync'
 protocol: redlock
 bug: opens-too-early

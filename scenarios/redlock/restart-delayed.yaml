@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: restart-delayed
-title: A node that restarts without memory stays silent until every lease it may have given is over
+title: Delayed restarts make RedLock safe without persistence
 claim: >
-  The cure without a disk: the restarted node answers nobody for longer than the time to live and its drift, so
-  that what it has forgotten is over.
+  The restarted node does not respond for the TTL plus the drift margin, so all locks that it has
+  lost have expired by then.
 source: 'Redis documentation, Distributed Locks with Redis, performance, crash recovery and fsync'
 protocol: redlock
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: 2 }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: restart-everysec-failed-sync
-title: fsync every second loses more than a second when one fsync fails
+title: With appendfsync everysec, a failed fsync loses more than one second of writes
 claim: >
-  What a failed fsync was about never reaches the disk: trying again does not bring it back. Redis refuses all further
-  writes then, and what it has answered before is gone with the power, four seconds later.
-source: 'Redis 7.0, aof.c and server.c (writeCommandsDeniedByDiskError); seen on a real 7.0.15 with a failing fdatasync'
+  Data from a failed fsync never reaches the disk, even if the fsync is retried. Redis rejects
+  further writes, and a power loss four seconds later loses the earlier acknowledged ones.
+source: Redis 7.0, aof.c and server.c (writeCommandsDeniedByDiskError); observed on 7.0.15 with a failing fdatasync
 protocol: redlock
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: 2 }
 config: { aof: everysec, holds: { c1: 8s }, hold: 100ms, retryCount: -1 }

@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: restart-everysec-kill-while-syncing
-title: fsync every second is not enough when the process dies during a slow one
+title: With appendfsync everysec, a crash during a slow fsync loses a lock
 claim: >
-  While an fsync is under way Redis keeps what it writes next in its own memory, for up to two seconds, so that a slow
-  disk does not stop its clients. A process that is killed then loses answered commands, although the power stays on.
-source: 'Redis 7.0, aof.c, flushAppendOnlyFile; seen on a real 7.0.15 with a slowed down fdatasync'
+  While an fsync is in progress, Redis buffers new writes in process memory for up to two seconds,
+  so that a slow disk does not block clients. A kill during that time loses acknowledged commands
+  even without a power loss.
+source: Redis 7.0, aof.c, flushAppendOnlyFile; observed on 7.0.15 with a slowed fdatasync
 protocol: redlock
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: 2 }
 config: { aof: everysec, holds: { c1: 3s }, hold: 100ms, retryCount: -1 }

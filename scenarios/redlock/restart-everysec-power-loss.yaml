@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: restart-everysec-power-loss
-title: fsync every second is not enough when the power goes
+title: With appendfsync everysec, a power loss loses a lock
 claim: >
-  The same half second, and the power goes: what was written and not forced to the disk is lost, the key with it.
-  Tests that kill processes never see this.
+  The node loses power half a second after the write, before the next fsync, so the key is lost.
+  Tests that only kill processes never see this (restart-everysec-process-kill).
 source: 'Redis documentation, Distributed Locks with Redis, performance, crash recovery and fsync'
 protocol: redlock
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: 2 }

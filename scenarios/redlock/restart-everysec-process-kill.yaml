@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: restart-everysec-process-kill
-title: fsync every second is enough when only the process dies
+title: With appendfsync everysec, a lock survives a process crash
 claim: >
-  The process is killed half a second after the write, before any fsync. The page cache belongs to the operating
-  system: the restarted process finds the key.
+  The process is killed half a second after the write, before any fsync. The data is in the
+  operating system's page cache, so the restarted process finds the key.
 source: 'Redis documentation, Distributed Locks with Redis, performance, crash recovery and fsync'
 protocol: redlock
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: 2 }

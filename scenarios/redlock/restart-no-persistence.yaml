@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: restart-no-persistence
-title: A node restarts without memory, and a second majority forms
+title: A node restart without persistence lets a second client win a majority
 claim: >
-  The first client holds three of five nodes. One of them restarts, has kept nothing, and gives the lock away
-  again.
+  The first client holds three of five nodes. One of them restarts without its data and grants the
+  lock again.
 source: 'Redis documentation, Distributed Locks with Redis, performance, crash recovery and fsync'
 protocol: redlock
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: 2 }

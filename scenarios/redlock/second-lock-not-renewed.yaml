@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: second-lock-not-renewed
-title: After one renewal that failed, no lock of that name is ever renewed again
+title: After one failed renewal, the watchdog never renews that lock name again
 claim: >
-  As in second-lock-renewed c1 is cut off, loses its lock and locks again. The list of what is renewed still has the first lock, so
-  that nobody renews the second: it runs out after three seconds, and c2 works at the same time.
+  The buggy variant of second-lock-renewed. c1 is partitioned, loses its lock and locks again. The
+  renewal map still contains the first lock, so the second is never renewed. It expires after three
+  seconds, and c2 works at the same time as c1.
 source: 'redisson/redisson#3194, #2515, #3712'
 protocol: redlock
 bug: renewal-entry-left

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: second-lock-renewed
-title: A holder that was cut off loses its lock, and the next one is renewed like any other
+title: The watchdog renews a new lock after the previous one was lost
 claim: >
-  The first lock of c1 runs out while no renewal gets through; c1 counts its lease itself and does not write. Then it locks again,
-  works three times as long as the time to live, and c2 waits.
+  c1's first lock expires during a partition. c1 tracks the deadline itself and does not write. It
+  then locks again and works for three times the TTL while c2 waits.
 source: 'redisson/redisson#3194, #2515'
 protocol: redlock
 topology: { servers: [redis, store], clients: 2 }

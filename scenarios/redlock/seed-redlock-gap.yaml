@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: seed-redlock-gap
-title: Exactly N/2+1 votes are neither success nor failure
+title: Exactly N/2+1 votes count as neither success nor failure
 claim: >
-  RedLock is sometimes told like this: more than N/2+1 votes are success, fewer are failure and are released. Exactly
-  N/2+1, which is what two dead nodes of five leave, is neither: the keys lie there until they expire, and block
-  everybody.
+  Some descriptions of RedLock succeed with more than N/2+1 votes and release with fewer. With two
+  of five nodes down there are exactly N/2+1, which is neither case. The keys stay until they expire
+  and block all clients.
 protocol: redlock
 bug: seed-gap
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: 1 }

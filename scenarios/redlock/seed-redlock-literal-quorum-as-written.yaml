@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: seed-redlock-literal-quorum-as-written
-title: 'A quorum of more than N/2+1 votes: one failure fewer is tolerated'
+title: A quorum of more than N/2+1 votes tolerates one failure fewer
 claim: >
-  More than N/2+1 votes of three nodes are all three. With one node down every attempt is given up although a majority
-  has accepted it.
+  With three nodes, more than N/2+1 votes means all three. With one node down, every attempt fails
+  although a majority accepted it.
 protocol: redlock
 bug: seed-literal-quorum
 topology: { servers: [r1, r2, r3, store], clients: 1 }

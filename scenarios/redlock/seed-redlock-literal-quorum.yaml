@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: seed-redlock-literal-quorum
-title: 'More than N/2+1 votes: with three nodes that is all of them'
+title: A quorum of N/2+1 votes tolerates one failure out of three nodes
 claim: >
-  Some descriptions of RedLock ask for more than N/2+1 votes, which of three nodes is all three. With one node down the
-  correct rule goes on; run it with the bug seed-literal-quorum and no increment succeeds while the node is down.
+  Some descriptions of RedLock require more than N/2+1 votes, which is all of three nodes. The
+  correct rule keeps working with one node down. With the bug seed-literal-quorum, no increment
+  succeeds while that node is down.
 protocol: redlock
 topology: { servers: [r1, r2, r3, store], clients: 2 }
 config: { ttl: 2s, retryCount: 5, retryDelay: 50ms, retryJitter: 40ms }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: short-job-runs-once
-title: The lock of a short job is kept for longer than clocks differ
+title: lockAtLeastFor stops a scheduled job from running twice
 claim: >
-  The cure for short-job-runs-twice: a release gives the lock a last time to live instead of deleting it, so that it is taken
-  when it is noon for the second node, too.
+  The fixed variant of short-job-runs-twice. The release shortens the TTL instead of deleting the
+  key, so the lock is still set when the second node's clock reaches noon.
 source: 'lukas-krecan/ShedLock#8, lockAtLeastFor'
 protocol: redlock
 topology: { servers: [redis, store], clients: 2 }

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: short-job-runs-twice
-title: A short job runs on both nodes, because their clocks differ by more than it lasts
+title: Clock skew makes a short scheduled job run twice
 claim: >
-  Both nodes start the job at noon by their own clock. The first has done it and released the lock when it is noon for the second:
-  a lock keeps two from working at once, and not one after the other.
+  Both nodes start the job at noon by their own clocks. The first finishes and releases the lock
+  before the second node's clock reaches noon. A lock prevents concurrent runs, but not consecutive
+  ones.
 source: 'lukas-krecan/ShedLock#8, #6'
 protocol: redlock
 topology: { servers: [redis, store], clients: 2 }

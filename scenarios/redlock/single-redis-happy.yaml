@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: single-redis-happy
-title: One Redis server is a lock service as long as it lives
+title: A lock on a single Redis server without faults
 claim: >
-  SET NX PX on one server, nothing else: correct with sound clocks, and gone with the server.
+  SET NX PX on one server is a correct lock as long as the clocks are correct and the server stays
+  up.
 source: 'Redis documentation, Distributed Locks with Redis, correct implementation with a single instance'
 protocol: redlock
 topology: { servers: [redis, store], clients: 4 }

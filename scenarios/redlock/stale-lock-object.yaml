@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: stale-lock-object
-title: A holder extends the lock object from before the extension
+title: A holder extends a stale lock object
 claim: >
-  Extending made a new lock; the holder keeps the old one, which looks expired the next time: nothing is sent, and the
-  holder works on without a lease.
+  An extension returns a new lock object, but the holder keeps the old one. That object looks
+  expired at the next extension, so nothing is sent and the holder continues without a lease.
 source: 'mike-marcacci/node-redlock#103'
 protocol: redlock
 bug: stale-lock-object

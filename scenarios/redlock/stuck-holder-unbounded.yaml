@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: stuck-holder-unbounded
-title: A holder that is stuck keeps its lock for as long as it hangs
+title: Unbounded extensions let a stuck holder block a lock indefinitely
 claim: >
-  The same hang without a bound: the lock is extended until the holder comes back, whenever that is.
+  The buggy variant of stuck-holder. The lock is extended for as long as the holder hangs.
 source: 'Redis documentation, Distributed Locks with Redis, extending the lock'
 protocol: redlock
 bug: unbounded-extension

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: stuck-holder
-title: A holder that is stuck loses its lock after the last extension
+title: A stuck holder loses its lock after the last extension
 claim: >
-  The holder hangs for 20 s. Three extensions are allowed: after four leases the lock is over, the holder knows it,
-  and the other client goes on.
+  The holder hangs for 20 s, and three extensions are allowed. After four leases the lock expires,
+  the holder detects that, and the other client proceeds.
 source: 'Redis documentation, Distributed Locks with Redis, extending the lock'
 protocol: redlock
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: 2 }

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: tokens-as-text
-title: Tokens compared as text
+title: Fencing tokens compared as strings reject valid holders
 claim: >
-  As text, "10" is smaller than "9": from the tenth grant on the resource refuses its rightful holders.
+  As a string, "10" is less than "9", so the resource rejects valid holders from the tenth grant on.
 source: 'Kleppmann 2016, How to do distributed locking'
 protocol: redlock
 bug: tokens-as-text

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: watchdog-leak
-title: A watchdog that survives the release keeps the lock for ever
+title: A watchdog that outlives the release holds the lock forever
 claim: >
-  The renewal goes on after the release, and takes the key from whoever holds it next.
+  Renewal continues after the release and overwrites the next holder's key.
 source: 'redisson/redisson#7272, #2714, #1626'
 protocol: redlock
 bug: watchdog-outlives-unlock

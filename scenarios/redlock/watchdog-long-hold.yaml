@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: watchdog-long-hold
-title: A watchdog keeps a lock for longer than its time to live
+title: A watchdog keeps a lock beyond its TTL
 claim: >
-  Renewed every third of its time to live, the lock outlives it for as long as its holder does, and ends with the
-  release.
+  The lock is renewed every third of its TTL, so it lasts for as long as the holder works and ends
+  with the release.
 source: 'redisson: lock watchdog'
 protocol: redlock
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: 2 }

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: watchdog-partition-dies
-title: A watchdog dies of one failed renewal, and nobody tells the holder
+title: A watchdog stops silently after one failed renewal
 claim: >
-  The same short partition ends the watchdog for good. The holder works on without a lease, and another gets it.
+  The buggy variant of watchdog-partition. The short partition stops the watchdog permanently. The
+  holder continues without a lease, and another client acquires the lock.
 source: 'redisson/redisson#3194, #2515'
 protocol: redlock
 bug: watchdog-dies

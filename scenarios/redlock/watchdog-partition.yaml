@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: watchdog-partition
-title: A watchdog that misses a renewal tries again
+title: A watchdog retries after a failed renewal
 claim: >
-  The holder is cut off for one renewal; the next one, a third of the lease later, comes in time. The lock is kept.
+  A partition blocks one renewal. The next one, a third of the TTL later, succeeds in time, and the
+  holder keeps the lock.
 source: 'redisson/redisson#3194, #2515'
 protocol: redlock
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: 2 }

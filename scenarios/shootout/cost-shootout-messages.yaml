@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: cost-shootout-messages
-title: 'The same transfers, orders and audits by every scheme: Reliable messages'
+title: 'Cost comparison of transfers, orders and audits: reliable messaging'
 claim: >
-  One business case, no faults: what an operation costs, how long rows are bound, and what a reader sees meanwhile. All the
-  figures side by side: splitbrain bench shootout.
+  One workload without faults, which measures the cost of an operation, how long rows stay locked,
+  and what concurrent readers see. Run `splitbrain bench shootout` to compare the metrics of all
+  protocols.
 protocol: messaging
 tags: [cost-shootout]
 topology: { servers: [a, mq, b], clients: 4 }
@@ -11,5 +12,5 @@ config: { balance: 10000, stock: 10000 }
 network: { latency: 5ms }
 disk: { sync: 1ms, unsynced: none }
 duration: 5s
-liveness: 20s # longer than all pauses of the retry table together
+liveness: 20s # longer than the sum of all delays in the retry table
 workload: { mix: { transfer: 3, order: 1, audit: 1 }, keys: 12, think: [1ms, 20ms] }

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: cost-shootout-notification
-title: 'The same transfers, orders and audits by every scheme: Best-effort notification'
+title: 'Cost comparison of transfers, orders and audits: best-effort notification'
 claim: >
-  One business case, no faults: what an operation costs, how long rows are bound, and what a reader sees meanwhile. All the
-  figures side by side: splitbrain bench shootout.
+  One workload without faults, which measures the cost of an operation, how long rows stay locked,
+  and what concurrent readers see. Run `splitbrain bench shootout` to compare the metrics of all
+  protocols.
 protocol: notification
 tags: [cost-shootout]
 topology: { servers: [a, notifier, b], clients: 4 }

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: cost-shootout-three-phase
-title: 'The same transfers, orders and audits by every scheme: Three-phase commit'
+title: 'Cost comparison of transfers, orders and audits: three-phase commit (3PC)'
 claim: >
-  One business case, no faults: what an operation costs, how long rows are bound, and what a reader sees meanwhile. All the
-  figures side by side: splitbrain bench shootout.
+  One workload without faults, which measures the cost of an operation, how long rows stay locked,
+  and what concurrent readers see. Run `splitbrain bench shootout` to compare the metrics of all
+  protocols.
 protocol: three-phase
 tags: [cost-shootout]
 topology: { servers: 4, clients: 4 }

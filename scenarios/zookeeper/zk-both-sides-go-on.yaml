@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-both-sides-go-on
-title: Each side of a partition grants the lock
+title: 'Split brain: both sides of a partition grant the lock'
 claim: >
-  A service that prefers to answer: the server that is cut off goes on for its clients, the others elect a leader
-  of their own, and each side has its own queue with its own first contender.
+  This buggy service prefers availability. The isolated server keeps serving its clients while the
+  others elect a new leader, so each side has its own queue and its own lock holder.
 source: 'Jepsen, Hazelcast 3.8.3'
 protocol: zookeeper
 bug: both-sides-go-on

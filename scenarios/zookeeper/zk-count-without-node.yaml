@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-count-without-node
-title: A count that outlives the lock
+title: A reentrant lock is reentered after its session has expired
 claim: >
-  The same loss, and a count that nobody resets.
+  The buggy variant of zk-reentrant. The client-side count is not reset, so the client reenters a
+  lock that it has lost.
 source: 'apache/curator#1193'
 protocol: zookeeper
 bug: count-without-node

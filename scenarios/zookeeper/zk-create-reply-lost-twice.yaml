@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-create-reply-lost-twice
-title: A second node for the same wish
+title: Retrying a create after a lost response leaves an orphaned znode
 claim: >
-  The same loss, and a client that creates again: the first node stands in the queue, its session lives, and
-  nobody wants the lock with it.
+  The buggy variant of zk-create-reply-lost. The client creates a second znode, and the first one
+  blocks the queue for as long as the session is alive.
 source: 'samuel/go-zookeeper#229'
 protocol: zookeeper
 bug: create-reply-lost

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-create-reply-lost
-title: The answer to a create never arrives
+title: A client finds its znode by GUID after a lost create response
 claim: >
-  The node is made, and its client does not know. It changes servers, looks for the random part of the name,
-  and finds its node: one wish, one node.
+  The znode is created, but the client does not know that. It moves to another server and finds the
+  znode by its random prefix, so there is no duplicate.
 source: 'ZooKeeper recipes, Locks, recoverable errors and the GUID'
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 2 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-deletes-by-path
-title: A release that deletes another's node
+title: A late release deletes another client's znode
 claim: >
-  Names without a random part, and a folder that is made anew: the node of a lost session has the name of the
-  node of another, and the late release deletes it.
+  Names have no random prefix and the parent znode is recreated, so a new znode gets the same name
+  as one from an expired session. The old client's late release deletes it.
 protocol: zookeeper
 bug: deletes-by-path
 topology: { servers: [z1, z2, z3, store], clients: 3 }

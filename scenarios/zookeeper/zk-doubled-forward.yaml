@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-doubled-forward
-title: A leader orders a change twice
+title: The leader commits a duplicated write twice
 claim: >
-  A follower sends its client's create to the leader, the network brings it twice, and two nodes stand in the queue. One of
-  them is nobody's: its client lives, so that it stays, and whoever comes later waits for it.
-source: 'derived; ZooKeeper speaks over TCP'
+  A follower forwards its client's create, and the network duplicates it. Two znodes enter the
+  queue. The extra one stays because its session is alive, and blocks all later clients.
+source: derived; ZooKeeper uses TCP
 protocol: zookeeper
 bug: doubled-forward
 topology: { servers: [z1, z2, z3, store], clients: 2 }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-doubled-request
-title: A server carries a request out twice
+title: A server executes a duplicated request twice
 claim: >
-  The network brings a create twice, and the server carries it out twice: two nodes, and two answers where one is waited
-  for. What the server says after the second is never taken, and the client gets no further.
-source: 'derived; ZooKeeper speaks over TCP'
+  The network duplicates a create, and the server executes both. The client expects only one of the
+  two responses, so it never processes any later message and hangs.
+source: derived; ZooKeeper uses TCP
 protocol: zookeeper
 bug: doubled-request
 topology: { servers: [z1, z2, z3, store], clients: 2 }

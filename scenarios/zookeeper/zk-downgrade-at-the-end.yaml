@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-downgrade-at-the-end
-title: A reader behind the next writer does not keep it out
+title: A lock downgrade that queues at the end lets the next writer in
 claim: >
-  The same queue. The writer takes the lock to read as it should, but the reader's node stands at the end of the
-  queue and holds only because its client holds the lock to write. When that ends the second writer is the first of
-  the queue, and writes while the other reads.
+  A buggy variant of zk-downgrade. The reader's znode goes to the end of the queue, and is granted
+  only because its client holds the write lock. Once that is released, the second writer is first in
+  the queue and writes during the read.
 source: 'CURATOR-621; apache/curator#445'
 protocol: zookeeper
 bug: downgrade-at-the-end

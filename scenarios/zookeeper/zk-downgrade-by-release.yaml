@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-downgrade-by-release
-title: A writer that lets go before it asks to read finds what another wrote
+title: A lock downgrade that releases first lets the next writer in
 claim: >
-  The same queue. The writer gives the lock back first and asks for it to read afterwards: the second writer, which
-  stands next in the queue, comes between, and what the first one reads is not what it wrote.
+  A buggy variant of zk-downgrade. The writer releases the write lock before it requests the read
+  lock. The second writer gets in between, so the first does not read its own write.
 source: 'apache/curator, InterProcessReadWriteLock, lock downgrading'
 protocol: zookeeper
 bug: downgrade-by-release

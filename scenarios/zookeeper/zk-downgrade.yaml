@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-downgrade
-title: A writer that goes on reading keeps out the next writer
+title: Downgrading a write lock to a read lock keeps the next writer out
 claim: >
-  A writer takes the lock to read before it lets go of the lock to write, and reads what it has written. A second
-  writer has waited all the time; it comes after that read, not before it, because the reader's node bears the number
-  of the writer's and stands right behind it.
+  A writer acquires the read lock before it releases the write lock, and reads its own write. A
+  second writer that was already waiting goes after that read, because the reader's znode has the
+  writer's sequence number.
 source: 'apache/curator, InterProcessReadWriteLock, lock downgrading; CURATOR-621'
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 4 }

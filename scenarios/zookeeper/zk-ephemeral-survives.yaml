@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-ephemeral-survives
-title: A node that outlives its session
+title: An ephemeral znode outlives its session after a snapshot restore
 claim: >
-  The same restart, and a snapshot that does not keep whose a node is.
+  The buggy variant of zk-snapshot-restart. The snapshot omits the owner of each ephemeral znode.
 source: 'apache/zookeeper#621, #2172'
 protocol: zookeeper
 bug: ephemeral-survives

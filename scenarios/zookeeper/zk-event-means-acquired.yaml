@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-event-means-acquired
-title: A contender takes the event for the lock
+title: A contender mistakes a watch event for acquiring the lock
 claim: >
-  The same death in the middle of the queue: the one behind it believes to hold the lock while the holder does.
+  The buggy variant of zk-middle-waiter-dies. The client behind the crashed waiter takes the lock
+  while the real holder still has it.
 source: 'ZooKeeper recipes, Locks'
 protocol: zookeeper
 bug: event-means-acquired

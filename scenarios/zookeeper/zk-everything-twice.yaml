@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-everything-twice
-title: Every message comes twice, and everything is done once
+title: Every message is duplicated, and every request is executed once
 claim: >
-  The network brings every request, every answer and every message between servers a second time, sooner or later. A
-  connection takes each request once and none of an earlier connection, a leader each change of another server once and
-  none of another term, as TCP has it: no second node is made, no watch is set that nobody waits for.
-source: 'derived; ZooKeeper speaks over TCP'
+  The network duplicates all requests, responses and messages between servers. As with TCP, a
+  connection accepts each request once and none from an earlier connection, and a leader accepts
+  each forwarded write once and none from another term. No extra znode or watch is created.
+source: derived; ZooKeeper uses TCP
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 4 }
 config:

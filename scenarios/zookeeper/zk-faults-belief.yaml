@@ -1,13 +1,14 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-faults-belief
-title: Clients cut off, servers that die, and belief judged
+title: Client partitions and server crashes, with belief checks
 claim: >
-  Clients are cut off, killed and kept waiting, servers die and lose power; none is paused, no clock jumps, and no server is
-  cut off from the others. A client that has lost its connection takes its lock for lost: then nobody believes in a lock that
-  the ensemble has ended, and no two believe at once. (A server that is cut off answers its clients until it notices, while
-  the leader hears of them no more: with bad luck on the client's side as well, that outlasts a session. Nor is the way from
-  a client blocked while it hears its server: an event counts as a sign of life for the client, as in the real one, and the
-  leader hears nothing.)
+  Clients are partitioned, killed and delayed, and servers crash and lose power. A client assumes
+  that it has lost its lock when it disconnects, so no client believes that it holds an expired
+  lock, and no two believe that they hold it at once. This needs a run without pauses, clock jumps,
+  partitions between servers or one-way client partitions. An isolated server keeps responding to
+  its clients while the leader no longer hears of them, which can outlast a session. In a one-way
+  partition, watch events keep the client connected, as in the real client, while the leader hears
+  nothing.
 source: 'ZooKeeper recipes, Locks; Curator, shared lock, error handling'
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 4 }

@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-faults-clients
-title: Faults between the clients and the ensemble, with fencing
+title: Random faults between the clients and the ensemble, with fencing
 claim: >
-  Requests and answers are lost and late, clients are cut off, paused and killed, a server is out of the clients' reach,
-  leaders die. Grants follow the queue, tokens rise, a session's end is a matter of the log, and nothing that the
-  resource applied is lost. Belief is not judged: it is false by nature under pauses.
+  Requests and responses are lost or delayed, clients are partitioned, paused and killed, servers
+  become unreachable, and leaders crash. Grants follow the queue, tokens increase, sessions end only
+  through the log, and no applied write is lost. Belief is not checked, because pauses always
+  violate it.
 source: 'ZooKeeper recipes, Locks'
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 4 }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-faults-downgrade
-title: Everything at once, and writers go on as readers
+title: Lock downgrades under random faults of all kinds
 claim: >
-  The faults of readers and writers, and every writer takes the lock to read before it lets go: from its write to the
-  end of that read no later writer comes, and what holds for readers and writers holds for it too. The session is
-  long against the faults for the same reason as there.
+  The faults of zk-faults-rw, and every writer downgrades to a read lock before it releases. No
+  later writer gets in between its write and the end of its read, and the read-write guarantees
+  still hold. The session timeout is long for the same reason as in zk-faults-rw.
 source: 'apache/curator, InterProcessReadWriteLock, lock downgrading'
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 4 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-faults-impatient
-title: Everything at once, with contenders that give up
+title: Short acquire timeouts under random faults of all kinds
 claim: >
-  The same faults, snapshots, folders that are deleted when empty, and contenders that wait no longer than 40
-  ms: nobody leaves a node behind.
+  The faults of zk-faults, plus snapshots, deletion of empty parent znodes, and contenders that give
+  up after 40 ms. No client leaves an orphaned znode.
 source: 'ZooKeeper recipes, Locks'
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 4 }

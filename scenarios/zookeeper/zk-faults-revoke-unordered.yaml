@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-faults-revoke-unordered
-title: Revocation and downgrade on links that keep no order
+title: Revocation and downgrades on links that reorder and duplicate messages
 claim: >
-  The faults of zk-faults-unordered for a read-write lock whose waiters ask for it and whose writers go on as readers.
-  Everything of zk-faults-revoke holds, and who misses something has it said again once at a time: a burst of losses costs
-  no storm of messages.
+  The faults of zk-faults-unordered, for a revocable read-write lock with downgrades. The guarantees
+  of zk-faults-revoke hold. A client requests only one retransmission at a time, so a burst of
+  losses causes no message storm.
 source: 'apache/curator, Revocable and Revoker'
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 4 }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-faults-revoke
-title: Everything at once, and contenders that ask for the lock
+title: A revocable lock under random faults of all kinds
 claim: >
-  The faults of readers and writers, writers that go on as readers, and whoever has waited for 30 ms asks all that hold
-  the lock. Only holders are asked, whoever is asked lets go, and what has not been written then never is. The session
-  is long against the faults for the same reason as there.
+  The faults of zk-faults-rw, with downgrades, and a waiter requests revocation from all holders
+  after 30 ms. Only holders receive requests, and they release without starting a new write. The
+  session timeout is long for the same reason as in zk-faults-rw.
 source: 'apache/curator, Revocable and Revoker'
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 4 }

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-faults-rw
-title: Everything at once, readers and writers
+title: A read-write lock under random faults of all kinds
 claim: >
-  The same faults under a read-write lock: writers are alone, readers share, and everybody who waits watches
-  the right one. This lock has no token, so nothing stops the write of a holder whose session is over unknown to
-  it. The session is therefore long against the faults: the paused client sleeps for a tenth of it, and a follower
-  cannot answer three pings in a row that it fails to pass on to the leader.
+  Writers are exclusive, readers share the lock, and every waiter watches the correct znode. This
+  lock has no fencing token, so nothing stops a holder from writing after its session has expired.
+  The session timeout is therefore long compared with the faults: a client pauses for a tenth of it,
+  and a follower cannot acknowledge three consecutive pings that it fails to forward to the leader.
 source: 'ZooKeeper recipes, Locks'
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 4 }

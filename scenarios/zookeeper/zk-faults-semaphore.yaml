@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-faults-semaphore
-title: Everything at once, with two permits
+title: A semaphore with two permits under random faults of all kinds
 claim: >
-  The same faults under a semaphore: never more holders than permits, and no permit is lost for longer than a
-  session.
+  There are never more holders than permits, and no permit is lost for longer than a session
+  timeout.
 source: 'ZooKeeper recipes, Locks'
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 4 }

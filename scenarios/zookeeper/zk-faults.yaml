@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-faults
-title: Everything at once, with fencing
+title: Random faults of all kinds, with fencing
 claim: >
-  Partitions, loss, delay, kills, power losses, paused clients and servers. Grants follow the queue, tokens rise,
-  the ensemble loses nothing, and nothing that the resource applied is lost. Belief is not judged: it is false by
-  nature under pauses.
+  Partitions, message loss, delays, crashes, power losses, and pauses of clients and servers. Grants
+  follow the queue, tokens increase, the ensemble loses no data, and no applied write is lost.
+  Belief is not checked, because pauses always violate it.
 source: 'ZooKeeper recipes, Locks'
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 4 }

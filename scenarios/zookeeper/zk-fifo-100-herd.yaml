@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-fifo-100-herd
-title: A hundred contenders that all watch the list
+title: Herd effect with 100 contenders that watch the whole queue
 claim: >
-  The same hundred, each watching the list of children: every arrival and every release wakes all who wait.
+  The clients of zk-fifo-100 all watch the list of children, so every arrival and every release
+  wakes all waiters.
 source: 'ZooKeeper recipes, Locks'
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 100 }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-fifo-100
-title: A hundred contenders in a queue
+title: 100 contenders acquire a lock in FIFO order
 claim: >
-  A hundred clients want one lock, each for ten milliseconds. They get it in the order of their nodes, and
-  each release is told to one: 99 events for the hundred, and as many
-  for the reads after the heal, or a few more when these join the queue of the first.
+  100 clients each hold one lock for 10 ms, in the order of their znodes. Each release notifies one
+  client. That makes 99 events, and about as many again for the final reads, or a few more if those
+  join the first queue.
 source: 'ZooKeeper recipes, Locks'
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 100 }

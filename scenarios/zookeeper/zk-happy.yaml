@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-happy
-title: Four clients, one ensemble, no faults
+title: Four clients share ZooKeeper locks without faults
 claim: >
-  With a healthy ensemble the sequential lock is exclusive by grant, belief and effect, and first come is first
-  served.
+  With a healthy ensemble, the lock is exclusive by grant, belief and effect, and is granted in FIFO
+  order.
 source: 'ZooKeeper recipes, Locks'
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 4 }

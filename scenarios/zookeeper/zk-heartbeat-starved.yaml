@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-heartbeat-starved
-title: A critical section that keeps the heartbeat from running
+title: A long critical section blocks the session heartbeat
 claim: >
-  The thread that works is the thread that pings: a section longer than the session timeout loses the lock,
-  with nothing broken anywhere.
+  The same thread runs the critical section and sends the pings. A section that outlasts the session
+  timeout loses the lock, even without any fault.
 source: "ZooKeeper programmer's guide, sessions"
 protocol: zookeeper
 bug: heartbeat-starved

@@ -1,9 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-herd-throughput-10-all
-title: 10 contenders that all watch the list
+title: Herd effect with 10 contenders that watch the whole queue
 claim: >
-  The same 10, each watching the list: what the servers send for one release grows with the queue, 10 x 9 / 2 events at
-  least in all.
+  The number of events per release grows with the queue, for a total of at least 10 x 9 / 2.
 source: 'ZooKeeper recipes, Locks'
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 10 }

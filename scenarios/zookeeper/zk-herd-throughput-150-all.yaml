@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-herd-throughput-150-all
-title: 150 contenders that all watch the list
+title: Herd effect with 150 contenders that watch the whole queue
 claim: >
-  The same 150, each watching the list: 150 x 149 / 2 events at least, where the queue needs about as many as it has
-  contenders. Whoever was woken asks who is first, and whoever is first waits behind them: it takes twice as long
-  until everybody has had the lock.
+  There are at least 150 x 149 / 2 events instead of about one per contender. Every woken client
+  lists the queue, and the next holder's request waits behind theirs, so serving all clients takes
+  twice as long.
 source: 'ZooKeeper recipes, Locks'
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 150 }

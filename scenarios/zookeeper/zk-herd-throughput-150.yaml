@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-herd-throughput-150
-title: 150 contenders, each watching the one before it
+title: 150 contenders that each watch their predecessor
 claim: >
-  150 contenders, each watching the one before it: as many events as releases that somebody waits for, however long
-  the queue is. A message takes a server 1 ms; everybody has had the lock after about 9 s.
+  There is one event for each release that has a waiter, regardless of the length of the queue. A
+  server takes 1 ms per message, and all clients have had the lock after about 9 s.
 source: 'ZooKeeper recipes, Locks'
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 150 }

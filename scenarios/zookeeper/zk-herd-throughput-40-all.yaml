@@ -1,9 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-herd-throughput-40-all
-title: 40 contenders that all watch the list
+title: Herd effect with 40 contenders that watch the whole queue
 claim: >
-  The same 40, each watching the list: what the servers send for one release grows with the queue, 40 x 39 / 2 events at
-  least in all.
+  The number of events per release grows with the queue, for a total of at least 40 x 39 / 2.
 source: 'ZooKeeper recipes, Locks'
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 40 }

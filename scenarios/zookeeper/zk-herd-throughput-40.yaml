@@ -1,9 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-herd-throughput-40
-title: 40 contenders, each watching the one before it
+title: 40 contenders that each watch their predecessor
 claim: >
-  40 contenders, each watching the one before it: as many events as releases that somebody waits for, however long
-  the queue is.
+  There is one event for each release that has a waiter, regardless of the length of the queue.
 source: 'ZooKeeper recipes, Locks'
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 40 }

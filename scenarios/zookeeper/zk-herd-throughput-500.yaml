@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-herd-throughput-500
-title: 500 contenders, each watching the one before it
+title: 500 contenders that each watch their predecessor
 claim: >
-  500 contenders, each watching the one before it: as many events as releases that somebody waits for, however long
-  the queue is. Watching the list (zk-herd-throughput-40-all) it would be 500 x 499 / 2 = 124,750 at least.
+  There is one event for each release that has a waiter, regardless of the length of the queue.
+  Watching the whole queue, as in zk-herd-throughput-40-all, would take at least 500 x 499 / 2 =
+  124,750 events.
 source: 'ZooKeeper recipes, Locks'
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 500 }

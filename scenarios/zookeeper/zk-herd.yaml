@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-herd
-title: Twenty contenders wake up all together
+title: 'Thundering herd: every release wakes all waiters'
 claim: >
-  The same twenty, all watching the list: each release wakes everybody who waits, and all but one go back to
-  sleep.
+  The twenty clients of zk-queue all watch the list of children. Each release wakes every waiter,
+  and all but one go back to waiting.
 source: 'ZooKeeper recipes, Locks'
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 20 }

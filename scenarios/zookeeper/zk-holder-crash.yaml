@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-holder-crash
-title: A holder dies, and its lock is free when its session ends
+title: A crashed holder's lock is freed when its session expires
 claim: >
-  Nobody can tell a dead holder from a slow one before the session timeout; the ephemeral node goes with the
-  session, and the next contender is told.
+  A crashed holder cannot be distinguished from a slow one until the session timeout. Its ephemeral
+  znode is deleted with the session, and the next contender is notified.
 source: "ZooKeeper programmer's guide, ephemeral nodes"
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 2 }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-jitter-below-timeout
-title: Network jitter below a quarter of the session timeout does not cost the lock
+title: A lock survives a network outage below a quarter of the session timeout
 claim: >
-  The holder is cut off for two seconds of a session of ten, and its heartbeat falls into them. It is sent again, and
-  nothing is lost. Jitter costs the lock of a holder that stops when its connection is lost beyond a quarter of the
-  session timeout, and the session beyond two thirds.
+  The holder is isolated for 2 s of a 10 s session, and its heartbeat falls into that gap. The
+  heartbeat is retransmitted and nothing is lost. An outage beyond a quarter of the timeout can cost
+  the lock of a holder that stops on a disconnect, and one beyond two thirds can cost the session.
 source: "ZooKeeper programmer's guide, sessions"
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 2 }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-late-create-ordered
-title: A late create that is ordered although its client has moved
+title: The leader commits a delayed create after the session has moved
 claim: >
-  c1 speaks through z2, whose create stays in the network for four seconds. c1 gives the connection up, finds no
-  node on z3, and makes another there. The leader orders the first one all the same: it stands in the queue with
-  nobody behind it, and c2 waits for as long as c1's session lives.
+  c1 is connected to z2, whose forwarded create is delayed for four seconds. c1 disconnects, finds
+  no znode on z3, and creates another. The leader still commits the first create, and that orphan
+  blocks c2 for as long as c1's session is alive.
 source: "ZooKeeper programmer's guide, SessionMovedException"
 protocol: zookeeper
 bug: session-moved-ignored

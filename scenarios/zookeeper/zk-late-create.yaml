@@ -1,11 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-late-create
-title: A create arrives after its client has moved to another server
+title: The leader rejects a delayed create after the session has moved
 claim: >
-  A server forwards creates to the leader, and they stay in the network for three seconds. Their clients take the
-  connections for lost, look for their nodes on another server, find none, and create others. The late ones would
-  stand in the queue with nobody behind them for as long as the sessions live: the leader refuses them, the
-  sessions have moved.
+  Forwarded creates are delayed for three seconds. Their clients disconnect, find no znode on
+  another server, and create new ones. The delayed creates would become orphans, so the leader
+  rejects them (SessionMoved).
 source: "ZooKeeper programmer's guide, SessionMovedException"
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 6 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-leader-crash
-title: The leader dies while contenders wait
+title: The leader crashes while contenders wait
 claim: >
-  Sessions and the queue are in the log: the new leader gives every session its whole timeout again, and the queue
-  goes on in its order.
+  Sessions and the queue are in the log. The new leader resets all session timeouts, and the queue
+  continues in order.
 source: "ZooKeeper programmer's guide, sessions"
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 6 }

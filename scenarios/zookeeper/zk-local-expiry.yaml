@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-local-expiry
-title: A leader that ends a session in its own tree
+title: The leader expires a session without a transaction
 claim: >
-  Without a transaction the other servers keep the node, and the trees differ.
+  The leader deletes the session's znode only from its own tree, so the replicas diverge.
 protocol: zookeeper
 bug: local-expiry
 topology: { servers: [z1, z2, z3, store], clients: 2 }

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-lost-wakeup-race-missed
-title: A waiter that does not look again sleeps for ever
+title: 'Lost wakeup: a waiter does not recheck after its predecessor is gone'
 claim: >
-  The same race, and a waiter that takes "no such node" for a watch.
+  The buggy variant of zk-lost-wakeup-race. The waiter treats NoNode as if the watch had been set,
+  and waits forever.
 source: 'ZooKeeper recipes, Locks, step 5; apache/helix#44'
 protocol: zookeeper
 bug: no-look-when-gone

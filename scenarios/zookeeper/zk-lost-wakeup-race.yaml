@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-lost-wakeup-race
-title: The predecessor goes between the list and the watch
+title: The predecessor is deleted between the list and the watch
 claim: >
-  The waiter reads the list, the holder leaves, and only then the request for the watch arrives: the node is
-  gone and nobody will tell of it. The recipe looks again, and holds.
+  The waiter lists the queue, and the holder releases before the watch request arrives. No event
+  will follow, so the recipe lists the queue again and acquires the lock.
 source: 'ZooKeeper recipes, Locks, step 5'
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 2 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-middle-waiter-dies
-title: A waiter in the middle of the queue dies
+title: A waiter in the middle of the queue crashes
 claim: >
-  Its node goes with its session, and the one behind it is told. An event says that something changed, not that
-  the lock is free: it looks again, and waits for the holder.
+  Its znode is deleted with its session, which notifies the next waiter. An event does not mean that
+  the lock is free, so that waiter lists the queue again and watches the holder.
 source: 'ZooKeeper recipes, Locks'
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 3 }

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-missed-while-away
-title: A server that forgets what happened meanwhile
+title: A restored watch misses a change during the disconnect
 claim: >
-  The same absence, and a server that takes a watch again without comparing.
+  A buggy variant of zk-watch-over-reconnect. The server restores the watch without checking what
+  has changed in the meantime.
 source: "ZooKeeper programmer's guide, watches"
 protocol: zookeeper
 bug: missed-while-away

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-old-node-reused
-title: A lock held by a node that is about to go
+title: A client takes the lock with a znode from its previous session
 claim: >
-  The same, and a client that does not look whose the node is.
+  The buggy variant of zk-reuse-old-node. The client does not check the owner of the znode, which is
+  about to be deleted.
 source: 'apache/curator#1121 (CURATOR-604), #1211'
 protocol: zookeeper
 bug: old-node-reused

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-parent-recreated
-title: The folder goes, and its counter with it
+title: Recreating the parent znode resets the sequence numbers, but not the czxid
 claim: >
-  Whoever leaves the folder empty deletes it, and the next create begins at 0000000000 again. The zxid that
-  created the node goes on growing: it is the fencing token.
+  The last client to leave deletes the parent, so the next create starts at 0000000000 again. The
+  zxid of the create keeps increasing, which makes it a safe fencing token.
 source: 'apache/curator, clean()'
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 2 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-pause-holder-fenced
-title: A paused holder writes with an old zxid, and is refused
+title: The czxid as a fencing token stops a paused holder
 claim: >
-  The zxid that created the node is a fencing token that comes for free. Belief is wrong as before; the resource
-  is not fooled.
+  The zxid that created the znode is a fencing token at no extra cost. The paused holder still
+  believes that it holds the lock, but the resource rejects its write.
 source: 'Kleppmann 2016, How to do distributed locking'
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 2 }

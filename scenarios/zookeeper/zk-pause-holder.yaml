@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-pause-holder
-title: A paused holder loses its session and writes all the same
+title: A GC pause expires the holder's session and causes a lost update
 claim: >
-  A long pause ends the session; the next contender writes; the first wakes up and writes over it. A lease is a
-  lease, whoever grants it.
+  The pause outlasts the session. The next client acquires the lock and writes, and then the first
+  one resumes and overwrites that write. A session has the same weakness as any other lease.
 source: 'Kleppmann 2016, How to do distributed locking'
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 2 }

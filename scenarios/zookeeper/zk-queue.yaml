@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-queue
-title: Twenty contenders wake up one after the other
+title: Each release wakes exactly one of twenty contenders
 claim: >
-  Each contender watches the one right before it: a release wakes exactly one.
+  Each contender watches only its predecessor, so there is no herd effect.
 source: 'ZooKeeper recipes, Locks'
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 20 }

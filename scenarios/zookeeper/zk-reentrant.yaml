@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-reentrant
-title: A lock taken twice by one holder
+title: A reentrant lock cannot be reentered after its session has expired
 claim: >
-  A count in the client lets the holder take its lock again, as long as it holds it: after the loss of the
-  session the second taking fails.
+  A client-side count lets the holder acquire its lock again while it holds it. After the session is
+  lost, the second acquisition fails.
 source: 'apache/curator, InterProcessMutex'
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 2 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-release-conn-loss
-title: The delete is lost
+title: A release is retried after a connection loss
 claim: >
-  The holder is done, and its delete meets a broken connection. It goes on deleting in the background until
-  the service has answered; the next contender waits for the reconnection, not for the end of the session.
+  The holder's delete is lost with the connection, and is retried until it gets a response. The next
+  contender waits only for the reconnect, not for the session to expire.
 source: 'apache/curator, guaranteed deletes'
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 2 }

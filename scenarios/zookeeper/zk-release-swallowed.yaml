@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-release-swallowed
-title: A delete that failed counts as done
+title: A swallowed delete error leaves an orphaned znode
 claim: >
-  The same loss, and a holder that takes the error for an answer: its node blocks the queue for as long as the
-  session lives.
+  The buggy variant of zk-release-conn-loss. The holder does not retry, so its znode blocks the
+  queue for as long as the session is alive.
 source: 'apache/curator#1006, #1193; python-zk/kazoo#760'
 protocol: zookeeper
 bug: release-swallowed

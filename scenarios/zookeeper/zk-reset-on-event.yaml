@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-reset-on-event
-title: Everybody leaves the queue at every event
+title: 'Livelock: contenders rejoin the queue on every watch event'
 claim: >
-  Each contender leaves and joins again when something happens, which is what happens to the next.
-  Everybody is told of everything, and nobody holds the lock again.
+  Each contender leaves and rejoins the queue on every event, which triggers an event for the next
+  one. No client ever acquires the lock again.
 source: 'apache/curator#430'
 protocol: zookeeper
 bug: reset-on-event

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-retry-hides-expiry
-title: A library that makes a new session and says nothing
+title: A client library hides a session expiry from the holder
 claim: >
-  The same cut, and a client library that hides the end of the session from the holder.
+  A buggy variant of zk-session-lost-deadline. The library silently opens a new session, so the
+  holder continues without its lock.
 source: 'apache/accumulo#1086, vespa-engine/vespa#3340'
 protocol: zookeeper
 bug: retry-hides-expiry

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-reuse-old-node
-title: The node of a session that was given up
+title: A client ignores the znode of its abandoned session
 claim: >
-  The answer to a create is lost and the client gives its session up. In the next one it finds its random name
-  again: the node belongs to the old session, and goes with it. The recipe looks whose it is.
+  The response to a create is lost, and the client abandons its session. In the new session it finds
+  a znode with its random prefix. That znode will be deleted with the old session, so the recipe
+  checks the owner and does not use it.
 source: 'apache/curator#1121 (CURATOR-604)'
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 2 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-revoke-predecessor
-title: Who asks the one before it may ask somebody who waits too
+title: A revocation request goes to a waiter instead of the holder
 claim: >
-  The third contender asks its predecessor for a lock that the first one holds, while that one stands still: the
-  request is for somebody who waits too, and is over before it has begun.
+  The first client holds the lock and is paused. The third sends its revocation request to its
+  predecessor, which is only waiting, so the request has no useful effect.
 source: 'apache/curator, Revoker'
 protocol: zookeeper
 bug: asks-the-predecessor

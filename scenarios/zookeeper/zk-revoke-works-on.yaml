@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-revoke-works-on
-title: A holder that gives the lock back and works on
+title: A revoked holder releases its lock but keeps working
 claim: >
-  Whoever hears the request deletes the node at once, and the section goes on beside it: it writes after the next
-  holder has written.
+  The revocation listener deletes the znode immediately while the critical section continues. The
+  old holder writes after the next holder has written.
 source: 'apache/curator, RevocationListener'
 protocol: zookeeper
 bug: asked-holder-works-on

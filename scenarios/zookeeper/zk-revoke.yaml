@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-revoke
-title: A holder that is asked for the lock gives it up
+title: A revocable lock is released on request
 claim: >
-  A holder is stuck in a section of a minute. The next contender waits for half a second and writes a word into the
-  holder's node; the holder, which watches its own node, stops before it has written anything, and the next one has
-  the lock long before it would have given up.
+  The holder is stuck in a one-minute critical section. After half a second, the next contender
+  writes a revocation marker into the holder's znode. The holder watches that znode and stops before
+  it writes, so the contender gets the lock well before its own timeout.
 source: 'apache/curator, Revocable and Revoker'
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 3 }

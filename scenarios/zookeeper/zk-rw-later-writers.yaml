@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-rw-later-writers
-title: A reader waits for a writer that waits for the reader
+title: 'Deadlock: a reader waits for a later writer that waits for it'
 claim: >
-  The same queue, and a reader that looks at the writers behind it too.
+  A buggy variant of zk-rw-mixed. The reader also waits for writers that are behind it in the queue.
 source: 'python-zk/kazoo#649'
 protocol: zookeeper
 bug: reader-waits-for-later-writers

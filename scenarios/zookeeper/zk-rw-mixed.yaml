@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-rw-mixed
-title: Readers share, writers do not
+title: A read-write lock is shared by readers and exclusive for writers
 claim: >
-  Behind a writer stand two readers, a writer, a reader and a writer. The two readers hold together; everybody
-  else waits for the nearest one before him that he must wait for.
+  Two readers, a writer, a reader and a writer queue behind a writer. The two readers hold the lock
+  together, and every other client waits for the nearest earlier conflicting znode.
 source: 'ZooKeeper recipes, Shared Locks'
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 6 }

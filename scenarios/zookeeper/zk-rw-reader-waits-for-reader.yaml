@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-rw-reader-waits-for-reader
-title: Readers in single file
+title: Readers needlessly wait for each other
 claim: >
-  Each reader waits for the one before it: exclusive, and slow.
+  Each reader waits for its predecessor even if that is a reader, so reads are serialized.
 source: 'ZooKeeper recipes, Shared Locks'
 protocol: zookeeper
 bug: reader-waits-for-reader

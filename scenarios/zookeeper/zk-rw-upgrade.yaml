@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-rw-upgrade
-title: A reader that wants to write waits for itself
+title: 'Deadlock: upgrading a read lock to a write lock'
 claim: >
-  A writer that takes the lock to read first, and asks for it to write while it reads: nobody can upgrade.
+  A client requests the write lock while it holds the read lock, and waits for itself. This lock
+  does not support upgrades.
 source: 'apache/curator, InterProcessReadWriteLock'
 protocol: zookeeper
 bug: reader-upgrades

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-semaphore-mutex-left
-title: Whoever gets no permit keeps the door shut
+title: A semaphore client that times out leaks the internal mutex
 claim: >
-  A contender that waits too long for a permit gives up, and keeps the lock around the count.
+  A contender gives up waiting for a permit but keeps the semaphore's mutex, which blocks all other
+  clients.
 source: 'python-zk/kazoo#429, #732'
 protocol: zookeeper
 bug: mutex-left

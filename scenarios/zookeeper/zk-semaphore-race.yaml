@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-semaphore-race
-title: Counting first, and making a lease afterwards
+title: A check-then-act race exceeds a semaphore's permits
 claim: >
-  Five count no leases, and all five make one.
+  Five clients each count zero leases, and then all five create one.
 protocol: zookeeper
 bug: count-then-create
 topology: { servers: [z1, z2, z3, store], clients: 5 }

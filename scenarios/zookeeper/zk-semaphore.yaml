@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-semaphore
-title: Two permits for five
+title: Five clients share a semaphore with two permits
 claim: >
-  Under a lock, each makes a lease and waits until there are no more of them than permits; only one at a time
-  watches the leases.
+  Under a mutex, each client creates a lease and waits until there are at most two leases. Only one
+  client at a time watches the leases.
 source: 'apache/curator, InterProcessSemaphoreV2'
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 5 }

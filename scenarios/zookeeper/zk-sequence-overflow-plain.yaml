@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-sequence-overflow-plain
-title: A negative number comes first
+title: A sequence number overflow lets a new client jump the queue
 claim: >
-  The same overflow, compared as plain numbers: the newcomer stands before everybody.
+  The buggy variant of zk-sequence-overflow. With a plain comparison, the negative number sorts
+  before all others.
 source: "ZooKeeper programmer's guide, sequence nodes"
 protocol: zookeeper
 bug: sequence-overflow

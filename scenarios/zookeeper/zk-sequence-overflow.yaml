@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-sequence-overflow
-title: The counter overflows
+title: The queue keeps its order when the sequence counter overflows
 claim: >
-  After two thousand million creates the number in a name becomes negative, as the programmer's guide says. Compared round
-  the circle, the queue keeps its order. (A real 3.8.0 does not get so far: it gives the number 2147483647 again and again,
-  and no comparison helps.)
+  After about two billion creates the sequence number becomes negative, according to the
+  programmer's guide. Serial number arithmetic keeps the queue in order. (A real 3.8.0 server
+  repeats 2147483647 instead, and then no comparison helps.)
 source: "ZooKeeper programmer's guide, sequence nodes"
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 4 }

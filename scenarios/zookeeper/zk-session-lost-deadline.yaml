@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-session-lost-deadline
-title: A holder that goes by its own clock
+title: A partitioned holder stops at a deadline on its own clock
 claim: >
-  Cut off, the holder neither gives up at once nor hopes: it counts the session timeout from the last message
-  that was surely heard, and stops before the service can have ended its grant.
+  The holder neither stops at the disconnect nor waits for the server. It measures the session
+  timeout from its last acknowledged request, and stops before the session can have expired.
 source: 'apache/curator, ConnectionStateManager'
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 2 }

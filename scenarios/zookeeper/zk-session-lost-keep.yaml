@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-session-lost-keep
-title: A holder that is cut off goes on hoping
+title: A partitioned holder keeps working after its session has expired
 claim: >
-  The same cut, and a holder that waits for certainty: it learns of the end of its session only after
-  reconnecting, and writes before that.
+  The holder waits for a server to confirm the expiry. It learns of it only after reconnecting, and
+  writes before that.
 source: 'Curator, connection states'
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 2 }

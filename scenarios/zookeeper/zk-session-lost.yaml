@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-session-lost
-title: A holder that is cut off stops believing before its session ends
+title: A partitioned holder stops before its session expires
 claim: >
-  Cut off for longer than the session timeout, the holder takes two thirds of silence for a lost lock and stops.
-  The session ends later, the next contender gets the lock, and nobody believes wrongly.
+  The holder is partitioned for longer than the session timeout. It disconnects after two thirds of
+  the timeout, assumes that the lock is lost, and stops. The session expires later, and the next
+  contender acquires the lock safely.
 source: 'Curator, connection states'
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 2 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-snapshot-restart
-title: All servers start again from their snapshots
+title: All servers restart from their snapshots
 claim: >
-  Sessions and the owners of nodes are in the snapshot: a session that ends afterwards takes its nodes with
-  it.
+  Snapshots contain the sessions and the owners of ephemeral znodes, so a session that expires after
+  the restart still deletes its znodes.
 source: "ZooKeeper programmer's guide, sessions"
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 2 }

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-stale-follower-serves
-title: A follower that serves a client from its past
+title: A lagging follower serves a client stale state
 claim: >
-  The same follower, which takes whoever comes: c1 is answered from a state in which its own node does not exist.
+  The buggy variant of zk-stale-follower. The follower accepts any client, so c1 reads a state in
+  which its own znode does not exist.
 source: "ZooKeeper programmer's guide, consistency guarantees: single system image"
 protocol: zookeeper
 bug: serves-clients-ahead

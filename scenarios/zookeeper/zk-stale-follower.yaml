@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-stale-follower
-title: A follower that is behind its new client
+title: A lagging follower rejects a client that has seen newer state
 claim: >
-  c1 stands in the queue behind c2, loses its connection, and comes to a follower that hears everything two seconds
-  late and knows nothing of c1's node. The follower sees that c1 has seen more than it has and refuses it; the next
-  one takes it. No stale list tells c1 that it is the first, or that its node is gone.
+  c1 is queued behind c2, loses its connection, and tries a follower that lags by two seconds and
+  does not have c1's znode. The follower rejects c1 because of its higher zxid, and the next server
+  accepts it. c1 never sees a stale queue.
 source: "ZooKeeper programmer's guide, consistency guarantees: single system image"
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 2 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-timer-from-suspension
-title: A holder counts from when it noticed
+title: A holder measures the session timeout from the disconnect
 claim: >
-  The same cut, and a timer that begins two thirds of the timeout too late: the next contender holds while
-  this one still believes.
+  A buggy variant of zk-session-lost-deadline. The timer starts two thirds of a timeout too late, so
+  the next contender acquires the lock while this holder still believes that it has it.
 source: 'apache/curator, ConnectionStateManager'
 protocol: zookeeper
 bug: timer-from-suspension

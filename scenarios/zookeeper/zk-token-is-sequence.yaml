@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-token-is-sequence
-title: A fencing token that starts again at nought
+title: A sequence number used as a fencing token resets to zero
 claim: >
-  The same, with the number in the name as token.
+  The buggy variant of zk-parent-recreated. The token is the number in the znode's name, which
+  restarts when the parent is recreated.
 source: 'apache/curator, clean()'
 protocol: zookeeper
 bug: token-is-sequence

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-tokens-unchecked
-title: Fencing tokens that nobody looks at
+title: Fencing tokens do not help if the resource ignores them
 claim: >
-  The same pause and the same token, and a resource that applies what comes.
+  The buggy variant of zk-pause-holder-fenced. The resource applies every write regardless of its
+  token.
 source: 'Kleppmann 2016, How to do distributed locking'
 protocol: zookeeper
 bug: tokens-unchecked

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-watch-left-behind
-title: The predecessor goes between the list and a watch that needs no node
+title: An exists watch on a deleted predecessor is left behind
 claim: >
-  The same race where the watch is set by asking whether the node exists: it is not refused on a node that is gone, and stays
-  behind, since no node ever gets that name again. The waiter learns from the answer that nobody stands before it, and holds.
+  The race of zk-lost-wakeup-race, with the watch set by exists. That succeeds on a deleted znode,
+  and the watch stays forever because the name is never reused. The response shows that the
+  predecessor is gone, so the waiter acquires the lock.
 source: 'ZooKeeper recipes, Locks, steps 4 and 5'
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 2 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-watch-over-reconnect
-title: The predecessor leaves while the waiter changes servers
+title: A watch is restored after the waiter moves to another server
 claim: >
-  A watch lives on the server that its client was connected to. The client registers it again on the next one,
-  says what it has seen, and is told at once what it has missed.
+  A watch is stored on the server that the client was connected to. The client registers it on the
+  next server with its last zxid, and immediately receives the event that it missed.
 source: "ZooKeeper programmer's guide, watches"
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 2 }

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: zk-watches-not-restored
-title: A waiter that does not register its watch again
+title: A waiter does not restore its watch after reconnecting
 claim: >
-  The same absence, and nobody tells.
+  A buggy variant of zk-watch-over-reconnect. The waiter is never notified of the release.
 source: "ZooKeeper programmer's guide, watches"
 protocol: zookeeper
 bug: watches-not-restored

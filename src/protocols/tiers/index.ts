@@ -17,7 +17,7 @@ import { createServer, targetOf } from './node.ts';
 import { recovery } from './recovery.ts';
 
 /** Services, caches, queues and databases that call each other under load. */
-const definition = defineProtocol({
+export const tiers: ProtocolDefinition<TiersConfig, TiersMonitor> = defineProtocol({
   name: 'tiers',
   config: {
     options: configTable,
@@ -65,9 +65,3 @@ const definition = defineProtocol({
     },
   },
 });
-
-export const tiers: ProtocolDefinition<TiersConfig, TiersMonitor> = {
-  ...definition,
-  // `list --protocols --json` prints this one description without its example.
-  configKeys: { ...definition.configKeys, tiers: configTable.tiers.sentence },
-};
