@@ -1,6 +1,6 @@
 import { proveCause, type CauseProof, type RerunLimits } from '../../search/shrink/prove-cause.ts';
 import type { RunResult } from '../../scenario/run/run-result.ts';
-import type { RunData } from './report-data.ts';
+import type { FaultData, RunData } from './report-data.ts';
 
 /**
  * Reruns the scenario to find the cause of its violation and adds the result. Call this last,
@@ -10,11 +10,11 @@ export function addCause(data: RunData, result: RunResult, limits?: Partial<Reru
   const violation = result.properties[data.head.told];
   if (violation?.verdict !== 'violated') return data;
   const proof = proveCause(result, violation, limits);
-  const cause = { faults: proof?.faults ?? [], sentence: describeProof(proof) };
+  const cause = { faults: proof?.faults ?? [], sentence: describeProof(proof, data.head.faults) };
   return { ...data, head: { ...data.head, cause } };
 }
 
-function describeProof(proof: CauseProof | null): string {
+function describeProof(proof: CauseProof | null, schedule: readonly FaultData[]): string {
   if (proof === null) return 'No fault was injected before the violation.';
   const { faults, isReduced, occursWithoutFaults, candidates, checked } = proof;
   if (occursWithoutFaults)
@@ -31,5 +31,6 @@ function describeProof(proof: CauseProof | null): string {
   const evidence = isReduced
     ? `The same violation occurs without the unrelated faults, and disappears when ${which} is left out too. The other faults cause a different violation.`
     : `The violation disappears in a rerun without ${which}.`;
-  return `Proven ${label}: ${faults.join(', ')}. ${evidence}${rest}`;
+  const names = faults.map((id) => schedule.find((fault) => fault.id === id)?.label ?? id);
+  return `Proven ${label}: ${names.join(', ')}. ${evidence}${rest}`;
 }

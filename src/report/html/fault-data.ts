@@ -25,11 +25,15 @@ export function collectFaults({ schedule, faults, trace, scenario }: RunResult):
     const targets = (report?.targets ?? []).map((name) => names.indexOf(name));
     const begun = report !== undefined && report.startUs !== null;
     const links = edges.links.get(fault.id) ?? [];
+    const text = begun
+      ? describeFaultBegun({ fault, targets: report.targets })
+      : describeFault(fault);
     const effect = report?.effect ?? 0;
     return {
       id: fault.id,
       kind: fault.action.kind,
-      text: begun ? describeFaultBegun({ fault, targets: report.targets }) : describeFault(fault),
+      // The terminal separates the parts with two spaces, which HTML would collapse.
+      text: text.replaceAll('  ', ' · '),
       planned: describeFaultExactly(fault),
       label: formatLabel(fault, report?.targets ?? []),
       startUs: begun ? report.startUs : null,
@@ -47,7 +51,7 @@ export function collectFaults({ schedule, faults, trace, scenario }: RunResult):
 
 function formatLabel({ id, action }: Fault, targets: readonly string[]): string {
   const names = targets.length <= MAX_LABELED_TARGETS ? targets.join(', ') : '';
-  return `${id} ${displayName(action.kind)} ${names}`.trimEnd();
+  return `${id} (${`${displayName(action.kind)} ${names}`.trimEnd()})`;
 }
 
 interface Edges {

@@ -101,7 +101,7 @@ export interface FaultData {
   readonly text: string;
   /** The fault as it was scheduled, without rounding, for comparing two schedules. */
   readonly planned: string;
-  /** The short label in the diagram, such as `f1 kill n2`. */
+  /** The short label in the diagram, such as `f1 (kill n2)`. */
   readonly label: string;
   readonly startUs: number | null;
   /** Null if the fault lasted until the end of the run. */

@@ -22,6 +22,6 @@ export function formatFailureName(signature: string, sentence: string): string {
 }
 
 /** `skipped` means that the property does not apply, `not checked` that this run was exempt. */
-export function formatUnchecked({ procedure }: PropertyResult): string {
+export function formatUnchecked({ procedure }: Pick<PropertyResult, 'procedure'>): string {
   return procedure === 'none' ? 'not checked' : 'skipped';
 }

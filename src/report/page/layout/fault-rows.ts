@@ -22,7 +22,7 @@ export function isMoment({ kind }: FaultData): boolean {
 }
 
 export function faultName({ label, effect }: FaultData): string {
-  return `${label}${effect > 0 ? '' : ' (no effect)'}`;
+  return `${label}${effect > 0 ? '' : ', no effect'}`;
 }
 
 /**

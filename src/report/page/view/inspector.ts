@@ -8,7 +8,7 @@ import { guessRelatedFault, faultOfLoss } from '../model/related-faults.ts';
 import { getCause, listProvenFaults } from '../model/stated-cause.ts';
 import type { RunModel } from '../model/run-model.ts';
 import { operationText } from '../model/operation-index.ts';
-import { formatVerdict } from '../../text/verdict-text.ts';
+import { formatUnchecked, formatVerdict } from '../../text/verdict-text.ts';
 import { displayName } from '../../../util/aliases.ts';
 import { byId, clip, foreign, h, replace, visible } from './dom.ts';
 
@@ -91,7 +91,7 @@ function propertyList(model: RunModel): HTMLElement[] {
     h(
       'ul',
       { class: 'properties', 'data-testid': 'properties' },
-      ...properties.map(({ name, verdict, declared, notJudged }) =>
+      ...properties.map(({ name, verdict, declared, notJudged, procedure }) =>
         notJudged === undefined
           ? h(
               'li',
@@ -101,7 +101,7 @@ function propertyList(model: RunModel): HTMLElement[] {
           : h(
               'li',
               { class: 'not-judged' },
-              visible(`– ${displayName(name)} not checked: ${notJudged}`),
+              visible(`– ${displayName(name)} ${formatUnchecked({ procedure })}: ${notJudged}`),
             ),
       ),
     ),

@@ -19,7 +19,7 @@ export function mountLegend(store: Store, theme: Theme): void {
       ...[...roles].map(([tone, words]) => item(toneSwatch(tone), words.join(', '))),
       (head.overruns ?? []).length === 0
         ? null
-        : item(overrunSwatch(), 'acts on a lock that it has lost'),
+        : item(overrunSwatch(), 'believes it holds a lock that it lost'),
       item(arrow(message, []), 'message'),
       item(arrow(past, []), 'happened before the selected event'),
       item(arrow(future, [5, 3]), 'happened after it'),

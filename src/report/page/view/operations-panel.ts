@@ -100,7 +100,7 @@ function orderSentence(store: Store, puzzle: Puzzle | undefined): HTMLElement | 
   if (order === undefined) return null;
   const text = order.complete
     ? `A valid linearization of ${order.order.length} operations, numbered in the diagram:`
-    : `The longest valid order stops before #${culprit ?? ''}. It covers ${order.order.length === 1 ? 'the one operation' : `the ${order.order.length} operations`} that the violating operation could have observed:`;
+    : `The longest valid order stops before ${culprit === null ? 'the violating operation' : `#${culprit}`}, and covers ${order.order.length === 1 ? 'the one operation' : `the ${order.order.length} operations`} that it could have observed:`;
   return h(
     'p',
     { 'data-testid': 'order' },
@@ -132,7 +132,11 @@ function operationList(store: Store, puzzle: Puzzle | undefined): HTMLElement {
     'div',
     { class: 'scroll', tabindex: 0, role: 'region', 'aria-label': 'Operations' },
     near.length < all.length
-      ? h('p', { class: 'count' }, `${near.length} of ${all.length} operations${head.culprit === null ? '' : ', around the violating one'}`)
+      ? h(
+          'p',
+          { class: 'count' },
+          `${near.length} of ${all.length} operations${head.culprit === null ? '' : ', around the violating one'}`,
+        )
       : null,
     h(
       'table',
