@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { findUndocumented } from '../../tools/api/render.mjs';
 
-const DOCUMENTED = { name: 'judge', comment: 'Returns the verdicts.', examples: [] };
+const DOCUMENTED = { name: 'factText', comment: 'Returns the verdicts.', examples: [] };
 
 it.each([
   [{}, []],

@@ -56,11 +56,36 @@ function describeExport(symbol, checker) {
     declaredName: target.name,
     kind: (!specifier.isTypeOnly && KINDS.find(([flag]) => target.flags & flag)?.[1]) || 'type',
     comment: ts.displayPartsToString(target.getDocumentationComment(checker)),
+    signature: formatSignature(symbol.name, target, checker),
+    throws: tags
+      .filter(({ name }) => name === 'throws')
+      .map(({ text }) => ts.displayPartsToString(text)),
     examples: tags
       .filter(({ name }) => name === 'example')
       .map(({ text }) => ts.displayPartsToString(text).replaceAll(/^```\w*\n|\n```$/g, '')),
     deprecation: deprecated && ts.displayPartsToString(deprecated.text),
   };
+}
+
+/** Returns the declaration of a value as a user can use it, without comments or protected members. */
+function formatSignature(name, target, checker) {
+  const printer = ts.createPrinter({ removeComments: true });
+  const print = (node) =>
+    printer.printNode(ts.EmitHint.Unspecified, node, node.getSourceFile()).replace(/^declare /, '');
+  const [first] = target.declarations;
+  if (ts.isVariableDeclaration(first)) {
+    const type = checker.getTypeOfSymbol(target).aliasSymbol?.declarations?.[0].type;
+    const isFunction = type !== undefined && ts.isFunctionTypeNode(type);
+    return `const ${name}: ${print(isFunction ? type : (first.type ?? first.initializer))};`
+      .replaceAll(/\[\s+|\s+\]|,\s*\n\s*/g, (text) => (text[0] === ',' ? ', ' : text.trim()))
+      .replaceAll('    ', '  ');
+  }
+  return target.declarations
+    .map(print)
+    .join('\n')
+    .replaceAll(/(?<=^(?:function|class) )[\w$]+/gm, name)
+    .replaceAll(/^ {4}(?:#private|private |protected ).*\n/gm, '')
+    .replaceAll('    ', '  ');
 }
 
 function listDeclarations(program) {

@@ -1,7 +1,37 @@
 // Turns the result of `readApi` into the API report, the library page and a list of missing docs.
+import { code, renderTable } from '../docs/markdown.mjs';
 
 /** The functions that a new user starts with. Each needs an `@example`. */
-const MAIN_EXPORTS = ['campaign', 'check', 'defineProtocol', 'simTest', 'simulate', 'simulation'];
+const MAIN_EXPORTS = [
+  'campaign',
+  'check',
+  'checkAll',
+  'compileScenario',
+  'defineProtocol',
+  'evaluate',
+  'gateway',
+  'http',
+  'parseHistory',
+  'postgres',
+  'readHistory',
+  'redis',
+  'runScenario',
+  'simTest',
+  'simulate',
+  'simulateAsync',
+  'simulation',
+];
+
+/** Exports that also have a newer name. Only docs/reference/aliases.md lists these. */
+const OLD_NAMES = [
+  'Figure',
+  'FigureSeries',
+  'HttpAnswer',
+  'judge',
+  'Judged',
+  'OwnSimulation',
+  'RunnerFace',
+];
 
 const PURPOSES = {
   splitbrain: 'Simulate nodes and services, define protocols, and check histories.',
@@ -59,15 +89,14 @@ export function renderLibraryPage({ entries }) {
   const find = (entry) => entries.find(({ name }) => name === entry).exports;
   // The other test runner entry points export the same functions as the one for vitest.
   const sections = ['', '/services', '/resilience', '/vitest'].map((path) =>
-    renderEntry(`splitbrain${path}`, find(`splitbrain${path}`).filter(isCurrent)),
+    renderEntry(
+      `splitbrain${path}`,
+      find(`splitbrain${path}`).filter((one) => isCurrent(one) && !OLD_NAMES.includes(one.name)),
+    ),
   );
-  const deprecated = new Map();
-  for (const { name, deprecation } of entries.flatMap(({ exports }) => exports))
-    if (deprecation !== undefined)
-      deprecated.set(deprecation, new Set([...(deprecated.get(deprecation) ?? []), `\`${name}\``]));
   return `# Library reference
 
-This page summarizes each export. Your editor shows the full documentation and the types.
+The signature of each function and class, and a summary of each type. Your editor shows the members of the types.
 [The tutorial](../guides/replicated-register.md) and [Test runners](../guides/test-runners.md) show how to use them.
 
 ${renderTable(
@@ -82,53 +111,41 @@ entry points for jest, Node.js and Bun export the same \`simTest\` and \`campaig
 
 - **Stable:** the exports listed under each entry point, with their options and results. A later
   release may add options, members and values of a union, but does not remove any.
-- **Deprecated:** the exports listed [at the end](#deprecated-exports). They keep working, but get no
-  new features.
+- **Deprecated:** the exports listed in [Aliases](aliases.md). They keep working, but get no new features.
 - **Internal:** members that have the type \`any\`, such as \`result.world.drivers\`, and the files in
   \`dist\`. They can change in any release.
 
 ${sections.join('\n\n')}
-
-## Deprecated exports
-
-${renderTable(
-  ['name', 'replacement'],
-  [...deprecated].map(([replacement, names]) => [[...names].join(', '), replacement]),
-)}
 `;
 }
 
 function renderEntry(entry, exports) {
   const values = exports.filter(({ kind }) => kind !== 'type');
   const types = exports.filter(({ kind }) => kind === 'type');
-  const examples = values.flatMap(({ name, examples }) =>
-    examples.map((code) => `Example of \`${name}\`:\n\n\`\`\`ts\n${code}\n\`\`\``),
-  );
   return [
     `## ${entry}`,
+    ...values.toSorted((a, b) => b.examples.length - a.examples.length).map(renderValue),
+    `### Types of ${entry}`,
     renderTable(
-      ['name', 'kind', 'description'],
-      [...values, ...types].map(({ name, kind, comment }) => [
-        `\`${name}\``,
-        kind,
-        summarize(comment),
-      ]),
+      ['type', 'description'],
+      types.map(({ name, comment }) => [code(name), summarize(comment)]),
     ),
-    ...examples,
   ].join('\n\n');
+}
+
+function renderValue({ name, comment, signature, throws, examples }) {
+  const errors = throws.map((text) => `Throws ${formatProse(text).replace(/\.?$/, '.')}`);
+  const description = [formatProse(comment.split('\n\n')[0]), ...errors].join(' ');
+  const source = [signature, ...examples.map((example) => `// Example\n${example}`)].join('\n\n');
+  return `### ${name}\n\n${description}\n\n\`\`\`ts\n${source}\n\`\`\``;
+}
+
+function formatProse(comment) {
+  return comment.replaceAll(/\{@link (\S+?) ?\}/g, '`$1`').replaceAll(/\s+/g, ' ');
 }
 
 /** Returns the first sentence. A period inside backticks does not end it. */
 function summarize(comment) {
-  const text = comment.replaceAll(/\{@link (\S+?) ?\}/g, '`$1`').replaceAll(/\s+/g, ' ');
+  const text = formatProse(comment);
   return /^(?:`[^`]*`|[^`])*?\.(?= |$)/.exec(text)?.[0] ?? text;
-}
-
-function renderTable(head, rows) {
-  return [head, head.map(() => '---'), ...rows]
-    .map(
-      (cells) =>
-        `| ${cells.map((cell) => cell.replaceAll('|', '\\|').replaceAll('\n', ' ')).join(' | ')} |`,
-    )
-    .join('\n');
 }

@@ -1,3 +1,4 @@
-/** What `config.mjs` writes the page from. */
-export { meaningOf } from '../../src/protocols/kit/config/config-table.ts';
+// The source that `config.mjs` bundles and imports.
+export { meaningOf as describeRow } from '../../src/protocols/kit/config/config-table.ts';
 export { PROTOCOLS } from '../../src/scenario/registry.ts';
+export { displayConfigKeys } from '../../src/util/aliases.ts';

@@ -1,35 +1,45 @@
-// Writes docs/reference/config.md: the keys of every protocol's `config:` section, from the tables that the product reads
-// them by. `--check` changes nothing and fails when the page is not up to date.
+// Writes docs/reference/config.md from the tables that each protocol parses its `config` with.
+// With `--check`, it changes nothing and fails if the page is out of date.
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 import { importSource } from '../build/bundle.mjs';
+import { code, renderProtocolSections } from './markdown.mjs';
 import { writePage } from './pages.mjs';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
-const { meaningOf, PROTOCOLS } = await importSource(
+const { describeRow, displayConfigKeys, PROTOCOLS } = await importSource(
   root,
   join(root, 'tools', 'docs', 'config-tables.ts'),
 );
 
-const row = (...cells) => `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;
-const chapter = ({ name, configTable }) => `## ${name}
+const shortenType = (type) =>
+  type
+    .replace('true or false', 'boolean')
+    .replace(/^one of /, '')
+    .replace(/^whole number(?: of)?/, 'integer')
+    .replace('at least ', '≥ ')
+    .replace('more than ', '> ');
 
-${[
-  row('key', 'default', 'values', 'meaning'),
-  row('---', '---', '---', '---'),
-  ...Object.entries(configTable).map(([key, entry]) =>
-    row(`\`${key}\``, entry.preset, entry.type, meaningOf(entry)),
+const sections = Object.values(PROTOCOLS).map(({ name, configTable }) => ({
+  name,
+  rows: Object.entries(configTable).map(([key, row]) =>
+    [code(key), row.preset, shortenType(row.type), describeRow(row)].map(displayConfigKeys),
   ),
-].join('\n')}
-`;
+}));
 
 const text = `# Configuration keys
 
-What the \`config:\` section of a scenario may say, by protocol. Every key may be left out. Durations are written \`500us\`, \`150ms\`,
-\`2s\` or \`1m\`. \`splitbrain list --protocols raft\` prints the same for one protocol, and editors complete the keys by
-\`scenarios/scenario.schema.json\`. \`npm run build && npm run docs\` writes this page from the tables that the parser goes by.
+The keys of a scenario's \`config\` section, by protocol. All are optional. Durations are written \`500us\`, \`150ms\`, \`2s\`
+or \`1m\`. A key that several protocols share is described once. \`splitbrain list --protocols raft\` prints all keys of
+one protocol.
 
-${Object.values(PROTOCOLS).map(chapter).join('\n')}`;
+${renderProtocolSections(
+  ['key', 'default', 'values', 'description'],
+  sections,
+  ([key, , type, description]) => [key, type, description].join('\n'),
+  ([key, preset], [, firstPreset]) => (preset === firstPreset ? key : `${key} (default ${preset})`),
+)}
+`;
 
 writePage(root, 'docs/reference/config.md', text, 'npm run build && npm run docs');

@@ -49,7 +49,7 @@ export const capacitySchema = z
           'expected none, or the settings of this node: {slots?, service?, queue?, ...}',
         ),
       )
-      .describe('overrides by node name, or `none` for no limit; omitted keys are inherited')
+      .describe('overrides by node name: any of the other `capacity` keys, or `none` for no limit')
       .optional(),
   })
   .describe('processing capacity of the servers; by default they handle every message instantly');

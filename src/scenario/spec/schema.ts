@@ -16,7 +16,14 @@ import {
   weight,
   PLAIN_NAME,
 } from './schema-values.ts';
-import { moment, specShape, type FaultEntry } from './spec-schema.ts';
+import {
+  endpoints,
+  markFilter,
+  messageType,
+  moment,
+  specShape,
+  type FaultEntry,
+} from './spec-schema.ts';
 
 /** The name becomes a file name, and file systems allow at most 255 characters. */
 const LONGEST_NAME = 255;
@@ -96,16 +103,13 @@ const times = {
 const requiredEvent = z.union(
   [
     z.strictObject({
-      mark: z.string(),
-      node: nodeName.optional(),
-      where: z.record(z.string(), z.union([z.string(), z.number(), z.boolean()])).optional(),
+      ...markFilter,
       ...times,
     }),
     z.strictObject({
-      message: z.string(),
-      from: nodeName.optional(),
-      to: nodeName.optional(),
-      on: z.enum(['sent', 'delivered']).optional(),
+      message: messageType,
+      ...endpoints,
+      on: z.enum(['sent', 'delivered']).describe('sent (default) or delivered').optional(),
       ...times,
     }),
   ],
@@ -144,7 +148,9 @@ const required = z
       )
       .optional(),
     metrics: metricBounds
-      .describe('bounds for metrics, by name; these metrics are printed with the result')
+      .describe(
+        'inclusive `{atLeast, atMost}` bounds by metric name; these metrics are printed with the result',
+      )
       .optional(),
     figures: metricBounds.meta({ description: 'alias of `metrics`', deprecated: true }).optional(),
   })

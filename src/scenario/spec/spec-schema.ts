@@ -28,10 +28,12 @@ const link = {
     .optional(),
   loss: percent.describe('percentage of messages dropped; default 0%').optional(),
   burst: z
-    .strictObject({ enter: percent, exit: percent, loss: percent })
-    .describe(
-      'Gilbert-Elliott burst loss: the probabilities of entering and leaving the bad state, and the loss in it',
-    )
+    .strictObject({
+      enter: percent.describe('probability per message of entering the bad state'),
+      exit: percent.describe('probability per message of leaving it'),
+      loss: percent.describe('loss rate in the bad state'),
+    })
+    .describe('burst loss (Gilbert-Elliott model)')
     .optional(),
   duplicate: percent.describe('percentage of messages delivered twice; default 0%').optional(),
   reorder: percent
@@ -47,6 +49,23 @@ const link = {
     .optional(),
 };
 
+export const markFilter = {
+  mark: z.string().describe('the name of a mark'),
+  node: nodeName.describe('the node that emits the mark').optional(),
+  where: z
+    .record(z.string(), z.union([z.string(), z.number(), z.boolean()]))
+    .describe('field values that the mark must have')
+    .optional(),
+};
+export const messageType = z.string().describe('a message type');
+export const endpoints = {
+  from: nodeName.describe('the sender').optional(),
+  to: nodeName.describe('the receiver').optional(),
+};
+
+const STAGE =
+  'sent (default for a message), delivered (default for a request) or answered (the response to a request is sent)';
+const EDGE = 'started or ended for a fault; invoked or completed for an operation';
 const TRIGGER_EXPECTED =
   'expected one trigger: {mark, node?, where?, nth?}, {message, from?, to?, on?, nth?}, ' +
   '{request, from?, to?, on?, nth?}, {event}, ' +
@@ -56,16 +75,13 @@ const trigger = z
   .union(
     [
       z.strictObject({
-        mark: z.string(),
-        node: nodeName.optional(),
-        where: z.record(z.string(), z.union([z.string(), z.number(), z.boolean()])).optional(),
+        ...markFilter,
         nth,
       }),
       z.strictObject({
-        message: z.string(),
-        from: nodeName.optional(),
-        to: nodeName.optional(),
-        on: z.enum(['sent', 'delivered']).optional(),
+        message: messageType,
+        ...endpoints,
+        on: z.enum(['sent', 'delivered']).describe(STAGE).optional(),
         nth,
       }),
       z.strictObject({
@@ -75,19 +91,20 @@ const trigger = z
           .describe(
             'a request to a service, such as `POST /seats/*` or `SET lock *`; `*` is a wildcard',
           ),
-        from: nodeName.optional(),
-        to: nodeName.optional(),
-        on: z
-          .enum(['sent', 'delivered', 'answered'])
-          .describe('the stage of the request; default: delivered; answered: its response is sent')
-          .optional(),
+        ...endpoints,
+        on: z.enum(['sent', 'delivered', 'answered']).describe(STAGE).optional(),
         nth,
       }),
-      z.strictObject({ event: count }),
-      z.strictObject({ fault: z.string(), is: z.enum(['started', 'ended']) }),
+      z.strictObject({ event: count.describe('an event number') }),
       z.strictObject({
-        operation: z.string(),
-        is: z.enum(['invoked', 'completed']),
+        fault: z.string().describe('the id of another fault'),
+        is: z.enum(['started', 'ended']).describe(EDGE),
+      }),
+      z.strictObject({
+        operation: z
+          .string()
+          .describe('the id of a script step, or the name of a recorded operation'),
+        is: z.enum(['invoked', 'completed']).describe(EDGE),
         nth: count.optional(),
       }),
     ],
@@ -206,7 +223,9 @@ export const specShape = {
             ...link,
           }),
         )
-        .describe('overrides for single directed links; omitted keys are inherited')
+        .describe(
+          'overrides for single directed links: `from`, `to` and any of the other `network` keys',
+        )
         .optional(),
     })
     .describe('network latency and loss')
@@ -268,7 +287,9 @@ export const specShape = {
       [profileName, profile],
       `expected a profile (${profileNames.join(', ')}) or {profile?, weights?, gap?, for?, from?, until?}`,
     )
-    .describe('the older spelling of a profile under `faults`; generated files use it')
+    .describe(
+      'the older spelling of a profile under `faults`, with the same keys except `scheduled`',
+    )
     .optional(),
 };
 

@@ -34,13 +34,13 @@ const invariant = (name: string, statement: string): InvariantDefinition => ({
 
 /** The invariants that are checked in every simulation with services. */
 export const SERVICE_INVARIANTS: readonly InvariantDefinition[] = [
-  { ...invariant(REQUESTS_END, 'every request gets a response or an error'), from: 'healed' },
+  { ...invariant(REQUESTS_END, 'Every request gets a response or an error.'), from: 'healed' },
   {
-    ...invariant(SERVICES_RETURN, 'a service that was killed listens on the same ports again'),
+    ...invariant(SERVICES_RETURN, 'A service that was killed listens on the same ports again.'),
     from: 'healed',
   },
   {
-    ...invariant(DONE_ONCE, 'a retry does not make an HTTP stub execute one client request twice'),
+    ...invariant(DONE_ONCE, 'A retry does not make an HTTP stub execute one client request twice.'),
     atEnd: true,
   },
 ];

@@ -1,0 +1,183 @@
+// Renders docs/reference/scenario-file.md from the JSON Schema of scenario files.
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parse } from 'yaml';
+
+import { code, renderTable } from './markdown.mjs';
+
+const MAX_EXAMPLE_LENGTH = 32;
+/** Matches a line of a description that only names the value's format. */
+const FORMAT = /^(?:a (?:duration|percentage|positive or negative duration):|a node, |constant \()/;
+const HEAD = ['key', 'description', 'example'];
+
+/** Keys whose nested keys are documented elsewhere, with the note that says where. */
+const REFERENCES = [
+  [/^config$/, '[configuration keys](config.md)'],
+  [/^properties$/, '[properties](properties.md)'],
+  [/\.when$/, '[triggers](#triggers)'],
+  [
+    /\.(?:latency|sync|delay|service)$|^capacity\.messages$|^faults\.(?:until|scheduled|weights)$/,
+    '',
+  ],
+  [/^capacity\.nodes$|^nemesis$|^workload\.arrivals\.changes$|^require\.(?:outcomes|metrics)$/, ''],
+];
+
+/** Formats a value as single-line YAML. */
+function formatValue(value) {
+  if (Array.isArray(value)) return `[${value.map(formatValue).join(', ')}]`;
+  if (typeof value !== 'object' || value === null) return String(value);
+  const entries = Object.entries(value).map(([key, one]) => `${key}: ${formatValue(one)}`);
+  return `{ ${entries.join(', ')} }`;
+}
+
+/** Returns the shortest value that the bundled scenarios give each key, by key path. */
+function collectExamples(folder) {
+  const examples = new Map();
+  const visit = (path, value) => {
+    const text = formatValue(value);
+    const maxLength = (examples.get(path)?.length ?? MAX_EXAMPLE_LENGTH + 1) - 1;
+    if (text.length <= maxLength && !text.includes('\n')) examples.set(path, text);
+    for (const part of [value].flat())
+      if (typeof part === 'object' && part !== null)
+        for (const [key, one] of Object.entries(part)) visit(path ? `${path}.${key}` : key, one);
+  };
+  for (const file of readdirSync(folder, { recursive: true }).map(String).sort())
+    if (file.endsWith('.yaml')) visit('', parse(readFileSync(join(folder, file), 'utf8')));
+  return examples;
+}
+
+const listAlternatives = (schema) => schema.anyOf?.flatMap(listAlternatives) ?? [schema];
+
+/** Lists the keys below a schema, across its alternatives. The first description of a key wins. */
+function listKeys(schema) {
+  const keys = listAlternatives(schema).flatMap((form) => {
+    if (form.type === 'array') return form.items ? listKeys(form.items) : [];
+    const named = form.additionalProperties ? listKeys(form.additionalProperties) : [];
+    return [
+      ...Object.entries(form.properties ?? {}).filter(([, one]) => !one.deprecated),
+      ...named.map(([key, one]) => [`<name>.${key}`, one]),
+    ];
+  });
+  return keys.filter(([key], index) => keys.findIndex(([other]) => other === key) === index);
+}
+
+export function renderScenarioPage(root, { then: services, else: scenario }, omitOldNames) {
+  const examples = collectExamples(join(root, 'scenarios'));
+  const { faults, network } = scenario.properties;
+  const [faultList, , profile] = faults.anyOf;
+  const fault = faultList.items.properties;
+
+  /** Returns the rows of `keys` and of the keys below them. Labels omit the `section` prefix. */
+  const listRows = (section, keys, prefix = '') =>
+    keys.flatMap(([key, schema]) => {
+      const path = [section, prefix + key].filter(Boolean).join('.');
+      const reference = REFERENCES.find(([pattern]) => pattern.test(path))?.[1];
+      const lines = (schema.description ?? '').split('\n').filter((line) => !FORMAT.test(line));
+      const description =
+        path === 'faults.kind'
+          ? 'see [fault kinds](#fault-kinds)'
+          : lines
+              .join('\n')
+              .replace(/(?:; see `splitbrain list --pro\w+`)?$/, (command) =>
+                reference ? `; see ${reference}` : command,
+              );
+      const example = examples.has(path) ? code(examples.get(path)) : '';
+      const below = listKeys(schema).filter(
+        ([inner]) => path !== 'network.links' || !(inner in network.properties),
+      );
+      return [
+        ...(description === '' ? [] : [[code(prefix + key), description, example]]),
+        ...(reference === undefined ? listRows(section, below, `${prefix}${key}.`) : []),
+      ];
+    });
+  const renderKeys = (section, schema) => renderTable(HEAD, listRows(section, listKeys(schema)));
+  const sections = ['network', 'disk', 'capacity', 'liveness', 'workload', 'script', 'require'];
+  const topLevel = listKeys(scenario).flatMap(([key, schema]) =>
+    [...sections, 'faults'].includes(key)
+      ? [[`[${code(key)}](#${key})`, schema.description, '']]
+      : listRows('', [[key, schema]]),
+  );
+  const serviceKeys = listKeys(services).filter(([key]) => !(key in scenario.properties));
+  const [program, ...servers] = listAlternatives(services.properties.services.additionalProperties);
+  const serverRows = servers.flatMap(({ properties = {} }) =>
+    Object.entries(properties).map(([name, { properties: options }]) => [
+      code(name),
+      omitOldNames(Object.keys(options))
+        .map((key) => code(key) + (options[key].enum ? ` (${options[key].enum.join(', ')})` : ''))
+        .join(', '),
+    ]),
+  );
+  const withoutExamples = (rows) =>
+    renderTable(
+      HEAD.slice(0, 2),
+      rows.map((row) => row.slice(0, 2)),
+    );
+
+  return `# Scenario file reference
+
+Every key of a scenario file. [Scenarios](../guides/scenarios.md) explains how to write one, and
+[Aliases](aliases.md) lists older spellings. Editors complete the keys from \`scenarios/scenario.schema.json\`.
+
+## Top-level keys
+
+${scenario.required.map(code).join(', ')} are required.
+
+${renderTable(HEAD, topLevel)}
+
+## Value formats
+
+| format | examples |
+| --- | --- |
+| duration | \`500us\`, \`150ms\`, \`2s\`, \`1m\` |
+| percentage | \`5%\`, \`0.1%\` |
+| latency | \`5ms\`, \`[1ms, 10ms]\` (uniform), \`{ exponential: { min: 1ms, mean: 5ms } }\`, \`{ lognormal: { median: 5ms, sigma: 0.5 } }\`, \`{ bimodal: { fast: 1ms, slow: 50ms, slowShare: 1% } }\` |
+| target | a node, a list of nodes, \`leader\`, \`follower\`, \`candidate\`, \`followers\`, \`servers\`, \`clients\`, \`minority\`, \`majority\`, \`all\`, \`random N\`, \`random N clients\` |
+
+${sections.map((key) => `## ${key}\n\n${renderKeys(key, scenario.properties[key])}`).join('\n\n')}
+
+## faults
+
+\`faults\` is a list of scheduled faults, each with these keys. A parameter's description starts with the kinds that take it.
+
+${renderKeys('faults', faultList)}
+
+For random faults, \`faults\` is the name of a profile, or a mapping with these keys:
+
+${withoutExamples(listRows('faults', listKeys(profile)))}
+
+## Fault kinds
+
+${renderTable(
+  ['kind', 'effect'],
+  fault.kind.description.split('\n').map((line) => {
+    const [, kind, effect] = /^([^:]+): (.*)$/.exec(line);
+    return [code(kind), effect];
+  }),
+)}
+
+## Triggers
+
+\`when\` has one of the keys \`mark\`, \`message\`, \`request\`, \`event\`, \`fault\` and \`operation\`, and optional filters.
+
+${withoutExamples(listRows('trigger', listKeys(fault.when)))}
+
+## Files with services
+
+A file with \`services\` has no \`protocol\`, \`protocolFile\`, \`bug\`, \`topology\`, \`config\`, \`capacity\`, \`workload\` or \`script\`,
+and only \`name\` and \`services\` are required. [Testing services](../guides/services.md) has examples.
+
+${withoutExamples(
+  listRows(
+    '',
+    serviceKeys.map(([key, schema]) =>
+      key === 'services' ? [key, { ...schema, additionalProperties: program }] : [key, schema],
+    ),
+  ),
+)}
+
+A [simulated server](presets.md) is written \`cache: redis\`, or with options: \`cache: { redis: { persistence: always } }\`.
+\`http\` also takes routes: \`'GET /users/:id': { status, headers, body }\`.
+
+${renderTable(['server', 'options'], serverRows)}
+`;
+}
