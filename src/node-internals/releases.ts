@@ -2,7 +2,9 @@
 // Node.js sources on simulated bindings, `tls/` simulates the TLS handshake, and `host/` wraps
 // private APIs of the real process. This file lists the releases that these were tested on.
 
-/** For each supported major version of Node.js, the newest release that splitbrain was tested on. */
+/**
+ * For each supported major version of Node.js, the newest release that splitbrain was tested on.
+ */
 export const NEWEST_TESTED_RELEASES: readonly string[] = [
   '20.20.2',
   '22.24.0',

@@ -28,7 +28,7 @@ interface AxeResult {
   }[];
 }
 
-/** What a report can be of: each has views of its own. */
+/** The kinds of report. Each has different tabs. */
 const KINDS: readonly (readonly [string, () => readonly string[] | Promise<string[]>])[] = [
   ['a run', () => ['showcase']],
   ['a run under load', () => ['load/cascade-without-breaker']],
@@ -96,7 +96,7 @@ const TRANSACTIONS = linesOf(
   },
 );
 
-/** What axe finds in each view that the page offers. */
+/** Returns the axe violations in every tab of the page. */
 async function obstacles(page: Page): Promise<string[]> {
   const found: string[] = [];
   await page.evaluate(AXE);
@@ -114,8 +114,8 @@ async function obstacles(page: Page): Promise<string[]> {
   return found;
 }
 
-describe('people who need it otherwise', () => {
-  it.each(KINDS)('meet no obstacle that axe knows in any view of %s', async (kind, words) => {
+describe('accessibility', () => {
+  it.each(KINDS)('axe finds no violations in any tab of %s', async (kind, words) => {
     const report = await reports.write(kind.replaceAll(' ', '-'), await words());
     for (const dark of [false, true]) {
       const { page } = await browser.open(report, { dark });
@@ -123,7 +123,7 @@ describe('people who need it otherwise', () => {
     }
   });
 
-  it('walk from the violation to its cause with the keyboard alone', async () => {
+  it('the keyboard can navigate from the violation to its cause', async () => {
     const { page } = await browser.open(file, { hash: '#e=1' });
     await page.keyboard.press('n');
     const rows: number[] = [];
@@ -140,7 +140,7 @@ describe('people who need it otherwise', () => {
     expect(await page.locator('dialog#help').isVisible()).toBe(false);
   });
 
-  it('find everything that the canvas shows in the table of events', async () => {
+  it('the events table lists everything that the canvas shows', async () => {
     const { page } = await browser.open(file);
     const table = page.locator('table.events');
     const { rows } = await ask<{ rows: number }>(page, 'facts()');
@@ -150,7 +150,7 @@ describe('people who need it otherwise', () => {
     expect(await current.textContent()).toContain('c2 learns: read x ok -> 1');
   });
 
-  it('get an animation, and none when they asked for less motion', async () => {
+  it('autoplay works, except when reduced motion is preferred', async () => {
     for (const reducedMotion of [false, true]) {
       const { page } = await browser.open(file, { hash: '#e=1', reducedMotion, clock: true });
       const before = await ask<{ cursor: number }>(page, 'state()');
@@ -161,13 +161,13 @@ describe('people who need it otherwise', () => {
     }
   });
 
-  it('see a picture in forced colours', async () => {
+  it('the page renders in forced colors mode', async () => {
     const { page, errors } = await browser.open(file, { forcedColors: true });
     expect(await page.getByTestId('headline').isVisible()).toBe(true);
     expect(errors).toEqual([]);
   });
 
-  it('can use it at 200 % zoom', async () => {
+  it('the page does not overflow at 200 % zoom', async () => {
     const { page } = await browser.open(file, { width: 640, height: 400 });
     const overflow = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
     expect(overflow).toBeLessThanOrEqual(0);

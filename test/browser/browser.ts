@@ -28,24 +28,30 @@ export interface PageOptions {
   readonly reducedMotion?: boolean;
   readonly forcedColors?: boolean;
   readonly scale?: number;
-  /** The page's timers obey `page.clock`, so that a test can let time pass without waiting for it. */
+  /** Installs `page.clock`, so that a test can advance time without waiting. */
   readonly clock?: boolean;
-  /** Runs in the page before anything else. */
+  /** A script that runs in the page before it loads. */
   readonly init?: () => void;
 }
 
-/** A page with what went wrong in it and what it asked the network for. */
+/** An open page, with its console errors and network requests. */
 export interface OpenPage {
   readonly page: Page;
   readonly errors: readonly string[];
-  /** URLs, without the file itself. */
+  /** The requested URLs, excluding the report file itself. */
   readonly requests: readonly string[];
 }
 
-/** One Chromium with a profile of its own; pages open files by their `file:` URL, as a double click does. */
+/**
+ * A Chromium instance with a temporary profile. It opens reports by their `file:` URL, as a user
+ * would.
+ */
 export class Browser {
   #chromium: Promise<Chromium> | null = null;
-  /** By their settings. A window costs Chromium more than a report does, and reports store nothing that another could find. */
+  /**
+   * Browser contexts, cached by settings. They are slow to create, and reports store no state that
+   * could leak between tests.
+   */
   readonly #windows = new Map<string, BrowserContext>();
 
   constructor() {
@@ -90,7 +96,7 @@ export class Browser {
       forcedColors: options.forcedColors === true ? 'active' : 'none',
       deviceScaleFactor: options.scale ?? 1,
     };
-    // All pages of a context have one clock.
+    // A fake clock applies to a whole context, so such a page needs its own.
     if (options.clock === true) return browser.newContext(settings);
     const key = JSON.stringify(settings);
     const context = this.#windows.get(key) ?? (await browser.newContext(settings));
@@ -99,12 +105,12 @@ export class Browser {
   }
 }
 
-/** Asks the page's door for tests (`window.__r`). */
+/** Evaluates an expression on the page's test hooks (`window.__r`). */
 export async function ask<T>(page: Page, expression: string): Promise<T> {
   return page.evaluate<T>(`window.__r.${expression}`);
 }
 
-/** Waits until the page has drawn what was asked of it: views draw with the frame after a change. */
+/** Waits for the views to redraw, which happens in the frame after a change. */
 export async function drawn(page: Page): Promise<void> {
   await page.evaluate(
     () =>

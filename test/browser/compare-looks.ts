@@ -1,11 +1,17 @@
 import type { Page } from 'playwright-core';
 
-/** Both pictures shrunk to this many cells: text becomes grey, lanes and bands stay. */
+/** The grid to which both images are downscaled. Text blurs to gray, but lanes and bands remain. */
 const CELLS = { width: 64, height: 40 };
-/** Of 255: a line of text that has moved is less, a band that is gone is more. */
+/**
+ * The brightness difference, out of 255, above which a cell counts as changed. Moved text stays
+ * below it.
+ */
 const FAR = 60;
 
-/** How far two PNGs are apart, cell by cell: on average, and the share of cells that differ much. Decoded by the browser. */
+/**
+ * Compares two PNGs in the browser. Returns the mean difference per cell and the fraction of
+ * changed cells.
+ */
 export async function compareLooks(
   page: Page,
   kept: Buffer,

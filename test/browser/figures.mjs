@@ -1,5 +1,6 @@
-// Measures the report at 100,000 and 1,000,000 events: the time to write it, the size of the file, and in Chromium the
-// time to the first picture, of a frame while it is moved, and of a cone. `npm run figures:report [-- EVENTS...]`.
+// Benchmarks the report at 100,000 and 1,000,000 events: generation time, file size, and in
+// Chromium the time to first paint, per frame while panning, and per causal cone. Usage:
+// `npm run figures:report [-- EVENTS...]`.
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -14,7 +15,9 @@ const FRAMES = 60;
 const WHOLE_FRAMES = 20;
 const MANY_MS = 300_000;
 
-/** Five Raft servers, four clients, drawn faults; about 600 events a virtual second. */
+/**
+ * Five Raft servers, four clients and random faults produce about 600 events per virtual second.
+ */
 const scenario = (events) => `name: figures-${events}
 title: A long run
 protocol: raft
@@ -71,13 +74,13 @@ async function measure(events) {
   const spread = (list) =>
     `median ${at(list, 0.5).toFixed(1)} ms, p95 ${at(list, 0.95).toFixed(1)} ms, worst ${at(list, 1).toFixed(1)} ms`;
   console.log(`${facts.events} events, ${facts.rows} rows
-  written in        ${(writeMs / 1000).toFixed(1)} s (run, twice for its hash, judged, packed)
+  written in        ${(writeMs / 1000).toFixed(1)} s (including two runs, checking and packing)
   file              ${(statSync(html).size / 1e6).toFixed(2)} MB
-  first picture     ${paintMs.toFixed(0)} ms after navigation, as seen from outside
+  first paint       ${paintMs.toFixed(0)} ms after navigation, measured outside the browser
   pan frame         ${spread(near.frameMs)} (${FRAMES} frames, 2 s of the run in view)
-    to being shown  ${spread(near.shownMs)}
+    until painted   ${spread(near.shownMs)}
   whole run frame   ${spread(whole.frameMs)} (${WHOLE_FRAMES} frames)
-    to being shown  ${spread(whole.shownMs)}
+    until painted   ${spread(whole.shownMs)}
   cone              ${near.coneMs.toFixed(1)} ms
   heap              ${(inPage.heap / 1e6).toFixed(0)} MB`);
 }

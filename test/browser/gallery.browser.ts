@@ -22,7 +22,7 @@ afterAll(async () => {
   reports.close();
 });
 
-it('the gallery leads from each question to a run that opens', async () => {
+it('each gallery link opens a working report', async () => {
   const index = readFileSync(join(folder, 'index.html'), 'utf8');
   const links = [...index.matchAll(/<a href="([^"]+)">[^<]+\?<\/a>/g)].map(([, link]) => link!);
   expect(links).toEqual(RUNS.map((name) => `${name}.html`));

@@ -20,13 +20,13 @@ afterAll(async () => {
   reports.close();
 });
 
-describe('a report that runs again', () => {
-  it('opens without a request and without a complaint', () => {
+describe('a live report', () => {
+  it('opens without network requests or console errors', () => {
     expect(live.errors).toEqual([]);
     expect(live.requests).toEqual([]);
   });
 
-  it(`has in this browser the trace hash that Node has, for ${SEEDS} seeds`, async () => {
+  it(`computes the same trace hashes as Node.js for ${SEEDS} seeds`, async () => {
     const scenario = compileScenario(textOf(own('three-nodes')), 'three-nodes.yaml', PROTOCOLS);
     const seeds = Array.from({ length: SEEDS }, (_, index) => `seed-${index}`);
     const inPage = await live.page.evaluate<string[]>(
@@ -36,7 +36,7 @@ describe('a report that runs again', () => {
     expect(new Set(inPage).size).toBe(SEEDS);
   });
 
-  it('draws the run of another seed, and of a schedule without a fault', async () => {
+  it('reruns with another seed, and with a fault disabled', async () => {
     const { page } = live;
     const before = await ask<{ hash: string }>(page, 'facts()');
     await page.getByLabel('Seed').fill('77');
@@ -60,7 +60,7 @@ describe('a report that runs again', () => {
     expect(await page.getByTestId('cli-text').textContent()).toContain(without.hash.slice(0, 8));
   });
 
-  it('carries the simulator, every protocol and the scenario in less than 800 kB', () => {
+  it('embeds the simulator, all protocols and the scenario in less than 800 kB', () => {
     expect(statSync(reports.workshop.path('live.html')).size).toBeLessThan(800_000);
   });
 });

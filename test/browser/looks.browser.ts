@@ -9,8 +9,8 @@ import { Browser, type PageOptions } from './browser.ts';
 import { compareLooks } from './compare-looks.ts';
 import { own, Reports } from './reports.ts';
 
-/** Pictures that somebody has looked at. `UPDATE_LOOKS=1 npm run test:browser` takes them anew. */
-const LOOKS = fileURLToPath(new URL('looks/', import.meta.url));
+/** The reference screenshots. `UPDATE_SCREENSHOTS=1 npm run test:browser` regenerates them. */
+const LOOKS = fileURLToPath(new URL('screenshots/', import.meta.url));
 
 const browser = new Browser();
 const reports = new Reports();
@@ -31,7 +31,7 @@ const CASES: readonly (readonly [name: string, words: readonly string[], options
     ['vacuous', [own('vacuous')]],
   ];
 
-describe('the page looks as it did when somebody looked at it:', () => {
+describe('the page matches its reference screenshot:', () => {
   for (const [name, words, options = {}] of CASES)
     it(name, async () => {
       const { page, errors } = await browser.open(await reports.write(name, words), options);
@@ -54,7 +54,9 @@ describe('the page looks as it did when somebody looked at it:', () => {
   });
 });
 
-/** A picture in which files have no folders: those are another machine's elsewhere. */
+/**
+ * Takes a screenshot with directories removed from all paths, because they differ between machines.
+ */
 async function pictureOf(page: Page): Promise<Buffer> {
   await page.evaluate(() => {
     const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
@@ -66,16 +68,16 @@ async function pictureOf(page: Page): Promise<Buffer> {
 
 async function check(name: string, taken: Buffer): Promise<void> {
   const file = join(LOOKS, `${name}.png`);
-  if (process.env['UPDATE_LOOKS'] !== undefined || !existsSync(file)) {
+  if (process.env['UPDATE_SCREENSHOTS'] !== undefined || !existsSync(file)) {
     mkdirSync(LOOKS, { recursive: true });
     writeFileSync(file, taken);
-    if (process.env['UPDATE_LOOKS'] === undefined)
-      throw new Error(`there was no picture ${file}: look at the one taken now, and keep it`);
+    if (process.env['UPDATE_SCREENSHOTS'] === undefined)
+      throw new Error(`${file} was missing and has been created: review it and commit it`);
     return;
   }
   const { page } = await browser.open(fileURLToPath(new URL('blank.html', import.meta.url)), {});
   const { mean, farShare } = await compareLooks(page, readFileSync(file), taken);
-  // Fonts differ between machines: cells of the picture may, its whole may not.
+  // The tolerance allows for fonts that differ between machines.
   expect(mean, 'mean difference of brightness, 0..255').toBeLessThan(9);
-  expect(farShare, 'share of cells that differ much').toBeLessThan(0.05);
+  expect(farShare, 'fraction of changed cells').toBeLessThan(0.05);
 }

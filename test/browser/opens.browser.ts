@@ -18,20 +18,22 @@ afterAll(async () => {
   reports.close();
 });
 
-/** A report omits the scenario's folder or not, depending on where the repository is. */
+/**
+ * Removes the scenario's directory, which a report includes depending on where the repository is.
+ */
 const withoutFolder = (text: string): string => text.replace(/replay .*\/(?=\S+\.yaml)/, 'replay ');
 
-describe('a report opened by double click', () => {
-  it('asks for nothing but itself and complains about nothing', async () => {
+describe('a report opened from a file', () => {
+  it('makes no network requests and logs no errors', async () => {
     const { errors, requests } = await browser.open(showcase);
     expect(errors).toEqual([]);
     expect(requests).toEqual([]);
   });
 
-  it('opens as well when its run takes long to unpack', async () => {
+  it('opens when decompression is slow', async () => {
     const { page, errors } = await browser.open(showcase, {
       init: () => {
-        // Asked for by whoever calls the method, with its own `this`.
+        // The wrapper below calls the original with the caller's `this`.
         const original = Response.prototype.arrayBuffer;
         Response.prototype.arrayBuffer = async function () {
           for (let frame = 0; frame < 30; frame++)
@@ -44,7 +46,7 @@ describe('a report opened by double click', () => {
     expect((await ask<{ events: number }>(page, 'facts()')).events).toBeGreaterThan(0);
   });
 
-  it('says in plain words that a browser is too old for it', async () => {
+  it('shows a clear message in a browser that is too old', async () => {
     const { page } = await browser.open(showcase, {
       init: () => {
         Reflect.deleteProperty(Array.prototype, 'toReversed');
@@ -53,10 +55,10 @@ describe('a report opened by double click', () => {
     expect(await page.locator('.failure').textContent()).toEqual(matchMessage('Chrome', 110));
   });
 
-  it('says what the command line says, but names a file as others can find it', async () => {
+  it('shows the same text as the command line, but with relative paths', async () => {
     for (const words of [['showcase'], [own('vacuous')], [own('inconclusive')]]) {
       const said = (await reports.cli(['run', ...words, '--no-files'])).stdout.split('\n');
-      // The summary line counts runs; the report is about one.
+      // Drop the final summary line, which the report does not include.
       const text = said
         .slice(
           0,
@@ -86,12 +88,12 @@ describe('a report opened by double click', () => {
     expect(Math.max(...clients)).toBeLessThan(800);
   });
 
-  it('has the same bytes when the same run is reported again', () => {
+  it('is byte-identical when generated again', () => {
     expect(reports.workshop.spawned(['report', 'showcase', '-o', 'again.html']).code).toBe(0);
     expect(textOf(reports.workshop.path('again.html'))).toBe(textOf(showcase));
   });
 
-  it('is restored by its own link', async () => {
+  it('restores its view from its URL hash', async () => {
     const { page } = await browser.open(showcase, { clock: true });
     await page.keyboard.press('2');
     await page.keyboard.press('ArrowLeft');
@@ -106,7 +108,7 @@ describe('a report opened by double click', () => {
     expect(Math.abs((after['from'] as number) - (before['from'] as number))).toBeLessThan(2);
   });
 
-  it('draws on every canvas, also on a dense screen', async () => {
+  it('draws on every canvas, also at a high pixel ratio', async () => {
     for (const scale of [1, 2]) {
       const { page } = await browser.open(showcase, { scale });
       for (const id of ['space-time', 'overview'])
@@ -115,7 +117,7 @@ describe('a report opened by double click', () => {
   });
 });
 
-/** How much of a canvas is not its background. */
+/** Returns the fraction of a canvas that differs from its background color. */
 async function inkShare(
   page: Awaited<ReturnType<Browser['open']>>['page'],
   id: string,
@@ -130,8 +132,8 @@ async function inkShare(
   }, id);
 }
 
-describe('a report in unfriendly surroundings', () => {
-  it('names the supported browsers where there is no DecompressionStream', async () => {
+describe('a report that cannot be loaded', () => {
+  it('lists the supported browsers if DecompressionStream is missing', async () => {
     const { page } = await browser.open(showcase, {
       init: () => {
         Reflect.deleteProperty(globalThis, 'DecompressionStream');
@@ -141,7 +143,7 @@ describe('a report in unfriendly surroundings', () => {
     expect(await page.getByTestId('failure').textContent()).toContain('Firefox 113');
   });
 
-  it('that is cut off says so instead of staying blank', async () => {
+  it('shows an error instead of a blank page if the file is truncated', async () => {
     const whole = textOf(showcase);
     const data = /id="data">([^<]*)</.exec(whole)![1]!;
     const file = reports.workshop.path('cut.html');
@@ -151,8 +153,8 @@ describe('a report in unfriendly surroundings', () => {
   });
 });
 
-describe('payloads from an enemy', () => {
-  it('show as text and run nothing', async () => {
+describe('malicious payloads', () => {
+  it('are shown as text and never executed', async () => {
     const file = await reports.write('hostile', [own('hostile')]);
     expect(textOf(file)).not.toContain('window.broken');
     const { page, errors } = await browser.open(file);
@@ -164,7 +166,7 @@ describe('payloads from an enemy', () => {
     await page.fill('#filter', 'NUL');
     await drawn(page);
     const table = await page.locator('table.events tbody').textContent();
-    // What turns text around or cannot be seen is written as what it is.
+    // Bidirectional overrides and control characters are shown as escapes.
     expect(table).toContain('\\u202e');
     expect(table).not.toContain('\u202e');
     expect(table).not.toContain('\0');
@@ -173,7 +175,7 @@ describe('payloads from an enemy', () => {
     expect(errors).toEqual([]);
   });
 
-  it('of a megabyte are cut for the eye, with a button for the rest', async () => {
+  it('of one megabyte are truncated, with a button that shows the rest', async () => {
     const text = textOf(own('hostile')).replace(
       "'</script><script>window.broken = true</script>'",
       `"${'mega'.repeat(262_144)}"`,

@@ -55,7 +55,7 @@ afterAll(async () => {
   reports.close();
 });
 
-/** The colour at a point of the diagram, CSS pixels. */
+/** Returns the color at a point of the diagram, given in CSS pixels. */
 async function colorAt(page: Page, x: number, y: number): Promise<string> {
   return page.evaluate(
     ([left, top]) => {
@@ -71,7 +71,7 @@ async function colorAt(page: Page, x: number, y: number): Promise<string> {
 }
 
 describe('fault bands', () => {
-  it('stand exactly over the time of the fault, and tint the lanes by side', async () => {
+  it('span exactly the duration of the fault, and tint lanes by partition side', async () => {
     await ask(seven, 'set({ from: 500000, to: 1700000 })');
     const { faults } = await ask<Facts>(seven, 'facts()');
     const { faults: extents, lanes } = await ask<Geometry>(seven, 'geometry()');
@@ -81,7 +81,7 @@ describe('fault bands', () => {
     const end = await ask<number>(seven, `xOfTime(${split.endUs})`);
     expect(Math.abs(from - start)).toBeLessThanOrEqual(1);
     expect(Math.abs(to - end)).toBeLessThanOrEqual(1);
-    // Just under the top of a lane nothing else is drawn.
+    // Nothing else is drawn just below the top of a lane.
     const tint = async (node: number, x: number): Promise<string> =>
       colorAt(seven, x, lanes.find((lane) => lane.node === node)!.top + 2);
     const inside = [await tint(1, from + 4), await tint(4, from + 4)];
@@ -90,7 +90,7 @@ describe('fault bands', () => {
     expect(inside[0]).not.toBe(inside[1]);
   });
 
-  it('show the crash, the pause and the wrong clock', async () => {
+  it('show a crash, a pause and clock drift', async () => {
     const { episodes, lanes } = await ask<Geometry>(seven, 'geometry()');
     const seen = episodes.map(({ kind, node }) => `${kind} ${node}`);
     expect(new Set(seen)).toEqual(new Set(['down 4', 'paused 5']));
@@ -125,7 +125,7 @@ async function distinctColors(
 }
 
 describe('messages', () => {
-  it('that were lost all end in a cross, and no message is left out', async () => {
+  it('are all drawn, and each dropped one ends in a cross', async () => {
     const { data, result } = collected('raft/showcase');
     await ask(showcase, 'set({ from: 0, to: 4000000, repeats: true })');
     const geometry = await ask<Geometry>(showcase, 'geometry()');
@@ -139,7 +139,7 @@ describe('messages', () => {
     );
   });
 
-  it('that are too many for arrows are bundled, and the page says so', async () => {
+  it('are bundled when there are too many, and the status line reports it', async () => {
     const file = await reports.write('many', ['default-faults', '--seed', '3']);
     const { page } = await browser.open(file);
     await ask(page, 'set({ from: 0, to: 30000000 })');
@@ -150,7 +150,7 @@ describe('messages', () => {
 });
 
 describe('swimlanes', () => {
-  it('show each role by colour and by pattern', async () => {
+  it('distinguish roles by color and by pattern', async () => {
     const { segments, lanes } = await ask<Geometry>(showcase, 'geometry()');
     const roles = new Set(segments.flat().map(({ role }) => role));
     for (const role of ['candidate', 'follower', 'leader']) expect(roles).toContain(role);
@@ -180,13 +180,13 @@ describe('swimlanes', () => {
       await look('follower'),
     ];
     expect(new Set([leader.main, candidate.main, follower.main]).size).toBe(3);
-    // Striped against plain: told apart without colour.
+    // Stripes distinguish the roles without color.
     expect(candidate.colors).toBeGreaterThan(leader.colors);
   });
 });
 
 describe('the violation', () => {
-  it('outlines the culprit and numbers the order that the checker found', async () => {
+  it("highlights the violating operation and numbers the checker's order", async () => {
     const page = (await browser.open(await reports.write('culprit', ['showcase']))).page;
     expect((await ask<Facts>(page, 'facts()')).culprit).toBe(3);
     await page.keyboard.press('2');
@@ -197,7 +197,7 @@ describe('the violation', () => {
     expect(await page.getByTestId('order').textContent()).toContain('stops just before #3');
   });
 
-  it('is three keys away from the fault that caused it, and fewer', async () => {
+  it('is at most three keystrokes away from the fault that caused it', async () => {
     const { page } = await browser.open(await reports.write('keys', ['showcase']), {
       hash: '#e=1',
     });
@@ -212,7 +212,7 @@ describe('the violation', () => {
 });
 
 describe('causes', () => {
-  it('of a row are what Node computes from the run', async () => {
+  it('of a row match those computed in Node.js', async () => {
     const { open } = collected('raft/showcase');
     for (const row of [40, 700, 1200]) {
       const inPage = await ask<number[]>(showcase, `coneOf(${row})`);
@@ -220,7 +220,7 @@ describe('causes', () => {
     }
   });
 
-  it('of a click are shown in the inspector', async () => {
+  it('of a clicked operation appear in the inspector', async () => {
     await ask(showcase, 'set({ from: 550000, to: 800000, cursor: -1 })');
     const { lanes } = await ask<Geometry>(showcase, 'geometry()');
     const lane = lanes[0]!;
@@ -238,7 +238,7 @@ describe('causes', () => {
 });
 
 describe('the slider', () => {
-  it('shows at every event the state that the run had there', async () => {
+  it('shows the state that the run had at each event', async () => {
     const { open } = collected('raft/showcase');
     const { rows } = open.model.data;
     for (let step = 1; step <= 50; step += 1) {

@@ -6,11 +6,11 @@ import { Workshop, type CliResult } from '../e2e/cli.ts';
 
 const SCENARIOS = fileURLToPath(new URL('scenarios/', import.meta.url));
 
-/** Writes reports with the built command line, in a directory of its own. */
+/** Generates reports with the built command line, in a temporary directory. */
 export class Reports {
   readonly workshop = new Workshop();
 
-  /** The report of a run; `words`: the arguments of `splitbrain report`. */
+  /** Runs `splitbrain report` with these arguments and returns the path of the report. */
   async write(name: string, words: readonly string[], code = 0): Promise<string> {
     const file = this.workshop.path(`${name}.html`);
     const result = await this.cli(['report', ...words, '-o', file]);
@@ -30,7 +30,7 @@ export class Reports {
   }
 }
 
-/** A scenario of these tests, by file name. */
+/** Returns the path of a fixture scenario. */
 export function own(name: string): string {
   return join(SCENARIOS, `${name}.yaml`);
 }

@@ -13,8 +13,8 @@ afterAll(async () => {
   reports.close();
 });
 
-describe('trying an own order', () => {
-  it('is answered with the operation that breaks and why, on a failing history', async () => {
+describe('the manual order editor', () => {
+  it('names the invalid operation and the reason in a failing history', async () => {
     const { page } = await browser.open(await reports.write('failing', ['showcase']), {
       hash: '#v=operations',
     });
@@ -27,7 +27,7 @@ describe('trying an own order', () => {
     expect(await page.getByTestId('own-verdict').textContent()).toEqual(matchMessage('#2', 'x', 2));
   });
 
-  it('is accepted when it explains every answer, on a passing history', async () => {
+  it('accepts a valid linearization of a passing history', async () => {
     const { page } = await browser.open(await reports.write('passing', ['leader-read-quorum']), {
       hash: '#v=operations',
     });
@@ -37,7 +37,7 @@ describe('trying an own order', () => {
 });
 
 describe('metrics', () => {
-  it('stand point under point with the diagram, with the same faults behind', async () => {
+  it("align with the diagram's time axis and faults", async () => {
     const { page } = await browser.open(await reports.write('metrics', [own('seven-nodes')]), {
       hash: '#v=metrics',
     });
@@ -54,7 +54,7 @@ describe('metrics', () => {
 });
 
 describe('replicated logs', () => {
-  it('are side by side, with the index at which nodes differ named', async () => {
+  it('are shown side by side, with the conflicting index', async () => {
     const { page } = await browser.open(await reports.write('logs', ['figure8-bug']), {
       hash: '#v=state',
     });
@@ -71,7 +71,7 @@ describe('replicated logs', () => {
 });
 
 describe('two runs side by side', () => {
-  it('are centred on the first event that differs', async () => {
+  it('are centered on the first event that differs', async () => {
     const file = await reports.write('pair', ['leader-read-local', 'leader-read-quorum']);
     const { page, errors } = await browser.open(file);
     expect((await ask<{ tab: string }>(page, 'state()')).tab).toBe('compare');
@@ -82,14 +82,14 @@ describe('two runs side by side', () => {
     expect(errors).toEqual([]);
   });
 
-  it('that are equal are called identical', async () => {
+  it('are reported as identical if they are equal', async () => {
     const { page } = await browser.open(await reports.write('same', ['vote-once', 'vote-once']));
     expect(await page.locator('#panel-compare').textContent()).toEqual(matchMessage());
   });
 });
 
 describe('a campaign', () => {
-  it('lists its failures, opens the run of each, and counts outside every filter', async () => {
+  it('lists its failures and the total number of runs', async () => {
     const fuzz = await reports.cli([
       'fuzz',
       'noop-missing',
@@ -116,7 +116,7 @@ describe('a campaign', () => {
 });
 
 describe('a history of transactions', () => {
-  it('is drawn as the cycle of its anomaly, each edge with its reason', async () => {
+  it('is drawn as a dependency cycle with explained edges', async () => {
     const skew = [
       {
         process: 0,
@@ -173,8 +173,8 @@ describe('a history of transactions', () => {
   });
 });
 
-describe('a run that does not repeat', () => {
-  it('is called non-deterministic, with exit 3', async () => {
+describe('a run that is not reproducible', () => {
+  it('is reported as non-deterministic, with exit code 3', async () => {
     await reports.cli(['run', 'vote-once']);
     const folder = readFileSync(reports.workshop.path('.splitbrain/runs/last'), 'utf8').trim();
     const record = reports.workshop.path(folder, 'run.json');
@@ -192,7 +192,7 @@ describe('a run that does not repeat', () => {
 });
 
 describe('the schedule', () => {
-  it('stands ready to paste, with what each fault did', async () => {
+  it('is shown as YAML, with the effect of each fault', async () => {
     const { page } = await browser.open(await reports.write('schedule', [own('vacuous')]), {
       hash: '#v=schedule',
     });

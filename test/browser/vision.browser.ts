@@ -19,7 +19,7 @@ afterAll(async () => {
   reports.close();
 });
 
-/** What a part of the screen looks like: brightness 0..255, pixel by pixel, after what the eye makes of it. */
+/** Returns the brightness (0 to 255) of each pixel of a screenshot. */
 async function seen(png: Buffer): Promise<number[]> {
   return page.evaluate(
     async (source) => {
@@ -40,7 +40,7 @@ async function seen(png: Buffer): Promise<number[]> {
   );
 }
 
-/** Without its mean: what is left of a swatch when only its pattern counts. */
+/** Subtracts the mean brightness, which leaves only the pattern. */
 function patternOf(pixels: readonly number[]): number[] {
   const mean = pixels.reduce((sum, one) => sum + one, 0) / pixels.length;
   return pixels.map((one) => one - mean);
@@ -50,9 +50,9 @@ function apart(a: readonly number[], b: readonly number[]): number {
   return a.reduce((sum, one, at) => sum + Math.abs(one - b[at]!), 0) / a.length;
 }
 
-describe('roles are told apart', () => {
+describe('roles are distinguishable', () => {
   for (const type of DEFICIENCIES)
-    it(`by brightness or pattern with ${type === 'none' ? 'all colours' : type}`, async () => {
+    it(`by brightness or pattern with ${type === 'none' ? 'normal color vision' : type}`, async () => {
       await session.send('Emulation.setEmulatedVisionDeficiency', { type });
       const swatches: [string, number[]][] = [];
       for (const item of await page.locator('#legend .legend-item').all()) {
@@ -66,7 +66,7 @@ describe('roles are told apart', () => {
           expect(apart(a, b), `${first} and ${second}`).toBeGreaterThan(12);
     });
 
-  it('by pattern alone, where two would be equally bright', async () => {
+  it('by pattern alone when they are equally bright', async () => {
     await session.send('Emulation.setEmulatedVisionDeficiency', { type: 'achromatopsia' });
     const patterns = new Map<string, number[]>();
     for (const word of ['candidate', 'down', 'follower']) {

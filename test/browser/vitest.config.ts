@@ -1,7 +1,7 @@
 import { defineConfig } from 'vitest/config';
 
 /**
- * The report in a browser: `npm run test:browser`, apart from the default tests because it needs
+ * Browser tests of the report (`npm run test:browser`). They are separate because they need
  * Chromium.
  */
 export default defineConfig({
@@ -11,7 +11,7 @@ export default defineConfig({
     // A missing or obsolete snapshot fails. `npm run test:update` regenerates them.
     update: 'none',
     maxWorkers: 2,
-    // Files share the modules that they import, and the command line that writes their reports.
+    // Test files share imported modules, including the command line that generates their reports.
     isolate: false,
     testTimeout: 120_000,
     hookTimeout: 120_000,

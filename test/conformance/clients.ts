@@ -3,8 +3,8 @@ import { createRequire } from 'node:module';
 const require = createRequire(import.meta.url);
 
 /**
- * The clients of real servers, each loaded when it is first needed: `npm run conformance` alone installs them, and the tests
- * that compare with recorded answers do without.
+ * Client libraries for real servers, loaded lazily. Only `npm run conformance` installs them, and
+ * the tests that use recordings do not need them.
  */
 export const ioredis = (): typeof import('ioredis') =>
   require('ioredis') as typeof import('ioredis');

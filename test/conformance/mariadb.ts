@@ -8,7 +8,7 @@ import type { Connection, RowDataPacket } from 'mysql2/promise';
 import { mysql } from './clients.ts';
 import { BALANCE, type NamedCall, ROWS, type XaCall } from './xa/xa-sequences.ts';
 
-/** MariaDB's error numbers of the XA verbs, and of a row that another has. */
+/** MariaDB's error numbers for XA statements and for a locked row. */
 const CODES: Readonly<Record<number, string>> = {
   1397: 'NOTA',
   1398: 'INVAL',
@@ -23,7 +23,9 @@ const CODES: Readonly<Record<number, string>> = {
 const OTHER_CONNECTIONS = `SELECT id FROM information_schema.processlist
   WHERE user = 'root' AND id <> CONNECTION_ID()`;
 
-/** A MariaDB server of our own on loopback, and a connection for each branch. */
+/**
+ * A MariaDB server that the test starts on loopback, with one connection per transaction branch.
+ */
 export class MariaDb {
   readonly #folder: string;
   readonly #port: number;
@@ -35,7 +37,10 @@ export class MariaDb {
     this.#port = port;
   }
 
-  /** Creates the data directory and starts the server. @throws when the binaries are not there: says what to install */
+  /**
+   * Creates the data directory and starts the server.
+   * @throws Error with installation instructions if the binaries are missing.
+   */
   async create(): Promise<void> {
     const data = join(this.#folder, 'data');
     mkdirSync(data, { recursive: true });
@@ -101,7 +106,7 @@ export class MariaDb {
     return connection;
   }
 
-  /** All rows as they were in the beginning, nothing prepared. */
+  /** Closes all connections and restores the initial rows. */
   async reset(): Promise<void> {
     for (const connection of this.#threads.values()) connection.destroy();
     this.#threads.clear();

@@ -1,4 +1,7 @@
-/** Recorded replies as a small file: each different text once, then by number. */
+/**
+ * Serializes recorded replies compactly, by storing each distinct text once and referring to it by
+ * index.
+ */
 export function pack(real: readonly (readonly string[])[]): string {
   const texts = [...new Set(real.flat())];
   const numbers = new Map(texts.map((text, at) => [text, at]));
@@ -6,7 +9,7 @@ export function pack(real: readonly (readonly string[])[]): string {
   return `{\n"texts": ${JSON.stringify(texts)},\n"sequences": [\n${rows.join(',\n')}\n]\n}\n`;
 }
 
-/** What {@link pack} wrote, as it was. */
+/** Parses the output of {@link pack}. */
 export function unpack(text: string): readonly (readonly string[])[] {
   const recorded = JSON.parse(text) as {
     readonly texts: readonly string[];

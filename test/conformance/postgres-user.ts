@@ -5,7 +5,10 @@ export interface User {
   readonly gid: number;
 }
 
-/** Whom PostgreSQL runs as, which refuses to have privileges; null: as this process, which has none. */
+/**
+ * Returns the user to run PostgreSQL as, because it does not run as root. Returns null if this
+ * process is not root.
+ */
 export function postgresUser(): User | null {
   return process.getuid?.() === 0 ? { uid: idOf('-u'), gid: idOf('-g') } : null;
 }

@@ -11,7 +11,7 @@ import { BALANCE, type NamedCall, ROWS, type WorkCall, type XaCall } from './xa/
 
 const BINARIES = process.env['POSTGRES_BIN'] ?? '/usr/lib/postgresql/15/bin';
 
-/** PostgreSQL's SQLSTATEs, in the words of XA. */
+/** Maps PostgreSQL's SQLSTATEs to XA error names. */
 const CODES: Readonly<Record<string, string>> = {
   '42704': 'NOTA',
   '42710': 'DUPID',
@@ -21,8 +21,8 @@ const CODES: Readonly<Record<string, string>> = {
 };
 
 /**
- * A PostgreSQL cluster of our own on loopback, as an unprivileged user when this process has privileges: PostgreSQL refuses
- * them. A branch is a connection's transaction until it is prepared.
+ * A PostgreSQL cluster that the test starts on loopback, as an unprivileged user if this process is
+ * root. A branch is the transaction of one connection until it is prepared.
  */
 export class Postgres {
   readonly #folder: string;
@@ -31,7 +31,10 @@ export class Postgres {
   #server: ChildProcess | null = null;
   readonly #threads = new Map<string, Client>();
   #idle: Client[] = [];
-  /** Who has begun and not ended: `BEGIN` twice is no error in PostgreSQL, and commit means two different things. */
+  /**
+   * The branches with an open transaction. PostgreSQL needs different statements before and after
+   * PREPARE.
+   */
   readonly #open = new Set<string>();
 
   constructor(folder: string, port: number) {
@@ -40,7 +43,10 @@ export class Postgres {
     this.#user = postgresUser();
   }
 
-  /** Creates the cluster and starts it. @throws when the binaries are not there: says what to install */
+  /**
+   * Creates the cluster and starts it.
+   * @throws Error with installation instructions if the binaries are missing.
+   */
   async create(): Promise<void> {
     mkdirSync(this.#folder, { recursive: true });
     chmodSync(this.#folder, 0o755);
@@ -94,13 +100,16 @@ export class Postgres {
       user: 'postgres',
       database: 'postgres',
     });
-    // A killed server ends its connections: that is what is tested.
+    // The test kills the server, so connection errors are expected.
     client.on('error', () => undefined);
     await client.connect();
     return client;
   }
 
-  /** Ends all transactions and restores the rows. Connections stay: each new one costs a process. */
+  /**
+   * Rolls back all transactions and restores the rows. Connections are reused, because each costs a
+   * process.
+   */
   async reset(): Promise<void> {
     for (const client of this.#threads.values()) await client.query('ROLLBACK');
     this.#idle.push(...this.#threads.values());
@@ -138,7 +147,7 @@ export class Postgres {
     try {
       return await this.#perform(thread, call);
     } catch (error) {
-      // The error is told before the transaction is undone and its locks are free: wait for the next answer, too.
+      // The error arrives before the rollback releases the locks, so wait for another round trip.
       await thread.query('SELECT 1').catch(() => undefined);
       const state = (error as { readonly code?: string }).code ?? 'none';
       return CODES[state] ?? `error ${state}`;
@@ -164,7 +173,7 @@ export class Postgres {
         return await this.#prepareAgain(name);
       case 'prepare': {
         this.#open.delete(name);
-        // In a failed transaction this is no error: the answer is the tag ROLLBACK.
+        // In a failed transaction, this returns the tag ROLLBACK instead of an error.
         const { command } = await thread.query(`PREPARE TRANSACTION '${name}'`);
         return command === 'PREPARE' ? 'OK' : 'RBROLLBACK';
       }
@@ -184,13 +193,13 @@ export class Postgres {
     }
   }
 
-  /** Another transaction wants the name of a prepared one. */
+  /** Tries to prepare a second transaction under the same name. */
   async #prepareAgain(name: string): Promise<string> {
     const other = await this.#thread(`${name} again`);
     await other.query('BEGIN');
     try {
       await other.query(`PREPARE TRANSACTION '${name}'`);
-      // The name was free: it shall be so again.
+      // The name was free, so release it again.
       await other.query(`ROLLBACK PREPARED '${name}'`);
       return 'OK';
     } finally {

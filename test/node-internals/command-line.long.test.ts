@@ -38,7 +38,7 @@ const imitate = (patches: Record<string, string>, version = ''): NodeJS.ProcessE
 
 const SERVER = "require('node:http').createServer().listen(3000);";
 
-describe('a part of Node.js that splitbrain lacks', () => {
+describe('a Node.js internal that splitbrain does not implement', () => {
   const inListen = (code: string) => ({
     net: `Server.prototype.listen = function () { const handle = new TCP(0); ${code} };`,
   });
@@ -56,7 +56,7 @@ describe('a part of Node.js that splitbrain lacks', () => {
     expect(status).toBe(2);
   });
 
-  test('does not matter while nothing calls it, and a new internal file is run', () => {
+  test('is harmless unless it is called, and a new internal file is loaded', () => {
     const patches = {
       'internal/novel': "const { begin } = internalBinding('novel'); exports.run = () => begin();",
       net: "require('internal/novel');",
@@ -65,7 +65,7 @@ describe('a part of Node.js that splitbrain lacks', () => {
   });
 });
 
-test('the bindings check finds planted gaps, and otherwise only known ones on this release', () => {
+test('the bindings check finds injected gaps, and no other unknown ones on this release', () => {
   const planted = {
     net: "function unused(handle) { internalBinding('novel'); handle.novel(); require('internal/novel'); }",
     fs: 'function unused() { binding.novel(); }',

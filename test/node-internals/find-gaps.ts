@@ -16,7 +16,10 @@ const MODULES = [
   'zlib',
 ];
 
-/** Maps each part that this release's library uses and splitbrain lacks to the library files that use it. */
+/**
+ * Maps each internal API that this Node.js release uses and splitbrain lacks to the library files
+ * that use it.
+ */
 export async function findGaps(): Promise<Map<string, Set<string>>> {
   const gaps = new Map<string, Set<string>>();
   const loaded: [NodeLibrary, string][] = [];
@@ -42,7 +45,7 @@ export async function findGaps(): Promise<Map<string, Set<string>>> {
         const origin = loader === 'require' ? resolve.call(library, name) : null;
         if (origin === null) findMissingMember(library.findBinding(name), part, path).forEach(add);
         else if (origin === 'listed') library.require(name);
-        // Loaded on demand, so nothing shows that it works.
+        // This file loads lazily, so nothing has shown that it works.
         else if (origin === 'unlisted' && !isLoaded(library, name)) add(part);
         else if (typeof origin === 'object' && name.startsWith('internal/'))
           findMissingMember(origin.replacement, part, path).forEach(add);

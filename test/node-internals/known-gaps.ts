@@ -1,4 +1,7 @@
-/** Parts that Node's library mentions and splitbrain lacks, by the reason why that is acceptable. */
+/**
+ * The internal APIs that the Node.js library refers to and splitbrain lacks, grouped by why that is
+ * acceptable.
+ */
 const BY_REASON: Readonly<Record<string, readonly string[]>> = {
   'used only on Windows': [
     "internalBinding('fs').handleToFd",

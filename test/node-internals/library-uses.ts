@@ -8,7 +8,10 @@ export interface LibraryUse {
   readonly path: readonly string[];
 }
 
-/** Finds what a Node.js library file takes from bindings and other modules, directly or through a variable. */
+/**
+ * Finds the members of bindings and modules that a library file uses, directly or through a
+ * variable.
+ */
 export function findLibraryUses(source: string): LibraryUse[] {
   const nodes = descendants(
     parse(source, { ecmaVersion: 'latest', allowReturnOutsideFunction: true }),

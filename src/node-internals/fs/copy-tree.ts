@@ -18,7 +18,10 @@ function copyError(code: string, message: string): Error {
   return Object.assign(new Error(message), { code });
 }
 
-/** The parts of `fs.cp` and `fs.cpSync` that are native since Node.js 22. A process can be killed between any two changes. */
+/**
+ * The parts of `fs.cp` and `fs.cpSync` that are native since Node.js 22. A process can be killed
+ * between any two changes.
+ */
 export class TreeCopier {
   readonly #calls: SystemCalls;
 

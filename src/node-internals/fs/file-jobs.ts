@@ -8,8 +8,8 @@ type Done = (error: Error | null, ...results: unknown[]) => void;
 const SIZE_FIELD = 8;
 
 /**
- * Node.js 26 reads or writes a whole file in one trip to the thread pool. Here each step is still an event of its own, as in
- * earlier releases, so that a process can be killed between two steps.
+ * Node.js 26 reads or writes a whole file in one trip to the thread pool. Here each step is still
+ * an event of its own, as in earlier releases, so that a process can be killed between two steps.
  */
 export function createFileJobs(binding: Calls): Readonly<Record<string, unknown>> {
   const call = (name: string, args: readonly unknown[], done: Done): void => {
@@ -26,7 +26,10 @@ export function createFileJobs(binding: Calls): Readonly<Record<string, unknown>
       this.#openArgs = [path, flags, 0o666];
     }
 
-    /** Returns the open descriptor and the size, as for a large file. Node.js then reads and closes the file. */
+    /**
+     * Returns the open descriptor and the size, as for a large file. Node.js then reads and closes
+     * the file.
+     */
     run(): void {
       call('open', this.#openArgs, (openError, descriptor) => {
         if (openError !== null) this.ondone(openError);

@@ -7,7 +7,10 @@ export interface FolderListing {
   readonly entries: readonly (readonly [name: string, inode: Inode])[];
 }
 
-/** Lists a folder and all folders below it breadth-first, following links, as `readdir` with `recursive` does. */
+/**
+ * Lists a folder and all folders below it breadth-first, following links, as `readdir` with
+ * `recursive` does.
+ */
 export function readTree(calls: SystemCalls, root: FilePath): FolderListing[] {
   const listings: FolderListing[] = [{ folder: '', entries: calls.entriesOf(root) }];
   // The loop also visits the listings that it appends.

@@ -1,4 +1,7 @@
-/** Runs `work` without deprecation warnings: they concern splitbrain's use of Node.js, not the user's code. */
+/**
+ * Runs `work` without deprecation warnings: they concern splitbrain's use of Node.js, not the
+ * user's code.
+ */
 export function withoutDeprecationWarnings<T>(work: () => T): T {
   // `--no-deprecation` makes the property read-only.
   if (process.noDeprecation === true) return work();

@@ -12,8 +12,9 @@ const flags = [host?.env?.['NODE_OPTIONS'], ...(host?.execArgv ?? [])].join(' ')
 const isStrict = /--unhandled[-_]rejections[= ]+"?strict/.test(flags);
 
 /**
- * With `--unhandled-rejections=strict`, Node.js raises a rejection as an uncaught exception before it emits `unhandledRejection`, so
- * a simulated node's rejection would end the host. This skips that step until the returned function is called.
+ * With `--unhandled-rejections=strict`, Node.js raises a rejection as an uncaught exception before
+ * it emits `unhandledRejection`, so a simulated node's rejection would end the host. This skips
+ * that step until the returned function is called.
  */
 export function suspendStrictRejections(unguarded: Unguarded): (() => void) | null {
   if (!isStrict || host === undefined) return null;

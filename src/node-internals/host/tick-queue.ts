@@ -14,7 +14,10 @@ export function findQueueRunner(): (() => void) | undefined {
     : host.getBuiltinModule?.('bun:jsc')?.drainMicrotasks;
 }
 
-/** Runs `work` while `process.nextTick` ignores new callbacks, as it does in a process that is exiting. */
+/**
+ * Runs `work` while `process.nextTick` ignores new callbacks, as it does in a process that is
+ * exiting.
+ */
 export function withoutNewTicks(work: () => void): void {
   const host = process as unknown as { _exiting: boolean };
   const { _exiting: wasExiting } = host;

@@ -11,7 +11,10 @@ export interface BindingSite {
   readonly host: NodeHost;
   readonly network: SimulatedTcp;
   readonly tcp: TcpMachine;
-  /** Finds the line of user code that started the current operation. Null when lines are not recorded. */
+  /**
+   * Finds the line of user code that started the current operation. Null when lines are not
+   * recorded.
+   */
   readonly lines: { now(): string | null } | null;
   /** Returns the line of user code that is running now, whether or not lines are recorded. */
   findUserLine(): string | null;

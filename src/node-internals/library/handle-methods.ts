@@ -3,7 +3,10 @@ import { createMissingFunction } from './missing-parts.ts';
 interface HandleUse {
   /** Matches the ids of library files. */
   readonly files: RegExp;
-  /** Matches `handle.name`. The first group is the name; the second is set for an unconditional call. */
+  /**
+   * Matches `handle.name`. The first group is the name; the second is set for an unconditional
+   * call.
+   */
   readonly member: RegExp;
   readonly binding: string;
   readonly classes: readonly string[];
@@ -48,7 +51,10 @@ const HANDLE_USES: readonly HandleUse[] = [
   },
 ];
 
-/** By library file: the methods that it calls on handles, and whether it first checks that they exist. */
+/**
+ * By library file: the methods that it calls on handles, and whether it first checks that they
+ * exist.
+ */
 const callsByFile = new Map<string, ReadonlyMap<string, boolean>>();
 
 function findHandleCalls(id: string, source: string, member: RegExp): ReadonlyMap<string, boolean> {
@@ -71,7 +77,10 @@ export interface MissingMethod {
   readonly prototypes: readonly object[];
 }
 
-/** Lists the methods that the library file `id` calls on its handles and that splitbrain's handles lack. */
+/**
+ * Lists the methods that the library file `id` calls on its handles and that splitbrain's handles
+ * lack.
+ */
 export function findMissingMethods(
   id: string,
   source: string,

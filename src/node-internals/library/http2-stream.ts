@@ -131,7 +131,10 @@ export class Http2StreamHandle extends StreamWrites {
     return 0;
   }
 
-  /** Node.js reports how many received bytes are still queued. Here `readStart` and `readStop` alone control the window. */
+  /**
+   * Node.js reports how many received bytes are still queued. Here `readStart` and `readStop` alone
+   * control the window.
+   */
   consumeInbound(): void {
     // Nothing to update.
   }

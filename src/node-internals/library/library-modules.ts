@@ -99,7 +99,8 @@ export class LibraryModules {
       language: { ...channels.language, Date: parts.Date },
     });
     this.timers.use(this.#library.require('internal/timers') as never);
-    // Node.js caches this text behind a timer, so a process that is reused in another run would start with a stale date.
+    // Node.js caches this text behind a timer, so a process that is reused in another run would
+    // start with a stale date.
     (this.#library.require('internal/http') as Exports)['utcDate'] = () =>
       new parts.Date().toUTCString();
   }

@@ -8,7 +8,10 @@ import type { BindingSite } from './binding-site.ts';
 export const TIMERS = 'timers';
 export const IMMEDIATES = 'immediates';
 
-/** libuv's phases, in the order in which they repeat. Close callbacks run at the end of `immediates`. */
+/**
+ * libuv's phases, in the order in which they repeat. Close callbacks run at the end of
+ * `immediates`.
+ */
 const PHASES = [TIMERS, 'poll', IMMEDIATES] as const;
 type Phase = (typeof PHASES)[number];
 
@@ -42,7 +45,10 @@ const SLOW_TURN_US = 20;
 
 const clamp = (us: number, maxUs: number): number => Math.min(Math.max(1, Math.floor(us)), maxUs);
 
-/** Orders the events of one process as libuv does, and accounts for the time in which its loop is not idle. */
+/**
+ * Orders the events of one process as libuv does, and accounts for the time in which its loop is
+ * not idle.
+ */
 export class LoopPhases implements ProgramLoop {
   readonly #site: BindingSite;
   readonly #stallListeners = new Set<(fromUs: number, toUs: number) => void>();
@@ -85,13 +91,19 @@ export class LoopPhases implements ProgramLoop {
     return this.#site.host.simulation.nowUs;
   }
 
-  /** Reports each period in which the process was blocked or paused. Returns a function that unsubscribes. */
+  /**
+   * Reports each period in which the process was blocked or paused. Returns a function that
+   * unsubscribes.
+   */
   onStall(listener: (fromUs: number, toUs: number) => void): () => void {
     this.#stallListeners.add(listener);
     return () => this.#stallListeners.delete(listener);
   }
 
-  /** Schedules the completion of work that takes no simulated time by itself. Callbacks keep their order. */
+  /**
+   * Schedules the completion of work that takes no simulated time by itself. Callbacks keep their
+   * order.
+   */
   scheduleCallback(name: string, callback: () => void): void {
     const { turns, spentUs } = this.#spin;
     const delayUs = turns < FREE_TURNS ? 0 : clamp(spentUs * EVENT_SHARE, MAX_CALLBACK_US);

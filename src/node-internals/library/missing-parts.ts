@@ -34,8 +34,9 @@ export function createMissingFunction(part: string): () => never {
 }
 
 /**
- * Wraps a binding, or a replacement for an internal module, for the library file with this `source`. Files read members when they
- * load, so a missing function is rejected only when it is called. Any other missing member stays undefined, because it may be a flag.
+ * Wraps a binding, or a replacement for an internal module, for the library file with this
+ * `source`. Files read members when they load, so a missing function is rejected only when it is
+ * called. Any other missing member stays undefined, because it may be a flag.
  */
 export function withMissingFunctions(provided: object, name: string, source: string): object {
   const get = (target: object, key: string | symbol): unknown => {
@@ -46,7 +47,10 @@ export function withMissingFunctions(provided: object, name: string, source: str
   return new Proxy(provided, { get });
 }
 
-/** Finds `name(…)`, `new name`, `extends name`, `ReflectApply(name, …)`, and the same for `{ name: alias }`. */
+/**
+ * Finds `name(…)`, `new name`, `extends name`, `ReflectApply(name, …)`, and the same for
+ * `{ name: alias }`.
+ */
 function callsFunction(source: string, name: string): boolean {
   if (!/^\w+$/.test(name) || name === 'then') return false;
   const alias = new RegExp(`\\b${name}: (\\w+)\\s*[,}]`).exec(source)?.[1];

@@ -3,7 +3,10 @@ import type { EventLoop } from './event-loop.ts';
 import type { Request } from './stream-writes.ts';
 import { errorNumber } from './uv.ts';
 
-/** After this many failures on one path without a fallback to TCP, the service depends on that socket. */
+/**
+ * After this many failures on one path without a fallback to TCP, the service depends on that
+ * socket.
+ */
 const MAX_FAILED_CONNECTS = 3;
 
 export interface PipeBinding {
@@ -13,9 +16,9 @@ export interface PipeBinding {
 }
 
 /**
- * Unix domain sockets are not simulated. Listening on one is rejected. Connecting fails with ENOENT, as on
- * a machine that lacks the socket, and is rejected only if the service cannot do without it: packages
- * probe paths such as /var/run/docker.sock and fall back.
+ * Unix domain sockets are not simulated. Listening on one is rejected. Connecting fails with
+ * ENOENT, as on a machine that lacks the socket, and is rejected only if the service cannot do
+ * without it: packages probe paths such as /var/run/docker.sock and fall back.
  */
 export function createPipeBinding(site: BindingSite, loop: EventLoop): PipeBinding {
   const failedConnects = new Map<string, number>();
@@ -36,7 +39,10 @@ export function createPipeBinding(site: BindingSite, loop: EventLoop): PipeBindi
   class Pipe {
     readonly #task = loop.task();
 
-    /** Succeeds although the run is rejected: an error would send some services into an endless retry loop. */
+    /**
+     * Succeeds although the run is rejected: an error would send some services into an endless
+     * retry loop.
+     */
     bind(path: string): number {
       reject(`${describeUse('listens on', path)}: listen on a TCP port instead.`);
       return 0;

@@ -37,7 +37,9 @@ export function parseCertificates(pems: readonly string[]): X509Certificate[] {
 const isSelfSigned = (certificate: X509Certificate): boolean =>
   certificate.subject === certificate.issuer && certificate.verify(certificate.publicKey);
 
-/** Follows issuers from the first of `presented`, preferring trusted ones, as far as they are known. */
+/**
+ * Follows issuers from the first of `presented`, preferring trusted ones, as far as they are known.
+ */
 export function buildChain(
   presented: readonly X509Certificate[],
   authorities: readonly X509Certificate[],
@@ -53,8 +55,9 @@ export function buildChain(
 }
 
 /**
- * Verifies a chain from {@link buildChain}, and returns the error that OpenSSL would report. The start of
- * a validity period is not checked: simulated time begins before most test certificates were issued.
+ * Verifies a chain from {@link buildChain}, and returns the error that OpenSSL would report. The
+ * start of a validity period is not checked: simulated time begins before most test certificates
+ * were issued.
  */
 export function verifyChain(
   chain: readonly X509Certificate[],
@@ -96,7 +99,10 @@ function findFailure(
   return chain.some(isUnsuitable) ? 'INVALID_PURPOSE' : null;
 }
 
-/** The result of `getPeerCertificate(true)`: each certificate links to its issuer, and a root to itself. */
+/**
+ * The result of `getPeerCertificate(true)`: each certificate links to its issuer, and a root to
+ * itself.
+ */
 export function describeChain(chain: readonly X509Certificate[]): DetailedPeerCertificate {
   const described = chain.map((one) => one.toLegacyObject() as DetailedPeerCertificate);
   for (const [index, one] of described.entries()) {

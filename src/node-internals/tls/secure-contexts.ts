@@ -38,7 +38,9 @@ const UNSUPPORTED: Readonly<Record<string, string>> = {
 
 let bundledRoots: readonly X509Certificate[] | null = null;
 
-/** The secure contexts of one process. Node.js itself validates the options, keys and certificates. */
+/**
+ * The secure contexts of one process. Node.js itself validates the options, keys and certificates.
+ */
 export class SecureContexts {
   /** Set by `tls.setDefaultCACertificates`. */
   defaultAuthorities: readonly string[] | null = null;

@@ -289,7 +289,8 @@ export function defineTlsSocket(needs: TlsSocketNeeds): TlsSocketClass {
         finish();
         return;
       }
-      // `tls.connect` verifies the server in this event: a server that fails never sees a secure connection.
+      // `tls.connect` verifies the server in this event: a server that fails never sees a secure
+      // connection.
       this.emit('verifyServer');
       finish();
       if (!this.destroyed) this.#becomeSecure();

@@ -37,19 +37,24 @@ export interface RunPosition {
 export interface ToleratedUse extends UnsupportedFeature {
   /** Set for a feature test: only a crash that quotes this error message is attributed to it. */
   readonly probeError?: string;
-  /** The failure is unrealistic unless a fault preceded it. Without one, the run is inconclusive. */
+  /**
+   * The failure is unrealistic unless a fault preceded it. Without one, the run is inconclusive.
+   */
   readonly needsFault?: true;
 }
 
-/** A period in which a limit delays or misleads a client. A crash or hang in it is attributed to the limit. */
+/**
+ * A period in which a limit delays or misleads a client. A crash or hang in it is attributed to the
+ * limit.
+ */
 export interface SuspectPeriod extends UnsupportedFeature, RunPosition {
   /** Lower it to end the period early. */
   untilUs: number;
 }
 
 /**
- * Collects the places where one run reached a limit of the simulator. They are recorded here, and not
- * only thrown, because the user's code may catch the error.
+ * Collects the places where one run reached a limit of the simulator. They are recorded here, and
+ * not only thrown, because the user's code may catch the error.
  * @internal
  */
 export class SimulatorLimits {

@@ -265,8 +265,8 @@ export class Trace {
   }
 
   /**
-   * Adds a row that the hash does not cover, such as a log line, which may hold a path or a stack. Static for the same reason as
-   * {@link forgetPayloads}.
+   * Adds a row that the hash does not cover, such as a log line, which may hold a path or a stack.
+   * Static for the same reason as {@link forgetPayloads}.
    */
   static recordUnhashed(
     trace: Trace,

@@ -157,7 +157,10 @@ export class FileSystem {
     this.#written(inode, place);
   }
 
-  /** As with the default mount option `relatime`: only the first read after a change, or after a day, is recorded. */
+  /**
+   * As with the default mount option `relatime`: only the first read after a change, or after a
+   * day, is recorded.
+   */
   #accessed({ times }: Inode): void {
     const nowUs = this.#nowUs();
     const { accessedUs, modifiedUs, changedUs } = times;

@@ -144,7 +144,10 @@ export class MachineFiles {
   }
 }
 
-/** `rename a/x -> b/y` becomes `rename x -> y`: directories depend on where the project is, and the trace hash must not. */
+/**
+ * `rename a/x -> b/y` becomes `rename x -> y`: directories depend on where the project is, and the
+ * trace hash must not.
+ */
 function withoutDirectories(change: string): string {
   if (!change.includes('/')) return change;
   const pathsAt = change.indexOf(' ') + 1;

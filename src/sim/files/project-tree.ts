@@ -34,7 +34,10 @@ export function projectFolders(
   }
 }
 
-/** A directory is loaded whole, but a run depends only on the names that it uses. This reports which ones. */
+/**
+ * A directory is loaded whole, but a run depends only on the names that it uses. This reports which
+ * ones.
+ */
 class ObservedEntries extends Map<string, Inode> {
   readonly #project: ProjectFiles;
   readonly #path: string;

@@ -3,7 +3,10 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 
 import { AmbientGuard } from './guard.ts';
 
-/** The aspect of a path that a run used: a file's content, its type (or absence), or the names in a directory. */
+/**
+ * The aspect of a path that a run used: a file's content, its type (or absence), or the names in a
+ * directory.
+ */
 export type InputKind = 'content' | 'type' | 'listing';
 
 /** A real file or directory that the outcome of a run may depend on. */
@@ -15,7 +18,8 @@ export interface HostInput {
 
 export const MISSING = 'missing';
 
-// Modules and their sources are cached per thread, so a later run depends on what an earlier one read.
+// Modules and their sources are cached per thread, so a later run depends on what an earlier one
+// read.
 const inputs: HostInput[] = [];
 // eslint-disable-next-line determinism/no-module-state -- see above
 const recorded = new Set<string>();

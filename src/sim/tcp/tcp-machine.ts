@@ -192,7 +192,8 @@ export class TcpMachine implements SocketFaults {
     const matching = onPort.filter((listener) => listener.serves(serverAddress));
     // With SO_REUSEPORT, the client's port selects the listener.
     if (matching.length > 0) return matching[toPort % matching.length];
-    // `localhost` resolves to 127.0.0.1 alone here; on most machines a client would try ::1 as well.
+    // `localhost` resolves to 127.0.0.1 alone here; on most machines a client would try ::1 as
+    // well.
     if (serverAddress === LOOPBACK) return onPort.find(({ address }) => address === LOOPBACK_6);
     return undefined;
   }

@@ -1,5 +1,5 @@
 name: vacuous
-title: A fault that never bites
+title: A fault that is never injected
 protocol: raft
 topology: { servers: 3, clients: 1 }
 network: { latency: [1ms, 8ms] }

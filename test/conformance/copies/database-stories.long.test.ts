@@ -11,7 +11,7 @@ import { hasMongoDb, RealMongoCopies } from './real-mongo-copies.ts';
 import { hasPostgres, makeTemplate, RealPostgresCopies } from './real-postgres-copies.ts';
 import { tellOnRealServers } from './tell-real.ts';
 
-/** Data folders of new servers: a copy is made sooner than another one. */
+/** Template data directories. Copying one is faster than initializing a new one. */
 const postgres = mkdtempSync(join(tmpdir(), 'splitbrain-postgres-'));
 const mariaDb = mkdtempSync(join(tmpdir(), 'splitbrain-mariadb-'));
 

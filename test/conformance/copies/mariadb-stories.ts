@@ -1,11 +1,11 @@
 import { REPLICAS, type Story, writeEverywhere } from './story.ts';
 
-/** MariaDB wants milliseconds. */
+/** The timeout is in milliseconds, because it is passed to MariaDB as a number. */
 const PATIENT = { acknowledgeWithin: '60000ms', failover: 'none' };
 
 export const MARIADB_STORIES: readonly Story[] = [
   ...['mysql-semi-sync', 'mysql-semi-sync-after-commit'].map((system): Story => ({
-    title: 'a commit that no replica gets, and the end of its primary, which starts again',
+    title: 'a commit that no replica receives survives a restart of the primary',
     system,
     config: PATIENT,
     tell: async (copies) => {
@@ -28,7 +28,7 @@ export const MARIADB_STORIES: readonly Story[] = [
     },
   })),
   {
-    title: 'a commit waits no longer than its timeout, and is done without any replica',
+    title: 'a commit succeeds without any replica after its timeout',
     system: 'mysql-semi-sync',
     config: { acknowledgeWithin: '300ms', failover: 'none' },
     tell: async (copies) => {

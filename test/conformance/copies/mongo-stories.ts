@@ -20,7 +20,7 @@ export const MONGO_STORIES: readonly Story[] = [
     },
   })),
   {
-    title: 'a write that one of two replicas has when the primary dies is kept',
+    title: 'a write that one of two replicas has survives the loss of the primary',
     system: 'mongodb-majority',
     tell: async (copies) => {
       await writeEverywhere(copies, 'old');

@@ -1,9 +1,9 @@
 import { dieUnheard, REPLICAS, type Story, unheard, writeEverywhere } from './story.ts';
 
-/** Standbys get what is written and show it only after an hour. */
+/** A case in which the standbys receive a commit but delay applying it for an hour. */
 function unapplied(system: string, write: string): Story {
   return {
-    title: 'a commit that standbys have and do not show yet',
+    title: 'a commit that the standbys have received but not applied',
     system,
     config: { applyDelay: '3600s' },
     isSoonOver: true,
@@ -27,7 +27,7 @@ export const POSTGRES_STORIES: readonly Story[] = [
   unapplied('postgres-on', 'done'),
   unapplied('postgres-remote-apply', 'waits'),
   {
-    title: 'a reader of the standby right after the commit',
+    title: 'a standby read right after the commit sees it',
     system: 'postgres-remote-apply',
     tell: async (copies) => {
       await copies.holdUp('c');
@@ -37,7 +37,7 @@ export const POSTGRES_STORIES: readonly Story[] = [
     facts: { write: 'done', 'read from the standby': 'new' },
   },
   ...['postgres-async', 'postgres-on'].map((system): Story => ({
-    title: 'the standby that has most is promoted after the primary has died',
+    title: 'the most advanced standby is promoted after the primary dies',
     system,
     tell: async (copies) => {
       const { write, next } = await dieUnheard(copies);
@@ -63,7 +63,7 @@ export const POSTGRES_STORIES: readonly Story[] = [
     facts: { write: 'done', 'takes over': 'c', 'read after the failover': 'new' },
   },
   ...['postgres-off', 'postgres-async'].map((system): Story => ({
-    title: 'the primary dies right after the commit, and starts again',
+    title: 'the primary dies right after the commit and restarts',
     system,
     config: { failover: 'none' },
     tell: async (copies) => {
@@ -86,7 +86,7 @@ export const POSTGRES_STORIES: readonly Story[] = [
     },
   })),
   {
-    title: 'a primary that dies while a commit waits, and starts again',
+    title: 'the primary dies while a commit is waiting and restarts',
     system: 'postgres-on',
     config: { failover: 'none' },
     tell: async (copies) => {

@@ -7,7 +7,9 @@ import { join } from 'node:path';
 import type { Copies, Place, Told } from './story.ts';
 import { until } from './until.ts';
 
-/** What real databases have in common: their processes, and one value that is written and looked at. */
+/**
+ * The base class of real database clusters, which manages their processes and one replicated value.
+ */
 export abstract class RealCopies implements Copies {
   protected readonly folder: string;
   readonly #database: string;
@@ -19,7 +21,7 @@ export abstract class RealCopies implements Copies {
     this.folder = mkdtempSync(join(tmpdir(), `splitbrain-${database.toLowerCase()}-`));
   }
 
-  /** Until the copies follow the primary. */
+  /** Starts the servers and waits until the replicas follow the primary. */
   abstract start(): Promise<void>;
   abstract read(at: Place): Promise<string>;
   protected abstract put(at: Place, key: string, value: string): Promise<Told>;
@@ -33,7 +35,10 @@ export abstract class RealCopies implements Copies {
   }
 
   async tells(at: Place, told: Told): Promise<void> {
-    await until(`${at} tells: ${told}`, async () => (await this.put(at, 'other', '')) === told);
+    await until(
+      `a write to ${at} returns ${told}`,
+      async () => (await this.put(at, 'other', '')) === told,
+    );
   }
 
   async shows(at: Place, value: string): Promise<void> {
@@ -44,7 +49,9 @@ export abstract class RealCopies implements Copies {
     return this.#waiting ?? this.#unasked();
   }
 
-  /** What a client is told, unless nothing will come of it as long as things stay as they are. */
+  /**
+   * Returns the result of a write, or `waits` if it is blocked until the cluster's state changes.
+   */
   protected async outcomeOf(
     answer: Promise<unknown>,
     waitsInVain: () => Promise<boolean>,
@@ -52,14 +59,14 @@ export abstract class RealCopies implements Copies {
     const outcome: { told: Told | null } = { told: null };
     const toldLater = answer.then(
       (): Told => 'done',
-      // Its server died: nobody knows.
+      // The server died, so the outcome is unknown.
       (): Told => 'too few copies',
     );
     void toldLater.then((told) => {
       outcome.told = told;
     });
     await until(
-      'the write is answered, or nothing will come of it',
+      'the write completes or blocks',
       async () => outcome.told !== null || (await waitsInVain()),
     );
     if (outcome.told === null) this.#waiting = toldLater;
@@ -85,19 +92,19 @@ export abstract class RealCopies implements Copies {
 
   protected abstract disconnect(): void | Promise<void>;
 
-  /** `signal`: what ends a server with all its processes. */
+  /** Stops the cluster. `signal` must terminate a server and all its child processes. */
   async end(signal?: NodeJS.Signals): Promise<void> {
     const disconnected = this.disconnect();
     await Promise.all(this.#processes.map((server) => this.stop(server, signal)));
     await disconnected;
-    // A child that a killed server had forked, as Redis does to rewrite its log, may still write there.
+    // Retry, because a child of a killed server, such as a Redis log rewrite, may still be writing.
     await until('the folder is gone', () => {
       rmSync(this.folder, { recursive: true, force: true });
       return Promise.resolve(true);
     });
   }
 
-  // What only some stories ask for.
+  // Steps that only some databases support.
 
   pause(at: Place): Promise<void> {
     return this.#unasked(at);
@@ -124,6 +131,6 @@ export abstract class RealCopies implements Copies {
   }
 
   #unasked(at: Place = 'a'): never {
-    throw new Error(`no story of ${this.#database} asks this of ${at}`);
+    throw new Error(`this step is not implemented for ${this.#database} (server ${at})`);
   }
 }

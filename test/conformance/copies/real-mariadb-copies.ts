@@ -12,7 +12,7 @@ import { until } from './until.ts';
 const HOST = '127.0.0.1';
 const WRITE = 'REPLACE INTO store.store VALUES (?, ?)';
 
-/** What the systems of `protocol: replication` are called by MariaDB: rpl_semi_sync_master_wait_point. */
+/** Maps each `system` of `protocol: replication` to MariaDB's `rpl_semi_sync_master_wait_point`. */
 const WAIT_POINTS: Readonly<Record<string, string>> = {
   'mysql-semi-sync': 'AFTER_SYNC',
   'mysql-semi-sync-after-commit': 'AFTER_COMMIT',
@@ -29,13 +29,15 @@ interface Server {
   client: Connection;
 }
 
-/** A MariaDB primary with two semi-synchronous replicas, of which one has to answer. */
+/**
+ * A MariaDB primary with two semi-synchronous replicas, one of which must acknowledge each commit.
+ */
 export class RealMariaDbCopies extends RealCopies {
   readonly #settings: readonly string[];
   readonly #template: string;
   readonly #servers = new Map<Place, Server>();
 
-  /** `template`: a data directory, as {@link makeDataFolder} leaves it. */
+  /** `template` is a data directory that {@link makeDataFolder} created. */
   constructor({ system, config = {} }: Story, template: string) {
     super('MariaDB');
     this.#template = template;
@@ -65,7 +67,7 @@ export class RealMariaDbCopies extends RealCopies {
           '--log-bin=binlog',
           '--innodb-buffer-pool-size=8M',
           '--innodb-log-file-size=4M',
-          // Only processes die here, and what they wrote stays.
+          // These tests only kill processes, so written data survives without fsync.
           '--innodb-flush-log-at-trx-commit=2',
           ...(process.getuid?.() === 0 ? ['--user=root'] : []),
           ...role,
@@ -89,7 +91,7 @@ export class RealMariaDbCopies extends RealCopies {
     return rows;
   }
 
-  /** So many replicas answer the primary. */
+  /** Waits until `count` semi-synchronous replicas are connected. */
   async #areAnswering(count: number): Promise<void> {
     await until(`${count} replicas follow`, async () => {
       const [row] = await this.#ask('a', "SHOW STATUS LIKE 'Rpl_semi_sync_master_clients'");
@@ -105,7 +107,10 @@ export class RealMariaDbCopies extends RealCopies {
     return this.outcomeOf(answer, () => this.#waitsInVain(at));
   }
 
-  /** Whether a commit waits for replicas, there are none, and its patience is that of a story. */
+  /**
+   * Whether a commit is waiting for an acknowledgement with no replica connected and a long
+   * timeout.
+   */
   async #waitsInVain(at: Place): Promise<boolean> {
     const [clients] = await this.#ask(at, "SHOW STATUS LIKE 'Rpl_semi_sync_master_clients'");
     const [timeout] = await this.#ask(at, 'SELECT @@rpl_semi_sync_master_timeout AS ms');
@@ -163,7 +168,7 @@ export function makeDataFolder(folder: string): void {
 async function connected(port: number): Promise<Connection> {
   return until(`a server listens on ${port}`, async () => {
     const client = await mysql().createConnection({ host: HOST, port, user: 'root' });
-    // A killed server ends its connections: that is what happens here.
+    // The tests kill servers, so connection errors are expected.
     client.on('error', () => undefined);
     return client;
   });

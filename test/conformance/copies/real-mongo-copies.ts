@@ -11,12 +11,15 @@ import { until } from './until.ts';
 
 const MONGOD = process.env['MONGOD'] ?? 'mongod';
 const HOST = '127.0.0.1';
-/** Long enough for a busy machine: nobody but a dead primary is replaced. */
+/** Long enough that a busy machine does not trigger an election while the primary is alive. */
 const ELECTION_TIMEOUT_MS = 5_000;
-/** While it is on, a replica asks for nothing new, and answers readers and heartbeats. */
+/**
+ * This fail point stops a replica from fetching the oplog, while it still serves reads and
+ * heartbeats.
+ */
 const HOLDS_UP = 'stopReplProducer';
 
-/** What the systems of `protocol: replication` are called by MongoDB. */
+/** Maps each `system` of `protocol: replication` to MongoDB's write and read concerns. */
 const CONCERNS: Readonly<Record<string, { w: 1 | 'majority'; level: 'local' | 'majority' }>> = {
   'mongodb-w1': { w: 1, level: 'local' },
   'mongodb-majority': { w: 'majority', level: 'majority' },
@@ -38,7 +41,7 @@ interface Entry {
   readonly value: string;
 }
 
-/** A replica set of three. */
+/** A MongoDB replica set with three members. */
 export class RealMongoCopies extends RealCopies {
   readonly #concern: (typeof CONCERNS)[string];
   readonly #servers = new Map<Place, Server>();
@@ -78,7 +81,7 @@ export class RealMongoCopies extends RealCopies {
         members: ports.map((port, at) => ({ _id: at, host: `${HOST}:${port}` })),
       },
     });
-    // Otherwise it would wait for an election's timeout.
+    // Step up explicitly to avoid waiting for the election timeout.
     await until('a is elected', () => this.#ask('a', { replSetStepUp: 1 }));
     await until(
       'a takes writes',
@@ -109,7 +112,7 @@ export class RealMongoCopies extends RealCopies {
     return this.outcomeOf(answer, () => this.#waitsInVain(at, key, value));
   }
 
-  /** Whether the server has a write that needs a majority, and no replica will hear of it. */
+  /** Whether a majority write has been applied locally while all replicas are blocked. */
   async #waitsInVain(at: Place, key: string, value: string): Promise<boolean> {
     if (this.#concern.w === 1 || this.#heldUp.size < REPLICAS.length) return false;
     return (await this.#find(at, key, 'local')) === value;

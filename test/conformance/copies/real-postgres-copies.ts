@@ -18,7 +18,7 @@ const TABLE = 'CREATE TABLE store (key text PRIMARY KEY, value text)';
 const WRITE =
   'INSERT INTO store VALUES ($1, $2) ON CONFLICT (key) DO UPDATE SET value = excluded.value';
 
-/** What the systems of `protocol: replication` are called by PostgreSQL: synchronous_commit. */
+/** Maps each `system` of `protocol: replication` to PostgreSQL's `synchronous_commit`. */
 const LEVELS: Readonly<Record<string, string>> = {
   'postgres-off': 'off',
   'postgres-async': 'local',
@@ -35,11 +35,11 @@ interface Server {
   readonly port: number;
   readonly data: string;
   process: ChildProcess;
-  /** For questions; writes have connections of their own. */
+  /** The connection for queries. Each write uses a separate one, because it may block. */
   client: Client;
 }
 
-/** A PostgreSQL primary with two standbys, of which one has to answer where a commit waits for any. */
+/** A PostgreSQL primary with two standbys. A synchronous commit waits for either one. */
 export class RealPostgresCopies extends RealCopies {
   readonly #user = postgresUser();
   readonly #level: string;
@@ -47,7 +47,7 @@ export class RealPostgresCopies extends RealCopies {
   readonly #applyDelay: string;
   readonly #servers = new Map<Place, Server>();
 
-  /** `template`: the folder of a stopped cluster, as {@link makeTemplate} leaves it. */
+  /** `template` is the directory of a stopped cluster that {@link makeTemplate} created. */
   constructor({ system, config = {} }: Story, template: string) {
     super('PostgreSQL');
     this.#template = template;
@@ -67,11 +67,11 @@ export class RealPostgresCopies extends RealCopies {
         "synchronous_standby_names = 'ANY 1 (b, c)'",
         `recovery_min_apply_delay = '${this.#applyDelay}'`,
         "wal_retrieve_retry_interval = '50ms'",
-        // Who has caught up says so with its next report, and only then do commits go on.
+        // Commits only resume after a standby's next status report, so send those often.
         "wal_receiver_status_interval = '1s'",
         'restart_after_crash = off',
         'autovacuum = off',
-        // Only processes die here, and what they wrote stays.
+        // These tests only kill processes, so written data survives without fsync.
         'fsync = off',
         "shared_buffers = '4MB'",
       ];
@@ -131,7 +131,7 @@ export class RealPostgresCopies extends RealCopies {
     return this.outcomeOf(answer, () => this.#waitsInVain(at, rows[0]!.pid));
   }
 
-  /** Whether a commit waits for standbys, and none of them can do more about it. */
+  /** Whether a commit is waiting for standbys that cannot make progress. */
   async #waitsInVain(at: Place, pid: number): Promise<boolean> {
     const event = `SELECT wait_event FROM pg_stat_activity WHERE pid = ${pid}`;
     if ((await this.#ask(at, event)) !== 'SyncRep') return false;
@@ -158,7 +158,7 @@ export class RealPostgresCopies extends RealCopies {
     await this.#ask(copy, 'SELECT pg_reload_conf()');
   }
 
-  /** The walwriter flushes asynchronous commits at any time. */
+  /** Stops the walwriter, which could otherwise flush asynchronous commits at any time. */
   override async beIdle(at: Place): Promise<void> {
     process.kill(await this.#walWriter(at), 'SIGSTOP');
   }
@@ -168,7 +168,10 @@ export class RealPostgresCopies extends RealCopies {
     return until('there is a walwriter', async () => (await this.#ask(at, question)) as number);
   }
 
-  /** When one of its processes dies, PostgreSQL ends all others at once, and nothing more is written. */
+  /**
+   * Kills one backend process. PostgreSQL then terminates all the others without writing anything
+   * more.
+   */
   async kill(at: Place): Promise<void> {
     const server = this.#server(at);
     const gone = once(server.process, 'exit');
@@ -182,7 +185,9 @@ export class RealPostgresCopies extends RealCopies {
     server.client = await connected(server.port);
   }
 
-  /** Nobody takes over by himself: as an operator does, the standby is promoted that has received most. */
+  /**
+   * PostgreSQL has no automatic failover, so promote the standby that has received the most WAL.
+   */
   override async successor(): Promise<Place> {
     const [b, c] = await Promise.all(
       REPLICAS.map((copy) => this.#ask(copy, "SELECT pg_last_wal_receive_lsn() - '0/0'")),
@@ -201,7 +206,7 @@ export class RealPostgresCopies extends RealCopies {
   }
 }
 
-/** Creates a cluster with the table, and leaves it stopped. */
+/** Creates a stopped cluster that contains the test table. */
 export function makeTemplate(folder: string): void {
   const user = postgresUser();
   if (user !== null) own(folder, user);
@@ -222,7 +227,7 @@ function own(folder: string, { uid, gid }: { readonly uid: number; readonly gid:
 async function connected(port: number): Promise<Client> {
   return until(`a server listens on ${port}`, async () => {
     const client = new (pg().Client)({ host: HOST, port, user: 'postgres', database: 'postgres' });
-    // A killed server ends its connections: that is what happens here.
+    // The tests kill servers, so connection errors are expected.
     client.on('error', () => undefined);
     await client.connect();
     return client;

@@ -9,12 +9,12 @@ import { RealCopies } from './real-copies.ts';
 import { PLACES, type Place, type Story, type Told } from './story.ts';
 import { until } from './until.ts';
 
-/** `REDIS_SERVER` names the binary when it is not in the path. */
+/** Set `REDIS_SERVER` if the binary is not on the PATH. */
 const BINARY = process.env['REDIS_SERVER'] ?? 'redis-server';
 const HOST = '127.0.0.1';
 const KEY = 'x';
 const NAME = 'store';
-/** For as long as a story takes. */
+/** A pause that outlasts any test case. */
 const HELD_UP_MS = '600000';
 
 export function hasRedis(): boolean {
@@ -29,24 +29,25 @@ interface Server {
 }
 
 interface Options {
-  /** More lines in the configuration of each server. */
+  /** Extra configuration lines for each server. */
   readonly lines: readonly string[];
-  /** Each write is followed by WAIT for so many replicas; 0: it is not. */
+  /** The number of replicas to WAIT for after each write. 0 skips WAIT. */
   readonly waitFor: number;
 }
 
-/** What the systems of `protocol: replication` are called by Redis. */
+/** Maps each `system` of `protocol: replication` to its Redis settings. */
 const SYSTEMS: Readonly<Record<string, Options>> = {
   redis: { lines: [], waitFor: 0 },
   'redis-min-replicas': {
-    // Replicas answer each second: on a busy machine one second more is no outcome.
+    // Replicas acknowledge every second. Allow more lag, so that a busy machine does not change the
+    // result.
     lines: ['min-replicas-to-write 1', 'min-replicas-max-lag 5'],
     waitFor: 0,
   },
   'redis-wait': { lines: [], waitFor: 1 },
 };
 
-/** A Redis primary with two replicas, and a Sentinel beside each, as on three machines. */
+/** A Redis primary with two replicas and three Sentinels. */
 export class RealRedisCopies extends RealCopies {
   readonly #options: Options;
   readonly #downAfterMs: number;
@@ -72,7 +73,7 @@ export class RealRedisCopies extends RealCopies {
       const told = await a.client.info('replication');
       return told.match(/state=online/g)?.length === 2;
     });
-    // Of two replicas with the same data Sentinel takes the one with the smaller run id: here always b.
+    // Sentinel breaks a tie between replicas by the smaller run id, so name that replica `b`.
     const [b, c] = await Promise.all(replicas.map(async (one) => [await runId(one), one] as const));
     if (b![0] > c![0]) this.#servers = { a, b: c![1], c: b![1] };
     this.#sentinels = ports.slice(3).map((port) => this.#sentinel(port, primary));
@@ -153,7 +154,7 @@ export class RealRedisCopies extends RealCopies {
     return (await this.#servers[at].client.get(KEY)) ?? 'none';
   }
 
-  /** A paused replica applies nothing, and forgets what it has not applied when its primary is gone. */
+  /** Pauses a replica's writes. It discards what it has not applied if its primary dies. */
   async holdUp(copy: Place): Promise<void> {
     await this.#servers[copy].client.client('PAUSE', HELD_UP_MS, 'WRITE');
   }
@@ -172,7 +173,10 @@ export class RealRedisCopies extends RealCopies {
     return Promise.resolve();
   }
 
-  /** While an fsync is under way, `everysec` keeps what it writes in memory: how long a disk takes is no outcome. */
+  /**
+   * Waits for the AOF buffer to drain first. `everysec` buffers writes during an fsync, and disk
+   * speed must not affect the result.
+   */
   async kill(at: Place): Promise<void> {
     const server = this.#servers[at];
     await until('all is written', async () =>
@@ -233,12 +237,12 @@ export class RealRedisCopies extends RealCopies {
 }
 
 function connect(port: number): Redis {
-  // A minute to start. The default allows 400 ms, which a busy machine exceeds.
+  // Allow a minute for startup. The default of 400 ms is too short on a busy machine.
   const client = new (ioredis().Redis)(port, HOST, {
     retryStrategy: () => 20,
     maxRetriesPerRequest: 3_000,
   });
-  // Until it listens, every try is an error event.
+  // Each connection attempt emits an error until the server listens.
   client.on('error', () => undefined);
   return client;
 }
@@ -247,7 +251,7 @@ async function runId({ client }: Server): Promise<string> {
   return /run_id:(\w+)/.exec(await client.info('server'))![1]!;
 }
 
-/** Names and values, one after the other. */
+/** Parses a flat list of alternating names and values. */
 function fieldsOf(words: readonly string[]): ReadonlyMap<string, string> {
   return new Map(words.flatMap((word, at) => (at % 2 === 0 ? [[word, words[at + 1]!]] : [])));
 }

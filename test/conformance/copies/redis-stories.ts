@@ -26,7 +26,7 @@ export const REDIS_STORIES: readonly Story[] = [
     },
   },
   {
-    title: 'a primary that comes back takes writes until it is told to follow, and discards them',
+    title: 'a restarted primary accepts writes until it is demoted, and then discards them',
     system: 'redis',
     tell: async (copies) => {
       await writeEverywhere(copies, 'old');
@@ -55,7 +55,7 @@ export const REDIS_STORIES: readonly Story[] = [
     },
   },
   {
-    title: 'a primary that stood still goes on as one after the failover',
+    title: 'a paused primary still acts as primary after the failover',
     system: 'redis',
     tell: async (copies) => {
       await writeEverywhere(copies, 'old');
@@ -73,7 +73,7 @@ export const REDIS_STORIES: readonly Story[] = [
     facts: { 'read from it': 'old', write: 'done', 'read from it later': 'new' },
   },
   {
-    title: 'the replica that has less does not take over',
+    title: 'the replica that lags behind is not promoted',
     system: 'redis',
     tell: async (copies) => {
       await writeEverywhere(copies, 'old');
@@ -90,7 +90,7 @@ export const REDIS_STORIES: readonly Story[] = [
     facts: { 'b had': 'old', 'takes over': 'c', 'read from it': 'new' },
   },
   {
-    title: 'what was sent to a replica that stands still is not lost with the primary',
+    title: 'a write that was sent to a paused replica survives the loss of the primary',
     system: 'redis',
     tell: async (copies) => {
       await writeEverywhere(copies, 'old');
@@ -104,7 +104,7 @@ export const REDIS_STORIES: readonly Story[] = [
     facts: { write: 'done', 'read after the failover': 'new' },
   },
   {
-    title: 'min-replicas-to-write refuses writes when replicas are away',
+    title: 'min-replicas-to-write rejects writes while the replicas are unreachable',
     system: 'redis-min-replicas',
     tell: async (copies) => {
       const before = await writeEverywhere(copies, 'old');
@@ -127,7 +127,7 @@ export const REDIS_STORIES: readonly Story[] = [
     },
   },
   {
-    title: 'min-replicas-to-write does not keep what live replicas have yet to apply',
+    title: 'min-replicas-to-write does not protect writes that live replicas have not applied',
     system: 'redis-min-replicas',
     tell: async (copies) => {
       const { write, next } = await dieUnheard(copies);
@@ -136,7 +136,7 @@ export const REDIS_STORIES: readonly Story[] = [
     facts: { write: 'done', 'read after the failover': 'old' },
   },
   {
-    title: 'WAIT counts too few replicas, and the write stands',
+    title: 'a write stays applied when WAIT reports too few replicas',
     system: 'redis-wait',
     isSoonOver: true,
     tell: async (copies) => {
@@ -156,7 +156,7 @@ export const REDIS_STORIES: readonly Story[] = [
     },
   },
   {
-    title: 'a primary that comes back empty before anybody misses it empties its replicas',
+    title: 'a primary that restarts empty before a failover also empties its replicas',
     system: 'redis',
     config: { flush: 'never' },
     isSoonOver: true,

@@ -12,7 +12,7 @@ import { PLACES, type Copies, type Place, type Story, type Told } from './story.
 
 const KEY = 'x';
 const SECOND_US = 1_000_000;
-/** Whoever has no answer by then waits for something that does not come by itself. */
+/** A write that has no response after this time counts as blocked. */
 const WAITS_US = 10 * SECOND_US;
 const PATIENCE_US = 60 * SECOND_US;
 const STEP_US = 10_000;
@@ -25,7 +25,7 @@ const TOLD: Readonly<Record<Exclude<Status, 'ok'>, Told>> = {
   unknown: 'too few copies',
 };
 
-/** Three simulated servers of `protocol: replication`, which live through a story step by step. */
+/** Three simulated servers of `protocol: replication`, driven step by step by a test case. */
 export class SimulatedCopies implements Copies {
   readonly #world: BuiltWorld;
   readonly #effect = { count: 0 };
@@ -62,7 +62,7 @@ export class SimulatedCopies implements Copies {
 
   #until(what: string, isSo: () => boolean, patienceUs = PATIENCE_US): void {
     for (let leftUs = patienceUs; !isSo(); leftUs -= STEP_US) {
-      if (leftUs <= 0) throw new Error(`waited in vain until ${what}`);
+      if (leftUs <= 0) throw new Error(`timed out waiting until ${what}`);
       this.#pass(STEP_US);
     }
   }
@@ -75,7 +75,7 @@ export class SimulatedCopies implements Copies {
     return this.#world.hosts[PLACES.indexOf(at)]!;
   }
 
-  /** Asks a server on a connection of its own; the list gets the answer. */
+  /** Sends a request on a new connection. The response is appended to the returned list. */
   #ask(at: Place, f: string, value: unknown, key = KEY): readonly Answer[] {
     const { simulation } = this.#world;
     const answers: Answer[] = [];
@@ -119,25 +119,25 @@ export class SimulatedCopies implements Copies {
   }
 
   tells(at: Place, told: Told): Promise<void> {
-    this.#until(`${at} tells: ${told}`, () => this.#write(at, '', 'other') === told);
+    this.#until(`a write to ${at} returns ${told}`, () => this.#write(at, '', 'other') === told);
     return Promise.resolve();
   }
 
   answered(): Promise<Told> {
-    this.#until('the write is answered', () => this.#waiting.length > 0);
+    this.#until('the write completes', () => this.#waiting.length > 0);
     return Promise.resolve(toldBy(this.#waiting[0]!));
   }
 
   read(at: Place): Promise<string> {
     const answers = this.#ask(at, 'read', null);
-    this.#until(`${at} answers`, () => answers.length > 0);
+    this.#until(`${at} responds`, () => answers.length > 0);
     const { status, value } = answers[0]!;
     return Promise.resolve(status === 'ok' ? ((value as string | null) ?? 'none') : status);
   }
 
   async shows(at: Place, value: string): Promise<void> {
     for (let leftUs = PATIENCE_US; (await this.read(at)) !== value; leftUs -= STEP_US) {
-      if (leftUs <= 0) throw new Error(`waited in vain until ${at} shows ${value}`);
+      if (leftUs <= 0) throw new Error(`timed out waiting until ${at} shows ${value}`);
       this.#pass(STEP_US);
     }
   }
@@ -171,7 +171,7 @@ export class SimulatedCopies implements Copies {
     return Promise.resolve();
   }
 
-  /** Between two moments of a story nothing happens in the background. */
+  /** Nothing to do, because the simulation does not run between the steps of a test case. */
   beIdle(): Promise<void> {
     return Promise.resolve();
   }

@@ -1,71 +1,77 @@
-/** The servers of a story. `a` is the primary in the beginning, the others are its copies. */
+/** The servers of a test case. `a` is the initial primary, and the others are its replicas. */
 export const PLACES = ['a', 'b', 'c'] as const;
 export type Place = (typeof PLACES)[number];
 export const REPLICAS = ['b', 'c'] as const;
 
-/** `waits`: there is no answer as long as things stay as they are. */
+/** The result of a write. `waits` means that it is blocked until the cluster's state changes. */
 export type Told = 'done' | 'refused' | 'too few copies' | 'waits';
 
 /**
- * Three copies of one value, with what a story does to them. Real servers and simulated ones stand behind it, so that both live
- * through the same.
+ * A cluster of three servers that replicate one value. Real and simulated clusters implement this
+ * interface, so that both run the same test cases.
  */
 export interface Copies {
   write(at: Place, value: string): Promise<Told>;
-  /** Until a write of something else is answered so. */
+  /** Waits until a write to another key has this result. */
   tells(at: Place, told: Told): Promise<void>;
-  /** What became of the write that was left waiting. */
+  /** Returns the final result of the write that was blocked. */
   answered(): Promise<Told>;
-  /** `none` before the first write. */
+  /** Reads the value, which is `none` before the first write. */
   read(at: Place): Promise<string>;
-  /** Until readers of that copy find the value. */
+  /** Waits until a read from this server returns the value. */
   shows(at: Place, value: string): Promise<void>;
-  /** What the primary ships no longer gets there, while readers still do; for good, if the primary dies meanwhile. */
+  /**
+   * Blocks replication to a replica, which still serves reads. If the primary dies meanwhile, the
+   * blocked writes are lost.
+   */
   holdUp(copy: Place): Promise<void>;
   letGo(copy: Place): Promise<void>;
-  /** The process stands still. */
+  /** Suspends the process, like SIGSTOP. */
   pause(at: Place): Promise<void>;
   resume(at: Place): Promise<void>;
-  /** What it writes to its disk in the background stays in memory. */
+  /** Stops background flushing, so that unsynced writes stay in memory. */
   beIdle(at: Place): Promise<void>;
-  /** The process dies at once, and its machine lives on. */
+  /** Kills the process. The machine and its page cache survive. */
   kill(at: Place): Promise<void>;
   restart(at: Place): Promise<void>;
-  /** The process dies and comes back at once, before anybody misses it, without the data that its disk had not for good. */
+  /** Restarts the server without its unsynced data, too quickly for a failover. */
   loseData(at: Place): Promise<void>;
-  /** Until another server takes writes in place of the one that is gone: which. */
+  /** Waits for a failover and returns the new primary. */
   successor(): Promise<Place>;
-  /** Until that server follows another one. */
+  /** Waits until this server is a replica of another one. */
   follows(at: Place): Promise<void>;
   end(): Promise<void>;
 }
 
-/** What somebody who was there can tell, each fact by its name. */
+/** The named observations of a test case. */
 export type Facts = Readonly<Record<string, string>>;
 
 export interface Story {
   readonly title: string;
-  /** A `system` of `protocol: replication`, and what else its configuration needs. */
+  /** A `system` of `protocol: replication`. `config` holds any further settings. */
   readonly system: string;
   readonly config?: Readonly<Record<string, unknown>>;
-  /** Whatever happens is over before anybody misses the primary. */
+  /** Whether the case must finish without a failover. */
   readonly isSoonOver?: boolean;
   readonly tell: (copies: Copies) => Promise<Facts>;
-  /** What happened on the real servers. */
+  /** The observations that real servers produce. */
   readonly facts: Facts;
 }
 
-/** The others follow it, and have all that it has. */
+/** Writes a value to the primary and waits until all replicas have it. */
 export async function writeEverywhere(copies: Copies, value: string): Promise<Told> {
   const told = await copies.write('a', value);
   for (const copy of REPLICAS) await copies.shows(copy, value);
   return told;
 }
 
-/** No replica gets what is written: who waits, and what others see meanwhile. */
+/**
+ * A case in which no replica receives a write. It checks whether the writer blocks and what readers
+ * see.
+ */
 export function unheard(system: string, facts: Facts): Story {
   return {
-    title: 'a write that no replica gets',
+    title: 'a write that no replica receives',
     system,
     isSoonOver: true,
     tell: async (copies) => {
@@ -78,15 +84,18 @@ export function unheard(system: string, facts: Facts): Story {
       return {
         write,
         'others read': others,
-        'told in the end': later,
+        'final result': later,
         'others read then': await copies.read('a'),
       };
     },
-    facts: { ...facts, 'told in the end': 'done', 'others read then': 'new' },
+    facts: { ...facts, 'final result': 'done', 'others read then': 'new' },
   };
 }
 
-/** The primary dies with a write that no replica has: what its client was told, and who takes over. */
+/**
+ * Kills the primary after a write that no replica has. Returns the write's result and the new
+ * primary.
+ */
 export async function dieUnheard(copies: Copies): Promise<{ write: Told; next: Place }> {
   await writeEverywhere(copies, 'old');
   for (const copy of REPLICAS) await copies.holdUp(copy);

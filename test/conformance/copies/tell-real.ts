@@ -6,14 +6,20 @@ import type { Story } from './story.ts';
 
 interface RealServers {
   readonly areInstalled: () => boolean;
-  /** What to install. */
+  /** The message that says what to install. */
   readonly missing: string;
-  /** Fail instead of skipping if they are missing. Default: whether `CONFORMANCE` is set. */
+  /**
+   * Whether to fail instead of skipping if the servers are missing. Defaults to whether
+   * `CONFORMANCE` is set.
+   */
   readonly isRequired?: boolean;
   readonly serversOf: (story: Story) => RealCopies;
 }
 
-/** A test for each story, on servers of its own. Mostly they wait: several at once take as long as the longest. */
+/**
+ * Defines one test per case, each with its own servers. They run concurrently, because they mostly
+ * wait.
+ */
 export function tellOnRealServers(stories: readonly Story[], servers: RealServers): void {
   for (const story of stories)
     it.concurrent(`real ${story.system}: ${story.title}`, async ({ expect, skip }) => {

@@ -2,7 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 
 const PATIENCE_MS = 60_000;
 
-/** Asks again and again until there is an answer; null, false and errors are none. */
+/** Polls until the callback returns a value other than null or false. Errors are retried. */
 export async function until<T>(what: string, ask: () => Promise<T | null | false>): Promise<T> {
   const endMs = performance.now() + PATIENCE_MS;
   let error: unknown;
@@ -15,5 +15,5 @@ export async function until<T>(what: string, ask: () => Promise<T | null | false
     }
     await pause(20);
   }
-  throw new Error(`waited in vain until ${what}`, { cause: error });
+  throw new Error(`timed out waiting until ${what}`, { cause: error });
 }

@@ -9,7 +9,7 @@ const golden = unpack(
   readFileSync(new URL('../../golden/etcd-3.4.23.json', import.meta.url), 'utf8'),
 );
 
-it('the simulated etcd answers 500 recorded sequences of leases and transactions as the real one did', () => {
+it('the simulated etcd matches the real one on 500 recorded sequences of leases and transactions', () => {
   expect(golden).toHaveLength(SEQUENCES);
   expect(golden.map((_, index) => simulated(index))).toEqual(golden);
   expect(golden.flat()).toContain('LeaseNotFound');

@@ -21,7 +21,7 @@ function wire(operation: Operation): Json {
   }
   if (operation.op === 'delete')
     return { request_delete_range: { key: encoded(operation.key), prev_kv: true } };
-  if (operation.op !== 'range') throw new Error(`no step of these stories: ${operation.op}`);
+  if (operation.op !== 'range') throw new Error(`unexpected operation: ${operation.op}`);
   const { prefix } = operation;
   const last = prefix.length - 1;
   const end = prefix.slice(0, last) + String.fromCharCode(prefix.charCodeAt(last) + 1);
@@ -57,7 +57,7 @@ function outcome(reply: Json, lease = 0): Outcome {
   };
 }
 
-/** `lease`: the number of a lease to be granted; one of the server's own choice has more than 53 bits. */
+/** `lease` is the id for a new lease. It is explicit because server-chosen ids exceed 53 bits. */
 async function perform(server: RealEtcd, change: Change, lease: number): Promise<Outcome> {
   switch (change.op) {
     case 'grant': {
@@ -80,7 +80,7 @@ async function perform(server: RealEtcd, change: Change, lease: number): Promise
         failure: change.failure.map(wire),
       };
       const reply = await server.ask('kv/txn', body);
-      // The gateway leaves an empty list of responses out, and a false with it.
+      // The HTTP gateway omits `false` and empty lists from its responses.
       const succeeded = reply['succeeded'] === true;
       return { ...outcome(reply), succeeded };
     }
@@ -94,7 +94,7 @@ describe('a real etcd server', REAL_SERVER, () => {
 
   afterAll(() => server.stop());
 
-  it('answers every random sequence as the simulated one does', async () => {
+  it('matches the simulated one on every random sequence', async () => {
     const real: string[][] = [];
     for (let index = 0; index < SEQUENCES; index += 1) {
       const start = revisionOf(await server.ask('kv/range', { key: encoded('x') }));

@@ -7,7 +7,7 @@ import type {
 } from '../../../src/protocols/locks/etcd/store.ts';
 import { RandomStream } from '../../../src/sim/engine/random.ts';
 
-/** A change whose leases are numbered within the sequence, from 1; 99 is one that never was. */
+/** A change whose leases are numbered from 1 within the sequence. Lease 99 does not exist. */
 export type Step = Change;
 
 export const SEQUENCES = 500;
@@ -15,7 +15,10 @@ const STEPS = 12;
 const NO_LEASE = 99;
 const NAMES = ['a', 'ab', 'b'];
 
-/** The same random steps every time; keys have a folder of their own, so that sequences do not meet on one server. */
+/**
+ * Returns a deterministic random sequence. Each has its own key prefix, so sequences can share a
+ * server.
+ */
 export function sequence(index: number): readonly Step[] {
   const stream = new RandomStream('conformance', `etcd/${index}`);
   const prefix = `${index}/`;
@@ -29,7 +32,7 @@ export function sequence(index: number): readonly Step[] {
     } else if (kind === 1) steps.push({ op: 'revoke', lease: stream.pick([1, leases, NO_LEASE]) });
     else {
       const lease = stream.pick([0, 0, 1, leases, leases, NO_LEASE]);
-      // etcd takes no key twice in the writes of one transaction.
+      // etcd rejects a transaction that writes the same key twice.
       const [first, second] = stream.shuffle(NAMES).map((name) => prefix + name) as [
         string,
         string,
@@ -58,7 +61,10 @@ export function sequence(index: number): readonly Step[] {
   return steps;
 }
 
-/** What a step came to, as text; revisions count from where the sequence began, leases from its first. */
+/**
+ * Formats the outcome of a step, with revisions and leases numbered relative to the start of the
+ * sequence.
+ */
 export function told(outcome: Outcome, startRevision: number, leases: readonly number[]): string {
   const keyText = ({ key, value, createRevision, modRevision, version, lease }: KeyValue): string =>
     `${key}=${value} ${createRevision - startRevision} ${modRevision - startRevision} ${version} ${leases.indexOf(lease) + 1}`;
@@ -67,7 +73,7 @@ export function told(outcome: Outcome, startRevision: number, leases: readonly n
   return [`+${outcome.revision - startRevision}`, outcome.succeeded, ...results].join(' ');
 }
 
-/** What the simulated store answers. */
+/** Returns the responses of the simulated store to a sequence. */
 export function simulated(index: number): readonly string[] {
   const store = new EtcdStore();
   const leases: number[] = [];
@@ -78,7 +84,7 @@ export function simulated(index: number): readonly string[] {
   });
 }
 
-/** The step with the server's own numbers for its leases. */
+/** Replaces the lease numbers of a step with the server's lease ids. */
 export function withLeases(step: Step, leases: readonly number[]): Change {
   const real = (lease: number): number => (lease === 0 ? 0 : (leases[lease - 1] ?? NO_LEASE * 1e9));
   if (step.op === 'revoke') return { ...step, lease: real(step.lease) };

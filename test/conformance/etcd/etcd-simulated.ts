@@ -11,7 +11,7 @@ const SERVER = 0;
 const RESOURCE = 9;
 const PATIENCE_US = 1_000_000;
 
-/** One simulated etcd server with the real one's times, and a client of it, driven step by step. */
+/** One simulated etcd server with the default timing of a real one, and a client that drives it. */
 export class SimulatedEtcd implements TimedEtcd {
   readonly #world: BuiltWorld;
   readonly #config = etcd.parseConfig(
@@ -24,7 +24,7 @@ export class SimulatedEtcd implements TimedEtcd {
     2,
   );
   #client!: NodeEnv;
-  /** The server's own numbers of leases by the caller's. */
+  /** Maps the caller's lease numbers to the server's lease ids. */
   readonly #leases = new Map<number, number>();
 
   constructor() {
@@ -101,7 +101,9 @@ export class SimulatedEtcd implements TimedEtcd {
     return this.#answered({ type: 'Propose', change });
   }
 
-  /** Asks until the server, which may have no leader yet, answers. */
+  /**
+   * Sends a request and retries until it is accepted, because the server may have no leader yet.
+   */
   #answered(message: object): Promise<EtcdReply> {
     const answers: (EtcdReply | null)[] = [];
     while ((answers.at(-1) ?? null) === null) {

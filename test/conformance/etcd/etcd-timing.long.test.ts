@@ -9,10 +9,10 @@ import { IS_RECORDING, REAL_TIMING } from '../mode.ts';
 const GOLDEN = new URL('../../golden/etcd-3.4.23-timing.json', import.meta.url);
 const recorded = JSON.parse(readFileSync(GOLDEN, 'utf8')) as EtcdTiming;
 
-/** Requests, a look every 20 ms, and the transaction that ends a lease. */
+/** Tolerance for request latency, polling every 20 ms, and the transaction that revokes a lease. */
 const SLACK_MS = 150;
 
-/** A time after which a lease is over: not before its time, and one look of the lessor later at the latest. */
+/** Expects a lease to expire no earlier than its TTL, and at most one lessor check later. */
 function expectWindow(ms: number, ttlMs: number): void {
   expect(ms).toBeGreaterThanOrEqual(ttlMs - SLACK_MS);
   expect(ms).toBeLessThanOrEqual(ttlMs + CHECK_MS + SLACK_MS);
@@ -21,14 +21,14 @@ function expectWindow(ms: number, ttlMs: number): void {
 function expectTimes(timing: EtcdTiming): void {
   expectWindow(timing.goneAfterGrantMs, TTL_MS);
   expectWindow(timing.goneAfterKeepAliveMs, TTL_MS);
-  // A new leader adds an election timeout to every lease, whatever had passed of it.
+  // A new leader resets every lease to its full TTL plus one election timeout.
   expectWindow(timing.goneAfterRestartMs, TTL_MS + ELECTION_MS);
 }
 
 it.each([
   ['the real etcd, when it was recorded,', () => Promise.resolve(recorded)],
   ['the simulated etcd', () => etcdTiming(new SimulatedEtcd())],
-] as const)('%s ends leases within one look of the lessor after their time', async (_, show) => {
+] as const)('%s expires leases within one lessor check of their TTL', async (_, show) => {
   const timing = await show();
   expectTimes(timing);
   expect(timing.leastTtlMs).toBe(recorded.leastTtlMs);
@@ -36,13 +36,13 @@ it.each([
   expect(timing.revoked).toEqual(recorded.revoked);
 });
 
-it('a lease of one second is longer than asked for, and a revoked one takes its keys in one revision', () => {
+it('a one-second lease is raised to the minimum TTL, and a revoke deletes all keys in one revision', () => {
   expect(recorded.leastTtlMs).toBe(2_000);
   expect(recorded.keepAliveOfUnknown).toBe('LeaseNotFound');
   expect(recorded.revoked).toEqual({ keysLeft: 0, revisions: 1 });
 });
 
-it('a real etcd server keeps the same times', REAL_TIMING, async () => {
+it('a real etcd server has the same lease timing', REAL_TIMING, async () => {
   const server = new RealEtcd(19_043);
   try {
     await server.start();

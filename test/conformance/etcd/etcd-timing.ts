@@ -1,37 +1,43 @@
-/** How an etcd server keeps the time of leases; golden/etcd-3.4.23-timing.json has what a real one showed. Times in ms. */
+/**
+ * Measurements of lease timing, in milliseconds. golden/etcd-3.4.23-timing.json holds those of a
+ * real server.
+ */
 export interface EtcdTiming {
-  /** What is granted when 1 s is asked for: the least there is. */
+  /** The minimum TTL, which is granted when 1 s is requested. */
   readonly leastTtlMs: number;
-  /** From the answer to a grant until the lease's key is gone, nobody keeping it alive; and when first looked at, it was there. */
+  /** The time from the grant's response until the key is deleted, without keep-alives. */
   readonly goneAfterGrantMs: number;
-  /** From the answer to a keepalive, sent when half of the time was over. */
+  /** The time until the key is deleted, from the response to a keep-alive sent at half the TTL. */
   readonly goneAfterKeepAliveMs: number;
   readonly keepAliveOfUnknown: 'ok' | 'LeaseNotFound';
-  /** Revoking a lease with two keys: how many are left, and how many revisions that took. */
+  /** The result of revoking a lease with two keys: the keys that remain and the revisions used. */
   readonly revoked: { readonly keysLeft: number; readonly revisions: number };
-  /** From the first answer of a server that was killed half of the time after the grant and started again. */
+  /**
+   * The time until the key is deleted, from the first response of a server restarted at half the
+   * TTL.
+   */
   readonly goneAfterRestartMs: number;
 }
 
-/** How a server is made to show it; the real and the simulated one are driven alike. */
+/** The interface through which the real and the simulated server are measured. */
 export interface TimedEtcd {
-  /** The time to live that was granted. */
+  /** Grants a lease and returns its actual TTL. */
   readonly grant: (lease: number, ttlMs: number) => Promise<number>;
   readonly put: (key: string, lease: number) => Promise<void>;
   readonly exists: (key: string) => Promise<boolean>;
   readonly keepAlive: (lease: number) => Promise<'ok' | 'LeaseNotFound'>;
   readonly revoke: (lease: number) => Promise<void>;
   readonly revision: () => Promise<number>;
-  /** Process kill, start, and the first answer. */
+  /** Kills and restarts the server, and waits for its first response. */
   readonly restart: () => Promise<void>;
   readonly nowMs: () => number;
   readonly wait: (ms: number) => Promise<void>;
 }
 
 export const TTL_MS = 3_000;
-/** How often etcd's lessor looks for leases that have ended. */
+/** The interval at which etcd's lessor checks for expired leases. */
 export const CHECK_MS = 500;
-/** etcd's default election timeout: what a new leader adds to every lease. */
+/** etcd's default election timeout, which a new leader adds to every lease. */
 export const ELECTION_MS = 1_000;
 const LOOK_MS = 20;
 

@@ -8,7 +8,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 
 import type { TimedEtcd } from './etcd-timing.ts';
 
-/** `ETCD` names the binary when it is not in the path. */
+/** Set `ETCD` if the binary is not on the PATH. */
 const BINARY = process.env['ETCD'] ?? 'etcd';
 
 export type Json = Record<string, unknown>;
@@ -18,7 +18,10 @@ export const decoded = (text: unknown): string =>
   Buffer.from((text as string | undefined) ?? '', 'base64').toString();
 export const revisionOf = (reply: Json): number => Number((reply['header'] as Json)['revision']);
 
-/** A real etcd server of our own on loopback, on `port` and the one after it, spoken to through its HTTP gateway. */
+/**
+ * A real etcd server that the test starts on loopback, on `port` and `port + 1`. Requests use its
+ * HTTP gateway.
+ */
 export class RealEtcd implements TimedEtcd {
   readonly #clients: string;
   readonly #peers: string;
@@ -30,7 +33,7 @@ export class RealEtcd implements TimedEtcd {
     this.#peers = `http://127.0.0.1:${port + 1}`;
   }
 
-  /** @throws Error that says what to install. */
+  /** @throws Error with installation instructions if the binary is missing. */
   async start(): Promise<void> {
     if (spawnSync(BINARY, ['--version']).status !== 0)
       throw new Error(
@@ -58,7 +61,7 @@ export class RealEtcd implements TimedEtcd {
     rmSync(this.#folder, { recursive: true, force: true });
   }
 
-  /** One request; numbers of 64 bits come as text, and zeros not at all. */
+  /** Sends a request. The response has 64-bit numbers as strings, and omits zeros. */
   async ask(path: string, body: Json): Promise<Json> {
     const response = await fetch(`${this.#clients}/v3/${path}`, {
       method: 'POST',
@@ -80,7 +83,7 @@ export class RealEtcd implements TimedEtcd {
     return (await this.ask('kv/range', { key: encoded(key) }))['kvs'] !== undefined;
   }
 
-  /** A lease that is not there is answered with a time to live of 0, which the gateway leaves out. */
+  /** An unknown lease gets a TTL of 0, which the gateway omits. */
   async keepAlive(lease: number): Promise<'ok' | 'LeaseNotFound'> {
     const { result } = await this.ask('lease/keepalive', { ID: String(lease) });
     return (result as Json)['TTL'] === undefined ? 'LeaseNotFound' : 'ok';

@@ -4,7 +4,10 @@ const mysql = require('mysql2/promise');
 
 const pool = mysql.createPool({ uri: 'mysql://app:secret@db/bank', connectionLimit: 3 });
 
-/** Moves 1 between two accounts, in whichever order: transactions wait for each other, or end in a deadlock. */
+/**
+ * Transfers 1 between two random accounts. The lock order varies, so transactions block or
+ * deadlock.
+ */
 async function transfer() {
   const from = 1 + Math.floor(Math.random() * 4);
   const to = 1 + ((from + Math.floor(Math.random() * 3)) % 4);

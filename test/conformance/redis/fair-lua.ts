@@ -1,4 +1,4 @@
-/** What the scripts of the fair lock share: the time, the first waiter's drop, the chain of timeouts. Before each, `wait` and `given` are set. */
+/** Lua helpers shared by the fair lock's scripts. Each script defines `wait` and `given` first. */
 const QUEUE = `
 local now = tonumber(given)
 if not now then
@@ -58,7 +58,10 @@ remove(ARGV[1])
 chain(at)
 return 1`;
 
-/** The fair lock's scripts as a real server wants them, each on one line: an error tells the line. */
+/**
+ * The fair lock's scripts for a real server. Each is on one line, because errors include the line
+ * number.
+ */
 export const FAIR_LUA: Readonly<Record<string, string>> = {
   'fair-acquire': oneLine(ACQUIRE),
   'fair-try-acquire': oneLine(`

@@ -11,10 +11,10 @@ import { integerReply } from '../../../src/redis/integers.ts';
 import { ioredis } from '../clients.ts';
 import { FAIR_LUA } from './fair-lua.ts';
 
-/** `REDIS_SERVER` names the binary when it is not in the path. */
+/** Set `REDIS_SERVER` if the binary is not on the PATH. */
 const BINARY = process.env['REDIS_SERVER'] ?? 'redis-server';
 
-/** A server's options, by append-only mode. */
+/** The server options for each append-only mode. */
 export const AOF_OPTIONS: Readonly<Record<AofMode, readonly string[]>> = {
   off: ['--appendonly', 'no'],
   no: ['--appendonly', 'yes', '--appendfsync', 'no'],
@@ -22,7 +22,7 @@ export const AOF_OPTIONS: Readonly<Record<AofMode, readonly string[]>> = {
   always: ['--appendonly', 'yes', '--appendfsync', 'always'],
 };
 
-/** The scripts that the simulated server knows by name, as a real one wants them. */
+/** The Lua source of the scripts that the simulated server implements by name. */
 const LUA: ReadonlyMap<string, string> = new Map(
   Object.entries({
     acquire:
@@ -49,10 +49,13 @@ const LUA: ReadonlyMap<string, string> = new Map(
   }),
 );
 
-/** A real Redis server of our own on loopback, spoken to through ioredis. */
+/** A real Redis server that the test starts on loopback and accesses through ioredis. */
 export class RealRedis {
   readonly port: number;
-  /** Whether it makes snapshots as it is installed; set before the start. Default: none. */
+  /**
+   * Whether to keep the default snapshot settings. Set this before starting. Defaults to no
+   * snapshots.
+   */
   savesAsInstalled = false;
   readonly #options: readonly string[];
   readonly #folder = mkdtempSync(join(tmpdir(), 'splitbrain-redis-'));
@@ -64,36 +67,37 @@ export class RealRedis {
     this.#options = options;
   }
 
-  /** @throws Error that says what to install. */
+  /** @throws Error with installation instructions if the binary is missing. */
   async start(): Promise<void> {
     if (spawnSync(BINARY, ['--version']).status !== 0)
       throw new Error(
         `${BINARY} does not run. Install it (Debian: apt-get install redis-server), or name it in REDIS_SERVER.`,
       );
     const args = ['--port', String(this.port), '--bind', '127.0.0.1', '--dir', this.#folder];
-    // Over a limit on its files a server would die of the signal, instead of meeting the error.
+    // Ignore SIGXFSZ, so that exceeding the file size limit is a write error and does not kill the
+    // server.
     const command = ['-c', 'trap "" XFSZ; exec "$0" "$@"', BINARY, ...args];
     if (!this.savesAsInstalled) command.push('--save', '');
     this.#server = spawn('/bin/sh', [...command, ...this.#options], { stdio: 'ignore' });
     this.#client = new (ioredis().Redis)(this.port, '127.0.0.1', {
       retryStrategy: () => 50,
-      // A minute to start. The default allows a second, which a busy machine exceeds.
+      // Allow a minute for startup. The default of one second is too short on a busy machine.
       maxRetriesPerRequest: 1_200,
       protocol: 2,
-      // As numbers, ioredis would round them beyond 2^53.
+      // ioredis would round integers beyond 2^53.
       stringNumbers: true,
     });
-    // Until it listens, every try is an error event.
+    // Each connection attempt emits an error until the server listens.
     this.#client.on('error', () => undefined);
     await this.#client.ping();
   }
 
-  /** What it says of its files, as one text. */
+  /** Returns the output of `INFO persistence`. */
   async persistence(): Promise<string> {
     return JSON.stringify(await this.send(['INFO', 'persistence']));
   }
 
-  /** kill -9: what it had written stays in the page cache. */
+  /** Kills the server with SIGKILL. Its writes stay in the page cache. */
   async kill(): Promise<void> {
     this.#client?.disconnect();
     if (this.#server === null) return;
@@ -103,7 +107,7 @@ export class RealRedis {
     this.#server = null;
   }
 
-  /** No file of the server grows beyond this any more: a write that would answers with an error (EFBIG). */
+  /** Limits the server's file size, so that larger writes fail with EFBIG. */
   limitFiles(sizeBytes: number): void {
     const { pid } = this.#server!;
     const limited = spawnSync('prlimit', [`--pid=${pid}`, `--fsize=${sizeBytes}`]);
@@ -116,7 +120,10 @@ export class RealRedis {
     rmSync(this.#folder, { recursive: true, force: true });
   }
 
-  /** The reply in the shape of the simulated server's; scripts by their name. */
+  /**
+   * Sends a command, with scripts given by name, and returns the reply in the simulated server's
+   * format.
+   */
   async send(command: readonly string[]): Promise<unknown> {
     const [verb, ...args] = forServer(command);
     try {
@@ -127,7 +134,10 @@ export class RealRedis {
   }
 }
 
-/** What ioredis tells in buffers, where only integers are strings, as the simulated server does. */
+/**
+ * Converts an ioredis reply, in which strings are buffers and integers are strings, to the
+ * simulated server's format.
+ */
 function replyOf(told: unknown): unknown {
   if (Array.isArray(told)) return told.map(replyOf);
   return typeof told === 'string' ? integerReply(BigInt(told)) : (told?.toString() ?? null);

@@ -7,8 +7,8 @@ export const EDGE_SEQUENCES = 2_000;
 const SHORT = String(SHORT_MS);
 const LONG = String(LONG_MS);
 /**
- * No time that could run out between two commands, and no date between the clocks of the two servers: the numbers are
- * told apart by no server's speed.
+ * No value here is a TTL that could expire between two commands, or a date between the two servers'
+ * clocks, so server speed cannot affect the results.
  */
 const NUMBERS = [
   '0',
@@ -75,7 +75,7 @@ const SCORES = [
   'x',
   '123456789012345678',
 ];
-/** What Lua's tonumber may be given. */
+/** Inputs for Lua's `tonumber`. */
 const LUA_NUMBERS = [
   '5',
   '12',
@@ -155,9 +155,12 @@ const SCRIPTS = [
   'extend-all',
 ];
 
-/** Sequences at the edges of what is simulated: options, arities, great numbers, odd words. */
+/**
+ * Returns a sequence of edge cases: option combinations, wrong arities, large numbers and unusual
+ * strings.
+ */
 export function edgeSequence(index: number): readonly Block[] {
-  // A deadline that GT and LT compare is never as near to another as the servers' speeds are apart.
+  // Space the deadlines apart, so that server speed cannot change what GT and LT decide.
   let drawn = 0;
   const laterMs = (): string => String(20_000 + 1_000 * (drawn += 1));
   return blocksOf('redis-edges', index, (stream, keys) => {
@@ -166,7 +169,7 @@ export function edgeSequence(index: number): readonly Block[] {
   });
 }
 
-/** Plain and edge sequences in turn. */
+/** Alternates between plain and edge case sequences. */
 export function mixedSequence(index: number): readonly Block[] {
   return index % 2 === 0 ? sequence(index) : edgeSequence(index);
 }
@@ -332,7 +335,7 @@ function scripting(stream: RandomStream, keys: readonly string[]): readonly stri
   ]);
 }
 
-/** Any verb with any number of arguments, and verbs that there are not. */
+/** Generates commands with arbitrary argument counts, and unknown commands. */
 function misspelling(stream: RandomStream, keys: readonly string[]): readonly string[] {
   const long = stream.pick([
     'x'.repeat(200),

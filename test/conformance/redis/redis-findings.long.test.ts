@@ -11,7 +11,7 @@ import { IS_RECORDING, REAL_SERVER_WITH_EXPIRY } from '../mode.ts';
 const GOLDEN = new URL('../../golden/redis-7.0.15-findings.json', import.meta.url);
 const recorded = (): RedisFindings => JSON.parse(readFileSync(GOLDEN, 'utf8')) as RedisFindings;
 
-/** Real and simulated servers close their mouths here alike. */
+/** Adapts a simulated server to the interface that is also used for real ones. */
 function simulated(aof: AofMode): Promise<FindingsServer> {
   const redis = new OneRedis({ aof });
   return Promise.resolve({
@@ -34,31 +34,31 @@ async function shown(): Promise<RedisFindings> {
   return (simulatedFindings ??= await findings(simulated));
 }
 
-it('a plain SET, and SET XX, drop the time to live: PTTL answers -1', async () => {
+it('a plain SET and SET XX clear the TTL, so PTTL returns -1', async () => {
   expect(recorded().pttlAfterSet).toEqual([-1, -1]);
   expect((await shown()).pttlAfterSet).toEqual(recorded().pttlAfterSet);
 });
 
-it('kill -9 loses a key without an append-only file, and not with everysec: the page cache survives', async () => {
+it('SIGKILL loses a key without an append-only file, but not with everysec, because the page cache survives', async () => {
   expect(recorded().afterKill).toEqual({ off: null, everysec: 'v', always: 'v' });
   expect((await shown()).afterKill).toEqual(recorded().afterKill);
 });
 
-it('the time to live goes on while the server is down', async () => {
+it('the TTL keeps running while the server is down', async () => {
   expect(recorded().elapsedWhileDown).toBe(true);
   expect((await shown()).elapsedWhileDown).toBe(true);
 });
 
-it('a key is there until its time is over and gone right after: the expiry window', async () => {
+it('a key exists until its TTL expires and is gone right after', async () => {
   expect(recorded().aroundDeadline).toEqual(['v', null]);
   expect((await shown()).aroundDeadline).toEqual(recorded().aroundDeadline);
 });
 
-it('EVALSHA answers NOSCRIPT until the script is loaded, and again after a restart', async () => {
+it('EVALSHA returns NOSCRIPT until the script is loaded, and again after a restart', async () => {
   expect((await shown()).evalsha).toEqual(recorded().evalsha);
 });
 
-it('a real Redis server shows the same findings', REAL_SERVER_WITH_EXPIRY, async () => {
+it('a real Redis server behaves the same', REAL_SERVER_WITH_EXPIRY, async () => {
   const servers: RealRedis[] = [];
   try {
     const real = await findings(async (aof) => {

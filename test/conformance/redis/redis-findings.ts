@@ -1,21 +1,23 @@
-/** What the probes of a real Redis 7.0.15 found; golden/redis-7.0.15-findings.json has what it answered. */
+/**
+ * Observed behavior of Redis. golden/redis-7.0.15-findings.json holds the results of a real server.
+ */
 export interface RedisFindings {
-  /** PTTL after SET PX, then a plain SET, then SET XX: a plain SET takes the time to live away. */
+  /** The PTTL of a key with a TTL after a plain SET, and after SET XX. */
   readonly pttlAfterSet: readonly unknown[];
-  /** GET after kill -9 shortly after SET, by append-only mode. */
+  /** The result of GET after a SIGKILL shortly after SET, by append-only mode. */
   readonly afterKill: Readonly<Record<'off' | 'everysec' | 'always', unknown>>;
-  /** How much of the time to live had passed over a restart that took `downMs`: at least that. */
+  /** Whether the TTL decreased by at least the downtime during a restart. */
   readonly elapsedWhileDown: boolean;
-  /** GET right before and right after the time to live: an interval, never early. */
+  /** The results of GET before and just after the TTL expires. */
   readonly aroundDeadline: readonly unknown[];
-  /** EVALSHA before the script is loaded, after, and after a restart. */
+  /** The results of EVALSHA before loading the script, after loading it, and after a restart. */
   readonly evalsha: readonly unknown[];
 }
 
-/** How a server is made to show them; the real and the simulated one are driven alike. */
+/** The interface through which the real and the simulated server are probed. */
 export interface FindingsServer {
   readonly send: (command: readonly string[]) => Promise<unknown>;
-  /** Process kill, `downMs` of silence, restart. */
+  /** Kills the server and restarts it after `downMs`. */
   readonly restart: (downMs: number) => Promise<void>;
   readonly wait: (ms: number) => Promise<void>;
 }
@@ -24,7 +26,7 @@ const TTL_MS = 60_000;
 const SHORT_MS = 500;
 const DOWN_MS = 700;
 
-/** Shows all findings; `serverFor` starts a server with this append-only mode. */
+/** Runs all probes. `serverFor` starts a server with the given append-only mode. */
 export async function findings(
   serverFor: (aof: 'off' | 'everysec' | 'always') => Promise<FindingsServer>,
 ): Promise<RedisFindings> {

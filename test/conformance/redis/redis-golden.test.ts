@@ -13,7 +13,7 @@ function recorded(file: string): readonly (readonly string[])[] {
 it.each([
   { file: 'redis-7.0.15', count: SEQUENCES, drawn: sequence },
   { file: 'redis-7.0.15-edges', count: EDGE_SEQUENCES, drawn: edgeSequence },
-])('the simulated Redis answers all sequences of $file as the real one did', (set) => {
+])('the simulated Redis matches the real one on all sequences of $file', (set) => {
   const golden = recorded(set.file);
   expect(golden).toHaveLength(set.count);
   const different = golden.flatMap((expected, index) => {

@@ -23,7 +23,7 @@ import { IS_RECORDING, REAL_SERVER_WITH_EXPIRY } from '../mode.ts';
 const GOLDEN = new URL('../../golden/redis-7.0.15-limits.json', import.meta.url);
 const SEQUENCES = Array.from({ length: LIMITED_SEQUENCES }, (_, index) => index);
 const DATABASES = ['--databases', String(LIMITED_SEQUENCES)];
-/** What the simulated server takes for Redis as installed. */
+/** The Redis defaults that the simulated server assumes. */
 const PRESETS = ['appendonly no', 'save 3600 1 300 100 60 10000', 'maxmemory-policy noeviction'];
 
 const simulated = (): string[][] => [
@@ -136,12 +136,12 @@ function presetsOfReal(): Promise<string[]> {
   });
 }
 
-it('refusals, changes and evictions of the simulated server are those of a real one', () => {
+it('the simulated server rejects, counts changes and evicts like the recorded one', () => {
   expect(simulated()).toEqual(unpack(readFileSync(GOLDEN, 'utf8')));
 });
 
 it(
-  'a real server refuses, counts and evicts as the simulated one does',
+  'a real server rejects, counts changes and evicts like the simulated one',
   REAL_SERVER_WITH_EXPIRY,
   async () => {
     const real: string[][] = [];

@@ -9,11 +9,17 @@ import { START_MS, type Block } from './redis-sequences.ts';
 
 export const LIMITED_SEQUENCES = 500;
 
-/** Why a server refuses: its memory is full and nothing may go, or its last snapshot failed. */
+/**
+ * The reasons for rejecting writes: memory is full with nothing to evict, or the last snapshot
+ * failed.
+ */
 export const REASONS = ['memory', 'snapshot'] as const;
 export type Reason = (typeof REASONS)[number];
 
-/** What the simulated server answers then. Every short time to live has run out by then. */
+/**
+ * Returns the simulated server's replies while it rejects writes. All short TTLs have expired by
+ * then.
+ */
 export function refusedFor(reason: Reason, index: number): readonly string[] {
   let isLimited = false;
   const limits: Limits = {
@@ -29,8 +35,9 @@ export function refusedFor(reason: Reason, index: number): readonly string[] {
 }
 
 /**
- * Commands whose changes both servers count alike. Redis counts by what a command does, the simulated one by what has become
- * of the key: a member that is added twice counts once there, and so do several items that empty their list.
+ * Returns the commands for which both servers count changes the same way. Redis counts per command
+ * and the simulated server per resulting key, which differs for duplicate ZADD members and for pops
+ * with a count.
  */
 export function counted(index: number): Block {
   return beforeAndAfter(index)[0].filter(([verb = '', ...args]) => {
@@ -40,7 +47,7 @@ export function counted(index: number): Block {
   });
 }
 
-/** What the simulated server counts as changed after each command. */
+/** Returns the simulated server's change counter after each command. */
 export function changesAfter(index: number): readonly string[] {
   let changes = 0;
   const store = new RedisStore((effect, before) => {
@@ -52,7 +59,10 @@ export function changesAfter(index: number): readonly string[] {
   });
 }
 
-/** Keys in the order in which they were stored, a second or more apart: its time to live in s, and when it is read again. */
+/**
+ * The keys in the order in which they are stored, each with its TTL in seconds and whether it is
+ * read again.
+ */
 export const EVICTED_KEYS = [
   { key: 'a', ttlS: 3_000, readAgain: true },
   { key: 'b', ttlS: null, readAgain: false },
@@ -66,7 +76,10 @@ export const CHOOSING_POLICIES = [
   'allkeys-lru',
 ] as const satisfies readonly EvictionPolicy[];
 
-/** Which keys the simulated server gives up, one after the other, and what it says when none may go. */
+/**
+ * Returns the keys that the simulated server evicts, in order, and the result of a write when none
+ * can be evicted.
+ */
 export function evictedBySimulated(policy: EvictionPolicy): readonly string[] {
   let nowMs = START_MS;
   const gone: string[] = [];
@@ -104,7 +117,8 @@ export function evictedBySimulated(policy: EvictionPolicy): readonly string[] {
     options.maxBytes = Math.max(1, left * (EVICTED_VALUE.length + 1_000));
     store.execute(['PING'], nowMs);
   }
-  // An empty server takes memory of its own, which is not simulated: where all keys may go, the next one fits.
+  // An empty real server still uses memory, which is not simulated, so skip the final write if all
+  // keys can be evicted.
   if (policy.startsWith('allkeys')) return gone;
   const last = store.execute(['SET', 'e', 'x'], nowMs);
   return [...gone, last === OUT_OF_MEMORY ? 'refused' : 'stored'];

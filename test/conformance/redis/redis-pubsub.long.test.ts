@@ -13,7 +13,7 @@ const GOLDEN = new URL('../../golden/redis-7.0.15-pubsub.json', import.meta.url)
 /** The reply to PING, without and with a subscription. */
 const PONG = /(?:\+PONG|\*2\r\n\$4\r\npong\r\n\$0\r\n)\r\n$/;
 
-/** ioredis tells a status like a string. */
+/** ioredis does not distinguish a status reply from a string. */
 const plain = (reply: unknown): unknown =>
   typeof reply === 'object' && reply !== null && 'simple' in reply ? reply.simple : reply;
 
@@ -21,7 +21,7 @@ function simulated(): PubSubServer {
   const redis = new OneRedis({ aof: 'no' });
   const answers: string[] = [];
   let told = 0;
-  /** What came since the last call, answers before what is published later. */
+  /** Collects the messages that were published since the last call. */
   const hear = (): void => {
     for (const { channel, text } of redis.heard.slice(told))
       answers.push(bytes(['message', channel, text]));
@@ -42,13 +42,13 @@ function simulated(): PubSubServer {
   };
 }
 
-it('a listener hears, byte for byte, what a real server told one', async () => {
+it('a subscriber receives the same bytes as from the recorded server', async () => {
   const recorded = JSON.parse(readFileSync(GOLDEN, 'utf8')) as PubSubStory;
   expect(recorded.heard).toContain('message');
   expect(await pubSubStory(simulated())).toEqual(recorded);
 });
 
-it('a real Redis server tells the same', REAL_SERVER, async () => {
+it('a real Redis server sends the same bytes', REAL_SERVER, async () => {
   const server = new RealRedis(19_020);
   await server.start();
   const socket = connect(19_020, '127.0.0.1');

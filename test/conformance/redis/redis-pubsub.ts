@@ -1,18 +1,21 @@
 import type { Reply } from '../../../src/redis/index.ts';
 
-/** What a server did while one connection listened and another spoke; golden/redis-7.0.15-pubsub.json has the real one's. */
+/**
+ * The transcript of a subscriber and a publisher. golden/redis-7.0.15-pubsub.json holds that of a
+ * real server.
+ */
 export interface PubSubStory {
-  /** All bytes that the listening connection was sent (RESP 2). */
+  /** All bytes that the subscriber received, in RESP 2. */
   readonly heard: string;
-  /** What the speaking connection was answered. */
+  /** The replies to the publisher. */
   readonly replies: readonly unknown[];
 }
 
-/** How a server is made to tell it; the real and the simulated one are driven alike. */
+/** The interface through which the real and the simulated server are driven. */
 export interface PubSubServer {
-  /** By the speaking connection. */
+  /** Sends a command on the publishing connection. */
   readonly send: (command: readonly string[]) => Promise<unknown>;
-  /** By the listening one, whole once its effect is there. */
+  /** Sends a command on the subscribing connection and waits until it has taken effect. */
   readonly listen: (line: string) => Promise<void>;
   readonly heard: () => string;
 }
@@ -29,14 +32,14 @@ export async function pubSubStory({ send, listen, heard }: PubSubServer): Promis
   await say('PUBLISH news one');
   await say('PUBLISH nobody two');
   await say('PUBLISH news');
-  // A lock is taken and refused, and its release is told to who listens.
+  // Acquire a lock, fail to acquire it again, and publish its release.
   await say('EVAL try-acquire 1 lock a 60000');
   await say('PERSIST lock');
   await say('EVAL try-acquire 1 lock b 60000');
   await say('EVAL release-and-tell 1 lock b news');
   await say('EVAL release-and-tell 1 lock a news');
   await say('EVAL release-and-tell 1 lock a news');
-  // The first of a queue is told on a channel of its own.
+  // The first waiter of a fair lock is notified on its own channel.
   const keys = '3 fair queue times';
   await listen('SUBSCRIBE turn:b');
   await say(`EVAL fair-acquire ${keys} a 60000 9000`);
@@ -53,7 +56,7 @@ export async function pubSubStory({ send, listen, heard }: PubSubServer): Promis
   return { heard: heard(), replies };
 }
 
-/** A reply as its bytes on the wire (RESP 2). */
+/** Encodes a reply in RESP 2. */
 export function bytes(reply: Reply): string {
   if (reply === null) return '$-1\r\n';
   if (typeof reply === 'number') return `:${reply}\r\n`;

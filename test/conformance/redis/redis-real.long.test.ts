@@ -12,7 +12,7 @@ import { SHORT_MS, normalised } from './redis-replies.ts';
 import { SEQUENCES, sequence, simulated } from './redis-sequences.ts';
 import { IS_RECORDING, REAL_SERVER_WITH_EXPIRY } from '../mode.ts';
 
-/** What the server writes for these lines, as it stands on the wire. */
+/** Sends inline commands and returns the raw bytes of the replies. */
 function wire(port: number, lines: readonly string[]): Promise<string> {
   return new Promise((resolve, reject) => {
     const socket = connect(port, '127.0.0.1', () => {
@@ -28,7 +28,7 @@ function wire(port: number, lines: readonly string[]): Promise<string> {
 }
 
 describe('a real Redis server', REAL_SERVER_WITH_EXPIRY, () => {
-  // A database for each sequence: whatever word is taken for a key, sequences do not meet.
+  // Use one database per sequence, so that sequences cannot share keys.
   const server = new RealRedis(19_001, '--databases', String(Math.max(SEQUENCES, EDGE_SEQUENCES)));
   beforeAll(() => server.start());
   afterAll(() => server.stop());
@@ -36,7 +36,7 @@ describe('a real Redis server', REAL_SERVER_WITH_EXPIRY, () => {
   it.each([
     { file: 'redis-7.0.15', count: SEQUENCES, drawn: sequence },
     { file: 'redis-7.0.15-edges', count: EDGE_SEQUENCES, drawn: edgeSequence },
-  ])('answers all sequences of $file as the simulated one does', async (set) => {
+  ])('matches the simulated one on all sequences of $file', async (set) => {
     await server.send(['FLUSHALL']);
     const sequences = Array.from({ length: set.count }, (_, index) => set.drawn(index));
     const real: string[][] = sequences.map(() => []);
@@ -54,7 +54,7 @@ describe('a real Redis server', REAL_SERVER_WITH_EXPIRY, () => {
     expect(sequences.map(simulated)).toEqual(real);
   });
 
-  it('writes the same bytes, statuses and strings told apart', async () => {
+  it('sends the same bytes, including the difference between status and bulk replies', async () => {
     const lines = [
       'SET wire a NX PX 100000',
       'SET wire b NX',
@@ -117,7 +117,7 @@ describe('a real Redis server', REAL_SERVER_WITH_EXPIRY, () => {
     expect(simulated.join('')).toBe(await wire(server.port, lines));
   });
 
-  it('tells the time as seconds and microseconds', async () => {
+  it('returns TIME as seconds and microseconds', async () => {
     const shape = [expect.stringMatching(/^\d+$/), expect.stringMatching(/^\d{1,6}$/)];
     expect(await server.send(['TIME'])).toEqual(shape);
     expect(new RedisStore().execute(['TIME'], 1_234)).toEqual(shape);

@@ -16,20 +16,22 @@ import { IS_RECORDING, REAL_SERVER_WITH_EXPIRY } from '../mode.ts';
 const GOLDEN = new URL('../../golden/redis-7.0.15-refusals.json', import.meta.url);
 const SEQUENCES = Array.from({ length: REFUSED_SEQUENCES }, (_, index) => index);
 
-/** The file reaches its greatest size; the next command that changes something makes the server notice. */
+/**
+ * Limits the file size, and writes until the server notices that its append-only file has failed.
+ */
 async function breakFile(server: RealRedis): Promise<void> {
   server.limitFiles(1);
   await server.send(['SET', 'noticed', 'late']);
   while (!(await server.persistence()).includes('aof_last_write_status:err')) await pause(10);
 }
 
-it('a server whose append-only file fails refuses what a real one refuses', () => {
+it('a simulated server with a failed append-only file rejects the same commands as the recorded one', () => {
   const recorded = unpack(readFileSync(GOLDEN, 'utf8'));
   expect(SEQUENCES.map(refusedBySimulated)).toEqual(recorded);
 });
 
 it(
-  'a real server that cannot write its file refuses what the simulated one refuses',
+  'a real server with a failed append-only file rejects the same commands as the simulated one',
   REAL_SERVER_WITH_EXPIRY,
   async () => {
     const databases = ['--databases', String(REFUSED_SEQUENCES)];

@@ -6,13 +6,16 @@ import { START_MS, type Block } from './redis-sequences.ts';
 
 export const REFUSED_SEQUENCES = 1_000;
 
-/** Commands to a server that is well; those after them are for one whose append-only file fails. */
+/** Splits a sequence into the commands to send before and after the append-only file fails. */
 export function beforeAndAfter(index: number): readonly [before: Block, after: Block] {
   const [before = [], ...after] = mixedSequence(index);
   return [before, after.flat()];
 }
 
-/** What the simulated server answers when its file fails. Every short time to live has run out by then. */
+/**
+ * Returns the simulated server's replies after its file has failed. All short TTLs have expired by
+ * then.
+ */
 export function refusedBySimulated(index: number): readonly string[] {
   let isWritable = true;
   const store = new RedisStore(undefined, undefined, {
@@ -26,7 +29,7 @@ export function refusedBySimulated(index: number): readonly string[] {
   return after.map((words) => withoutReason(words, store.execute(words, START_MS + 2 * SHORT_MS)));
 }
 
-/** A reply as text; what failed when the file did is the operating system's word. */
+/** Formats a reply without the operating system's error text. */
 export function withoutReason(command: readonly string[], reply: unknown): string {
   return normalised(command, reply).replace(/(MISCONF [^:]*): [^"]*/, '$1');
 }

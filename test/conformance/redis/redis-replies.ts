@@ -1,14 +1,14 @@
-/** Runs out between two blocks of commands. */
+/** A TTL that expires between two blocks of commands. */
 export const SHORT_MS = 400;
 export const LONG_MS = 100_000;
 
-/** Dates that both servers have before them; the last is the greatest, in ms and in s. */
+/** Dates in the future of both servers. The last is the maximum, in milliseconds and in seconds. */
 export const DATES_MS = ['9000000000000', '9000000000500', '9223372036854775807'];
 export const DATES_S = ['9000000000', '9000000001', '9223372036854775'];
 
 /**
- * A reply as text; times to live only as their kind, because the servers' clocks differ by how long commands take, and a
- * status like a string, because ioredis tells them alike.
+ * Formats a reply for comparison. TTLs are reduced to a category, because they depend on server
+ * speed. Status replies become strings, because ioredis does not distinguish them.
  */
 export function normalised(command: readonly string[], reply: unknown): string {
   const integer = integerIn(reply);
@@ -17,7 +17,7 @@ export function normalised(command: readonly string[], reply: unknown): string {
     if (kind !== null) return kind;
   }
   const status = typeof reply === 'object' && reply !== null && 'simple' in reply;
-  // Redis adds which script it was.
+  // Remove the script hash that Redis appends to errors.
   return JSON.stringify(status ? reply.simple : reply).replace(
     / script: [0-9a-f]{40}, on @user_script:1\./,
     '',
@@ -30,7 +30,10 @@ function integerIn(reply: unknown): number | null {
   return isLarge ? Number(reply.integer) : null;
 }
 
-/** Null: the integer is no time, or one that is the same on every server. */
+/**
+ * Returns the category of a time reply, or null if the integer is not a time or is the same on
+ * every server.
+ */
 function kindOfTime([verb = '', name]: readonly string[], integer: number): string | null {
   const word = verb.toUpperCase();
   const dates = word === 'PEXPIRETIME' ? DATES_MS : word === 'EXPIRETIME' ? DATES_S : null;

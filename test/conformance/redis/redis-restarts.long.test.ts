@@ -12,7 +12,10 @@ import { IS_RECORDING, REAL_SERVER_WITH_EXPIRY } from '../mode.ts';
 const GOLDEN = new URL('../../golden/redis-7.0.15-restarts.json', import.meta.url);
 const SEQUENCES = Array.from({ length: RESTART_SEQUENCES }, (_, index) => index);
 
-/** While an fsync is under way `everysec` keeps what it writes in memory, where a kill would take it. */
+/**
+ * Waits for the AOF buffer to drain. `everysec` buffers writes during an fsync, and a kill would
+ * lose them.
+ */
 async function emptyBuffer(server: RealRedis): Promise<void> {
   while (/aof_buffer_length:[1-9]/.test(await server.persistence())) await pause(50);
 }
@@ -42,14 +45,17 @@ async function keptByReal(server: RealRedis): Promise<string[][]> {
 const simulated = (aof: AofMode): readonly (readonly string[])[] =>
   SEQUENCES.map((index) => keptBySimulated(aof, index));
 
-it.each(MODES)('after kill -9, aof %s: a simulated server has what a real one had', (aof) => {
-  const recorded = unpack(readFileSync(GOLDEN, 'utf8'));
-  const from = MODES.indexOf(aof) * RESTART_SEQUENCES;
-  expect(simulated(aof)).toEqual(recorded.slice(from, from + RESTART_SEQUENCES));
-});
+it.each(MODES)(
+  'after SIGKILL with aof %s, the simulated server has the same data as the recorded one',
+  (aof) => {
+    const recorded = unpack(readFileSync(GOLDEN, 'utf8'));
+    const from = MODES.indexOf(aof) * RESTART_SEQUENCES;
+    expect(simulated(aof)).toEqual(recorded.slice(from, from + RESTART_SEQUENCES));
+  },
+);
 
 it(
-  'after kill -9 a real Redis server has what the recording has',
+  'after SIGKILL, a real Redis server has the same data as the recording',
   REAL_SERVER_WITH_EXPIRY,
   async () => {
     const real: string[][] = [];

@@ -6,21 +6,27 @@ import { START_MS } from './redis-sequences.ts';
 
 export const MODES = ['off', 'no', 'everysec', 'always'] as const satisfies readonly AofMode[];
 
-/** So many random sequences for each mode. */
+/** The number of random sequences per mode. */
 export const RESTART_SEQUENCES = 250;
-/** How long a killed server is away: every short time to live ends meanwhile. */
+/** The downtime of a killed server, in which all short TTLs expire. */
 export const AWAY_MS = 2 * SHORT_MS;
 
-/** By then `everysec` has written what it kept in memory during an fsync; a real server is asked for it. */
+/**
+ * The time after which `everysec` has written its buffer. For a real server, the test polls
+ * instead.
+ */
 const WRITTEN_AFTER_MS = 150;
 
-/** Commands until a kill -9, and then what the restarted server is asked. */
+/** The commands to send before a SIGKILL, and the queries to send after the restart. */
 export interface Life {
   readonly commands: readonly (readonly string[])[];
   readonly look: readonly (readonly string[])[];
 }
 
-/** The lives of one server: of every key that was named, each ends with its value, whatever the type, and its time to live. */
+/**
+ * Returns the rounds of a sequence. Each ends by reading the value and TTL of every key that was
+ * used.
+ */
 export function lives(index: number): readonly Life[] {
   const blocks = mixedSequence(index);
   const words = blocks.flat(2).filter((word) => /^\d+:[ab]/.test(word));
@@ -34,9 +40,9 @@ export function lives(index: number): readonly Life[] {
   return blocks.map((commands) => ({ commands, look }));
 }
 
-/** What the simulated server answers after each restart. */
+/** Returns the simulated server's replies after each restart. */
 export function keptBySimulated(aof: AofMode, index: number): readonly string[] {
-  // The real one is told to make no snapshots: --save ''.
+  // Disable snapshots, as `--save ''` does for the real server.
   const redis = new OneRedis({ aof, snapshots: { points: [], writeUs: 0 } });
   redis.stepClock(START_MS);
   return lives(index).flatMap(({ commands, look }) => {

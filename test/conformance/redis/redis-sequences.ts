@@ -2,21 +2,24 @@ import { RedisStore } from '../../../src/redis/store.ts';
 import { RandomStream } from '../../../src/sim/engine/random.ts';
 import { LONG_MS, SHORT_MS, normalised } from './redis-replies.ts';
 
-/** Commands that follow each other at once; between blocks every short time to live runs out. */
+/** Commands that are sent back to back. All short TTLs expire between two blocks. */
 export type Block = readonly (readonly string[])[];
 
 export const SEQUENCES = 2_000;
 const BLOCKS = 3;
 const COMMANDS = 5;
-/** What the simulated server's clock shows at the start: between the times that commands name, as a real one's. */
+/**
+ * The simulated server's initial time. Like a real clock, it lies between the dates that commands
+ * use.
+ */
 export const START_MS = 2_000_000_000_000;
 
-/** The same random command sequences every time. */
+/** Returns a deterministic random command sequence. */
 export function sequence(index: number): readonly Block[] {
   return blocksOf('redis', index, (stream, keys) => command(stream, keys, index % 4));
 }
 
-/** Blocks of drawn commands on two keys. */
+/** Generates blocks of random commands on two keys. */
 export function blocksOf(
   name: string,
   index: number,
@@ -29,7 +32,7 @@ export function blocksOf(
   );
 }
 
-/** What the simulated server answers to them. */
+/** Returns the simulated server's replies to the blocks. */
 export function simulated(blocks: readonly Block[]): readonly string[] {
   const store = new RedisStore();
   return blocks.flatMap((commands, block) =>
@@ -39,7 +42,10 @@ export function simulated(blocks: readonly Block[]): readonly string[] {
   );
 }
 
-/** Three of four commands are about what the sequence is about: strings, lists, sorted sets or the fair lock. */
+/**
+ * Generates a command. Most use the sequence's main topic: strings, lists, sorted sets or the fair
+ * lock.
+ */
 function command(stream: RandomStream, keys: readonly string[], about: number): readonly string[] {
   const subject = stream.below(4) === 0 ? stream.below(4) : about;
   const key = stream.pick(keys);
@@ -161,13 +167,16 @@ function sortedSetCommand(stream: RandomStream, key: string): readonly string[] 
   ]);
 }
 
-/** With the time in the arguments: the servers' clocks do not agree. Order and places are compared, not the timeouts. */
+/**
+ * Generates a fair lock command. The servers' clocks differ, so the time is an argument, and only
+ * queue positions are compared.
+ */
 function fairCommand(stream: RandomStream, lock: string): readonly string[] {
   const keys = [lock, `${lock}:queue`, `${lock}:timeouts`] as const;
   const waiter = stream.pick(['p', 'q', 'r']);
   const long = String(LONG_MS);
   const ttl = stream.pick([String(SHORT_MS), long]);
-  // Before, at and long after the timeouts of those who wait.
+  // Times before and long after the waiters' timeouts.
   const time = stream.pick(['1000000', '1000000', '1000000', '9000000000000']);
   return stream.pick([
     ['EVAL', 'fair-acquire', '3', ...keys, waiter, ttl, long, time],

@@ -2,7 +2,7 @@ import type { RandomStream } from '../../../src/sim/engine/random.ts';
 
 type Draw = (r: Words) => readonly string[];
 
-/** Draws words of the kinds that commands want; sometimes one of another kind. */
+/** Generates random command arguments, occasionally of the wrong type. */
 class Words {
   readonly #stream: RandomStream;
 
@@ -22,7 +22,10 @@ class Words {
     return Array.from({ length: this.#stream.between(1, most) }, draw);
   }
 
-  /** A few keys for each type, so that commands meet; now and then any. */
+  /**
+   * Picks one of a few keys per type, so that commands interact, and occasionally a key of another
+   * type.
+   */
   key(type: string): string {
     const kind = this.#stream.below(12) === 0 ? this.of('s', 'h', 'l', 'u', 'z', 'x') : type;
     return `${kind}${this.#stream.below(3)}`;
@@ -164,7 +167,7 @@ const sets: readonly Draw[] = [
 ];
 
 const sortedSets: readonly Draw[] = [
-  // Ranges by word have a meaning only where all scores are equal.
+  // Lexicographic ranges are only defined when all scores are equal.
   (r) => ['ZADD', r.key('y'), '0', r.word(), '0', r.word()],
   (r) => [
     'ZADD',
@@ -373,7 +376,7 @@ const others: readonly Draw[] = [
 
 const GROUPS = [strings, hashes, lists, sets, sortedSets, streams, others];
 
-/** A stream of commands that is the same for the same seed. */
+/** Generates a deterministic list of random commands. */
 export function drawnCommands(stream: RandomStream, count: number): readonly (readonly string[])[] {
   const words = new Words(stream);
   return Array.from({ length: count }, () => stream.pick(stream.pick(GROUPS))(words));

@@ -7,12 +7,14 @@ import { pack } from '../packed.ts';
 import { RealServer, hasServer, sequenceOf, simulatedAnswers, transcript } from './redis-wire.ts';
 
 const SEQUENCES = 300;
-/** So many are recorded for tests without a server: `CONFORMANCE=record`. */
+/**
+ * The number of sequences that `CONFORMANCE=record` saves for the tests that run without a server.
+ */
 const RECORDED = 40;
 
-/** Where a `redis-server` is installed, or named in `REDIS_SERVER`. */
+/** These tests run if `redis-server` is on the PATH or `REDIS_SERVER` is set. */
 describe(
-  'a Redis server beside services',
+  'the simulated Redis server for services',
   skipUnless(IS_COMPARING || hasServer(), 'needs redis-server'),
   () => {
     const real = new RealServer();
@@ -21,23 +23,20 @@ describe(
       real.stop();
     });
 
-    test.each(['2', '3'])(
-      'writes the bytes that a real one writes, in RESP %s',
-      async (protocol) => {
-        const recorded: (readonly string[])[] = [];
-        for (let seed = 0; seed < SEQUENCES; seed += 1) {
-          const commands = sequenceOf(seed, protocol);
-          const told = transcript(commands, await real.answers(commands));
-          recorded.push(told);
-          const simulated = transcript(commands, await simulatedAnswers(commands));
-          expect(simulated, `sequence ${seed}`).toEqual(told);
-        }
-        if (IS_RECORDING)
-          writeFileSync(
-            new URL(`../../golden/redis-wire-resp${protocol}.json`, import.meta.url),
-            pack(recorded.slice(0, RECORDED)),
-          );
-      },
-    );
+    test.each(['2', '3'])('sends the same bytes as a real one in RESP %s', async (protocol) => {
+      const recorded: (readonly string[])[] = [];
+      for (let seed = 0; seed < SEQUENCES; seed += 1) {
+        const commands = sequenceOf(seed, protocol);
+        const told = transcript(commands, await real.answers(commands));
+        recorded.push(told);
+        const simulated = transcript(commands, await simulatedAnswers(commands));
+        expect(simulated, `sequence ${seed}`).toEqual(told);
+      }
+      if (IS_RECORDING)
+        writeFileSync(
+          new URL(`../../golden/redis-wire-resp${protocol}.json`, import.meta.url),
+          pack(recorded.slice(0, RECORDED)),
+        );
+    });
   },
 );

@@ -4,9 +4,9 @@ import { expect, test } from 'vitest';
 import { unpack } from '../packed.ts';
 import { sequenceOf, simulatedAnswers, transcript } from './redis-wire.ts';
 
-/** What Redis 7.0.12 wrote, recorded by redis-wire.long.test.ts. */
+/** The replies of Redis 7.0.12, recorded by redis-wire.long.test.ts. */
 test.each(['2', '3'])(
-  'a Redis server beside services writes the bytes of a real one, in RESP %s',
+  'the simulated Redis server for services sends the recorded bytes in RESP %s',
   async (protocol) => {
     const golden = new URL(`../../golden/redis-wire-resp${protocol}.json`, import.meta.url);
     for (const [seed, recorded] of unpack(readFileSync(golden, 'utf8')).entries()) {

@@ -13,31 +13,31 @@ import { drawnCommands } from './redis-wire-commands.ts';
 
 type Commands = readonly (readonly string[])[];
 
-/** `REDIS_SERVER` names the binary when it is not in the path. */
+/** Set `REDIS_SERVER` if the binary is not on the PATH. */
 const BINARY = process.env['REDIS_SERVER'] ?? 'redis-server';
 
 export function hasServer(): boolean {
   return spawnSync(BINARY, ['--version']).status === 0;
 }
 
-/** A command's bytes, a character for each. */
+/** Encodes a command in RESP, with one character per byte. */
 function encoded(words: readonly string[]): string {
   const parts = words.map((word) => `$${word.length}\r\n${word}\r\n`);
   return `*${words.length}\r\n${parts.join('')}`;
 }
 
-/** A transaction may still be open. */
+/** Ends a sequence. DISCARD is needed because a transaction may still be open. */
 const LAST = [['DISCARD'], ['ECHO', 'that was all']];
 const END = '$12\r\nthat was all\r\n';
 
-/** A real server of our own, on a Unix socket. */
+/** A real server that the test starts on a Unix socket. */
 export class RealServer {
   readonly #folder = mkdtempSync(join(tmpdir(), 'splitbrain-redis-'));
   #process: ChildProcess | null = null;
 
   async start(): Promise<void> {
     const socket = join(this.#folder, 'socket');
-    // Blocked clients are looked after at each of its ticks.
+    // A high `hz` makes the server time out blocked clients promptly.
     const options = [
       '--port',
       '0',
@@ -79,7 +79,7 @@ export class RealServer {
   }
 }
 
-/** What the simulated server answers to the same bytes. */
+/** Returns the simulated server's replies to the same bytes. */
 export async function simulatedAnswers(commands: Commands): Promise<readonly string[]> {
   const made: { tcp?: SimulatedTcp } = {};
   let text = '';
@@ -115,7 +115,7 @@ export async function simulatedAnswers(commands: Commands): Promise<readonly str
   return repliesIn(text).slice(0, -LAST.length);
 }
 
-/** The text of each reply, as it stands on the wire. */
+/** Splits raw RESP text into single replies. */
 function repliesIn(text: string): readonly string[] {
   const replies: string[] = [];
   for (let at = 0; at < text.length;) {
@@ -136,13 +136,13 @@ function endOf(text: string, from: number): number {
   return at;
 }
 
-/** The commands of one sequence, the data of others being gone. */
+/** Returns the commands of one sequence, starting with FLUSHALL. */
 export function sequenceOf(seed: number, protocol: string): Commands {
   const stream = new RandomStream(String(seed), 'commands');
   return [['FLUSHALL'], ['HELLO', protocol], ...drawnCommands(stream, 100)];
 }
 
-/** Each command with its reply, but for what tells of the connection. */
+/** Pairs each command with its reply, except for the two setup commands. */
 export function transcript(commands: Commands, replies: readonly string[]): readonly string[] {
   return commands.slice(2).map((words, at) => {
     return `${words.join(' ')} -> ${comparable(words, replies[at + 2] ?? 'nothing')}`;
@@ -165,7 +165,10 @@ const UNORDERED = new Set([
   'ZRANDMEMBER',
 ]);
 
-/** Replies whose order says nothing, by their parts. Within EXEC any command may stand. */
+/**
+ * Sorts the lines of replies that have no defined order. EXEC is included, because it can contain
+ * any command.
+ */
 function comparable([verb = '']: readonly string[], reply: string): string {
   if (!UNORDERED.has(verb.toUpperCase()) && verb !== 'EXEC') return reply;
   return reply

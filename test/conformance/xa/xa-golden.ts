@@ -3,19 +3,22 @@ import { readFileSync } from 'node:fs';
 import { SimulatedXa } from './xa-simulated.ts';
 import { restartSequence, type XaCall, type XaDialect, xaSequence } from './xa-sequences.ts';
 
-/** A server whose answers were recorded: which calls it was asked, and where it departs from the X/Open verbs. */
+/** A recorded server: the calls that were sent to it, and how it deviates from X/Open XA. */
 export interface RecordedServer {
   readonly golden: URL;
   readonly dialect: XaDialect;
   sequences(): readonly (readonly XaCall[])[];
-  /** What this server says where X/Open, and our resource manager, say `code`; `state`: of the branch before the call. */
+  /**
+   * Translates an X/Open result code into this server's. `state` is the branch's state before the
+   * call.
+   */
   translate(verb: XaCall['verb'], code: string, state: string): string;
 }
 
 const MARIADB_DIALECT: XaDialect = { ends: true, failsWhole: false };
 const POSTGRES_DIALECT: XaDialect = { ends: false, failsWhole: true };
 
-/** The random ones, then the restart, which is the last because it is slow. */
+/** Returns the random sequences, followed by the slow restart sequence. */
 function sequencesOf(count: number, dialect: XaDialect): readonly (readonly XaCall[])[] {
   return [
     ...Array.from({ length: count }, (_, index) => xaSequence(index, dialect)),
@@ -27,8 +30,8 @@ export const MARIADB: RecordedServer = {
   golden: new URL('../../golden/xa-mariadb-10.11.json', import.meta.url),
   dialect: MARIADB_DIALECT,
   sequences: () => sequencesOf(400, MARIADB_DIALECT),
-  // Where X/Open has XAER_PROTO for a verb that is wrong in the branch's state, MariaDB has XAER_RMFAIL, and XAER_INVAL for
-  // one phase of what is prepared.
+  // For a call in the wrong state, X/Open specifies XAER_PROTO. MariaDB returns XAER_RMFAIL, or
+  // XAER_INVAL for a one-phase commit of a prepared branch.
   translate: (verb, code, state) => {
     if (code !== 'PROTO') return code;
     return verb === 'onePhase' && state === 'prepared' ? 'INVAL' : 'RMFAIL';
@@ -42,7 +45,7 @@ export const POSTGRES: RecordedServer = {
   translate: (_verb, code) => code,
 };
 
-/** What our resource manager answers, in the words of `server`. */
+/** Returns the simulated resource manager's results, translated into the codes of `server`. */
 export function answersOf(server: RecordedServer): string[][] {
   return server.sequences().map((calls) => {
     const simulated = new SimulatedXa(server.dialect);
@@ -53,7 +56,9 @@ export function answersOf(server: RecordedServer): string[][] {
   });
 }
 
-/** Each different answer once, then by number: the file stays small. */
+/**
+ * Serializes results compactly, by storing each distinct text once and referring to it by index.
+ */
 export function packed(real: readonly (readonly string[])[]): string {
   const texts = [...new Set(real.flat())];
   const numbers = new Map(texts.map((text, at) => [text, at]));
@@ -61,7 +66,7 @@ export function packed(real: readonly (readonly string[])[]): string {
   return `{\n"texts": ${JSON.stringify(texts)},\n"sequences": [\n${rows.join(',\n')}\n]\n}\n`;
 }
 
-/** What the server answered when it was recorded. */
+/** Reads the recorded results of a server. */
 export function recordedAnswers({ golden }: RecordedServer): string[][] {
   const { texts, sequences } = JSON.parse(readFileSync(golden, 'utf8')) as {
     readonly texts: readonly string[];

@@ -22,7 +22,7 @@ describe('a real MariaDB server', REAL_SERVER, () => {
     rmSync(folder, { recursive: true, force: true });
   });
 
-  it('answers the XA verbs as the simulated resource manager does', async () => {
+  it('matches the simulated resource manager on XA statements', async () => {
     const real: string[][] = [];
     for (const calls of MARIADB.sequences()) {
       await server.reset();

@@ -26,7 +26,7 @@ describe('two real PostgreSQL clusters', REAL_SERVER, () => {
     rmSync(folder, { recursive: true, force: true });
   });
 
-  it('answer prepared transactions as the simulated resource manager does', async () => {
+  it('match the simulated resource manager on prepared transactions', async () => {
     const real: string[][] = [];
     for (const calls of POSTGRES.sequences()) {
       await here.reset();
@@ -38,7 +38,7 @@ describe('two real PostgreSQL clusters', REAL_SERVER, () => {
     expect(answersOf(POSTGRES)).toEqual(real);
   });
 
-  it('are two resource managers: a transfer prepared on both survives a crash of one', async () => {
+  it('commit a transfer that was prepared on both, after one of them crashes', async () => {
     const transfer = (row: string, delta: number): readonly XaCall[] => [
       { verb: 'start', name: 't' },
       { verb: 'work', name: 't', row, delta },
@@ -51,7 +51,8 @@ describe('two real PostgreSQL clusters', REAL_SERVER, () => {
     for (const server of [here, there]) {
       expect(await server.call({ verb: 'recover' })).toBe('t');
       expect(await server.call({ verb: 'commit', name: 't' })).toBe('OK');
-      // That it was committed cannot be told from that it never was: the decision must be kept elsewhere.
+      // A committed transaction looks like one that never existed, so the coordinator must store
+      // the decision.
       expect(await server.call({ verb: 'commit', name: 't' })).toBe('NOTA');
     }
     expect(await here.call({ verb: 'read', row: 'x' })).toBe(String(BALANCE - 30));

@@ -1,6 +1,9 @@
 import { RandomStream } from '../../../src/sim/engine/random.ts';
 
-/** One call on a resource manager. A name is a branch's thread of control, too: `again` comes from another thread. */
+/**
+ * One call on a resource manager. Each branch has its own connection, and `again` starts it from
+ * another.
+ */
 export type XaCall =
   | NamedCall
   | WorkCall
@@ -18,19 +21,25 @@ export interface WorkCall {
   readonly delta: number;
 }
 
-/** What a server leaves out or adds to the X/Open verbs. */
+/** The ways in which a server deviates from X/Open XA. */
 export interface XaDialect {
-  /** A failed statement (an overdraft, a locked row) fails the whole transaction; failsWhole are tried. */
+  /**
+   * Whether a failed statement, such as an overdraft or a lock conflict, aborts the whole
+   * transaction.
+   */
   readonly failsWhole: boolean;
-  /** The verb `end` exists by itself. */
+  /** Whether the server has a separate `end` call. */
   readonly ends: boolean;
 }
 
-/** Rows that exist, each with {@link BALANCE}. */
+/** The initial rows, each with {@link BALANCE}. */
 export const ROWS = ['x', 'y', 'z'] as const;
 export const BALANCE = 100;
 
-/** The same random calls every time: three branches, interleaved, in right and in wrong orders. */
+/**
+ * Returns a deterministic random sequence of three interleaved branches, with valid and invalid
+ * calls.
+ */
 export function xaSequence(index: number, dialect: XaDialect): readonly XaCall[] {
   const stream = new RandomStream('conformance', `xa/${index}`);
   const scripts = ['a', 'b', 'c'].map((letter) => [
@@ -45,7 +54,7 @@ export function xaSequence(index: number, dialect: XaDialect): readonly XaCall[]
   return [...calls, { verb: 'recover' }, ...ROWS.map((row) => ({ verb: 'read', row }) as const)];
 }
 
-/** One branch from before its beginning to after its end; a name is used once. */
+/** Generates the calls for one branch, including some before its start and after its end. */
 function* script(stream: RandomStream, name: string, dialect: XaDialect): Generator<XaCall> {
   const wrong = function* (
     verbs: readonly ('end' | 'prepare' | 'commit' | 'onePhase' | 'rollback')[],
@@ -77,7 +86,10 @@ function work(stream: RandomStream, name: string, { failsWhole }: XaDialect): Xa
   return { verb: 'work', name, row: stream.pick(ROWS), delta };
 }
 
-/** Prepared branches over a restart: what is prepared stays, with its rows; what is not is gone. */
+/**
+ * Returns a sequence with a restart, which prepared branches and their locks must survive and
+ * others must not.
+ */
 export function restartSequence(dialect: XaDialect): readonly XaCall[] {
   const end = (name: string): readonly XaCall[] => (dialect.ends ? [{ verb: 'end', name }] : []);
   const started = (name: string, row: string): readonly XaCall[] => [

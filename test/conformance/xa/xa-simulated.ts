@@ -6,7 +6,10 @@ import type { ParticipantRecord } from '../../../src/protocols/transactions/two-
 import { XA, type XaCode } from '../../../src/protocols/transactions/two-phase/xa.ts';
 import { BALANCE, type NamedCall, type XaCall, type XaDialect } from './xa-sequences.ts';
 
-/** Our resource manager behind the calls of {@link XaCall}, with the log that a participant keeps of it. */
+/**
+ * Adapts the simulated resource manager to {@link XaCall}, and keeps a participant's log for
+ * restarts.
+ */
 export class SimulatedXa {
   readonly #dialect: XaDialect;
   readonly #records: ParticipantRecord[] = [];
@@ -35,7 +38,8 @@ export class SimulatedXa {
 
   #verb(verb: NamedCall['verb'], gid: string): XaCode {
     const manager = this.#manager;
-    // The name of an ended branch is free on a real server. Ours are never used twice: there is nothing to compare.
+    // A real server frees the name of a finished branch. The simulator never reuses names, so this
+    // case is not compared.
     if (verb === 'again' && !manager.branches.has(gid)) return XA.OK;
     if (verb === 'start' || verb === 'again') return manager.start(gid, gid);
     if (verb === 'end') return manager.end(gid);
@@ -80,7 +84,7 @@ export class SimulatedXa {
     return nameOf(code);
   }
 
-  /** Where a failed statement fails the transaction, it is undone at once and has no row any more. */
+  /** If a failed statement aborts the transaction, marks it for rollback and releases its locks. */
   #statementFailed(branch: Branch): void {
     if (!this.#dialect.failsWhole) return;
     branch.state = 'rollbackOnly';

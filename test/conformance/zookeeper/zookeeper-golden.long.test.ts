@@ -5,12 +5,14 @@ import { unpack } from '../packed.ts';
 import { SEQUENCES, sequence } from './zookeeper-sequences.ts';
 import { simulated } from './zookeeper-simulated.ts';
 
-/** The responses of ZooKeeper 3.8.0 (Debian 12's package), recorded by zookeeper-real.long.test.ts. */
+/**
+ * The responses of ZooKeeper 3.8.0 (Debian 12's package), recorded by zookeeper-real.long.test.ts.
+ */
 const golden = unpack(
   readFileSync(new URL('../../golden/zookeeper-3.8.0.json', import.meta.url), 'utf8'),
 );
 
-it('the simulated ZooKeeper answers 600 recorded command sequences as the real one did', () => {
+it('the simulated ZooKeeper matches the real one on 600 recorded command sequences', () => {
   expect(golden).toHaveLength(SEQUENCES);
   const different = golden.flatMap((lines, index) => {
     const steps = sequence(index);
@@ -26,7 +28,7 @@ it('the simulated ZooKeeper answers 600 recorded command sequences as the real o
   expect(different).toEqual([]);
 });
 
-it('the recorded sequences contain what they are there to compare', () => {
+it('the recorded sequences cover all events and errors of interest', () => {
   const text = golden.flat().join('\n');
   for (const word of [
     'NodeCreated',

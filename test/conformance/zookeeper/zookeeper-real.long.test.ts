@@ -17,9 +17,12 @@ import { WireClient, type WireReply } from './zookeeper-wire.ts';
 const CLASSPATH = process.env['ZOOKEEPER_CLASSPATH'] ?? '/usr/share/java/*';
 const PORT = 19_021;
 const GOLDEN = new URL('../../golden/zookeeper-3.8.0.json', import.meta.url);
-/** Sequences at a time: with many more, the heartbeats of hundreds of clients in one thread come late. */
+/** The number of concurrent sequences. With many more, the clients' heartbeats are late. */
 const WAVE = 100;
-/** From the last message that the server can have heard to the first event that the other client sees. */
+/**
+ * Tolerance for the time between the server's last message from a client and the other client's
+ * first event.
+ */
 const SLACK_MS = 700;
 
 /** Plays the steps on the real server with two clients. */
@@ -31,7 +34,7 @@ class Player {
   async play(steps: readonly Step[]): Promise<void> {
     for (const step of steps) {
       const answer = await this.#do(step);
-      // An answer to a read comes after every event of what was changed before.
+      // A read acts as a barrier, because its response follows all earlier watch events.
       for (const client of this.#clients)
         if (client.isConnected) await client.read('Exists', '/', false);
       const events = this.#clients.map((client) => client.events.splice(0));
@@ -158,7 +161,7 @@ describe('a real ZooKeeper server', () => {
   });
 
   it(
-    'answers sequences in which no session expires as the simulated one does',
+    'matches the simulated one on sequences without session expiry',
     REAL_SERVER_WITH_EXPIRY,
     async () => {
       const indices = all.filter((index) => sequence(index).every(({ does }) => does !== 'expire'));
@@ -166,7 +169,7 @@ describe('a real ZooKeeper server', () => {
     },
   );
 
-  it('also expires sessions when the simulated one does', REAL_TIMING, async () => {
+  it('expires sessions at the same time as the simulated one', REAL_TIMING, async () => {
     const real = await playSequences(all, WAVE);
     if (IS_RECORDING) writeFileSync(GOLDEN, pack(real));
     expect(findDifferences(all, real)).toEqual([]);

@@ -1,7 +1,7 @@
 import type { Operation } from '../../../src/protocols/locks/zookeeper/server/txn.ts';
 import { RandomStream } from '../../../src/sim/engine/random.ts';
 
-/** What one of two clients does next. */
+/** One action of one of the two clients. */
 export type Step = { readonly client: 0 | 1 } & (
   | { readonly does: 'single'; readonly operation: Operation }
   | { readonly does: 'multi'; readonly ops: readonly Operation[] }
@@ -11,15 +11,15 @@ export type Step = { readonly client: 0 | 1 } & (
       readonly path: string;
       readonly watch: boolean;
     }
-  /** Begins a session. */
+  /** Opens a session. */
   | { readonly does: 'open' }
-  /** Ends the session, and says so. */
+  /** Closes the session explicitly. */
   | { readonly does: 'close' }
-  /** The connection breaks; the session lives. */
+  /** Drops the connection but keeps the session. */
   | { readonly does: 'drop' }
-  /** Takes the session up again on a new connection, and registers the watches again. */
+  /** Resumes the session on a new connection and re-registers the watches. */
   | { readonly does: 'resume' }
-  /** The connection breaks for longer than the session lives; everybody waits for its end. */
+  /** Drops the connection and waits until the session has expired. */
   | { readonly does: 'expire' }
 );
 
@@ -29,7 +29,10 @@ export const TIMEOUT_MS = 4_000;
 
 const NAMES = ['a', 'b', 'a/c'];
 
-/** The same random steps every time; paths have a root of their own, so that sequences do not meet on one server. */
+/**
+ * Returns a deterministic random sequence. Each has its own root path, so sequences can share a
+ * server.
+ */
 export function sequence(index: number): readonly Step[] {
   const stream = new RandomStream('conformance', `zookeeper/${index}`);
   const root = `/s${index}`;
@@ -50,7 +53,7 @@ export function sequence(index: number): readonly Step[] {
       steps.push(action(stream, stream.pick(clients), root));
   };
   act(9, [0, 1]);
-  // A break of a connection, a session that ends, or one that expires; then life goes on.
+  // Drop the connection, close the session or let it expire, and then continue.
   const turn = index % 3;
   if (turn === 0) {
     steps.push({ client: 1, does: 'drop' });

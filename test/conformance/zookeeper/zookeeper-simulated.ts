@@ -10,20 +10,22 @@ import { transcript, type Observed } from './zookeeper-transcript.ts';
 
 const SERVER = 0;
 const RESOURCE = 9;
-/** Messages and a tick's own grain between the last that the server heard and the first that is seen of the end. */
+/** Tolerance for message latency and tick granularity when measuring session expiry. */
 const SLACK_US = 20_000;
 
 interface Client {
   session: number;
   connection: number;
   lastZxid: number;
-  /** Everything on this connection has come up to this number; the network keeps the order. */
+  /** The number of the last message received on this connection. The network preserves order. */
   received: number;
   readonly watches: WatchCallbacks;
   events: WatchEvent[];
 }
 
-/** Two clients of the simulated server, played by one node that speaks the wire's messages. */
+/**
+ * One node that acts as both clients of the simulated server, using its protocol messages directly.
+ */
 class Driver implements NodeProgram {
   readonly observed: Observed[] = [];
   readonly sessions: number[] = [];
@@ -113,7 +115,7 @@ class Driver implements NodeProgram {
         const { operation } = step;
         const reply = yield* this.#write(client, { ...operation, session });
         const { status, value, stat } = reply;
-        // Only setData answers with a Stat on the wire; create tells the path.
+        // On the wire, only setData returns a Stat, and create returns the path.
         if (operation.op === 'setData') return { status, stat };
         return { status, path: value as string | null };
       }
@@ -195,7 +197,7 @@ class Driver implements NodeProgram {
   }
 }
 
-/** What the simulated server answers to these steps. */
+/** Returns the transcript of these steps on the simulated server. */
 export function simulated(index: number, steps: readonly Step[]): readonly string[] {
   const input = { weakEnsemble: true, tick: `${TICK_MS}ms`, sessionTimeout: `${TIMEOUT_MS}ms` };
   const config = zookeeper.parseConfig(input, 2);

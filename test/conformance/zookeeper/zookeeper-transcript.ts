@@ -1,7 +1,7 @@
 import type { Stat } from '../../../src/protocols/locks/zookeeper/server/txn.ts';
 import type { EventType } from '../../../src/protocols/locks/zookeeper/server/watches.ts';
 
-/** What one step was answered, and what both clients were told meanwhile. */
+/** The response to one step, and the watch events that both clients received during it. */
 export interface Observed {
   readonly status: string;
   readonly path?: string | null;
@@ -13,21 +13,22 @@ export interface Observed {
     readonly path?: string | null;
     readonly stat?: Stat | null;
   }[];
-  /** By client, in the order in which they came. */
+  /** The watch events of each client, in arrival order. */
   readonly events: readonly (readonly (readonly [EventType, string])[])[];
-  /** Of an expiry: whether the session ended within its window. */
+  /** For an expiry, whether the session ended within the expected time window. */
   readonly inWindow?: boolean;
 }
 
-/** When a run was, on the clock of the server that wrote the times. */
+/** The start and end of a run on the server's clock. */
 export interface Span {
   readonly fromMs: number;
   readonly toMs: number;
 }
 
 /**
- * A run as text that two servers can be compared by: zxids by their rank, sessions by who opened them in which order,
- * times by what must be true of them. Several nodes that end with one session are told of in any order.
+ * Formats a run so that two servers can be compared. Zxids become ranks, sessions become indexes,
+ * and timestamps are only checked for consistency. Events caused by the end of a session are
+ * sorted, because their order is undefined.
  */
 export function transcript(
   observed: readonly Observed[],

@@ -4,7 +4,7 @@ import type { Operation, Stat } from '../../../src/protocols/locks/zookeeper/ser
 import { WatchCallbacks } from '../../../src/protocols/locks/zookeeper/client/watch-callbacks.ts';
 import type { EventType } from '../../../src/protocols/locks/zookeeper/server/watches.ts';
 
-/** A jute record: fields by name, 64-bit numbers as eight bytes. */
+/** A Jute record. Its 64-bit numbers are eight-byte buffers. */
 type JuteRecord = Record<string, unknown>;
 
 interface Jute {
@@ -19,7 +19,7 @@ interface Reply {
   readonly payload: JuteRecord | null;
 }
 
-/** What of node-zookeeper-client's inside speaks the wire. */
+/** The internal connection manager of node-zookeeper-client. */
 interface Manager {
   state: number;
   zxid: Buffer;
@@ -33,7 +33,7 @@ interface Manager {
 }
 
 const require = createRequire(import.meta.url);
-/** Loaded when first needed: `npm run conformance` alone installs it. */
+/** The client's internals, loaded lazily because only `npm run conformance` installs it. */
 const inside = {
   get jute() {
     return require('node-zookeeper-client/lib/jute') as Jute;
@@ -92,12 +92,13 @@ export interface WireReply {
 }
 
 /**
- * One client of a real ZooKeeper server over node-zookeeper-client's own wire layer; below its API, which replaces a
- * version of 0 by -1, registers watches by itself and reconnects when it likes.
+ * A client for a real ZooKeeper server, built on the wire layer of node-zookeeper-client. That
+ * package's public API is unsuitable, because it replaces version 0 with -1, and registers watches
+ * and reconnects automatically.
  */
 export class WireClient {
   readonly events: (readonly [EventType, string])[] = [];
-  /** Real ms at which the last event came. */
+  /** The real time of the last watch event, in milliseconds. */
   eventMs = 0;
   readonly #servers: string;
   readonly #timeoutMs: number;
@@ -114,14 +115,14 @@ export class WireClient {
     return this.#manager?.state === CONNECTED;
   }
 
-  /** Begins a session; the answer is its number. */
+  /** Opens a session and returns its id. */
   async open(): Promise<number> {
     const options = { sessionTimeout: this.#timeoutMs, spinDelay: 1, retries: 0 };
     const manager = new inside.ConnectionManager(this.#servers, options, () => undefined);
     this.#watches.clear();
     this.#manager = manager;
     this.#connect = manager.connect.bind(manager);
-    // It would come again by itself; here the steps say when.
+    // Disable automatic reconnection, because the steps control it.
     manager.connect = () => undefined;
     manager.watcherManager = {
       isEmpty: () => this.#lists().every((list) => list.length === 0),
@@ -138,7 +139,7 @@ export class WireClient {
     return long(manager.sessionId);
   }
 
-  /** Comes again with the same session. */
+  /** Reconnects with the same session. */
   async resume(): Promise<'resumed' | 'SessionExpired'> {
     const state = this.#nextState([CONNECTED, EXPIRED]);
     this.#connect();
@@ -261,7 +262,10 @@ function bytes(data: string | null): Buffer | undefined {
   return data === null ? undefined : Buffer.from(data);
 }
 
-/** Exact up to 53 bits, which tell sessions apart too: their upper bits are the server's number. */
+/**
+ * Reads the low 53 bits, which is enough to distinguish sessions, because the top bits are the
+ * server id.
+ */
 function long(buffer: unknown): number {
   return Number(BigInt.asUintN(53, (buffer as Buffer).readBigInt64BE()));
 }

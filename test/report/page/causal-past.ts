@@ -1,6 +1,9 @@
 import type { RunModel } from '../../../src/report/page/model/run-model.ts';
 
-/** The definition, without cleverness: everything reachable over causes and over what a node did before. */
+/**
+ * A naive reference implementation: all rows that are reachable through causes and earlier rows on
+ * the same node.
+ */
 export function causalPastOf(run: RunModel, row: number): Set<number> {
   const found = new Set<number>();
   const waiting = [row];

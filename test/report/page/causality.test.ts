@@ -10,7 +10,7 @@ const { open, result } = collected('raft/showcase');
 const { model } = open;
 
 describe('causes', () => {
-  it('of a delivery are the send of the same message, between the same nodes, earlier', () => {
+  it('of a delivery are an earlier send of the same message between the same nodes', () => {
     const { kind, cause, node, peer, payload, timeUs } = model.data.rows;
     let deliveries = 0;
     for (let row = 0; row < model.count; row += 1) {
@@ -24,14 +24,14 @@ describe('causes', () => {
     expect(deliveries).toBe(result.messages.delivered);
   });
 
-  it('are known for every loss', () => {
+  it('are known for every dropped message', () => {
     const { kind, cause } = model.data.rows;
     const drops = [...kind.keys()].filter((row) => kind[row] === Kind.DROP);
     expect(drops.length).toBe(result.messages.lost);
     for (const row of drops) expect(kind[cause[row]!]).toBe(Kind.SEND);
   });
 
-  it('form the cone that the definition gives, both ways', () => {
+  it('form the same past and future cones as the naive definition', () => {
     for (const row of [10, 500, 900, model.count - 1]) {
       const grades = cone(model, row);
       const past = causalPastOf(model, row);
@@ -46,7 +46,7 @@ describe('causes', () => {
       );
   });
 
-  it('lead back from the stale answer to the request, step by step', () => {
+  it('lead step by step from the stale response back to its request', () => {
     const chain = whyChain(model, model.data.head.violationRow, 50);
     expect(chain.length).toBeGreaterThan(3);
     for (const [index, row] of chain.entries())
@@ -54,12 +54,12 @@ describe('causes', () => {
   });
 });
 
-describe('the guess at a related fault', () => {
-  it('is the isolation of the leader that answered the stale read', () => {
+describe('the guessed related fault', () => {
+  it('is the isolation of the leader that served the stale read', () => {
     expect(guessRelatedFault(model, model.data.head.violationRow)?.id).toBe('cut');
   });
 
-  it('is the crash from which a server starts again, whatever began since', () => {
+  it('of a restart is the crash that preceded it, even if other faults started since', () => {
     const faulty = collected('raft/default-faults', '7').open.model;
     const { faults } = faulty.data.head;
     const { kind } = faulty.data.rows;
@@ -69,7 +69,7 @@ describe('the guess at a related fault', () => {
       expect(guessRelatedFault(faulty, fault.endRow + 1)?.id).toBe(fault.id);
   });
 
-  it('is the crash that took the server down, where another kept it down', () => {
+  it('is the crash that took the server down, not a later one that kept it down', () => {
     const { model: twice } = collectedOf(`
 name: down-twice
 title: A server that is killed while it is down
@@ -87,11 +87,11 @@ duration: 3s
     expect(guessRelatedFault(twice, second.endRow + 1)?.id).toBe('first');
   });
 
-  it('is nothing before any fault began', () => {
+  it('is null before the first fault', () => {
     expect(guessRelatedFault(model, 5)).toBeNull();
   });
 
-  it('is named for a message that it cut', () => {
+  it('of a dropped message is the partition that dropped it', () => {
     const { kind, a } = model.data.rows;
     const partition = Kind.DROP_REASONS.indexOf('partition');
     const lost = [...kind.keys()].find((row) => kind[row] === Kind.DROP && a[row] === partition)!;

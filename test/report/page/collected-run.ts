@@ -15,13 +15,13 @@ export interface CollectedRun {
   readonly open: OpenRun;
 }
 
-/** A scenario of the package, run and made into a report's data as `splitbrain report` does. */
+/** Runs a bundled scenario and collects its report data, as `splitbrain report` does. */
 export function collected(scenario: string, seed = '1'): CollectedRun {
   const file = `scenarios/${scenario}.yaml`;
   return collectedOf(readFileSync(file, 'utf8'), file, seed);
 }
 
-/** The same of a scenario's text. */
+/** Like {@link collectScenario}, but takes the scenario's text. */
 export function collectedOf(text: string, file = 'scenario.yaml', seed = '1'): CollectedRun {
   const probe = new RunProbe();
   const result = runScenario(compileScenario(text, file, PROTOCOLS), {

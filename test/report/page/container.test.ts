@@ -32,15 +32,15 @@ describe('a column of numbers', () => {
   property.prop([
     fc.array(fc.integer({ min: -(2 ** 52), max: 2 ** 52 })),
     fc.constantFrom('plain' as const, 'delta' as const),
-  ])('comes back as it was, whatever its numbers', (values, mode) => {
+  ])('round-trips any integers', (values, mode) => {
     const back = new Float64Array(values.length);
-    // Differences of two numbers may need one bit more than they do.
+    // The difference of two numbers may need one more bit than the numbers.
     const halved = values.map((value) => Math.trunc(value / 2));
     decodeColumn(encodeColumn(halved, mode), mode, back);
     expect([...back].map((value) => value + 0)).toEqual(halved.map((value) => value + 0));
   });
 
-  it('that ends too early is refused', () => {
+  it('is rejected if it is truncated', () => {
     const bytes = encodeColumn([1, 2, 300], 'plain');
     expect(() => {
       decodeColumn(bytes.subarray(0, 2), 'plain', new Int32Array(3));
@@ -48,8 +48,8 @@ describe('a column of numbers', () => {
   });
 });
 
-describe('a block of texts', () => {
-  property.prop([fc.array(fc.string({ unit: 'grapheme' }))])('gives each text back', (texts) => {
+describe('a text block', () => {
+  property.prop([fc.array(fc.string({ unit: 'grapheme' }))])('round-trips each text', (texts) => {
     const builder = new TextBlockBuilder();
     for (const text of texts) builder.add(text);
     const block = builder.build();
@@ -57,7 +57,7 @@ describe('a block of texts', () => {
   });
 });
 
-describe('a table of JSON', () => {
+describe('a JSON table', () => {
   const backAndForth = (values: readonly unknown[]): string[] => {
     const packed = packJson(valueList(values));
     const { head, literals } = packed;
@@ -69,21 +69,21 @@ describe('a table of JSON', () => {
     return texts;
   };
 
-  property.prop([fc.array(fc.jsonValue())])('gives every value back', (values) => {
-    // Twelve times over, so that keys come together often enough for a shape.
+  property.prop([fc.array(fc.jsonValue())])('round-trips every value', (values) => {
+    // Repeat the values, so that their key sets are common enough to get a shape.
     const many = Array.from({ length: 12 }, () => values).flat();
     expect(backAndForth(values)).toEqual(values.map((value) => JSON.stringify(value)));
     expect(backAndForth(many)).toEqual(many.map((value) => JSON.stringify(value)));
   });
 
-  it('keeps numbers beyond what differences can say, empty things, and keys of every kind', () => {
+  it('round-trips very large numbers, empty containers and unusual keys', () => {
     const values = [2 ** 53 - 1, -(2 ** 53), 1.5, 1e300, {}, [], [[]], { '': null }, 'x\ud800'];
     const odd = JSON.parse('{"__proto__":1,"7":[{}],"a\\"b":true}') as unknown;
     const all = [...values, odd, odd, odd, odd, odd, odd, odd, odd];
     expect(backAndForth(all)).toEqual(all.map((value) => JSON.stringify(value)));
   });
 
-  it('is much smaller than its texts when they are messages', () => {
+  it('is much smaller than the JSON text of the same messages', () => {
     const { payloads } = collected('raft/showcase').data;
     const { literals, columns } = packJson(payloads);
     const numbers = [...columns].reduce(
@@ -96,8 +96,8 @@ describe('a table of JSON', () => {
   });
 });
 
-describe("values of people's own nodes", () => {
-  it('become what JSON can say, and stay themselves when they are so already', () => {
+describe('values from user-defined nodes', () => {
+  it('are converted to JSON data, and returned unchanged if they already are', () => {
     const plain = { type: 'Put', value: [1, null, { deep: 'x' }] };
     const odd = { big: 5n, map: new Map([['a', 1]]), set: new Set([2]), gone: undefined, nan: NaN };
     const { at } = valueList([plain, odd, undefined]);
@@ -109,7 +109,7 @@ describe("values of people's own nodes", () => {
 });
 
 describe('a packed report', () => {
-  it('comes back with every row, state and text', () => {
+  it('round-trips every row, state and text', () => {
     const report = reportOf('raft/showcase');
     const back = unpackReport(packReport(report));
     expect(back.runs[0]!.rows).toEqual(report.runs[0]!.rows);
@@ -124,10 +124,10 @@ describe('a packed report', () => {
     expect(packReport(reportOf('raft/showcase'))).toEqual(packReport(reportOf('raft/showcase')));
   });
 
-  it('that is cut off, or of another version, is refused in words', () => {
+  it('is rejected with a clear message if it is truncated or has another version', () => {
     const bytes = packReport(reportOf('raft/vote-once'));
-    expect(() => unpackReport(bytes.subarray(0, bytes.length - 100))).toThrow('cut off');
-    expect(() => unpackReport(bytes.subarray(0, 3))).toThrow('cut off');
+    expect(() => unpackReport(bytes.subarray(0, bytes.length - 100))).toThrow('truncated');
+    expect(() => unpackReport(bytes.subarray(0, 3))).toThrow('truncated');
     const other = { ...reportOf('raft/vote-once'), format: 'splitbrain-report/9' };
     expect(() => unpackReport(packReport(other as unknown as ReportData))).toThrow(
       matchMessage('splitbrain-report/9', 'splitbrain-report/1'),

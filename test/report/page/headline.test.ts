@@ -1,41 +1,47 @@
 import { describe, expect, it } from 'vitest';
 
-import { headlineOf } from '../../../src/report/page/model/headline.ts';
+import { headlineOf, type Headline } from '../../../src/report/page/model/headline.ts';
 import { matchMessage } from '../../message.ts';
 import { collected } from './collected-run.ts';
+
+type ExpectedHeadline = Partial<Headline>;
 
 describe('the headline', () => {
   const { head } = collected('raft/showcase').data;
   const broken = head.properties[head.told]!;
 
-  it('is what went wrong, and a violation that was declared wears no tick', () => {
+  it('states the violation, and an expected failure has no check mark', () => {
     expect(headlineOf(head)).toMatchObject({
       mood: 'shown',
       sign: '✗',
       sentence: matchMessage('Stale read', 'c2', 'x = 1', 'c1', 'x := 2'),
-    });
+    } satisfies ExpectedHeadline);
   });
 
-  it('tells an unexpected violation from a declared one', () => {
+  it('distinguishes an unexpected violation from an expected one', () => {
     expect(headlineOf({ ...head, outcome: 'failed' })).toMatchObject({
       mood: 'broken',
       badge: 'violated',
-    });
+    } satisfies ExpectedHeadline);
   });
 
-  it('is what the scenario shows when nothing was violated', () => {
+  it("is the scenario's title if nothing was violated", () => {
     const quiet = { ...head, told: -1, properties: [{ ...broken, verdict: 'holds' as const }] };
-    expect(headlineOf(quiet)).toMatchObject({ mood: 'holds', sign: '✓', sentence: head.title });
-    expect(headlineOf({ ...quiet, title: '' }).sentence).toBe('linearizable holds.');
+    expect(headlineOf(quiet)).toMatchObject({
+      mood: 'holds',
+      sign: '✓',
+      sentence: head.title,
+    } satisfies ExpectedHeadline);
+    expect(headlineOf({ ...quiet, title: '' }).sentence).toBe('linearizable passed.');
   });
 
-  it('says so when a declared weakness did not show', () => {
+  it('reports an expected failure that did not occur', () => {
     const absent = { ...broken, verdict: 'holds' as const, declared: 'violated' as const };
     const told = { ...head, outcome: 'failed' as const, told: 0, properties: [absent] };
-    expect(headlineOf(told).sentence).toEqual(matchMessage('linearizable', 'violated', 'holds'));
+    expect(headlineOf(told).sentence).toEqual(matchMessage('linearizable', 'fail', 'passed'));
   });
 
-  it('begins with a capital, but leaves the names of nodes and faults alone', () => {
+  it('is capitalized unless it starts with the name of a node or fault', () => {
     const say = (sentence: string): string =>
       headlineOf({ ...head, told: 0, properties: [{ ...broken, sentence }] }).sentence;
     expect(say('the resource took a late write.')).toBe('The resource took a late write.');

@@ -16,7 +16,7 @@ const events = (count: number): Int32Array => Int32Array.from({ length: count },
 
 describe('an axis', () => {
   property.prop([times, fc.constantFrom('time' as const, 'folded' as const, 'rank' as const)])(
-    'keeps the order of rows and finds them again',
+    'preserves the order of rows and maps positions back to them',
     (timeUs, mode) => {
       const axis = new Axis(mode, timeUs, events(timeUs.length), 5_000_000);
       for (let row = 1; row < timeUs.length; row += 1)
@@ -29,14 +29,14 @@ describe('an axis', () => {
   );
 
   property.prop([times, fc.integer({ min: 0, max: 5_000_000 })])(
-    'with folds knows what time stands at a place',
+    'with folds maps positions back to times',
     (timeUs, us) => {
       const axis = new Axis('folded', timeUs, events(timeUs.length), 5_000_000);
       expect(axis.timeAt(axis.ofTime(us))).toBeCloseTo(us, 3);
     },
   );
 
-  it('folds a long idle stretch and says how much of it', () => {
+  it('collapses long idle periods', () => {
     const axis = new Axis('folded', Float64Array.of(0, 1000, 900_000), events(3), 1_000_000);
     expect(axis.folds.map(({ fromUs, toUs }) => [fromUs, toUs])).toEqual([
       [1000, 900_000],
@@ -52,7 +52,7 @@ describe('lanes', () => {
     kind: name.startsWith('c') ? ('client' as const) : ('server' as const),
   }));
 
-  it('stand clients first, without overlap, and leave out hidden nodes', () => {
+  it('put clients first, do not overlap, and omit hidden nodes', () => {
     const layout = layOutLanes(nodes, new Set(), 2, 400);
     expect(layout.lanes.map(({ node }) => node)).toEqual([2, 0, 1]);
     for (const [index, lane] of layout.lanes.entries()) {
@@ -65,7 +65,7 @@ describe('lanes', () => {
 
   property.prop([
     fc.array(fc.tuple(fc.integer({ min: 0, max: 50 }), fc.integer({ min: 1, max: 20 }))),
-  ])('of intervals never put one over another', (pairs) => {
+  ])('of packed intervals never overlap', (pairs) => {
     const intervals = pairs.map(([from, length]) => ({ from, to: from + length }));
     const rows = packRows(intervals);
     for (const [i, a] of intervals.entries())
@@ -74,26 +74,26 @@ describe('lanes', () => {
   });
 });
 
-describe('the stretch in view', () => {
+describe('the visible range', () => {
   property.prop([
     fc.double({ min: 0, max: 900, noNaN: true }),
     fc.double({ min: 1, max: 100, noNaN: true }),
     fc.double({ min: -2000, max: 2000, noNaN: true }),
-  ])('keeps its length and stays at the run when it is moved', (from, span, by) => {
+  ])('keeps its length and stays within the run when panned', (from, span, by) => {
     const moved = panned(from, from + span, by, 1000);
     expect(moved.to - moved.from).toBeCloseTo(span, 6);
     expect(moved.from).toBeGreaterThanOrEqual(-20 - 1e-6);
     expect(moved.to).toBeLessThanOrEqual(1020 + 1e-6);
   });
 
-  it('zooms around a place that stays where it is', () => {
+  it('zooms around a fixed position', () => {
     const { from, to } = zoomed(400, 600, 450, 0.5, 1000);
     expect(to - from).toBeCloseTo(100);
     expect((450 - from) / (to - from)).toBeCloseTo(0.25);
   });
 });
 
-describe('the hash of a link', () => {
+describe('the URL hash', () => {
   const state: ViewState = {
     run: 0,
     cursor: 17,
@@ -107,22 +107,19 @@ describe('the hash of a link', () => {
     filter: 'n1 kind:drop "#&=',
   };
 
-  it('says everything that is needed to see the same again', () => {
+  it('round-trips the whole view state', () => {
     const hash = hashOf(state, (row) => `${row}.2`);
     const back = parseHash(hash, (event, offset) => event * 100 + offset);
     expect({ ...back, run: 0 }).toEqual({ ...state, cursor: 1702 });
   });
 
-  property.prop([fc.string({ unit: 'binary' })])(
-    'may be anything without breaking the page',
-    (text) => {
-      expect(parseHash(`#${text}`, () => 0)).toBeTypeOf('object');
-    },
-  );
+  property.prop([fc.string({ unit: 'binary' })])('parses any text without throwing', (text) => {
+    expect(parseHash(`#${text}`, () => 0)).toBeTypeOf('object');
+  });
 });
 
 describe('ticks', () => {
-  it('are round, and written with the decimals they need', () => {
+  it('are round numbers with as many decimals as needed', () => {
     expect(ticksBetween(0, 1_000_000, 5)).toEqual([
       0, 200_000, 400_000, 600_000, 800_000, 1_000_000,
     ]);
@@ -133,7 +130,7 @@ describe('ticks', () => {
 });
 
 describe('a cycle of transactions', () => {
-  it('stands on a circle, with arcs that end outside the nodes', () => {
+  it('is laid out on a circle, with arcs that end outside the nodes', () => {
     const places = onCircle(3, { x: 0, y: 0 }, 100);
     for (const { x, y } of places) expect(Math.hypot(x, y)).toBeCloseTo(100);
     const { start, end } = arcBetween(places[0]!, places[1]!, 20);
@@ -142,9 +139,9 @@ describe('a cycle of transactions', () => {
   });
 });
 
-describe('rows of faults', () => {
+describe('fault rows', () => {
   const fault = (startUs: number | null, endUs: number | null, kind = 'isolate') => ({
-    id: 'leader-gone',
+    label: `leader-gone ${kind}`,
     kind,
     startUs,
     endUs,
@@ -154,17 +151,17 @@ describe('rows of faults', () => {
     faultRowsOf(faults as never, 1_000_000, widthPx);
   const three = [fault(0, 100_000), fault(200_000, 300_000), fault(900_000, 950_000)];
 
-  it('a name that reaches into the next fault gets a row of its own', () => {
+  it('a label that would overlap the next fault gets its own row', () => {
     expect(rowsOf(three, 2_000)).toEqual({ rows: [0, 0, 0], count: 1 });
     expect(rowsOf(three, 500)).toEqual({ rows: [0, 1, 0], count: 2 });
   });
 
-  it('faults that never began have none', () => {
+  it('faults that never started get no row', () => {
     expect(rowsOf([fault(null, null), fault(0, null)], 500)).toEqual({ rows: [-1, 0], count: 1 });
     expect(rowsOf([], 500)).toEqual({ rows: [], count: 0 });
   });
 
-  it('of very many, the names give way', () => {
+  it('very many faults share rows without space for labels', () => {
     const many = Array.from({ length: 3_000 }, (_, at) => fault(at * 300, at * 300 + 250));
     expect(rowsOf(many, 500).count).toBe(1);
   });

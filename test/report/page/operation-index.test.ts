@@ -27,35 +27,32 @@ function operation(index: number, change: Partial<OperationData>): OperationData
   };
 }
 
-describe('operations in a stretch of rows', () => {
+describe('the operations in a range of rows', () => {
   const spans = fc.array(
     fc.record({ start: fc.nat(60), length: fc.integer({ min: -1, max: 30 }) }),
   );
 
-  property.prop([spans, fc.nat(60), fc.nat(30)])(
-    'are those that looking at all of them finds',
-    (list, firstRow, rows) => {
-      const all = list.map(({ start, length }, index) =>
-        operation(index, { invokeRow: start, completeRow: length < 0 ? -1 : start + length }),
-      );
-      const endRow = firstRow + rows;
-      const expected = all.filter(
-        ({ invokeRow, completeRow }) =>
-          invokeRow < endRow && Math.max(invokeRow, completeRow) >= firstRow,
-      );
-      const found = new OperationIndex(all).between(firstRow, endRow);
-      expect(new Set(found)).toEqual(new Set(expected));
-      expect(found).toHaveLength(expected.length);
-    },
-  );
+  property.prop([spans, fc.nat(60), fc.nat(30)])('match a linear scan', (list, firstRow, rows) => {
+    const all = list.map(({ start, length }, index) =>
+      operation(index, { invokeRow: start, completeRow: length < 0 ? -1 : start + length }),
+    );
+    const endRow = firstRow + rows;
+    const expected = all.filter(
+      ({ invokeRow, completeRow }) =>
+        invokeRow < endRow && Math.max(invokeRow, completeRow) >= firstRow,
+    );
+    const found = new OperationIndex(all).between(firstRow, endRow);
+    expect(new Set(found)).toEqual(new Set(expected));
+    expect(found).toHaveLength(expected.length);
+  });
 
-  it('are all of them when the history has no run', () => {
+  it('are all operations for a standalone history', () => {
     const all = [operation(0, {}), operation(1, {})];
     expect(new OperationIndex(all).between(5, 6)).toEqual(all);
   });
 });
 
-describe('a history that is too long for an order', () => {
+describe('a history that is too long to linearize', () => {
   const historyOf = (length: number): History => {
     const builder = new HistoryBuilder();
     for (let index = 0; index < length; index += 1) {
@@ -65,7 +62,7 @@ describe('a history that is too long for an order', () => {
     return builder.build();
   };
 
-  it('says so, and a shorter one says nothing', () => {
+  it('gets a note, and a shorter one does not', () => {
     expect(leftOut(historyOf(20_001), 'register')).toEqual([matchMessage(20001, 20000)]);
     expect(leftOut(historyOf(20_000), 'register')).toEqual([]);
     expect(leftOut(historyOf(20_001), null)).toEqual([]);

@@ -1,6 +1,11 @@
 import { describe, expect, it } from 'vitest';
 
-import { judgeOrder, puzzlesOf, type Puzzle } from '../../../src/report/page/model/own-order.ts';
+import {
+  judgeOrder,
+  puzzlesOf,
+  type OrderVerdict,
+  type Puzzle,
+} from '../../../src/report/page/model/own-order.ts';
 import type { RunData } from '../../../src/report/html/report-data.ts';
 import { matchMessage } from '../../message.ts';
 import { collected } from './collected-run.ts';
@@ -9,11 +14,11 @@ function puzzleOf({ head }: RunData, object: string): Puzzle {
   return puzzlesOf(head.operations, head.model!).find((one) => one.object === object)!;
 }
 
-describe("the reader's own order of a failing history", () => {
+describe('a manual order of a failing history', () => {
   const { data } = collected('raft/showcase');
   const puzzle = puzzleOf(data, 'x');
 
-  it('as the checker came: explains what was answered before the culprit', () => {
+  it("is valid but incomplete if it is the checker's order", () => {
     const [order] = data.head.orders;
     expect(order!.complete).toBe(false);
     const verdict = judgeOrder(puzzle, order!.order);
@@ -21,30 +26,30 @@ describe("the reader's own order of a failing history", () => {
     expect(verdict.sentence).toContain('#3 (read x ok -> 1)');
   });
 
-  it('breaks at the stale read, with the value that was there', () => {
+  it('is invalid at the stale read, and the message has the actual value', () => {
     expect(judgeOrder(puzzle, [0, 1, 2, 3])).toMatchObject({
       kind: 'breaks',
       operation: 3,
       sentence: matchMessage('#3', 'x', '-> 1', 2, 1),
-    });
+    } satisfies Partial<OrderVerdict>);
   });
 
-  it('breaks where an operation is put before one that had ended', () => {
+  it('is invalid if an operation precedes one that completed before it started', () => {
     expect(judgeOrder(puzzle, [0, 1, 3, 2])).toMatchObject({
       kind: 'breaks',
       operation: 3,
       sentence: matchMessage('#3', 'x', '-> 1', '#2', 2),
-    });
+    } satisfies Partial<OrderVerdict>);
   });
 
-  it('is never complete: whatever the order, something breaks', () => {
+  it('is invalid or incomplete for every permutation', () => {
     for (const order of permutations(puzzle.operations.map(({ index }) => index)))
       expect(judgeOrder(puzzle, order).kind).not.toBe('explains');
   });
 });
 
-describe("the reader's own order of a passing history", () => {
-  it('explains every answer when it is the one that the checker found', () => {
+describe('a manual order of a passing history', () => {
+  it("is valid if it is the checker's order", () => {
     for (const [scenario, seed] of [
       ['raft/default-faults', '1'],
       ['raft/leader-read-quorum', '1'],

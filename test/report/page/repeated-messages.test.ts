@@ -12,15 +12,15 @@ const sends = [...model.data.rows.kind.keys()].filter(
 const typeOf = (row: number): string => model.messageType(row);
 const drawn = sends.filter((row) => repeated[row] === 0);
 
-describe('messages that repeat the one before', () => {
-  it('are most of a run: its heartbeats', () => {
+describe('repeated messages', () => {
+  it('make up most of a run, and are mostly heartbeats', () => {
     expect(drawn.length).toBeLessThan(sends.length / 4);
     const beats = sends.filter((row) => typeOf(row).startsWith('AppendEntries'));
     const folded = sends.length - drawn.length;
     expect(beats.filter((row) => repeated[row] === 1).length).toBeGreaterThan(folded * 0.95);
   });
 
-  it('leave the votes, and what led to the stale answer', () => {
+  it('exclude votes and the causes of the stale response', () => {
     const votes = sends.filter((row) => typeOf(row).startsWith('RequestVote'));
     expect(votes.filter((row) => repeated[row] === 1)).toEqual([]);
     const { invokeRow, completeRow } = model.operation(model.data.head.culprit!)!;
@@ -29,8 +29,8 @@ describe('messages that repeat the one before', () => {
   });
 });
 
-describe('the first step of a reader who has chosen nothing', () => {
-  it('goes to the first fault that did something', () => {
+describe('the first step with nothing selected', () => {
+  it('goes to the first fault that had an effect', () => {
     expect(nextEvent(open, -1, 1)).toBe(model.data.head.faults[0]!.startRow);
   });
 });

@@ -15,25 +15,25 @@ import { collected } from './collected-run.ts';
 const value = fc.jsonValue({ maxDepth: 2 });
 const fields = fc.dictionary(fc.constantFrom('a', 'b', 'c', 'log'), value) as fc.Arbitrary<Fields>;
 
-describe('differences of fields', () => {
-  property.prop([fields, fields])('lead from one state to the other', (before, after) => {
+describe('field deltas', () => {
+  property.prop([fields, fields])('transform one state into the other', (before, after) => {
     const start = KeptFields.NONE.after(diffFields({}, before) ?? {});
     const reached = start.after(diffFields(before, after) ?? {}).fields();
     expect(JSON.parse(JSON.stringify(start.fields()))).toEqual(JSON.parse(JSON.stringify(before)));
     expect(JSON.parse(JSON.stringify(reached))).toEqual(JSON.parse(JSON.stringify(after)));
   });
 
-  it('of a list that grew say only what was added', () => {
+  it('of a list contain only its changed tail', () => {
     expect(diffFields({ log: ['1 a', '1 b'] }, { log: ['1 a', '2 c', '2 d'] })).toEqual({
       tail: { log: [1, '2 c', '2 d'] },
     });
   });
 });
 
-describe('a long list of a state', () => {
+describe('a list in a node state', () => {
   const cut = fc.record({ keep: fc.nat(6), items: fc.array(fc.constantFrom('1 a', '2 b')) });
 
-  property.prop([fc.array(cut)])('is followed through every growth and every cut', (steps) => {
+  property.prop([fc.array(cut)])('is tracked through appends and truncations', (steps) => {
     const seen = new SeenFields();
     let kept = KeptFields.NONE;
     let list: string[] = [];
@@ -48,7 +48,7 @@ describe('a long list of a state', () => {
     }
   });
 
-  it('that only grew is read only where it grew', () => {
+  it('is only read from its old end if it has grown', () => {
     const seen = new SeenFields();
     const read: number[] = [];
     const list = (length: number) => ({
@@ -62,7 +62,7 @@ describe('a long list of a state', () => {
 });
 
 describe('states at a row', () => {
-  it('are what the servers held at that event when the run is made again up to it', () => {
+  it("match the servers' states when the run is replayed up to that event", () => {
     const { open, result } = collected('raft/default-faults', '3');
     const { model, states } = open;
     const file = 'scenarios/raft/default-faults.yaml';
@@ -90,7 +90,7 @@ describe('states at a row', () => {
     }
   });
 
-  it('show the roles of the story: one leader, then another in a later term', () => {
+  it('show one leader and then another in a later term', () => {
     const { open } = collected('raft/showcase');
     const leaders = open.model.names.flatMap((name, node) =>
       open.states
@@ -104,7 +104,7 @@ describe('states at a row', () => {
 });
 
 describe('replicated logs side by side', () => {
-  it('conflict exactly where nodes hold different entries', () => {
+  it('conflict exactly at the indexes where their entries differ', () => {
     const log = (node: number, first: number, entries: string[]) =>
       logOf(node, { log: entries, logFirst: first, commitIndex: 0 })!;
     const logs = [log(0, 1, ['1 a', '1 b', '2 c']), log(1, 2, ['1 b', '3 x', '3 y'])];

@@ -14,8 +14,8 @@ import { collected } from './collected-run.ts';
 const showcase = collected('raft/showcase');
 const { model } = showcase.open;
 
-describe('the first view', () => {
-  it('is the window around the violation, with the fault that led to it', () => {
+describe('the initial view', () => {
+  it('shows the violation and the fault that caused it', () => {
     const { head } = model.data;
     const [from, to] = violationWindow(model, head.violationRow, model.endUs);
     const at = model.timeUs(head.violationRow);
@@ -25,7 +25,7 @@ describe('the first view', () => {
     expect(to - from).toBeLessThan(model.endUs * 0.8);
   });
 
-  it('goes back to where the holders of a lock that two believe in asked for it', () => {
+  it('starts before both lock holders requested the lock', () => {
     const { model: run } = collected('redlock/kleppmann-gc-pause').open;
     const { head } = run.data;
     const told = head.properties[head.told]!;
@@ -37,7 +37,7 @@ describe('the first view', () => {
     expect(to).toBeGreaterThan(run.timeUs(head.violationRow));
   });
 
-  it('is the whole run where the violation was seen only at its end', () => {
+  it('is the whole run if the violation was detected at the end', () => {
     const last = model.data.rows.timeUs.length - 1;
     const unexplained = { ...model.data.head, told: -1 };
     const run = Object.assign(Object.create(model) as typeof model, {
@@ -46,7 +46,7 @@ describe('the first view', () => {
     expect(violationWindow(run, last, model.timeUs(last))).toEqual([0, model.timeUs(last)]);
   });
 
-  it("has the culprit's answer at its cursor", () => {
+  it('has the cursor on the response of the violating operation', () => {
     const { head } = model.data;
     expect(head.culprit).toBe(3);
     expect(model.describe(head.violationRow)).toBe('c2 learns: read x ok -> 1');
@@ -54,7 +54,7 @@ describe('the first view', () => {
     expect(nextViolation(showcase.open, -1, 1)).toBe(head.violationRow);
   });
 
-  it('tells the operations of the witness with the rows in which they were asked and answered', () => {
+  it('has the invocation and completion rows of the witness operations', () => {
     const [write] = model.data.head.operations.filter(({ index }) => index === 2);
     expect(model.describe(write!.invokeRow)).toBe('c1 asks: write x 2');
     expect(model.describe(write!.completeRow)).toBe('c1 learns: write x 2 ok');
@@ -62,7 +62,7 @@ describe('the first view', () => {
 });
 
 describe('stepping', () => {
-  it('goes over every event once', () => {
+  it('visits every event once', () => {
     let row = 0;
     let count = 1;
     for (row = nextEvent(showcase.open, row, 1); row >= 0; row = nextEvent(showcase.open, row, 1))
@@ -72,7 +72,7 @@ describe('stepping', () => {
 });
 
 describe('the filter', () => {
-  it('finds rows by node, kind and words together', () => {
+  it('combines node, kind and text terms', () => {
     const rows = [...filterRows(model, 'n1 kind:drop AppendEntries')];
     expect(rows.length).toBeGreaterThan(10);
     const { kind, node, peer } = model.data.rows;
@@ -84,7 +84,7 @@ describe('the filter', () => {
   });
 });
 
-describe('episodes', () => {
+describe('outages', () => {
   it('of a killed leader last from the crash to the restart', () => {
     const run = collected('raft/leader-killed');
     const [episode] = episodesOf(run.open.model).filter(({ kind }) => kind === 'down');
@@ -93,7 +93,7 @@ describe('episodes', () => {
     expect([kind[episode!.fromRow], kind[episode!.toRow]]).toEqual([Kind.CRASH, Kind.START]);
   });
 
-  it('of a paused client are seen in a lock run, and so is who believes to hold the lock', () => {
+  it('include a paused lock client, and both lock holders are shown', () => {
     const run = collected('redlock/kleppmann-gc-pause');
     expect(episodesOf(run.open.model).map(({ kind }) => kind)).toContain('paused');
     const holders = run.open.model.names.filter((_, node) =>
@@ -115,14 +115,14 @@ describe('metrics', () => {
     expect(Math.min(...metrics.inFlight)).toBeGreaterThanOrEqual(0);
   });
 
-  it('measure how old the value of a stale read was', () => {
+  it('measure the staleness of a read', () => {
     const { operations } = model.data.head;
     const ageUs = operations[3]!.invokeUs! - operations[2]!.completeUs!;
     expect([operations[3]!.staleUs, operations[1]!.staleUs]).toEqual([ageUs, 0]);
     expect(Math.max(...metricsOf(model).staleness.map(Number))).toBeCloseTo(ageUs / 1_000, 6);
   });
 
-  it('count what was asked of each side of a partition', () => {
+  it('count the requests to each side of a partition', () => {
     const run = collected('raft/eventual-window-measured');
     const { larger, smaller, binUs } = metricsOf(run.open.model);
     const total = (counts: readonly number[]): number =>
@@ -134,7 +134,7 @@ describe('metrics', () => {
       );
   });
 
-  it('draw what a protocol measured of its nodes, from point to point', () => {
+  it('bin the per-node series that a protocol recorded', () => {
     const { data } = collected('raft/leader-read-local');
     const { binUs } = metricsOf(new OpenRun(data).model);
     const points = [
@@ -149,7 +149,7 @@ describe('metrics', () => {
     expect(measured!.nodes[0]!.values.slice(0, 6)).toEqual([null, null, 7, 7, 7, 0]);
   });
 
-  it('say when nobody was served', () => {
+  it('report the periods of unavailability', () => {
     const operation = (index: number, invokeUs: number, completeUs: number): OperationData => ({
       index,
       process: 0,
@@ -174,7 +174,7 @@ describe('metrics', () => {
 });
 
 describe('two runs side by side', () => {
-  it('are on one line again where they do the same again', () => {
+  it('are realigned after they differ', () => {
     const pairs = commonRows([1, 2, 3, 4], [1, 9, 3, 4, 5], (a, b) => a === b);
     expect(pairs.filter(({ same }) => same).map(({ left }) => left)).toEqual([1, 3, 4]);
     expect(pairs.filter(({ left }) => left >= 0).map(({ left }) => left)).toEqual([1, 2, 3, 4]);
@@ -183,7 +183,7 @@ describe('two runs side by side', () => {
     ]);
   });
 
-  it('are equal row by row when they are the same run', () => {
+  it('match row by row if they are the same run', () => {
     const pairs = alignRuns(model, model, [-1, -1], 5, 10);
     expect(pairs.every(({ left, right, same }) => same && left === right)).toBe(true);
   });

@@ -9,11 +9,11 @@ import { buildWorld, handingOut, noting } from '../support/build-world.ts';
 interface Shop {
   readonly simulation: Simulation;
   readonly station: Station;
-  /** `<time> <type>` of what reached the program. */
+  /** The messages that reached the program, as `<time> <type>`. */
   readonly served: string[];
 }
 
-/** A server that is sent these messages at these times; each takes 1 ms on the way. */
+/** Creates a server that is sent these messages at these times, with a latency of 1 ms. */
 function shop(capacity: Capacity, sentUs: Readonly<Record<string, number>>): Shop {
   const served: string[] = [];
   let client: NodeEnv;
@@ -35,26 +35,26 @@ function shop(capacity: Capacity, sentUs: Readonly<Record<string, number>>): Sho
 const TAKES_5_MS = { service: { kind: 'constant', us: 5_000 } } as const;
 
 describe('a node with a capacity', () => {
-  it('works on one message after the other', () => {
+  it('serves one message at a time', () => {
     const { simulation, served } = shop(TAKES_5_MS, { A: 0, B: 0, C: 20_000 });
     simulation.run();
     expect(served).toEqual(['6000 A', '11000 B', '26000 C']);
   });
 
-  it('works on as many at a time as it has slots', () => {
+  it('serves as many messages concurrently as it has slots', () => {
     const { simulation, served } = shop({ ...TAKES_5_MS, slots: 2 }, { A: 0, B: 0, C: 0 });
     simulation.run();
     expect(served).toEqual(['6000 A', '6000 B', '11000 C']);
   });
 
-  it('loses what arrives when its line is full', () => {
+  it('drops messages when its queue is full', () => {
     const { simulation, station, served } = shop({ ...TAKES_5_MS, queue: 1 }, { A: 0, B: 0, C: 0 });
     simulation.run();
     expect(served).toEqual(['6000 A', '11000 B']);
     expect(station.count).toMatchObject({ arrived: 3, served: 2, refused: 1 });
   });
 
-  it('lets its program say at once that the line is full', () => {
+  it('lets its program reject a message immediately when the queue is full', () => {
     const heard: string[] = [];
     let client: NodeEnv;
     const { simulation } = buildWorld({
@@ -79,7 +79,7 @@ describe('a node with a capacity', () => {
     expect(heard).toEqual(['2000 Full']);
   });
 
-  it('takes the newest first when told so', () => {
+  it('serves the newest message first with the lifo discipline', () => {
     const { simulation, served } = shop(
       { ...TAKES_5_MS, discipline: 'lifo' },
       { A: 0, B: 1, C: 2 },
@@ -88,7 +88,7 @@ describe('a node with a capacity', () => {
     expect(served).toEqual(['6000 A', '11000 C', '16000 B']);
   });
 
-  it('throws away what has waited too long when its turn comes', () => {
+  it('drops messages that have been queued for too long', () => {
     const { simulation, station, served } = shop(
       { ...TAKES_5_MS, maxWaitUs: 6_000 },
       { A: 0, B: 0, C: 0, D: 9_000 },
@@ -98,7 +98,7 @@ describe('a node with a capacity', () => {
     expect(station.count).toMatchObject({ served: 3, expired: 1 });
   });
 
-  it('takes its time by the type of a message', () => {
+  it('uses a different service time for each message type', () => {
     const { simulation, served } = shop(
       { ...TAKES_5_MS, messages: { Quick: { kind: 'constant', us: 10 }, Beat: null } },
       { Slow: 0, Quick: 1, Beat: 2 },
@@ -107,7 +107,7 @@ describe('a node with a capacity', () => {
     expect(served).toEqual(['1002 Beat', '6000 Slow', '6010 Quick']);
   });
 
-  it('takes recorded times one after the other', () => {
+  it('cycles through a list of service times', () => {
     const { simulation, served } = shop(
       { service: { kind: 'list', us: [10, 2_000] } },
       { A: 0, B: 0, C: 0 },
@@ -116,7 +116,7 @@ describe('a node with a capacity', () => {
     expect(served).toEqual(['1010 A', '3010 B', '3020 C']);
   });
 
-  it('loses with its process what waited and what was worked on', () => {
+  it('loses queued and in-service messages when its process crashes', () => {
     const { simulation, station, served } = shop(TAKES_5_MS, { A: 0, B: 0, C: 20_000 });
     simulation.control(2_000, 'kill', () => {
       simulation.hosts[0]!.crash('process-kill');
@@ -127,7 +127,7 @@ describe('a node with a capacity', () => {
     expect(station.count).toEqual({ arrived: 3, served: 1, refused: 0, expired: 0, lost: 2 });
   });
 
-  it('gets on with nothing while it is paused', () => {
+  it('makes no progress while it is paused', () => {
     const { simulation, served } = shop(TAKES_5_MS, { A: 0, B: 2_000 });
     simulation.control(1_500, 'pause', () => {
       simulation.hosts[0]!.pause();

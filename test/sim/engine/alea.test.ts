@@ -4,7 +4,7 @@ import { Alea } from '../../../src/sim/engine/alea.ts';
 
 const draw = (generator: Alea): number[] => Array.from({ length: 5 }, () => generator.next());
 
-it('repeats its draws each time a state is set', () => {
+it('repeats its draws each time a saved state is restored', () => {
   const generator = new Alea('seed');
   draw(generator);
   const state = generator.getState();

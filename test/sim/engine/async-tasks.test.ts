@@ -19,7 +19,7 @@ const doubling: NodeFactory = (env) => ({
   },
 });
 
-/** Loses and delays, so that timeouts and answers mix. */
+/** A lossy link, so that calls end in both responses and timeouts. */
 const profile = {
   latency: { kind: 'uniform', minUs: 100, maxUs: 900 },
   lossPpm: 200_000,
@@ -29,7 +29,7 @@ function ask(value: number): Answer {
   return { type: 'Ask', value };
 }
 
-/** Calls, sleeps a drawn time and calls again, through `depth` nested async functions. */
+/** Makes a call through `depth` nested async functions. */
 async function nestedCall(env: NodeEnv, value: number, depth: number): Promise<number> {
   if (depth > 0) return nestedCall(env, value, depth - 1);
   const result = await env.callAsync<Answer>(1, ask(value), 2_000);
@@ -76,13 +76,16 @@ async function runAsyncWorld(seed: string, depth: number, log: string[] = []): P
   return simulation;
 }
 
-/** Rows without the task numbers: a generator keeps one for life, a promise is a task of its own. */
+/**
+ * Returns the rows without task ids, because a generator keeps one id and each promise gets a new
+ * one.
+ */
 function comparable(simulation: Simulation): TraceRow[] {
   return rowsOf(simulation).map((row) => (row.kind === WAKE ? { ...row, a: 0 } : row));
 }
 
 describe('async tasks', () => {
-  it('do the same work at the same times as generator tasks, row by row', async () => {
+  it('produce the same trace rows as generator tasks', async () => {
     const asyncLog: string[] = [];
     const generatorLog: string[] = [];
     const asyncRun = await runAsyncWorld('same work', 0, asyncLog);
@@ -97,7 +100,7 @@ describe('async tasks', () => {
     expect(comparable(asyncRun)).toEqual(comparable(simulation));
   });
 
-  it('have the same hash every time, and however deep their awaits are nested', async () => {
+  it('have the same hash regardless of how deeply their awaits are nested', async () => {
     const hashes = [];
     for (const depth of [0, 1, 7, 40, 0])
       hashes.push((await runAsyncWorld('s', depth)).trace.hash());
@@ -105,7 +108,7 @@ describe('async tasks', () => {
     expect((await runAsyncWorld('other', 0)).trace.hash()).not.toBe(hashes[0]);
   });
 
-  it('keep their hash when several worlds run at once in a busy process', async () => {
+  it('keep their hash when several simulations run concurrently in a busy process', async () => {
     const quiet = await runAsyncWorld('s', 3);
     let busy = true;
     const noise = (): void => {
@@ -119,14 +122,14 @@ describe('async tasks', () => {
     expect(other).not.toBe(first);
   });
 
-  it('give the process its clock and timers back when several worlds have run at once', async () => {
+  it('restore the real clock and timers after concurrent simulations', async () => {
     const before = [Date, Date.now, setImmediate, setTimeout];
     await Promise.all(['a', 'b', 'c'].map((seed) => runAsyncWorld(seed, 1)));
     expect([Date, Date.now, setImmediate, setTimeout]).toEqual(before);
     expect(Date.now()).toBeGreaterThan(0);
   });
 
-  it('do the same under run(), when the event loop itself calls it', async () => {
+  it('also work with run() when it is called from a macrotask', async () => {
     const expected = (await runAsyncWorld('s', 3)).trace.hash();
     const { simulation } = buildWorld({
       seed: 's',
@@ -139,7 +142,7 @@ describe('async tasks', () => {
     expect(simulation.trace.hash()).toBe(expected);
   });
 
-  it('are refused by run() after an await, which would go on without them', async () => {
+  it('make run() throw when it is called after an await', async () => {
     const { simulation } = buildWorld({ nodes: { n1: asyncWorker(1, 0), n2: doubling } });
     await Promise.resolve();
     expect(() => {
@@ -147,7 +150,7 @@ describe('async tasks', () => {
     }).toThrow(matchMessage('await simulation.runAsync()'));
   });
 
-  it('are dropped by a crash: a promise of a dead incarnation never settles', async () => {
+  it('are discarded by a crash, and their promises never settle', async () => {
     const log: string[] = [];
     const { simulation, hosts } = buildWorld({
       nodes: {
@@ -173,7 +176,7 @@ describe('async tasks', () => {
     expect(log).toEqual(['2 slept']);
   });
 
-  it('that throw crash their node, with the stack of the throw', async () => {
+  it('that throw crash their node and keep the stack trace', async () => {
     const { simulation, hosts } = buildWorld({
       nodes: {
         n1: starting((env) => {
@@ -191,7 +194,7 @@ describe('async tasks', () => {
     expect(failure!.error.stack).toContain('throwsLater');
   });
 
-  it('whose promises are rejected while nobody waits for them crash their node, not the test', async () => {
+  it('crash their node, not the test, on an unhandled rejection', async () => {
     const { simulation, hosts } = buildWorld({
       nodes: {
         n1: starting((env) => {
@@ -210,7 +213,7 @@ describe('async tasks', () => {
     expect([failure!.timeUs, failure!.error.message]).toEqual([10, 'nobody waits for me']);
   });
 
-  it('that touch the real clock end the run with the stack, and leave no rejection behind', async () => {
+  it('that use the real clock end the run with a stack trace and no unhandled rejection', async () => {
     const rejections: unknown[] = [];
     const note = (reason: unknown): void => {
       rejections.push(reason);
@@ -240,7 +243,7 @@ describe('async tasks', () => {
     }
   });
 
-  it('stop at the limits of the run and go on from there', async () => {
+  it("stop at the run's limits and can be resumed", async () => {
     const whole = await runAsyncWorld('s', 1);
     const { simulation } = buildWorld({
       seed: 's',

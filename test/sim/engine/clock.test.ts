@@ -17,13 +17,13 @@ const changes = fc.array(
 );
 
 describe('a node clock', () => {
-  it('shows true time until something happens to it, the wall clock with its offset', () => {
+  it("shows true time by default, plus the wall clock's offset", () => {
     const clock = new NodeClock(250);
     expect([clock.wallUs(1_000), clock.monotonicUs(1_000)]).toEqual([1_250, 1_000]);
     expect(clock.nominal).toBe(true);
   });
 
-  it('steps its wall clock either way, its monotonic clock never', () => {
+  it('steps its wall clock in either direction, but never its monotonic clock', () => {
     const clock = new NodeClock();
     clock.step(5_000);
     expect(clock.wallUs(100)).toBe(5_100);
@@ -31,7 +31,7 @@ describe('a node clock', () => {
     expect([clock.wallUs(100), clock.monotonicUs(100)]).toEqual([-3_900, 100]);
   });
 
-  it('gains and loses by its drift on both clocks, and keeps what it gained', () => {
+  it('applies drift to both clocks, and keeps the accumulated error', () => {
     const clock = new NodeClock();
     clock.setDrift(100_000, 1_000_000);
     expect([clock.wallUs(2_000_000), clock.monotonicUs(2_000_000)]).toEqual([2_100_000, 2_100_000]);
@@ -43,7 +43,7 @@ describe('a node clock', () => {
     ]);
   });
 
-  it('stands still while frozen, and after the thaw goes on from there with its drift', () => {
+  it('stops while frozen, and then continues with its drift', () => {
     const clock = new NodeClock();
     clock.setDrift(1_000_000, 0);
     clock.setFrozen(true, 1_000);
@@ -52,7 +52,7 @@ describe('a node clock', () => {
     expect(clock.monotonicUs(50_100)).toBe(2_200);
   });
 
-  it('never lets its monotonic clock go back, whatever happens', () => {
+  it('never moves its monotonic clock backward', () => {
     fc.assert(
       fc.property(changes, (list) => {
         const clock = new NodeClock();
@@ -76,7 +76,7 @@ describe('a node clock', () => {
     );
   });
 
-  it('knows the first true time at which a reading is reached', () => {
+  it('computes the first true time at which a reading is reached', () => {
     fc.assert(
       fc.property(
         fc.integer({ min: -999_999, max: 1_000_000 }),
@@ -95,16 +95,16 @@ describe('a node clock', () => {
     );
   });
 
-  it('knows that a frozen clock never gets anywhere, and that what is past is now', () => {
+  it('returns Infinity for a future reading while frozen, and now for a past one', () => {
     const clock = new NodeClock();
     clock.setFrozen(true, 100);
     expect(clock.trueTimeOf(101, 100)).toBe(Infinity);
     expect(clock.trueTimeOf(100, 700)).toBe(700);
   });
 
-  it.each([-1_000_000, 1_000_001, 0.5, NaN])('refuses a drift of %d ppm', (ppm) => {
+  it.each([-1_000_000, 1_000_001, 0.5, NaN])('rejects a drift of %d ppm', (ppm) => {
     expect(() => {
       new NodeClock().setDrift(ppm, 0);
-    }).toThrow(matchMessage('-999999..1000000'));
+    }).toThrow(matchMessage(-999999, 1000000));
   });
 });

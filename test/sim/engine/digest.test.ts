@@ -19,7 +19,7 @@ const plain = fc.letrec<{ value: unknown }>((tie) => ({
 })).value;
 
 describe('a digest', () => {
-  it('is the same for equal data, whatever its digester has seen before', () => {
+  it("is the same for equal data, regardless of the digester's cache", () => {
     fc.assert(
       fc.property(fc.array(plain, { maxLength: 10 }), plain, (before, value) => {
         const used = new Digester();
@@ -36,7 +36,7 @@ describe('a digest', () => {
     const digester = new Digester();
     fc.assert(
       fc.property(plain, plain, (a, b) => {
-        // Field order counts, so equality is that of the text too; -0 is 0.
+        // Field order matters and -0 equals 0, so require both structural and textual inequality.
         fc.pre(!isDeepStrictEqual(a, b) && JSON.stringify(a) !== JSON.stringify(b));
         expect(digester.of(a)).not.toBe(digester.of(b));
       }),
@@ -44,7 +44,7 @@ describe('a digest', () => {
     );
   });
 
-  it('collides no more often over many near-equal messages than chance would have it', () => {
+  it('has no more collisions among similar messages than a random function', () => {
     const digester = new Digester();
     const seen = new Set<number>();
     let count = 0;
@@ -80,12 +80,12 @@ describe('a digest', () => {
     [2 ** 40, 2 ** 41],
     [{ a: undefined }, {}],
     ['ab', 'ba'],
-  ])('tells %j from %j', (a, b) => {
+  ])('distinguishes %j from %j', (a, b) => {
     const digester = new Digester();
     expect(digester.of(a)).not.toBe(digester.of(b));
   });
 
-  it('is the same for every zero and for every not-a-number, however they came about', () => {
+  it('is the same for 0 and -0, and for every NaN', () => {
     const digester = new Digester();
     expect(digester.of(-0)).toBe(digester.of(0));
     const computed = new Float64Array(new BigUint64Array([0xfff8_0000_0000_0001n]).buffer)[0];
@@ -94,7 +94,7 @@ describe('a digest', () => {
     expect(digester.of(Infinity - Infinity)).toBe(digester.of(NaN));
   });
 
-  it('counts the content of maps and sets, in their order', () => {
+  it('depends on the contents and order of maps and sets', () => {
     const digester = new Digester();
     expect(digester.of(new Map([['a', 1]]))).toBe(digester.of(new Map([['a', 1]])));
     expect(digester.of(new Map([['a', 1]]))).not.toBe(digester.of(new Map([['a', 2]])));
@@ -114,7 +114,7 @@ describe('a digest', () => {
     expect(busy.ofString('')).toBe(new Digester().ofString(''));
   });
 
-  it('has pinned values: they are part of every recorded hash', () => {
+  it('has pinned values, because recorded trace hashes depend on them', () => {
     const digester = new Digester();
     const values = [0, 1, -1, 1.5, 'a', '', true, null, [1, 2], { a: 1, b: 'x' }];
     expect(values.map((value) => (digester.of(value) >>> 0).toString(16))).toEqual(PINNED);

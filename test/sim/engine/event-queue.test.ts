@@ -21,7 +21,7 @@ const commands = fc.array(
 );
 
 describe('the event queue', () => {
-  it('pops what a sorted array would, whatever the order of pushes and pops', () => {
+  it('pops in the same order as a sorted array, for any sequence of pushes and pops', () => {
     fc.assert(
       fc.property(commands, (steps) => {
         const queue = new EventQueue();
@@ -56,7 +56,7 @@ describe('the event queue', () => {
     );
   });
 
-  it('pops in order whether events come soon or late, alone or in crowds', () => {
+  it('pops in order for near, distant and clustered events', () => {
     const delayUs = fc.oneof(
       fc.integer({ min: 0, max: 3 }),
       fc.integer({ min: 0, max: 2_000 }),
@@ -84,7 +84,7 @@ describe('the event queue', () => {
           for (let copy = 0; copy <= copies; copy += 1) {
             pushed += 1;
             const tie = isShuffled ? (pushed * 7919) % 100_003 : pushed;
-            // Neighbours in time come in no order.
+            // Push nearby times out of order.
             const timeUs = nowUs + us + ((copy * 7) % 5);
             queue.push(timeUs, tie, CONTROL, 0, -1, tie, 0, null);
             model.push({ timeUs, tie });
@@ -99,7 +99,7 @@ describe('the event queue', () => {
     );
   });
 
-  it('keeps every field while it grows far beyond its first capacity', () => {
+  it('keeps every field when it grows far beyond its initial capacity', () => {
     const queue = new EventQueue();
     const count = 5_000;
     for (let index = 0; index < count; index += 1)
@@ -113,7 +113,7 @@ describe('the event queue', () => {
     expect(queue.nextTimeUs()).toBe(Infinity);
   });
 
-  it('grows in time while a popped slot is still in use, as it is while its event is handled', () => {
+  it('grows correctly while a popped slot is still in use', () => {
     const queue = new EventQueue();
     let tie = 0;
     const push = (timeUs: number): void => {
@@ -122,7 +122,7 @@ describe('the event queue', () => {
     };
     push(0);
     const taken: unknown[] = [];
-    // Every event handled adds two: the queue passes each of its capacities with a slot in hand.
+    // Each event adds two more, so the queue reaches each capacity while a slot is popped.
     for (let handled = 0; handled < 3_000; handled += 1) {
       const slot = queue.pop();
       const inHand = queue.payload[slot];
@@ -135,7 +135,7 @@ describe('the event queue', () => {
     expect(taken).toEqual(Array.from({ length: 3_000 }, (_, index) => index));
   });
 
-  it('forgets a payload when its slot is released', () => {
+  it('drops the payload when its slot is released', () => {
     const queue = new EventQueue();
     queue.push(1, 0, CONTROL, 0, 0, 0, 0, 'payload');
     const slot = queue.pop();
@@ -144,7 +144,10 @@ describe('the event queue', () => {
   });
 });
 
-/** The order in which `count` events of one microsecond happen, after one earlier and before one later event. */
+/**
+ * Returns the order in which `count` simultaneous events run, between one earlier and one later
+ * event.
+ */
 function orderOfTies(seed: string, ties: 'fifo' | 'shuffled', count: number): string[] {
   const simulation = new Simulation({ seed, ties });
   const order: string[] = [];
@@ -159,14 +162,14 @@ function orderOfTies(seed: string, ties: 'fifo' | 'shuffled', count: number): st
   return order;
 }
 
-describe('events of one microsecond', () => {
+describe('events in the same microsecond', () => {
   const scheduled = Array.from({ length: 40 }, (_, index) => String(index));
 
-  it('happen as scheduled by default', () => {
+  it('run in scheduling order by default', () => {
     expect(orderOfTies('any', 'fifo', 40)).toEqual(['early', ...scheduled, 'late']);
   });
 
-  it('happen in a drawn order when ties are shuffled: the same for one seed, another for another', () => {
+  it('run in a seeded random order when ties are shuffled', () => {
     const first = orderOfTies('a', 'shuffled', 40);
     expect(first[0]).toBe('early');
     expect(first.at(-1)).toBe('late');
@@ -176,7 +179,7 @@ describe('events of one microsecond', () => {
     expect(orderOfTies('b', 'shuffled', 40)).not.toEqual(first);
   });
 
-  it('are shuffled without a bias: each of two events comes first about half the time', () => {
+  it('are shuffled without bias', () => {
     let firstFirst = 0;
     for (let seed = 0; seed < 400; seed += 1)
       if (orderOfTies(String(seed), 'shuffled', 2)[1] === '0') firstFirst += 1;
@@ -187,7 +190,7 @@ describe('events of one microsecond', () => {
 });
 
 describe('the run', () => {
-  it('stops before the first event beyond its limit and goes on from there', () => {
+  it('stops before the first event beyond its limit, and can be resumed', () => {
     const simulation = new Simulation({ seed: 's' });
     const seen: number[] = [];
     for (const atUs of [10, 20, 30, 40])
@@ -202,7 +205,7 @@ describe('the run', () => {
     expect(seen).toEqual([10, 20, 30, 40]);
   });
 
-  it('ends after the event that asks for it', () => {
+  it('ends after the event that calls stop()', () => {
     const simulation = new Simulation({ seed: 's' });
     simulation.control(1, 'stop', () => {
       simulation.stop();
@@ -214,7 +217,7 @@ describe('the run', () => {
     expect(simulation.nowUs).toBe(1);
   });
 
-  it('never goes back in time: what is asked for the past happens now', () => {
+  it('runs an event that is scheduled in the past at the current time', () => {
     const simulation = new Simulation({ seed: 's' });
     const seen: number[] = [];
     simulation.control(100, 'late', () => {
@@ -226,7 +229,7 @@ describe('the run', () => {
     expect(seen).toEqual([100]);
   });
 
-  it('refuses a seed that is a number, and two nodes of one name', () => {
+  it('rejects a numeric seed and duplicate node names', () => {
     expect(() => new Simulation({ seed: 7 as unknown as string })).toThrow(matchMessage());
     const simulation = new Simulation({ seed: 's' });
     simulation.addNode('n1', () => ({}));

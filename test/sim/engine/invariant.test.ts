@@ -45,10 +45,10 @@ describe('event queue', () => {
   });
 });
 
-it('engine: time never goes back', () => {
+it('engine: time never goes backward', () => {
   const { simulation } = buildWorld({ nodes: { a: idle } });
   simulation.nowUs = 1;
-  // Not product wording: the invariant's formula.
+  // This matches the invariant's formula, not a user-facing message.
   expect(() => {
     simulation.run();
   }).toThrow('now <= time of the next event');

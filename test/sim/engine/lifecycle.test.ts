@@ -5,7 +5,7 @@ import { CRASH, DROP, DROP_REASONS, START } from '../../../src/sim/engine/event-
 import { matchMessage } from '../../message.ts';
 import { buildWorld, countRows, handingOut, idle, rowsOf } from '../support/build-world.ts';
 
-/** Notes `<incarnation> <message type>` of what it gets. */
+/** Logs `<incarnation> <message type>` for each message that it receives. */
 function receiver(log: string[]): NodeFactory {
   return (env) => ({
     onStart: () => {
@@ -17,7 +17,7 @@ function receiver(log: string[]): NodeFactory {
   });
 }
 
-/** Sends the numbered messages `1`, `2`, ... one a millisecond, for ever. */
+/** Sends the messages `1`, `2`, ... at a rate of one per millisecond. */
 const sender: NodeFactory = (env) => {
   let sent = 0;
   return {
@@ -33,7 +33,7 @@ const sender: NodeFactory = (env) => {
 };
 
 describe('a node', () => {
-  it('boots once, and a second start of a running node does nothing', () => {
+  it('ignores a start while it is already running', () => {
     const log: string[] = [];
     const { simulation } = buildWorld({ nodes: { n1: receiver(log) } });
     simulation.start(0, 50);
@@ -42,7 +42,7 @@ describe('a node', () => {
     expect(countRows(simulation, START)).toBe(1);
   });
 
-  it('comes back after a crash as a new object with the next incarnation number', () => {
+  it('restarts as a new object with the next incarnation number', () => {
     const programs = new Set<object>();
     const incarnations: number[] = [];
     const { simulation, hosts } = buildWorld({
@@ -65,13 +65,14 @@ describe('a node', () => {
     expect(programs.size).toBe(3);
   });
 
-  it('does not get what arrives while it is down; messages in flight reach the next incarnation', () => {
+  it('misses messages that arrive while it is down, but receives those still in flight at its restart', () => {
     const log: string[] = [];
     const { simulation, hosts } = buildWorld({ nodes: { n1: receiver(log), n2: sender } });
     simulation.control(2_500, 'crash', () => {
       hosts[0]!.crash('process-kill');
     });
-    // Message 3 (sent at 3,000) arrives at 4,000; message 4 was sent while the node was down and arrives after its boot.
+    // Message 3 arrives at 4,000, while the node is down. Message 4 is sent then and arrives after
+    // the restart.
     simulation.start(0, 4_500);
     simulation.run({ untilUs: 6_500 });
     expect(log).toEqual(['1 boots', '1 1', '2 boots', '2 4', '2 5']);
@@ -79,7 +80,7 @@ describe('a node', () => {
     expect(drops.map(({ a }) => DROP_REASONS[a])).toEqual(['node down', 'node down']);
   });
 
-  it('loses its place for good: every effect of a dead incarnation’s env is refused silently', () => {
+  it('ignores all calls on the env of a crashed incarnation', () => {
     const log: string[] = [];
     const envs: NodeEnv[] = [];
     const fired: string[] = [];
@@ -126,7 +127,7 @@ describe('a node', () => {
     expect(envs[0]!.disk.read('log')).toEqual(['alive']);
   });
 
-  it('keeps its clock and its random streams over a restart: the machine is the same', () => {
+  it('keeps its clock and random streams across a restart', () => {
     const envs: NodeEnv[] = [];
     const { simulation, hosts } = buildWorld({
       nodes: { n1: handingOut((env) => envs.push(env)) },
@@ -143,7 +144,7 @@ describe('a node', () => {
     expect(envs[1]!.random('x').draws).toBe(1);
   });
 
-  it('refuses a reply to no call', () => {
+  it('rejects a reply to a one-way message', () => {
     const { simulation } = buildWorld({
       nodes: {
         n1: (env) => ({
@@ -193,7 +194,7 @@ describe('an exception in a node', () => {
   };
 
   it.each(Object.entries(throwing))(
-    'in %s is its crash, reported with its stack',
+    'in %s crashes the node and is reported with its stack',
     (_place, bad) => {
       const { simulation, hosts } = buildWorld({ nodes: { n1: bad, n2: sender } });
       simulation.run({ untilUs: 10_000 });
@@ -207,7 +208,7 @@ describe('an exception in a node', () => {
     },
   );
 
-  it('is an Error even when something else was thrown, and the node can be started again', () => {
+  it('is converted to an Error, and the node can be restarted', () => {
     const { simulation, hosts } = buildWorld({
       nodes: {
         n1: (env) => {
@@ -224,7 +225,9 @@ describe('an exception in a node', () => {
 });
 
 describe('a paused node', () => {
-  /** Messages 1.. arrive at 2 ms, 3 ms, ...; the node stands from 2.5 ms to 7.5 ms. */
+  /**
+   * Messages arrive every millisecond from 2 ms on, and the node is paused from 2.5 ms to 7.5 ms.
+   */
   function pausedWorld(ties: 'fifo' | 'shuffled', during: () => void = () => undefined) {
     const log: string[] = [];
     const world = buildWorld({ ties, nodes: { n1: receiver(log), n2: sender } });
@@ -241,7 +244,7 @@ describe('a paused node', () => {
   }
 
   it.each(['fifo', 'shuffled'] as const)(
-    'gets what waited at its resume, in the order it came (%s ties)',
+    'receives its buffered messages in order when it resumes (%s ties)',
     (ties) => {
       const { simulation, log } = pausedWorld(ties);
       simulation.run({ untilUs: 8_400 });
@@ -249,22 +252,22 @@ describe('a paused node', () => {
     },
   );
 
-  it('counts a message that waited as delivered once', () => {
+  it('counts a buffered message as delivered once', () => {
     const { simulation, network, log } = pausedWorld('fifo');
     simulation.run({ untilUs: 8_400 });
     expect(network.delivered).toBe(log.length - 1);
   });
 
-  it('keeps what its buffers already hold when a partition begins', () => {
+  it('keeps its buffered messages when a partition starts', () => {
     const world = pausedWorld('fifo', () => {
       world.network.cut(1, 0, { count: 0 });
     });
     world.simulation.run({ untilUs: 8_400 });
-    // 2 to 5 were in the buffers at 6.2 ms; 6 was still travelling.
+    // At 6.2 ms, messages 2 to 5 were buffered and message 6 was in flight.
     expect(world.log).toEqual(['1 boots', '1 1', '1 2', '1 3', '1 4', '1 5']);
   });
 
-  it('loses what waited when it is killed', () => {
+  it('loses its buffered messages when it is killed', () => {
     const world = pausedWorld('fifo', () => {
       world.hosts[0]!.crash('process-kill');
       world.simulation.start(0, 6_300);
@@ -276,7 +279,7 @@ describe('a paused node', () => {
     world.simulation.run();
   });
 
-  it('stays paused when it is paused again before what waited has reached it', () => {
+  it('keeps its backlog if it is paused again before delivery', () => {
     const { simulation, hosts, log } = pausedWorld('fifo');
     simulation.control(7_500, 'paused again', () => {
       hosts[0]!.pause();
@@ -290,7 +293,7 @@ describe('a paused node', () => {
     expect(log).toEqual(['1 boots', ...numbers]);
   });
 
-  it('is not paused by a pause while it is down, nor resumed by a resume while it is up', () => {
+  it('ignores a pause while it is down and a resume while it is up', () => {
     const { simulation, hosts } = buildWorld({ nodes: { n1: idle } });
     simulation.control(10, 'steps', () => {
       hosts[0]!.resume();

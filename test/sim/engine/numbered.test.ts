@@ -2,15 +2,15 @@ import { describe, expect, it } from 'vitest';
 
 import { Numbered } from '../../../src/sim/engine/numbered.ts';
 
-describe('what is under way, by its number', () => {
-  it('has each thing until it is taken, however far apart the numbers are', () => {
+describe('SequenceMap', () => {
+  it('keeps each value until it is taken, however far apart the keys are', () => {
     const things = new Numbered<string>();
     const expected = new Map<number, string>();
     const wrong: number[] = [];
     for (let number = 1; number <= 20_000; number += 1) {
       things.set(number, `thing ${number}`);
       expected.set(number, `thing ${number}`);
-      // One of seven stays for long, all others go soon.
+      // One entry in seven is long-lived, and the rest are removed soon.
       const goes = number - 3;
       if (goes % 7 === 0) continue;
       if (things.take(goes) !== expected.get(goes)) wrong.push(goes);
@@ -23,7 +23,7 @@ describe('what is under way, by its number', () => {
     expect(things.size).toBe(0);
   });
 
-  it('has one thing for a number', () => {
+  it('keeps one value per key', () => {
     const things = new Numbered<string>();
     for (const number of [1, 17, 1025, 2049]) {
       things.set(number, 'old');

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { RandomStream, RandomStreams } from '../../../src/sim/engine/random.ts';
 import { matchMessage } from '../../message.ts';
 
-/** Pinned for ever: if one moves, every recorded seed means another run. */
+/** These values must never change, or every recorded seed would produce a different run. */
 const GOLDEN: readonly (readonly [seed: string, name: string, values: readonly number[]])[] = [
   ['1', 'network/n1>n2/latency', [176152, 840250, 99952, 917202, 108881, 197380]],
   ['1', 'network/n2>n1/latency', [978313, 918725, 232111, 761571, 207589, 838980]],
@@ -20,7 +20,7 @@ describe('named random streams', () => {
     expect(values.map(() => stream.below(1_000_000))).toEqual(values);
   });
 
-  it('give the same draws however much other streams are used in between', () => {
+  it('are not affected by draws from other streams', () => {
     fc.assert(
       fc.property(
         fc.string(),
@@ -53,7 +53,7 @@ describe('named random streams', () => {
     expect(new Set(all).size).toBe(9);
   });
 
-  it('are the same object at every use and are listed in code-unit order', () => {
+  it('are cached by name and listed in code unit order', () => {
     const streams = new RandomStreams('s');
     const b = streams.get('b');
     streams.get('a');
@@ -62,7 +62,7 @@ describe('named random streams', () => {
     expect(streams.used().map(({ name }) => name)).toEqual(['B', 'a', 'b']);
   });
 
-  it('count every draw, by stream and in all', () => {
+  it('count draws per stream and in total', () => {
     const streams = new RandomStreams('s');
     const a = streams.get('a');
     a.below(2 ** 32);
@@ -91,7 +91,7 @@ describe('named random streams', () => {
     );
   });
 
-  it('shuffle to a permutation, pick uniformly, and take a chance as often as asked', () => {
+  it('shuffle into a permutation, pick uniformly, and respect the probability in chance()', () => {
     const stream = new RandomStream('s', 'x');
     const counts = new Map<number, number>();
     let hits = 0;
@@ -109,7 +109,7 @@ describe('named random streams', () => {
     expect(stream.chance(1_000_000)).toBe(true);
   });
 
-  it('say which stream was asked to pick from nothing', () => {
+  it('name the stream in the error for picking from an empty list', () => {
     expect(() => new RandomStream('s', 'faults/f1/target').pick([])).toThrow(
       matchMessage('faults/f1/target'),
     );

@@ -19,7 +19,7 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** A program for plain Node that runs the seeds and gives their hashes to `give`. */
+/** Returns a script for plain Node.js that computes `hashes` for the seeds and then runs `give`. */
 function program(give: string): string {
   const module = pathToFileURL(join(folder, 'test/sim/support/hash-world.js')).href;
   return (
@@ -43,20 +43,20 @@ function hashesInWorker(): Promise<string[]> {
 describe('the same seed has the same hash', () => {
   const hashes = SEEDS.map((seed) => runHashWorld(seed).hash);
 
-  it('and another seed another, over thousands of events of everything the simulator does', () => {
+  it('and different seeds differ, over thousands of events of all kinds', () => {
     expect(new Set(hashes).size).toBe(SEEDS.length);
     expect(runHashWorld('1').events).toBeGreaterThan(3_000);
     for (const hash of hashes) expect(hash).toMatch(/^[0-9a-f]{16}$/);
   });
 
-  it('twice in one process with another seed between', () => {
+  it('twice in one process, with another seed in between', () => {
     for (const [index, seed] of SEEDS.entries()) {
       runHashWorld('between');
       expect(runHashWorld(seed).hash).toBe(hashes[index]);
     }
   });
 
-  it('whether the trace is kept or not', () => {
+  it('at every trace level', () => {
     for (const trace of ['off', 'events', 'full'] as const)
       expect(runHashWorld('1', { trace }).hash).toBe(hashes[0]);
   });
@@ -65,7 +65,7 @@ describe('the same seed has the same hash', () => {
     expect(runHashWorld('1', { guard: false }).hash).toBe(hashes[0]);
   });
 
-  it('with shuffled ties too, and another one than without', () => {
+  it('with shuffled ties, where it differs from the unshuffled hash', () => {
     const shuffled = runHashWorld('1', { ties: 'shuffled' }).hash;
     expect(runHashWorld('1', { ties: 'shuffled' }).hash).toBe(shuffled);
     expect(shuffled).not.toBe(hashes[0]);
@@ -80,7 +80,7 @@ describe('the same seed has the same hash', () => {
     expect(JSON.parse(output)).toEqual(hashes);
   });
 
-  it('in several worker threads at once', async () => {
+  it('in concurrent worker threads', async () => {
     const all = await Promise.all([hashesInWorker(), hashesInWorker()]);
     expect(all).toEqual([hashes, hashes]);
   });

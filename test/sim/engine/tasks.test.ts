@@ -23,7 +23,7 @@ interface Answer extends Message {
   readonly value: number;
 }
 
-/** Answers `Ask` with its `value` doubled, after `afterUs`; `Silence` gets no answer. */
+/** Responds to each `Ask` with its doubled `value` after `afterUs`, and ignores other messages. */
 function answering(afterUs = 0): NodeFactory {
   return (env) => {
     const open = new Map<string, () => void>();
@@ -52,7 +52,7 @@ function ask(value: number): Answer {
 }
 
 describe('a generator task', () => {
-  it('sleeps virtual time and ends with nothing left behind', () => {
+  it('sleeps in virtual time and leaves the queue empty', () => {
     const times: number[] = [];
     const { simulation } = buildWorld({
       nodes: {
@@ -73,7 +73,7 @@ describe('a generator task', () => {
     expect(simulation.queue.size).toBe(0);
   });
 
-  it('calls, gets the answer, and hands results through nested tasks', () => {
+  it('makes calls and returns results through nested tasks', () => {
     const seen: unknown[] = [];
     function* double(env: NodeEnv, value: number): Task<number> {
       const result = yield* env.call<Answer>(1, ask(value), 10_000);
@@ -97,7 +97,7 @@ describe('a generator task', () => {
     expect(seen).toEqual([42, 84, 4_000]);
   });
 
-  it('gets silence after the timeout, and a late answer is ignored', () => {
+  it('times out, and ignores a late response', () => {
     const seen: CallResult<Answer>[] = [];
     const times: number[] = [];
     const { simulation } = buildWorld({
@@ -124,12 +124,12 @@ describe('a generator task', () => {
       { ok: true, message: { type: 'Answer', value: 4 } },
     ]);
     expect(times).toEqual([5_000, 13_000]);
-    // The late answer of the first call arrived, at 8,000, and changed nothing.
+    // The late response to the first call arrived at 8,000 and had no effect.
     expect(countRows(simulation, DELIVER)).toBe(4);
     expect(countRows(simulation, WAKE)).toBe(1);
   });
 
-  it('keeps no answer when it has ended, though the timeout of its call is far away', async () => {
+  it('releases its result when it ends, even if its timeout is still queued', async () => {
     const results: WeakRef<object>[] = [];
     const { simulation } = buildWorld({
       trace: 'off',
@@ -146,14 +146,14 @@ describe('a generator task', () => {
     });
     simulation.run({ untilUs: 10_000 });
     expect(simulation.queue.size).toBe(1);
-    // A weak reference is strong until the job that made it is over.
+    // A WeakRef keeps its target alive until the current job ends.
     await nextMacrotask();
     collectGarbage();
     expect(results.map((result) => result.deref())).toEqual([undefined]);
     simulation.run();
   });
 
-  it('ignores the second copy of an answer', () => {
+  it('ignores a duplicate response', () => {
     const seen: number[] = [];
     const { simulation } = buildWorld({
       profile: { latency: { kind: 'constant', us: 100 }, duplicatePpm: 1_000_000 },
@@ -175,7 +175,7 @@ describe('a generator task', () => {
     expect(seen).toEqual([2, 4, 6]);
   });
 
-  it('runs beside others, each with its own answer', () => {
+  it('runs concurrently with others, and each gets its own response', () => {
     const seen: string[] = [];
     const { simulation } = buildWorld({
       nodes: {
@@ -200,7 +200,7 @@ describe('a generator task', () => {
     expect(seen).toEqual(['3 -> 6', '2 -> 4', '1 -> 2']);
   });
 
-  it('is dropped by a crash: it never goes on, and an answer to it reaches nobody in the next incarnation', () => {
+  it('is discarded by a crash, and its response does not reach the next incarnation', () => {
     const seen: string[] = [];
     const { simulation, hosts } = buildWorld({
       nodes: {
@@ -229,7 +229,7 @@ describe('a generator task', () => {
     expect(seen).toEqual(['2 slept', '2 -> 4']);
   });
 
-  it('follows its node’s clock: late on a slow one, standing on a frozen one', () => {
+  it('follows its node’s clock when that drifts or freezes', () => {
     const times: number[] = [];
     const { simulation, hosts } = buildWorld({
       nodes: {
@@ -260,11 +260,12 @@ describe('a generator task', () => {
       hosts[0]!.clockChanged();
     });
     simulation.run();
-    // 500 left at half speed; then 250 of 1,000 done at the freeze.
+    // The first sleep has 500 µs left at half speed. The second has used 250 of 1,000 µs at the
+    // freeze.
     expect(times).toEqual([1_500, 9_750, 10_750]);
   });
 
-  it('that throws is its node’s crash, with the stack of the throw', () => {
+  it('that throws crashes its node and keeps the stack trace', () => {
     const { simulation, hosts } = buildWorld({
       nodes: {
         n1: starting((env) => {
@@ -285,7 +286,7 @@ describe('a generator task', () => {
     expect(failure!.timeUs).toBe(10);
   });
 
-  it.each([-1, NaN])('refuses to sleep %d µs', (delayUs) => {
+  it.each([-1, NaN])('rejects a sleep of %d µs', (delayUs) => {
     const { simulation } = buildWorld({
       nodes: {
         n1: starting((env) => {
@@ -294,10 +295,10 @@ describe('a generator task', () => {
       },
     });
     simulation.run();
-    expect(simulation.failures[0]!.error.message).toContain(`waits for ${delayUs} µs`);
+    expect(simulation.failures[0]!.error.message).toContain(`of ${delayUs} µs`);
   });
 
-  it('in a paused node goes on at the resume, an answer that came in time counting as an answer', () => {
+  it('in a paused node gets a response that arrived before the timeout', () => {
     const seen: unknown[] = [];
     const { simulation, hosts } = buildWorld({
       nodes: {
@@ -319,7 +320,7 @@ describe('a generator task', () => {
       hosts[0]!.resume();
     });
     simulation.run();
-    // The answer came at 2,000 and the timeout at 3,000: both waited, in this order.
+    // The response (at 2,000) and the timeout (at 3,000) were both buffered, in that order.
     expect(seen).toEqual([true, 9_000]);
   });
 });

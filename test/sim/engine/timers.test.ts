@@ -9,13 +9,13 @@ import { buildWorld, countRows } from '../support/build-world.ts';
 interface TimerWorld {
   readonly simulation: Simulation;
   readonly host: NodeHost;
-  /** `<true time> <timer>` of everything that fired. */
+  /** The timers that fired, as `<true time> <name>`. */
   readonly fired: string[];
   /** Runs `action` as an event at a true time. */
   readonly at: (atUs: number, action: (env: NodeEnv) => void) => void;
 }
 
-/** One node whose timers a test sets from outside. */
+/** Creates one node whose timers the test controls. */
 function timerWorld(onStart: (env: NodeEnv) => void): TimerWorld {
   const fired: string[] = [];
   let current: NodeEnv | null = null;
@@ -54,7 +54,7 @@ describe('a named timer', () => {
     expect(fired).toEqual(['200 b', '500 a']);
   });
 
-  it('set again later fires only at the later time, and costs one event however often it is moved', () => {
+  it('that is postponed fires only at the later time, as a single event', () => {
     const { simulation, fired, at } = timerWorld((env) => {
       env.setTimer('election', 100);
     });
@@ -67,7 +67,7 @@ describe('a named timer', () => {
     expect(countRows(simulation, TIMER)).toBe(1);
   });
 
-  it('set again earlier fires only at the earlier time', () => {
+  it('that is moved earlier fires only at the earlier time', () => {
     const { simulation, fired, at } = timerWorld((env) => {
       env.setTimer('a', 900);
     });
@@ -78,7 +78,7 @@ describe('a named timer', () => {
     expect(fired).toEqual(['150 a']);
   });
 
-  it('moved later, then earlier, then later fires once at the last time asked for', () => {
+  it('that is moved several times fires once, at the last time that was set', () => {
     const { simulation, fired, at } = timerWorld((env) => {
       env.setTimer('a', 500);
     });
@@ -95,7 +95,7 @@ describe('a named timer', () => {
     expect(fired).toEqual(['730 a']);
   });
 
-  it('cancelled never fires; cancelled and set again fires at the new time only', () => {
+  it('does not fire if cancelled, and fires at the new time if set again', () => {
     const { simulation, fired, at } = timerWorld((env) => {
       env.setTimer('gone', 100);
       env.setTimer('back', 100);
@@ -110,7 +110,7 @@ describe('a named timer', () => {
     expect(fired).toEqual(['350 back']);
   });
 
-  it('may be set again while it fires', () => {
+  it('can be set again from its own handler', () => {
     const times: number[] = [];
     const { simulation } = buildWorld({
       nodes: {
@@ -130,7 +130,7 @@ describe('a named timer', () => {
   });
 
   it.each([-1, NaN, Infinity])(
-    'refuses a delay of %d µs: the node crashes with the reason',
+    'with a delay of %d µs crashes the node with a clear error',
     (delayUs) => {
       const { simulation, host } = timerWorld((env) => {
         env.setTimer('a', delayUs);
@@ -143,7 +143,7 @@ describe('a named timer', () => {
 });
 
 describe('a timer follows its node’s monotonic clock', () => {
-  it('comes early on a fast clock and late on a slow one', () => {
+  it('fires early on a fast clock and late on a slow one', () => {
     const { simulation, fired, host, at } = timerWorld((env) => {
       env.setTimer('a', 1_000);
     });
@@ -157,7 +157,7 @@ describe('a timer follows its node’s monotonic clock', () => {
     expect(fired).toEqual(['500 a', '2800 b']);
   });
 
-  it('is moved when the drift changes while it is set', () => {
+  it('is rescheduled when the drift changes', () => {
     const { simulation, fired, host, at } = timerWorld((env) => {
       env.setTimer('a', 1_000);
     });
@@ -169,7 +169,7 @@ describe('a timer follows its node’s monotonic clock', () => {
     expect(fired).toEqual(['750 a']);
   });
 
-  it('waits out a freeze, whether set before or during it, and goes on after the thaw', () => {
+  it('waits for a freeze to end, whether it was set before or during it', () => {
     const { simulation, fired, host, at } = timerWorld((env) => {
       env.setTimer('before', 1_000);
     });
@@ -189,7 +189,7 @@ describe('a timer follows its node’s monotonic clock', () => {
     expect(fired).toEqual(['5050 during', '5600 before']);
   });
 
-  it('is not moved by a step of the wall clock', () => {
+  it('is not affected by a step of the wall clock', () => {
     const { simulation, fired, host, at } = timerWorld((env) => {
       env.setTimer('a', 1_000);
     });
@@ -204,7 +204,7 @@ describe('a timer follows its node’s monotonic clock', () => {
 });
 
 describe('a timer and its incarnation', () => {
-  it('is dropped by a crash for good', () => {
+  it('is discarded by a crash', () => {
     const { simulation, fired, host, at } = timerWorld((env) => {
       env.setTimer('old', 1_000);
     });
@@ -219,7 +219,7 @@ describe('a timer and its incarnation', () => {
     expect(fired).toEqual(['1800 new']);
   });
 
-  it('that ran out during a pause fires at the resume; one cancelled by what came before it does not', () => {
+  it('that expired during a pause fires on resume', () => {
     const { simulation, fired, host, at } = timerWorld((env) => {
       env.setTimer('a', 300);
       env.setTimer('later', 2_000);
@@ -235,7 +235,7 @@ describe('a timer and its incarnation', () => {
     expect(fired).toEqual(['1000 a', '2000 later']);
   });
 
-  it('that ran out during a pause stays silent when the node cancels it first', () => {
+  it('that expired during a pause does not fire if an earlier buffered event cancels it', () => {
     const fired: string[] = [];
     const { simulation, hosts } = buildWorld({
       nodes: {
@@ -267,7 +267,7 @@ describe('a timer and its incarnation', () => {
     expect(fired).toEqual([]);
   });
 
-  it('fired by hand fires now and only once; one that is not set does not', () => {
+  it('fires once immediately on fireNow(), but only if it is armed', () => {
     const { simulation, fired, host, at } = timerWorld((env) => {
       env.setTimer('a', 1_000);
     });

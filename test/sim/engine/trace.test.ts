@@ -8,7 +8,7 @@ import { CHECKPOINT_EVENTS, Trace, type TraceLevel } from '../../../src/sim/engi
 import { matchMessage } from '../../message.ts';
 import { buildWorld, handingOut, idle, rowsOf, starting } from '../support/build-world.ts';
 
-/** One step of node n1 at 10 µs, in a world of three. */
+/** Returns the hash of a three-node run in which n1 executes `step` at 10 µs. */
 function hashOf(step: (env: NodeEnv) => void): string {
   const { simulation } = buildWorld({
     trace: 'off',
@@ -44,7 +44,7 @@ describe('the trace hash differs', () => {
       },
     ],
     [
-      'when two sends change places',
+      'when two sends are swapped',
       (env) => {
         env.send(2, { type: 'B' });
         env.send(1, { type: 'A' });
@@ -58,7 +58,7 @@ describe('the trace hash differs', () => {
       },
     ],
     [
-      'when a number was drawn that changed nothing',
+      'when an unused random number is drawn',
       (env) => {
         env.random('unused').below(2);
         env.send(1, { type: 'A' });
@@ -100,7 +100,7 @@ describe('the trace hash differs', () => {
     expect(hashOf(step)).not.toBe(base);
   });
 
-  it('when timers of other names fire', () => {
+  it('when timers with different names fire', () => {
     const named = (names: readonly string[]): string =>
       hashOf((env) => {
         for (const name of names) env.setTimer(name, 5);
@@ -109,7 +109,7 @@ describe('the trace hash differs', () => {
     expect(named(['a', 'b'])).toBe(named(['a', 'b']));
   });
 
-  it('when a mark’s detail differs, and not when only a log line does', () => {
+  it('when a mark’s detail differs, but not when a log line does', () => {
     const marked = (term: number, text: string): string =>
       hashOf((env) => {
         env.mark('leader', { term });
@@ -127,11 +127,11 @@ describe('the time in the trace hash', () => {
     return trace.hash();
   };
 
-  it.each([2 ** 31, 2 ** 32, 2 ** 33, 2 ** 40, 2 ** 52])('counts its bit of %i µs', (bitUs) => {
+  it.each([2 ** 31, 2 ** 32, 2 ** 33, 2 ** 40, 2 ** 52])('includes the bit for %i µs', (bitUs) => {
     expect(hashAt(7 + bitUs)).not.toBe(hashAt(7));
   });
 
-  it('counts the upper bits apart from the lower ones', () => {
+  it('hashes the upper bits independently of the lower ones', () => {
     const hashes = Array.from({ length: 64 }, (_, n) => hashAt((n % 8) + (n >> 3) * 2 ** 32));
     expect(new Set(hashes).size).toBe(64);
   });
@@ -151,7 +151,7 @@ describe('the trace', () => {
     return simulation;
   }
 
-  it('keeps rows with the event they belong to, the time, and the nodes', () => {
+  it('stores each row with its event, time and nodes', () => {
     const simulation = threeSends('full');
     const rows = rowsOf(simulation).map(
       ({ event, timeUs, kind, node, peer }) =>
@@ -178,7 +178,7 @@ describe('the trace', () => {
     expect(delivered.map(({ digest }) => digest)).toEqual(sent.map(({ digest }) => digest));
   });
 
-  it('keeps no payloads at level events and nothing at level off, with the same hash', () => {
+  it('stores no payloads at level events and no rows at level off, with the same hash', () => {
     const [off, events, full] = (['off', 'events', 'full'] as const).map(threeSends);
     expect(new Set([off, events, full].map((one) => one!.trace.hash())).size).toBe(1);
     expect(events!.trace.row(3).payload).toBeUndefined();
@@ -188,7 +188,7 @@ describe('the trace', () => {
     expect(() => full!.trace.row(9)).toThrow(matchMessage());
   });
 
-  it('keeps rows over many chunks', () => {
+  it('stores rows across many chunks', () => {
     const trace = new Trace('full', { draws: 0 });
     for (let index = 0; index < 10_000; index += 1)
       trace.record(index, DELIVER, index % 5, -1, index, index * 3, index);
@@ -207,7 +207,7 @@ describe('the trace', () => {
       });
   });
 
-  it('knows what led to each row: to the first of a dispatch what scheduled it, to the others that row', () => {
+  it('records the cause of each row', () => {
     const trace = new Trace('full', { draws: 0 });
     const record = (kind: number): void => {
       trace.record(0, kind, 0, 1, 0, 0, undefined);
@@ -224,12 +224,12 @@ describe('the trace', () => {
     expect([0, 1, 2, 3].map((index) => trace.row(index).cause)).toEqual([-1, 0, 0, 2]);
   });
 
-  it('notes its hash every 1,024 events', () => {
+  it('records a checkpoint every 1,024 events', () => {
     const trace = new Trace('off', { draws: 0 });
     const hashes: string[] = [];
     for (let event = 1; event <= 3 * CHECKPOINT_EVENTS; event += 1) {
       trace.record(event, DELIVER, 0, 1, 0, event, undefined);
-      // Rows inside an event count before the next event does.
+      // A checkpoint includes the rows inside its event.
       trace.record(event, SEND, 0, 1, 0, event, undefined);
       if (event % CHECKPOINT_EVENTS === 0) hashes.push(trace.hash());
     }
@@ -244,8 +244,8 @@ describe('the trace', () => {
 });
 
 /**
- * Two nodes tick every 10 µs and tell each other; from its `leakAt`-th tick on n1 tells itself first. What it does must
- * not depend on anything outside the world: `leakAt` plays the leak.
+ * Two nodes send each other ticks every 10 µs. From tick `leakAt` on, n1 swaps the order of its
+ * sends, which imitates non-determinism.
  */
 function leakyWorld(leakAt: number, ticks = 2_000, level: TraceLevel = 'events'): Simulation {
   let done = 0;
@@ -265,7 +265,7 @@ function leakyWorld(leakAt: number, ticks = 2_000, level: TraceLevel = 'events')
   return simulation;
 }
 
-/** The event in which n1 ticks for the `nth` time, by reading the whole trace. */
+/** Finds the event of n1's `nth` tick by scanning the whole trace. */
 function eventOfTick(simulation: Simulation, nth: number): number {
   const ticks = rowsOf(simulation).filter(
     ({ kind, node }) => KIND_NAMES[kind] === 'timer' && node === 0,
@@ -277,7 +277,7 @@ describe('the first divergence', () => {
   const clean = leakyWorld(Infinity);
 
   it.each([1, 2, 171, 700, 1_999])(
-    'of an order leak at tick %d is exactly that event',
+    'is the exact event when the order changes at tick %d',
     (leakAt) => {
       const leaky = leakyWorld(leakAt);
       expect(leaky.trace.hash()).not.toBe(clean.trace.hash());
@@ -288,7 +288,7 @@ describe('the first divergence', () => {
     },
   );
 
-  it('lies beyond the last equal checkpoint, which bisection finds', () => {
+  it('lies after the last equal checkpoint', () => {
     const leaky = leakyWorld(1_500);
     const [a, b] = [clean.trace.checkpoints(), leaky.trace.checkpoints()];
     expect(a.length).toBeGreaterThan(6);
@@ -297,11 +297,11 @@ describe('the first divergence', () => {
     const { event } = firstDivergence(clean.trace, leaky.trace)!;
     expect(event).toBeGreaterThan(last);
     expect(event).toBeLessThanOrEqual(last + CHECKPOINT_EVENTS);
-    // Once they differ they stay different: that is what makes bisection right.
+    // Bisection relies on the hashes staying different after they diverge.
     expect(a.slice(0, equal.length)).toEqual(b.slice(0, equal.length));
   });
 
-  it('reads few rows however long the traces are', () => {
+  it('is found by reading few rows, even in long traces', () => {
     const leaky = leakyWorld(1_500);
     let reads = 0;
     const counted = new Proxy(leaky.trace, {
@@ -317,25 +317,25 @@ describe('the first divergence', () => {
     expect(reads).toBeLessThan(4 * CHECKPOINT_EVENTS);
   });
 
-  it('of a run that ended early is the first event the other still had', () => {
+  it('of a run that ended early is the next event of the other run', () => {
     const long = leakyWorld(Infinity, 500);
     const { left, right, event } = firstDivergence(long.trace, cutShort().trace)!;
     expect(right).toBeNull();
     expect(left!.event).toBe(event);
   });
 
-  it('is none between equal runs', () => {
+  it('is null for equal runs', () => {
     expect(firstDivergence(clean.trace, leakyWorld(Infinity).trace)).toBeNull();
   });
 
-  it('cannot be found in traces that kept no rows, and says so', () => {
+  it('throws for traces that stored no rows', () => {
     expect(() =>
       firstDivergence(leakyWorld(Infinity, 50, 'off').trace, leakyWorld(5, 50, 'off').trace),
     ).toThrow(matchMessage());
   });
 });
 
-/** The world of `leakyWorld(Infinity, 500)`, stopped at its 1,500th event. */
+/** Runs the same nodes as `leakyWorld(Infinity, 500)`, but stops after 1,500 events. */
 function cutShort(): Simulation {
   const ticking = (env: NodeEnv): NodeProgram => ({
     onStart: () => {
@@ -352,7 +352,7 @@ function cutShort(): Simulation {
 }
 
 describe('a log line', () => {
-  it('is not even built unless the trace is full', () => {
+  it('is only built at trace level full', () => {
     const built: TraceLevel[] = [];
     for (const trace of ['off', 'events', 'full'] as const) {
       const seen: string[] = [];

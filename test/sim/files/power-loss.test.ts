@@ -20,7 +20,7 @@ const READING: OpenFlags = {
 };
 const WRITING: OpenFlags = { ...READING, writes: true, creates: true };
 
-/** A file system in short words. */
+/** A convenience wrapper around a file system. */
 class Disk {
   readonly system: FileSystem;
   nowUs = 0;
@@ -40,14 +40,14 @@ class Disk {
     this.system.endSync(this.system.beginSync(this.system.inodeOf(path)), false);
   }
 
-  /** Null: there is no such file. */
+  /** Returns null if the file does not exist. */
   read(path: string): string | null {
     const { inode } = this.system.find(path);
     return inode?.kind === 'file' ? Buffer.from(inode.bytes.read()).toString() : null;
   }
 }
 
-/** What is left after `story` and a power loss, each outcome once, over many seeds. */
+/** Returns the distinct results of `inspect` after `setup` and a power loss, over many seeds. */
 function outcomesOf(
   story: (disk: Disk) => void,
   look: (disk: Disk) => string | null,
@@ -67,7 +67,7 @@ function outcomesOf(
 const ofA = (disk: Disk): string | null => disk.read('/a');
 
 describe('after a power loss', () => {
-  it('what was synced is there, always', () => {
+  it('synced data always survives', () => {
     const story = (disk: Disk): void => {
       disk.system.makeFolder('/data', 0o755);
       disk.write('/data/a', 'one');
@@ -77,14 +77,14 @@ describe('after a power loss', () => {
     expect(outcomesOf(story, (disk) => disk.read('/data/a'))).toEqual(['one']);
   });
 
-  it('a new file is missing, empty or whole', () => {
+  it('a new file is missing, empty or complete', () => {
     const story = (disk: Disk): void => {
       disk.write('/a', 'text');
     };
     expect(outcomesOf(story, ofA)).toEqual(['', null, 'text']);
   });
 
-  it('a log ends after any of its unsynced lines', () => {
+  it('an appended log keeps any prefix of its unsynced lines', () => {
     const story = (disk: Disk): void => {
       disk.write('/a', '1');
       disk.sync('/a');
@@ -93,7 +93,7 @@ describe('after a power loss', () => {
     expect(outcomesOf(story, ofA)).toEqual(['1', '12', '123', '1234']);
   });
 
-  it('a file that was written anew in its place is the old one, empty, or the new one', () => {
+  it('a truncated and rewritten file is old, empty or new', () => {
     const story = (disk: Disk): void => {
       disk.write('/a', 'old');
       disk.sync('/a');
@@ -113,11 +113,11 @@ describe('after a power loss', () => {
     expect(outcomesOf(replace, ofA)).toEqual(['', 'new', 'old']);
   });
 
-  it('it is not where the file system allots room before the rename', () => {
+  it('a renamed file is never empty with auto_da_alloc', () => {
     expect(outcomesOf(replace, ofA, { autoDaAlloc: true })).toEqual(['new', 'old']);
   });
 
-  it('it is whole where it was synced before the rename', () => {
+  it('a file that was synced before the rename is complete', () => {
     const story = (disk: Disk): void => {
       disk.write('/a', 'old');
       disk.sync('/a');
@@ -128,7 +128,7 @@ describe('after a power loss', () => {
     expect(outcomesOf(story, ofA)).toEqual(['new', 'old']);
   });
 
-  it('pages that were written over are old or new, each by itself', () => {
+  it('each overwritten page is independently old or new', () => {
     const story = (disk: Disk): void => {
       disk.write('/a', 'o'.repeat(2 * PAGE));
       disk.sync('/a');
@@ -142,7 +142,7 @@ describe('after a power loss', () => {
     expect(outcomesOf(story, kinds, {}, 500_000)).toEqual(['torn', 'whole']);
   });
 
-  it('names come and go in the order in which they did', () => {
+  it('directory changes survive as a prefix', () => {
     const story = (disk: Disk): void => {
       for (const path of ['/a', '/b', '/c']) disk.write(path, '');
     };
@@ -151,7 +151,7 @@ describe('after a power loss', () => {
     expect(outcomesOf(story, names)).toEqual(['', 'a', 'ab', 'abc']);
   });
 
-  it('what is old enough is there without a sync', () => {
+  it('old data survives without a sync', () => {
     const story = (disk: Disk): void => {
       disk.write('/a', 'text');
       disk.nowUs += 60_000_000;
@@ -159,7 +159,7 @@ describe('after a power loss', () => {
     expect(outcomesOf(story, ofA)).toEqual(['text']);
   });
 
-  it('a sync that failed has lost its writes, whatever comes later', () => {
+  it('the writes of a failed sync stay lost after a later sync', () => {
     const story = (disk: Disk): void => {
       disk.write('/a', 'old');
       disk.sync('/a');
@@ -171,7 +171,7 @@ describe('after a power loss', () => {
     expect(outcomesOf(story, ofA)).toEqual(['old']);
   });
 
-  it('the files of the project are there as they were', () => {
+  it('project files survive unless their removal was committed', () => {
     const project: ProjectFiles = {
       ...NO_PROJECT,
       folders: ['/app'],
@@ -188,7 +188,7 @@ describe('after a power loss', () => {
   });
 });
 
-it('the same seed leaves the same', () => {
+it('the same seed gives the same result after a power loss', () => {
   const left = (): unknown => {
     const disk = new Disk({});
     for (let line = 0; line < 50; line += 1) disk.write(`/${line % 7}`, String(line), {});

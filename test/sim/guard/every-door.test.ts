@@ -39,10 +39,10 @@ import { matchMessage } from '../../message.ts';
 const require = createRequire(import.meta.url);
 const HERE = import.meta.filename;
 const HOST = '127.0.0.1';
-/** Taken before any run, as libraries do. */
+/** Captured before any run, as libraries do. */
 const keptTimeout = globalThis.setTimeout;
 
-/** All that could be reached is here: nothing else is ever addressed. */
+/** The only servers that these tests address. The test starts them itself. */
 const web = http.createServer((_, response) => response.end('reached'));
 const datagrams = createSocket('udp4');
 let port = 0;
@@ -62,7 +62,7 @@ beforeAll(async () => {
   await Promise.all([once(web, 'listening'), once(datagrams, 'listening')]);
   port = (web.address() as net.AddressInfo).port;
   datagramPort = datagrams.address().port;
-  // Whatever asks a name server asks this one.
+  // Direct all DNS queries to the test's own UDP socket.
   systemServers = dns.getServers();
   dns.setServers([`${HOST}:${datagramPort}`]);
   dnsPromises.setServers([`${HOST}:${datagramPort}`]);
@@ -180,7 +180,7 @@ const REFUSED: readonly Door[] = [
       process.nextTick(nothing);
     },
   ],
-  // The test runner's own line to its parent process; there is none in a thread.
+  // The test runner's IPC channel to its parent process. A worker thread has none.
   ['process.send', () => process.send!({})],
   ['WeakRef.deref', () => new WeakRef({}).deref()],
   [
@@ -197,7 +197,7 @@ const REFUSED: readonly Door[] = [
     },
   ],
   ['setTimeout', () => setTimeout(nothing, 1)],
-  ['setTimeout, kept from before', () => keptTimeout(nothing, 1)],
+  ['setTimeout, captured before the run', () => keptTimeout(nothing, 1)],
   ['setTimeout of timers, promisified', () => promisify(laterTimers)(1)],
   ['timers/promises.setTimeout', () => later(1)],
   ['timers/promises.scheduler.wait', () => scheduler.wait(1)],
@@ -213,17 +213,14 @@ const REFUSED: readonly Door[] = [
   ],
   ['crypto.generateKeyPairSync', () => nodeCrypto.generateKeyPairSync('ed25519')],
   [
-    'crypto.pbkdf2, which ends later',
+    'crypto.pbkdf2, asynchronous',
     () => {
       pbkdf2('a', 'b', 1, 8, 'sha256', nothing);
     },
   ],
+  ['crypto.subtle.digest, asynchronous', () => crypto.subtle.digest('SHA-256', new Uint8Array(4))],
   [
-    'crypto.subtle.digest, which ends later',
-    () => crypto.subtle.digest('SHA-256', new Uint8Array(4)),
-  ],
-  [
-    'zlib.gzip, which ends later',
+    'zlib.gzip, asynchronous',
     () => {
       gzip('a', nothing);
     },
@@ -244,13 +241,13 @@ const REFUSED: readonly Door[] = [
   ['Math.random', () => Math.random()],
 ];
 
-/** What answers the same in every run, and on every machine. */
+/** APIs that return the same result in every run and on every machine. */
 const HARMLESS: readonly (readonly [name: string, open: () => unknown, answer: unknown])[] = [
   ['structuredClone', () => structuredClone({ a: [1] }), { a: [1] }],
   ['a hash', () => nodeCrypto.createHash('md5').update('a').digest('hex').slice(0, 4), '0cc1'],
   ['local time', () => new Date(0).getHours(), 0],
   [
-    'a local time in words',
+    'a formatted local time',
     () => new Date(0).toString(),
     'Thu Jan 01 1970 00:00:00 GMT+0000 (Coordinated Universal Time)',
   ],
@@ -262,7 +259,7 @@ const HARMLESS: readonly (readonly [name: string, open: () => unknown, answer: u
   ['the environment', () => process.env['NO_SUCH_VARIABLE'], undefined],
 ];
 
-/** What ended the run; null: nothing did. */
+/** Returns the error that ended the run, or null. */
 async function refusal(run: () => unknown): Promise<unknown> {
   try {
     await run();
@@ -297,9 +294,9 @@ const FACES: readonly (readonly [name: string, run: (open: () => unknown) => unk
     'a simulation',
     (open) => {
       const nodes = { n: () => ({ onStart: () => void open() }) };
-      const { protocol, scenario } = simulation({ name: 'doors', nodes, duration: '1ms' });
+      const { protocol, scenario } = simulation({ name: 'guarded', nodes, duration: '1ms' });
       const text = JSON.stringify(scenario);
-      return runScenario(compileScenario(text, 'doors.ts', { doors: protocol }), { seed: '1' });
+      return runScenario(compileScenario(text, 'guarded.ts', { guarded: protocol }), { seed: '1' });
     },
   ],
   [
@@ -316,7 +313,7 @@ const FACES: readonly (readonly [name: string, run: (open: () => unknown) => unk
         { CI: 'true' },
       );
       const nodes = { n: () => ({ onStart: () => void open() }) };
-      simTest('doors', { nodes, seeds: 1 }, async (sim) => {
+      simTest('guarded', { nodes, seeds: 1 }, async (sim) => {
         await sim.run('1ms');
       });
       await test().catch((error: unknown) => {
@@ -327,20 +324,20 @@ const FACES: readonly (readonly [name: string, run: (open: () => unknown) => unk
 ];
 
 describe.each(FACES)('from %s', (_, run) => {
-  it.each(REFUSED)('%s ends the run, with the line that went there', async (_name, open) => {
+  it.each(REFUSED)('%s ends the run with a stack trace of the call', async (_name, open) => {
     const error = await refusal(() => run(open));
     expect(error).toBeInstanceOf(AmbientAccessError);
     expect((error as Error).stack).toContain('every-door.test.ts');
   });
 
-  it.each(HARMLESS)('%s is answered alike everywhere', async (_name, open, answer) => {
+  it.each(HARMLESS)('%s is deterministic', async (_name, open, answer) => {
     let seen: unknown = 'nothing';
     expect(await refusal(() => run(() => void (seen = open())))).toBeNull();
     expect(seen).toEqual(answer);
   });
 });
 
-it('import() of a module that is not loaded yet ends the run, and is told where it belongs', async () => {
+it('import() of an unloaded module ends the run, with advice on where to import it', async () => {
   const onStart = async (): Promise<void> => {
     await import('../support/loaded-late.ts');
   };
@@ -351,7 +348,7 @@ it('import() of a module that is not loaded yet ends the run, and is told where 
   expect((error as Error).message).toEqual(matchMessage('import()'));
 });
 
-it('nothing ever came to where the doors led', async () => {
+it('no blocked call reached the test servers', async () => {
   const last = net.connect(port, HOST);
   await once(last, 'connect');
   ownDatagrams.send('last', datagramPort, HOST);

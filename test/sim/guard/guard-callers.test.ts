@@ -2,15 +2,15 @@ import { expect, it } from 'vitest';
 
 import { isHostWork } from '../../../src/sim/guard/callers.ts';
 
-/** As a stand-in of the guard: it asks who calls it. */
+/** Checks its caller, like the guard's replacements do. */
 function standIn(): boolean {
   return isHostWork(standIn);
 }
 
-it('takes what is called while the text of a stack is made as the work of the host', () => {
+it('exempts calls that are made while a stack trace is being formatted', () => {
   const before: unknown = Reflect.get(Error, 'prepareStackTrace');
   let asked: boolean | null = null;
-  // A test runner reads files there, to find the line of the source.
+  // Test runners read source maps in this hook.
   Error.prepareStackTrace = () => {
     asked = standIn();
     return 'told';

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 
 import { AmbientGuard } from '../../../src/sim/guard/guard.ts';
 
-/** What `access` comes to within a run: its answer, or the name of what it throws. */
+/** Returns the result of `access` during a run, or the name of the error that it throws. */
 function inRun(access: () => unknown): unknown {
   const guard = new AmbientGuard();
   guard.install();
@@ -15,8 +15,9 @@ function inRun(access: () => unknown): unknown {
   }
 }
 
-// A file of its own: what stays in place does so for the rest of the process.
-it('refuses in every run, and lets the host answer in between, where the stand-ins stay in place', () => {
+// These tests need their own file, because the replacements stay installed for the rest of the
+// process.
+it('installed replacements throw during runs and forward to the originals between them', () => {
   AmbientGuard.stayInPlace();
   const ambient: readonly (() => unknown)[] = [
     () => Date.now(),
@@ -41,7 +42,7 @@ it('refuses in every run, and lets the host answer in between, where the stand-i
   }
 });
 
-it('takes away what a program has put in their place, when its run is over', () => {
+it('restores globals that a program overwrote when its run ends', () => {
   AmbientGuard.stayInPlace();
   const replaced = inRun(() => {
     Math.random = () => 7;

@@ -60,7 +60,7 @@ const FORBIDDEN: Readonly<Record<string, () => unknown>> = {
   'fs.readFileSync, imported': () => readFileSync(import.meta.filename),
   'fs.existsSync, imported': () => existsSync(import.meta.filename),
   'fs/promises.readFile, imported': () => readFile(import.meta.filename),
-  // Nothing listens there: were they let through, they would reach nobody.
+  // These addresses have no listener, so a call that got past the guard would reach nothing.
   'net.connect, imported': () => connect(NOWHERE).on('error', () => undefined),
   'net.Socket.connect, of an own socket': () =>
     new Socket().connect(NOWHERE).on('error', () => undefined),
@@ -71,7 +71,7 @@ const FORBIDDEN: Readonly<Record<string, () => unknown>> = {
   'child_process.execFileSync, imported': () => execFileSync(process.execPath, ['--version']),
 };
 
-/** Runs a world whose only node does `action`; what the run threw, or null. */
+/** Runs `action` in a node, and returns the error that the run throws, or null. */
 function runWith(action: () => unknown): unknown {
   const { simulation } = buildWorld({
     nodes: {
@@ -92,18 +92,18 @@ describe.each(Object.entries(FORBIDDEN))('%s in simulated code', (api, access) =
   it('ends the run with the stack of the access', () => {
     const error = runWith(access);
     expect(error).toBeInstanceOf(AmbientAccessError);
-    // The engine's own frames do not hide who did it.
+    // The stack includes the caller despite the engine's frames.
     expect((error as Error).stack).toContain('guard.test.ts');
     expect((error as Error).message).toEqual(matchMessage('env'));
     expect(api).toContain((error as AmbientAccessError).api.split('(')[0]!);
   });
 
-  it('cannot be hidden by swallowing the exception', () => {
+  it('cannot be hidden by catching the error', () => {
     const error = runWith(() => {
       try {
         access();
       } catch {
-        // Swallowed, as careless code does.
+        // Ignore the error, as careless code would.
       }
     });
     expect(error).toBeInstanceOf(AmbientAccessError);
@@ -111,7 +111,7 @@ describe.each(Object.entries(FORBIDDEN))('%s in simulated code', (api, access) =
   });
 });
 
-/** What the process has of its own under the guarded names; undefined where a prototype has it. */
+/** Returns the own property descriptors of the guarded globals. Inherited ones are undefined. */
 function guardedDescriptors(): unknown[] {
   const places: [object, string][] = [
     [globalThis, 'Date'],
@@ -133,7 +133,7 @@ function guardedDescriptors(): unknown[] {
 }
 
 describe('the guard', () => {
-  it('names what to use instead', () => {
+  it('suggests a replacement API', () => {
     for (const [api, instead] of [
       ['Math.random', 'env.random(purpose)'],
       ['crypto.randomUUID', 'env.random(purpose)'],
@@ -144,7 +144,7 @@ describe('the guard', () => {
       expect(new AmbientAccessError(api).message).toContain(instead);
   });
 
-  it('leaves imported functions as they were outside of runs', async () => {
+  it('leaves imported functions working outside of runs', async () => {
     runWith(() => undefined);
     expect(randomUUID()).toMatch(/^[0-9a-f-]{36}$/);
     expect(nodeCrypto.randomBytes(4)).toHaveLength(4);
@@ -157,18 +157,18 @@ describe('the guard', () => {
     });
   });
 
-  it('lets Node load a module, and a test runner make the text of a stack, in the middle of a run', () => {
+  it('allows module loading and stack trace formatting during a run', () => {
     expect(
       runWith(() => {
         createRequire(import.meta.url)('node:punycode');
         expect(new Error('looked at').stack).toContain('guard.test.ts');
       }),
     ).toBeNull();
-    // Not product wording: the test reads its own source.
+    // The test reads its own source, so this is not a user-facing message.
     expect(readFileSync(import.meta.filename, 'utf8')).toContain('in the middle of a run');
   });
 
-  it('lets a node print: what streams do inside the host is no access of the node', () => {
+  it('allows a node to write to a stream, although that uses ticks internally', () => {
     expect(
       runWith(() => {
         new Writable({
@@ -180,7 +180,7 @@ describe('the guard', () => {
     ).toBeNull();
   });
 
-  it('lets a date be built from a number, and dates stay dates', () => {
+  it('allows creating a date from a number, and keeps instanceof working', () => {
     const outside = new Date(5);
     let seen: unknown[] = [];
     const error = runWith(() => {
@@ -197,7 +197,7 @@ describe('the guard', () => {
     expect(seen).toEqual([0, true, true, 2020, 0]);
   });
 
-  it('puts everything back, after a good run and after a refused one', () => {
+  it('restores all globals after both passing and failing runs', () => {
     const before = guardedDescriptors();
     for (const action of [() => undefined, () => Date.now()]) {
       runWith(action);
@@ -212,13 +212,13 @@ describe('the guard', () => {
         try {
           access();
         } catch {
-          // Swallowed.
+          // Ignore the error.
         }
     });
     expect((error as AmbientAccessError).api).toBe('Math.random');
   });
 
-  it('puts back what the host has by then, also where that changed since the last run', () => {
+  it('restores the current globals, even if they changed since the previous run', () => {
     const refused = (): unknown => {
       const guard = new AmbientGuard();
       guard.install();
@@ -246,7 +246,7 @@ describe('the guard', () => {
     expect(Object.hasOwn(performance, 'now')).toBe(false);
   });
 
-  it('also stands inside a run that is started inside another, and is put back in order', () => {
+  it('stays installed after a nested run ends', () => {
     const inner = (): void => {
       const simulation = new Simulation({ seed: 'inner' });
       simulation.control(1, 'inner', () => undefined);
@@ -260,7 +260,7 @@ describe('the guard', () => {
     expect(Date.now()).toBeGreaterThan(0);
   });
 
-  it('can be left out for a world that is known to be clean', () => {
+  it('can be disabled', () => {
     const { simulation } = buildWorld({
       guard: false,
       nodes: { n1: starting(() => Date.now()) },
@@ -269,7 +269,7 @@ describe('the guard', () => {
     expect(simulation.failures).toEqual([]);
   });
 
-  it('gives what a node kept of the host back to the host after the run', () => {
+  it('makes references captured during a run forward to the originals afterward', () => {
     let kept: { now: () => number; date: DateConstructor } | null = null;
     expect(
       runWith(() => {
@@ -282,8 +282,8 @@ describe('the guard', () => {
     expect(new date().getTime()).toBeGreaterThan(0);
   });
 
-  it('listens for rejections once a turn, however many runs are refused in it', async () => {
-    // The tests before this one may have been in the same turn, which ends after the timers.
+  it('adds only one rejection listener per macrotask, however many runs fail', async () => {
+    // Wait for the next macrotask, because earlier tests may have run in this one.
     await promisedTimeout(1);
     await promisedImmediate();
     const before = process.listeners('unhandledRejection');
@@ -294,7 +294,7 @@ describe('the guard', () => {
     expect(process.listeners('unhandledRejection')).toEqual(before);
   });
 
-  it('goes on asking for imported functions when the process loads the library once more', async () => {
+  it('keeps guarding imported functions when a second copy of the library loads', async () => {
     AmbientGuard.prepare();
     const again = '../../../src/sim/guard/modules.ts?again';
     const copy = (await import(again)) as { guardedModules: typeof guardedModules };
@@ -304,7 +304,7 @@ describe('the guard', () => {
     expect(runWith(() => readFileSync(import.meta.filename))).toBeInstanceOf(AmbientAccessError);
   });
 
-  it('refuses to be installed twice', () => {
+  it('cannot be installed twice', () => {
     const guard = new AmbientGuard();
     guard.install();
     try {

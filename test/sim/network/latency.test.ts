@@ -23,7 +23,7 @@ function mean(values: readonly number[]): number {
   return values.reduce((sum, value) => sum + value, 0) / values.length;
 }
 
-/** The sample below which this share of the sorted values lies. */
+/** Returns the value at this quantile of the sorted samples. */
 function quantile(sorted: readonly number[], share: number): number {
   return sorted[Math.floor(share * sorted.length)]!;
 }
@@ -33,20 +33,20 @@ function expectNear(value: number, expected: number, tolerance: number): void {
 }
 
 describe('a latency', () => {
-  it('that is constant is always the same and draws nothing', () => {
+  it('that is constant uses no random draws', () => {
     const stream = new RandomStream('s', 'x');
     const sampler = latencySampler({ kind: 'constant', us: 700 });
     expect([sampler(stream), sampler(stream), stream.draws]).toEqual([700, 700, 0]);
   });
 
-  it('that is uniform fills its bounds, both included, evenly', () => {
+  it('that is uniform covers its inclusive range evenly', () => {
     const sorted = samples({ kind: 'uniform', minUs: 1_000, maxUs: 1_009 });
     for (let us = 1_000; us <= 1_009; us += 1)
       expectNear(sorted.filter((value) => value === us).length, SAMPLES / 10, 0.1);
     expect([sorted[0], sorted.at(-1)]).toEqual([1_000, 1_009]);
   });
 
-  it('that is exponential has its minimum, its mean, and the quantiles of the distribution', () => {
+  it('that is exponential has the expected minimum, mean and quantiles', () => {
     const sorted = samples({ kind: 'exponential', minUs: 1_000, meanUs: 5_000 });
     expect(sorted[0]).toBeGreaterThanOrEqual(1_000);
     expectNear(mean(sorted), 5_000, 0.03);
@@ -56,11 +56,11 @@ describe('a latency', () => {
       [0.99, 4.605],
     ] as const)
       expectNear(quantile(sorted, share), 1_000 + 4_000 * factor, 0.06);
-    // The table ends at its last cell: no sample is absurd.
+    // The table's last cell bounds the tail.
     expect(sorted.at(-1)).toBeLessThan(1_000 + 4_000 * 9.1);
   });
 
-  it('that is lognormal has its median and the quantiles of the distribution', () => {
+  it('that is lognormal has the expected median and quantiles', () => {
     const sorted = samples({ kind: 'lognormal', medianUs: 10_000, sigmaPpm: 500_000 });
     // e^(sigma z) with z = 0, 1.2816, 2.3263.
     expectNear(quantile(sorted, 0.5), 10_000, 0.03);
@@ -71,7 +71,7 @@ describe('a latency', () => {
     expectNear(mean(sorted), 11_331, 0.03);
   });
 
-  it('that is bimodal is slow as often as asked', () => {
+  it('that is bimodal is slow with the configured probability', () => {
     const sorted = samples({
       kind: 'bimodal',
       fast: { kind: 'uniform', minUs: 100, maxUs: 200 },
@@ -86,20 +86,20 @@ describe('a latency', () => {
     { kind: 'uniform', minUs: 0, maxUs: 0 },
     { kind: 'exponential', minUs: 0, meanUs: 1_000 },
     { kind: 'lognormal', medianUs: 3, sigmaPpm: 2_000_000 },
-  ])('is a whole number of 0 or more ($kind)', (model) => {
+  ])('is a non-negative integer ($kind)', (model) => {
     expect(samples(model).filter((us) => !Number.isInteger(us) || us < 0)).toEqual([]);
   });
 });
 
 describe('the quantile tables', () => {
-  it('are right to many digits, though only the four basic operations make them', () => {
+  it('are accurate to many digits using only basic arithmetic', () => {
     for (const x of [-20, -1, -0.1, 0, 0.3, 1, 5, 20])
       expect(exponential(x) / Math.exp(x)).toBeCloseTo(1, 10);
     for (const x of [1e-6, 0.1, 0.5, 1, 2, 10, 12_345])
       expect(naturalLog(x)).toBeCloseTo(Math.log(x), 10);
   });
 
-  it('rise, have the right length, mean and symmetry', () => {
+  it('are increasing, and have the right length, mean and symmetry', () => {
     const exponentials = exponentialQuantiles();
     const normals = normalQuantiles();
     for (const table of [exponentials, normals]) {
@@ -115,7 +115,7 @@ describe('the quantile tables', () => {
   });
 
   it('are built without Math.log and Math.exp, which differ between engines', async () => {
-    // The module caches its tables, which other tests have built. The query loads it again.
+    // The query string reloads the module, because other tests have already filled its cache.
     const uncached = '../../../src/sim/network/quantiles.ts?uncached';
     const quantiles = (await import(uncached)) as typeof Quantiles;
     const cached = [exponentialQuantiles(), normalQuantiles()];
@@ -134,7 +134,7 @@ describe('the quantile tables', () => {
     }
   });
 
-  it('have pinned values: they are part of what a seed means', () => {
+  it('have pinned values, because recorded seeds depend on them', () => {
     const cells = [0, 1_000, 2_048, 3_000, 4_095];
     const model = { kind: 'lognormal', medianUs: 1_000_000, sigmaPpm: 400_000 } as const;
     const tail = { kind: 'exponential', minUs: 0, meanUs: 1_000_000 } as const;

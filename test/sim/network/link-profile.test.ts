@@ -10,7 +10,7 @@ interface Numbered extends Message {
 }
 
 interface Sent extends BuiltWorld {
-  /** The numbers that arrived, in order, and when. */
+  /** The numbers of the messages that arrived, in order. `times` has their arrival times. */
   readonly arrived: number[];
   readonly times: number[];
 }
@@ -61,7 +61,7 @@ function reasonsOf(world: BuiltWorld): Map<string, number> {
 }
 
 describe('a link', () => {
-  it('loses its share of messages, each by itself, and accounts for every one', () => {
+  it('drops the configured fraction of messages independently, and counts each one', () => {
     const world = sendMany({ latency: steady, lossPpm: 100_000 }, 5_000, 10);
     // Four standard deviations around 500.
     expect(Math.abs(world.network.lost - 500)).toBeLessThan(85);
@@ -70,14 +70,14 @@ describe('a link', () => {
     expect([...reasonsOf(world)]).toEqual([['loss', world.network.lost]]);
   });
 
-  it('loses in bursts: as much as the two states say, and in runs', () => {
+  it('drops messages in bursts at the rate that the two-state model predicts', () => {
     const world = sendMany(
       { latency: steady, burst: { enterPpm: 10_000, exitPpm: 100_000, lossPpm: 900_000 } },
       10_000,
       10,
     );
     const share = world.network.lost / 10_000;
-    // In the bad state 1/11 of the time, where 90 % are lost: 8.2 %.
+    // The link is in the bad state 1/11 of the time and drops 90% there, which gives 8.2%.
     expect(share).toBeGreaterThan(0.055);
     expect(share).toBeLessThan(0.11);
     expect([...reasonsOf(world).keys()]).toEqual(['burst loss']);
@@ -85,11 +85,11 @@ describe('a link', () => {
     let followed = 0;
     for (let number = 0; number < 9_999; number += 1)
       if (!got.has(number) && !got.has(number + 1)) followed += 1;
-    // A loss is followed by a loss 0.9 x 0.9 of the time; independent losses would be 8 %.
+    // A drop follows a drop with probability 0.9 * 0.9, compared with 8% for independent drops.
     expect(followed / world.network.lost).toBeGreaterThan(0.7);
   });
 
-  it('duplicates its share of messages, each copy with a latency of its own', () => {
+  it('duplicates the configured fraction of messages, each with its own latency', () => {
     const { arrived, network, times } = sendMany(
       { latency: jittery, duplicatePpm: 200_000 },
       3_000,
@@ -102,7 +102,7 @@ describe('a link', () => {
     expect(new Set(times).size).toBeGreaterThan(arrived.length - 20);
   });
 
-  it('lets messages overtake when it reorders, and never when nothing is held back', () => {
+  it('reorders messages only when configured to', () => {
     const inversions = (numbers: readonly number[]): number =>
       numbers.filter((number, index) => index > 0 && number < numbers[index - 1]!).length;
     expect(inversions(sendMany({ latency: steady }, 1_000, 100).arrived)).toBe(0);
@@ -121,7 +121,7 @@ describe('a link', () => {
   });
 
   it.each(['fifo', 'shuffled'] as const)(
-    'that is FIFO keeps the order whatever the latencies (%s ties)',
+    'that is FIFO preserves order despite varying latency (%s ties)',
     (ties) => {
       const profile = { latency: jittery, fifo: true, reorderPpm: 200_000, duplicatePpm: 50_000 };
       const { arrived } = sendMany(profile, 2_000, 50, { ties });
@@ -131,20 +131,20 @@ describe('a link', () => {
     },
   );
 
-  it('with a bandwidth sends one after the other', () => {
+  it('with a bandwidth limit transmits messages one at a time', () => {
     // 1,000 bytes a second: each byte takes a millisecond.
     const sizeBytes = JSON.stringify({ type: 'N', number: 0 }).length;
     const { times } = sendMany({ latency: steady, bytesPerSecond: 1_000 }, 5, 0);
     expect(times).toEqual([1, 2, 3, 4, 5].map((nth) => 100 + 1_000 + nth * sizeBytes * 1_000));
   });
 
-  it('with a queue limit loses what would wait beyond it, and recovers once the queue is sent', () => {
+  it("with a queue limit drops the overflow, but not messages sent at the link's rate", () => {
     const sizeBytes = JSON.stringify({ type: 'N', number: 0 }).length;
     const profile = { latency: steady, bytesPerSecond: 1_000_000, queueLimitBytes: 3 * sizeBytes };
     const atOnce = sendMany(profile, 8, 0);
     expect(atOnce.arrived).toEqual([0, 1, 2]);
     expect([...reasonsOf(atOnce)]).toEqual([['queue full', 5]]);
-    // One message takes `sizeBytes` µs: at that pace nothing queues.
+    // One message takes `sizeBytes` µs to transmit, so nothing queues at this rate.
     expect(sendMany(profile, 8, sizeBytes).arrived).toEqual([0, 1, 2, 3, 4, 5, 6, 7]);
   });
 
@@ -155,7 +155,7 @@ describe('a link', () => {
     expect(times).toEqual([100 + 1_000 + sizeBytes * 1_000]);
   });
 
-  it('draws latency and loss from streams of its own: other links do not move them', () => {
+  it('has its own random streams, so traffic on other links does not affect it', () => {
     const profile = { latency: jittery, lossPpm: 100_000 };
     const arrivals = (chatter: boolean): number[] => {
       const times: number[] = [];

@@ -8,7 +8,7 @@ import { matchMessage } from '../../message.ts';
 import { buildWorld, rowsOf, type BuiltWorld, type WorldOptions } from '../support/build-world.ts';
 
 interface Pair extends BuiltWorld {
-  /** `<time> <type>` of what reached n2. */
+  /** The messages that n2 and n3 received, as `<time> <type>`. */
   readonly log: string[];
   readonly env: () => NodeEnv;
   /** Runs `action` as an event. */
@@ -16,7 +16,7 @@ interface Pair extends BuiltWorld {
   readonly reasons: () => string[];
 }
 
-/** n1 sends to n2 whatever a test says; a message takes 1,000 µs. */
+/** Creates a network with a latency of 1,000 µs in which the test sends messages as n1. */
 function pair(options: Omit<WorldOptions, 'nodes'> = {}): Pair {
   const log: string[] = [];
   let env: NodeEnv | null = null;
@@ -60,7 +60,7 @@ const NO_RULE: Omit<LinkRule, 'effect'> = {
 };
 
 describe('a cut link', () => {
-  it('loses what is sent, and what was travelling when the cut began; after the heal all is well', () => {
+  it('drops new and in-flight messages until it is healed', () => {
     const { simulation, network, log, env, at, reasons } = pair();
     const effect = { count: 0 };
     for (const [atUs, type] of [
@@ -84,7 +84,7 @@ describe('a cut link', () => {
     expect(effect.count).toBe(2);
   });
 
-  it('lets a message through that outlives the cut', () => {
+  it('delivers a message that arrives after the cut has healed', () => {
     const { simulation, network, log, env, at } = pair();
     const effect = { count: 0 };
     at(100, () => {
@@ -101,7 +101,7 @@ describe('a cut link', () => {
     expect(effect.count).toBe(0);
   });
 
-  it('stays cut until the last of its cuts is healed, and cuts one direction only', () => {
+  it('stays cut until all its cuts are healed, and affects only one direction', () => {
     const { simulation, network, log, env, at } = pair();
     const [first, second] = [{ count: 0 }, { count: 0 }];
     at(10, () => {
@@ -127,7 +127,7 @@ describe('a cut link', () => {
 });
 
 describe.each(['fifo', 'shuffled'] as const)('a clogged link (%s ties)', (ties) => {
-  it('holds everything and lets it burst at once, in the order it came', () => {
+  it('holds all messages and then delivers them at once, in order', () => {
     const { simulation, network, log, env, at } = pair({ ties });
     const effect = { count: 0 };
     const types = Array.from({ length: 20 }, (_, index) => `m${index}`);
@@ -138,7 +138,7 @@ describe.each(['fifo', 'shuffled'] as const)('a clogged link (%s ties)', (ties) 
     at(50, () => {
       network.clog(0, 1, effect);
     });
-    // m19 was sent at 2,000 and arrives in the very microsecond of the burst.
+    // m19 was sent at 2,000 and arrives in the same microsecond as the release.
     at(3_000, () => {
       expect(log).toEqual([]);
       network.unclog(0, 1, effect);
@@ -148,7 +148,7 @@ describe.each(['fifo', 'shuffled'] as const)('a clogged link (%s ties)', (ties) 
     expect(effect.count).toBeGreaterThanOrEqual(19);
   });
 
-  it('holds on when it is clogged twice, and again when it is clogged before the burst is over', () => {
+  it('stays clogged while any clog is active, including one that starts during the release', () => {
     const { simulation, network, log, env, at } = pair({ ties });
     const [first, second] = [{ count: 0 }, { count: 0 }];
     at(10, () => {
@@ -171,7 +171,7 @@ describe.each(['fifo', 'shuffled'] as const)('a clogged link (%s ties)', (ties) 
     expect(log.map((line) => line.slice(0, 4))).toEqual(['4000', '4000', '4000']);
   });
 
-  it('loses its pile when the link is cut before the burst', () => {
+  it('drops its held messages if it is cut before the release', () => {
     const { simulation, network, log, env, at } = pair({ ties });
     const [clog, cut] = [{ count: 0 }, { count: 0 }];
     at(10, () => {
@@ -189,7 +189,7 @@ describe.each(['fifo', 'shuffled'] as const)('a clogged link (%s ties)', (ties) 
 });
 
 describe('a rule', () => {
-  it('touches only the message types it names', () => {
+  it('affects only the listed message types', () => {
     const { simulation, network, log, env, at } = pair();
     const effect = { count: 0 };
     network.addRule(0, 1, { ...NO_RULE, types: new Set(['Vote']), dropPpm: 1_000_000, effect });
@@ -201,7 +201,7 @@ describe('a rule', () => {
     expect(effect.count).toBe(2);
   });
 
-  it('that drops everything also stops what is travelling; one that drops a share does not', () => {
+  it('affects in-flight messages only if it drops 100%', () => {
     for (const [dropPpm, arrives] of [
       [1_000_000, false],
       [999_999, true],
@@ -236,7 +236,7 @@ describe('a rule', () => {
       },
     ],
     [
-      'holds back',
+      'reorders',
       { reorderPpm: 1_000_000 },
       (log) => {
         expect(log).toHaveLength(1);
@@ -244,7 +244,7 @@ describe('a rule', () => {
       },
     ],
     [
-      'corrupts: the receiver’s checksum throws the message away',
+      'corrupts, so that the receiver discards the message',
       { corruptPpm: 1_000_000 },
       (log, reasons) => {
         expect(log).toEqual([]);
@@ -267,7 +267,7 @@ describe('a rule', () => {
 });
 
 describe('a message', () => {
-  it('that is changed after it was sent crashes the node that changes it, at that line, when messages are frozen', () => {
+  it('that is modified after sending crashes its node at that line if messages are frozen', () => {
     const { simulation } = buildWorld({
       freezeMessages: true,
       nodes: {
@@ -288,7 +288,7 @@ describe('a message', () => {
     expect(failure!.error.stack).toContain('network.test.ts');
   });
 
-  it('is passed by reference, whoever gets it', () => {
+  it('is passed by reference', () => {
     const message = { type: 'A' };
     const got: unknown[] = [];
     const { simulation } = buildWorld({
@@ -309,7 +309,7 @@ describe('a message', () => {
     expect(got[0]).toBe(message);
   });
 
-  it.each([-1, 3, NaN])('to node %d, which does not exist, is its sender’s crash', (to) => {
+  it.each([-1, 3, NaN])('to the nonexistent node %d crashes its sender', (to) => {
     const { simulation, hosts, env, at } = pair();
     at(10, () => {
       hosts[0]!.act(() => {
@@ -318,10 +318,10 @@ describe('a message', () => {
     });
     simulation.run();
     expect(hosts[0]!.status).toBe('down');
-    expect(simulation.failures[0]!.error.message).toEqual(matchMessage('n1', '0..2', to));
+    expect(simulation.failures[0]!.error.message).toEqual(matchMessage('n1', '0 to 2', to));
   });
 
-  it('to oneself takes the loopback link, which no profile slows or loses', () => {
+  it('to the sender itself uses the loopback link, which ignores the profile', () => {
     const times: number[] = [];
     const { simulation } = buildWorld({
       profile: { latency: { kind: 'constant', us: 50_000 }, lossPpm: 1_000_000 },
@@ -340,7 +340,7 @@ describe('a message', () => {
     expect(times).toEqual([1]);
   });
 
-  it('is as long on the wire as its JSON in UTF-8', () => {
+  it('has the wire size of its JSON in UTF-8', () => {
     for (const text of ['', 'plain', 'ü', '€', '𝄞', 'a\nb', '"', 'ß€𝄞ü']) {
       const message = { type: 'A', text };
       expect(wireSizeBytes(message)).toBe(Buffer.byteLength(JSON.stringify(message)));

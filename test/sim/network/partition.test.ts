@@ -10,7 +10,7 @@ import {
   type Cuts,
 } from '../../../src/sim/network/partition.ts';
 
-/** Whom `node` still hears, itself included, in order. */
+/** Returns the nodes whose messages still reach `node`, including itself. */
 function heardBy(node: number, nodes: readonly number[], cuts: Cuts): number[] {
   return nodes.filter((from) => !cuts.some(([a, b]) => a === from && b === node));
 }
@@ -24,7 +24,7 @@ function isSymmetric(cuts: Cuts): boolean {
 }
 
 describe('a partition', () => {
-  it('into groups lets nobody hear another group; who is in no group hears everyone', () => {
+  it('into groups separates them, and leaves ungrouped nodes connected', () => {
     const cuts = splitGroups([[0, 1], [2], [3]]);
     expect(heardBy(0, numbers(5), cuts)).toEqual([0, 1, 4]);
     expect(heardBy(2, numbers(5), cuts)).toEqual([2, 4]);
@@ -33,14 +33,14 @@ describe('a partition', () => {
     expect(cuts).toHaveLength(10);
   });
 
-  it('one way cuts only that way', () => {
+  it('that is one-way cuts only that direction', () => {
     expect(oneWay([0], [1, 2])).toEqual([
       [0, 1],
       [0, 2],
     ]);
   });
 
-  it('with a bridge has two halves that hear only each their own and the bridge', () => {
+  it('with a bridge connects its two halves only through the bridge node', () => {
     fc.assert(
       fc.property(fc.integer({ min: 3, max: 15 }), (count) => {
         const nodes = numbers(count);
@@ -58,7 +58,7 @@ describe('a partition', () => {
     );
   });
 
-  it('as a majority ring lets every node hear a majority, and no two the same one', () => {
+  it('that is a majority ring gives each node a different majority', () => {
     fc.assert(
       fc.property(
         fc

@@ -9,7 +9,7 @@ import {
 import { dividedSpans } from '../../../src/sim/network/sides.ts';
 
 const SERVERS = [0, 1, 2, 3, 4];
-/** Two clients beside the servers. */
+/** Five servers and two clients. */
 const NODES = 7;
 
 function changes(timeUs: number, isCut: boolean, links: Cuts): CutChange[] {
@@ -17,7 +17,7 @@ function changes(timeUs: number, isCut: boolean, links: Cuts): CutChange[] {
 }
 
 describe('the sides of a partition', () => {
-  it('are the servers that hear each other, and the clients that reach them', () => {
+  it('are the connected servers and the clients that reach them', () => {
     const links = splitGroups([
       [0, 1, 5],
       [2, 3, 4],
@@ -32,12 +32,12 @@ describe('the sides of a partition', () => {
     ]);
   });
 
-  it('are not there while a bridge joins the halves', () => {
+  it('do not exist while a bridge connects the halves', () => {
     const log = changes(10, true, bridge([0, 1, 2, 3, 4]));
     expect(dividedSpans(log, SERVERS, NODES, 100)).toEqual([]);
   });
 
-  it('stay until the last of two faults that cut the same links', () => {
+  it('last until both faults that cut the same links have ended', () => {
     const links = splitGroups([[0], [1, 2, 3, 4]]);
     const log = [
       ...changes(10, true, links),
@@ -49,7 +49,7 @@ describe('the sides of a partition', () => {
     expect(spans.map(({ startUs, endUs }) => [startUs, endUs])).toEqual([[10, 40]]);
   });
 
-  it('end with the time that is looked at', () => {
+  it('end at the given end time', () => {
     const log = changes(10, true, splitGroups([[0], [1, 2, 3, 4]]));
     expect(dividedSpans(log, SERVERS, NODES, 25).at(-1)?.endUs).toBe(25);
   });

@@ -5,7 +5,7 @@ import type { DiskOptions, DiskTrouble } from '../../../src/sim/storage/disk-arr
 import { buildWorld, type BuiltWorld } from '../support/build-world.ts';
 
 interface DiskWorld extends BuiltWorld {
-  /** `<time> <incarnation>:<token> <error>` of every sync the node heard of. */
+  /** The sync completions that the node received, as `<time> <incarnation>:<token> <error>`. */
   readonly heard: string[];
   /** Runs `action` as an event, with the env of the current incarnation. */
   readonly at: (atUs: number, action: (env: NodeEnv) => void) => void;
@@ -48,7 +48,7 @@ function trouble(parts: Partial<DiskTrouble>): DiskTrouble {
 }
 
 describe('a sync', () => {
-  it('makes durable what was written before it, and not what came after, once its latency is over', () => {
+  it('makes only the earlier writes durable, after its latency', () => {
     const { simulation, disks, heard, at } = diskWorld();
     at(100, (env) => {
       env.disk.append('log', 'a');
@@ -66,7 +66,7 @@ describe('a sync', () => {
   });
 
   it.each(['fifo', 'shuffled'] as const)(
-    'never ends before an earlier one, however the latencies fall (%s ties)',
+    'never completes before an earlier one (%s ties)',
     (ties) => {
       const latency = { kind: 'uniform', minUs: 0, maxUs: 3_000 } as const;
       const { simulation, heard, at } = diskWorld({ syncLatency: latency }, ties);
@@ -82,7 +82,7 @@ describe('a sync', () => {
     },
   );
 
-  it('of a killed process still settles; nobody hears of it', () => {
+  it('of a killed process still completes, without a notification', () => {
     const { simulation, disks, heard, hosts, at } = diskWorld();
     at(100, (env) => {
       env.disk.append('log', 'a');
@@ -93,7 +93,7 @@ describe('a sync', () => {
     });
     simulation.start(0, 300);
     at(400, (env) => {
-      // A process kill leaves the page cache: the next incarnation reads it, synced or not.
+      // The page cache survives a process kill, so the next incarnation reads unsynced data.
       expect(env.disk.read('log')).toEqual(['a']);
       expect(disks.diskOf(0).readDurable('log')).toEqual([]);
     });
@@ -102,7 +102,7 @@ describe('a sync', () => {
     expect(heard).toEqual([]);
   });
 
-  it('never ends after a power loss', () => {
+  it('never completes after a power loss', () => {
     const { simulation, disks, heard, at } = diskWorld({
       syncLatency: { kind: 'constant', us: 1_000 },
       unsynced: 'none',
@@ -125,7 +125,7 @@ describe('a sync', () => {
     expect(disks.diskOf(0).readDurable('log')).toEqual(['b']);
   });
 
-  it('ends in time on a paused process, which hears of it later', () => {
+  it('completes on time for a paused process, which is notified on resume', () => {
     const { simulation, disks, heard, hosts, at } = diskWorld();
     at(100, (env) => {
       env.disk.append('log', 'a');
@@ -146,7 +146,7 @@ describe('a sync', () => {
     expect(disks.syncs).toBe(1);
   });
 
-  it('by the env of a dead incarnation does nothing', () => {
+  it('on the env of a crashed incarnation does nothing', () => {
     const { simulation, heard, hosts, disks, at } = diskWorld();
     at(100, (env) => {
       hosts[0]!.crash('process-kill');
@@ -161,8 +161,8 @@ describe('a sync', () => {
   });
 });
 
-describe('a disk in trouble', () => {
-  it('that is slow takes its factor longer; of several troubles the worst counts', () => {
+describe('a faulty disk', () => {
+  it('that is slow multiplies the sync latency by the largest active factor', () => {
     const { simulation, disks, heard, at } = diskWorld();
     const [three, two] = [trouble({ slowdown: 3 }), trouble({ slowdown: 2 })];
     at(50, () => {
@@ -185,7 +185,7 @@ describe('a disk in trouble', () => {
     expect([three.effect.count, two.effect.count]).toEqual([2, 1]);
   });
 
-  it('that fails a sync says so, keeps the cache and has lost the writes', () => {
+  it('that fails a sync reports the error and loses the writes, although they stay in the cache', () => {
     const { simulation, disks, heard, at } = diskWorld();
     const failing = trouble({ failSyncPpm: 1_000_000 });
     at(50, () => {
@@ -208,7 +208,7 @@ describe('a disk in trouble', () => {
   });
 
   it.each(['fifo', 'shuffled'] as const)(
-    'that stalls ends no sync before the trouble does, then all in order (%s ties)',
+    'that stalls completes its syncs in order after the fault ends (%s ties)',
     (ties) => {
       const { simulation, disks, heard, at } = diskWorld(undefined, ties);
       const stall = trouble({ stalled: true });
@@ -217,7 +217,7 @@ describe('a disk in trouble', () => {
           env.disk.append('log', token);
           env.disk.sync(token);
         });
-      // The first sync (400 to 1,400) is over; those of 800 and 1,200 are under way.
+      // The first sync (400 to 1,400) has completed, and those from 800 and 1,200 are pending.
       at(1_500, () => {
         disks.addTrouble(0, stall);
       });
@@ -242,7 +242,7 @@ describe('a disk in trouble', () => {
     },
   );
 
-  it('that stalls for a moment does not let a later sync overtake one under way', () => {
+  it('that stalls briefly does not let a later sync overtake a pending one', () => {
     const { simulation, disks, heard, at } = diskWorld();
     const stall = trouble({ stalled: true });
     const failing = trouble({ failSyncPpm: 1_000_000 });
@@ -269,7 +269,7 @@ describe('a disk in trouble', () => {
 });
 
 describe('a disk loss', () => {
-  it('crashes the node; it comes back with an empty disk that works at once', () => {
+  it('crashes the node, which restarts with an empty, working disk', () => {
     const { simulation, disks, heard, hosts, at } = diskWorld({
       syncLatency: { kind: 'constant', us: 1_000 },
     });
@@ -290,13 +290,13 @@ describe('a disk loss', () => {
       env.disk.sync(2);
     });
     simulation.run();
-    // The old disk's slow sync is gone with it and delays nobody.
+    // The old disk's slow sync was discarded, so it does not delay the new one.
     expect(heard).toEqual(['1300 2:2']);
   });
 });
 
 describe('a disk', () => {
-  it.each([-1, 1.5, NaN])('refuses to keep %d records: the node crashes', (length) => {
+  it.each([-1, 1.5, NaN])('crashes the node on a truncate to %d records', (length) => {
     const { simulation, hosts, at } = diskWorld();
     at(10, (env) => {
       hosts[0]!.act(() => {
@@ -307,7 +307,7 @@ describe('a disk', () => {
     expect(simulation.failures[0]!.error.message).toContain(`truncate('log', ${length})`);
   });
 
-  it('of one node is not another’s', () => {
+  it('belongs to only one node', () => {
     const { simulation, disks } = buildWorld({
       nodes: {
         n1: (env) => ({

@@ -16,7 +16,7 @@ type Files = Readonly<Record<string, readonly unknown[]>>;
 
 const FILES = ['log', 'meta'];
 
-/** The naive disk: whole contents copied at every write. */
+/** Applies a write to the reference model, which copies all contents each time. */
 function applied(files: Files, { kind, file, record, length }: Write): Files {
   const records = files[file] ?? [];
   switch (kind) {
@@ -66,7 +66,7 @@ class NaiveDisk {
     return count <= 0 ? [] : this.pending.splice(0, count);
   }
 
-  /** After a power loss the disk is what it turned out to be. */
+  /** Adopts the actual contents after a power loss. */
   becomes(files: Files): void {
     this.durable = files;
     this.#cached = files;
@@ -97,7 +97,7 @@ const step = fc.oneof(
   { weight: 1, arbitrary: fc.record({ do: fc.constant('wipe' as const) }) },
 );
 
-/** Everything that a power loss may leave: by kind of survival, the possible contents. */
+/** Returns all contents that a power loss may leave under a survival mode. */
 function mayRemain(model: NaiveDisk, survival: UnsyncedSurvival, torn: boolean): Files[] {
   const { durable, pending } = model;
   const after = (writes: readonly Write[]): Files => filled(writes.reduce(applied, durable));
@@ -120,7 +120,7 @@ describe.each<[UnsyncedSurvival, number]>([
   ['prefix', 0],
   ['prefix', 1_000_000],
 ])('a disk that keeps %s of the unsynced writes (torn %d ppm)', (survival, tornPpm) => {
-  it('is at every step what a naive model says it may be', () => {
+  it('matches a naive reference model at every step', () => {
     fc.assert(
       fc.property(fc.string(), fc.array(step, { maxLength: 60 }), (seed, steps) => {
         const disk = new NodeDisk();
@@ -150,7 +150,7 @@ describe.each<[UnsyncedSurvival, number]>([
             expect(lost).toBeLessThanOrEqual(pending);
             model.becomes(left);
           }
-          // A killed process changes nothing here: what it wrote is in the page cache.
+          // A process kill needs no step here, because the page cache survives it.
           expect(contents((file) => disk.read(file))).toEqual(filled(model.cached));
           expect(contents((file) => disk.readDurable(file))).toEqual(filled(model.durable));
           expect(disk.written()).toBe(model.written);
@@ -176,7 +176,7 @@ function diskWith(synced: number, unsynced: number): NodeDisk {
 }
 
 describe('a power loss', () => {
-  it('never takes a synced write, whatever survives of the rest', () => {
+  it('never loses a synced write', () => {
     for (const survival of ['none', 'prefix', 'subset'] as const)
       for (let seed = 0; seed < 50; seed += 1) {
         const disk = diskWith(5, 5);
@@ -185,7 +185,7 @@ describe('a power loss', () => {
       }
   });
 
-  it('cuts a prefix at every place, sooner or later, and counts what it took', () => {
+  it('can keep a prefix of any length, and counts the lost writes', () => {
     const lengths = new Set<number>();
     for (let seed = 0; seed < 100; seed += 1) {
       const disk = diskWith(0, 4);
@@ -196,14 +196,14 @@ describe('a power loss', () => {
     expect([...lengths].sort((a, b) => a - b)).toEqual([0, 1, 2, 3, 4]);
   });
 
-  it('with a subset takes any of the writes, each place kept: a lost append under a kept one is a hole', () => {
+  it('with subset survival loses any writes, and leaves a hole for a lost append before a surviving one', () => {
     const seen = new Set<string>();
     for (let seed = 0; seed < 300; seed += 1) {
       const disk = diskWith(1, 3);
       const lost = disk.losePower('subset', 0, new RandomStream(String(seed), 'x'));
       const left = records(disk);
       expect(left[0]).toBe(0);
-      // A record never moves to another place, and the file does not end in a hole.
+      // Records keep their positions, and the file does not end in a hole.
       for (const [place, record] of left.entries()) expect([place, TORN_RECORD]).toContain(record);
       if (left.length > 1) expect(left.at(-1)).not.toBe(TORN_RECORD);
       expect(lost).toBe(4 - left.filter((record) => record !== TORN_RECORD).length);
@@ -221,7 +221,7 @@ describe('a power loss', () => {
     ]);
   });
 
-  it('tears the first lost append as often as asked', () => {
+  it('tears the first lost append with the configured probability', () => {
     let torn = 0;
     for (let seed = 0; seed < 400; seed += 1) {
       const disk = diskWith(1, 1);
@@ -231,7 +231,7 @@ describe('a power loss', () => {
     expect(Math.abs(torn - 100)).toBeLessThan(36);
   });
 
-  it('leaves what a later process writes and syncs untouched', () => {
+  it('does not affect later synced writes', () => {
     const disk = diskWith(2, 3);
     disk.losePower('none', 0, new RandomStream('s', 'x'));
     disk.write('append', 'log', 'new', 0);
@@ -242,7 +242,7 @@ describe('a power loss', () => {
 });
 
 describe('a failed sync', () => {
-  it('leaves holes where appends were lost, though the process goes on reading its cache', () => {
+  it('leaves holes for the lost appends, although reads still hit the cache', () => {
     const disk = diskWith(1, 2);
     disk.fail(3);
     disk.write('append', 'log', 'after', 0);
@@ -252,7 +252,7 @@ describe('a failed sync', () => {
     expect(records(disk)).toEqual([0, TORN_RECORD, TORN_RECORD, 'after']);
   });
 
-  it('leaves the old content where a put or a truncate was lost', () => {
+  it('leaves the old content after a lost put or truncate', () => {
     const disk = diskWith(3, 0);
     disk.write('put', 'meta', 'old', 0);
     disk.settle(4);

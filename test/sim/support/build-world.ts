@@ -8,7 +8,7 @@ import { DiskArray, type DiskOptions } from '../../../src/sim/storage/disk-array
 
 export interface WorldOptions extends Partial<SimulationOptions> {
   readonly nodes: Readonly<Record<string, NodeFactory>>;
-  /** Every link's profile; default: each message takes exactly 1,000 µs. */
+  /** The profile of every link. Defaults to a constant latency of 1,000 µs. */
   readonly profile?: LinkProfile;
   readonly links?: NetworkOptions['links'];
   readonly freezeMessages?: boolean;
@@ -22,7 +22,7 @@ export interface BuiltWorld {
   readonly hosts: readonly NodeHost[];
 }
 
-/** A small world whose nodes all boot at time 0. */
+/** Builds a small simulation whose nodes all boot at time 0. */
 export function buildWorld(options: WorldOptions): BuiltWorld {
   const { nodes, profile, links, freezeMessages, disk, ...engine } = options;
   const simulation = new Simulation({ seed: 'test', trace: 'full', ...engine });
@@ -37,7 +37,7 @@ export function buildWorld(options: WorldOptions): BuiltWorld {
   return { simulation, network, disks, hosts: simulation.hosts };
 }
 
-/** A node that does nothing of its own accord. */
+/** A node that does nothing. */
 export const idle: NodeFactory = () => ({});
 
 /** A node that runs `onStart` at each boot. */
@@ -49,7 +49,7 @@ export function starting(onStart: (env: NodeEnv) => void): NodeFactory {
   });
 }
 
-/** A node that hands its env out at each boot, so that a test can act as the node. */
+/** A node that exposes its env at each boot, so that a test can act on its behalf. */
 export function handingOut(give: (env: NodeEnv) => void, program: NodeProgram = {}): NodeFactory {
   return (env) => {
     give(env);
@@ -57,7 +57,7 @@ export function handingOut(give: (env: NodeEnv) => void, program: NodeProgram = 
   };
 }
 
-/** A node that notes `<time> <type>` of every message it gets. */
+/** A node that logs `<time> <type>` for each message that it receives. */
 export function noting(log: string[], simulation: () => Simulation): NodeFactory {
   return () => ({
     onMessage: (_from, message) => {
@@ -72,7 +72,7 @@ export function rowsOf(simulation: Simulation): TraceRow[] {
   );
 }
 
-/** How many rows of a kind were recorded. */
+/** Counts the recorded rows of a kind. */
 export function countRows(simulation: Simulation, kind: number): number {
   return rowsOf(simulation).filter((row) => row.kind === kind).length;
 }

@@ -15,8 +15,8 @@ import ts from 'typescript';
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 
 /**
- * Compiles the simulator and the world of `hash-world.ts` as they are now into a fresh folder, so that plain Node can
- * run them in another thread or process. Returns the folder; the caller removes it.
+ * Compiles the simulator and `hash-world.ts` into a temporary directory, so that plain Node.js can
+ * run them in another thread or process. The caller must remove the returned directory.
  */
 export function compileHashWorld(): string {
   const folder = mkdtempSync(join(tmpdir(), 'splitbrain-sim-'));

@@ -10,9 +10,9 @@ export interface FaultedWorld extends BuiltWorld {
   readonly faults: FaultEngine;
   readonly hub: TriggerHub;
   readonly world: FaultWorld;
-  /** `<time> <what>`: boots and fired timers of the servers. */
+  /** The boots and timers of the nodes, as `<time> <event>`. */
   readonly log: string[];
-  /** Messages that reached each node, by `from>to`. */
+  /** The number of delivered messages, by `from>to`. */
   readonly delivered: Map<string, number>;
   readonly report: (id: string) => FaultReport;
 }
@@ -22,13 +22,16 @@ export interface FaultWorldSettings {
   readonly servers?: number;
   readonly seed?: string;
   readonly ties?: 'fifo' | 'shuffled';
-  /** The server that claims to be leader; null for none. */
+  /** The server that reports itself as leader, or null for none. */
   readonly leader?: number | null;
 }
 
 const BEAT_US = 10_000;
 
-/** Every node sends a `Beat` to all others every 10 ms, appends to its disk and syncs. Servers n1.., clients c1, c2. */
+/**
+ * Builds servers n1, n2, ... and clients c1 and c2. Every 10 ms, each broadcasts a `Beat`, appends
+ * to its disk and syncs.
+ */
 export function faultWorld(settings: FaultWorldSettings): FaultedWorld {
   const { servers = 5, leader = 0 } = settings;
   const log: string[] = [];
@@ -93,7 +96,7 @@ export function faultWorld(settings: FaultWorldSettings): FaultedWorld {
   };
 }
 
-/** A fault that begins at `atUs` and lasts `forUs`. */
+/** Creates a fault that starts at `atUs` and lasts `forUs`. */
 export function timed(id: string, atUs: number, forUs: number | null, action: FaultAction): Fault {
   return { id, start: { atUs }, end: forUs === null ? null : { forUs }, action };
 }

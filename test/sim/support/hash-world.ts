@@ -8,7 +8,10 @@ import { TriggerHub } from '../../../src/sim/faults/trigger-hub.ts';
 import { Network } from '../../../src/sim/network/network.ts';
 import { DiskArray } from '../../../src/sim/storage/disk-array.ts';
 
-/** A world that uses everything that could break a hash: every latency model, tasks, timers, disks, clocks, faults. */
+/**
+ * A node that exercises everything that affects the trace hash: messages, tasks, timers, disks and
+ * clocks.
+ */
 function gossip(env: NodeEnv): NodeProgram {
   const random = env.random('gossip');
   let writes = 0;
@@ -50,7 +53,7 @@ export interface HashWorldResult {
   readonly schedule: readonly Fault[];
 }
 
-/** Runs it for 1.5 virtual seconds under the nemesis, or under the given schedule. */
+/** Runs five such nodes for 1.5 virtual seconds, with random faults or the given schedule. */
 export function runHashWorld(
   seed: string,
   options: Partial<SimulationOptions> = {},

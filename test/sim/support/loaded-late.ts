@@ -1,2 +1,2 @@
-/** Imported by nobody but a node, in the middle of its run. */
+/** This module is only imported by a node during a run. */
 export const LATE = true;

@@ -7,9 +7,9 @@ import { cone, PAST, whyChain } from './causality.ts';
 import type { RunModel } from './run-model.ts';
 
 /**
- * Guesses which fault is most closely related to a row. This is for navigation and must never be presented as a cause.
- * Prefers the fault at which the row's chain of events starts, then faults on the node that served the client, then later
- * faults. Returns null if no fault had an effect yet.
+ * Guesses which fault is most closely related to a row. This is for navigation and must never be
+ * presented as a cause. Prefers the fault at which the row's chain of events starts, then faults on
+ * the node that served the client, then later faults. Returns null if no fault had an effect yet.
  */
 export function guessRelatedFault(model: RunModel, row: number): FaultData | null {
   const { faults } = model.data.head;
