@@ -1,8 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: 2pc-coordinator-crash-in-window
-title: The coordinator dies when all have voted, and everyone is blocked until it is back
+title: '2PC blocking: the coordinator crashes after all votes, and participants wait until it restarts'
 claim: >
-  All managers are prepared, nobody is told. No termination rule helps: who has promised may neither commit nor abort. The rows stay locked until the coordinator is back, finds no decision in its log and presumes abort.
+  All resource managers are prepared, and none has the decision. No termination protocol helps,
+  because a prepared participant may neither commit nor abort. The rows stay locked until the
+  coordinator restarts, finds no decision in its log, and presumes abort.
 source: 'Gray 1978'
 protocol: commit
 topology: { servers: 4, clients: 2 }

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: 2pc-crash-after-log
-title: The coordinator dies right after its commit record, and everyone commits
+title: '2PC recovery: the coordinator crashes right after logging the commit, and all participants commit'
 claim: >
-  The commit record is on disk and nobody is told. The restarted coordinator reads it and tells everyone: the log is the decision.
+  The commit record is durable, but no participant has received the decision. The restarted
+  coordinator reads the record and sends the decision, because the log record is the commit point.
 source: 'Gray 1978'
 protocol: commit
 topology: { servers: 4, clients: 2 }

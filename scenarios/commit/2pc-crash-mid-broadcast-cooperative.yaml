@@ -1,8 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: 2pc-crash-mid-broadcast-cooperative
-title: One manager was told, the coordinator is gone; the others ask it
+title: '2PC cooperative termination: the coordinator crashes after informing one participant, and the others ask it'
 claim: >
-  With cooperative termination a manager in doubt asks its peers. One knows the outcome, so all know it within two inquiry timeouts, although the coordinator stays away for two seconds.
+  With cooperative termination, an in-doubt participant asks its peers. One of them knows the
+  outcome, so all learn it within two inquiry timeouts, although the coordinator is down for two
+  seconds.
 source: 'Bernstein, Hadzilacos & Goodman 1987, §7.4'
 protocol: commit
 topology: { servers: 4, clients: 2 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: 2pc-crash-mid-broadcast
-title: 'One manager was told, the coordinator is gone; the others wait for it'
+title: '2PC blocking: the coordinator crashes after informing one participant, and the others wait'
 claim: >
-  The twin of 2pc-crash-mid-broadcast-cooperative. One manager knows the outcome, and the others do not ask it: they stay in
-  doubt as long as the coordinator is away.
+  Like 2pc-crash-mid-broadcast-cooperative, but without cooperative termination. One participant
+  knows the outcome, but the others do not ask it and stay in doubt while the coordinator is down.
 source: 'Bernstein, Hadzilacos & Goodman 1987, §7.4'
 protocol: commit
 topology: { servers: 4, clients: 2 }

@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: 2pc-happy-cost-presumed-commit
-title: 'What an order over three managers costs without faults, with presumed commit'
+title: '2PC cost with presumed commit: messages and forced writes for three resource managers'
 claim: >
-  The record of whom is asked is forced first; in exchange nobody acknowledges the commit, and managers do not force theirs. Two forces at the coordinator and one at each manager: five.
-  Nine messages of the protocol, as in the table of Lampson & Lomet 1993, six of the work before it, the answer to the
-  client, and two reads after the end.
+  The list of participants is forced first. In exchange, resource managers neither force nor
+  acknowledge the commit. That makes five forced writes (two at the coordinator, one at each
+  resource manager) and nine protocol messages, as in the table of Lampson & Lomet 1993. The message
+  count also includes six for the work, the response to the client, and two final reads.
 source: 'Lampson & Lomet 1993, derived from the rules'
 protocol: commit
 topology: { servers: 4, clients: 2 }

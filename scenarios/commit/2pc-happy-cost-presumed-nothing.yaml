@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: 2pc-happy-cost-presumed-nothing
-title: 'What an order over three managers costs without faults, with presumed nothing'
+title: '2PC cost with presumed nothing: messages and forced writes for three resource managers'
 claim: >
-  A commit costs what it costs with presumed abort; only an abort costs more (2pc-one-no, cost.test.ts). One force at the coordinator and two at each manager: seven.
-  Twelve messages of the protocol, as in the table of Lampson & Lomet 1993, six of the work before it, the answer to the
-  client, and two reads after the end.
+  A commit costs the same as with presumed abort; only an abort costs more. That makes seven forced
+  writes (one at the coordinator, two at each resource manager) and twelve protocol messages, as in
+  the table of Lampson & Lomet 1993. The message count also includes six for the work, the response
+  to the client, and two final reads.
 source: 'Lampson & Lomet 1993, derived from the rules'
 protocol: commit
 topology: { servers: 4, clients: 2 }

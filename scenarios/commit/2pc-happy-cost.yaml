@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: 2pc-happy-cost
-title: 'What an order over three managers costs without faults, with presumed abort'
+title: '2PC cost with presumed abort: messages and forced writes for three resource managers'
 claim: >
-  The commit record and the votes are forced; every decision is acknowledged, and the end record is not forced. One force at the coordinator and two at each manager: seven.
-  Twelve messages of the protocol, as in the table of Lampson & Lomet 1993, six of the work before it, the answer to the
-  client, and two reads after the end.
+  The commit record and the votes are forced, every decision is acknowledged, and the end record is
+  not forced. That makes seven forced writes (one at the coordinator, two at each resource manager)
+  and twelve protocol messages, as in the table of Lampson & Lomet 1993. The message count also
+  includes six for the work, the response to the client, and two final reads.
 source: 'Lampson & Lomet 1993, derived from the rules'
 protocol: commit
 topology: { servers: 4, clients: 2 }

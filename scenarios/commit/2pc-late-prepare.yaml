@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: 2pc-late-prepare
-title: A prepare arrives long after the abort
+title: '2PC: a delayed Prepare arrives long after the abort'
 claim: >
-  The prepare to one manager is held back until the transaction is aborted and forgotten. The manager has given the branch up and answers no; nothing is left behind.
+  The Prepare to one resource manager is delayed until the transaction is aborted and forgotten. The
+  resource manager has rolled back the branch and votes no, so no orphan remains.
 protocol: commit
 topology: { servers: 4, clients: 2 }
 network: { latency: 5ms }

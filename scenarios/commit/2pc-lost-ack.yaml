@@ -1,8 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: 2pc-lost-ack
-title: Every first acknowledgement is lost; the coordinator does not forget early
+title: '2PC: acknowledgements are lost, and the coordinator resends the decision'
 claim: >
-  The coordinator repeats the decision until everyone has acknowledged it; only then does it write its end record. With the bug early-forget it would forget a transaction that a manager may still ask about.
+  The coordinator resends the decision until every participant has acknowledged it, and only then
+  writes its end record. With the bug early-forget, it would forget a transaction that a participant
+  may still inquire about.
 source: 'Mohan, Lindsay & Obermarck 1986, §2'
 protocol: commit
 topology: { servers: 4, clients: 2 }

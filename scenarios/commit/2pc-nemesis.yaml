@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: 2pc-nemesis
-title: Transfers, orders and audits over three managers, under all kinds of drawn faults
+title: Two-phase commit (2PC) with presumed abort under random faults
 claim: >
-  Two-phase commit with presumed abort keeps every transfer all-or-nothing, and an audit never sees half of one, through
-  crashes, power losses, partitions, lost and repeated messages and slow disks. What it cannot do is stay available:
-  while the coordinator is away, prepared rows stay locked.
+  Two-phase commit with presumed abort keeps every transfer atomic and every audit consistent
+  through crashes, power losses, partitions, lost and duplicated messages, and slow disks. It does
+  not stay available: prepared rows remain locked while the coordinator is down.
 source: 'Gray 1978; Mohan, Lindsay & Obermarck 1986'
 protocol: commit
 topology: { servers: 4, clients: 3 }

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: 2pc-one-no
-title: One manager says no; all abort at once
+title: '2PC: one participant votes no, and all abort'
 claim: >
-  A manager restarts between its work and the question whether it is ready. It has lost its branch and votes no; the others, who voted yes, are told to abort and give their rows back.
+  A resource manager restarts between its work and the Prepare. It has lost its branch and votes no.
+  The others, which voted yes, receive the abort decision and release their locks.
 source: 'Gray 1978'
 protocol: commit
 topology: { servers: 4, clients: 2 }

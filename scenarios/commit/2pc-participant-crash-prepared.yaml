@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: 2pc-participant-crash-prepared
-title: A prepared manager loses power; it comes back in doubt, with its rows locked
+title: '2PC recovery: a prepared participant loses power and restarts in doubt, with its locks restored'
 claim: >
-  The prepared record holds the lock set. After the power loss the manager locks the rows again before it serves anyone, asks the coordinator and commits.
+  The prepare record contains the lock set. After the power loss, the resource manager restores the
+  locks before it serves any request, inquires at the coordinator, and commits.
 source: 'X/Open XA §2.3'
 protocol: commit
 topology: { servers: 4, clients: 2 }

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: 2pc-partition
-title: 'The same partition with two-phase commit: one side waits until it is healed'
+title: '2PC in a network partition: one side blocks until the partition heals'
 claim: >
-  The decision reaches one manager of three. The two on the other side stay in doubt, with their rows locked, for as long as
-  the partition lasts; then they learn the same. Agreement was bought with waiting (compare 3pc-partition).
+  The decision reaches one of three resource managers. The other two stay in doubt, with their rows
+  locked, until the partition heals, and then learn the same outcome. 2PC preserves agreement by
+  blocking (compare 3pc-partition).
 source: 'Gray 1978'
 protocol: commit
 topology: { servers: 4, clients: 2 }

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: 2pc-uncertain-all-cooperative
-title: 'All have promised, nobody was told, the coordinator stays away: termination by `cooperative` blocks'
+title: '2PC blocking: all participants are in doubt, and cooperative termination does not help'
 claim: >
-  Everyone in doubt asks everyone, and nobody knows. Under every termination rule the rows stay locked until the coordinator is back (the figure in-doubt-max is its
-  absence and a bit), and a reader waits behind them. That ends with its restart, not before.
+  Every in-doubt participant asks the others, but none knows the outcome. The rows stay locked until
+  the coordinator restarts, so the metric in-doubt-max is slightly longer than its downtime, and a
+  read is blocked until then.
 source: 'Bernstein, Hadzilacos & Goodman 1987, §7.4'
 protocol: commit
 topology: { servers: 4, clients: 2 }

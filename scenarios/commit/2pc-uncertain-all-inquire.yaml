@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: 2pc-uncertain-all-inquire
-title: 'All have promised, nobody was told, the coordinator stays away: termination by `inquire` blocks'
+title: '2PC blocking: all participants are in doubt and inquire at a crashed coordinator'
 claim: >
-  Everyone in doubt asks the coordinator, which is not there. Under every termination rule the rows stay locked until the coordinator is back (the figure in-doubt-max is its
-  absence and a bit), and a reader waits behind them. That ends with its restart, not before.
+  Every in-doubt participant inquires at the coordinator, which is down. The rows stay locked until
+  the coordinator restarts, so the metric in-doubt-max is slightly longer than its downtime, and a
+  read is blocked until then.
 source: 'Bernstein, Hadzilacos & Goodman 1987, §7.4'
 protocol: commit
 topology: { servers: 4, clients: 2 }

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: 2pc-uncertain-all
-title: 'All have promised, nobody was told, the coordinator stays away: termination by `wait` blocks'
+title: '2PC blocking: all participants are in doubt and wait for the recovery scan'
 claim: >
-  Nobody is told, and nobody asks. The restarted coordinator has no record; its scan finds the branches, leaves
-  them alone for orphanSafety (2 s), and only then tells them what is presumed: five seconds of doubt and of blocked readers.
+  No participant has the decision, and none inquires. The restarted coordinator has no record. Its
+  recovery scan finds the branches, waits for orphanSafety (2 s), and then sends the presumed
+  outcome. The branches are in doubt, and reads are blocked, for five seconds.
 source: 'Bernstein, Hadzilacos & Goodman 1987, §7.4'
 protocol: commit
 topology: { servers: 4, clients: 2 }

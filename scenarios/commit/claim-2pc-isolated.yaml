@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: claim-2pc-isolated
-title: 'The transfers and audits of claim-tcc-not-isolated, under two-phase commit: every audit adds up'
+title: '2PC provides isolation: every audit balances, unlike with TCC'
 claim: >
-  The twin of claim-tcc-not-isolated. An audit waits for the rows of a transfer that is under way, so it sees all of it or
-  nothing (the property isolation). The waits are the price: fewer audits are answered in the same time.
+  This is the workload of claim-tcc-not-isolated under two-phase commit. An audit waits for the
+  locks of a transfer in progress, so it sees all of the transfer or none of it (the property
+  isolation). The cost is that fewer audits complete in the same time.
 protocol: commit
 topology: { servers: 4, clients: 4 }
 config: { balance: 10000 }

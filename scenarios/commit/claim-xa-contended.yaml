@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: claim-xa-contended
-title: 'Is XA too slow for many clients at once? Two accounts, six clients'
+title: 'XA throughput under lock contention: six clients on two accounts'
 claim: >
-  On few rows it is: a row stays locked through work, prepare and decision, two rounds of messages and two disks, here
-  more than 20 ms without any fault. On two accounts that is the limit of the throughput; with as many accounts as in
-  claim-xa-uncontended it is not.
+  A row stays locked through the work, prepare and decision phases, which take two round trips and
+  two fsyncs: more than 20 ms here, without any fault. With two accounts, this limits the
+  throughput. With many accounts it does not (claim-xa-uncontended).
 protocol: commit
 topology: { servers: 4, clients: 6 }
 config: { balance: 10000, recoveryPeriod: 0s }

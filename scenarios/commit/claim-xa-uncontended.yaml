@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: claim-xa-uncontended
-title: 'The same six clients and the same protocol on forty accounts: several times as much'
+title: 'XA throughput without lock contention: six clients on forty accounts'
 claim: >
-  The twin of claim-xa-contended. The cost of one transaction is the same; nobody waits for another's rows.
+  Like claim-xa-contended, with forty accounts. Each transaction costs the same, but transactions
+  rarely wait for each other's locks, so the throughput is several times higher.
 protocol: commit
 topology: { servers: 4, clients: 6 }
 config: { balance: 10000, recoveryPeriod: 0s }

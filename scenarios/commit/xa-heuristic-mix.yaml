@@ -1,8 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: xa-heuristic-mix
-title: A manager in doubt decides alone, and wrongly
+title: 'XA heuristic decision: an in-doubt participant rolls back while the others commit'
 claim: >
-  A manager that is cut off in doubt rolls back on its own after a second. The others commit. The damage cannot be undone; what XA asks for is that it is reported (XA_HEURRB), that a person is alarmed, and that it is forgotten only then.
+  A partitioned, in-doubt resource manager rolls back heuristically after one second, while the
+  others commit. The damage cannot be undone. XA requires that the outcome is reported (XA_HEURRB)
+  and an operator is alerted before it is forgotten.
 source: 'X/Open XA §2.3.3'
 protocol: commit
 topology: { servers: 4, clients: 2 }

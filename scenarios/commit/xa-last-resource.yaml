@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: xa-last-resource
-title: 'One resource cannot prepare: its commit is the decision, and a crash right after it changes nothing'
+title: 'XA last resource commit: the coordinator crashes after delegating the decision'
 claim: >
-  When all others have voted, the coordinator notes on disk whom it lets decide, and only then lets the last resource commit
-  in one phase. It dies before it hears of that. Back again it asks the last resource what it has done, and all commit. With
-  the bug last-resource-first the note would be missing, and the others would be told to abort.
+  After all other participants have voted, the coordinator logs which resource will decide and then
+  lets it commit in one phase. It crashes before it gets the result. After the restart it asks the
+  last resource for the outcome, and all commit. With the bug last-resource-first, the log record
+  would be missing and the others would abort.
 source: 'X/Open DTP last resource commit; Bitronix'
 protocol: commit
 topology: { servers: 4, clients: 2 }

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: xa-recovery-vs-live
-title: The recovery scan meets a transaction that is still under way
+title: 'XA recovery scan: prepared branches of an active transaction are not orphans'
 claim: >
-  The scan runs every 100 ms and finds prepared branches of a transaction whose last vote is slow. They are not orphans: the coordinator knows them, and recovery leaves them alone.
+  The scan runs every 100 ms and finds prepared branches of a transaction whose last vote is
+  delayed. The coordinator knows the transaction, so recovery leaves the branches alone.
 source: 'Narayana orphanSafetyInterval'
 protocol: commit
 topology: { servers: 4, clients: 2 }

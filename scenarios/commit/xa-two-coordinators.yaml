@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: xa-two-coordinators
-title: 'Two transaction managers share their resource managers; each recovers its own branches only'
+title: 'XA: two transaction managers share resource managers, and each recovers only its own branches'
 claim: >
-  Each scan finds the prepared branches of both. Names begin with who gave them, and whoever finds a foreign one leaves it
-  alone, although it knows nothing of it and its patience (orphanSafety) is long over.
+  Each recovery scan finds the prepared branches of both coordinators. A transaction id starts with
+  its coordinator's name, so each ignores the other's branches, even though it does not know them
+  and orphanSafety has long expired.
 source: 'pgjdbc/pgjdbc#178; X/Open XA §4.2'
 protocol: commit
 topology: { servers: 5, clients: 4 }

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: redlock-defaults
-title: 'RedLock with nothing but defaults, and the default faults'
+title: RedLock with the default configuration and default faults
 claim: >
-  Correct code raises no alarm under its default configuration, whatever the default nemesis draws.
+  The correct implementation passes every check with its default configuration, under any faults
+  that the default nemesis injects.
 tags: [defaults]
 protocol: redlock
 topology: { servers: 4, clients: 3 }

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: replication-defaults
-title: 'A primary and two asynchronous copies with nothing but defaults, and the default faults'
+title: Asynchronous primary-backup replication with the default configuration and default faults
 claim: >
-  Correct code raises no alarm under its default configuration, whatever the default nemesis draws. What it gives up when
-  another copy takes over is said, and is no alarm.
+  The correct implementation passes every check with its default configuration, under any faults
+  that the default nemesis injects. Guarantees that this configuration loses in a failover are
+  reported as not checked, not as violations.
 tags: [defaults]
 protocol: replication
 topology: { servers: 3, clients: 3 }

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: deposed-leader-does-not-read
-title: 'A leader that was replaced unnoticed answers no read'
+title: 'Multi-Paxos: a deposed leader does not serve stale reads'
 claim: >
-  b leads and is cut off with a; e gets a higher ballot from the other side and takes a new write. c2 still reaches b and
-  reads there. b waits for a majority to answer a heartbeat, which never comes, so the client turns to the new leader.
+  The leader b is partitioned with a. On the other side, e wins a higher ballot and accepts a new
+  write. c2 can still reach b and reads there. b waits for a majority to acknowledge a heartbeat,
+  which never happens, so the client switches to the new leader.
 source: "Ongaro's dissertation, §6.4"
 protocol: multi-paxos
 topology: { servers: [a, b, c, d, e], clients: 2 }
@@ -19,7 +20,8 @@ script:
   - { id: r2, when: { operation: w2, is: completed }, after: 10ms, client: c2, do: read, key: x }
 faults:
   - { id: b-leads, at: 10ms, kind: fire-timer, target: b, timer: election }
-  # {a, b} on one side, {c, d, e} on the other; c1 can only reach the majority, c2 reaches both.
+  # The partition separates {a, b} from {c, d, e}. c1 reaches only the majority; c2 reaches both
+  # sides.
   - { id: cut, at: 300ms, kind: partition, groups: [[a, b], [c, d, e, c1]], for: 1200ms }
   - { id: e-leads, at: 350ms, kind: fire-timer, target: e, timer: election }
 require: { outcomes: { r1: { ok: 1 }, r2: { ok: 2 } } }

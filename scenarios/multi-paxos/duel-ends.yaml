@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: duel-ends
-title: 'Randomised timeouts end a duel of proposers'
+title: 'Multi-Paxos: randomized timeouts resolve dueling proposers'
 claim: >
-  The same two proposers in step, by the rules: who hears of a higher ballot gives up, and stands again only after a silence
-  of drawn length. One of them is left alone, and the write is served.
+  Like duelling-proposers, with the correct implementation. A proposer that sees a higher ballot
+  steps down and retries only after a random timeout. One proposer then wins, and the write
+  completes.
 source: 'Lamport 2001, Paxos Made Simple, §2.4'
 protocol: multi-paxos
 topology: { servers: [a, b, c], clients: 1 }

@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: duelling-proposers
-title: 'Two proposers that do not wait outbid each other for ever'
+title: 'Multi-Paxos livelock: dueling proposers without backoff preempt each other forever'
 claim: >
-  A planted bug lets a proposer that is refused try a higher ballot at once. a and b do so in step: each finishes phase 1
-  just before the other's accept requests arrive, which are then refused. Nothing is ever decided, although no server is down
-  and no message is lost: no protocol with these rules alone can promise an end.
+  A planted bug makes a rejected proposer retry immediately with a higher ballot. a and b do so in
+  lockstep: each completes phase 1 just before the other's accept requests arrive, which are then
+  rejected. No value is ever chosen, although no server is down and no message is lost. The Paxos
+  safety rules alone do not guarantee termination.
 source: 'Lamport 2001, Paxos Made Simple, §2.4; Fischer, Lynch, Paterson 1985'
 protocol: multi-paxos
 bug: duelling-proposers

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: gap-filled
-title: 'A new leader fills the gap in front of a command with a no-op'
+title: 'Multi-Paxos: a new leader fills a gap in the log with a no-op'
 claim: >
-  a proposes two writes, one after the other. The messages about the first are lost, the second reaches everybody, and a dies.
-  c finds nothing accepted in the first slot and the second write behind it. It proposes a no-op for the gap, so that what
-  follows can be executed: the second write takes effect, the first does not.
+  a proposes two writes. The messages for the first are lost, the second reaches every server, and a
+  crashes. The new leader c finds no accepted value in the first slot and proposes a no-op for it,
+  so that later slots can execute. The second write takes effect and the first does not.
 source: 'Lamport 2001, Paxos Made Simple, §3'
 protocol: multi-paxos
 topology: { servers: [a, b, c], clients: 2 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: gap-left-open
-title: 'A gap that nobody fills stops the state machine for good'
+title: 'Multi-Paxos bug: an unfilled gap in the log blocks the state machine'
 claim: >
-  The same story with a planted bug: c proposes nothing for the slot in which nothing was accepted. The write behind it is
-  decided, and no server can ever execute it, nor anything after it: no client is served any more.
+  Like gap-filled, with a planted bug: c proposes nothing for the empty slot. The write after the
+  gap is chosen, but no server can execute it or any later command, so no client is served again.
 source: 'Lamport 2001, Paxos Made Simple, §3'
 protocol: multi-paxos
 bug: gaps-left-open

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: half-accepted-value-found
-title: 'The next leader finishes what it finds half accepted'
+title: 'Multi-Paxos: a new leader completes a partially accepted value'
 claim: >
-  a proposes a write, and only b accepts it before a dies: two of five servers have it, so nothing is decided. e is down, too,
-  so the next leader c needs the promise of b, hears of the value and has to propose it again. The client was told nothing;
-  its write takes effect all the same.
+  a proposes a write, and only b accepts it before a crashes. Two of five servers have it, so it is
+  not chosen. e is also down, so the next leader c needs the promise of b, learns of the value, and
+  must propose it again. The write takes effect although its client got no response.
 source: 'Lamport 2001, Paxos Made Simple, §2.2'
 protocol: multi-paxos
 topology: { servers: [a, b, c, d, e], clients: 2 }

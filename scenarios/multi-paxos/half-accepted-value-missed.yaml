@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: half-accepted-value-missed
-title: 'A value that only a minority has accepted may be passed over'
+title: 'Multi-Paxos: a value accepted by only a minority may be discarded'
 claim: >
-  The same story with e up and b cut off: c has its majority of promises from c, d and e, which know nothing of the write,
-  and gives its slot to another command. When b is back, what it had accepted is replaced. Nobody had been told that the write was done.
+  Like half-accepted-value-found, but e is up and b is partitioned. c gets its promises from c, d
+  and e, which never saw the write, and assigns the slot to another command. When b rejoins, its
+  accepted value is replaced. The write was never acknowledged.
 source: 'Lamport 2001, Paxos Made Simple, §2.2'
 protocol: multi-paxos
 topology: { servers: [a, b, c, d, e], clients: 2 }

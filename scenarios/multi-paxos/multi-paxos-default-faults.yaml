@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: multi-paxos-default-faults
-title: Five servers, five clients, everything breaks now and then
+title: Multi-Paxos with five servers and five clients under random faults
 claim: >
-  Multi-Paxos stays linearizable while partitions, crashes, power losses, pauses, lossy links, slow disks and wrong
-  clocks come and go, and serves again once they are healed.
+  Multi-Paxos stays linearizable through partitions, crashes, power losses, pauses, lossy links,
+  slow disks and clock skew, and serves requests again once the faults are healed.
 source: 'Lamport 2001, Paxos Made Simple, §3'
 tags: [campaign]
 protocol: multi-paxos

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: paxos-agreement
-title: 'No slot is ever decided twice, whatever happens'
+title: 'Multi-Paxos agreement: at most one value is chosen per slot'
 claim: >
-  Agreement: of the values that leaders propose for a slot only one is ever chosen, and all state machines agree. Checked at
-  every event, under crashes and power losses that leave parts of what was written.
+  Only one of the values proposed for a slot is ever chosen, and all state machines agree. This is
+  checked after every event, under crashes and power losses with partial writes.
 source: 'Lamport 2001, Paxos Made Simple, §2.1'
 protocol: multi-paxos
 topology: { servers: 5, clients: 4 }

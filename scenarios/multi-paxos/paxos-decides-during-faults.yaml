@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: paxos-decides-during-faults
-title: A majority that nothing touches goes on while the rest is broken
+title: 'Multi-Paxos liveness: a healthy majority makes progress during faults'
 claim: >
-  Faults come and go slowly enough that a majority is left alone now and then: connected, with its disks and clocks in
-  order, and everybody else down, paused or cut off from all of it. Within a bound that follows from the election timeout,
-  the network and the disks it has a leader, and whatever that leader has begun is decided, without any heal.
+  Faults change slowly enough that a majority is sometimes connected and healthy while the other
+  servers are down, paused or partitioned. Within a bound derived from the election timeout and the
+  network and disk latency, that majority elects a leader and decides its open slots, before any
+  fault is healed.
 source: Lamport 2001, Paxos Made Simple, §2.4
 tags: [liveness]
 protocol: multi-paxos

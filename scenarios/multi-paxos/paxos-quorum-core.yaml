@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: paxos-quorum-core
-title: Only a majority is healed, and it has to serve by itself
+title: 'Multi-Paxos liveness: only a majority is healed, and it must serve all clients'
 claim: >
-  When the faults end, a majority drawn from the run's seed is healed and connected; every other server stays as broken
-  as it was, or is left cut off, down or paused for good. The majority serves every client in time.
+  When the faults end, a majority chosen by the seed is healed and connected. The other servers keep
+  their faults or stay partitioned, down or paused. The majority serves every client in time.
 source: TigerBeetle VOPR's liveness mode (2023); Lamport 2001, Paxos Made Simple, §2.4
 tags: [liveness]
 protocol: multi-paxos

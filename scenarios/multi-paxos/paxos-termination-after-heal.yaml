@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: paxos-termination-after-heal
-title: 'Every operation ends once the faults are over'
+title: 'Multi-Paxos termination: every operation completes after the faults are healed'
 claim: >
-  Termination: after the last fault is healed every client is served within five seconds, and every server comes to know all
-  that is decided. While faults go on nothing is promised: no consensus protocol can promise it in an asynchronous network.
+  After the last fault is healed, every client is served within five seconds and every server learns
+  all chosen values. Progress is not required during faults, because no consensus protocol can
+  guarantee it in an asynchronous network (FLP).
 source: 'Lamport 2001, Paxos Made Simple, §2.4; Fischer, Lynch, Paterson 1985'
 protocol: multi-paxos
 topology: { servers: 5, clients: 4 }

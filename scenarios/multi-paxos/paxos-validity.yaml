@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: paxos-validity
-title: 'Only what a client asked for is ever decided'
+title: 'Multi-Paxos validity: only client commands and no-ops are chosen'
 claim: >
-  Validity: what is chosen is a command of some client, or a no-op, and a client is told of success only for its own command.
-  The messages are duplicated, reordered and lost meanwhile.
+  Every chosen value is a client command or a no-op, and a client gets a success response only for
+  its own command. Messages are duplicated, reordered and lost throughout.
 source: 'Lamport 2001, Paxos Made Simple, §2.1'
 protocol: multi-paxos
 topology: { servers: 5, clients: 4 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: replaced-leader-reads-the-past
-title: 'A leader that was replaced unnoticed and answers at once reads the past'
+title: 'Multi-Paxos stale read: a deposed leader serves reads from local state'
 claim: >
-  The same story as deposed-leader-does-not-read, with reads from the leader's own state: b answers with the value that the
-  other side has overwritten meanwhile.
+  Like deposed-leader-does-not-read, with reads served from the leader's local state. b returns a
+  value that the other side of the partition has already overwritten.
 source: "Ongaro's dissertation, §6.4"
 protocol: multi-paxos
 topology: { servers: [a, b, c, d, e], clients: 2 }
@@ -19,7 +19,8 @@ script:
   - { id: r2, when: { operation: w2, is: completed }, after: 10ms, client: c2, do: read, key: x }
 faults:
   - { id: b-leads, at: 10ms, kind: fire-timer, target: b, timer: election }
-  # {a, b} on one side, {c, d, e} on the other; c1 can only reach the majority, c2 reaches both.
+  # The partition separates {a, b} from {c, d, e}. c1 reaches only the majority; c2 reaches both
+  # sides.
   - { id: cut, at: 300ms, kind: partition, groups: [[a, b], [c, d, e, c1]], for: 1200ms }
   - { id: e-leads, at: 350ms, kind: fire-timer, target: e, timer: election }
 require: { outcomes: { r1: { ok: 1 }, r2: { ok: 1 } } }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: paxos-commit-coordinator-crash
-title: 'The leader dies when all have voted: another member finds the votes and commits'
+title: 'Paxos Commit: the leader crashes after all votes, and another member commits'
 claim: >
-  The moment that blocks two-phase commit (2pc-coordinator-crash-in-window, in doubt for two seconds). Here another member
-  is asked after 200 ms, takes over after 50 more, and needs two rounds of messages: nobody is in doubt for half a second,
-  however long the leader stays away.
+  This crash blocks two-phase commit for two seconds (2pc-coordinator-crash-in-window). Here,
+  participants inquire at another member after 200 ms. It takes over 50 ms later and needs two round
+  trips. No participant is in doubt for as long as half a second, however long the leader is down.
 source: 'Gray & Lamport 2006, §4'
 protocol: paxos-commit
 topology: { servers: [tm1, tm2, tm3, rm1, rm2, rm3], clients: 2 }

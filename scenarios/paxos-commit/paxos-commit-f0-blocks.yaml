@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: paxos-commit-f0-blocks
-title: 'F = 0: one member, and the leader away means everyone in doubt, as in two-phase commit'
+title: Paxos Commit with F = 0 blocks like two-phase commit
 claim: >
-  With one acceptor Paxos Commit is two-phase commit: the same messages, and the same doubt for as long as the only member
-  is away.
+  With one acceptor, Paxos Commit is two-phase commit. It sends the same messages, and participants
+  stay in doubt while the only member is down.
 source: 'Gray & Lamport 2006, §5: two-phase commit is the case F = 0'
 protocol: paxos-commit
 topology: { servers: [tm, rm1, rm2, rm3], clients: 2 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: paxos-commit-nemesis
-title: Transfers, orders and audits decided by three acceptors, under all kinds of drawn faults
+title: Paxos Commit with three acceptors under random faults
 claim: >
-  Paxos Commit with F = 1 keeps what two-phase commit keeps, and a decision survives the loss of any one member of the
-  commit group: another one finds it, or brings it about.
+  Paxos Commit with F = 1 has the guarantees of two-phase commit and also tolerates the loss of any
+  one member of the commit group: another member learns or decides the outcome.
 source: 'Gray & Lamport 2006, Consensus on Transaction Commit'
 protocol: paxos-commit
 topology: { servers: [tm1, tm2, tm3, rm1, rm2, rm3], clients: 3 }

@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: paxos-commit-partition
-title: 'The same partition with Paxos Commit: the side with two of three members decides, once'
+title: 'Paxos Commit in a network partition: the majority side decides, and all agree'
 claim: >
-  The leader and one participant are cut off just when the votes come in. The other side has two of the three members and
-  both other participants: it finds that everybody's yes was accepted, and commits; so does the leader's side, when it is
-  healed. Nobody ever says otherwise.
+  The leader and one participant are partitioned just as the votes arrive. The other side has two of
+  the three members and the other two participants. It finds that every yes vote was accepted, and
+  commits. The leader's side also commits after the partition heals, and no server ever decides to
+  abort.
 source: 'Gray & Lamport 2006, §4'
 protocol: paxos-commit
 topology: { servers: [tm1, tm2, tm3, rm1, rm2, rm3], clients: 2 }

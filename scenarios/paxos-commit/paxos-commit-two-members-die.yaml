@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: paxos-commit-two-members-die
-title: 'F = 2: two of five members die in the window, and the transaction ends at once'
+title: 'Paxos Commit with F = 2: two of five members crash, and the transaction still completes'
 claim: >
-  The leader and the next member lose power when all have voted. Of the three acceptors that had the votes, one is left; it
-  is asked, and three members are a majority.
+  The leader and the next member lose power after all participants have voted. One of the three
+  acceptors that had the votes survives, and the three remaining members form a majority.
 source: 'Gray & Lamport 2006, §4'
 protocol: paxos-commit
 topology: { servers: [tm1, tm2, tm3, tm4, tm5, rm1, rm2, rm3], clients: 2 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: percolator-audits
-title: 'As of one timestamp every audit adds up, among the transfers that tear the audits of TCC'
+title: 'Percolator snapshot isolation: every audit balances, unlike with TCC'
 claim: >
-  The workload of claim-tcc-not-isolated. A reader waits for locks of transactions that began before it, and sees all of a
-  transaction or nothing of it.
+  This is the workload of claim-tcc-not-isolated. A snapshot read waits for the locks of
+  transactions that began before it, so it sees all of a transaction or none of it.
 source: 'Peng & Dabek 2010, §2.2: reads; the contrast of claim-tcc-not-isolated'
 protocol: percolator
 topology: { servers: 4, clients: 4 }

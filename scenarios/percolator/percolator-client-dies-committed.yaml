@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: percolator-client-dies-committed
-title: 'A client dies when its primary is committed and the other row is not; the next one finishes it'
+title: 'Percolator roll-forward: a client crashes after committing only its primary row'
 claim: >
-  The primary decides: the lock on the other row is rolled forward by whoever meets it, at once, without waiting for its time to
-  live.
+  The primary row decides the outcome. The next client that encounters the secondary lock rolls it
+  forward immediately, without waiting for its time to live.
 source: 'Peng & Dabek 2010, §2.2: roll forward'
 protocol: percolator
 topology: { servers: [tso, s1, s2], clients: 2 }

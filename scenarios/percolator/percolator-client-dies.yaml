@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: percolator-client-dies
-title: 'A client dies between its locks and its commit; the next one that meets a lock ends the transaction'
+title: 'Percolator lock cleanup: a client crashes between prewrite and commit'
 claim: >
-  Nobody coordinates but the client, and it is gone. Its primary lock lives for its time, then whoever waits rolls it back at the
-  primary first, and goes on.
+  The client is the only coordinator, and it has crashed. When its primary lock expires, a waiting
+  client rolls the transaction back, starting at the primary, and continues.
 source: 'Peng & Dabek 2010, §2.2: cleanup'
 protocol: percolator
 topology: { servers: [tso, s1, s2], clients: 2 }

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: percolator-late-prewrite-refused
-title: 'The same late copy finds the record of the rollback, and the transfer begins again'
+title: 'Percolator: a rollback record rejects a delayed prewrite'
 claim: >
-  The twin of percolator-late-prewrite with the presets.
+  Like percolator-late-prewrite, with the correct implementation. The delayed prewrite finds the
+  rollback record and is rejected, and the client retries the transfer.
 source: 'tikv/tikv#7364'
 protocol: percolator
 topology: { servers: [tso, s1, s2], clients: 2 }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: percolator-late-prewrite
-title: 'A late copy of the first phase locks the primary of a transaction that others have rolled back'
+title: 'Percolator bug: a delayed prewrite locks the primary of a rolled-back transaction'
 claim: >
-  The client's first request is slow and sent again. Then the client stands still for longer than its locks may live, and an audit
-  ends its transaction. Without a record of that the late copy locks the primary again, and the client, awake, commits half of its
-  transfer.
+  The client's first prewrite is delayed and retried. The client then pauses for longer than its
+  lock's time to live, and an audit rolls its transaction back. Without a rollback record, the
+  delayed prewrite locks the primary again, and the resumed client commits half of its transfer.
 source: 'tikv/tikv#7364'
 protocol: percolator
 bug: rollback-record-unprotected

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: percolator-nemesis
-title: Clients that coordinate their own transactions, under all kinds of drawn faults
+title: Percolator transactions under random faults
 claim: >
-  The primary's row decides. Whoever dies, is late or is cut off, every transaction is committed at all rows or at none, and
-  what is read as of one timestamp adds up.
+  The primary row decides each transaction. Despite crashes, delays and partitions, every
+  transaction commits on all rows or none, and every snapshot read balances.
 source: 'Peng & Dabek 2010, Large-scale Incremental Processing Using Distributed Transactions and Notifications'
 protocol: percolator
 topology: { servers: [tso, s1, s2, s3], clients: 3 }

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: percolator-oracle-restarts
-title: 'The oracle loses power again and again, and gives no timestamp twice'
+title: 'Percolator timestamp oracle: repeated power losses never cause a duplicate timestamp'
 claim: >
-  It reserves timestamps with a forced write before it gives them out, and skips what was left after a restart.
+  The oracle reserves timestamps with an fsync before it issues them, and skips the rest of the
+  reserved range after a restart.
 source: 'Peng & Dabek 2010, §2.3'
 protocol: percolator
 topology: { servers: [tso, s1, s2], clients: 3 }

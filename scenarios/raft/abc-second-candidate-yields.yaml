@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: abc-second-candidate-yields
-title: 'A and B campaign, A reaches C first; B is refused and follows A'
+title: 'Leader election with two candidates: A gets the deciding vote, and B steps down'
 claim: >
-  A and B become candidates at the same time; the request of A reaches C first and gets its vote. C refuses B,
-  for a server votes once in a term, and A and B each voted for themselves. A wins with two of three, and B,
-  hearing a leader of its own term, becomes a follower.
+  A and B become candidates at the same time, and each votes for itself. The request of A reaches C
+  first and gets its vote. C rejects B, because a server votes once per term. A wins with two of
+  three votes, and B becomes a follower when it hears from the leader of its term.
 source: 'Raft §5.2'
 protocol: raft
 topology: { servers: [a, b, c], clients: 1 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: ack-before-sync
-title: Followers that answer before the disk does lose acknowledged writes
+title: 'Data loss bug: followers acknowledge entries before fsync'
 claim: >
-  The twin of power-loss-majority with a planted bug: followers acknowledge entries that are not on disk yet. The power
-  loss takes them, and with them a write that a client was told is safe.
+  Like power-loss-majority, with a planted bug: followers acknowledge entries that are not yet on
+  disk. The power loss destroys those entries, including a write that was acknowledged to a client.
 source: Raft Figure 2
 protocol: raft
 bug: ack-before-sync

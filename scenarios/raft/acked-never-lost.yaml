@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: acked-never-lost
-title: 'What a client was told is done is never undone'
+title: 'Durability: an acknowledged write is never lost'
 claim: >
-  Leaders and majorities are killed and lose power, disks tear the last write. Every acknowledged write is there
-  at the end, and no server ever removes a committed entry.
+  Leaders and majorities crash and lose power, and disks tear their last write. Every acknowledged
+  write is present at the end, and no server ever removes a committed entry.
 source: 'Raft §5.3'
 protocol: raft
 topology: { servers: 5, clients: 4 }

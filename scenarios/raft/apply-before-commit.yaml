@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: apply-before-commit
-title: 'Applying what is only stored'
+title: 'Bug: entries are applied before they are committed'
 claim: >
-  A planted bug: entries are applied when they are stored. The applied index passes the committed one.
+  A planted bug applies entries as soon as they are appended, so the applied index exceeds the
+  commit index.
 source: 'Raft §5.3'
 protocol: raft
 bug: apply-on-append

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: backup-loses-writes
-title: 'A server is put back to an older disk, and an acknowledged write is gone'
+title: 'Data loss: restoring a server from an old backup loses an acknowledged write'
 claim: >
-  a and b acknowledge x = 2 while c is away. Then b gets the backup of an earlier time, and with it forgets what it promised:
-  b and c are a majority that never heard of the write. An empty disk is safe (wiped-server-keeps-out).
+  a and b acknowledge x = 2 while c is partitioned. b is then restored from an earlier backup and
+  forgets the entry, so b and c form a majority that never saw the write. Restarting with an empty
+  disk is safe (wiped-server-keeps-out).
 source: 'etcd-io/etcd#13509; Raft §5.2, Figure 2 (persistent state)'
 protocol: raft
 topology: { servers: [a, b, c], clients: 1 }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: calm-after-faults
-title: After the faults, calm - one leader, equal logs, and then no change of terms
+title: 'Recovery after faults: one leader, identical logs and a stable term'
 claim: >
-  Partitions, crashes and wrong clocks come and go. Once they are healed there is a leader within ten election
-  timeouts, every client is served, all logs become equal; and then, with nothing asked for twenty election
-  timeouts, nobody moves to another term.
+  Partitions, crashes and clock faults occur and are healed. A leader is then elected within ten
+  election timeouts, every client is served, and the logs converge. During the following twenty idle
+  election timeouts, no server advances its term.
 source: 'Raft §5.6'
 tags: [campaign]
 protocol: raft

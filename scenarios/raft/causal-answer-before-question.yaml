@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: causal-answer-before-question
-title: 'Not even causal: an observer has the answer, and does not find the question'
+title: 'Causal consistency violation: an observer sees an answer but not its question'
 claim: >
-  Bob reads Ann's question and writes the answer, so the question is a cause of the answer. The observer reads the
-  answer, has to go to a server that is behind, and finds no question there. No causally consistent store does
-  this. Reads that carry the place in the log that a client has seen would prevent it.
+  Bob reads Ann's question and writes an answer, so the answer causally depends on the question. The
+  observer reads the answer, switches to a lagging server, and does not find the question. No
+  causally consistent store allows this. Sending the client's last seen log position with each read
+  would prevent it.
 source: 'Ahamad, Neiger, Burns, Kohli, Hutto 1995, Causal Memory'
 protocol: raft
 topology: { servers: [s1, s2, s3], clients: [ann, bob, observer] }

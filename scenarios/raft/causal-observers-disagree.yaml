@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: causal-observers-disagree
-title: 'Causal consistency: two observers disagree about the order of writes that know nothing of each other'
+title: 'Causal but not sequential consistency: two observers see concurrent writes in different orders'
 claim: >
-  Two clients write x, and neither has read what the other wrote. One observer sees 1, then 2; the other reads 2,
-  has to go to a server that is behind, and finds 1. Causal consistency orders only what one client could know of
-  another, so both may be right. Sequential consistency wants one order for all, and there is none.
+  Two clients write x without reading each other's write. One observer reads 1 and then 2. The other
+  reads 2, switches to a lagging server, and reads 1. Causal consistency allows this because the
+  writes are concurrent. Sequential consistency requires one order for all clients, and none exists.
 source: 'Ahamad, Neiger, Burns, Kohli, Hutto 1995, Causal Memory'
 protocol: raft
 topology: { servers: [s1, s2, s3], clients: [ann, bob, first, second] }

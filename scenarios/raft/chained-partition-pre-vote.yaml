@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: chained-partition-pre-vote
-title: 'The same chain with pre-votes: one leader stays'
+title: 'Chained partition with pre-vote: the leader is stable'
 claim: >
-  b hears its leader, so it refuses the pre-votes of the server at the other end, whose term does not rise. One leader and one
-  term for as long as the network stays so.
+  Like chained-partition, with pre-vote. b hears from the leader, so it rejects the pre-votes of c,
+  whose term does not increase. The leader and the term stay the same for the whole partition.
 source: 'OmniPaxos, Ng, Haridi, Carbone, EuroSys 2023 (chained partition); dissertation §9.6'
 protocol: raft
 topology: { servers: [a, b, c], clients: 1 }

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: chained-partition
-title: 'A chain of three: plain Raft deposes a good leader'
+title: 'Chained partition: plain Raft deposes a healthy leader'
 claim: >
-  a and c hear only b. a leads and commits with b, but c hears no leader, runs, and its later term deposes a through b. That ends
-  only when b, whom both hear, wins an election; constrained-election-star is a network in which nobody can.
+  a and c can each reach only b. a leads and commits with b, but c hears no leader and starts an
+  election, and its higher term deposes a through b. This ends only when b, which both can reach,
+  wins an election. In constrained-election-star, no server can win.
 source: 'OmniPaxos, Ng, Haridi, Carbone, EuroSys 2023 (chained partition)'
 protocol: raft
 topology: { servers: [a, b, c], clients: 1 }

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: checkquorum-stepdown
-title: 'With CheckQuorum the stale leader steps down by itself'
+title: 'CheckQuorum: a partitioned leader steps down'
 claim: >
-  The same partition; a leader that a quorum has not answered for an election timeout becomes a follower, here
-  within two of them. It stays in its term and serves nobody.
+  Like stale-leader-forever, with CheckQuorum. A leader that has not heard from a quorum for an
+  election timeout becomes a follower, here within two timeouts. It stays in its term and serves no
+  clients.
 source: 'dissertation §6.2'
 protocol: raft
 topology: { servers: [a, b, c, d, e], clients: 0 }

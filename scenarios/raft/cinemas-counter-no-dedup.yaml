@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: cinemas-counter-no-dedup
-title: 'Two cinemas sell from one stock; a retried sale counts twice'
+title: 'Ticket sales without deduplication: a retried sale is counted twice'
 claim: >
-  The same sales with a planted bug: a command that is repeated after silence is applied again. A sale that was
-  made once is in the list twice.
+  Like cinemas-counter-validity, with a planted bug: a command that is retried after a lost response
+  is applied again. One sale appears twice in the list.
 source: 'Raft §8'
 protocol: raft
 bug: no-dedup

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: cinemas-counter-validity
-title: 'Two cinemas sell from one stock; every sale counts once'
+title: 'Exactly-once ticket sales: retries and leader crashes neither duplicate nor lose a sale'
 claim: >
-  Two cinemas append their sales to one list while the leader is killed twice and three of a hundred messages are lost.
-  The list holds each sale exactly once: retries do not sell twice, crashes lose none. A counter of what is left would
-  say the same; a list of the sales also shows which one was doubled.
+  Two cinemas append their sales to one list while the leader is killed twice and 3% of messages are
+  lost. The list contains each sale exactly once. A list is used instead of a counter because it
+  also shows which sale was duplicated.
 source: 'Raft §8'
 protocol: raft
 topology: { servers: 5, clients: 2 }

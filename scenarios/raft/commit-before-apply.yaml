@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: commit-before-apply
-title: 'Committed and applied are two things, in this order'
+title: Entries are committed before they are applied
 claim: >
-  An entry is stored, then committed, then applied, on each server; the applied index never passes the committed
-  one. A planted bug that applies on storing is caught at once (see apply-before-commit).
+  Each server appends an entry, then commits it, then applies it, so the applied index never exceeds
+  the commit index. A planted bug that applies on append is caught immediately
+  (apply-before-commit).
 source: 'Raft §5.3'
 protocol: raft
 topology: { servers: 5, clients: 3 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: consensus-agreement
-title: 'All servers decide the same, whatever happens'
+title: 'Consensus agreement: all servers apply the same entry at each index'
 claim: >
-  Agreement: at one index of the log no two servers ever apply different entries. Checked at every event, under
-  crashes and power losses.
+  No two servers ever apply different entries at the same log index. This is checked after every
+  event, under crashes and power losses.
 source: 'Raft Figure 3, State Machine Safety'
 protocol: raft
 topology: { servers: 5, clients: 4 }

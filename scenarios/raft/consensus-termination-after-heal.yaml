@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: consensus-termination-after-heal
-title: 'Every operation ends once the faults are over'
+title: 'Consensus termination: every operation completes after the faults are healed'
 claim: >
-  Termination: after the last fault is healed, every client is served within five seconds. While faults go on
-  nothing is promised: no consensus protocol can promise it in an asynchronous network.
+  After the last fault is healed, every client is served within five seconds. Progress is not
+  required during faults, because no consensus protocol can guarantee it in an asynchronous network
+  (FLP).
 source: 'Fischer, Lynch, Paterson 1985'
 protocol: raft
 topology: { servers: 5, clients: 4 }

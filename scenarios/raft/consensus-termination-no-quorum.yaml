@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: consensus-termination-no-quorum
-title: 'Without a quorum nothing succeeds, and nobody is told that it did'
+title: 'Quorum loss: no operation succeeds, and none is reported as successful'
 claim: >
-  The other half of termination, which no system can always give: three of five servers are down for good, so no result
-  comes. A write ends unknown and a read refused; neither is ever reported as done.
+  Three of five servers are down permanently, so no operation can complete. A write ends with an
+  unknown outcome and a read fails. Neither is ever reported as successful.
 source: 'Raft §2'
 protocol: raft
 topology: { servers: [s1, s2, s3, s4, s5], clients: 2 }

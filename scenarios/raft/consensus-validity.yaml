@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: consensus-validity
-title: 'Only what somebody proposed is ever decided'
+title: 'Consensus validity: only proposed values are decided'
 claim: >
-  Validity: whatever a read returns was written by some client, and a client is told of success only for its own
-  command. The messages are duplicated, reordered and lost meanwhile.
+  Every value that a read returns was written by a client, and a client gets a success response only
+  for its own command. Messages are duplicated, reordered and lost throughout.
 protocol: raft
 topology: { servers: 5, clients: 4 }
 config: { reads: readIndex }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: consensus-with-a-leader
-title: 'Consensus with a leader: when it dies, everybody waits for the next one'
+title: 'Leader-based consensus: a leader crash causes an outage until the next election'
 claim: >
-  The same clients, servers and failure as in consensus-without-a-leader, under Raft. A change costs the leader one round trip
-  instead of two; but until the others have elected a new one, nobody is served.
+  This has the same clients, servers and crash as consensus-without-a-leader, but uses Raft. A write
+  takes one round trip instead of two, but no client is served until a new leader is elected.
 source: 'Ongaro & Ousterhout 2014, Raft §5.2'
 protocol: raft
 topology: { servers: [n1, n2, n3], clients: [c1, c2, c3] }

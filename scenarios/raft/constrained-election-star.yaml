@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: constrained-election-star
-title: 'A hub that everyone reaches but nobody votes for: Raft never elects a leader again'
+title: 'Constrained election in a star network: Raft cannot elect a leader'
 claim: >
-  A limit of the protocol, declared as such. The old leader reaches a, b and c, but not the hub, and commits a
-  write with them; then its disk is lost, and it may not take part any more. Four of five servers are left, and
-  the hub reaches all of them; but it misses the write, so a, b and c refuse it their votes, and they themselves
-  reach only the hub. There is no leader for as long as the network stays so.
+  This is a known limitation of Raft. The old leader reaches a, b and c but not the hub, and commits
+  a write with them. It then loses its disk and can no longer participate. The hub reaches all
+  remaining servers but lacks the write, so a, b and c do not vote for it, and they can reach only
+  the hub. No leader is elected while the network stays this way.
 source: 'OmniPaxos, Ng, Haridi, Carbone, EuroSys 2023 (constrained election)'
 protocol: raft
 topology: { servers: [old, hub, a, b, c], clients: 1 }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: deaf-leader-forever
-title: 'A leader that is heard but hears nobody blocks plain Raft'
+title: 'Asymmetric partition: a leader that can send but not receive blocks plain Raft'
 claim: >
-  A limit of the protocol as the paper has it, declared as such. The heartbeats of the leader arrive, so nobody
-  runs; the answers are lost, so nothing is committed. Nothing is served as long as the network stays so: the
-  run ends with the same leader and a write of unknown outcome.
+  This is a known limitation of Raft as published. The leader's heartbeats arrive, so no follower
+  starts an election, but the replies are lost, so nothing is committed. The run ends with the same
+  leader and a write whose outcome is unknown.
 source: 'Howard and Abraham 2020 (Raft does not guarantee liveness in the face of network faults)'
 protocol: raft
 topology: { servers: [a, b, c], clients: 1 }

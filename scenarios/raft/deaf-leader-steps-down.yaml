@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: deaf-leader-steps-down
-title: 'CheckQuorum, pre-votes and sticky followers: a deaf leader makes way'
+title: 'Asymmetric partition: CheckQuorum, pre-vote and leader stickiness restore availability'
 claim: >
-  The same network. The leader that hears nobody steps down by itself, its followers run out of patience and
-  elect another, and pre-votes keep the deaf server from deposing it.
+  This is the network of deaf-leader-forever. The leader receives no replies and steps down, and the
+  followers time out and elect a new leader. Pre-vote keeps the old leader from deposing it.
 source: 'Howard and Abraham 2020 (Raft does not guarantee liveness in the face of network faults)'
 protocol: raft
 topology: { servers: [a, b, c], clients: 1 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: default-faults
-title: Five servers, five clients, everything breaks now and then
+title: Raft with five servers and five clients under random faults
 claim: >
-  Raft with ReadIndex reads stays linearizable while partitions, crashes, power losses, pauses, lossy links,
-  slow disks and wrong clocks come and go, and serves again once they are healed.
+  Raft with ReadIndex reads stays linearizable through partitions, crashes, power losses, pauses,
+  lossy links, slow disks and clock skew, and serves requests again once the faults are healed.
 tags: [campaign]
 protocol: raft
 topology: { servers: 5, clients: 5 }

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: election-outcome-lose
-title: 'Second outcome: another was elected, the candidate follows'
+title: 'Leader election outcome 2: another server wins, and the candidate steps down'
 claim: >
-  s1 runs first and wins; s5, a candidate of the same term, hears the new leader and follows without ado.
+  s1 starts its election first and wins. s5, a candidate in the same term, hears from the new leader
+  and becomes a follower.
 source: 'Raft §5.2'
 protocol: raft
 topology: { servers: [s1, s2, s3, s4, s5], clients: 0 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: election-outcome-timeout
-title: 'Third outcome: no majority in time, the candidate runs again in a new term'
+title: 'Leader election outcome 3: the election times out, and the candidate retries in a new term'
 claim: >
-  Nobody hears the candidate. Each time its timer runs out it begins a new election, in a higher term each time,
-  until it is heard.
+  The other servers are down, so the candidate gets no votes. Each time its timer expires, it starts
+  a new election with a higher term.
 source: 'Raft §5.2'
 protocol: raft
 topology: { servers: [s1, s2, s3], clients: 0 }

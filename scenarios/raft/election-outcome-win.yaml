@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: election-outcome-win
-title: 'First outcome of an election: a majority votes, the candidate leads'
+title: 'Leader election outcome 1: the candidate wins a majority'
 claim: >
-  With three of five votes, its own included, the candidate leads; it need not wait for the other two.
+  The candidate becomes leader with three of five votes, including its own. It does not wait for the
+  other two.
 source: 'Raft §5.2'
 protocol: raft
 topology: { servers: [s1, s2, s3, s4, s5], clients: 0 }

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: election-steps
-title: 'The steps of an election: term + 1, own vote, RequestVote to all, wait'
+title: 'Leader election step by step: increment the term, vote for self, send RequestVote'
 claim: >
-  One server times out. It becomes a candidate in the next term, votes for itself, asks all the others at once,
-  and leads with the majority of the answers: four requests, four answers, one leader, no second candidate.
+  One server times out, becomes a candidate in the next term, votes for itself, and requests votes
+  from all others in parallel. There are four requests, four replies, one leader and no second
+  candidate.
 source: 'Raft §5.2'
 protocol: raft
 topology: { servers: [s1, s2, s3, s4, s5], clients: 0 }

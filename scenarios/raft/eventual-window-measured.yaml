@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: eventual-window-measured
-title: "How old a follower's answers get, and that they catch up"
+title: 'Eventual consistency: measuring the staleness of follower reads'
 claim: >
-  Reads from any server, as from an asynchronous replica. s3 hears nothing for a second while writes go on, and c2 reads
-  there: its answers grow older for as long as the cut lasts, and no longer. That is the window of eventual consistency,
-  measured in time and in versions; the leader closes it by sending what is missing.
+  Any server serves reads, like an asynchronous replica. s3 is partitioned for one second while
+  writes continue, and c2 reads from it. The reads become staler until the partition heals and the
+  leader sends the missing entries. The scenario measures this inconsistency window in time and in
+  versions.
 source: 'dissertation §6.4'
 protocol: raft
 topology: { servers: [s1, s2, s3], clients: 2 }
@@ -19,7 +20,7 @@ config:
 network:
   latency: 5ms
   links:
-    # c2 reaches s3 only.
+    # c2 can reach only s3.
     - { from: c2, to: s1, loss: 100% }
     - { from: c2, to: s2, loss: 100% }
 disk: { sync: 1ms }

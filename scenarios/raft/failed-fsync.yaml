@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: failed-fsync
-title: The leader's disk refuses to sync; it stops rather than promise
+title: 'fsync failure: the leader exits instead of acknowledging writes'
 claim: >
-  After a failed fsync the page cache forgets what was not written: trying again would succeed and prove nothing. A server
-  that cannot make a promise durable stops, and recovers from its disk when it is started again.
+  After a failed fsync, the page cache drops the unwritten data, so a retry would succeed without
+  making it durable. The server therefore exits and recovers from its disk when it restarts.
 source: 'Raft Figure 2'
 protocol: raft
 topology: { servers: 5, clients: 3 }

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: fast-backtrack
-title: 'nextIndex skips a whole term per rejection'
+title: 'Fast log backtracking: nextIndex skips a whole term per rejection'
 claim: >
-  The same logs. A rejection names the conflicting term and where it begins, and the leader skips it: two messages
-  instead of twenty-one. The paper mentions this way and doubts that it is needed.
+  This uses the logs of nextindex-walkback. A rejection names the conflicting term and its first
+  index, so the leader needs two messages instead of twenty-one. The paper mentions this
+  optimization but doubts that it is needed.
 source: 'Raft §5.3 (the follower can include the term of the conflicting entry)'
 protocol: raft
 topology: { servers: [s1, s2, s3], clients: 0 }

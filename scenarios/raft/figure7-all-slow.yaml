@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: figure7-all-slow
-title: 'Figure 7, one entry back at a time'
+title: 'Figure 7: log repair with slow backtracking, one entry at a time'
 claim: >
-  The same seven logs, with nextIndex lowered by one at each rejection and one entry a message.
+  This uses the seven logs of figure7-all. nextIndex decreases by one per rejection, and each
+  message carries one entry.
 source: 'Raft §5.3, Figure 7'
 tags: [figure-7]
 protocol: raft

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: figure7-all
-title: 'Figure 7: a leader and all six followers at once'
+title: 'Figure 7: log repair for all six followers'
 claim: >
-  The seven logs of the figure. The leader is elected for term 8 by a, b, e and f; c and d have better logs and
-  refuse. All seven logs are then equal.
+  The servers start with the seven logs of Figure 7. a, b, e and f elect the leader for term 8,
+  while c and d have more up-to-date logs and reject it. All seven logs then become identical.
 source: 'Raft §5.3, Figure 7'
 tags: [figure-7]
 protocol: raft

@@ -1,11 +1,12 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: figure7-b
-title: 'Figure 7 (b): a follower that misses six entries'
+title: 'Figure 7 (b): log repair for a follower that is missing six entries'
 claim: >
-  The leader has the log of the figure. Follower b misses six entries. The leader finds where the two agree and
-  makes the follower's log equal to its own, with the blank entry of its term at index 11; its own log it never
-  changes. A third server gives it the majority where this one would not vote for it. Nobody here has seen term
-  7, so the leader's term is 7 and not 8.
+  The leader has the log from Figure 7, and follower b is missing six entries. The leader finds the
+  last matching entry and overwrites the rest of the follower's log, ending with its own no-op at
+  index 11. It never changes its own entries. A third server provides the majority in case this
+  follower does not vote for it. No server here has seen term 7, so the leader is elected in term 7
+  instead of 8.
 source: 'Raft §5.3, Figure 7'
 tags: [figure-7]
 protocol: raft

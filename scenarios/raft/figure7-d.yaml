@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: figure7-d
-title: 'Figure 7 (d): a follower that has two entries of a later term too many'
+title: 'Figure 7 (d): log repair for a follower that has two extra entries from a later term'
 claim: >
-  The leader has the log of the figure. Follower d has two entries of a later term too many. The leader finds
-  where the two agree and makes the follower's log equal to its own, with the blank entry of its term at index
-  11; its own log it never changes. A third server gives it the majority where this one would not vote for it.
+  The leader has the log from Figure 7, and follower d has two extra entries from a later term. The
+  leader finds the last matching entry and overwrites the rest of the follower's log, ending with
+  its own no-op at index 11. It never changes its own entries. A third server provides the majority
+  in case this follower does not vote for it.
 source: 'Raft §5.3, Figure 7'
 tags: [figure-7]
 protocol: raft

@@ -1,14 +1,16 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: figure8-bug
-title: 'Figure 8 with the bug: commits by counting replicas of an old entry, and loses it'
+title: 'Figure 8 bug: committing an old-term entry by counting replicas loses it'
 claim: >
-  The same moves with a leader that commits entries of earlier terms by counting replicas. At (c) it commits the old entry, at (d) the entry is overwritten: a committed write is lost.
+  Like figure8, with a leader that commits entries from earlier terms by counting replicas. It
+  commits the old entry in step (c), and the entry is overwritten in step (d), so a committed write
+  is lost.
 source: 'Raft §5.4.2, Figure 8'
 tags: [figure-8]
 protocol: raft
 bug: figure-8
 topology: { servers: [s1, s2, s3, s4, s5], clients: 1 }
-# No election but those of the script, constant delays: the run is the figure, move by move.
+# Only scripted elections occur and delays are constant, so the run follows Figure 8 step by step.
 config:
   reads: readIndex
   electionTimeout: [20s, 30s]
@@ -26,7 +28,7 @@ script:
   # (a) s1 leads and replicates the write to s2 only.
   - { id: w1, at: 120ms, client: c1, do: write, key: x, value: 1 }
 faults:
-  # The first leader, of term 1; the figure begins with s1 as the leader of term 2.
+  # s2 leads term 1, because Figure 8 starts with s1 as the leader of term 2.
   - { id: s2-leads, at: 10ms, kind: fire-timer, target: s2, timer: election }
   - { id: s1-leads, at: 75ms, kind: fire-timer, target: s1, timer: election }
   - {
@@ -39,7 +41,8 @@ faults:
       drop: 100%,
       for: 150ms,
     }
-  # (b) s1 crashes; s5 is elected by s3, s4 and itself, and writes an entry of its own term that nobody else gets.
+  # (b) s1 crashes. s5 is elected by s3, s4 and itself, and appends an entry that it does not
+  # replicate.
   - { id: s1-crashes, at: 200ms, kind: kill, target: s1, for: 140ms }
   - {
       id: s5-replicates-nothing,
@@ -53,7 +56,8 @@ faults:
     }
   - { id: s5-leads, at: 255ms, kind: fire-timer, target: s5, timer: election }
   - { id: s5-crashes, at: 300ms, kind: kill, target: s5, for: 240ms }
-  # (c) s1 restarts, is elected, and continues replication: its old entry reaches s3, a majority, and no further entry does.
+  # (c) s1 restarts and is re-elected. Its old entry reaches s3, and so a majority, but no later
+  # entry does.
   - { id: s1-runs, at: 350ms, kind: fire-timer, target: s1, timer: election }
   - { id: s1-runs-again, at: 380ms, kind: fire-timer, target: s1, timer: election }
   - {

@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: figure8-e
-title: 'Figure 8 (e): with an entry of its own term on a majority, the old one is safe'
+title: 'Figure 8 (e): an old-term entry is safe once a current-term entry is on a majority'
 claim: >
-  The moves (a) to (c), but s1 also replicates the blank entry of its own term to s3 before it crashes: now both are
-  committed, and s5 cannot win, for s2 and s3 have better logs. The leader s1 does replicate the old entry to s3, and
-  must, but it does not count it as committed until an entry of its own term is.
+  This follows steps (a) to (c), but s1 also replicates the no-op of its own term to s3 before it
+  crashes. Both entries are then committed, and s5 cannot win because s2 and s3 have more up-to-date
+  logs. s1 replicates the old entry, but does not treat it as committed until an entry of its own
+  term is.
 source: 'Raft §5.4.2, Figure 8'
 tags: [figure-8]
 protocol: raft
@@ -28,7 +29,7 @@ script:
   - { id: w1, at: 120ms, client: c1, do: write, key: x, value: 1 }
   - { id: r1, at: 850ms, client: c1, do: read, key: x }
 faults:
-  # The first leader, of term 1; the figure begins with s1 as the leader of term 2.
+  # s2 leads term 1, because Figure 8 starts with s1 as the leader of term 2.
   - { id: s2-leads, at: 10ms, kind: fire-timer, target: s2, timer: election }
   - { id: s1-leads, at: 75ms, kind: fire-timer, target: s1, timer: election }
   - {
@@ -41,7 +42,8 @@ faults:
       drop: 100%,
       for: 150ms,
     }
-  # (b) s1 crashes; s5 is elected by s3, s4 and itself, and writes an entry of its own term that nobody else gets.
+  # (b) s1 crashes. s5 is elected by s3, s4 and itself, and appends an entry that it does not
+  # replicate.
   - { id: s1-crashes, at: 200ms, kind: kill, target: s1, for: 140ms }
   - {
       id: s5-replicates-nothing,
@@ -55,7 +57,7 @@ faults:
     }
   - { id: s5-leads, at: 255ms, kind: fire-timer, target: s5, timer: election }
   - { id: s5-crashes, at: 300ms, kind: kill, target: s5, for: 240ms }
-  # (c) s1 restarts, is elected, and continues replication: its old entry reaches s3, a majority, and no further entry does.
+  # (c) s1 restarts and is re-elected. Its old entry and its new no-op reach s3, and so a majority.
   - { id: s1-runs, at: 350ms, kind: fire-timer, target: s1, timer: election }
   - { id: s1-runs-again, at: 380ms, kind: fire-timer, target: s1, timer: election }
   - {
@@ -69,7 +71,8 @@ faults:
       for: 190ms,
     }
   - { id: s1-crashes-again, at: 500ms, kind: kill, target: s1 }
-  # s5 restarts and runs, and is refused by s2 and s3; then s3 runs and has both.
+  # (e) s5 restarts and campaigns, but s2 and s3 reject it. s3, which has both entries, is then
+  # elected.
   - { id: s5-runs, at: 560ms, kind: fire-timer, target: s5, timer: election }
   - { id: s5-leads-again, at: 590ms, kind: fire-timer, target: s5, timer: election }
   - { id: s3-leads, at: 650ms, kind: fire-timer, target: s3, timer: election }

@@ -1,17 +1,17 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: figure8
-title: 'Figure 8: an old entry on a majority is overwritten, and nobody was told it was committed'
+title: 'Figure 8: an uncommitted old-term entry on a majority is safely overwritten'
 claim: >
-  The moves (a) to (d) of Figure 8. At (c) an entry of an earlier term is on a majority, and still may be overwritten at
-  (d): so a leader commits it only together with an entry of its own term. Correct Raft does not commit it, and the
-  overwriting harms nobody. The entry at (c) is often called committed: it is on a majority, which is not enough for an
-  entry of an earlier term.
+  This follows steps (a) to (d) of Figure 8. In step (c), an entry from an earlier term is on a
+  majority, but it can still be overwritten in step (d). A leader therefore commits such an entry
+  only together with one from its own term. Correct Raft has not committed it here, so overwriting
+  it is harmless.
 source: 'Raft §5.4.2, Figure 8'
 tags: [figure-8]
 protocol: raft
 
 topology: { servers: [s1, s2, s3, s4, s5], clients: 1 }
-# No election but those of the script, constant delays: the run is the figure, move by move.
+# Only scripted elections occur and delays are constant, so the run follows Figure 8 step by step.
 config:
   reads: readIndex
   electionTimeout: [20s, 30s]
@@ -30,7 +30,7 @@ script:
   - { id: w1, at: 120ms, client: c1, do: write, key: x, value: 1 }
   - { id: r1, at: 800ms, client: c1, do: read, key: x }
 faults:
-  # The first leader, of term 1; the figure begins with s1 as the leader of term 2.
+  # s2 leads term 1, because Figure 8 starts with s1 as the leader of term 2.
   - { id: s2-leads, at: 10ms, kind: fire-timer, target: s2, timer: election }
   - { id: s1-leads, at: 75ms, kind: fire-timer, target: s1, timer: election }
   - {
@@ -43,7 +43,8 @@ faults:
       drop: 100%,
       for: 150ms,
     }
-  # (b) s1 crashes; s5 is elected by s3, s4 and itself, and writes an entry of its own term that nobody else gets.
+  # (b) s1 crashes. s5 is elected by s3, s4 and itself, and appends an entry that it does not
+  # replicate.
   - { id: s1-crashes, at: 200ms, kind: kill, target: s1, for: 140ms }
   - {
       id: s5-replicates-nothing,
@@ -57,7 +58,8 @@ faults:
     }
   - { id: s5-leads, at: 255ms, kind: fire-timer, target: s5, timer: election }
   - { id: s5-crashes, at: 300ms, kind: kill, target: s5, for: 240ms }
-  # (c) s1 restarts, is elected, and continues replication: its old entry reaches s3, a majority, and no further entry does.
+  # (c) s1 restarts and is re-elected. Its old entry reaches s3, and so a majority, but no later
+  # entry does.
   - { id: s1-runs, at: 350ms, kind: fire-timer, target: s1, timer: election }
   - { id: s1-runs-again, at: 380ms, kind: fire-timer, target: s1, timer: election }
   - {

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: follower-crash-catchup-snapshot
-title: 'A follower that was down for long is sent a snapshot'
+title: Follower catch-up with InstallSnapshot after log compaction
 claim: >
-  The leader has compacted what the follower misses, so it sends a snapshot in chunks, and then the entries
-  after it.
+  The leader has compacted the entries that the follower is missing, so it sends a snapshot in
+  chunks, followed by the later entries.
 source: 'Raft §7'
 protocol: raft
 topology: { servers: [s1, s2, s3], clients: 1 }

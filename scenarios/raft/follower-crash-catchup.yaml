@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: follower-crash-catchup
-title: 'A follower that was down is sent what it missed'
+title: Follower catch-up after a crash
 claim: >
-  A follower is down while writes go by, and is killed once more while it catches up. The leader simply goes on
-  sending; nobody else notices.
+  A follower is down during writes and is killed again while it catches up. The leader keeps
+  resending the missing entries, and clients are not affected.
 source: 'Raft §5.5'
 protocol: raft
 topology: { servers: [s1, s2, s3], clients: 1 }

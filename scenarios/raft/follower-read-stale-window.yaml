@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: follower-read-stale-window
-title: 'A follower that answers from what it has is behind for a while'
+title: Stale read from a partitioned follower
 claim: >
-  Reads from any server, as from an asynchronous replica. s3 is cut off from the other servers; c2 reads the old
-  value there after c1 was told of the new one. After the window everybody has the new value: eventual
-  consistency, and no more.
+  Any server serves reads, like an asynchronous replica. s3 is partitioned from the other servers,
+  and c2 reads the old value there after the write of c1 was acknowledged. After the partition
+  heals, every server has the new value, so the store is eventually consistent but not linearizable.
 source: 'dissertation §6.4'
 protocol: raft
 topology: { servers: [s1, s2, s3], clients: 2 }
@@ -19,7 +19,7 @@ config:
 network:
   latency: 5ms
   links:
-    # c2 reaches s3 only.
+    # c2 can reach only s3.
     - { from: c2, to: s1, loss: 100% }
     - { from: c2, to: s2, loss: 100% }
 disk: { sync: 1ms }

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: four-node-split-vote
-title: Four nodes, two candidates, two votes each; the next term decides
+title: Split vote in a four-node cluster, resolved in a later term
 claim: >
-  c and d become candidates in the same term, the fourth; a votes for d, b for c: nobody has three of four votes, and the term ends
-  without a leader. Writes wait. Randomized timeouts let one of them run first in a later term.
+  c and d both become candidates in term 4. a votes for d and b votes for c, so neither gets three
+  of four votes and the term has no leader. Writes wait until randomized timeouts let one server
+  start first in a later term.
 source: 'Raft §5.2'
 protocol: raft
 topology: { servers: [a, b, c, d], clients: 1 }
@@ -11,7 +12,7 @@ config: { reads: readIndex, electionTimeout: [300ms, 600ms] }
 network:
   latency: 10ms
   links:
-    # b is near c, a is near d: each hears its neighbour first.
+    # b is close to c and a is close to d, so each receives its neighbor's request first.
     - { from: c, to: b, latency: 2ms }
     - { from: d, to: a, latency: 2ms }
 disk: { sync: 1ms }
@@ -19,7 +20,7 @@ duration: 3s
 script:
   - { id: w1, at: 220ms, client: c1, do: write, key: x, value: 1 }
 faults:
-  # Three terms that have a leader.
+  # The first three terms each have a leader.
   - { id: a-leads, at: 10ms, kind: fire-timer, target: a, timer: election }
   - { id: b-leads, at: 60ms, kind: fire-timer, target: b, timer: election }
   - { id: a-leads-again, at: 110ms, kind: fire-timer, target: a, timer: election }

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: half-connected-leader-bug
-title: With the bug the half-connected leader keeps everybody quiet
+title: 'Partial partition bug: a leader without a quorum suppresses elections'
 claim: >
-  The same network, and a leader that stays without a quorum. Its heartbeats arrive, so nobody runs; nothing is served.
+  Like half-connected-leader, with a planted bug: the leader does not step down without a quorum.
+  Its heartbeats keep the followers from starting an election, so no client is served.
 source: 'Howard and Abraham 2020 (Raft does not guarantee liveness in the face of network faults); openraft#2080'
 protocol: raft
 bug: half-connected-leader-kept

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: half-connected-leader
-title: A leader that is left with half of its connections makes way
+title: 'Partial partition: CheckQuorum replaces a leader that has lost its quorum'
 claim: >
-  All hear a, but a hears only d and e; the network stays so. When d is lost for good a has no quorum any more. CheckQuorum
-  makes it step down, and among b, c and e, who hear each other, there is a leader: the clients are served.
+  Every server hears a, but a hears only d and e. When d is lost permanently, a has no quorum.
+  CheckQuorum makes it step down, and b, c and e elect a leader that serves the clients.
 source: 'Howard and Abraham 2020 (Raft does not guarantee liveness in the face of network faults); openraft#2080'
 protocol: raft
 topology: { servers: [a, b, c, d, e], clients: 1 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: leader-append-only
-title: 'A leader learns nothing from followers: it only appends'
+title: 'Leader Append-Only: a leader never changes its existing entries'
 claim: >
-  Whoever is elected has every committed entry already, so no message ever makes a leader change what is in its
-  log. Watched under the default faults with snapshots and membership changes.
+  An elected leader already has every committed entry, so no message makes it change its log. This
+  is checked under the default faults, with snapshots and membership changes.
 source: 'Raft Figure 3'
 protocol: raft
 topology: { servers: 5, clients: 3 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: leader-crash-stage-1-no-session
-title: 'Leader crash, stage 1: before the request arrives, without sessions'
+title: 'Leader crash during a write, stage 1: before the request arrives (no sessions)'
 claim: >
-  The leader dies while the write is on its way. Nobody has it. Without a session the client may not repeat the
-  write, and learns only that its outcome is unknown.
+  The leader crashes while the write is in flight, so no server has it. Without a session the client
+  cannot retry safely, so it reports the outcome as unknown.
 source: 'Raft §8'
 tags: [leader-crash]
 protocol: raft

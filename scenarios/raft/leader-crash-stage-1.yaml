@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: leader-crash-stage-1
-title: 'Leader crash, stage 1: before the request arrives'
+title: 'Leader crash during a write, stage 1: before the request arrives'
 claim: >
-  The leader dies while the write is on its way. Nobody has it. The client repeats its write inside a session,
-  so it takes effect once.
+  The leader crashes while the write is in flight, so no server has it. The client retries within
+  its session, so the write takes effect exactly once.
 source: 'Raft §8'
 tags: [leader-crash]
 protocol: raft

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: leader-crash-stage-2-no-session
-title: 'Leader crash, stage 2: the entry is in the log of the leader only, without sessions'
+title: 'Leader crash during a write, stage 2: only the leader has the entry (no sessions)'
 claim: >
-  The leader has stored the write and told nobody. The new leader lacks it; when the old one is back, it gives
-  its copy up. Without a session the client may not repeat the write, and learns only that its outcome is
-  unknown.
+  The leader has stored the write but not replicated it. The new leader lacks the entry, and the old
+  leader discards it when it rejoins. Without a session the client cannot retry safely, so it
+  reports the outcome as unknown.
 source: 'Raft §8'
 tags: [leader-crash]
 protocol: raft

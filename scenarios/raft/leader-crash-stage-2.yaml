@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: leader-crash-stage-2
-title: 'Leader crash, stage 2: the entry is in the log of the leader only'
+title: 'Leader crash during a write, stage 2: only the leader has the entry'
 claim: >
-  The leader has stored the write and told nobody. The new leader lacks it; when the old one is back, it gives
-  its copy up. The client repeats its write inside a session, so it takes effect once.
+  The leader has stored the write but not replicated it. The new leader lacks the entry, and the old
+  leader discards it when it rejoins. The client retries within its session, so the write takes
+  effect exactly once.
 source: 'Raft §8'
 tags: [leader-crash]
 protocol: raft

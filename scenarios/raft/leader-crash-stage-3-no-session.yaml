@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: leader-crash-stage-3-no-session
-title: 'Leader crash, stage 3: the entry is everywhere, the leader has not heard so, without sessions'
+title: 'Leader crash during a write, stage 3: replicated to all followers but not acknowledged (no sessions)'
 claim: >
-  All followers have the write, no acknowledgement reached the leader. The new leader commits it with the blank
-  entry of its own term. Without a session the client may not repeat the write, and learns only that its outcome
-  is unknown.
+  All followers have the write, but no acknowledgement reached the leader. The new leader commits it
+  together with the no-op of its own term. Without a session the client cannot retry safely, so it
+  reports the outcome as unknown.
 source: 'Raft §8'
 tags: [leader-crash]
 protocol: raft

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: leader-crash-stage-3
-title: 'Leader crash, stage 3: the entry is everywhere, the leader has not heard so'
+title: 'Leader crash during a write, stage 3: replicated to all followers but not acknowledged'
 claim: >
-  All followers have the write, no acknowledgement reached the leader. The new leader commits it with the blank
-  entry of its own term. The client repeats its write inside a session, so it takes effect once.
+  All followers have the write, but no acknowledgement reached the leader. The new leader commits it
+  together with the no-op of its own term. The client retries within its session, so the write takes
+  effect exactly once.
 source: 'Raft §8'
 tags: [leader-crash]
 protocol: raft

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: leader-crash-stage-4-kept-no-session
-title: 'Leader crash, stage 4: some followers have it, one of them is elected, without sessions'
+title: 'Leader crash during a write, stage 4: a follower that has the entry is elected (no sessions)'
 claim: >
-  Only s2 has the write, a minority. s2 is elected and keeps it: that is allowed, as nobody was told otherwise.
-  Without a session the client may not repeat the write, and learns only that its outcome is unknown.
+  Only one follower, s2, has the write. s2 is elected and keeps it, which is allowed because the
+  write was never reported as failed. Without a session the client cannot retry safely, so it
+  reports the outcome as unknown.
 source: 'Raft §8'
 tags: [leader-crash]
 protocol: raft

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: leader-crash-stage-4-kept
-title: 'Leader crash, stage 4: some followers have it, one of them is elected'
+title: 'Leader crash during a write, stage 4: a follower that has the entry is elected'
 claim: >
-  Only s2 has the write, a minority. s2 is elected and keeps it: that is allowed, as nobody was told otherwise.
-  The client repeats its write inside a session, so it takes effect once.
+  Only one follower, s2, has the write. s2 is elected and keeps it, which is allowed because the
+  write was never reported as failed. The client retries within its session, so the write takes
+  effect exactly once.
 source: 'Raft §8'
 tags: [leader-crash]
 protocol: raft

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: leader-crash-stage-4-lost-no-session
-title: 'Leader crash, stage 4: some followers have it, another is elected, without sessions'
+title: 'Leader crash during a write, stage 4: a follower that lacks the entry is elected (no sessions)'
 claim: >
-  Only s2 has the write, a minority. s5 is elected by s3 and s4, and s2 gives its copy up: that is allowed too.
-  The two endings differ; in each all servers agree. Without a session the client may not repeat the write, and
-  learns only that its outcome is unknown.
+  Only one follower, s2, has the write. s3 and s4 elect s5, and s2 discards the entry. Keeping and
+  discarding it are both allowed, as long as all servers agree. Without a session the client cannot
+  retry safely, so it reports the outcome as unknown.
 source: 'Raft §8'
 tags: [leader-crash]
 protocol: raft

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: leader-crash-stage-5-no-session
-title: 'Leader crash, stage 5: committed by the leader, unknown to the followers, without sessions'
+title: 'Leader crash during a write, stage 5: committed, but the followers do not know yet (no sessions)'
 claim: >
-  The leader has counted a majority and committed the write; neither a follower nor the client has heard so. It
-  must survive, and does: every server that can be elected has it. Without a session the client may not repeat
-  the write, and learns only that its outcome is unknown.
+  The leader has committed the write on a majority, but neither the followers nor the client know
+  that. The write survives because every server that can be elected has it. Without a session the
+  client cannot retry safely, so it reports the outcome as unknown.
 source: 'Raft §8'
 tags: [leader-crash]
 protocol: raft

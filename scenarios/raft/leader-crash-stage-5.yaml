@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: leader-crash-stage-5
-title: 'Leader crash, stage 5: committed by the leader, unknown to the followers'
+title: 'Leader crash during a write, stage 5: committed, but the followers do not know yet'
 claim: >
-  The leader has counted a majority and committed the write; neither a follower nor the client has heard so. It
-  must survive, and does: every server that can be elected has it. The client repeats its write inside a
-  session, so it takes effect once.
+  The leader has committed the write on a majority, but neither the followers nor the client know
+  that. The write survives because every server that can be elected has it. The client retries
+  within its session, so the write takes effect exactly once.
 source: 'Raft §8'
 tags: [leader-crash]
 protocol: raft

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: leader-crash-stage-6-no-session
-title: 'Leader crash, stage 6: committed everywhere, the client was not answered, without sessions'
+title: 'Leader crash during a write, stage 6: committed everywhere, but the response is lost (no sessions)'
 claim: >
-  Everybody has committed the write when the leader dies, but its answer is lost. Without a session the client
-  may not repeat the write, and learns only that its outcome is unknown.
+  Every server has committed the write when the leader crashes, but the response to the client is
+  lost. Without a session the client cannot retry safely, so it reports the outcome as unknown.
 source: 'Raft §8'
 tags: [leader-crash]
 protocol: raft

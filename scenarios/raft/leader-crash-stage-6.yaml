@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: leader-crash-stage-6
-title: 'Leader crash, stage 6: committed everywhere, the client was not answered'
+title: 'Leader crash during a write, stage 6: committed everywhere, but the response is lost'
 claim: >
-  Everybody has committed the write when the leader dies, but its answer is lost. The client repeats its write
-  inside a session, so it takes effect once.
+  Every server has committed the write when the leader crashes, but the response to the client is
+  lost. The client retries within its session, so the write takes effect exactly once.
 source: 'Raft §8'
 tags: [leader-crash]
 protocol: raft

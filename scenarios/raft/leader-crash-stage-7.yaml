@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: leader-crash-stage-7
-title: 'Leader crash, stage 7: a partition, and two leaders'
+title: 'Leader crash during a write, stage 7: a partition with two leaders'
 claim: >
-  The leader is not dead but cut off with s2, and so is the client that writes 1 there. The others elect s3, and
-  c2 writes 2. The old leader commits nothing, follows s3 after the heal, and gives its entry up. The client
-  repeats its write inside a session, and it takes effect once, after that of c2.
+  The leader is partitioned with s2 and with the client that writes 1. The other servers elect s3,
+  where c2 writes 2. The old leader commits nothing; after the partition heals, it follows s3 and
+  discards its entry. The client retries within its session, and its write takes effect once, after
+  the write of c2.
 source: 'Raft §8'
 tags: [leader-crash]
 protocol: raft

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: leader-fail-reelect
-title: 'The leader fails; a follower hears no heartbeat and is elected'
+title: 'Leader failover: followers miss heartbeats and elect a new leader'
 claim: >
-  A leader sends heartbeats; when it is killed the others elect one of themselves in a later term and go on serving.
-  There is at most one leader in each term, not in the whole system (see stale-leader-abcde).
+  When the leader is killed, the other servers elect a new one in a later term and keep serving.
+  There is at most one leader per term, although leaders of different terms can coexist
+  (stale-leader-abcde).
 source: 'Raft §5.2'
 protocol: raft
 topology: { servers: 3, clients: 2 }

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: leader-isolated
-title: The leader is cut off; the others elect a new one and go on
+title: 'Network partition: the leader is isolated, and the majority elects a new one'
 claim: >
-  A leader that reaches no quorum commits nothing. The majority elects a new leader within a few election timeouts, and
-  clients are served again; when the old leader comes back it follows, and what it could not commit is gone.
+  A leader that cannot reach a quorum commits nothing. The majority elects a new leader within a few
+  election timeouts and serves clients again. When the old leader rejoins, it becomes a follower and
+  discards its uncommitted entries.
 source: 'Raft §5.2'
 protocol: raft
 topology: { servers: 5, clients: 3 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: leader-killed
-title: The leader dies in the middle of writes; retries take effect once
+title: 'Leader crash during writes: retries take effect exactly once'
 claim: >
-  Clients repeat a write that got no answer, inside a session: whether the first attempt reached the log or not, it takes
-  effect exactly once.
+  Clients retry unacknowledged writes within their sessions. Each write takes effect exactly once,
+  whether or not its first attempt reached the log.
 source: Raft §8; dissertation §6.3
 protocol: raft
 topology: { servers: 5, clients: 5 }

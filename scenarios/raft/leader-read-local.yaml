@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: leader-read-local
-title: 'A deposed leader answers reads from its own state: stale'
+title: 'Stale read: a deposed leader serves reads from local state'
 claim: >
-  The same story as leader-read-quorum, with reads answered by whoever believes to lead. The deposed leader answers with the past.
+  Like leader-read-quorum, but any server that considers itself leader serves reads without a quorum
+  check. The deposed leader returns an overwritten value.
 source: 'Raft §8; dissertation §6.4'
 protocol: raft
 topology: { servers: [a, b, c, d, e], clients: 2 }
@@ -17,7 +18,8 @@ script:
   - { id: r2, when: { operation: w2, is: completed }, after: 10ms, client: c2, do: read, key: x }
 faults:
   - { id: b-leads, at: 10ms, kind: fire-timer, target: b, timer: election }
-  # {a, b} on one side, {c, d, e} on the other; c1 can only reach the majority, c2 reaches both.
+  # The partition separates {a, b} from {c, d, e}. c1 reaches only the majority; c2 reaches both
+  # sides.
   - { id: cut, at: 300ms, kind: partition, groups: [[a, b], [c, d, e, c1]], for: 1200ms }
   - { id: e-leads, at: 350ms, kind: fire-timer, target: e, timer: election }
 properties: { linearizable: violated }

@@ -1,8 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: leader-read-quorum
-title: 'A deposed leader asks a quorum before it answers reads: never stale'
+title: ReadIndex prevents stale reads from a deposed leader
 claim: >
-  The same story as leader-read-local, with ReadIndex: a leader answers a read only after a quorum confirmed that it still leads. The deposed leader gets no confirmation, so it does not answer; the client finds the new one.
+  Like leader-read-local, with ReadIndex: a leader serves a read only after a quorum confirms its
+  leadership. The deposed leader gets no confirmation and does not respond, so the client switches
+  to the new leader.
 source: 'Raft §8; dissertation §6.4'
 protocol: raft
 topology: { servers: [a, b, c, d, e], clients: 2 }
@@ -17,7 +19,8 @@ script:
   - { id: r2, when: { operation: w2, is: completed }, after: 10ms, client: c2, do: read, key: x }
 faults:
   - { id: b-leads, at: 10ms, kind: fire-timer, target: b, timer: election }
-  # {a, b} on one side, {c, d, e} on the other; c1 can only reach the majority, c2 reaches both.
+  # The partition separates {a, b} from {c, d, e}. c1 reaches only the majority; c2 reaches both
+  # sides.
   - { id: cut, at: 300ms, kind: partition, groups: [[a, b], [c, d, e, c1]], for: 1200ms }
   - { id: e-leads, at: 350ms, kind: fire-timer, target: e, timer: election }
 properties: { linearizable: holds }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: leadership-transfer
-title: 'Leadership is handed over without waiting for a timeout'
+title: Leadership transfer without waiting for an election timeout
 claim: >
-  The operator tells the leader to hand over. The target has the whole log, is told to run at once, and wins
-  although everybody hears a leader; election timeouts of twenty seconds play no part.
+  The operator requests a leadership transfer. The target has the whole log, receives TimeoutNow,
+  and wins despite leader stickiness. The 20-second election timeout plays no part.
 source: 'dissertation §3.10'
 protocol: raft
 topology: { servers: [a, b, c], clients: 1 }

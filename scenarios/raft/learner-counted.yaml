@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: learner-counted
-title: 'Counting learners commits what a majority of voters does not have'
+title: 'Bug: counting learners commits an entry without a majority of voters'
 claim: >
-  The same with a planted bug: learners count. The leader commits a write that only one of two voters has.
+  Like learner-does-not-count, with a planted bug that counts learners toward the quorum. The leader
+  commits a write that only one of two voters has.
 source: 'openraft a10d9906, d882e743; RedisLabs/raft#13'
 protocol: raft
 bug: learner-counted

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: learner-does-not-count
-title: 'A learner has the log but no say'
+title: Learners replicate the log but do not count toward a quorum
 claim: >
-  Two voters and two learners. With one voter down nothing is committed, though three of four servers have the
-  entry: learners do not count, and do not run.
+  The cluster has two voters and two learners. With one voter down, nothing is committed although
+  three of four servers have the entry. Learners neither count toward a quorum nor start elections.
 source: 'dissertation §4.2.1'
 protocol: raft
 topology: { servers: [a, b, l1, l2], clients: 2 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: length-before-term
-title: 'Comparing lengths first elects a leader without a committed entry'
+title: 'Election restriction bug: comparing log lengths first loses a committed entry'
 claim: >
-  The same logs and moves with the planted bug; s2 leads first and commits the entry of term 2, then s1 is
-  elected for its longer log and overwrites it.
+  Like uptodate-term-beats-length, with a planted bug. s2 leads first and commits the entry of term
+  2. s1 is then elected for its longer log and overwrites that entry.
 source: 'Raft §5.4.1; openraft a48a3282'
 protocol: raft
 bug: length-before-term

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: lin-concurrent-single-order
-title: 'Concurrent operations: some order, but one order for all'
+title: 'Linearizability: concurrent operations take effect in one global order'
 claim: >
-  Four clients write and read the same two keys at once through different servers. Which order they take is
-  free; that there is one which explains everything every client saw is not.
+  Four clients concurrently read and write two keys through different servers. Any order is allowed,
+  but a single order must explain everything that every client observed.
 source: 'Herlihy & Wing 1990, Linearizability'
 protocol: raft
 topology: { servers: 3, clients: 4 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: lin-cross-key-realtime
-title: 'Real time orders operations on keys that have nothing to do with each other'
+title: 'Linearizability: real-time order also applies across keys'
 claim: >
-  c1 writes A, then B. Whoever sees the new B and then reads A must see the new A: checking each key by itself
-  could not find the mistake, so the history is judged as a whole.
+  c1 writes A and then B. A client that sees the new B and then reads A must see the new A. The
+  history is checked as a whole rather than key by key.
 source: 'Herlihy & Wing 1990, Linearizability'
 protocol: raft
 topology: { servers: [s1, s2, s3], clients: 2 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: lin-read-after-write
-title: 'A read that begins after a write has ended sees it'
+title: 'Linearizability: a read sees every write that completed before it began'
 claim: >
-  Read after write, whoever asks and whatever server answers: c2 reads through a follower what c1 was just told
-  is written.
+  Read-after-write consistency holds for every client and server: c2 reads through a follower the
+  value that was just acknowledged to c1.
 source: 'Herlihy & Wing 1990, Linearizability'
 protocol: raft
 topology: { servers: [s1, s2, s3], clients: 2 }

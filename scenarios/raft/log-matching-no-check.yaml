@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: log-matching-no-check
-title: 'Without the consistency check, logs grow holes and differ'
+title: 'Bug: logs diverge without the AppendEntries consistency check'
 claim: >
-  A planted bug: a follower appends what it is sent without looking at the entry before it. After it missed
-  entries its log is no prefix of any other.
+  A planted bug makes a follower append entries without checking the previous entry. After it has
+  missed some entries, its log is no longer a prefix of any other.
 source: 'Raft §5.3'
 protocol: raft
 bug: no-consistency-check

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: log-matching
-title: 'Two logs with an entry of the same index and term are equal up to it'
+title: 'Log Matching: logs with the same index and term are identical up to that entry'
 claim: >
-  A leader makes one entry at an index of its term and never overwrites its own; a follower takes entries only
-  behind the one that the leader names. So logs match, under every fault of the default profile, uncommitted
-  ends included.
+  A leader creates at most one entry per index in its term and never overwrites it, and a follower
+  appends entries only after a matching previous entry. The logs therefore match, including their
+  uncommitted tails, under all default faults.
 source: 'Raft §5.3'
 protocol: raft
 topology: { servers: 5, clients: 4 }

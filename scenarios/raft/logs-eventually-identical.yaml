@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: logs-eventually-identical
-title: 'Logs differ for a while; the leader goes on until they are identical'
+title: 'Log replication: lagging followers converge on the log of the leader'
 claim: >
-  Two followers are cut off one after the other and miss entries; the leader sends what is missing again and again until
-  all logs are the same. Eventual consistency is said of the copies of the log only. What clients see is linearizable
-  all the time, and this run shows both.
+  Two followers are partitioned one after the other and miss entries. The leader resends them until
+  all logs are identical. Only the logs are eventually consistent: clients see a linearizable
+  history throughout.
 source: 'Raft §5.3'
 protocol: raft
 topology: { servers: [s1, s2, s3, s4, s5], clients: 1 }

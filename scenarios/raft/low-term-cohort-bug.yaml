@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: low-term-cohort-bug
-title: With the bug each of the two refuses the other for ever
+title: 'Pre-vote deadlock bug: two servers reject each other forever'
 claim: >
-  The same moves, and a server that learns no term from a refused pre-vote. Two of three servers run, reach each other, and never elect a leader.
+  Like low-term-cohort, with a planted bug: a server ignores the higher term in a rejected pre-vote.
+  Two of three servers are running and connected, but they never elect a leader.
 source: 'etcd#8501; canonical/raft#279; openraft#1796'
 protocol: raft
 bug: pre-vote-term-ignored
@@ -36,7 +37,7 @@ faults:
       for: 60ms,
     }
   - { id: s1-away, at: 190ms, kind: kill, target: s1, for: 1900ms }
-  # s2 wins every pre-vote, but its requests for votes are lost: its term rises.
+  # s2 wins every pre-vote, but its vote requests are lost, so its term keeps increasing.
   - {
       id: s2-loses-votes,
       at: 0ms,

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: low-term-cohort
-title: A refused pre-vote teaches the later term, and the two servers left agree
+title: 'Pre-vote: a rejection carries the higher term, which avoids an election deadlock'
 claim: >
-  s1 has the better log, s2 the later term, s3 is lost for good. s1's pre-votes are refused for their term, those of s2 for
-  its log. As the refusal tells the term, s1 moves up to it, asks again and wins.
+  s1 has the most up-to-date log, s2 has the highest term, and s3 is lost permanently. The pre-votes
+  of s1 are rejected for their term, and those of s2 for their log. s1 adopts the term from the
+  rejection, tries again, and wins.
 source: 'etcd#8501; canonical/raft#279; openraft#1796'
 protocol: raft
 topology: { servers: [s1, s2, s3], clients: 1 }
@@ -36,7 +37,7 @@ faults:
       for: 60ms,
     }
   - { id: s1-away, at: 190ms, kind: kill, target: s1, for: 1900ms }
-  # s2 wins every pre-vote, but its requests for votes are lost: its term rises.
+  # s2 wins every pre-vote, but its vote requests are lost, so its term keeps increasing.
   - {
       id: s2-loses-votes,
       at: 0ms,

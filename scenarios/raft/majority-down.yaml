@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: majority-down
-title: Three of five servers are down; nothing is acknowledged, nothing is lost
+title: 'Majority failure: with three of five servers down, nothing is acknowledged or lost'
 claim: >
-  Without a majority nothing is committed, and no client is told otherwise: operations end as unknown or as refused.
-  When the majority is back, everything acknowledged before is still there.
+  Without a majority nothing is committed, and operations fail or end with an unknown outcome. When
+  the majority returns, every earlier acknowledged write is still present.
 source: 'Raft §5.4'
 protocol: raft
 topology: { servers: 5, clients: 3 }

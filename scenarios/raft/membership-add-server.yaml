@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: membership-add-server
-title: 'A server is added: first as a learner, then as a voter'
+title: 'Membership change: a server joins as a learner and is promoted to voter'
 claim: >
-  Three voters, and a fourth server outside. The operator adds it as a learner, and when it has the log, as a
-  voter. From then on three of four are a majority: with two of the old ones down nothing is committed.
+  The cluster has three voters. The operator adds a fourth server as a learner and promotes it once
+  it has caught up. A majority is then three of four, so nothing is committed with two servers down.
 source: 'dissertation §4.1, §4.2.1'
 protocol: raft
 topology: { servers: [a, b, c, d], clients: 2 }

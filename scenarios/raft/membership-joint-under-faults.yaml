@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: membership-joint-under-faults
-title: 'Joint consensus under faults: old and new majority for everything'
+title: Membership changes with joint consensus under random faults
 claim: >
-  The operator changes several voters at once through a joint phase, again and again, while leaders crash and
-  the network is cut. Elections and commits in the joint phase need both majorities; whoever leads next ends the
-  phase.
+  The operator repeatedly changes several voters at once through joint consensus, while leaders
+  crash and the network partitions. During joint consensus, elections and commits need both
+  majorities, and the next leader completes an interrupted change.
 source: 'Raft §6, Figure 10 and 11'
 protocol: raft
 topology: { servers: 5, clients: 3 }

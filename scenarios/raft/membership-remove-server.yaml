@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: membership-remove-server
-title: 'A server is removed, and its absence harms nobody'
+title: 'Membership change: removing a server, even the leader, keeps the cluster available'
 claim: >
-  The operator removes one of four voters and one more after it; whoever is removed, also the leader itself, the
-  others serve on. A removed leader leads until its removal is committed, and resigns then.
+  The operator removes one of four voters, and later another. The remaining servers keep serving. A
+  removed leader leads until its removal is committed and then steps down.
 source: 'Raft §6; dissertation §4.2.2'
 protocol: raft
 topology: { servers: [a, b, c, d], clients: 2 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: minority-down
-title: Two of five servers are down; the cluster serves as before
+title: 'Minority failure: the cluster stays available with two of five servers down'
 claim: >
-  A write needs a majority, not everybody: with two of five servers down, reads and writes go on. Two-phase commit would
-  block on the first one.
+  A write needs only a majority, so reads and writes continue with two of five servers down.
+  Two-phase commit would block after the first failure.
 source: 'Raft §5.3'
 protocol: raft
 topology: { servers: 5, clients: 3 }

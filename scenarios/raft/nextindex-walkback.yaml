@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: nextindex-walkback
-title: 'nextIndex goes back one entry per rejection'
+title: 'Slow log backtracking: nextIndex decreases by one per rejection'
 claim: >
-  Twenty entries differ. The leader lowers nextIndex by one at each of twenty rejections, from behind its blank entry to
-  index 4, then sends everything from there.
+  The logs differ in twenty entries. The leader decrements nextIndex after each of twenty rejections
+  until it reaches index 4, and then sends everything from there.
 source: 'Raft §5.3'
 protocol: raft
 topology: { servers: [s1, s2, s3], clients: 0 }

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: noop-commits-old-entries
-title: 'A new leader commits the entries of the old one with a blank entry of its own'
+title: A new leader commits entries from earlier terms with a no-op
 claim: >
-  The leader is killed after its entry is everywhere and before it has heard so. No client writes any more; the
-  new leader appends a blank entry at the start of its term, and with it commits the old one.
+  Every server has the previous leader's entries, but they are not committed, and no client writes.
+  The new leader appends a no-op at the start of its term, and committing it also commits the old
+  entries.
 source: 'Raft §8'
 protocol: raft
 topology: { servers: [s1, s2, s3], clients: 0 }

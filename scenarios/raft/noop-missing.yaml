@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: noop-missing
-title: 'Without a blank entry an old write waits for the next client'
+title: 'Bug: without a no-op, entries from earlier terms stay uncommitted'
 claim: >
-  The same with a planted bug: no blank entry. The old entry is on every server, but the new leader may not
-  count it, and nobody writes anything: it is not committed, and reads wait for ever.
+  Like noop-commits-old-entries, with a planted bug that omits the no-op. The old entries are on
+  every server, but the new leader may not commit them by counting. Until a client writes, they stay
+  uncommitted and reads cannot be served.
 source: 'Raft §8'
 protocol: raft
 bug: no-noop

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: one-way-partition
-title: The leader hears everyone and nobody hears the leader
+title: 'One-way partition: the leader can receive but not send'
 claim: >
-  A one-way partition: the leader's messages are lost, those to it arrive. The others elect a new leader, and the old
-  one learns of the higher term at once because it still hears.
+  The leader's outgoing messages are lost, but incoming ones arrive. The other servers elect a new
+  leader, and the old one learns of the higher term immediately.
 source: 'Raft §5.1'
 protocol: raft
 topology: { servers: 5, clients: 3 }

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: paused-leader
-title: The leader is frozen for two seconds, wakes up, and believes it still leads
+title: 'GC pause: the leader freezes for two seconds and resumes with a stale term'
 claim: >
-  A long garbage collection: the leader's process stands still while the others elect a new leader, then goes on exactly
-  where it stood, with its old term and its buffers full. Nobody takes its word for anything.
+  The leader's process is paused, as in a long garbage collection, while the others elect a new
+  leader. It then resumes with its old term and full buffers, and the other servers reject its
+  messages.
 source: Raft §5.1
 protocol: raft
 topology: { servers: 5, clients: 3 }

@@ -1,10 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: power-loss-majority
-title: A majority loses power at once; every acknowledged write survives
+title: 'Power loss of a majority: every acknowledged write survives'
 claim: >
-  Servers promise only what is on their disks: votes, terms and entries are synced before they are answered. So a power
-  loss of a majority, which takes every unsynced write with it and may tear the last one, loses nothing that a client
-  was told.
+  Servers sync votes, terms and entries to disk before they respond. A power loss of a majority,
+  which drops all unsynced writes and may tear the last one, therefore loses no acknowledged write.
 source: Raft Figure 2 (persistent state is updated on stable storage before responding to RPCs)
 protocol: raft
 topology: { servers: 5, clients: 4 }

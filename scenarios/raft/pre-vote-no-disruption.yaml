@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: pre-vote-no-disruption
-title: 'With pre-votes a server that comes back disturbs nobody'
+title: 'Pre-vote: a rejoining server does not disrupt the leader'
 claim: >
-  The same with pre-votes: while it is cut off s3 asks in vain whether it could win and does not raise its term.
-  When it is back it just follows: one leader, one term.
+  Like rejoin-disrupts-without-pre-vote, with pre-vote. While s3 is partitioned, its pre-votes fail
+  and its term does not increase. It rejoins as a follower, and the leader and term stay the same.
 source: 'dissertation §9.6'
 protocol: raft
 topology: { servers: [s1, s2, s3], clients: 1 }

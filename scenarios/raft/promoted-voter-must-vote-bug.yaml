@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: promoted-voter-must-vote-bug
-title: With the bug the promoted server refuses, and nobody ever leads again
+title: 'Bug: a promoted learner does not vote, so no leader can be elected'
 claim: >
-  The same moves, and a server that votes only when its own log says it is a voter. s2 never gets its majority.
+  Like promoted-voter-must-vote, with a planted bug: a server votes only if its own log shows that
+  it is a voter. s2 never gets a majority.
 source: 'dissertation §4.2.1; etcd#10998'
 protocol: raft
 bug: strangers-get-no-vote

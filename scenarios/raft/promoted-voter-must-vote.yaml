@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: promoted-voter-must-vote
-title: A server votes although it has not heard that it was made a voter
+title: A learner votes even before it learns of its promotion
 claim: >
-  s1 makes the learner s3 a voter; the entry reaches s2 only, and s1 is lost for good. s2 needs the vote of s3, which by
-  its own log is still a learner. It votes when asked, so there is a leader and the clients are served.
+  s1 promotes the learner s3, but the entry reaches only s2 before s1 is lost permanently. s2 needs
+  the vote of s3, which is still a learner according to its own log. s3 votes anyway, so a leader is
+  elected and clients are served.
 source: 'dissertation §4.2.1; etcd#10998'
 protocol: raft
 topology: { servers: [s1, s2, s3], clients: 1 }

@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: quorum-commits-during-faults
-title: A majority that nothing touches goes on while the rest is broken
+title: 'Raft liveness: a healthy majority makes progress during faults'
 claim: >
-  Faults come and go slowly enough that a majority is left alone now and then: connected, with its disks and clocks in
-  order, and everybody else down, paused or cut off from all of it. Within a bound that follows from the election timeout,
-  the network and the disks it has a leader, and whatever that leader has in its log is committed, without any heal.
+  Faults change slowly enough that a majority is sometimes connected and healthy while the other
+  servers are down, paused or partitioned. Within a bound derived from the election timeout and the
+  network and disk latency, that majority elects a leader and commits its log, before any fault is
+  healed.
 source: Raft §2, "fully functional as long as any majority of the servers are operational and can communicate"
 tags: [liveness]
 protocol: raft

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: rejoin-disrupts-without-pre-vote
-title: 'A server that was cut off comes back with a higher term and deposes the leader'
+title: Without pre-vote, a rejoining server deposes the leader with its higher term
 claim: >
-  s3 is cut off and runs again and again, each time in a higher term. When it is back its term deposes a leader
-  that everybody heard, and a new election is needed, which s3 cannot win.
+  While s3 is partitioned, it starts one election after another with increasing terms. When it
+  rejoins, its term deposes a healthy leader and forces an election that s3 cannot win.
 source: 'dissertation §9.6'
 protocol: raft
 topology: { servers: [s1, s2, s3], clients: 1 }

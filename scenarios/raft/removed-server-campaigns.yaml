@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: removed-server-campaigns
-title: 'A server is removed while it is away, and comes back to campaign'
+title: 'Disruptive server: a removed server keeps starting elections'
 claim: >
-  n0 is cut off, and removed from the cluster meanwhile. It never learns of it: back again, it campaigns in ever higher
-  terms and deposes one leader after the other. With `preVote: true` nobody answers it (removed-server-is-ignored).
+  n0 is removed from the cluster while it is partitioned and never learns of it. When it reconnects,
+  it campaigns with ever higher terms and deposes one leader after another. With `preVote: true`, it
+  is harmless (removed-server-is-ignored).
 source: 'hashicorp/raft#524; dissertation §4.2.3'
 protocol: raft
 topology: { servers: [n0, n1, n2, n3], clients: 1 }

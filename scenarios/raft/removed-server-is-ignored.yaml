@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: removed-server-is-ignored
-title: 'A server that was removed while it was away disturbs nobody'
+title: Pre-vote keeps a removed server from disrupting the cluster
 claim: >
-  The story of removed-server-campaigns with pre-votes: n0 asks whether it could win before it raises its term, nobody says
-  yes, and the leader stays. At 8 s it is added again, as a learner first.
+  Like removed-server-campaigns, with pre-vote. n0 gets no pre-votes, so it never increments its
+  term and the leader stays. At 8 s it is added again, first as a learner.
 source: 'hashicorp/raft#524; dissertation §4.2.3, §9.6'
 protocol: raft
 topology: { servers: [n0, n1, n2, n3], clients: 1 }

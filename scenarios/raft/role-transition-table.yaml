@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: role-transition-table
-title: 'Follower, candidate, leader: every change of role occurs, and no other'
+title: Role transitions between follower, candidate and leader
 claim: >
-  All servers begin as followers; who hears no leader becomes a candidate; who has a majority leads; who hears of a
-  later term follows. Under faults each of the three states is entered, and roles-follow-membership and election-quorum
-  watch that nobody takes a short cut. A candidate steps back when a message carries a higher term, or a leader of the
-  same term speaks.
+  Servers start as followers. A follower that hears no leader becomes a candidate, and a candidate
+  with a majority becomes leader. A server steps down when it sees a higher term, and a candidate
+  also does so when it hears from a leader of its term. Under faults every role occurs, and
+  roles-follow-membership and election-quorum check the transitions.
 source: 'Raft §5.1, Figure 4'
 protocol: raft
 topology: { servers: 5, clients: 2 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: rsm-determinism
-title: 'Same start, same inputs, same end: all state machines agree at every index'
+title: 'Replicated state machine: all replicas have the same state at every index'
 claim: >
-  The servers apply the same commands in the same order and come to the same state; time enters only as the time
-  written in the entries, sessions expire by it, and the clocks of the servers jump and drift meanwhile.
+  The servers apply the same commands in the same order and reach the same state. Sessions expire by
+  the timestamps in the log entries, so clock jumps and drift on the servers have no effect.
 source: 'Raft §2'
 protocol: raft
 topology: { servers: 3, clients: 3 }

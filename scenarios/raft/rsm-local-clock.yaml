@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: rsm-local-clock
-title: 'A state machine that looks at its own clock is none'
+title: 'Nondeterminism bug: the state machine reads the local clock'
 claim: >
-  A planted bug: applying a command looks at the local clock. Two servers with clocks a second apart come to different
-  states from the same log.
+  A planted bug reads the local clock when it applies a command. Two servers whose clocks differ by
+  a second reach different states from the same log.
 source: 'Raft §2'
 protocol: raft
 bug: local-clock-in-apply

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: sequential-old-in-order
-title: 'Sequential consistency: an observer may be late, and sees everything in the one order all the same'
+title: 'Sequential consistency: a lagging observer sees stale values, but in order'
 claim: >
-  Both observers read from a server of their own, and one of these is cut off while the writer goes on. What its
-  observer reads is old, which linearizability forbids. But it never sees a later write before an earlier one, and
-  never goes back: all operations have one order that suits every client.
+  Each observer reads from its own follower, and one follower is partitioned while the writer
+  continues. Its observer reads stale values, which violates linearizability. It never sees writes
+  out of order or goes back in time, so the history is sequentially consistent.
 source: 'Lamport 1979, How to Make a Multiprocessor Computer That Correctly Executes Multiprocess Programs'
 protocol: raft
 topology: { servers: [s1, s2, s3], clients: [writer, prompt, late] }
@@ -12,7 +12,7 @@ config: { reads: anyLocal, electionTimeout: [20s, 30s], heartbeat: 40ms, attempt
 network:
   latency: 5ms
   links:
-    # Each observer reaches one follower only.
+    # Each observer can reach only one follower.
     - { from: prompt, to: s1, loss: 100% }
     - { from: prompt, to: s3, loss: 100% }
     - { from: late, to: s1, loss: 100% }

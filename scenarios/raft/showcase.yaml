@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: showcase
-title: A deposed leader answers a read, and a client sees the past
+title: 'Stale read: a deposed Raft leader returns an overwritten value'
 claim: >
-  Five servers, two clients. The leader is cut off with a client that still talks to it; the other four elect a new
-  leader and acknowledge a write. The deposed leader does not know that, and answers a read from its own state: the
-  client reads a value that was overwritten before it asked. Raft's cure is to ask a quorum before answering
-  (see leader-read-quorum).
+  The leader of five servers is partitioned, but one client can still reach it. The other four elect
+  a new leader and acknowledge a write. The deposed leader serves a read from its local state, so
+  the client gets a value that was overwritten before the read began. The fix is to confirm
+  leadership with a quorum first (leader-read-quorum).
 source: 'Raft §8'
 tags: [showcase, stale-read]
 protocol: raft

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: split-brain-double-vote
-title: 'Two leaders in one term, because a server voted twice'
+title: 'Split brain: a double vote elects two leaders in one term'
 claim: >
-  Split brain, and why "one vote a term" prevents it: c, with a planted bug, votes for a and for b in term 1.
-  Both lead it, both may commit.
+  A planted bug lets c vote for both a and b in term 1. Both become leader of that term, and both
+  can commit. The rule of one vote per term prevents this.
 source: 'Raft §5.2'
 protocol: raft
 bug: double-vote

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: split-brain-half-is-enough
-title: 'Two leaders in one term, because half of the servers was enough'
+title: 'Split brain: a quorum of half the servers elects two leaders in one term'
 claim: >
-  The other half of election safety: a majority of all servers must vote. With a planted bug that takes two of
-  four for a majority, both sides of a partition elect a leader of term 1.
+  Election safety also requires votes from a strict majority. A planted bug accepts two of four
+  votes, so both sides of a partition elect a leader for term 1.
 source: 'Raft §5.2'
 protocol: raft
 bug: half-is-enough

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: split-vote-fixed
-title: 'Equal timeouts: when the leader dies the others split their votes for ever'
+title: 'Split vote livelock: identical election timeouts never elect a leader'
 claim: >
-  A planted bug gives all servers the same timeout. The leader is killed; the others heard its last heartbeat at
-  the same moment, so they all run at the same moment, in every term. No term has a leader any more, also when
-  the killed one is back: liveness is violated.
+  A planted bug gives all servers the same election timeout. The leader is killed, and the
+  followers, which received its last heartbeat at the same time, campaign simultaneously in every
+  term. No leader is elected, even after the killed server restarts, which violates liveness.
 source: 'Raft §5.2'
 protocol: raft
 bug: fixed-timeouts

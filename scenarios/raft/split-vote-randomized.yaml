@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: split-vote-randomized
-title: 'Randomized timeouts: split votes end soon'
+title: Randomized election timeouts resolve split votes quickly
 claim: >
-  The timeouts are drawn anew each time, so one server runs first soon, also with an even number of servers and constant
-  latency. A majority exists with every number of servers; an even number only makes a tie possible, and tolerates no
-  more failures than one server less.
+  The timeout is randomized on every reset, so one server soon starts first, even with an even
+  number of servers and constant latency. An even number of servers allows ties and tolerates no
+  more failures than one server fewer.
 source: 'Raft §5.2'
 protocol: raft
 topology: { servers: [a, b, c, d], clients: 1 }

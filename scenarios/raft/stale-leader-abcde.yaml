@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: stale-leader-abcde
-title: 'Two leaders at once, of different terms'
+title: Two leaders at the same time, in different terms
 claim: >
-  B leads term 1. A partition leaves A and B on one side, C, D and E on the other; E is elected for term 2. B
-  cannot know and still believes to lead: two leaders, but never two of one term. When the partition heals B
-  hears of term 2 and follows.
+  B is leader of term 1. A partition separates A and B from C, D and E, and E is elected for term 2.
+  B still considers itself leader, so there are two leaders, but never two in one term. When the
+  partition heals, B sees term 2 and steps down.
 source: 'Raft §5.1'
 protocol: raft
 topology: { servers: [a, b, c, d, e], clients: 0 }
@@ -22,7 +22,7 @@ duration: 1s
 liveness: none
 faults:
   - { id: b-leads, at: 10ms, kind: fire-timer, target: b, timer: election }
-  # {a, b} on one side, {c, d, e} on the other.
+  # The partition separates {a, b} from {c, d, e}.
   - { id: cut, at: 300ms, kind: partition, groups: [[a, b], [c, d, e]], for: 1200ms }
   - { id: e-leads, at: 350ms, kind: fire-timer, target: e, timer: election }
 require:

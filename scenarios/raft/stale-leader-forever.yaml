@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: stale-leader-forever
-title: 'Without CheckQuorum the stale leader leads as long as the partition lasts'
+title: Without CheckQuorum, a stale leader stays leader for the whole partition
 claim: >
-  As in the paper, a leader follows only when it hears of a higher term. The partition lasts for four election
-  timeouts and more, and B still is the leader of term 1 at the end.
+  As in the paper, a leader steps down only when it sees a higher term. The partition lasts more
+  than four election timeouts, and B is still leader of term 1 at the end.
 source: 'Raft §5.1'
 protocol: raft
 topology: { servers: [a, b, c, d, e], clients: 0 }

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: stale-leader-heals
-title: 'The partition heals, and the stale leader follows'
+title: A stale leader steps down when the partition heals
 claim: >
-  The moves of stale-leader-abcde, and then the heal: B hears of term 2, and follows E.
+  Like stale-leader-abcde, followed by the end of the partition. B sees term 2 and becomes a
+  follower of E.
 source: 'Raft §5.1'
 protocol: raft
 topology: { servers: [a, b, c, d, e], clients: 0 }
@@ -20,7 +21,7 @@ duration: 1200ms
 liveness: none
 faults:
   - { id: b-leads, at: 10ms, kind: fire-timer, target: b, timer: election }
-  # {a, b} on one side, {c, d, e} on the other.
+  # The partition separates {a, b} from {c, d, e}.
   - { id: cut, at: 300ms, kind: partition, groups: [[a, b], [c, d, e]], for: 500ms }
   - { id: e-leads, at: 350ms, kind: fire-timer, target: e, timer: election }
 require:

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: stale-leader-lease-drift
-title: 'Reads on a lease: stale when a clock drifts beyond the stated bound'
+title: Lease reads are stale when clock drift exceeds the configured bound
 claim: >
-  The same, but the clock of B runs at half speed, which no bound of 1000 ppm covers. By its clock the lease is
-  good long after E was elected, and B answers with the past: a lease is as good as the clocks are.
+  Like stale-leader-lease, but the clock of B runs at half speed, far beyond the bound of 1000 ppm.
+  By that clock the lease is still valid long after E was elected, so B serves a stale read.
 source: 'dissertation §6.4.1'
 protocol: raft
 topology: { servers: [a, b, c, d, e], clients: 2 }
@@ -30,9 +30,10 @@ script:
   - { id: r2, when: { operation: w2, is: completed }, after: 10ms, client: c2, do: read, key: x }
 faults:
   - { id: b-leads, at: 10ms, kind: fire-timer, target: b, timer: election }
-  # {a, b} on one side, {c, d, e} on the other; c1 can only reach the majority, c2 reaches both.
+  # The partition separates {a, b} from {c, d, e}. c1 reaches only the majority; c2 reaches both
+  # sides.
   - { id: cut, at: 400ms, kind: partition, groups: [[a, b], [c, d, e, c1]] }
-  # The others have waited out the second that the leader may count on, by their clocks.
+  # By their own clocks, the followers have waited for the one second that the lease relies on.
   - { id: e-leads, at: 1420ms, kind: fire-timer, target: e, timer: election }
 require: { outcomes: { w1: ok, w2: ok, r2: { ok: 1 } } }
 properties:

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: stale-leader-lease-no-margin
-title: 'Reads on a lease that leaves no room for drift'
+title: 'Lease read bug: the lease has no margin for clock drift'
 claim: >
-  The same clock and the same stated bound, and a leader whose lease is the whole election timeout by its own clock. It
-  reads on it when another has been elected: the read is stale.
+  Like stale-leader-lease-wide-bound, with a planted bug: the lease lasts a whole election timeout
+  on the leader's clock. The leader still uses it after another leader is elected and serves a stale
+  read.
 source: 'dissertation §6.4.1'
 protocol: raft
 bug: lease-without-margin
@@ -31,9 +32,10 @@ script:
   - { id: r2, when: { operation: w2, is: completed }, after: 10ms, client: c2, do: read, key: x }
 faults:
   - { id: b-leads, at: 10ms, kind: fire-timer, target: b, timer: election }
-  # {a, b} on one side, {c, d, e} on the other; c1 can only reach the majority, c2 reaches both.
+  # The partition separates {a, b} from {c, d, e}. c1 reaches only the majority; c2 reaches both
+  # sides.
   - { id: cut, at: 400ms, kind: partition, groups: [[a, b], [c, d, e, c1]] }
-  # The others have waited out the second that the leader may count on, by their clocks.
+  # By their own clocks, the followers have waited for the one second that the lease relies on.
   - { id: e-leads, at: 1420ms, kind: fire-timer, target: e, timer: election }
 properties:
   {

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: stale-leader-lease-wide-bound
-title: 'Reads on a lease: a bound wide enough for a clock at half speed'
+title: Lease reads stay fresh when the drift bound covers a clock at half speed
 claim: >
-  The clock of B runs at half speed, and the configuration says so: with a stated drift of up to 60 % the lease
-  is a quarter of the election timeout, and it is over in time.
+  The clock of B runs at half speed, and the configuration allows for drift of up to 60%. The lease
+  is then a quarter of the election timeout, so it expires in time.
 source: 'dissertation §6.4.1'
 protocol: raft
 topology: { servers: [a, b, c, d, e], clients: 2 }
@@ -30,9 +30,10 @@ script:
   - { id: r2, when: { operation: w2, is: completed }, after: 10ms, client: c2, do: read, key: x }
 faults:
   - { id: b-leads, at: 10ms, kind: fire-timer, target: b, timer: election }
-  # {a, b} on one side, {c, d, e} on the other; c1 can only reach the majority, c2 reaches both.
+  # The partition separates {a, b} from {c, d, e}. c1 reaches only the majority; c2 reaches both
+  # sides.
   - { id: cut, at: 400ms, kind: partition, groups: [[a, b], [c, d, e, c1]] }
-  # The others have waited out the second that the leader may count on, by their clocks.
+  # By their own clocks, the followers have waited for the one second that the lease relies on.
   - { id: e-leads, at: 1420ms, kind: fire-timer, target: e, timer: election }
 require: { outcomes: { w1: ok, r1: { ok: 1 }, w2: ok, r2: { ok: 2 } } }
 properties: { lease-is-exclusive: holds, linearizable: holds }

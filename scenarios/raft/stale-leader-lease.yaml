@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: stale-leader-lease
-title: 'Reads on a lease: fresh while the clocks keep within the stated bound'
+title: Lease reads stay fresh while clock drift is within the configured bound
 claim: >
-  The story of leader-read-local with leases: the leader reads without asking as long as no other can have been
-  elected by its own clock, less a margin for drift of 1000 ppm. Its clock runs 900 ppm slow. When E is elected,
-  the lease of B is over, and B does not answer any more.
+  Like leader-read-local, with leases. The leader serves reads without a quorum check while no other
+  leader can have been elected, with a margin for 1000 ppm of drift. Its clock is 900 ppm slow. When
+  E is elected, the lease of B has expired, so B no longer serves reads.
 source: 'dissertation §6.4.1'
 protocol: raft
 topology: { servers: [a, b, c, d, e], clients: 2 }
@@ -31,9 +31,10 @@ script:
   - { id: r2, when: { operation: w2, is: completed }, after: 10ms, client: c2, do: read, key: x }
 faults:
   - { id: b-leads, at: 10ms, kind: fire-timer, target: b, timer: election }
-  # {a, b} on one side, {c, d, e} on the other; c1 can only reach the majority, c2 reaches both.
+  # The partition separates {a, b} from {c, d, e}. c1 reaches only the majority; c2 reaches both
+  # sides.
   - { id: cut, at: 400ms, kind: partition, groups: [[a, b], [c, d, e, c1]] }
-  # The others have waited out the second that the leader may count on, by their clocks.
+  # By their own clocks, the followers have waited for the one second that the lease relies on.
   - { id: e-leads, at: 1420ms, kind: fire-timer, target: e, timer: election }
 require: { outcomes: { w1: ok, r1: { ok: 1 }, w2: ok, r2: { ok: 2 } } }
 properties: { lease-is-exclusive: holds, linearizable: holds }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: stale-leader-write-not-acked
-title: 'A write at a stale leader is never acknowledged'
+title: A write to a stale leader is never acknowledged
 claim: >
-  c1 is on the side of the stale leader B and writes 1 there: B stores it, cannot replicate it to a majority, and never
-  says that it is done. Meanwhile c2 writes 2 at E. After the heal 1 is gone. The client does not learn that the write
-  failed, only that its outcome is unknown, and it may not report a failure.
+  c1 writes 1 to the stale leader B, which appends it but cannot replicate it to a majority and
+  never acknowledges it. Meanwhile c2 writes 2 to E. After the partition heals, the write of 1 is
+  discarded. Its client cannot know that, so it must report the outcome as unknown, not as failed.
 source: 'Raft §5.3'
 protocol: raft
 topology: { servers: [a, b, c, d, e], clients: 2 }

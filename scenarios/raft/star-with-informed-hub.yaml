@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: star-with-informed-hub
-title: 'The same star with a hub that knows everything: it leads'
+title: 'Star network: a hub with an up-to-date log becomes leader'
 claim: >
-  The twin of constrained-election-star. The hub has the entry too, is elected sooner or later, and keeps its
-  office because everyone hears it.
+  Like constrained-election-star, but the hub also has the entry. It is eventually elected and stays
+  leader, because every server can hear it.
 source: 'OmniPaxos, Ng, Haridi, Carbone, EuroSys 2023'
 protocol: raft
 topology: { servers: [hub, a, b, c, d], clients: 1 }

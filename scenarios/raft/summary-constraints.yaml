@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: summary-constraints
-title: 'The constraints of the summary, all at once, under every kind of fault'
+title: All Raft safety properties under random faults
 claim: >
-  One vote a term, first come first served; a candidate must be at least as up to date; what is on a majority and of the
-  own term is committed and never rolled back; a leader has all that is committed and only appends; equal entries have
-  equal prefixes; entries of earlier terms are not committed by counting.
+  Each server votes once per term, and only for a candidate whose log is at least as up to date. A
+  committed entry is never rolled back. A leader has every committed entry and only appends.
+  Matching entries have identical prefixes. Entries from earlier terms are not committed by counting
+  replicas.
 source: 'Raft §5.2 to §5.4'
 protocol: raft
 topology: { servers: 5, clients: 4 }

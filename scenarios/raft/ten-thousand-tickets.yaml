@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: ten-thousand-tickets
-title: 'Two cinemas sell a thousand tickets each of ten thousand: eight thousand are left'
+title: 'Concurrent counter updates: two cinemas each sell 1,000 of 10,000 tickets'
 claim: >
-  The result has to follow from what was proposed. Nobody may come to the end that everything is sold, and no sale may be forgotten:
-  both cinemas read 8,000.
+  The result must follow from the proposed updates, even though the leader crashes. No sale is lost
+  or counted twice, so both cinemas read 8,000.
 protocol: raft
 topology: { servers: 5, clients: 2 }
 config: { reads: readIndex }

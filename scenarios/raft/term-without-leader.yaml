@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: term-without-leader
-title: 'A term may end without a leader; terms only rise'
+title: A term can end without a leader, and terms only increase
 claim: >
-  Two of four servers run at the same moment, each gets one vote besides its own, and the term ends without a
-  leader. Terms count on regardless, as a logical clock: the next leader is one of a later term.
+  Two of four servers campaign at the same time. Each gets one vote besides its own, so the term
+  ends without a leader. Terms act as a logical clock, and the next leader is elected in a later
+  term.
 source: 'Raft §5.1, Figure 5'
 protocol: raft
 topology: { servers: [a, b, c, d], clients: 1 }

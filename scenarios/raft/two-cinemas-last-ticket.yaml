@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: two-cinemas-last-ticket
-title: Two clients race for the last ticket; exactly one gets it
+title: 'Compare-and-set race: two clients compete for the last ticket, and exactly one wins'
 claim: >
-  Two cinemas sell from one stock. One ticket is left, and both try to sell it at the same moment, each through another
-  server. The order of the two is for the cluster to choose, but it is one order for all: one sale succeeds, the other
-  is refused, and both cinemas then see 0 tickets.
+  Two cinemas share one stock with one ticket left, and both try to sell it at the same time through
+  different servers. The cluster picks one order for all: one sale succeeds, the other fails, and
+  both cinemas then see 0 tickets.
 protocol: raft
 topology: { servers: 3, clients: 2 }
 config: { reads: readIndex }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: uptodate-term-beats-length
-title: 'The later last term wins, however short the log'
+title: 'Election restriction: a later last term beats a longer log'
 claim: >
-  s1 has five entries of term 1, s2 and s3 only two, but the second is of term 2. s1 runs and is refused by
-  both; s2 runs and is elected, also by s1, whose longer log loses its end. Compared by length first, the
-  committed entry of term 2 would be lost (bug length-before-term).
+  s1 has five entries from term 1. s2 and s3 have only two entries, but the second is from term 2.
+  Both reject s1. s2 is then elected, with the vote of s1, whose longer log is truncated. Comparing
+  lengths first would lose the committed entry of term 2 (the bug length-before-term).
 source: 'Raft §5.4.1'
 protocol: raft
 topology: { servers: [s1, s2, s3], clients: 0 }

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: vote-erased
-title: 'With the bug a candidate that follows forgets that it voted for itself'
+title: 'Double vote bug: a candidate that steps down forgets its own vote'
 claim: >
-  s1, s2 and s3 run in the same term. s1 wins; s2 lacks an entry, hears s1 all the same and becomes a follower, and with the bug forgets its vote for
-  itself. The request of s3, long under way, then gets a second vote of s2 in the same term.
+  s1, s2 and s3 campaign in the same term, and s1 wins. s2 hears from s1 and becomes a follower, and
+  a planted bug clears its vote for itself. The delayed request from s3 then gets a second vote from
+  s2 in the same term.
 source: 'Raft §5.2; redpanda#14, akka-raft#56'
 protocol: raft
 bug: vote-erased-on-step-down

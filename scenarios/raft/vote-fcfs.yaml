@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: vote-fcfs
-title: 'First come, first served: of two equal candidates the earlier request wins'
+title: Votes are first come, first served
 claim: >
-  Five servers, two candidates of one term with equal logs. The requests of s5 arrive first everywhere: everyone
-  who is free votes for s5, though s1 ran at the same moment.
+  Two of five servers campaign in the same term with identical logs. The requests of s5 arrive
+  first, so every other follower votes for s5, although s1 started at the same time.
 source: 'Raft §5.2'
 protocol: raft
 topology: { servers: [s1, s2, s3, s4, s5], clients: 0 }

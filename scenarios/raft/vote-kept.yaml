@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: vote-kept
-title: 'A candidate that follows keeps its vote for itself'
+title: A candidate that steps down keeps its own vote
 claim: >
-  s1, s2 and s3 run in the same term. s1 wins; s2 lacks an entry, hears s1 all the same and becomes a follower, and keeps its vote for
-  itself: the request of s3, long under way, is refused.
+  s1, s2 and s3 campaign in the same term, and s1 wins. s2 hears from s1 and becomes a follower but
+  keeps its vote for itself, so it rejects the delayed request from s3.
 source: 'Raft §5.2; redpanda#14, akka-raft#56'
 protocol: raft
 topology: { servers: [s1, s2, s3, s4, s5], clients: 1 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: vote-once-forgotten
-title: 'A server that forgets its vote in a crash elects two leaders'
+title: 'Split brain bug: a vote lost in a power failure elects two leaders'
 claim: >
-  The same moves with a planted bug: the vote is told before it is on disk, and the power loss takes it. c votes
-  a second time in the same term.
+  Like vote-once, with a planted bug: the vote is sent before it is synced to disk. The power loss
+  erases it, and c votes a second time in the same term.
 source: 'Raft Figure 2'
 protocol: raft
 bug: vote-before-sync

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: vote-once
-title: 'A server votes once in a term, also after it lost power in between'
+title: A server votes once per term, even across a power loss
 claim: >
-  a, b and d run in the same term, and c, which votes first for a, loses power before the others ask. Its vote
-  is on its disk: the others get none.
+  a and b campaign in the same term. c votes for a and loses power before the request of b arrives.
+  Its vote is on disk, so it rejects b after the restart.
 source: 'Raft §5.2'
 protocol: raft
 topology: { servers: [a, b, c], clients: 0 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: vote-uptodate-bug
-title: 'Voting for any log loses what was committed'
+title: 'Election restriction bug: voting without comparing logs loses a committed write'
 claim: >
-  The same moves with a planted bug: servers vote without comparing logs. s3 is elected without the committed
-  write.
+  Like vote-uptodate, with a planted bug: servers vote without comparing logs. s3 is elected without
+  the committed write.
 source: 'Raft §5.4.1'
 protocol: raft
 bug: no-up-to-date-check

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: vote-uptodate
-title: 'Nobody votes for a candidate that knows less'
+title: 'Election restriction: a candidate with a stale log gets no votes'
 claim: >
-  s3 was cut off while x was written. It runs, and the two others, which have the entry, refuse it; s2, which has it, is
-  then elected. A candidate need not know more than its voters, as some put it: at least as much is enough.
+  s3 was partitioned while x was written. It campaigns and is rejected, because the other servers
+  have the entry. s2, which has it, is then elected. A candidate's log must be at least as up to
+  date as the voter's, not strictly more so.
 source: 'Raft §5.4.1'
 protocol: raft
 topology: { servers: [s1, s2, s3], clients: 1 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: winner-broadcasts-immediately
-title: 'The winner of an election tells everyone at once'
+title: A new leader sends heartbeats immediately
 claim: >
-  The server that wins is killed right after it has won, and has already told the four others: the announcement
-  is part of the same step, so that no second election begins.
+  The winner is killed right after its election, but it has already sent AppendEntries to the other
+  four servers. Sending them in the same step prevents a second election.
 source: 'Raft §5.2'
 protocol: raft
 topology: { servers: [s1, s2, s3, s4, s5], clients: 0 }

@@ -1,9 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: wiped-server-keeps-out
-title: 'A server with an empty disk keeps out, and nothing is lost'
+title: 'Disk loss: a server with an empty disk does not participate, so no write is lost'
 claim: >
-  The story of backup-loses-writes, but the disk of b comes back empty: b cannot know what it promised, so it neither votes nor
-  counts. c alone is no majority, the read waits, and finds the write when a is back. To get b back, remove it and add a new one.
+  Like backup-loses-writes, but b restarts with an empty disk. It cannot know its earlier votes and
+  acknowledgements, so it neither votes nor counts toward a quorum. c alone is not a majority, so
+  the read waits until a returns and then sees the write. To restore b, remove it and add a new
+  server.
 source: 'baidu/braft#292; Raft §5.2, Figure 2 (persistent state)'
 protocol: raft
 topology: { servers: [a, b, c], clients: 1 }

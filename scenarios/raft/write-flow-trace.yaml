@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: write-flow-trace
-title: 'The way of a write: log, AppendEntries in parallel, majority, apply, answer'
+title: 'The path of a write: append, parallel AppendEntries, majority commit, apply, respond'
 claim: >
-  One write, counted: the leader sends its entry to the four others at once and answers when two of them have
-  it, for s4 and s5 are never heard. Nobody but the leader has committed it then; a heartbeat later they have.
+  The leader sends one entry to the other four servers in parallel. The replies of s4 and s5 are
+  lost, so it responds once two followers have acknowledged. At that point only the leader knows
+  that the entry is committed; the followers learn it with the next heartbeat.
 source: 'Raft §5.3'
 protocol: raft
 topology: { servers: [s1, s2, s3, s4, s5], clients: 1 }

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: async-replica-stale
-title: 'An asynchronous replica gives the old value after the new one was acknowledged'
+title: 'Replication lag: an asynchronous replica returns a stale read'
 claim: >
-  c1 is told that x is new. c2 asks a replica that has not heard of it yet, and gets the old value.
+  The write of c1 to x is acknowledged. c2 then reads from a replica that has not received it yet
+  and gets the old value.
 source: 'dev.mysql.com/doc: Replication'
 protocol: replication
 topology: { servers: [primary, replica, other], clients: 2 }

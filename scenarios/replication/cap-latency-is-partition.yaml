@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: cap-latency-is-partition
-title: 'CAP: a link that is slower than the timeouts is a partition'
+title: 'CAP theorem: a link slower than the timeouts acts as a partition'
 claim: >
-  Nothing is cut off here: for three seconds messages between the two sides take two seconds. Whoever waits for a majority is served
-  on the larger side alone, as in cap-triangle-consistent: a partition is a limit on the time that communication may take.
+  No link is cut, but for three seconds messages between the two sides take two seconds. A store
+  that waits for a majority serves only the larger side, as in cap-triangle-consistent. In practice,
+  a partition is a time bound on communication.
 source: 'Brewer 2012, CAP twelve years later'
 protocol: replication
 topology: { servers: [n1, n2, n3, n4, n5], clients: [c1, c2, c3, c4] }

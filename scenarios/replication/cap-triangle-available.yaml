@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: cap-triangle-available
-title: 'CAP: available on both sides of a partition, and not consistent'
+title: 'CAP theorem (AP): available on both sides of a partition, but not consistent'
 claim: >
-  The same partition, and servers that each take writes by themselves. Every request is answered on both sides; readers get old
-  values, and when the partition ends all copies come to the same ones.
+  This is the partition of cap-triangle-consistent, with servers that accept writes independently.
+  Both sides respond to every request, reads return stale values, and the replicas converge after
+  the partition heals.
 source: 'Gilbert & Lynch 2002'
 protocol: replication
 topology: { servers: [n1, n2, n3, n4, n5], clients: [c1, c2, c3, c4] }

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: cap-triangle-consistent
-title: 'CAP: consistent on one side of a partition, silent on the other'
+title: 'CAP theorem (CP): consistent in a partition, but unavailable on the minority side'
 claim: >
-  Two of five servers are cut off from the other three, with the primary among them, for three seconds. A store that waits for a
-  majority gives no old value and loses no write; on the smaller side nobody is served once the primary has noticed.
+  Two of five servers, including the primary, are partitioned for three seconds. A store that waits
+  for a majority returns no stale value and loses no write. The minority side serves no client once
+  the primary has detected the partition.
 source: 'Gilbert & Lynch 2002'
 protocol: replication
 topology: { servers: [n1, n2, n3, n4, n5], clients: [c1, c2, c3, c4] }

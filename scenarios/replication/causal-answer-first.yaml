@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: causal-answer-first
-title: 'Without causal order, an answer is seen before its question'
+title: 'Causal consistency violation: an answer is visible before its question'
 claim: >
-  c1 asks in Beijing, c2 reads that in Shanghai and answers. The line from Beijing to Shenzhen is slow: there c3 finds the answer, and
-  no question.
+  c1 posts a question in Beijing, and c2 reads it in Shanghai and posts an answer. The link from
+  Beijing to Shenzhen is slow, so c3 in Shenzhen sees the answer but not the question.
 source: 'Lloyd et al. 2011 (COPS)'
 protocol: replication
 topology: { servers: [beijing, shanghai, shenzhen], clients: 3 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: causal-answer-waits
-title: 'Causal consistency: an answer waits until its question is there'
+title: 'Causal consistency: an answer stays hidden until its question arrives'
 claim: >
-  The same question and the same slow line. In Shenzhen the answer waits for what its writer had read, and c3 sees neither of the two
-  until it can see both.
+  Like causal-answer-first, with causal consistency. Shenzhen delays the answer until its dependency
+  arrives, so c3 sees neither post until it can see both.
 source: 'Lloyd et al. 2011 (COPS)'
 protocol: replication
 topology: { servers: [beijing, shanghai, shenzhen], clients: 3 }

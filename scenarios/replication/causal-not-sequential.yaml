@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: causal-not-sequential
-title: 'Causal consistency: two clients disagree about which of two writes was first'
+title: 'Causal but not sequential consistency: two clients disagree on the order of concurrent writes'
 claim: >
-  Two regions write at the same time, and each client finds its own write and not the other. No single order explains both; causal
-  consistency allows it, because neither write follows from the other.
+  Two regions write at the same time, and each client sees its own write but not the other. No
+  single order explains both views. Causal consistency allows this, because neither write depends on
+  the other.
 source: 'Ahamad et al. 1995, Causal memory'
 protocol: replication
 topology: { servers: [beijing, shanghai, shenzhen], clients: 3 }

@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: consensus-without-a-leader
-title: 'Consensus without a leader: nobody waits for an election'
+title: 'Leaderless consensus (CASPaxos): a server crash causes no election outage'
 claim: >
-  Consensus needs no leader. Clients add to counters wherever they are, each server asks the others by itself, and nothing is
-  counted twice or lost. When a server dies, clients of the others notice nothing; Raft would elect a leader first. The price:
-  two round trips for every change, and more where servers outbid each other.
+  Clients increment counters at any server, which runs Paxos with the others, and no increment is
+  lost or counted twice. When a server crashes, the clients of the others are not affected, whereas
+  Raft would first elect a leader. The cost is two round trips per change, and more under
+  contention.
 source: 'Rystsov 2018, CASPaxos: Replicated State Machines without logs; Cassandra, lightweight transactions'
 protocol: replication
 topology: { servers: [n1, n2, n3], clients: [c1, c2, c3] }

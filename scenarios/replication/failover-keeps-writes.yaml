@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: failover-keeps-writes
-title: 'The same failover loses nothing when a majority has each write first'
+title: Failover with majority writes loses no data
 claim: >
-  Clients are told when two of three copies have a write, and only a copy that has it may take over. The same death of the
-  primary costs some time, and no write.
+  A write is acknowledged once two of three replicas have it, and only a replica that has it can
+  take over. The primary crash of failover-loses-writes then causes a short outage but loses no
+  write.
 source: 'mongodb.com/docs: Write Concern majority; Raft §5.4'
 protocol: replication
 topology: { servers: [primary, replica, other], clients: 2 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: failover-loses-writes
-title: 'Redis and Sentinel: a write that a client was told of is gone after the failover'
+title: Redis Sentinel failover loses an acknowledged write
 claim: >
-  The primary answers a client and dies before a replica has the write. Sentinel promotes a replica, and the write is nowhere: not
-  even when the old primary comes back, which throws away what only it had.
+  The primary acknowledges a write and crashes before any replica has it. Sentinel promotes a
+  replica, and the write is lost. The old primary discards it when it rejoins.
 source: 'redis.io/docs: High availability with Redis Sentinel; aphyr.com/posts/283'
 protocol: replication
 topology: { servers: [primary, replica, other], clients: 2 }

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: inconsistency-window
-title: 'How long a write is done and not everywhere'
+title: 'Replication lag: measuring the inconsistency window'
 claim: >
-  A primary ships its log every 50 ms, and copies show a write 20 ms after its arrival. From the word that a write is done until all
-  copies show it, up to 80 ms pass; half of the writes take less than 50.
+  A primary ships its log every 50 ms, and replicas apply a write 20 ms after it arrives. An
+  acknowledged write takes up to 80 ms to become visible on all replicas, and half of the writes
+  take less than 50 ms.
 protocol: replication
 topology: { servers: 3, clients: 4 }
 config: { shipEvery: 50ms, applyDelay: 20ms, reads: random }

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: multi-region-counters
-title: 'Several regions: a counter to which each adds loses nothing'
+title: 'Multi-region CRDT counter: concurrent increments are not lost'
 claim: >
-  The same sales, and regions that tell each other what was added instead of what is left. Both come to the sum of all.
+  Like multi-region-last-writer, but the regions replicate increments instead of totals. Both
+  converge on the sum of all updates.
 source: 'Shapiro et al. 2011, Conflict-free replicated data types'
 protocol: replication
 topology: { servers: [beijing, shanghai], clients: 2 }

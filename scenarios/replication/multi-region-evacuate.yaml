@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: multi-region-evacuate
-title: 'A region goes down, and its users are served by another one'
+title: 'Multi-region failover: clients switch to another region during an outage'
 claim: >
-  Each client asks the region near to it and, when that does not answer, the next. Everybody is served within the time that they wait
-  for an answer, while a third of the servers is away.
+  Each client uses the nearest region and switches to the next if it does not respond. All clients
+  are served within their timeout while one of three regions is down.
 protocol: replication
 topology: { servers: [beijing, shanghai, shenzhen], clients: 6 }
 config: { writes: regions, attemptTimeout: 200ms }

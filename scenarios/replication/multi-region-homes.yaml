@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: multi-region-homes
-title: 'Several regions: each key is written in its home alone'
+title: 'Multi-region with home regions: each key is written in only one region'
 claim: >
-  Every key belongs to a region, and others send their writes there. Nothing has to be merged, a far write takes the journey, and
-  readers nearby still see old values.
+  Each key belongs to one region, and all writes to it go there. There are no conflicts to merge,
+  but remote writes pay the cross-region latency and local reads can still be stale.
 source: 'Cooper et al. 2008 (PNUTS)'
 protocol: replication
 topology: { servers: [beijing, shanghai, shenzhen], clients: 3 }

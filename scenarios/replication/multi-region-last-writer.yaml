@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: multi-region-last-writer
-title: 'Several regions: the last writer wins, and counted sales are lost'
+title: Multi-region last-writer-wins loses concurrent updates
 claim: >
-  Two regions each take 50 sales of one stock and write down what is left. What the one has written replaces what the other has:
-  in the end more is left than was not sold.
+  Two regions each process 50 updates to one counter and write the new total. Each region's writes
+  overwrite the other's, so the final total misses some updates.
 source: 'docs.aws.amazon.com: DynamoDB global tables, last writer wins'
 protocol: replication
 topology: { servers: [beijing, shanghai], clients: 2 }

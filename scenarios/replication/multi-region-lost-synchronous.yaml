@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: multi-region-lost-synchronous
-title: 'A region is lost, and nothing with it: another one had each write first'
+title: Region loss with synchronous replication loses no data
 claim: >
-  Clients are told when two regions have a write. That costs a journey for each, and a region may burn.
+  A write is acknowledged once two regions have it. Each write costs a cross-region round trip, but
+  it survives the loss of a region.
 protocol: replication
 topology: { servers: [beijing, shanghai, shenzhen], clients: 3 }
 config: { writes: regions, acknowledge: 2 }

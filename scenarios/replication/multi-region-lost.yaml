@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: multi-region-lost
-title: 'A region is lost for good, with the last writes that its users were told of'
+title: Region loss with asynchronous replication loses acknowledged writes
 claim: >
-  Changes go to the other regions after the answer. When a data centre and its disks are gone, so is what was still on its way.
+  Writes are replicated to the other regions after they are acknowledged. When a data center and its
+  disks are destroyed, the writes that were not yet replicated are lost.
 protocol: replication
 topology: { servers: [beijing, shanghai, shenzhen], clients: 3 }
 config: { writes: regions }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: pacelc-available
-title: 'PACELC: without any partition, speed costs consistency'
+title: 'PACELC: without a partition, low latency costs consistency'
 claim: >
-  The same three data centres. Each region takes writes by itself and answers readers from what it has: in about two milliseconds
-  instead of eighty, and with old values.
+  This uses the three data centers of pacelc-consistent. Each region accepts writes and serves reads
+  locally, in about 2 ms instead of 80 ms, but reads can be stale.
 source: 'Abadi 2012, Consistency tradeoffs in modern distributed database system design'
 protocol: replication
 topology: { servers: 3, clients: 3 }

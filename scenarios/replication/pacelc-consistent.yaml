@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: pacelc-consistent
-title: 'PACELC: without any partition, consistency costs a journey'
+title: 'PACELC: without a partition, consistency costs latency'
 claim: >
-  Three data centres, 40 ms apart, and no fault. A write that waits for a majority takes a journey there and back, and a reader far
-  from the primary as long; pacelc-available does both at once.
+  Three data centers are 40 ms apart, and there is no fault. A write that waits for a majority takes
+  a cross-region round trip, as does a read far from the primary. pacelc-available avoids both.
 source: 'Abadi 2012, Consistency tradeoffs in modern distributed database system design'
 protocol: replication
 topology: { servers: 3, clients: 3 }

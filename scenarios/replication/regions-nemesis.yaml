@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: regions-nemesis
-title: 'Regions that add to common counters, under drawn faults'
+title: Multi-region CRDT counters under random faults
 claim: >
-  Whatever is cut, killed or slowed down: when it is over, every region has the sum of all that was added anywhere.
+  After partitions, crashes and slowdowns are healed, every region has the sum of all increments.
 source: 'Shapiro et al. 2011, Conflict-free replicated data types'
 tags: [campaign]
 protocol: replication

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: replication-nemesis
-title: 'A majority has each write before its client is told, under drawn faults'
+title: Primary-backup replication with majority writes under random faults
 claim: >
-  A primary that waits for a majority, shows nothing that too few copies have, and stops when a majority no longer answers it,
-  loses no write and gives no old value, whatever is cut, killed or slowed down.
+  The primary waits for a majority, exposes only acknowledged writes, and stops serving when it
+  loses contact with a majority. It loses no write and returns no stale value under partitions,
+  crashes and slowdowns.
 source: 'Raft §5.4; dev.mysql.com/doc: lossless semisynchronous replication'
 tags: [campaign]
 protocol: replication

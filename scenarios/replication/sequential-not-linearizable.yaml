@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: sequential-not-linearizable
-title: 'Sequential consistency: everybody sees one order, which may lag behind'
+title: 'Sequential consistency without linearizability: one order, but reads may lag'
 claim: >
-  c3 and c4 read from copies that are behind, and still find x old when c1 has long been told that it is new: real time does not
-  count. But whoever sees y, which was written after x, sees the new x too, and no two clients see writes in different orders.
+  Clients read from lagging replicas and can see an old value long after a newer write was
+  acknowledged, because real time does not matter. But a client that sees a write also sees all
+  earlier ones, and no two clients see writes in different orders.
 source: 'Lamport 1979, How to make a multiprocessor computer that correctly executes multiprocess programs'
 protocol: replication
 topology: { servers: 3, clients: 4 }

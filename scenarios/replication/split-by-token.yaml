@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: split-by-token
-title: 'Read/write splitting by token: a replica answers when it has what the session has seen'
+title: 'Read/write splitting with session tokens: read-your-writes and monotonic reads'
 claim: >
-  Each answer says how far in the log it has seen, and the next read brings that along. A replica that is behind refuses, and the
-  primary answers: sessions find their own writes and never go back, and most reads stay away from the primary.
+  Each response carries a log position, which the client sends with its next read. A lagging replica
+  rejects the read, and the primary serves it. Sessions see their own writes and never go back in
+  time, and most reads avoid the primary.
 source: 'mongodb.com/docs: Causal Consistency and Read and Write Concerns; Terry et al. 1994, session guarantees'
 protocol: replication
 topology: { servers: 3, clients: 4 }

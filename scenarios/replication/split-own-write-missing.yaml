@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: split-own-write-missing
-title: 'Read/write splitting: a client does not find what it has just written'
+title: Read/write splitting violates read-your-writes
 claim: >
-  Writes go to the primary, reads to a replica of the client's own. Whoever saves and looks at once does not see it.
+  Writes go to the primary, and reads go to the client's own replica. A client that reads right
+  after a write does not see it.
 protocol: replication
 topology: { servers: 3, clients: 4 }
 config: { reads: pinned, shipEvery: 50ms }

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: split-primary-for-a-while
-title: 'Read/write splitting: after a write of its own, a client reads from the primary for a while'
+title: 'Read/write splitting: reading from the primary after a write violates monotonic reads'
 claim: >
-  For 100 ms after a write the primary answers. The client finds its own writes, as long as replicas are no further behind than that,
-  but steps back to an older state of what others write when it returns to its replica.
+  For 100 ms after a write, a client reads from the primary. It sees its own writes as long as
+  replication lag stays below that. When it returns to its replica, it can see an older state of
+  other clients' writes.
 protocol: replication
 topology: { servers: 3, clients: 4 }
 config: { reads: pinned, shipEvery: 50ms, primaryAfterWrite: 100ms }

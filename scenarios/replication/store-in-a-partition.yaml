@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: store-in-a-partition
-title: 'Any store of the matrix, while servers are cut off from each other'
+title: 'Consistency matrix: any store under network partitions'
 claim: >
-  What a store promises when links fail and no server does.
+  This base scenario tests a store's guarantees when links fail but no server crashes.
 tags: [matrix]
 protocol: replication
 topology: { servers: 3, clients: 4 }

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: store-in-calm
-title: 'Any store of the matrix, without any fault'
+title: 'Consistency matrix: any store without faults'
 claim: >
-  What a store promises when nothing goes wrong. Choose it by `--set config.system=redis`, and the level that you want to see judged
-  by `--set properties.sequential=holds`.
+  This base scenario tests a store's guarantees without faults. Select the store with
+  `--set config.system=redis` and the consistency level to check with
+  `--set properties.sequential=holds`.
 tags: [matrix]
 protocol: replication
 topology: { servers: 3, clients: 4 }

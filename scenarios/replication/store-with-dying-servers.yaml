@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: store-with-dying-servers
-title: 'Any store of the matrix, while servers die and come back'
+title: 'Consistency matrix: any store under server crashes'
 claim: >
-  What a store promises when processes are killed and machines lose power, one or most of them at a time.
+  This base scenario tests a store's guarantees when processes are killed and machines lose power,
+  either one at a time or a majority at once.
 tags: [matrix]
 protocol: replication
 topology: { servers: 3, clients: 4 }

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: strength-ladder-async
-title: 'Strength costs speed and availability, 2 of 4: a primary that tells its clients at once'
+title: 'Consistency vs. latency and availability, 2 of 4: asynchronous replication'
 claim: >
-  One step of a ladder: the same three data centres, 40 ms apart, with the same clients, and for half a minute one of them is cut off.
-  The stronger the promise, the longer a write takes, and the fewer clients are served on the smaller side: regions, async, majority, consensus.
+  One of four scenarios (regions, async, majority, consensus) with the same clients and three data
+  centers, 40 ms apart. One data center is partitioned for 30 seconds. The stronger the consistency,
+  the higher the write latency and the lower the availability on the minority side.
 source: 'Abadi 2012, Consistency tradeoffs in modern distributed database system design'
 protocol: replication
 topology: { servers: [n1, n2, n3], clients: [c1, c2, c3] }

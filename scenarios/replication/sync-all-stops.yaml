@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: sync-all-stops
-title: 'Synchronous replication to all copies: any of them that is down stops every write'
+title: 'Synchronous replication to all replicas: one failed replica blocks all writes'
 claim: >
-  No write is lost and no copy is behind, for the price that each server is a single point of failure: while one of three is down, no
-  write is done.
+  No write is lost and no replica lags, but every server is a single point of failure. While one of
+  three is down, no write completes.
 protocol: replication
 topology: { servers: 3, clients: 3 }
 config: { acknowledge: all, primaryShows: acknowledged, operationTimeout: 300ms }

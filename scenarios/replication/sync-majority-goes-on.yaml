@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: sync-majority-goes-on
-title: 'Synchronous replication to a majority: the same server down is not noticed'
+title: 'Synchronous replication to a majority: one failed replica causes no outage'
 claim: >
-  Two of three copies are enough for a write, and for the next primary to have it. While one server is down, clients are served as
-  before.
+  Two of three replicas are enough to acknowledge a write and to ensure that the next primary has
+  it. Clients are served normally while one server is down.
 source: 'Raft §5.3'
 protocol: replication
 topology: { servers: 3, clients: 3 }

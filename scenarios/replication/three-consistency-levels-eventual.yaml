@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: three-consistency-levels-eventual
-title: 'Eventual consistency: when nobody writes any more, all copies come to the last value'
+title: 'Eventual consistency: replicas converge after writes stop'
 claim: >
-  The same store and the same readers of any copy. c1 writes and stops; the copies that were behind show its last value within the
-  inconsistency window, and every later read of every client gives it.
+  This is the store of three-consistency-levels-strong, with reads from any replica. c1 writes and
+  stops. The lagging replicas expose its last value within the inconsistency window, and every later
+  read returns it.
 source: 'Vogels 2009, Eventually consistent'
 protocol: replication
 topology: { servers: 3, clients: 3 }

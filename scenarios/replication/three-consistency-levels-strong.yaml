@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: three-consistency-levels-strong
-title: 'Strong consistency: every read after an update gives the new value'
+title: 'Strong consistency: every read after a write returns the new value'
 claim: >
-  One store, three ways to read it. Here readers ask the primary, and none of them ever gets an old value.
+  Three scenarios read the same store in different ways. Here all reads go to the primary, and none
+  returns a stale value.
 protocol: replication
 topology: { servers: 3, clients: 4 }
 config: { shipEvery: 100ms }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: three-consistency-levels-weak
-title: 'Weak consistency: readers of any copy may get the old value, and then the new, and the old again'
+title: 'Weak consistency: reads from any replica can be stale and go back in time'
 claim: >
-  The same store, and readers who ask any copy. Copies are up to a tenth of a second behind, and not all equally: a client may see a
-  value and then an older one.
+  This is the store of three-consistency-levels-strong, with reads from any replica. Replicas lag by
+  different amounts, up to 100 ms, so a client may see a value and then an older one.
 protocol: replication
 topology: { servers: 3, clients: 4 }
 config: { shipEvery: 100ms, applyDelay: 50ms, reads: random }

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: two-cinemas-oversell
-title: 'Two cinemas sell the last ticket twice, each from its own copy'
+title: 'Overselling: two regions each sell the last ticket from their own replica'
 claim: >
-  One ticket is left. A customer comes to each cinema at the same moment, and each looks at its own copy of the stock: both sell it.
-  With one order for both sales, as in two-cinemas-last-ticket, the second is refused.
+  One ticket is left, and a customer arrives at each of two cinemas at the same time. Each checks
+  its own replica of the stock, and both sell the ticket. With a single order for both sales, as in
+  two-cinemas-last-ticket, the second sale fails.
 protocol: replication
 topology: { servers: [zhongguancun, xidan], clients: 2 }
 config: { writes: regions }

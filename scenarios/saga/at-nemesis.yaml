@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: at-nemesis
-title: Seata's AT mode, undo logs and global locks, under all kinds of drawn faults
+title: Seata AT mode (undo logs and global locks) under random faults
 claim: >
-  Each statement commits locally, with an image of its rows before and after. Nobody else writes these rows until the whole
-  transaction has ended, so that the images can be put back, the last first.
+  Each statement commits locally, with before and after images of its rows. Global locks keep other
+  transactions from writing those rows until the transaction ends, so the images can be restored in
+  reverse order.
 source: 'Seata, AT mode'
 protocol: saga
 topology: { servers: 4, clients: 3 }

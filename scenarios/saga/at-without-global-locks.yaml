@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: at-without-global-locks
-title: 'Images without global locks: what is to be taken back was written over, and only a person can help'
+title: 'Seata AT mode without global locks: a dirty write makes rollback impossible'
 claim: >
-  Refuted by nature. Between the local commit and the end of the transaction others write the row; putting the image back would
-  lose their write. The rollback stops, with an alert. With global locks (at-nemesis) it cannot happen; compensations
-  (saga-nemesis) need none, because they change by a difference.
+  Other transactions write the row between the local commit and the end of the transaction, so
+  restoring the before image would lose their write. The rollback stops and raises an alert. Global
+  locks prevent this (at-nemesis). Compensations need no locks because they apply a delta
+  (saga-nemesis).
 source: 'Seata, AT mode: write isolation'
 protocol: saga
 topology: { servers: 4, clients: 4 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: saga-coordinator-crash
-title: The coordinator dies between two steps, and goes on where it was
+title: 'Saga recovery: the coordinator crashes between two steps and resumes'
 claim: >
-  The whole saga was on disk before its first step. After the restart all its steps are repeated; those that were done know
-  it, and answer.
+  The whole saga was logged before its first step. After the restart, the coordinator repeats all
+  steps, and the services deduplicate those that already ran.
 source: 'Garcia-Molina & Salem 1987, §4'
 protocol: saga
 topology: { servers: 4, clients: 2 }

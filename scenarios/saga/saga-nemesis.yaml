@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: saga-nemesis
-title: Transfers, orders and audits as sagas, under all kinds of drawn faults
+title: Sagas under random faults
 claim: >
-  Every saga is done or taken back, once, in reverse order, and nothing is lost. What it does not keep is isolation: each
-  step is visible at once, and audits do not add up.
+  Every saga either completes or is compensated once, in reverse order, and no money is lost. Sagas
+  provide no isolation: each step is visible immediately, so audits do not balance.
 source: 'Garcia-Molina & Salem 1987, Sagas'
 protocol: saga
 topology: { servers: 4, clients: 3 }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: saga-order-done
-title: An order as a saga, step by step, each visible at once
+title: 'Saga without isolation: each step of an order is visible immediately'
 claim: >
-  Debit of the customer, one piece out of the store, then the credits: one local transaction after the other. A reader in
-  between sees the money gone and the goods not yet sold.
+  The saga debits the customer, takes one item from the stock, and then applies the credits, each in
+  its own local transaction. A concurrent audit sees the money gone before the item is sold.
 source: 'Garcia-Molina & Salem 1987'
 protocol: saga
 topology: { servers: 4, clients: 2 }

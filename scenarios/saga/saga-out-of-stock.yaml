@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: saga-out-of-stock
-title: 'There is nothing left: the debit is taken back, and somebody has seen it'
+title: 'Saga compensation: an out-of-stock order is refunded after a dirty read'
 claim: >
-  The customer's money is taken, the store refuses, the money is given back. A reader in between has acted on an amount that
-  never should have been: that is the price of compensation instead of isolation.
+  The customer is debited, the stock step fails, and the debit is compensated. A concurrent read
+  sees the intermediate balance, which is the cost of using compensation instead of isolation.
 source: 'Garcia-Molina & Salem 1987'
 protocol: saga
 topology: { servers: 4, clients: 2 }

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: saga-service-away
-title: 'A service is away for long: a person is alarmed, and the saga is finished when it is back'
+title: 'Saga retries: a long service outage raises an alert, and the saga then completes'
 claim: >
-  Every step is repeated until it is answered. After alertAfter repetitions a person is told; the repetition goes on.
+  Each step is retried until it gets a response. After alertAfter retries the coordinator raises an
+  alert and keeps retrying.
 protocol: saga
 topology: { servers: 4, clients: 2 }
 network: { latency: 5ms }

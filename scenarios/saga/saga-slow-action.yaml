@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: saga-slow-action
-title: 'An action is held back: it is repeated, not taken back while it is under way'
+title: 'Saga: a delayed action is retried, not compensated'
 claim: >
-  Nothing is compensated before the outcome of every action is known. With the bug silence-is-refusal the held back action
-  would be taken back first and carried out later.
+  No step is compensated until the outcome of every action is known. With the bug
+  silence-is-refusal, the delayed action would be compensated first and executed later.
 protocol: saga
 topology: { servers: 4, clients: 2 }
 network: { latency: 5ms }

@@ -1,10 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: claim-tcc-not-isolated
-title: 'Is TCC strongly consistent? Most audits among its transfers do not add up'
+title: 'TCC is atomic but not isolated: most concurrent audits do not balance'
 claim: >
-  It is not. TCC is atomic, not isolated: what is reserved, and what is confirmed at one service and not yet at the
-  other, is missing in the sum of a reader. Two-phase commit holds isolation under the same workload
-  (claim-2pc-isolated).
+  An audit misses amounts that are reserved, or that are confirmed at one service but not yet at the
+  other. Two-phase commit provides isolation under the same workload (claim-2pc-isolated).
 protocol: tcc
 topology: { servers: 4, clients: 4 }
 config: { balance: 10000 }

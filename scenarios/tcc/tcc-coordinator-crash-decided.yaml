@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: tcc-coordinator-crash-decided
-title: The coordinator dies with its decision on disk; it carries it out when it is back
+title: 'TCC recovery: the coordinator crashes after logging its decision'
 claim: >
-  The status has left Trying for good. The services keep their reservations until the coordinator repeats Confirm.
+  The decision is durable and final. The services keep their reservations until the restarted
+  coordinator resends Confirm.
 protocol: tcc
 topology: { servers: 4, clients: 2 }
 network: { latency: 5ms }

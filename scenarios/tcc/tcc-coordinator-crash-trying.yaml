@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: tcc-coordinator-crash-trying
-title: The coordinator dies while the services try; it cancels when it is back
+title: 'TCC recovery: the coordinator crashes during the Try phase and then cancels'
 claim: >
-  The registration is on disk, the decision is not: after its restart the coordinator cancels every registered branch.
+  The branches are registered on disk, but there is no decision. After its restart, the coordinator
+  cancels every registered branch.
 source: 'changmingxie/tcc-transaction#8, #305'
 protocol: tcc
 topology: { servers: 4, clients: 2 }

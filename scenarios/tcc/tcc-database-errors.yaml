@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: tcc-database-errors
-title: 'Database errors in one local transaction of five: nothing is half done'
+title: TCC with database errors in 20% of local transactions
 claim: >
-  An error of the database says nothing about a row. The service rolls back the local transaction, the fence row with the
-  business effect, and does not answer; who called calls again. With the bug barrier-error-ignored an error would be read as
-  "the row is there", and a Cancel would give back what was never taken.
+  A database error does not reveal whether a row exists. The service rolls back the local
+  transaction, including the fence row, and sends no response, so the caller retries. With the bug
+  barrier-error-ignored, an error would be treated as "row exists", and a Cancel would release an
+  amount that was never reserved.
 source: 'dtm barrier; apache/incubator-seata#6374'
 protocol: tcc
 topology: { servers: 4, clients: 3 }

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: tcc-duplicate-confirm
-title: Every Confirm arrives twice, its answers are lost; the money moves once
+title: 'TCC idempotence: duplicate Confirm calls move the money only once'
 claim: >
-  Confirm is repeated until it is answered. The fence row makes the repetitions harmless.
+  Every Confirm is delivered twice and its responses are lost, so the coordinator keeps retrying.
+  The fence row makes the duplicates harmless.
 source: 'Seata tcc_fence_log'
 protocol: tcc
 topology: { servers: 4, clients: 2 }

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: tcc-empty-rollback
-title: The Try is lost; its Cancel finds nothing and succeeds
+title: 'TCC empty rollback: the Try is lost, and its Cancel succeeds without effect'
 claim: >
-  The service that never saw the Try answers the Cancel with success and without effect, and remembers it.
+  The service that never received the Try acknowledges the Cancel without changing any amount, and
+  records it in the fence table.
 source: 'Seata tcc_fence_log'
 protocol: tcc
 topology: { servers: 4, clients: 2 }

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: tcc-happy
-title: 'A transfer: try, confirm'
+title: 'TCC (Try-Confirm-Cancel): a successful transfer'
 claim: >
-  Both services reserve, the coordinator decides, both confirm.
+  Both services reserve, the coordinator decides, and both services confirm.
 protocol: tcc
 topology: { servers: 4, clients: 2 }
 network: { latency: 5ms }

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: tcc-long-outage-alarms
-title: A service stays away; the second phase goes on, and a person is alarmed
+title: 'TCC retries: a long service outage raises an alert, and Confirm is retried'
 claim: >
-  Confirm is repeated with growing pauses, never dropped. After three repetitions the coordinator raises an alert.
+  Confirm is retried with exponential backoff and never abandoned. After three retries, the
+  coordinator raises an alert.
 source: 'dtm alert after retries'
 protocol: tcc
 topology: { servers: 4, clients: 2 }

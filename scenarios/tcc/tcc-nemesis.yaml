@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: tcc-nemesis
-title: Transfers and orders by Try-Confirm-Cancel, under all kinds of drawn faults
+title: TCC (Try-Confirm-Cancel) under random faults
 claim: >
-  Whatever is lost, repeated, late or crashes, every transaction ends with one outcome, nothing stays reserved, and no
-  coin appears or vanishes. The fence table makes repetitions harmless, empty rollbacks too, and refuses a late Try.
+  Despite crashes and lost, duplicated or delayed messages, every transaction ends with one outcome,
+  no reservation remains, and money is conserved. The fence table handles duplicates and empty
+  rollbacks, and rejects a late Try.
 source: 'Pardon & Pautasso 2014; Seata tcc_fence_log'
 protocol: tcc
 topology: { servers: 4, clients: 3 }

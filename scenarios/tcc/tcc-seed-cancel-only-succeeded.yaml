@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: tcc-seed-cancel-only-succeeded
-title: 'Only what succeeded is cancelled: a reservation is left behind for ever'
+title: 'TCC bug: cancelling only successful branches leaks a reservation'
 claim: >
-  The coordinator cancels only the services that are known to have succeeded. One has succeeded, and its answer was
-  lost: it is not known to have succeeded, is not cancelled, and keeps its reservation. The cure is to cancel every
-  registered branch.
+  The coordinator cancels only the branches whose Try is known to have succeeded. One Try succeeded
+  but its response was lost, so that branch is never cancelled and keeps its reservation. The fix is
+  to cancel every registered branch.
 protocol: tcc
 topology: { servers: 4, clients: 2 }
 network: { latency: 5ms }

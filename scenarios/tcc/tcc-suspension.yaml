@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: tcc-suspension
-title: The Try comes long after its Cancel and is refused
+title: 'TCC suspension: a Try that arrives after its Cancel is rejected'
 claim: >
-  The Try is held back behind the Cancel. The fence row of the empty rollback refuses it: nothing is reserved that
-  nobody would release.
+  The Try is delayed until after the Cancel. The fence row from the empty rollback rejects it, so no
+  reservation is leaked.
 source: 'liuyangming/ByteTCC#134'
 protocol: tcc
 topology: { servers: 4, clients: 2 }

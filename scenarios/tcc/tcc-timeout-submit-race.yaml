@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: tcc-timeout-submit-race
-title: 'The last answer and the timeout meet: one of them decides'
+title: 'TCC race between the last Try response and the timeout: only one decides'
 claim: >
-  The last service answers two milliseconds before the time is up: when it is up, the decision to confirm is on its way to the
-  disk. The status has left Trying, the timeout changes nothing, everything is confirmed. With the bug no-compare-and-set both
-  would decide.
+  The last service responds 2 ms before the timeout, which fires while the Confirm decision is being
+  synced to disk. The status has already changed, so the timeout has no effect and every branch is
+  confirmed. With the bug no-compare-and-set, both would decide.
 source: 'apache/incubator-seata#5404'
 protocol: tcc
 topology: { servers: 4, clients: 2 }

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: tcc-try-fails
-title: The account has no cover; everything is cancelled
+title: 'TCC: a Try fails for insufficient funds, and all branches are cancelled'
 claim: >
-  One service cannot reserve and says so. Every registered branch is cancelled, also the one that has nothing to cancel.
+  One service cannot reserve and reports that. Every registered branch is cancelled, including the
+  one that reserved nothing.
 protocol: tcc
 topology: { servers: 4, clients: 2 }
 network: { latency: 5ms }

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: 3pc-coordinator-crash
-title: The coordinator dies when all have voted; the others end it without it
+title: '3PC is non-blocking: the coordinator crashes after all votes, and the participants abort'
 claim: >
-  The moment that blocks two-phase commit. All are uncertain, nobody is pre-committed, so nobody can have committed: the
-  first of the living aborts for all, while the coordinator is away for another four seconds.
+  This crash blocks two-phase commit. Here all participants are uncertain and none is pre-committed,
+  so none can have committed. The first surviving participant aborts for all, although the
+  coordinator is down for four seconds.
 source: 'Skeen 1981'
 protocol: three-phase
 topology: { servers: 4, clients: 2 }

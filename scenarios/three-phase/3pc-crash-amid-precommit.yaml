@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: 3pc-crash-amid-precommit
-title: One participant is pre-committed, the coordinator is gone; the others follow it
+title: '3PC termination: the coordinator crashes after one pre-commit, and all participants commit'
 claim: >
-  One of three has heard that all have voted yes. It may be about to commit: who terminates finds it, brings the others to
-  pre-commit, and then all commit.
+  One of three participants is pre-committed and may be about to commit. The termination protocol
+  finds it, pre-commits the others, and then commits all of them.
 source: 'Bernstein, Hadzilacos & Goodman 1987, §7.5'
 protocol: three-phase
 topology: { servers: 4, clients: 2 }

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: 3pc-crashes
-title: Servers die and come back; nobody is ever cut off, and three-phase commit holds
+title: Three-phase commit (3PC) under random crashes, without partitions
 claim: >
-  Where silence means death (no loss, no partition, messages in time) three-phase commit agrees and never waits for a dead
-  coordinator: the first of the living ends the transaction with the others.
+  If a timeout always means a crash (no message loss, delay or partition), three-phase commit
+  preserves agreement and never waits for a crashed coordinator. The first surviving participant
+  terminates the transaction with the others.
 source: 'Skeen 1981; Bernstein, Hadzilacos & Goodman 1987, §7.5'
 protocol: three-phase
 topology: { servers: [tm, rm1, rm2, rm3], clients: 3 }

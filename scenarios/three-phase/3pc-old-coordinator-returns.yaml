@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: 3pc-old-coordinator-returns
-title: The others have committed; the coordinator comes back without a decision and asks
+title: '3PC recovery: a restarted coordinator learns that the participants have committed'
 claim: >
-  A coordinator that was dead has no decision record, and there is a decision. It asks how the others stand, and learns it.
-  With the bug old-coordinator-aborts it would abort, as two-phase commit does.
+  The restarted coordinator has no decision record, but the participants have decided. It polls them
+  and adopts their outcome. With the bug old-coordinator-aborts, it would abort, as two-phase commit
+  does.
 source: 'Bernstein, Hadzilacos & Goodman 1987, §7.5'
 protocol: three-phase
 topology: { servers: 4, clients: 2 }

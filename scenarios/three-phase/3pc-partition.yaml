@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: 3pc-partition
-title: 'A partition at the pre-commit: one side commits, the other aborts'
+title: '3PC split brain in a network partition: one side commits and the other aborts'
 claim: >
-  The coordinator and one participant are cut off from the two others just when pre-commit is sent. Each side holds the
-  other for dead. One side has a pre-committed participant and commits, the other has none and aborts. Non-blocking was
-  bought with agreement; two-phase commit blocks here, and Paxos Commit decides once (2pc-partition,
-  paxos-commit-partition).
+  The coordinator and one participant are partitioned from the other two just as PreCommit is sent,
+  and each side presumes that the other has crashed. The side with a pre-committed participant
+  commits, and the other aborts. 3PC avoids blocking at the cost of agreement. Two-phase commit
+  blocks here, and Paxos Commit decides once (2pc-partition, paxos-commit-partition).
 source: 'Skeen & Stonebraker 1983; Gray & Lamport 2006, §1'
 protocol: three-phase
 topology: { servers: 4, clients: 2 }
