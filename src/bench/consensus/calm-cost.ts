@@ -30,7 +30,7 @@ const APART_MS = 200;
 type Step = NonNullable<ScenarioDocument['script']>[number];
 
 /**
- * Each client sticks to the first server that it picks, so many clients are needed to reach both
+ * Each client sticks to the first server that it picks. It takes many clients to reach both
  * roles.
  */
 const CLIENTS = 12;
@@ -103,7 +103,7 @@ function calmDocument(protocol: string, servers: number, syncMs: number): Scenar
     title: `${protocol}: cost per operation`,
     protocol,
     topology: { servers, clients: CLIENTS },
-    // Heartbeats are so rare that none is counted.
+    // Heartbeats are rare enough that none is counted.
     config: {
       requests: 'forward',
       sessions: false,

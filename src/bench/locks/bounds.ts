@@ -24,7 +24,7 @@ export interface LockBound {
 const RUNS = 8;
 
 function crashMs(scheme: LockScheme, run: number): number {
-  return Math.floor((scheme.rhythmUs * run) / RUNS / 1_000);
+  return Math.floor((scheme.periodUs * run) / RUNS / 1_000);
 }
 
 /** Measures the time from a holder's crash to the next grant. */

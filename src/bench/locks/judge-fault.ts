@@ -48,19 +48,19 @@ export function judgeFault(scheme: LockScheme, fault: LockFault): Cell {
       smallestThat(fault, (severity) => at(severity).broken[notion]),
     ]),
   ) as Record<Notion, number | null>;
-  return { scheme, fault, smallest, ...at(fault.shown) };
+  return { scheme, fault, smallest, ...at(fault.reportedSeverity) };
 }
 
 /**
  * Uses binary search, which assumes that a more severe fault violates whatever a milder one does.
  */
 function smallestThat(
-  { unit, most }: LockFault,
+  { unit, maxSeverity }: LockFault,
   breaks: (severity: number) => boolean,
 ): number | null {
-  if (!breaks(most)) return null;
+  if (!breaks(maxSeverity)) return null;
   if (unit === null) return 0;
-  let [holds, broken] = [0, most];
+  let [holds, broken] = [0, maxSeverity];
   while (broken - holds > RESOLUTION[unit]) {
     const middle = holds + Math.floor((broken - holds) / 2 / RESOLUTION[unit]) * RESOLUTION[unit];
     const next = middle === holds ? broken - RESOLUTION[unit] : middle;
@@ -117,7 +117,7 @@ function faultDocument(scheme: LockScheme, fault: LockFault, severity: number): 
     duration: '75s',
     liveness: 'none',
     script: [...(fault.script ?? SCRIPT)],
-    faults: [...scheme.handicap, ...bite].map((entry) => ({ ...entry, mayMiss: true })),
+    faults: [...scheme.setupFaults, ...bite].map((entry) => ({ ...entry, mayMiss: true })),
     // Expecting every violation keeps the run going after the first one.
     properties: Object.fromEntries(
       PROTOCOLS[scheme.protocol]!.invariants.map(({ name }) => [name, 'violated' as const]),

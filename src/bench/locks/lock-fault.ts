@@ -12,9 +12,9 @@ export interface LockFault {
   readonly title: string;
   readonly unit: Unit | null;
   /** The upper limit of the search. */
-  readonly most: number;
+  readonly maxSeverity: number;
   /** The severity at which the table reports results. */
-  readonly shown: number;
+  readonly reportedSeverity: number;
   readonly faults: (scheme: LockScheme, severity: number) => readonly FaultEntry[];
   /** Configures how long the holder works, and whether it checks its lease before writing. */
   readonly config: (scheme: LockScheme) => Readonly<Record<string, unknown>>;
@@ -60,8 +60,8 @@ export const LOCK_FAULTS: readonly LockFault[] = [
     id: 'pause',
     title: 'the holder is paused for …',
     unit: 'us',
-    most: LONGEST_US,
-    shown: SHOWN_US,
+    maxSeverity: LONGEST_US,
+    reportedSeverity: SHOWN_US,
     faults: (_, us) => [
       {
         id: 'gc',
@@ -78,8 +78,8 @@ export const LOCK_FAULTS: readonly LockFault[] = [
     id: 'pause-after-check',
     title: 'the holder is paused for … between checking its lease and writing',
     unit: 'us',
-    most: LONGEST_US,
-    shown: SHOWN_US,
+    maxSeverity: LONGEST_US,
+    reportedSeverity: SHOWN_US,
     faults: (_, us) => [
       {
         id: 'gc',
@@ -96,8 +96,8 @@ export const LOCK_FAULTS: readonly LockFault[] = [
     id: 'delayed-write',
     title: 'the network delays the write by …',
     unit: 'us',
-    most: LONGEST_US,
-    shown: SHOWN_US,
+    maxSeverity: LONGEST_US,
+    reportedSeverity: SHOWN_US,
     faults: (_, us) => [slowWrite(us)],
     config: hold,
   },
@@ -105,8 +105,8 @@ export const LOCK_FAULTS: readonly LockFault[] = [
     id: 'delayed-write-of-the-dead',
     title: 'the holder crashes after sending its write, which the network delays by …',
     unit: 'us',
-    most: LONGEST_US,
-    shown: SHOWN_US,
+    maxSeverity: LONGEST_US,
+    reportedSeverity: SHOWN_US,
     faults: (_, us) => [
       slowWrite(us),
       {
@@ -123,8 +123,8 @@ export const LOCK_FAULTS: readonly LockFault[] = [
     id: 'holder-cut-off',
     title: 'the holder cannot reach the lock servers for …',
     unit: 'us',
-    most: LONGEST_US,
-    shown: SHOWN_US,
+    maxSeverity: LONGEST_US,
+    reportedSeverity: SHOWN_US,
     faults: (scheme, us) => [
       {
         id: 'cut',
@@ -153,8 +153,8 @@ export const LOCK_FAULTS: readonly LockFault[] = [
     id: 'server-clock-jump',
     title: "one lock server's clock jumps ahead by …",
     unit: 'us',
-    most: LONGEST_US,
-    shown: SHOWN_US,
+    maxSeverity: LONGEST_US,
+    reportedSeverity: SHOWN_US,
     faults: ({ worst }, us) => [
       {
         id: 'step',
@@ -171,8 +171,8 @@ export const LOCK_FAULTS: readonly LockFault[] = [
     id: 'holder-clock-set-back',
     title: "the holder's wall clock is set back by …",
     unit: 'us',
-    most: LONGEST_US,
-    shown: SHOWN_US,
+    maxSeverity: LONGEST_US,
+    reportedSeverity: SHOWN_US,
     faults: (_, us) => [
       {
         id: 'back',
@@ -189,8 +189,8 @@ export const LOCK_FAULTS: readonly LockFault[] = [
     id: 'slow-clock',
     title: "the holder's clock is slow by …",
     unit: 'ppm',
-    most: DRIFT_PPM,
-    shown: 500_000,
+    maxSeverity: DRIFT_PPM,
+    reportedSeverity: 500_000,
     faults: (_, ppm) => [{ id: 'slow', at: '0s', kind: 'clock-drift', target: 'c1', ppm: -ppm }],
     config: () => ({ ...HOLD, check: 'before-write', holds: { c1: '20s' } }),
   },
@@ -198,8 +198,8 @@ export const LOCK_FAULTS: readonly LockFault[] = [
     id: 'server-kill',
     title: 'a lock server is killed 3 ms after the grant and restarts',
     unit: null,
-    most: 0,
-    shown: 0,
+    maxSeverity: 0,
+    reportedSeverity: 0,
     faults: ({ worst }) => [
       { id: 'kill', when: acquired, after: '3ms', kind: 'kill', target: worst, for: '800ms' },
     ],
@@ -210,8 +210,8 @@ export const LOCK_FAULTS: readonly LockFault[] = [
     title:
       'a lock server loses power 300 ms after a grant that was not the first write in that second; if configurable, it fsyncs once per second',
     unit: null,
-    most: 0,
-    shown: 0,
+    maxSeverity: 0,
+    reportedSeverity: 0,
     faults: ({ worst }) => [
       {
         id: 'power',
@@ -229,8 +229,8 @@ export const LOCK_FAULTS: readonly LockFault[] = [
     id: 'disk-loss',
     title: 'a lock server loses its disk 300 ms after the grant and restarts empty',
     unit: null,
-    most: 0,
-    shown: 0,
+    maxSeverity: 0,
+    reportedSeverity: 0,
     faults: ({ worst }) => [
       {
         id: 'disk',

@@ -18,7 +18,7 @@ export interface LockScheme {
    * Faults that set up the worst legal state before the fault under test. For RedLock, the holder
    * gets a bare majority that includes the `worst` server.
    */
-  readonly handicap: NonNullable<ScenarioDocument['faults']>;
+  readonly setupFaults: NonNullable<ScenarioDocument['faults']>;
   /**
    * Settings that fsync less often, such as Redis's `appendfsync everysec`, or null if the scheme
    * has none.
@@ -28,7 +28,7 @@ export interface LockScheme {
    * The period of the service's ticks or keepalives. The next client's wait depends on when in this
    * period the holder crashes.
    */
-  readonly rhythmUs: number;
+  readonly periodUs: number;
   /**
    * The upper bound on the next client's wait after the holder crashes, derived from the
    * parameters.
@@ -53,9 +53,9 @@ const zookeeper = {
   servers: ['z1', 'z2', 'z3'],
   network: { latency: LATENCY, fifo: true },
   worst: 'leader',
-  handicap: [],
+  setupFaults: [],
   lazyDisk: null,
-  rhythmUs: TICK_US,
+  periodUs: TICK_US,
   nextGrantUs: LEASE_US + TICK_US + ROUND_TRIP_US,
   nextGrantRule: 'session timeout + tick + round trip',
 };
@@ -66,25 +66,25 @@ const etcd = {
   servers: ['e1', 'e2', 'e3'],
   network: { latency: LATENCY, fifo: true },
   worst: 'leader',
-  handicap: [],
+  setupFaults: [],
   lazyDisk: null,
   // The client renews its lease after each third of the TTL.
-  rhythmUs: Math.ceil(LEASE_US / 3),
+  periodUs: Math.ceil(LEASE_US / 3),
   nextGrantUs: LEASE_US + EXPIRY_CHECK_US + ROUND_TRIP_US,
   nextGrantRule: 'lease ttl + expiry check + round trip',
 };
 const redisRule = {
-  rhythmUs: 2_000_000,
+  periodUs: 2_000_000,
   nextGrantUs: LEASE_US + RETRY_US + ROUND_TRIP_US,
   nextGrantRule: 'ttl + retry delay + jitter + round trip',
 };
-const oneRedis = { ...redis, ...redisRule, servers: ['redis'], worst: 'redis', handicap: [] };
+const oneRedis = { ...redis, ...redisRule, servers: ['redis'], worst: 'redis', setupFaults: [] };
 const notifiedRule = {
   nextGrantUs: LEASE_US + ROUND_TRIP_US,
   nextGrantRule: 'ttl + round trip',
 };
 const patience = { ttl: LEASE, retryCount: -1, aof: 'always' };
-const bareMajority: LockScheme['handicap'] = [
+const bareMajority: LockScheme['setupFaults'] = [
   {
     id: 'bare-majority',
     at: '1900ms',
@@ -101,7 +101,7 @@ const redlock = {
   ...redisRule,
   servers: ['r1', 'r2', 'r3', 'r4', 'r5'],
   worst: 'r3',
-  handicap: bareMajority,
+  setupFaults: bareMajority,
 };
 
 export const LOCK_SCHEMES: readonly LockScheme[] = [
@@ -140,7 +140,7 @@ export const LOCK_SCHEMES: readonly LockScheme[] = [
     servers: ['primary', 'replica'],
     config: { ...patience, replication: 'async', replicationDelay: '10ms', failoverAfter: '500ms' },
     worst: 'primary',
-    handicap: [],
+    setupFaults: [],
   },
   { ...redlock, id: 'redlock', title: 'RedLock, 5 servers', config: patience },
   {

@@ -1,7 +1,7 @@
-// Overview: A campaign (fuzz run) runs scenarios with many seeds on a pool of workers. `one-run.ts`
-// runs a seed, `tally.ts` sums the results in an order-independent way, and `verdict.ts` turns the
-// sum into a verdict. `ledger.ts` checkpoints progress for `--resume`, and `merge.ts` combines
-// shards.
+// Overview: A campaign (fuzz run) runs scenarios with many seeds on a pool of workers.
+// `seed-runner.ts` runs a seed, `tally.ts` sums the results in an order-independent way, and
+// `verdict.ts` turns the sum into a verdict. `campaign-state.ts` checkpoints progress for
+// `--resume`, and `merge.ts` combines shards.
 
 import { createHash } from 'node:crypto';
 

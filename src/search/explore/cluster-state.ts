@@ -104,7 +104,7 @@ export class ClusterState {
 
   /** Returns the state after the nodes have started. */
   static first(space: StateSpace, effect: StepEffect): ClusterState {
-    return new ClusterState(space, null).ends(effect);
+    return new ClusterState(space, null).finishStep(effect);
   }
 
   /**
@@ -118,13 +118,13 @@ export class ClusterState {
   }
 
   /** Adds the messages and responses that the step produced. */
-  ends(effect: StepEffect): this {
-    const { sent, answered, isTimed } = effect;
+  finishStep(effect: StepEffect): this {
+    const { sent, completedClients, isTimed } = effect;
     this.#effect = effect;
     const { actor } = this;
     if (isTimed && actor >= 0) this.#inputs[actor] = mixWord(this.#inputs[actor]!, this.steps);
     for (const message of sent) this.#send(message);
-    for (const client of answered) this.#tell(client, client * 2 + 2);
+    for (const client of completedClients) this.#tell(client, client * 2 + 2);
     return this;
   }
 
@@ -132,10 +132,10 @@ export class ClusterState {
    * Returns true if the latest step produced the same number of responses, and the same message
    * types for the same receivers.
    */
-  cameOf({ sent, answered }: StepEffect): boolean {
-    const { sent: expected = [], answered: ended = [] } = this.#effect ?? {};
+  hasEffect({ sent, completedClients }: StepEffect): boolean {
+    const { sent: expected = [], completedClients: ended = [] } = this.#effect ?? {};
     return (
-      answered.length === ended.length &&
+      completedClients.length === ended.length &&
       sent.length === expected.length &&
       sent.every(
         ({ to, message }, at) =>

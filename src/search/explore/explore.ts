@@ -1,8 +1,8 @@
 // Overview: Bounded model checking of a small cluster: a breadth-first or depth-first search over
 // every order of deliveries, timeouts and crashes, with visited states deduplicated by hash.
 // `cluster-state.ts` models a state and `explored-cluster.ts` executes steps on the real simulator.
-// `trail.ts` memoizes transitions, `way.ts` moves between paths with snapshots, and `story.ts`
-// writes a counterexample as a scenario.
+// `transition-cache.ts` memoizes transitions, `path-replayer.ts` moves between paths with
+// snapshots, and `counterexample.ts` writes a counterexample as a scenario.
 
 import type { Action } from './action.ts';
 import type { ClusterState } from './cluster-state.ts';

@@ -29,7 +29,7 @@ export interface StepEffect {
   readonly learned: number;
   readonly sent: SentMessage[];
   /** The clients whose operations completed, in order. */
-  readonly answered: number[];
+  readonly completedClients: number[];
   /**
    * True if a node read its wall clock, so the effects may depend on the time. It is never set if
    * the protocol exposes its states.
@@ -177,7 +177,7 @@ export class ExploredCluster {
         property: NO_EXCEPTIONS,
         sentence: `${this.world.simulation.nameOf(failure.node)} crashed: ${failure.error.message}`,
       };
-    return this.effects.at(-1)!.answered.length > 0 ? this.#judgeHistory() : null;
+    return this.effects.at(-1)!.completedClients.length > 0 ? this.#judgeHistory() : null;
   }
 
   #judgeHistory(): FoundViolation | null {
@@ -208,7 +208,7 @@ export class ExploredCluster {
 
   #beginEffect(): StepEffect {
     const learned = learnedFrom(this.world.monitor, this.#exploration.scenario);
-    const effect = { learned, sent: [], answered: [], isTimed: false };
+    const effect = { learned, sent: [], completedClients: [], isTimed: false };
     this.effects.push(effect);
     return effect;
   }
@@ -283,7 +283,7 @@ export class ExploredCluster {
     this.#begun[client] = index + 1;
     const { operations } = this.#exploration;
     driver.submit(operations[client]![index]!, null, () => {
-      this.effects.at(-1)!.answered.push(client);
+      this.effects.at(-1)!.completedClients.push(client);
     });
   }
 

@@ -81,7 +81,7 @@ export class Trail {
     const outcome = known.find(cause, next.steps);
     if (outcome !== null) {
       const { effect, actor, monitor, learned } = outcome;
-      next.ends(effect);
+      next.finishStep(effect);
       const nodes = seen.nodes.slice();
       nodes[next.actor] = actor;
       next.seen = { nodes, monitor, learned };
@@ -90,7 +90,7 @@ export class Trail {
     }
     const cluster = this.#execute();
     const effect = cluster.effects.at(-1)!;
-    const { violation } = this.#arrive(cluster, next.ends(effect), seen);
+    const { violation } = this.#arrive(cluster, next.finishStep(effect), seen);
     if (violation !== null) return;
     const { nodes, monitor, learned } = next.seen!;
     known.add(cause, next.steps, { effect, actor: nodes[next.actor]!, monitor, learned });
@@ -105,7 +105,8 @@ export class Trail {
     // Steps refer to messages by sequence number, so each step's effects must be verified before
     // the next one runs.
     return this.#way.after(path, (steps, effect) => {
-      if (steps < path.length && !this.#reached[steps]!.state.cameOf(effect)) throw new Diverged();
+      if (steps < path.length && !this.#reached[steps]!.state.hasEffect(effect))
+        throw new Diverged();
     });
   }
 
@@ -122,7 +123,7 @@ export class Trail {
     const before = this.#reached.at(-1)!.state;
     this.#path.push(step);
     const effect = cluster.effects[this.#path.length]!;
-    return before.begins(step, effect.learned).ends(effect);
+    return before.begins(step, effect.learned).finishStep(effect);
   }
 
   /**

@@ -1,7 +1,7 @@
 // Overview: Mutation testing of the checkers and search strategies: each protocol has planted bugs,
 // which a search must find, and its correct code must raise no false alarm. This file plans the
-// searches and summarizes them. `hunt.ts` runs one search, `explore-hunt.ts` runs an exhaustive
-// one, and `hunt-ledger.ts` stores results for resuming.
+// searches and summarizes them. `bug-search.ts` runs one search, `exhaustive-search.ts` runs an
+// exhaustive one, and `search-checkpoint.ts` stores results for resuming.
 
 import { runScenarioInTurns } from '../../scenario/run/run.ts';
 import { suggest } from '../../util/nearest.ts';

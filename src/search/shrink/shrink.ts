@@ -1,7 +1,7 @@
 // Overview: Shrinks a failing run to a small scenario with the same failure signature. The passes
 // in `passes.ts` and `simplify.ts` remove or simplify parts by delta debugging, and `trials.ts`
-// reruns each candidate. `necessity.ts` and `twin.ts` then explain the result: which faults are
-// required, and where the nearest passing run diverges.
+// reruns each candidate. `necessity.ts` and `nearest-passing-run.ts` then explain the result: which
+// faults are required, and where the nearest passing run diverges.
 
 import { propertyNamed } from '../../scenario/checks/property-names.ts';
 import { runScenario } from '../../scenario/run/run.ts';

@@ -74,12 +74,12 @@ function neighboursOf(
         const words = of === 'for' ? 'lasts' : 'begins';
         const [less, more] = of === 'for' ? ['shorter', 'longer'] : ['earlier', 'later'];
         return [
-          { us: passesBelowUs, way: less },
-          { us: passesAboveUs, way: more },
-        ].flatMap(({ us, way }): Neighbour[] => {
+          { us: passesBelowUs, direction: less },
+          { us: passesAboveUs, direction: more },
+        ].flatMap(({ us, direction }): Neighbour[] => {
           if (us === null) return [];
           const distanceUs = Math.abs(us - currentUs(id, of));
-          const difference = `${id} ${words} ${formatDuration(distanceUs)} ${way}`;
+          const difference = `${id} ${words} ${formatDuration(distanceUs)} ${direction}`;
           return [{ id, difference, moved: { of, us }, distanceUs }];
         });
       });

@@ -37,7 +37,7 @@ describe('the smallest fault that violates mutual exclusion', () => {
 });
 
 it.each(LOCK_SCHEMES.map(({ id }) => id))('%s has no violation without a fault', (id) => {
-  const harmless = { ...fault('pause'), most: 0, shown: 0 };
+  const harmless = { ...fault('pause'), maxSeverity: 0, reportedSeverity: 0 };
   const { broken, overrunUs } = judgeFault(scheme(id), harmless);
   expect(broken).toEqual({ grant: false, belief: false, effect: false });
   expect(overrunUs).toBe(0);

@@ -96,9 +96,9 @@ function sorted(texts: Iterable<string>): string[] {
 
 interface Model {
   /** Each server's inputs. */
-  readonly given: readonly (readonly string[])[];
+  readonly inputs: readonly (readonly string[])[];
   readonly greeted: readonly boolean[];
-  readonly onTheirWay: readonly {
+  readonly inFlight: readonly {
     readonly from: number;
     readonly to: number;
     readonly text: string;
@@ -116,32 +116,32 @@ export function countGreeters(
   telling: boolean,
 ): { states: number; transitions: number; ends: number } {
   const nodes = Array.from({ length: servers }, (_, node) => node);
-  const nameOf = ({ given, greeted, onTheirWay }: Model): string =>
+  const nameOf = ({ inputs, greeted, inFlight }: Model): string =>
     JSON.stringify([
-      given.map((list) => (telling ? sorted(new Set(list)) : list)),
+      inputs.map((list) => (telling ? sorted(new Set(list)) : list)),
       greeted,
-      sorted(onTheirWay.map(({ from, to, text }) => `${from}>${to} ${text}`)),
+      sorted(inFlight.map(({ from, to, text }) => `${from}>${to} ${text}`)),
     ]);
   const next = (model: Model): Model[] => {
-    const { given, greeted, onTheirWay } = model;
+    const { inputs, greeted, inFlight } = model;
     const give = (to: number, word: string): string[][] =>
-      given.map((list, node) => (node === to ? [...list, word] : [...list]));
-    const arrivals = onTheirWay.map((message, index) => ({
-      given: give(message.to, telling ? String(message.from) : message.text),
+      inputs.map((list, node) => (node === to ? [...list, word] : [...list]));
+    const arrivals = inFlight.map((message, index) => ({
+      inputs: give(message.to, telling ? String(message.from) : message.text),
       greeted,
-      onTheirWay: onTheirWay.filter((_, at) => at !== index),
+      inFlight: inFlight.filter((_, at) => at !== index),
     }));
     const used = greeted.filter(Boolean).length;
     const greetings = nodes
       .filter((node) => !greeted[node] && used < timeouts)
       .map((node) => {
-        const after = telling ? given.map((list) => [...list]) : give(node, 'greet');
+        const after = telling ? inputs.map((list) => [...list]) : give(node, 'greet');
         const text = telling ? 'Hello' : `${node}:${after[node]!.join(',')}`;
         return {
-          given: after,
+          inputs: after,
           greeted: greeted.map((done, at) => done || at === node),
-          onTheirWay: [
-            ...onTheirWay,
+          inFlight: [
+            ...inFlight,
             ...nodes.filter((to) => to !== node).map((to) => ({ from: node, to, text })),
           ],
         };
@@ -149,9 +149,9 @@ export function countGreeters(
     return [...arrivals, ...greetings];
   };
   const first: Model = {
-    given: nodes.map(() => []),
+    inputs: nodes.map(() => []),
     greeted: nodes.map(() => false),
-    onTheirWay: [],
+    inFlight: [],
   };
   const seen = new Set([nameOf(first)]);
   const queue = [first];

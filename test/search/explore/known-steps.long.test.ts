@@ -67,15 +67,17 @@ it('gives the same result if wall clocks order the writes', () => {
   ];
   const subject = readSubject(lines.join('\n'), 'stamps.yaml');
   const expected = explored(asOwn(subject), 'breadth-first', 600);
-  const ends = vi.spyOn(ClusterState.prototype, 'ends');
+  const finishStep = vi.spyOn(ClusterState.prototype, 'finishStep');
   expect(explored(subject, 'breadth-first', 600)).toEqual(expected);
-  expect(new Set(ends.mock.calls.map(([{ isTimed }]) => isTimed))).toEqual(new Set([false, true]));
+  expect(new Set(finishStep.mock.calls.map(([{ isTimed }]) => isTimed))).toEqual(
+    new Set([false, true]),
+  );
 });
 
 it('restarts without the cache if a cached step turns out to be wrong', () => {
   const subject = subjectOf('defaults/commit-defaults');
   const expected = explored(subject, 'breadth-first', 300);
-  const cameOf = vi.spyOn(ClusterState.prototype, 'cameOf').mockReturnValue(false);
+  const hasEffect = vi.spyOn(ClusterState.prototype, 'hasEffect').mockReturnValue(false);
   expect(explored(subject, 'breadth-first', 300)).toEqual(expected);
-  expect(cameOf).toHaveBeenCalledTimes(1);
+  expect(hasEffect).toHaveBeenCalledTimes(1);
 });
