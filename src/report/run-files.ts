@@ -98,7 +98,10 @@ export function digestOf(data: unknown): string {
   return createHash('sha256').update(JSON.stringify(data)).digest('hex').slice(0, 16);
 }
 
-/** Files of the project are stored with relative paths, so that the run still opens after the project has moved. */
+/**
+ * Files of the project are stored with relative paths, so that the run still opens after the
+ * project has moved.
+ */
 function storedPath(file: string): string {
   return isAbsolute(file) && isInside(process.cwd(), realPath(file)) ? projectPath(file) : file;
 }

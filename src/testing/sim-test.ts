@@ -82,7 +82,9 @@ export interface SimTestOptions
   readonly watched?: Watched;
   /** The real time limit of the whole test. No seed starts late in it. @defaultValue 60000 */
   readonly timeoutMs?: number;
-  /** Whether to shrink the first failure, which runs the body many more times. @defaultValue true */
+  /**
+   * Whether to shrink the first failure, which runs the body many more times. @defaultValue true
+   */
   readonly shrink?: boolean;
 }
 

@@ -216,7 +216,10 @@ export class SimWorld implements RunningSimulation {
     this.rules[name] = this.#catchErrors(name, holds);
   }
 
-  /** Must become true within `liveness` (default 10 s) after the faults have ended. Call it before {@link run}. */
+  /**
+   * Must become true within `liveness` (default 10 s) after the faults have ended. Call it before
+   * {@link run}.
+   */
   eventually(name: string, holds: Rule): void {
     if (this.hasRun) throw new Error(`sim.eventually('${name}') must be called before sim.run()`);
     this.eventualRules[name] = this.#catchErrors(name, holds);

@@ -20,30 +20,30 @@ function pictureOf(text: string): string[] {
 const rowOf = (lines: readonly string[], client: string): string =>
   lines.find((line) => line.startsWith(`  ${client} `))!;
 
-it('shows a holder that sleeps through its lease: it holds, believes wrongly, and does harm; the other waits and writes', () => {
+it('shows a paused holder that outlives its lease and writes unsafely, while another client waits and writes', () => {
   const lines = picture('redlock', 'kleppmann-gc-pause');
   expect(rowOf(lines, 'c1')).toMatch(/c1 +=+!+X/);
   expect(rowOf(lines, 'c2')).toMatch(/c2 +·+=*w/);
   expect(rowOf(lines, 'faults')).toMatch(/\*{20,}/);
 });
 
-it('shows that two hold at once when a clock has jumped, only one of them with the nodes behind it', () => {
+it('shows two simultaneous holders after a clock jump, one of them with an expired lock', () => {
   const lines = picture('redlock', 'kleppmann-clock-jump');
   const [first, second] = ['c1', 'c2'].map((client) => rowOf(lines, client));
   const write = second!.indexOf('w');
   expect(first![write]).toBe('!');
 });
 
-it('shows that the write of the holder that slept was refused', () => {
+it('shows that the write of the paused holder was rejected', () => {
   expect(rowOf(picture('redlock', 'kleppmann-gc-pause-fenced'), 'c1')).toMatch(/=+!+r/);
 });
 
-it('shows no wrong belief where the recipe stops in time', () => {
+it('shows no expired hold if the client stops in time', () => {
   const lines = picture('zookeeper', 'zk-session-lost');
   expect(lines.join('\n')).not.toMatch(/^ {2}c\d .*!/m);
 });
 
-it('shows what is still held when the run stops: wrongly by the first, rightly by the second', () => {
+it('shows an expired hold and a valid hold that last until the run stops', () => {
   const lines = pictureOf(`
 name: t
 title: two clocks jump, and the run stops at the second grant
@@ -62,6 +62,6 @@ faults:
   expect(rowOf(lines, 'c1').indexOf('!')).toBe(jump);
 });
 
-it('says nothing of what is no lock service', () => {
+it('is empty for a protocol that is not a lock service', () => {
   expect(picture('raft', 'showcase')).toEqual([]);
 });

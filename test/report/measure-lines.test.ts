@@ -29,8 +29,8 @@ const BUSY = {
   'write-latency-p99': 900,
 };
 
-describe('what was measured, in words', () => {
-  it('is told in lines that fit a terminal', () => {
+describe('the store metrics summary', () => {
+  it('fits the width of a terminal', () => {
     expect(lines(BUSY)).toEqual([
       matchMessage('1,234', '34,012', '410 ms', '1,203'),
       '                               versions behind',
@@ -43,13 +43,13 @@ describe('what was measured, in words', () => {
     for (const line of lines(BUSY)) expect(line.length).toBeLessThanOrEqual(80);
   });
 
-  it('is nothing where all went well, and for few requests', () => {
+  it('is empty if there were no problems and few requests', () => {
     expect(lines({ requests: 4, answered: 4, 'outage-max': 5, 'read-latency-median': 5 })).toEqual(
       [],
     );
   });
 
-  it('tells an outage that is much longer than an answer takes', () => {
+  it('reports an outage that is much longer than the median latency', () => {
     const calm = { requests: 9, answered: 9, 'read-latency-median': 5_000 };
     expect(lines({ ...calm, 'outage-max': 40_000 })).toEqual([]);
     expect(lines({ ...calm, 'outage-max': 640_000 })).toEqual([matchMessage(9, 640)]);

@@ -18,10 +18,10 @@ interface PropertyJson {
   readonly notJudged?: string;
 }
 
-describe('a property that nobody judged', () => {
+describe('a property that was not checked', () => {
   const { result, data } = collected('raft/showcase');
 
-  it('is told from one that holds, by every field that a program may read', () => {
+  it('differs from a passing property in every JSON field', () => {
     const properties = runJson(result)['properties'] as PropertyJson[];
     const [idle] = properties.filter(({ name }) => name === 'terms-settle');
     expect(idle!.judged).toBe(false);
@@ -30,12 +30,12 @@ describe('a property that nobody judged', () => {
     for (const { judged, notJudged } of properties) expect(judged).toBe(notJudged === undefined);
   });
 
-  it('reaches the page of the report with its reason', () => {
+  it('appears in the HTML report with its reason', () => {
     const [idle] = data.head.properties.filter(({ name }) => name === 'terms-settle');
     expect(idle?.notJudged).toContain('idle: 5s');
   });
 
-  it('in any run of a campaign is not among those that held', async () => {
+  it('in any run of a campaign does not count as passed', async () => {
     const name = 'served-after-heal';
     const healed = { name, statement: 'Served.', source: 'test', from: 'healed' } as const;
     const protocol = { ...toy, invariants: [...toy.invariants, healed] };

@@ -3,7 +3,7 @@ import { pathWord } from '../../src/report/path-word.ts';
 import { matchMessage } from '../message.ts';
 import { problemsOf, scenarioText } from '../scenario/spec/marked-file.ts';
 
-it('a scenario has its own name as its folder, unless the folder of runs or an operating system needs that name', () => {
+it("a scenario's directory has its name, unless the name is reserved", () => {
   expect(['showcase', 'last-one', 'console'].map(pathWord)).toEqual([
     'showcase',
     'last-one',
@@ -17,12 +17,12 @@ it('a scenario has its own name as its folder, unless the folder of runs or an o
   ]);
 });
 
-it('long names are cut, and stay apart', () => {
+it('long names are shortened and remain distinct', () => {
   const [a, b] = ['a', 'b'].map((end) => pathWord(`${'x'.repeat(254)}${end}`));
   expect([a!.length, b!.length, a === b]).toEqual([100, 100, false]);
 });
 
-it('a name that no file system takes is refused with the limit', () => {
+it('a name that is too long is rejected, and the error gives the limit', () => {
   expect(problemsOf(scenarioText(`name: ${'x'.repeat(255)}`)).texts).toEqual([]);
   expect(problemsOf(scenarioText(`name: ${'x'.repeat(256)}`)).texts[0]).toEqual(
     matchMessage('name:', 255),

@@ -15,7 +15,7 @@ import type { NodeEnv } from '../../src/sim/engine/env.ts';
 import { defineProtocol } from '../../src/protocols/kit/define-protocol.ts';
 import { matchMessage } from '../message.ts';
 
-/** Decides from the nodes that have restarted: true, or the violation. */
+/** An invariant over the nodes that have restarted. Returns true or a violation message. */
 type Rule = (restarted: readonly string[]) => true | string;
 
 /** Faults `fa`, `fb` and `fc` restart the nodes `a`, `b` and `c`, in this order. */
@@ -98,7 +98,7 @@ describe('the cause that a report states', () => {
     expect(sentence).toEqual(matchMessage());
   });
 
-  it('says how many faults the limits left unchecked', () => {
+  it('counts the faults that were not checked because of the limits', () => {
     expect(findCause(needsA, { maxRuns: 2 }).sentence).toEqual(matchMessage(2, 3));
     expect(findCause(needsA, { maxRuns: 0 }).sentence).toEqual(matchMessage());
   });

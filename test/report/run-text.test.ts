@@ -8,7 +8,7 @@ import { runToy, WORKLOAD } from '../scenario/run-toy.ts';
 
 const GOLDEN = join(import.meta.dirname, '..', 'golden');
 const CLIENTS = 'topology: { servers: 2, clients: 2 }';
-/** Two writes and a read of the first: there is only one way to explain what is wrong. */
+/** Two writes and a read of the first value, so that the violation has only one explanation. */
 const STALE_READ = `script:
   - { client: c1, do: write, value: 1, at: 10ms }
   - { client: c1, do: write, value: 2, at: 20ms }
@@ -18,7 +18,10 @@ const TWO_FAULTS = `faults:
   - { id: cut, kind: pause, target: c2, when: { mark: leader }, after: 5ms, for: 10ms }
   - { id: late, kind: isolate, target: c1, at: 190ms, for: 5ms, mayMiss: true }`;
 
-/** Left out: the trace hash, which any change of the engine moves, and where the sources lie and how long they are. */
+/**
+ * Formats a run, masking the trace hash (which changes with the engine), source paths and line
+ * numbers.
+ */
 function text(result: RunResult, verbose = false): string {
   return runText(result, PLAIN, verbose)
     .map((line) => line.replaceAll(result.hash.slice(0, 8), 'TRACE'))
@@ -44,12 +47,12 @@ const RUNS: Readonly<Record<string, () => RunResult>> = {
 };
 
 describe('the text of a run', () => {
-  it.each(Object.keys(RUNS))('%s: as in test/golden', async (name) => {
+  it.each(Object.keys(RUNS))('%s: matches its golden file', async (name) => {
     await expect(text(RUNS[name]!())).toMatchFileSnapshot(join(GOLDEN, `run-${name}.txt`));
   });
 
   it.each(Object.keys(RUNS))(
-    '%s: at most 40 lines of 100 columns, but for the Reproduce line',
+    '%s: has at most 40 lines of 100 columns, except for the Reproduce line',
     (name) => {
       const lines = runText(RUNS[name]!(), PLAIN, false);
       expect(lines.length).toBeLessThanOrEqual(40);
@@ -58,19 +61,19 @@ describe('the text of a run', () => {
     },
   );
 
-  it('begins with one line that tools can find: scenario, property, seed, virtual time, trace hash', () => {
+  it('starts with one line that has the scenario, property, seed, virtual time and trace hash', () => {
     const result = RUNS['linearizable']!();
     expect(runText(result, PLAIN, false)[0]).toBe(
       `✗ toy-run › linearizable   seed 1   ${(result.virtualUs / 1000).toFixed(3).replace(/\.?0+$/, '')} ms virtual   ${result.events} events   trace ${result.hash.slice(0, 8)}`,
     );
   });
 
-  it('in ASCII has only ASCII', () => {
+  it('contains only ASCII in ASCII mode', () => {
     const lines = runText(RUNS['linearizable']!(), { color: false, ascii: true }, true);
     expect(lines.join('\n')).toMatch(/^[\n\x20-\x7e]*$/);
   });
 
-  it('keeps its bounds when everything is long and there is much of it', () => {
+  it('stays within its limits with many long violations and faults', () => {
     const result = RUNS['linearizable']!();
     const long = 'a very long fact '.repeat(30).trim();
     const property = (name: string, operations: readonly number[]): PropertyResult => ({
@@ -104,15 +107,15 @@ describe('the text of a run', () => {
     expect(lines.join('\n')).toMatch(/lines more: --verbose shows them\)/);
   });
 
-  it('--verbose names every property and leaves nothing out', () => {
+  it('lists every property with --verbose', () => {
     const lines = runText(RUNS['invariant']!(), PLAIN, true).join('\n');
     expect(lines).toContain('✗ at-most-five-writes  violated');
     expect(lines).toContain('✓ linearizable         holds');
   });
 });
 
-describe('a run as data', () => {
-  it('has seeds and hashes as text, and the stack of an exception', () => {
+describe('the JSON of a run', () => {
+  it('has seeds and hashes as strings, and the stack of an exception', () => {
     const result = runToy(['bug: throws', WORKLOAD], { seed: '9007199254740993' });
     expect(runJson(result)).toMatchObject({
       scenario: 'toy-run',
@@ -128,7 +131,7 @@ describe('a run as data', () => {
     });
   });
 
-  it('survives JSON unchanged', () => {
+  it('round-trips through JSON unchanged', () => {
     const data = runJson(RUNS['linearizable']!());
     expect(JSON.parse(JSON.stringify(data))).toEqual(data);
   });

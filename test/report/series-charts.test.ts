@@ -30,7 +30,7 @@ describe('charts of two short bursts', () => {
     scenario('workload: { mix: { read: 1 }, arrivals: { at: [2s, 2s, 2s, 21s] } }'),
   );
 
-  // Not product wording: the names of two series.
+  // These are the names of two series.
   it.each(['reads of data a second', 'requests under way'])(
     'show no "%s" between or after them in the terminal',
     (name) => {
@@ -38,7 +38,7 @@ describe('charts of two short bursts', () => {
     },
   );
 
-  it('end each of several concurrent operations at its own answer', () => {
+  it('end each concurrent operation at its own response', () => {
     const { model } = open;
     const { operations } = model.data.head;
     expect(operations.map(({ completeRow }) => model.timeUs(completeRow))).toEqual(
@@ -59,7 +59,7 @@ describe('charts of two short bursts', () => {
   });
 });
 
-it('a service that crashes has no requests under way', () => {
+it('a service that crashes has no requests in flight', () => {
   const { result } = collectedOf(
     scenario(`workload: { mix: { read: 1 }, arrivals: { at: [2s] } }
 faults:

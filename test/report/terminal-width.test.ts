@@ -28,7 +28,7 @@ const everything = (result: RunResult, width: number): string[] => [
 ];
 
 describe('run -v on a terminal', () => {
-  it.each([80, 140])('has no line of more than %d columns, and uses them', (width) => {
+  it.each([80, 140])('fills but never exceeds %d columns', (width) => {
     const longest = Math.max(...everything(pause, width).map((line) => line.length));
     expect(longest).toBeLessThanOrEqual(width);
     expect(longest).toBeGreaterThan(width - 10);
@@ -43,7 +43,7 @@ describe('run -v on a terminal', () => {
     expect(words(60)).toBe(words(140));
   });
 
-  it('tells what went wrong, and its evidence, before what held', () => {
+  it('prints the violation and its evidence before the properties that passed', () => {
     const lines = runText(pause, terminal(80), true);
     const violation = lines.findIndex((line) => /✗ mutual-exclusion/.test(line));
     const held = lines.findIndex((line) => line.includes('✓ token-monotone'));
@@ -52,25 +52,25 @@ describe('run -v on a terminal', () => {
   });
 });
 
-describe('the story of a service under load', () => {
+describe('the timeline of a service under load', () => {
   const load = runOf('load/avalanche-jitter');
 
-  it('counts what clients ask and learn between other events, and tells the first and the last', () => {
+  it('folds long sequences of client operations, and shows the first and last ones', () => {
     const lines = [...story(load, terminal(80))];
     expect(lines.length).toBeLessThan(100);
     expect(lines.join('\n')).toEqual(matchMessage(/\.\.\. .*[\d,]+.*[\d,]+/));
     expect(lines.filter((line) => line.includes('c1 asks')).length).toBeGreaterThan(0);
   });
 
-  it('has each figure once', () => {
+  it('lists each metric once', () => {
     const names = load.figures.map(({ name }) => name);
     expect(names).toEqual([...new Set(names)]);
     expect(names).toContain('refused');
   });
 });
 
-describe('show --story on a terminal', () => {
-  it('breaks between words and cuts nothing, with eight lanes in 80 columns', () => {
+describe('show --timeline on a terminal', () => {
+  it('wraps between words without truncating, with eight lanes in 80 columns', () => {
     const { scenario } = pause;
     const filter = {
       from: 0,

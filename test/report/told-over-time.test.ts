@@ -11,7 +11,7 @@ import { runText } from '../protocols/run-text.ts';
 
 const run = (name: string) => runScenario(bundled(name), { seed: '1' });
 
-it('a run tells the moments that its scenario is about', () => {
+it('a run lists the key events of its scenario', () => {
   expect(momentLines(run('tcc/tcc-suspension'), PLAIN, false)).toEqual([
     matchMessage('0.312 s', 'c1 transfer x {"amount":30,"to":"y"}', 'failed'),
     '    0.312 s  n2 gets Cancel gid n1.1.1 from n1',
@@ -20,12 +20,12 @@ it('a run tells the moments that its scenario is about', () => {
   ]);
 });
 
-it('what happens again is counted', () => {
+it('repeated key events are counted', () => {
   const [line] = momentLines(run('zookeeper/zk-herd'), PLAIN, false);
   expect(line).toEqual(matchMessage('WatchEvent', /\d{3}$/));
 });
 
-it('rates are drawn where users come by themselves: a peak is seen as one', () => {
+it('an open-loop workload gets rate charts that show its peak', () => {
   const result = runText(`
 protocol: tiers
 topology: { servers: [db], clients: 1 }
@@ -43,6 +43,6 @@ it.each([
   ['raft/leader-read-local', 'raft/leader-read-quorum', matchMessage('A', 'linearizable', 'Stale')],
   ['raft/leader-read-quorum', 'raft/leader-read-local', matchMessage('B', 'linearizable', 'Stale')],
   ['load/fan-out', 'load/fan-out-hedged', matchMessage('read-latency-p99', /\b103/)],
-])('of %s and %s the difference is told first', (a, b, sentence) => {
+])('the diff of %s and %s starts with a summary', (a, b, sentence) => {
   expect(whatDiffers(run(a), run(b))).toEqual(sentence);
 });

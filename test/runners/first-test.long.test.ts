@@ -21,7 +21,7 @@ function run(project: string, line: string): Output {
 
 const manifest = (fields: object): string => JSON.stringify(fields);
 
-/** Projects as people have them, and the line that `init` names for the first test. */
+/** Typical user projects, each with the test command that `init` should print. */
 const PROJECTS: Readonly<Record<string, [line: string, files: Readonly<Record<string, string>>]>> =
   {
     'nothing yet': ['npx vitest run simulation/order-numbers.test.ts', {}],
@@ -83,34 +83,34 @@ describe.each(Object.entries(PROJECTS))('splitbrain init: %s', (name, [line, fil
     first = installed.run(project, line);
   });
 
-  it('the first test finds the bug, the same run in every runner', () => {
+  it('the generated test finds the bug with the same trace in every runner', () => {
     expect(first.text).toContain('two orders have the number 1');
     traces.add(/trace \w+/.exec(first.text)![0]);
     expect(traces.size).toBe(1);
     expect(first.code).toBe(1);
   });
 
-  it('the line that is printed repeats the test', () => {
+  it('the printed command reproduces the failure', () => {
     const again = /Reproduce +(.+)/.exec(first.text)![1]!;
     const { code, text } = run(project, again);
     expect(text).toContain('two orders have the number 1');
     expect(code).toBe(1);
   });
 
-  it('commands open the run that failed, without its runner', () => {
+  it('the CLI can open the failed run without the test runner', () => {
     const { text } = run(project, 'npx splitbrain replay last-failed');
     expect(text).toContain('two orders have the number 1');
     expect(text).toContain('verified');
   });
 
-  it('the command line finds it too', () => {
+  it('the CLI finds the same bug', () => {
     const [simulation] = readdirSync(join(project, 'simulation'));
     const { code, text } = run(project, `npx splitbrain run simulation/${simulation!} --seed 1`);
     expect(text).toContain('two orders have the number 1');
     expect(code).toBe(1);
   });
 
-  it('mended as its comment says, it passes', () => {
+  it('the test passes with the fix from its comment', () => {
     const [simulation] = readdirSync(join(project, 'simulation'));
     const file = join(project, 'simulation', simulation!);
     const text = readFileSync(file, 'utf8');
@@ -122,7 +122,7 @@ describe.each(Object.entries(PROJECTS))('splitbrain init: %s', (name, [line, fil
     expect(run(project, line)).toMatchObject({ code: 0 });
   });
 
-  it('is written as prettier would', async () => {
+  it('the generated files are formatted with Prettier', async () => {
     const style = await resolveConfig(import.meta.filename);
     for (const file of readdirSync(join(project, 'simulation'))) {
       const filepath = join(project, 'simulation', file);

@@ -29,7 +29,10 @@ const COMMANDS = {
   vitest: 'vitest/vitest.mjs',
 };
 
-/** A folder of projects that find the packed splitbrain installed, beside the runners and compilers of this folder. */
+/**
+ * A temporary directory for test projects, with the packed splitbrain, the test runners and the
+ * compilers installed.
+ */
 export class Installed {
   readonly folder = mkdtempSync(join(tmpdir(), 'splitbrain-installed-'));
 
@@ -53,7 +56,7 @@ export class Installed {
       symlinkSync(join(modules, file), join(commands, name));
   }
 
-  /** A project in a folder of its own. Returns where it is. */
+  /** Creates a project with the given files and returns its directory. */
   project(name: string, files: Readonly<Record<string, string>>): string {
     const project = join(this.folder, name);
     mkdirSync(project);

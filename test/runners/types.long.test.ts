@@ -30,7 +30,7 @@ afterAll(() => {
   installed.remove();
 });
 
-/** `node10` is what compilers before 6 take for CommonJS, unless told otherwise. */
+/** TypeScript before version 6 defaults to `node10` for CommonJS. */
 it.each([
   ['typescript-oldest', 'node10', 'commonjs', 'commonjs'],
   ['typescript-oldest', 'node16', 'node16', 'commonjs'],
@@ -40,7 +40,7 @@ it.each([
   ['typescript-newest', 'nodenext', 'nodenext', 'module'],
   ['typescript-newest', 'bundler', 'esnext', 'module'],
 ])(
-  '%s finds no error in our declarations: moduleResolution %s',
+  '%s accepts the type declarations with moduleResolution %s',
   (compiler, resolution, module, type) => {
     const project = installed.project(`${compiler}-${resolution}`, {
       'package.json': JSON.stringify({ type }),
@@ -51,7 +51,7 @@ it.each([
   },
 );
 
-it('the shipped TypeScript examples and templates compile with our own strict options', () => {
+it("the shipped TypeScript examples and templates compile with the project's strict options", () => {
   const project = installed.project('examples', {
     'package.json': JSON.stringify({ type: 'module' }),
     'tsconfig.json': JSON.stringify({

@@ -36,7 +36,7 @@ function register(
   return registered!;
 }
 
-/** The error a test ends with, or null. */
+/** Runs a campaign test and returns its error, or null if it passed. */
 function outcome(
   scenario: string | URL,
   options: CampaignTestOptions = {},
@@ -61,7 +61,7 @@ describe('campaign in a test', () => {
     expect(error!.message).toEqual(matchMessage('Lost element', 'client2'));
   });
 
-  it('changes keys of a file with services as it is written', async () => {
+  it('overrides keys of a services file', async () => {
     const orders = new URL('../../examples/orders.yaml', import.meta.url);
     const run = (change: NonNullable<CampaignTestOptions['change']>): Promise<Error | null> =>
       outcome(orders, { protocols: PROTOCOLS, seeds: '7', shrink: false, change });
@@ -71,7 +71,7 @@ describe('campaign in a test', () => {
     );
   });
 
-  it('fails with the story, the smallest run, what each fault is needed for, and how to repeat it', async () => {
+  it('fails with the violation, the shrunk run, the required faults and the replay command', async () => {
     const error = await outcome(text('bug: stale', NEMESIS));
     const lines = error!.message.split('\n');
     expect(lines[0]).toMatch(/^✗ toy-run › linearizable {3}seed \d {3}/);
@@ -87,18 +87,18 @@ describe('campaign in a test', () => {
     expect(error!.stack!.split('\n    at ')[1]).toContain('campaign-test.test.ts');
   });
 
-  it('fails when a property was never put to the test', async () => {
+  it('fails if a property was never exercised', async () => {
     const error = await outcome(text('properties: { linearizable: violated }'));
     expect(error!.message).toEqual(matchMessage('linearizable', 'violated'));
   });
 
-  it('changes keys of the scenario for this test alone', async () => {
+  it('overrides keys of the scenario for one test only', async () => {
     expect(await outcome(text(), { change: { bug: 'counts' }, shrink: false })).toMatchObject({
       message: expect.stringContaining('took write number 6; five are allowed') as string,
     });
   });
 
-  it('runs only pinned seeds under CI, fresh ones besides elsewhere, and those of the environment instead', async () => {
+  it('runs only the pinned seeds in CI, adds new ones elsewhere, and lets the environment override both', async () => {
     const options = { ...OPTIONS, freshSeeds: 3 };
     const runs = async (env: Record<string, string>): Promise<number> =>
       (await runTestCampaign(toySubject(), options, env)).tally.runs;
@@ -108,7 +108,7 @@ describe('campaign in a test', () => {
     expect(await runs({ SPLITBRAIN_SEEDS: '1..12' })).toBe(12);
   });
 
-  it('ends by itself before the runner would end it, and says how little it tried', async () => {
+  it("stops before the runner's timeout and reports how few seeds ran", async () => {
     const { body, timeoutMs } = register(
       text(),
       { seeds: 1_000_000, timeoutMs: 700 },
@@ -117,7 +117,7 @@ describe('campaign in a test', () => {
     expect(timeoutMs).toBe(700);
     const startMs = performance.now();
     await expect(body()).rejects.toThrow(matchMessage(/^\? INCOMPLETE/, 1000000));
-    // 60 % of it is for seeds; a busy machine may add its own pauses.
+    // Seeds may use 60% of the timeout, and a busy machine can add delays.
     expect(performance.now() - startMs).toBeLessThan(10 * timeoutMs);
   });
 });

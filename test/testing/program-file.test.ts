@@ -34,7 +34,7 @@ it.each([
   ],
   ['what forwards another file', `export { default } from './queue.js';`, false],
   ['a module of nodes', `export class Node {}`, false],
-])('tells programs from simulations: %s', (_what, text, isProgram) => {
+])('distinguishes programs from simulations: %s', (_what, text, isProgram) => {
   const file = join(mkdtempSync(join(tmpdir(), 'splitbrain-program-')), 'file.js');
   writeFileSync(file, text);
   expect(isProgramFile(file)).toBe(isProgram);

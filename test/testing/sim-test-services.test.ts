@@ -9,7 +9,7 @@ import { matchMessage } from '../message.ts';
 
 const programs = join(import.meta.dirname, '../scenario/programs');
 
-/** What a test of a shop fails with; null: it passes. */
+/** Runs a test of a shop service and returns its failure, or null if it passed. */
 async function failureOf(
   program: string,
   payments: Parameters<typeof http>[1],
@@ -42,7 +42,7 @@ async function failureOf(
   }
 }
 
-it('judges the services of a test without any rule', async () => {
+it('checks services even if the test has no rules', async () => {
   const short = async (sim: SimWorld): Promise<void> => {
     await sim.run('2s');
   };
@@ -57,7 +57,7 @@ it('judges the services of a test without any rule', async () => {
   expect(await failureOf('starts-once.mjs', {}, killed)).toEqual(matchMessage(/^shop /));
 });
 
-it('judges by a model what clients were told', async () => {
+it("checks the clients' responses against a model", async () => {
   const tests: (() => Promise<void>)[] = [];
   const simTest = createSimTest(
     (_name, run) => tests.push(run),

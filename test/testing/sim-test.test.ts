@@ -7,7 +7,7 @@ import type { OpenOperation, Recorder } from '../../src/protocols/kit/protocol.t
 import type { NodeEnv, NodeProgram } from '../../src/sim/engine/env.ts';
 import { matchMessage } from '../message.ts';
 
-/** Counts what it hears; `lies` makes it count twice now and then. */
+/** Counts the messages that it receives. */
 class Counter implements NodeProgram {
   heard = 0;
   onMessage(): void {
@@ -56,7 +56,7 @@ const sent = (sim: SimWorld): number =>
   sim.nodes<Sender>('s').reduce((sum, sender) => sum + sender.sent, 0);
 
 describe('simTest', () => {
-  it('gives nodes the capacity that they are said to have', async () => {
+  it('applies the configured capacity to nodes', async () => {
     const service = { kind: 'constant', us: 20_000 } as const;
     const error = await outcome(
       async (sim) => {
@@ -80,11 +80,11 @@ describe('simTest', () => {
       sim.sometimes('much is heard', () => heard(sim) > 100);
     });
     expect(error).toBeNull();
-    // Under CI every seed runs twice.
+    // In CI, every seed runs twice.
     expect(seeds).toEqual(['1', '1', '2', '2', '3', '3', '4', '4']);
   });
 
-  it('fails with the rule, the moment, the faults, and how to repeat it, at the line of the test', async () => {
+  it('fails at the line of the test with the rule, the time, the faults and the replay command', async () => {
     const error = await outcome(async (sim) => {
       sim.always('few', () => heard(sim) < 20 || `the counter heard ${heard(sim)}`);
       sim.at('50ms').pause('counter', '60ms');
@@ -103,7 +103,7 @@ describe('simTest', () => {
     expect(error!.stack!.split('\n    at ')[1]).toContain('sim-test.test.ts');
   });
 
-  /** The counter hears too little when it is cut off for most of the run; the other faults change nothing in that. */
+  /** Fails if the counter is isolated for most of the run. The other faults are irrelevant. */
   const cutOff = async (sim: SimWorld): Promise<void> => {
     sim.at('20ms').clockStep('s1', '1s');
     sim.at('100ms').isolate('counter', '700ms');
@@ -112,7 +112,7 @@ describe('simTest', () => {
     if (heard(sim) <= 40 * sim.nodes('s').length) throw new RangeError('too little was heard');
   };
 
-  it('tells the smallest run, what its fault is needed for, and where the nearest passing run parts', async () => {
+  it('reports the shrunk run, its required fault, and where the nearest passing run diverges', async () => {
     const { message } = (await outcome(cutOff))!;
     expect(message).toEqual(matchMessage('faults 3 -> 1', 'servers 3 -> 2'));
     expect(message).toContain('\n    f2  at 100ms  isolate counter  for 700ms\n');
@@ -121,7 +121,7 @@ describe('simTest', () => {
     expect(message).toMatch(/\n {4}failing: .*\n {4}passing: .*\n\n {2}Reproduce /);
   });
 
-  it('leaves a failure as it is when told so, and when there is no time for more', async () => {
+  it('does not shrink if shrinking is disabled or time has run out', async () => {
     const plain = (await outcome(cutOff, { shrink: false }))!.message;
     expect(plain).not.toMatch(/faults \d+ -> \d+/);
     const hasty = (await outcome(cutOff, { timeoutMs: 1 }))!.message;
@@ -130,7 +130,7 @@ describe('simTest', () => {
     expect(hasty).not.toMatch(/\b0(?: of |\/)20\b/);
   });
 
-  it('keeps a fault without which the body fails otherwise', async () => {
+  it('keeps a fault without which the body fails differently', async () => {
     const { message } = (await outcome(async (sim) => {
       sim.at('100ms').isolate('counter', '700ms');
       await sim.run('1s');
@@ -140,7 +140,7 @@ describe('simTest', () => {
     expect(message).toContain('faults 1 -> 1');
   });
 
-  it('tells of a node that crashed, and of an assertion of the body', async () => {
+  it('reports a crashed node and a failed assertion in the body', async () => {
     class Fragile extends Counter {
       override onMessage(): void {
         throw new RangeError('too much for me');
@@ -164,7 +164,7 @@ describe('simTest', () => {
     expect(failed!.message).toContain('SPLITBRAIN_SEED=1');
   });
 
-  it('names a rule that throws instead of answering', async () => {
+  it('names a rule that throws', async () => {
     const error = await outcome(async (sim) => {
       sim.always('asks too much', () => sim.nodes<Counter>('nobody')[0]!.heard > 0);
       await sim.run('1s');
@@ -173,7 +173,7 @@ describe('simTest', () => {
     expect(error!.message).toContain('SPLITBRAIN_SEED=1');
   });
 
-  it('is vacuous when a goal was reached in no seed, and fine when it was in one', async () => {
+  it('fails as not exercised unless some seed satisfies each sometimes() condition', async () => {
     const only = (seed: string) => async (sim: SimWorld) => {
       sim.sometimes(`seed ${seed}`, () => sim.seed === seed);
       await sim.run('20ms');
@@ -184,7 +184,7 @@ describe('simTest', () => {
     );
   });
 
-  it('says that two runs of a seed differ, before anything else', async () => {
+  it('reports non-determinism instead of any other failure', async () => {
     let boots = 0;
     const leaky = (env: NodeEnv): NodeProgram => ({
       onStart: () => {
@@ -205,7 +205,7 @@ describe('simTest', () => {
     );
   });
 
-  it('refuses a body that runs nothing, and a second run', async () => {
+  it('rejects a body that never calls run(), or calls it twice', async () => {
     expect((await outcome(() => Promise.resolve()))!.message).toEqual(matchMessage('sim.run'));
     const twice = await outcome(async (sim) => {
       await sim.run('10ms');
@@ -214,7 +214,7 @@ describe('simTest', () => {
     expect(twice!.message.split('\n').slice(0, 3)).toEqual(matchMessage('expectations', 'run'));
   });
 
-  it('takes one seed, and those of the environment instead', async () => {
+  it('accepts a single seed, which the environment overrides', async () => {
     const seeds: string[] = [];
     const body = async (sim: SimWorld): Promise<void> => {
       seeds.push(sim.seed);
@@ -225,7 +225,7 @@ describe('simTest', () => {
     expect(seeds).toEqual(['7', '11', '12']);
   });
 
-  it('shows the difference and the line of an assertion, as the test runner would without us', async () => {
+  it('preserves the diff and the line of a failed assertion', async () => {
     const error = await outcome(async (sim) => {
       await sim.run('1s');
       expect({ jobs: ['a', 'b'] }).toEqual({ jobs: ['a'] });
@@ -234,7 +234,7 @@ describe('simTest', () => {
     expect(error!.stack!.split('\n    at ')[1]).toContain('sim-test.test.ts');
   });
 
-  it('names the line of a node that called us wrongly, not ours', async () => {
+  it("points at the node code that misused the API, not at splitbrain's code", async () => {
     const mistaken = (env: NodeEnv): NodeProgram => ({
       onStart: () => {
         env.setTimer('x', Number.NaN);
@@ -246,7 +246,7 @@ describe('simTest', () => {
     expect(error!.message).toMatch(/setTimer\('x', NaN\)[^]*\n\s+in .*sim-test\.test\.ts/);
   });
 
-  it('runs async handlers between the events, and counts what they did', async () => {
+  it('runs async handlers between events and observes their effects', async () => {
     class Slow implements NodeProgram {
       heard = 0;
       async onMessage(): Promise<void> {
@@ -265,7 +265,7 @@ describe('simTest', () => {
     expect(error).toBeNull();
   });
 
-  it('draws faults from each seed, spares clients, and leaves what the failure needs', async () => {
+  it('generates faults from each seed, spares clients, and shrinks to the required faults', async () => {
     const ON_NODES = ['kill', 'power-loss', 'pause', 'clock-step'];
     const kinds = new Set<string>();
     const hit = new Set<string>();
@@ -288,7 +288,7 @@ describe('simTest', () => {
     expect(failed!.message).toEqual(matchMessage(/faults \d+ -> 1,/));
   });
 
-  it('begins a fault when something happens', async () => {
+  it('starts a fault on a trigger', async () => {
     const starts: (number | null)[] = [];
     const announcing = (env: NodeEnv): NodeProgram => ({
       onStart: () => {
@@ -312,7 +312,7 @@ describe('simTest', () => {
     expect(starts[1]).toBeLessThan(45_000);
   });
 
-  it('begins a fault when a client asks, or learns, for the nth time', async () => {
+  it('starts a fault on the nth invocation or completion of an operation', async () => {
     const asking = (env: NodeEnv, record: Recorder): NodeProgram => {
       let open: OpenOperation | null = null;
       return {
@@ -339,7 +339,7 @@ describe('simTest', () => {
     expect(starts.slice(0, 2)).toEqual([200_000, 155_000]);
   });
 
-  it('says how many seeds ran, and fails under CI when most did not', async () => {
+  it('reports how many seeds ran, and fails in CI if most did not', async () => {
     const run = (sim: SimWorld): Promise<void> => sim.run('1s').then(() => undefined);
     const hurried = { seeds: 100_000, freshSeeds: 0, timeoutMs: 1 };
     expect((await outcome(run, hurried))!.message).toEqual(

@@ -1,6 +1,9 @@
 import type { FigureSeries } from '../../protocols/kit/protocol.ts';
 
-/** Returns the highest total of the given nodes in each of `count` consecutive intervals. A value holds until the node's next point. */
+/**
+ * Returns the highest total of the given nodes in each of `count` consecutive intervals. A value
+ * holds until the node's next point.
+ */
 export function findPeaks(nodes: FigureSeries['nodes'], widthUs: number, count: number): number[] {
   const changes = nodes
     .flatMap(({ points }, node) => points.map(([timeUs, value]) => ({ timeUs, node, value })))

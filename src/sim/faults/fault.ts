@@ -7,7 +7,9 @@ import type { FaultAction, FaultKind } from './fault-kinds.ts';
  */
 export type TargetSelector =
   | { readonly kind: 'nodes'; readonly names: readonly string[] }
-  /** The server that claims the role with the highest rank (the Raft leader of the highest term). */
+  /**
+   * The server that claims the role with the highest rank (the Raft leader of the highest term).
+   */
   | { readonly kind: 'role'; readonly role: string }
   /** Every server that is up and does not hold the role `leader`. */
   | { readonly kind: 'followers' }

@@ -14,7 +14,10 @@ export interface TopologySize {
 /** These entries never affect client connections, even where other link faults do. */
 const BETWEEN_SERVERS_ONLY: readonly NemesisKind[] = ['duplicate', 'reorder'];
 
-/** Returns what the topology lacks for this kind of fault to have an effect (`at least 4 servers`), or null. */
+/**
+ * Returns what the topology lacks for this kind of fault to have an effect (`at least 4 servers`),
+ * or null.
+ */
 export function findMissingTopology(kind: NemesisKind, size: TopologySize): string | null {
   const { on, leastServers = 2 } = definitionOf(DRAWN_KINDS.get(kind)!.faultKind);
   if (touchesClients(kind) || (on !== 'links' && on !== 'messages')) return null;

@@ -155,7 +155,10 @@ function followsRules(received: unknown, model: string, options: MatcherOptions)
   };
 }
 
-/** A history in which every read or every write failed satisfies any model, so it must not pass a test. */
+/**
+ * A history in which every read or every write failed satisfies any model, so it must not pass a
+ * test.
+ */
 function refuseFailedOperations(name: string, { vacuous, vacuousCause }: Untested): void {
   if (vacuous !== undefined && vacuousCause !== 'nothing-to-compare')
     throw new Error(`${name} was not exercised by this history: ${vacuous}`);

@@ -55,8 +55,8 @@ export async function importFile(path: string): Promise<Exported> {
 }
 
 /**
- * Node.js 26 deprecates `register` (DEP0205) in favor of `registerHooks`, which Node.js 20 lacks and which would also intercept
- * every `require` in the thread.
+ * Node.js 26 deprecates `register` (DEP0205) in favor of `registerHooks`, which Node.js 20 lacks
+ * and which would also intercept every `require` in the thread.
  */
 function registerModuleHooks(): void {
   const loadedUrls = openImportChannel();

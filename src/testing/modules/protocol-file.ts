@@ -14,8 +14,8 @@ import { ModuleError } from './import-file.ts';
 import { loadOwnModule } from './own-modules.ts';
 
 /**
- * Sets `protocolFile` for a document that will be stored as `scenarioFile`, so that commands find its code without `--protocol`. `code` is
- * null for a built-in protocol.
+ * Sets `protocolFile` for a document that will be stored as `scenarioFile`, so that commands find
+ * its code without `--protocol`. `code` is null for a built-in protocol.
  */
 export function withProtocolFile<Document extends Partial<ScenarioDocument>>(
   document: Document,
@@ -26,7 +26,10 @@ export function withProtocolFile<Document extends Partial<ScenarioDocument>>(
   return { ...document, protocolFile: storedPath(code, scenarioFile).replaceAll(sep, '/') };
 }
 
-/** Prefers a path from the working directory, which stays valid when the scenario file is copied to another folder of the project. */
+/**
+ * Prefers a path from the working directory, which stays valid when the scenario file is copied to
+ * another folder of the project.
+ */
 function storedPath(codeFile: string, scenarioFile: string): string {
   const [cwd, code, file] = [process.cwd(), realPath(codeFile), realPath(scenarioFile)];
   const fromCwd = relative(cwd, code);
@@ -65,7 +68,8 @@ function definesProtocol(file: string): boolean {
 }
 
 /**
- * Loads the code that a scenario file names under `protocolFile`, unless one of `overrides` (the `--protocol` files) defines its protocol.
+ * Loads the code that a scenario file names under `protocolFile`, unless one of `overrides` (the
+ * `--protocol` files) defines its protocol.
  * @throws ScenarioError
  */
 export async function loadProtocolFile(

@@ -6,7 +6,7 @@ import { align } from '../../../src/report/diff/align.ts';
 const items = fc.array(fc.constantFrom('a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'), { maxLength: 30 });
 
 describe('align', () => {
-  test.prop([items, items])('finds equal stretches, in the order of both lists', (a, b) => {
+  test.prop([items, items])('finds matching runs in the order of both lists', (a, b) => {
     let [endA, endB] = [0, 0];
     for (const stretch of align(a, b)) {
       expect(stretch.length).toBeGreaterThan(0);
@@ -19,7 +19,7 @@ describe('align', () => {
     expect(endB).toBeLessThanOrEqual(b.length);
   });
 
-  it('what was put in or taken out parts two stretches, nothing more', () => {
+  it('splits a match only at an insertion or deletion', () => {
     const list = Array.from({ length: 100 }, (_, index) => String(index));
     const changed = [...list.slice(0, 40), 'new', 'newer', ...list.slice(45)];
     expect(align(list, changed)).toEqual([
@@ -30,7 +30,7 @@ describe('align', () => {
     expect(align(list, [])).toEqual([]);
   });
 
-  it('takes lists of 200,000 items', () => {
+  it('handles lists of 200,000 items', () => {
     const list = Array.from({ length: 200_000 }, (_, index) => String(index));
     expect(align(list, list.slice(1))).toEqual([{ a: 1, b: 0, length: 199_999 }]);
   });

@@ -6,8 +6,8 @@ import { matchMessage } from '../../message.ts';
 const outage = (value: number) => ({ name: 'outage-max', unit: 'us', value }) as const;
 const share = { name: 'availability', unit: 'percent', value: 99.5 } as const;
 
-describe('the figures of two runs', () => {
-  it('stand side by side where they differ', () => {
+describe('the metrics of two runs', () => {
+  it('are shown side by side if they differ', () => {
     expect(figureDifferenceLines([share, outage(240_000)], [share, outage(1_500_000)])).toEqual([
       'Measured:',
       '              A       B',
@@ -15,11 +15,11 @@ describe('the figures of two runs', () => {
     ]);
   });
 
-  it('may be of one run alone', () => {
+  it('may be measured in only one run', () => {
     expect(figureDifferenceLines([share], []).at(-1)).toBe('  availability  99.5%  not measured');
   });
 
-  it('are not spoken of when nothing was measured', () => {
+  it('are omitted if neither run measured any', () => {
     expect(figureDifferenceLines([], [])).toEqual([]);
     expect(figureDifferenceLines([share], [share])).toEqual([matchMessage()]);
   });

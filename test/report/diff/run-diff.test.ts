@@ -13,12 +13,12 @@ function without({ result: { scenario, seed, schedule } }: RecordedRun, id: stri
   return recordRun(scenario, { seed, schedule: schedule.filter((fault) => fault.id !== id) });
 }
 
-describe('the difference of two runs', () => {
-  it('of one and the same is none', () => {
+describe('the diff of two runs', () => {
+  it('is null for identical runs', () => {
     expect(diffRuns(showcase, recorded('raft/showcase'))).toBe(null);
   });
 
-  it('without a fault begins where the fault did, and then with the first message it took', () => {
+  it('starts at the removed fault, and finds the first message that it dropped', () => {
     const twin = without(showcase, 'cut');
     const diff = diffRuns(showcase, twin)!;
     const { trace } = showcase.result;
@@ -43,7 +43,7 @@ describe('the difference of two runs', () => {
     expect(back.scheduleOnlyB).toEqual(there.scheduleOnlyA);
   });
 
-  it('its stretches cover every row of both from the first difference on', () => {
+  it('aligns every row of both runs after the first difference', () => {
     const other = recorded('raft/showcase', '2');
     const { stretches, first } = diffRuns(showcase, other)!;
     for (const side of ['a', 'b'] as const) {
@@ -56,7 +56,7 @@ describe('the difference of two runs', () => {
     }
   });
 
-  it('of a run and its beginning says that one had ended', () => {
+  it('reports that one run had ended if it is a prefix of the other', () => {
     const { scenario, seed } = showcase.result;
     const part = recordRun(scenario, { seed, untilEvent: 100 });
     const diff = diffRuns(showcase, part)!;
@@ -65,7 +65,7 @@ describe('the difference of two runs', () => {
     expect(part.result.trace.keptRows()).toBe(diff.first.a);
   });
 
-  it('as text: faults, verdicts and answers first, then the rows side by side', () => {
+  it('prints faults, verdicts and results before the side-by-side rows', () => {
     const twin = without(showcase, 'cut');
     const options = { style: PLAIN, width: 160, lines: 10 };
     const text = [...diffText(showcase, twin, diffRuns(showcase, twin)!, options)].join('\n');

@@ -22,7 +22,7 @@ describe('the Mermaid diagram', () => {
     expect(shown.at(-1)!.text).toMatch(/^shown: \d+ of 978 messages, \d+ of \d+ other steps$/);
   });
 
-  it('has at most 60 messages, far below what Mermaid takes, and says what it leaves out', () => {
+  it('shows at most 60 messages and reports the omitted ones', () => {
     const { text, notes } = exported(recorded('raft/default-faults'), 'mermaid');
     expect(parseMermaid(text).messages).toHaveLength(60);
     expect(text.length).toBeLessThan(50_000);
@@ -32,7 +32,7 @@ describe('the Mermaid diagram', () => {
     ).toHaveLength(3);
   });
 
-  it('stays within what Mermaid draws with as many nodes as there may be, or says that it does not', () => {
+  it("stays within Mermaid's size limit with the maximum number of nodes, or warns", () => {
     const crowd = toyRun(
       'topology: { servers: 3, clients: 400 }',
       'workload: { mix: { read: 1, write: 1 }, think: [10ms, 50ms] }',
@@ -46,14 +46,14 @@ describe('the Mermaid diagram', () => {
     expect(notes.at(-1)).toEqual(matchMessage('mermaid:', 50000));
   });
 
-  it('leaves nothing out of a small run, and then says nothing', () => {
+  it('omits nothing from a small run and adds no note', () => {
     const run = toyRun(...STALE);
     const { text, notes } = exported(run, 'mermaid');
     expect(parseMermaid(text).messages).toHaveLength(run.result.messages.delivered);
     expect(notes).toEqual([]);
   });
 
-  it('hostile text stays text', () => {
+  it('escapes special characters', () => {
     const { text } = exported(toyRun(...HOSTILE_STALE), 'mermaid');
     const { messages, rects, notes } = parseMermaid(text);
     expect(messages.length).toBeGreaterThan(0);
@@ -61,7 +61,7 @@ describe('the Mermaid diagram', () => {
     expect(notes.some(({ text: note }) => note.includes('</script>'))).toBe(true);
   });
 
-  test.prop([fc.string({ unit: 'binary' })])('any text is one statement', (text) => {
+  test.prop([fc.string({ unit: 'binary' })])('escapes any text to a single statement', (text) => {
     const line = escapeText(text);
     const diagram = `sequenceDiagram\n  participant p0 as n1\n  Note over p0: ${line}\n`;
     expect(parseMermaid(diagram).notes).toHaveLength(1);
@@ -70,7 +70,7 @@ describe('the Mermaid diagram', () => {
 });
 
 describe('the DOT graph', () => {
-  it('of the past of the violation has its causes as edges, and the event itself', () => {
+  it('of the causal past contains the violation and an edge for each cause', () => {
     const run = recorded('raft/showcase');
     const { text, notes } = exported(run, 'dot');
     const { nodes, edges, subgraphs } = parseDot(text);
@@ -90,14 +90,14 @@ describe('the DOT graph', () => {
     expect(notes[0]).toEqual(matchMessage('dot:', 200, 593));
   });
 
-  it('of a small run has its whole past, and no note of something left out', () => {
+  it('of a small run contains the whole causal past and no note about omissions', () => {
     const run = toyRun(...STALE);
     const { text, notes } = exported(run, 'dot');
     expect(notes).toEqual([]);
     expect(parseDot(text).nodes.has('left')).toBe(false);
   });
 
-  it("of the anomaly has a cycle, each edge with its reason in Elle's words", () => {
+  it("of the anomaly has a cycle whose edges have Elle's labels and reasons", () => {
     const { nodes, edges } = parseDot(
       exported(recorded('raft/showcase'), 'dot', { graph: 'anomaly' }).text,
     );
@@ -107,7 +107,7 @@ describe('the DOT graph', () => {
     expect(edges.at(-1)!.attributes['tooltip']).toEqual(matchMessage('#3', '#2'));
   });
 
-  it("of the servers' roles counts how often they changed", () => {
+  it('of the server roles counts the transitions', () => {
     const { nodes, edges } = parseDot(
       exported(recorded('raft/showcase'), 'dot', { graph: 'states' }).text,
     );
@@ -115,7 +115,7 @@ describe('the DOT graph', () => {
     expect(edges).toContainEqual({ from: 'candidate', to: 'leader', attributes: { label: '2x' } });
   });
 
-  it.each(['cone', 'anomaly', 'states'] as const)('%s: hostile text stays text', (graph) => {
+  it.each(['cone', 'anomaly', 'states'] as const)('%s: escapes special characters', (graph) => {
     for (const lines of [HOSTILE_STALE, BUSY]) {
       const { text } = exported(toyRun(...lines), 'dot', { graph });
       expect(() => parseDot(text)).not.toThrow();

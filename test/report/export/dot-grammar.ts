@@ -13,8 +13,8 @@ export interface Graph {
 const TOKEN = /\s*(?:(->|[{}[\];,=])|([A-Za-z_][\w]*|-?\d+(?:\.\d+)?)|"((?:[^"\\]|\\[\s\S])*)")/y;
 
 /**
- * A parser of Graphviz' grammar as far as it is exported: statements of nodes, edges, attributes and subgraphs. Labels of
- * records are parsed too: fields between `|`, groups in braces, everything else escaped. Throws at what does not fit.
+ * Parses the subset of DOT that the exporter writes: nodes, edges, attributes, subgraphs and record
+ * labels. Throws on invalid syntax.
  */
 export function parseDot(text: string): Graph {
   return new DotParser(text).graph();
@@ -120,7 +120,7 @@ class DotParser {
   }
 }
 
-/** Braces of a record's label are balanced, and none of its special characters stands alone. */
+/** Checks that a record label has balanced braces and no unescaped special character. */
 function checkRecord(label: string): void {
   const bare = label.replace(/\\[\s\S]/g, '');
   if (/[<>]/.test(bare)) throw new Error(`a port in ${label}`);

@@ -9,7 +9,7 @@ export interface Exported {
   readonly notes: readonly string[];
 }
 
-/** A run in a format, as `splitbrain export` writes it. */
+/** Exports a run as `splitbrain export` does. */
 export function exported(
   run: RecordedRun,
   format: string,
@@ -29,10 +29,16 @@ export function exported(
   return { text: [...pieces].join(''), notes };
 }
 
-/** Text that every format must take as text: what ends strings, lines, comments and pages, and what turns the writing. */
+/**
+ * Text that every format must escape: string, line, comment and script terminators, and
+ * bidirectional controls.
+ */
 export const HOSTILE = 'a"b\\c|{}<x>;#%%\n</script>\u0000\u202eend, Note over `$\u00e9\ud83d\ude00';
 
-/** A small run of the toy protocol: a stale read, a pause, and hostile text in what is written. */
+/**
+ * Records a small run of the toy protocol with a stale read, a pause, and a written value that
+ * needs escaping.
+ */
 export function toyRun(...lines: readonly string[]): RecordedRun {
   return recordRun(toyScenario(...lines), { seed: '1' });
 }

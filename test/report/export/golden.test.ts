@@ -12,7 +12,7 @@ import { exported, STALE, toyRun } from './export-text.ts';
 const GOLDEN = join(import.meta.dirname, '..', '..', 'golden', 'seeing');
 const run = toyRun(...STALE);
 
-/** Left out: the trace hash, which any change of the engine moves, and where the sources lie. */
+/** Masks the trace hash, which changes with the engine, and the source paths. */
 function stable(text: string, { result: { hash } }: RecordedRun): string {
   return text
     .replaceAll(hash, 'TRACE')
@@ -38,16 +38,13 @@ const FILES: Readonly<Record<string, readonly [format: string, options?: Partial
     'rows.jsonl': ['jsonl'],
   };
 
-describe('a small run as other tools get it', () => {
-  it.each(Object.entries(FILES))(
-    '%s is as in test/golden/seeing',
-    async (file, [format, options]) => {
-      const { text } = exported(run, format, options);
-      await expect(stable(text, run)).toMatchFileSnapshot(join(GOLDEN, file));
-    },
-  );
+describe('the exports of a small run', () => {
+  it.each(Object.entries(FILES))('%s matches its golden file', async (file, [format, options]) => {
+    const { text } = exported(run, format, options);
+    await expect(stable(text, run)).toMatchFileSnapshot(join(GOLDEN, file));
+  });
 
-  it('the same run gives the same bytes', () => {
+  it('are byte-identical for the same run', () => {
     for (const [format, options] of Object.values(FILES))
       expect(exported(toyRun(...STALE), format, options).text).toBe(
         exported(run, format, options).text,
@@ -55,7 +52,7 @@ describe('a small run as other tools get it', () => {
   });
 });
 
-describe('a small run in the terminal', () => {
+describe('the terminal views of a small run', () => {
   const options = { style: PLAIN, width: Infinity, whole: false };
   const all = { from: 0, to: Infinity, nodes: null, kinds: null, operation: null, story: false };
 
@@ -63,12 +60,12 @@ describe('a small run in the terminal', () => {
     ['show.txt', { ...all }, PLAIN],
     ['show-story.txt', { ...all, story: true }, PLAIN],
     ['show-ascii.txt', { ...all, story: true }, { ...PLAIN, ascii: true }],
-  ])('%s is as in test/golden/seeing', async (file, filter, style) => {
+  ])('%s matches its golden file', async (file, filter, style) => {
     const lines = [...showLines(run, filter, { ...options, style })];
     await expect(stable(`${lines.join('\n')}\n`, run)).toMatchFileSnapshot(join(GOLDEN, file));
   });
 
-  it('why.txt is as in test/golden/seeing', async () => {
+  it('the causal chain matches its golden file', async () => {
     const lines = [...whyLines(run, whyOf(run, violationRow(run)), options)];
     await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot(join(GOLDEN, 'why.txt'));
   });

@@ -22,14 +22,14 @@ const RUNS: readonly (readonly [string, () => RecordedRun, boolean])[] = [
 const verdictOf = (history: History): string =>
   check(history, { consistency: 'linearizable', model: 'kv', initial: null }).verdict;
 
-/** What matters of an operation to anybody who judges it. */
+/** Extracts the fields of each operation that a checker uses. */
 function essence(history: History, tupled: boolean): unknown[] {
   return history.operations().map(({ process, f, key, input, output, status, error }) => ({
     process,
     f,
     key: tupled ? key : undefined,
     input: input ?? null,
-    // A writer's answer repeats the request, as Jepsen's clients do.
+    // The response to a write repeats the request's value, as in Jepsen's clients.
     output: status === 'ok' && f === 'read' ? (output ?? null) : undefined,
     status,
     error,
@@ -43,7 +43,7 @@ describe.each(RUNS)('the history of %s', (_, makeRun, holds) => {
   const read = (format: string, options: ReadOptions): History =>
     parseHistory(exported(run, format).text, options).history;
 
-  it('comes back from EDN as it was, with the same verdict', () => {
+  it('round-trips through EDN with the same verdict', () => {
     const again = read('edn', { dialect: OURS, independent: tupled });
     expect(essence(again, tupled)).toEqual(essence(history, tupled));
     expect(again.columns.invoke).toEqual(history.columns.invoke);
@@ -53,7 +53,7 @@ describe.each(RUNS)('the history of %s', (_, makeRun, holds) => {
     );
   });
 
-  it('every map of the EDN is one to another reader too, and the faults are the nemesis', () => {
+  it('is valid EDN for an independent parser, with faults as nemesis operations', () => {
     const { text } = exported(run, 'edn');
     const maps = text
       .split('\n')
@@ -71,7 +71,7 @@ describe.each(RUNS)('the history of %s', (_, makeRun, holds) => {
     expectNoLifeAfterInfo(maps);
   });
 
-  it("comes back from Porcupine's structs as it was, with the same verdict", () => {
+  it("round-trips through Porcupine's structs with the same verdict", () => {
     const again = read('porcupine', {});
     expect(essence(again, true)).toEqual(essence(history, true));
     expect(again.columns.invokeTimeUs).toEqual(history.columns.invokeTimeUs);
@@ -87,7 +87,10 @@ function expectNoLifeAfterInfo(maps: readonly Record<string, unknown>[]): void {
   }
 }
 
-/** Porcupine v1's Go structs as their JSON reads: an int64 is a whole number, `interface{}` anything. */
+/**
+ * The JSON schema of Porcupine v1's Go structs: an int64 is an integer, and `interface{}` is any
+ * value.
+ */
 const int64 = z.string().regex(/^-?\d{1,19}$/);
 const PORCUPINE = z.strictObject({
   operations: z.array(
@@ -126,7 +129,7 @@ const PORCUPINE = z.strictObject({
 });
 
 describe("Porcupine's structs", () => {
-  // JSON.parse would round int64: the digits are looked at as text.
+  // JSON.parse would round an int64, so the digits are compared as text.
   const structsOf = (run: RecordedRun) =>
     PORCUPINE.parse(
       JSON.parse(
@@ -137,7 +140,7 @@ describe("Porcupine's structs", () => {
       ),
     );
 
-  it('has every field of the struct and no other; an unknown outcome never returns', () => {
+  it('have exactly the fields of the Go struct, and an unknown outcome never returns', () => {
     const { operations, annotations } = structsOf(toyRun(...BUSY));
     expect(operations.some(({ Output }) => Output.status === 'info')).toBe(true);
     for (const { Output, Call, Return } of operations) {
@@ -149,14 +152,14 @@ describe("Porcupine's structs", () => {
       expect(BigInt(End)).toBeGreaterThanOrEqual(BigInt(Start));
   });
 
-  it('the operations alone are read too, as a Go program would have written them', () => {
+  it('can be read from a bare list of operations, as a Go program writes it', () => {
     const text = JSON.stringify([
       { ClientId: 0, Input: { f: 'write', value: 1 }, Call: 0, Output: {}, Return: 10 },
       { ClientId: 1, Input: { f: 'read' }, Call: 10, Output: { value: null }, Return: 20 },
     ]);
     const { history, format } = parseHistory(text);
     expect(format).toBe('porcupine-json');
-    // A call at the moment of a return comes first: the two overlap.
+    // A call at the same time as a return is ordered first, so the two operations overlap.
     expect(history.columns.invoke[1]).toBeLessThan(history.columns.complete[0]!);
     expect(check(history, { model: 'register' }).verdict).toBe('holds');
   });
@@ -166,12 +169,12 @@ describe("Porcupine's structs", () => {
     ['[{"ClientId": 0, "Call": 1, "Return": 4, "Input": 7}]', matchMessage(0, 'Input', 7)],
     ['{"operations": 3}', matchMessage()],
     ['{"operations": [', matchMessage()],
-  ])('%s is refused with its place', (text, said) => {
+  ])('rejects %s and reports the location', (text, said) => {
     expect(() => parseHistory(text, { file: 'ops.json' })).toThrow(said);
   });
 });
 
-it('hostile values come back character by character', () => {
+it('preserve special characters in values', () => {
   const run = toyRun(...HOSTILE_STALE);
   for (const format of ['edn', 'porcupine']) {
     const { history } = parseHistory(exported(run, format).text);

@@ -13,8 +13,9 @@ export interface Sequence {
 }
 
 /**
- * A parser of the part of Mermaid's sequence diagrams that is exported: a statement a line, `;` ends one too, `#..;` is an
- * entity, `%%` a comment, `rect` blocks are closed by `end`. Throws at the first line that is none of these.
+ * Parses the subset of Mermaid sequence diagrams that the exporter writes. A newline or `;` ends a
+ * statement, `#..;` is an entity, `%%` starts a comment, and `end` closes a `rect`. Throws on
+ * invalid syntax.
  */
 export function parseMermaid(text: string): Sequence {
   const [head, ...lines] = text.trimEnd().split('\n');

@@ -11,7 +11,9 @@ const args = z.record(z.string(), z.unknown()).optional();
 const named = { name: z.string().min(1), cat: z.string().min(1) };
 const id = z.union([z.int(), z.string()]);
 
-/** The phases of Chrome's trace event format that we write, each with the fields it must have. */
+/**
+ * The phases of Chrome's trace event format that the exporter writes, with their required fields.
+ */
 const EVENT = z.discriminatedUnion('ph', [
   z.strictObject({
     ph: z.literal('M'),
@@ -51,7 +53,7 @@ const of = <P extends Event['ph']>(events: readonly Event[], ...phases: readonly
     { ph: P }
   >[];
 
-/** On one thread slices may only nest: the last begun ends first, and none ends before it begins. */
+/** Checks that the slices of each thread are properly nested and have no negative duration. */
 function expectNested(events: readonly Event[]): void {
   const open = new Map<string, number[]>();
   for (const event of of(events, 'B', 'E')) {
@@ -76,7 +78,7 @@ describe.each([
   ['a Raft run', () => recorded('raft/showcase')],
   ['a toy run with losses, copies and a crash', () => toyRun(...BUSY)],
 ] as const)('the Perfetto trace of %s', (_, run) => {
-  it('has the fields of its phases, and slices that nest', () => {
+  it('has the required fields for each phase, and properly nested slices', () => {
     expectNested(eventsOf(run()));
   });
 
@@ -100,7 +102,7 @@ describe.each([
     }
   });
 
-  it('asynchronous slices come in pairs: one for each operation, one for each fault', () => {
+  it('has a pair of async events for each operation and each fault', () => {
     const made = run();
     const pairs = new Map<string, string>();
     for (const { cat, id: key, ph } of of(eventsOf(made), 'b', 'e'))
@@ -110,7 +112,7 @@ describe.each([
     expect(operations).toHaveLength(made.result.history.length);
   });
 
-  it('loses nothing: what did not arrive is an instant with its reason', () => {
+  it('has an instant with a reason for each dropped message', () => {
     const made = run();
     const lost = of(eventsOf(made), 'i').filter(({ cat }) => cat === 'drop');
     expect(lost).toHaveLength(made.result.messages.lost);
@@ -118,7 +120,7 @@ describe.each([
   });
 });
 
-it('hostile text stays text', () => {
+it('escapes special characters', () => {
   const events = eventsOf(toyRun(...HOSTILE_STALE));
   const names = of(events, 'b').map(({ name }) => name);
   expect(names).toContain(`write x ${visible(JSON.stringify(HOSTILE))}`);

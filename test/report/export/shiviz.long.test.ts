@@ -18,8 +18,9 @@ interface LogEvent {
 }
 
 /**
- * ShiViz' own rule (js/model/parser.js): the first line is the expression for an event with the groups event, host and
- * clock, the second the one between executions with the group trace; both match over many lines.
+ * Parses a log as ShiViz does (js/model/parser.js). Line 1 is the event pattern with the groups
+ * `event`, `host` and `clock`, and line 2 is the run separator with the group `trace`. Both are
+ * multi-line patterns.
  */
 function parseShiviz(text: string): Map<string, LogEvent[]> {
   const [parser, delimiter, ...rest] = text.split('\n');
@@ -42,7 +43,10 @@ function parseShiviz(text: string): Map<string, LogEvent[]> {
 
 const onlyExecution = (text: string): LogEvent[] => [...parseShiviz(text).values()][0]!;
 
-/** The axioms of vector clocks, as ShiViz checks them: each host counts its own events, and nobody knows the future. */
+/**
+ * Checks the vector clock rules that ShiViz enforces: each host counts its own events, and no clock
+ * refers to a future event.
+ */
 function expectClocks(events: readonly LogEvent[]): void {
   const latest = new Map<string, Clock>();
   for (const { host, clock } of events) {
@@ -70,7 +74,7 @@ function expectMessagesOrdered(run: RecordedRun, events: readonly LogEvent[]): v
 }
 
 describe('the ShiViz log', () => {
-  it('has two lines an event under its own expressions, none of them skipped', () => {
+  it('has two lines per event, all of which match its own patterns', () => {
     const run = recorded('raft/showcase');
     const { text, notes } = exported(run, 'shiviz');
     const events = onlyExecution(text);
@@ -91,14 +95,14 @@ describe('the ShiViz log', () => {
     },
   );
 
-  it('a crash knows of its fault', () => {
+  it('orders a crash after its fault', () => {
     const events = onlyExecution(exported(toyRun(...BUSY), 'shiviz').text);
     const fault = events.find(({ event }) => event.includes('fault begins: f2'))!;
     const crash = events.find(({ event }) => event.includes('c1 goes down'))!;
     expect(happensBefore(fault.clock, crash.clock)).toBe(true);
   });
 
-  it('a window around the violation keeps the axioms, and says what it leaves out', () => {
+  it('has valid clocks in a window around the violation, and reports the omitted rows', () => {
     const run = recorded('raft/showcase');
     const { text, notes } = exported(run, 'shiviz', { max: 100 });
     const [label, events] = [...parseShiviz(text)][0]!;
@@ -109,7 +113,7 @@ describe('the ShiViz log', () => {
     expect(notes[0]).toMatch(/^shiviz: rows /);
   });
 
-  it('takes the passing twin as a second execution', () => {
+  it('includes the passing run as a second execution', () => {
     const run = recorded('raft/showcase');
     const { scenario, seed, schedule } = run.result;
     const other = recordRun(scenario, { seed, schedule: schedule.slice(1) });
@@ -117,7 +121,7 @@ describe('the ShiViz log', () => {
     expect(labels.map((label) => label.split(' ')[0])).toEqual(['run', 'compared']);
   });
 
-  it('hostile text stays one line', () => {
+  it('keeps text with special characters on one line', () => {
     const run = toyRun(...HOSTILE_STALE);
     const events = onlyExecution(exported(run, 'shiviz').text);
     expect(events).toHaveLength(run.result.trace.keptRows());

@@ -10,7 +10,7 @@ import { matchMessage } from '../../message.ts';
 import { recorded } from '../trace/recorded.ts';
 import { BUSY, exported, HOSTILE, HOSTILE_STALE, toyRun } from './export-text.ts';
 
-/** RFC 4180: records end with CRLF, a field in quotes may hold anything, a quote in it is doubled. */
+/** Parses RFC 4180 CSV: records end with CRLF, and quotes inside a quoted field are doubled. */
 function parseCsv(text: string): string[][] {
   const records: string[][] = [];
   let record: string[] = [];
@@ -38,7 +38,7 @@ function tableOf(run: RecordedRun, table: ExportOptions['table']): Record<string
 
 describe('CSV', () => {
   test.prop([fc.array(fc.array(fc.string({ unit: 'binary' }), { minLength: 2, maxLength: 4 }))])(
-    'any cells come back as they were, and none is a formula',
+    'round-trips any cell and never writes a spreadsheet formula',
     (records) => {
       const text = records
         .map((record) => `${record.map((cell) => csvCell(cell)).join(',')}\r\n`)
@@ -47,7 +47,7 @@ describe('CSV', () => {
     },
   );
 
-  it('events: a record a row, with its cause and its whole payload', () => {
+  it('events: has one record per row, with its cause and full payload', () => {
     const run = toyRun(...HOSTILE_STALE);
     const records = tableOf(run, 'events');
     expect(records).toHaveLength(run.result.trace.keptRows());
@@ -59,7 +59,7 @@ describe('CSV', () => {
       if (cause !== '') expect(Number(cause)).toBeLessThan(Number(row));
   });
 
-  it('history: a record an operation', () => {
+  it('history: has one record per operation', () => {
     const run = toyRun(...BUSY);
     const records = tableOf(run, 'history');
     expect(records.map(({ status }) => status)).toEqual(
@@ -67,7 +67,7 @@ describe('CSV', () => {
     );
   });
 
-  it('metrics: what is counted over all stretches is what the run counted', () => {
+  it('metrics: the bucket counts add up to the totals of the run', () => {
     const run = recorded('raft/default-faults');
     const records = tableOf(run, 'metrics');
     const sum = (name: string): number =>
@@ -97,7 +97,7 @@ describe('CSV', () => {
   });
 });
 
-it('JSON lines: an object a row, which say the same as the trace', () => {
+it('JSON lines has one object per row that matches the trace', () => {
   const run = toyRun(...HOSTILE_STALE);
   const objects = exported(run, 'jsonl')
     .text.trimEnd()
@@ -111,7 +111,7 @@ it('JSON lines: an object a row, which say the same as the trace', () => {
   );
 });
 
-/** Apalache's ADR 15: what a value of a trace may be. */
+/** The schema of a trace value, from Apalache's ADR 15. */
 const ITF_VALUE: z.ZodType = z.lazy(() =>
   z.union([
     z.boolean(),
@@ -135,7 +135,7 @@ const ITF = z.strictObject({
 });
 
 describe('ITF', () => {
-  it('has one state an event, with every variable, as ADR 15 spells values', () => {
+  it('has one state per event with every variable, encoded as ADR 15 specifies', () => {
     const run = toyRun(...BUSY);
     const { vars, states } = ITF.parse(JSON.parse(exported(run, 'itf').text));
     expect(states).toHaveLength(run.result.events);
@@ -145,7 +145,7 @@ describe('ITF', () => {
     }
   });
 
-  it("holds the servers' own state: the term of Raft's leader", () => {
+  it('includes server state, such as the term of the Raft leader', () => {
     const run = recorded('raft/showcase');
     const { text, notes } = exported(run, 'itf', { max: 20 });
     const { states } = ITF.parse(JSON.parse(text));
@@ -167,7 +167,7 @@ const attributes = z.array(
     ]),
   }),
 );
-/** The JSON of OpenTelemetry's ExportTraceServiceRequest, as far as it is written. */
+/** The subset of OpenTelemetry's ExportTraceServiceRequest that the exporter writes. */
 const OTLP = z.strictObject({
   resourceSpans: z.array(
     z.strictObject({
@@ -204,11 +204,11 @@ describe('OTLP', () => {
     exported(run, 'otlp')
       .text.trimEnd()
       .split('\n')
-      // A collector reads the file line by line: each is a request of its own.
+      // A collector reads each line as a separate request.
       .flatMap((line) => OTLP.parse(JSON.parse(line)).resourceSpans)
       .flatMap(({ scopeSpans }) => scopeSpans.flatMap(({ spans }) => spans));
 
-  it('has a trace an operation; every other span has its parent in the same trace', () => {
+  it('has one trace per operation, and every child span has its parent in the same trace', () => {
     const run = recorded('raft/showcase');
     const spans = spansOf(run);
     const roots = spans.filter(({ parentSpanId }) => parentSpanId === undefined);
@@ -223,7 +223,7 @@ describe('OTLP', () => {
     }
   });
 
-  it('the same run has the same ids; another seed and another scenario have others', () => {
+  it('has stable ids for a run, and different ids for another seed or scenario', () => {
     const ids = (name: string, seed: string): string[] =>
       spansOf(recorded(name, seed)).flatMap(({ spanId, traceId }) => [spanId, traceId]);
     const own = ids('raft/showcase', '1');

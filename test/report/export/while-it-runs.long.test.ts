@@ -5,11 +5,11 @@ import { recordRun } from '../../../src/report/trace/recorded-run.ts';
 import { bundled } from '../trace/recorded.ts';
 import { exported } from './export-text.ts';
 
-describe('a run that is written while it goes on', () => {
+describe('a streaming export', () => {
   const scenario = { ...bundled('raft/default-faults'), durationUs: 40_000_000 };
   const whole = recordRun(scenario, { seed: '3' });
 
-  it.each(['jsonl', 'csv'])('%s: the same text as of the whole run', (format) => {
+  it.each(['jsonl', 'csv'])('%s: equals the export of the finished run', (format) => {
     const run = new FollowedRun(scenario, { seed: '3' });
     const write = EXPORT_FORMATS[format]!.follow!({ table: 'events' })!;
     const text = [...write(run)].join('');
@@ -17,7 +17,7 @@ describe('a run that is written while it goes on', () => {
     expect(run.end().hash).toBe(whole.result.hash);
   });
 
-  it('keeps no payload of what was read', () => {
+  it('discards the payloads of rows that were read', () => {
     const run = new FollowedRun(scenario, { seed: '3' });
     const { trace } = run.result;
     const kept = [...run.rows()].filter((row) => trace.row(row).payload !== undefined);
@@ -25,7 +25,7 @@ describe('a run that is written while it goes on', () => {
     expect(trace.rows).toBe(whole.result.trace.rows);
   });
 
-  it('a table that says how all ended has to wait for the end', () => {
+  it('is not available for tables that need the finished run', () => {
     expect(EXPORT_FORMATS['csv']!.follow!({ table: 'metrics' })).toBeNull();
   });
 });

@@ -34,13 +34,13 @@ function rowsOf({ result: { trace } }: RecordedRun): TraceRow[] {
 }
 
 describe.each(RUNS)('the causes of %s', (name) => {
-  it('watching changes nothing: the hash is that of the bare run', () => {
+  it('recording does not change the trace hash', () => {
     const scenario = bundled(name);
     const bare = runScenario(scenario, { seed: scenario.defaultSeed });
     expect(runOf(name).result.hash).toBe(bare.hash);
   });
 
-  it('a cause comes before its effect, and every delivery and loss has its own send', () => {
+  it('a cause precedes its effect, and every delivery and drop has its own send', () => {
     const run = runOf(name);
     const causes = new Causes(run);
     const rows = rowsOf(run);
@@ -65,7 +65,7 @@ describe.each(RUNS)('the causes of %s', (name) => {
       expect(times).toBeLessThanOrEqual(1 + (copies.get(send) ?? 0));
   });
 
-  it('a timer was set by its own node, in its incarnation, or fired by a fault', () => {
+  it('a timer was set by the same incarnation of its node, or fired by a fault', () => {
     const run = runOf(name);
     const causes = new Causes(run);
     const rows = rowsOf(run);
@@ -76,7 +76,7 @@ describe.each(RUNS)('the causes of %s', (name) => {
     }
   });
 
-  it('the operation of a row is the one between whose request and answer its client is', () => {
+  it("a client's rows belong to the operation that it has pending", () => {
     const run = runOf(name);
     const causes = new Causes(run);
     const operations = operationRows(run.result.trace);
@@ -91,7 +91,7 @@ describe.each(RUNS)('the causes of %s', (name) => {
     }
   });
 
-  it('a message lost in a partition has a fault behind it', () => {
+  it('a message dropped by a partition is attributed to a fault', () => {
     const run = runOf(name);
     const spans = spansOf(run);
     for (const row of rowsOf(run))
@@ -99,13 +99,13 @@ describe.each(RUNS)('the causes of %s', (name) => {
         expect(faultsBehind(spans, row)).not.toEqual([]);
   });
 
-  it('the states at the end are what the servers say of themselves', () => {
+  it('the final states match what the servers report', () => {
     const { states, result } = runOf(name);
     for (const node of result.world.servers)
       expect(states.at(node, result.events)?.text).toBe(result.world.describe(node));
   });
 
-  it('every why ends, at a fault, an operation, a loss or the beginning', () => {
+  it('every causal chain ends at a fault, an operation, a message loss or the start', () => {
     const run = runOf(name);
     const rows = run.result.trace.keptRows();
     for (let index = 0; index < rows; index += Math.ceil(rows / 50)) {
@@ -122,8 +122,8 @@ describe.each(RUNS)('the causes of %s', (name) => {
   });
 });
 
-describe('why', () => {
-  it('an election after a partition is led back to it through the heartbeats that were lost', () => {
+describe('a causal chain', () => {
+  it('traces an election back to the partition through the dropped heartbeats', () => {
     const run = runOf('raft/showcase');
     const rows = rowsOf(run);
     const cut = rows.findIndex(({ kind }) => kind === Kind.FAULT_START);
@@ -137,7 +137,7 @@ describe('why', () => {
     expect(steps.map(({ how }) => how)).toContain('silence');
   });
 
-  it("the culprit's answer is led back to what its client asked, with the fault that was on meanwhile", () => {
+  it('traces the violating response back to its request, and lists the concurrent fault', () => {
     const run = runOf('raft/showcase');
     const { steps, end, meanwhile } = whyOf(run, violationRow(run));
     expect(end).toBe('operation');

@@ -7,7 +7,7 @@ import { recordRun, type RecordedRun } from '../../../src/report/trace/recorded-
 
 const SCENARIOS = join(import.meta.dirname, '..', '..', '..', 'scenarios');
 
-/** A scenario of the package: `raft/showcase`. */
+/** Loads a bundled scenario, such as `raft/showcase`. */
 export function bundled(name: string): Scenario {
   const file = join(SCENARIOS, `${name}.yaml`);
   return compileScenario(readFileSync(file, 'utf8'), file, PROTOCOLS);

@@ -28,7 +28,7 @@ function runWith(action: FaultAction, check?: (world: FaultedWorld) => void): Fa
   return world;
 }
 
-/** How many of 99 beats reached `to` from `from`. */
+/** Counts how many of the 99 heartbeats on a link were delivered. */
 function beats(world: FaultedWorld, link: string): number {
   return world.delivered.get(link) ?? 0;
 }
@@ -64,7 +64,7 @@ const BITING: readonly (readonly [string, FaultAction, targets: number])[] = [
 ];
 
 describe('every kind of fault', () => {
-  it.each(BITING)('%s has its targets and an effect that is counted', (_name, action, targets) => {
+  it.each(BITING)('%s reports its targets and counts its effect', (_name, action, targets) => {
     const { report, faults, simulation, hosts } = runWith(action);
     const found = report('f1');
     expect([found.kind, found.state, found.startUs, found.endUs]).toEqual([
@@ -88,11 +88,11 @@ describe('every kind of fault', () => {
     ['drop a message type that nobody sends', { ...MESSAGES, types: ['Vote'], dropPpm: 1_000_000 }],
     ['fire a timer that is not set', { kind: 'fire-timer', target: nodes('n1'), timer: 'none' }],
     ['keep all links', { kind: 'partition', groups: [['n1', 'n2']] }],
-  ])('reports that it never bit: %s', (_name, action) => {
+  ])('reports that it had no effect: %s', (_name, action) => {
     expect(runWith(action).report('f1').effect).toBe(0);
   });
 
-  it('does not claim a kill of what is down, nor a timer of a dead process', () => {
+  it('counts no effect for a kill or a timer of a node that is down', () => {
     const world = faultWorld({
       schedule: [
         timed('f1', 100_050, 500_000, { kind: 'kill', target: nodes('n1') }),
@@ -110,9 +110,9 @@ describe('every kind of fault', () => {
   });
 });
 
-it('a power loss takes what a killed process had not synced, and counts that once', () => {
+it('a power loss discards the unsynced writes of a killed process, and counts one effect', () => {
   const world = faultWorld({
-    // This seed keeps nothing of the last write.
+    // With this seed, the last write is lost completely.
     seed: '1',
     schedule: [
       timed('f1', 100_050, 500_000, { kind: 'kill', target: nodes('n3') }),
@@ -125,7 +125,7 @@ it('a power loss takes what a killed process had not synced, and counts that onc
 });
 
 describe('a network fault', () => {
-  it('that isolates cuts the leader from the servers only; clients reach both sides', () => {
+  it('that isolates the leader cuts it off from the servers but not from the clients', () => {
     const world = runWith({ kind: 'isolate', target: LEADER });
     expect([beats(world, 'n1>n2'), beats(world, 'n2>n1')]).toEqual([69, 69]);
     expect([beats(world, 'n2>n3'), beats(world, 'n1>c1'), beats(world, 'c1>n1')]).toEqual([
@@ -134,25 +134,25 @@ describe('a network fault', () => {
     expect(world.report('f1').effect).toBe(8 * 30);
   });
 
-  it('one way lets the other way through', () => {
+  it('that is one-way leaves the other direction open', () => {
     const world = runWith({ kind: 'one-way', from: LEADER, to: SERVERS });
     expect([beats(world, 'n1>n2'), beats(world, 'n2>n1')]).toEqual([69, 99]);
   });
 
-  it('that flaps cuts and heals by turns', () => {
+  it('that flaps alternates between cut and healed', () => {
     const world = runWith({ kind: 'flapping', target: LEADER, cutUs: 50_000, healedUs: 100_000 });
-    // Cut 300-350 and 450-500 ms: 10 of the 30 beats.
+    // The link is cut during 300-350 ms and 450-500 ms, which drops 10 of the 30 heartbeats.
     expect(beats(world, 'n1>n2')).toBe(89);
   });
 
-  it('that clogs delivers everything in the end', () => {
+  it('that clogs a link eventually delivers every message', () => {
     const world = runWith({ kind: 'clog', from: LEADER, to: SERVERS }, ({ delivered }) => {
       expect(delivered.get('n1>n2')).toBe(29);
     });
     expect(beats(world, 'n1>n2')).toBe(99);
   });
 
-  it('on one message type leaves the others alone', () => {
+  it('on one message type does not affect other types', () => {
     const world = runWith({ ...MESSAGES, types: ['Beat'], dropPpm: 1_000_000 });
     expect([beats(world, 'n1>n2'), beats(world, 'n2>n1'), beats(world, 'n1>c1')]).toEqual([
       69, 99, 99,
@@ -161,7 +161,7 @@ describe('a network fault', () => {
 });
 
 describe('a process or machine fault', () => {
-  it('keeps the node down while it lasts, and starts it at its end', () => {
+  it('keeps the node down until it ends, and then restarts it', () => {
     const { log } = runWith({ kind: 'kill', target: nodes('n3') }, ({ hosts }) => {
       expect(hosts[2]!.status).toBe('down');
     });
@@ -172,13 +172,13 @@ describe('a process or machine fault', () => {
     ['kill', true],
     ['power-loss', true],
     ['disk-loss', false],
-  ])('%s leaves what the disk keeps', (kind, keeps) => {
+  ])('%s leaves the expected data on the disk', (kind, keeps) => {
     runWith({ kind, target: nodes('n3') }, ({ disks }) => {
       expect(disks.diskOf(2).read('log').length > 20).toBe(keeps);
     });
   });
 
-  it('that puts a backup back leaves what the disk held then', () => {
+  it('that restores a backup leaves the disk as it was at that time', () => {
     runWith({ kind: 'disk-restore', target: nodes('n3'), copiedAtUs: 100_000 }, ({ disks }) => {
       const { length } = disks.diskOf(2).read('log');
       expect(length).toBeGreaterThan(5);
@@ -187,7 +187,7 @@ describe('a process or machine fault', () => {
     });
   });
 
-  it('that puts a backup back leaves a node alone when there is none yet', () => {
+  it('that restores a backup has no effect if the backup does not exist yet', () => {
     const world = runWith(
       { kind: 'disk-restore', target: nodes('n3'), copiedAtUs: 700_000 },
       ({ hosts }) => {
@@ -197,7 +197,7 @@ describe('a process or machine fault', () => {
     expect(world.report('f1').effect).toBe(0);
   });
 
-  it('that pauses lets the node go on with what waited', () => {
+  it('that pauses a node lets it process its queued events afterwards', () => {
     const world = runWith({ kind: 'pause', target: nodes('n3') }, ({ hosts, delivered }) => {
       expect(hosts[2]!.status).toBe('paused');
       expect(delivered.get('n1>n3')).toBe(29);
@@ -206,14 +206,14 @@ describe('a process or machine fault', () => {
     expect(world.hosts[2]!.incarnation).toBe(1);
   });
 
-  it('that fires a timer does so now and leaves the other nodes alone', () => {
+  it('that fires a timer does so immediately, and only on its target', () => {
     const { log } = runWith({ kind: 'fire-timer', target: nodes('n3'), timer: 'election' });
     expect(log.filter((line) => line.includes('election'))).toEqual(['300000 n3 election']);
   });
 });
 
 describe('a clock fault', () => {
-  it('steps only the wall clock, and for good', () => {
+  it('steps only the wall clock, permanently', () => {
     const { hosts, simulation } = runWith({
       kind: 'clock-step',
       target: nodes('n3'),
@@ -224,7 +224,7 @@ describe('a clock fault', () => {
     expect(clock.monotonicUs(simulation.nowUs)).toBe(simulation.nowUs);
   });
 
-  it('drifts while it lasts', () => {
+  it('drifts only while it is active', () => {
     const { hosts, simulation } = runWith({
       kind: 'clock-drift',
       target: nodes('n3'),
@@ -233,7 +233,7 @@ describe('a clock fault', () => {
     expect(hosts[2]!.clock.monotonicUs(simulation.nowUs)).toBe(simulation.nowUs + 30_000);
   });
 
-  it('that drifts inside another lets the other go on when it ends', () => {
+  it('that is nested in another drift restores that drift when it ends', () => {
     const world = faultWorld({
       schedule: [
         timed('f1', 100_000, 600_000, { kind: 'clock-drift', target: nodes('n3'), ppm: 100_000 }),

@@ -33,7 +33,7 @@ const EVERYTHING: readonly FaultAction[] = [
 ];
 
 describe('heal', () => {
-  it('among some nodes ends what is between them, and leaves what touches any other', () => {
+  it('among some nodes ends only the faults between those nodes', () => {
     const world = faultWorld({
       schedule: EVERYTHING.map((action, index) =>
         timed(`f${index}`, 100_000 + index * 1_000, 600_000, action),
@@ -51,7 +51,7 @@ describe('heal', () => {
       for (const to of core.filter((other) => other !== from))
         expect(network.link(from, to).simple).toBe(true);
     expect(core.map((node) => hosts[node]!.status)).toEqual(core.map(() => 'up'));
-    // Their time has come and gone: nothing outside ends any more.
+    // The other faults are past their end times, but they are now permanent.
     expect(hosts.slice(3, 5).map(({ status }) => status)).toEqual(['down', 'down']);
     expect(network.link(0, 3).simple).toBe(false);
     expect(network.link(4, 2).simple).toBe(false);
@@ -59,7 +59,7 @@ describe('heal', () => {
     expect(world.report('f0').state).toBe('active');
   });
 
-  it('ends everything at once: links work, nodes run, disks sync, clocks go', () => {
+  it('restores all links, nodes, disks and clocks at once', () => {
     const world = faultWorld({
       schedule: EVERYTHING.map((action, index) =>
         timed(`f${index}`, 100_000 + index * 1_000, null, action),
@@ -99,7 +99,7 @@ describe('heal', () => {
     expect(countRows(simulation, FAULT_END)).toBe(EVERYTHING.length);
   });
 
-  it('lets no fault begin any more, by time or by trigger', () => {
+  it('prevents any further fault from starting, by time or by trigger', () => {
     const world = faultWorld({
       schedule: [
         timed('late', 600_000, 100_000, { kind: 'halves' }),
@@ -125,7 +125,7 @@ describe('heal', () => {
 });
 
 describe.each(['fifo', 'shuffled'] as const)('faults that overlap (%s ties)', (ties) => {
-  it('restart a node only when the last that keeps it down ends', () => {
+  it('restart a node only when the last fault that holds it down ends', () => {
     const world = faultWorld({
       ties,
       schedule: [
@@ -141,7 +141,7 @@ describe.each(['fifo', 'shuffled'] as const)('faults that overlap (%s ties)', (t
     ]);
   });
 
-  it('keep a node down when one ends in the microsecond in which the next begins', () => {
+  it('keep a node down if one ends in the same microsecond as the next starts', () => {
     for (let seed = 0; seed < 20; seed += 1) {
       const world = faultWorld({
         ties,
@@ -160,7 +160,7 @@ describe.each(['fifo', 'shuffled'] as const)('faults that overlap (%s ties)', (t
     }
   });
 
-  it('resume a node only when the last that pauses it ends', () => {
+  it('resume a node only when the last fault that pauses it ends', () => {
     const world = faultWorld({
       ties,
       schedule: [
@@ -179,8 +179,8 @@ describe.each(['fifo', 'shuffled'] as const)('faults that overlap (%s ties)', (t
   });
 });
 
-describe('a start of a node that a fault keeps down', () => {
-  it('does nothing: the node boots when the fault ends', () => {
+describe('starting a node that a fault holds down', () => {
+  it('has no effect until the fault ends', () => {
     const world = faultWorld({
       schedule: [timed('f1', 100_000, 300_000, { kind: 'kill', target: N3 })],
     });

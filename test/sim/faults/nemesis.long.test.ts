@@ -16,12 +16,12 @@ function drawn(profile: NemesisProfile, seed: string, untilUs = 10_000_000): Fau
 }
 
 describe.each(Object.entries(NEMESIS_PROFILES))('the nemesis with profile %s', (_name, profile) => {
-  it('draws the same schedule for the same seed and another for another', () => {
+  it('generates the same schedule for the same seed, and a different one for another seed', () => {
     expect(drawn(profile, '1')).toEqual(drawn(profile, '1'));
     expect(drawn(profile, '1')).not.toEqual(drawn(profile, '2'));
   });
 
-  it('keeps to its gaps, its durations and its phase, with plain data and ids in order', () => {
+  it('respects its gaps, durations and phase, and generates plain data with ordered ids', () => {
     for (const seed of ['1', '2', '3']) {
       const schedule = drawn(profile, seed);
       let beforeUs = 500_000;
@@ -43,14 +43,14 @@ describe.each(Object.entries(NEMESIS_PROFILES))('the nemesis with profile %s', (
 });
 
 describe('the nemesis', () => {
-  it.each(NEMESIS_KINDS)('can draw %s', (kind) => {
+  it.each(NEMESIS_KINDS)('can generate %s', (kind) => {
     const profile = { ...NEMESIS_PROFILES['default']!, weights: { [kind]: 1 } };
     const kinds = new Set(drawn(profile, 's').map(({ action }) => action.kind));
-    // One word of a profile is one kind of action.
+    // Each profile entry generates one kind of action.
     expect(kinds.size).toBe(1);
   });
 
-  it('touches clients only by the words that say so', () => {
+  it('affects clients only through the client entries', () => {
     for (const kind of NEMESIS_KINDS) {
       const profile = { ...NEMESIS_PROFILES['default']!, weights: { [kind]: 1 } };
       const drawnOfClients = JSON.stringify(drawn(profile, 's')).includes('clients');
@@ -68,7 +68,7 @@ describe('the nemesis', () => {
     expect(directions).toEqual(new Set(['clients to servers', 'servers to clients']));
   });
 
-  it('draws as often as the weights say', () => {
+  it('picks entries in proportion to their weights', () => {
     const profile = {
       ...NEMESIS_PROFILES['default']!,
       weights: { halves: 3, ring: 1, 'kill-one': 0 },
@@ -81,7 +81,7 @@ describe('the nemesis', () => {
   });
 
   it.each(['1', '2', '3'])(
-    'only draws: its schedule given explicitly yields the same run (seed %s)',
+    'produces the same run as its schedule passed explicitly (seed %s)',
     (seed) => {
       const own = runHashWorld(seed);
       const saved = JSON.parse(JSON.stringify(own.schedule)) as Fault[];

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import type { NodeEnv, NodeProgram } from '../../../src/sim/engine/env.ts';
 import { buildWorld } from '../support/build-world.ts';
 
-/** One node that needs so long to put its things in order; null: it never ends by itself. */
+/** Stops a node whose shutdown takes `needsUs`. If that is null, the node never exits by itself. */
 function stopped(needsUs: number | null) {
   const told: string[] = [];
   const program = (env: NodeEnv): NodeProgram => ({
@@ -22,7 +22,7 @@ function stopped(needsUs: number | null) {
   return { world, host, told };
 }
 
-it('a program that has things to do ends itself when they are done', () => {
+it('a program exits when its graceful shutdown is complete', () => {
   const { world, host, told } = stopped(5_000);
   world.simulation.control(1_000, 'stop', () => {
     host.askToStop();
@@ -34,7 +34,7 @@ it('a program that has things to do ends itself when they are done', () => {
   expect(world.simulation.failures).toEqual([]);
 });
 
-it('a paused program hears of it when it goes on', () => {
+it('a paused program receives SIGTERM when it resumes', () => {
   const { world, host, told } = stopped(1_000);
   world.simulation.control(1_000, 'pause, stop', () => {
     host.pause();

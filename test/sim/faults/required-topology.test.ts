@@ -21,7 +21,7 @@ describe('a nemesis on a small topology', () => {
     );
     expect(kinds).toHaveLength(12);
     for (const kind of kinds) {
-      // A kind that is alone in its profile is drawn on every topology.
+      // A kind that is the only one in its profile is generated on every topology.
       const { faults } = runRaft(servers, `{ weights: { ${kind}: 1 } }`);
       const acts = faults.some(({ effect }) => effect > 0);
       const isDrawn = findMissingTopology(kind, { servers, linked: servers }) === null;
@@ -63,8 +63,11 @@ nemesis: { weights: { halves: 1, pause-one: 1 } }`);
     [3, 'default', []],
     [3, '{ weights: { ring: 1, halves: 1 } }', [matchMessage('ring', 4)]],
     [1, 'network', [matchMessage('topology', 'isolate-leader')]],
-  ])('on %i servers, %s notes only what the user would miss', (servers, nemesis, expected) => {
-    const { notes } = runRaft(servers, nemesis).world.simulation.limits;
-    expect(notes.map(({ message }) => message)).toEqual(expected);
-  });
+  ])(
+    'on %i servers, %s adds a note only for omissions that matter to the user',
+    (servers, nemesis, expected) => {
+      const { notes } = runRaft(servers, nemesis).world.simulation.limits;
+      expect(notes.map(({ message }) => message)).toEqual(expected);
+    },
+  );
 });

@@ -5,7 +5,7 @@ import { faultWorld, nodes, timed, triggered } from '../support/fault-world.ts';
 
 const PAUSE = { kind: 'pause', target: nodes('n2') } as const;
 
-/** When a pause of n2 that waits for `when` begins and ends; null when it never does. */
+/** Returns the start and end of a pause of n2 that waits for `when`, or null if it never starts. */
 function beginsAt(when: Trigger, delayUs = 0): { startUs: number | null; event: number | null } {
   const other = timed('other', 200_000, 100_000, { kind: 'halves' });
   const world = faultWorld({ schedule: [other, triggered('f1', { when, delayUs }, PAUSE)] });
@@ -55,17 +55,17 @@ describe('a trigger', () => {
     expect(beginsAt(when, 7_000).startUs).toBe(atUs === null ? null : atUs + 7_000);
   });
 
-  it('on a number of events begins in the very next event', () => {
+  it('on an event count starts the fault in the next event', () => {
     const { startUs, event } = beginsAt({ kind: 'event', event: 100 });
     const world = faultWorld({ schedule: [] });
     world.simulation.run({ maxEvents: 100 });
     expect(startUs).toBe(world.simulation.nowUs);
-    // Events of the same microsecond that were there first may come between.
+    // Events that were already scheduled for the same microsecond may run first.
     expect(event).toBeGreaterThan(100);
     expect(event).toBeLessThan(150);
   });
 
-  it('fires once, not again at every further match', () => {
+  it('fires only on the first match', () => {
     const world = faultWorld({
       schedule: [triggered('f1', { when: MESSAGE, delayUs: 0 }, PAUSE)],
     });
@@ -74,7 +74,7 @@ describe('a trigger', () => {
     expect([effect, state, endUs]).toEqual([1, 'ended', 60_000]);
   });
 
-  it('never acts inside the event that pulled it', () => {
+  it('never acts inside the event that fired it', () => {
     const world = faultWorld({ schedule: [] });
     let inside = true;
     world.faults.at({ when: MESSAGE, delayUs: 0 }, 'script step', () => {

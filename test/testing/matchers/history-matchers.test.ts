@@ -64,7 +64,7 @@ const skewed = [
   },
 ] satisfies HistoryEvent[];
 
-/** The message with which an assertion fails. */
+/** Returns the message of a failing assertion. */
 function failure(assertion: () => void): string {
   try {
     assertion();
@@ -74,8 +74,8 @@ function failure(assertion: () => void): string {
   throw new Error('the assertion passed');
 }
 
-describe('toSatisfy, of a workload', () => {
-  test('follows its rules, and fails with the plain fact', () => {
+describe('toSatisfy with a workload', () => {
+  test('checks its rules and fails with the violation', () => {
     const ids = [...call(0, 'generate', 'ids', 7), ...call(1, 'generate', 'ids', 7)];
     expect(ids.slice(0, 2)).toSatisfy('unique-ids');
     expect(ids).not.toSatisfy('unique-ids');
@@ -103,7 +103,7 @@ describe('toBeLinearizable', () => {
     expect(message).toContain("Stale read: c1 read x = null after c0's write x := 1");
   });
 
-  test('takes a model that the operations alone do not tell', () => {
+  test('accepts a model that cannot be inferred from the operations', () => {
     const adds = [...call(0, 'add', 'x', 1), ...call(1, 'add', 'x', 1)];
     expect(
       failure(() => {
@@ -115,7 +115,7 @@ describe('toBeLinearizable', () => {
 });
 
 describe('toSatisfy', () => {
-  test('knows models by name and alias', () => {
+  test('accepts models by name and alias', () => {
     for (const name of ['sequential', 'causal', 'CCv', 'PRAM', 'read-your-writes'])
       expect(stale).toSatisfy(name);
     expect(skewed).toSatisfy('snapshot isolation');
@@ -129,7 +129,7 @@ describe('toSatisfy', () => {
     expect(message).toEqual(matchMessage('Write skew', 'G2-item', '#0', '#1'));
   });
 
-  test('refuses a model that is unknown or does not apply, negated or not', () => {
+  test('rejects an unknown or inapplicable model, even if negated', () => {
     expect(
       failure(() => {
         expect(fresh).toSatisfy('perfect');
@@ -154,13 +154,13 @@ test("vitest's own toSatisfy keeps working", () => {
 });
 
 describe('toHaveAnomaly', () => {
-  test('finds anomalies by formal and by usual name', () => {
+  test('finds anomalies by formal and by common name', () => {
     expect(skewed).toHaveAnomaly('G2-item');
     expect(skewed).toHaveAnomaly('write-skew');
     expect(skewed).not.toHaveAnomaly('G1c');
   });
 
-  test('says what it found instead', () => {
+  test('lists the anomalies that it found instead', () => {
     expect(
       failure(() => {
         expect(skewed).toHaveAnomaly('G1c');
@@ -178,7 +178,7 @@ describe('toHaveAnomaly', () => {
     ).toEqual(matchMessage('write-skew'));
   });
 
-  test('refuses unknown names and histories without transactions', () => {
+  test('rejects unknown names and histories without transactions', () => {
     expect(
       failure(() => {
         expect(skewed).toHaveAnomaly('G9');
@@ -192,7 +192,7 @@ describe('toHaveAnomaly', () => {
   });
 });
 
-test('what is no history is refused with the reason', () => {
+test('a value that is not a history is rejected with the reason', () => {
   expect(
     failure(() => {
       expect(7).toBeLinearizable();
