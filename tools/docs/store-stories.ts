@@ -61,7 +61,7 @@ export function writeStoreStories(root: string, only: RegExp): void {
           const small: ScenarioDocument = {
             ...declared(omit(shrunk.document, 'claim', 'source', 'tags'), shrunk.result),
             name,
-            title: `The smallest run found that breaks ${level}: ${row.title}`,
+            title: `Minimal violation of ${level}: ${row.title}`,
           };
           writeFileSync(
             path,
