@@ -72,7 +72,9 @@ export { IncrementalChecker } from '../checker/linearizability/stream/incrementa
 /** @deprecated Use a name from `CONSISTENCIES`. */
 export { consistencyNamed } from '../checker/consistency/lattice/consistency.ts';
 
-/** @deprecated Use `campaign()` from a test runner entry point, or the `splitbrain fuzz` command. */
+/**
+ * @deprecated Use `campaign()` from a test runner entry point, or the `splitbrain fuzz` command.
+ */
 export { runCampaign } from '../search/campaign/campaign.ts';
 /** @deprecated Use `campaign()`, which shrinks a failure, or the `splitbrain shrink` command. */
 export { shrink } from '../search/shrink/shrink.ts';

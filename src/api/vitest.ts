@@ -1,6 +1,6 @@
 /**
- * `splitbrain/vitest`: `simTest` and `campaign` for vitest. Importing this module also registers the
- * matchers `toBeLinearizable`, `toSatisfy` and `toHaveAnomaly`.
+ * `splitbrain/vitest`: `simTest` and `campaign` for vitest. Importing this module also registers
+ * the matchers `toBeLinearizable`, `toSatisfy` and `toHaveAnomaly`.
  */
 import { expect, test } from 'vitest';
 

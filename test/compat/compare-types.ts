@@ -1,6 +1,8 @@
 import ts from 'typescript';
 
-/** `in`: the program passes the value to the library. `out`: the library passes it to the program. */
+/**
+ * `in`: the program passes the value to the library. `out`: the library passes it to the program.
+ */
 export type Direction = 'in' | 'out';
 
 /** Results that a program receives from the library and may pass back to it. */

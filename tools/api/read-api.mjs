@@ -67,7 +67,9 @@ function describeExport(symbol, checker) {
   };
 }
 
-/** Returns the declaration of a value as a user can use it, without comments or protected members. */
+/**
+ * Returns the declaration of a value as a user can use it, without comments or protected members.
+ */
 function formatSignature(name, target, checker) {
   const printer = ts.createPrinter({ removeComments: true });
   const print = (node) =>
@@ -76,6 +78,10 @@ function formatSignature(name, target, checker) {
   if (ts.isVariableDeclaration(first)) {
     const type = checker.getTypeOfSymbol(target).aliasSymbol?.declarations?.[0].type;
     const isFunction = type !== undefined && ts.isFunctionTypeNode(type);
+    // The type of a table of presets repeats all of its data, so show only its keys.
+    const members = first.type?.members ?? [];
+    if (members.length > 0 && members.every(ts.isPropertySignature))
+      return `const ${name}: { ${members.map((one) => one.name.getText()).join(', ')} };`;
     return `const ${name}: ${print(isFunction ? type : (first.type ?? first.initializer))};`
       .replaceAll(/\[\s+|\s+\]|,\s*\n\s*/g, (text) => (text[0] === ',' ? ', ' : text.trim()))
       .replaceAll('    ', '  ');

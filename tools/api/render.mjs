@@ -22,16 +22,16 @@ const MAIN_EXPORTS = [
   'simulation',
 ];
 
-/** Exports that also have a newer name. Only docs/reference/aliases.md lists these. */
-const OLD_NAMES = [
-  'Figure',
-  'FigureSeries',
-  'HttpAnswer',
-  'judge',
-  'Judged',
-  'OwnSimulation',
-  'RunnerFace',
-];
+/** The current name of each export that has two. The library page shows only that one. */
+const CURRENT_NAMES = new Map([
+  ['Figure', 'Metric'],
+  ['FigureSeries', 'MetricSeries'],
+  ['HttpAnswer', 'HttpResponse'],
+  ['judge', 'evaluate'],
+  ['Judged', 'Evaluation'],
+  ['OwnSimulation', 'SimulationModule'],
+  ['RunnerFace', 'TestRunnerAdapter'],
+]);
 
 const PURPOSES = {
   splitbrain: 'Simulate nodes and services, define protocols, and check histories.',
@@ -91,7 +91,7 @@ export function renderLibraryPage({ entries }) {
   const sections = ['', '/services', '/resilience', '/vitest'].map((path) =>
     renderEntry(
       `splitbrain${path}`,
-      find(`splitbrain${path}`).filter((one) => isCurrent(one) && !OLD_NAMES.includes(one.name)),
+      find(`splitbrain${path}`).filter((one) => isCurrent(one) && !CURRENT_NAMES.has(one.name)),
     ),
   );
   return `# Library reference
@@ -136,7 +136,8 @@ function renderEntry(entry, exports) {
 function renderValue({ name, comment, signature, throws, examples }) {
   const errors = throws.map((text) => `Throws ${formatProse(text).replace(/\.?$/, '.')}`);
   const description = [formatProse(comment.split('\n\n')[0]), ...errors].join(' ');
-  const source = [signature, ...examples.map((example) => `// Example\n${example}`)].join('\n\n');
+  const declaration = signature.replaceAll(/\w+/g, (word) => CURRENT_NAMES.get(word) ?? word);
+  const source = [declaration, ...examples.map((example) => `// Example\n${example}`)].join('\n\n');
   return `### ${name}\n\n${description}\n\n\`\`\`ts\n${source}\n\`\`\``;
 }
 

@@ -1,5 +1,5 @@
-// Writes api/splitbrain.api.md and docs/reference/library.md, and checks that every export is documented.
-// With `--check`, it changes nothing and fails if a file is out of date.
+// Writes api/splitbrain.api.md and docs/reference/library.md, and checks that every export is
+// documented. With `--check`, it changes nothing and fails if a file is out of date.
 import { fileURLToPath } from 'node:url';
 
 import { writePage } from '../docs/pages.mjs';

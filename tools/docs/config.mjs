@@ -13,29 +13,34 @@ const { describeRow, displayConfigKeys, PROTOCOLS } = await importSource(
   join(root, 'tools', 'docs', 'config-tables.ts'),
 );
 
-const shortenType = (type) =>
-  type
-    .replace('true or false', 'boolean')
+/** Omits the kind of value if the default shows it, and keeps only the allowed range or choices. */
+function shortenType({ type, preset }) {
+  const isLiteral = /^(?:true|false|-?[\d.]+(?:us|ms|s|m)?)$/.test(preset);
+  return (
+    isLiteral
+      ? type.replace(/^(?:true or false|duration,?|integer|whole number)(?: of)?(?: (?!or)|$)/, '')
+      : type
+  )
     .replace(/^one of /, '')
-    .replace(/^whole number(?: of)?/, 'integer')
     .replace('at least ', '≥ ')
     .replace('more than ', '> ');
+}
 
 const sections = Object.values(PROTOCOLS).map(({ name, configTable }) => ({
   name,
   rows: Object.entries(configTable).map(([key, row]) =>
-    [code(key), row.preset, shortenType(row.type), describeRow(row)].map(displayConfigKeys),
+    [code(key), row.preset, shortenType(row), describeRow(row)].map(displayConfigKeys),
   ),
 }));
 
 const text = `# Configuration keys
 
 The keys of a scenario's \`config\` section, by protocol. All are optional. Durations are written \`500us\`, \`150ms\`, \`2s\`
-or \`1m\`. A key that several protocols share is described once. \`splitbrain list --protocols raft\` prints all keys of
-one protocol.
+or \`1m\`. A value has the type of its default. A key that several protocols share is described once.
+\`splitbrain list --protocols raft\` prints all keys of one protocol.
 
 ${renderProtocolSections(
-  ['key', 'default', 'values', 'description'],
+  ['key', 'default', 'allowed', 'description'],
   sections,
   ([key, , type, description]) => [key, type, description].join('\n'),
   ([key, preset], [, firstPreset]) => (preset === firstPreset ? key : `${key} (default ${preset})`),

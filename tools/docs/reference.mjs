@@ -1,5 +1,5 @@
-// Writes scenario-file.md, properties.md, presets.md and cli.md in docs/reference from the product's
-// own tables. With `--check`, it changes nothing and fails if a page is out of date.
+// Writes scenario-file.md, properties.md, presets.md and cli.md in docs/reference from the
+// product's own tables. With `--check`, it changes nothing and fails if a page is out of date.
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 

@@ -5,7 +5,7 @@ import { parse } from 'yaml';
 
 import { code, renderTable } from './markdown.mjs';
 
-const MAX_EXAMPLE_LENGTH = 32;
+const MAX_EXAMPLE_LENGTH = 26;
 /** Matches a line of a description that only names the value's format. */
 const FORMAT = /^(?:a (?:duration|percentage|positive or negative duration):|a node, |constant \()/;
 const HEAD = ['key', 'description', 'example'];
@@ -25,6 +25,7 @@ const REFERENCES = [
 /** Formats a value as single-line YAML. */
 function formatValue(value) {
   if (Array.isArray(value)) return `[${value.map(formatValue).join(', ')}]`;
+  if (typeof value === 'string' && /^\d+$/.test(value)) return `'${value}'`;
   if (typeof value !== 'object' || value === null) return String(value);
   const entries = Object.entries(value).map(([key, one]) => `${key}: ${formatValue(one)}`);
   return `{ ${entries.join(', ')} }`;
@@ -81,7 +82,8 @@ export function renderScenarioPage(root, { then: services, else: scenario }, omi
               .replace(/(?:; see `splitbrain list --pro\w+`)?$/, (command) =>
                 reference ? `; see ${reference}` : command,
               );
-      const example = examples.has(path) ? code(examples.get(path)) : '';
+      const example =
+        examples.has(path) && !path.startsWith('require.events.') ? code(examples.get(path)) : '';
       const below = listKeys(schema).filter(
         ([inner]) => path !== 'network.links' || !(inner in network.properties),
       );
@@ -120,7 +122,7 @@ Every key of a scenario file. [Scenarios](../guides/scenarios.md) explains how t
 
 ## Top-level keys
 
-${scenario.required.map(code).join(', ')} are required.
+Required: ${scenario.required.map(code).join(', ')}.
 
 ${renderTable(HEAD, topLevel)}
 
@@ -164,7 +166,7 @@ ${withoutExamples(listRows('trigger', listKeys(fault.when)))}
 ## Files with services
 
 A file with \`services\` has no \`protocol\`, \`protocolFile\`, \`bug\`, \`topology\`, \`config\`, \`capacity\`, \`workload\` or \`script\`,
-and only \`name\` and \`services\` are required. [Testing services](../guides/services.md) has examples.
+and only \`name\` and \`services\` are required. [The services guide](../guides/services.md) has examples.
 
 ${withoutExamples(
   listRows(

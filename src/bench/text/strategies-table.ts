@@ -1,4 +1,5 @@
 import type { HuntSummary, ZooBug, ZooResult } from '../../search/mutants/zoo.ts';
+import { displayName } from '../../util/aliases.ts';
 
 interface Facts {
   readonly budget: number;
@@ -50,5 +51,5 @@ function bugRow({ definition, hunts }: ZooBug): string {
     const share = foundIn === repeats ? '' : ` (${foundIn}/${repeats})`;
     return `${seeds}${share}`;
   });
-  return `| ${definition.id} | ${cells.join(' | ')} | ${by} |`;
+  return `| ${definition.id} | ${cells.join(' | ')} | ${displayName(by)} |`;
 }

@@ -3,6 +3,7 @@ import { closeSync, openSync, readSync, statSync } from 'node:fs';
 import { readTextFile } from '../../util/text/decode-text.ts';
 import { TextStream } from '../../util/text/text-stream.ts';
 import { CommandError } from '../io/exit-codes.ts';
+import { displayName } from '../../util/aliases.ts';
 
 /**
  * The kinds of JSON that splitbrain writes and users may pass back: the output of `fuzz --json` or
@@ -71,7 +72,7 @@ export function refuseResults(file: string, command: 'replay' | 'report' = 'repl
 
 function runLines(runs: readonly ToldRun[], command: 'replay' | 'report'): string {
   const shown = runs.slice(0, MOST_RUNS).map(({ scenario, seed, signature, reproduce }) => {
-    const failure = signature === undefined ? '' : `: ${signature}`;
+    const failure = signature === undefined ? '' : `: ${displayName(signature)}`;
     return `\n  ${lineFor(command, reproduce)}\n    ${scenario} seed ${seed}${failure}`;
   });
   const more = runs.length - shown.length;

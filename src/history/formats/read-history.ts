@@ -122,6 +122,9 @@ const READERS: Readonly<Record<HistoryFormat, ReaderClass>> = {
 /**
  * Reads a history file in any supported format, which may be gzipped. It streams the file once.
  * @throws HistoryError with the file, line and column if the history is malformed.
+ *
+ * @example
+ * const { history } = await readHistory('history.edn.gz');
  */
 export async function readHistory(path: string, options: ReadOptions = {}): Promise<ReadResult> {
   const named = { ...options, file: options.file ?? path };
@@ -150,6 +153,11 @@ export async function readHistory(path: string, options: ReadOptions = {}): Prom
 /**
  * Parses a history from a string or from bytes, which may be gzipped.
  * @throws HistoryError if the history is malformed.
+ *
+ * @example
+ * const { history } = parseHistory(`
+ * {"process":1,"type":"invoke","f":"write","value":1}
+ * {"process":1,"type":"ok","f":"write","value":1}`);
  */
 export function parseHistory(text: string | Uint8Array, options: ReadOptions = {}): ReadResult {
   const reading = new Reading(options);

@@ -5,6 +5,7 @@ import { judgeCampaign } from '../../search/campaign/verdict.ts';
 import { reproduceBucket } from '../campaign/campaign-text.ts';
 import { listCampaignNotes } from '../text/note-lines.ts';
 import { sharedPath } from '../reproduce.ts';
+import { displayName } from '../../util/aliases.ts';
 
 /**
  * Writes JUnit XML with a suite for each scenario, a case for each property, and one case for the
@@ -54,7 +55,7 @@ function suiteXml(result: CampaignResult, scenario: string): string {
       const body = failed
         .map(
           (bucket) =>
-            `${bucket.signature}: ${bucket.count} runs\n${bucket.sentence}\nshortest: seed ${bucket.seed}, trace ${bucket.hash}\nReproduce   ${reproduceBucket(result, bucket, sharedPath)}`,
+            `${displayName(bucket.signature)}: ${bucket.count} runs\n${bucket.sentence}\nshortest: seed ${bucket.seed}, trace ${bucket.hash}\nReproduce   ${reproduceBucket(result, bucket, sharedPath)}`,
         )
         .join('\n\n');
       return `${open}\n      <failure message="${attribute(failed[0]!.sentence)}">${text(body)}</failure>\n    </testcase>`;

@@ -23,7 +23,10 @@ import type { World } from '../run/world.ts';
 /** The kind of the checker's notes, such as that a history contains no read. */
 export const UNTESTED_HISTORY = 'untested-history';
 
-/** Checks the history at each promised or declared level. The weakest comes first: its counterexample is the smallest. */
+/**
+ * Checks the history at each promised or declared level. The weakest comes first: its
+ * counterexample is the smallest.
+ */
 export function judgeHistory(world: World, history: History): Findings {
   const { scenario } = world;
   const model = modelOf(scenario.protocol);

@@ -18,7 +18,9 @@ export const BUG_ACTS = 'bug-acts';
 
 export const AS_TOLD = 'as-told';
 
-/** Present, and inconclusive, only in a run that used an unsupported feature. It cannot be declared. */
+/**
+ * Present, and inconclusive, only in a run that used an unsupported feature. It cannot be declared.
+ */
 export const FULLY_SIMULATED = 'fully-simulated';
 
 /** The description of each built-in property, for `splitbrain list` and the reference. */

@@ -15,7 +15,9 @@ export function isRead({ method }: Exchange): boolean {
   return READ_METHODS.includes(method);
 }
 
-/** Health checks and logins prepare a test. Their success does not show that anything was tested. */
+/**
+ * Health checks and logins prepare a test. Their success does not show that anything was tested.
+ */
 export function isPreparation(request: Exchange): boolean {
   const path = stripQuery(request.path);
   return HEALTH_CHECK.test(path) || LOGIN.test(path);

@@ -27,7 +27,10 @@ export function withDrawnFaults(scenario: Scenario, simulation: Simulation): rea
   ];
 }
 
-/** Returns the kinds to leave out because they cannot act on the topology, and notes those that the user will miss. */
+/**
+ * Returns the kinds to leave out because they cannot act on the topology, and notes those that the
+ * user will miss.
+ */
 function omitImpossibleKinds(
   { servers, clients, protocol, config }: Scenario,
   { profile, hasOwnWeights }: NonNullable<Scenario['nemesis']>,

@@ -1,7 +1,8 @@
 /** Returns true if the text is a services file, without parsing it. */
 export function hasServices(text: string): boolean {
   if (/^["']?services["']? *:/m.test(text)) return true;
-  // In JSON, and in an indented file, a key does not start its line. A protocol may have `services` in its config.
+  // In JSON, and in an indented file, a key does not start its line. A protocol may have `services`
+  // in its config.
   return /(?:^|[{,])\s*["']?services["']? *:/m.test(text) && !/\bprotocol["']? *:/.test(text);
 }
 

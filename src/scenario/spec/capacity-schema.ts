@@ -29,10 +29,7 @@ const station = {
     .nonnegative(LINE)
     .describe('maximum queue length; further messages are dropped; default: unlimited')
     .optional(),
-  discipline: z
-    .enum(['fifo', 'lifo'])
-    .describe('queue order: oldest first (default) or newest first')
-    .optional(),
+  discipline: z.enum(['fifo', 'lifo']).describe('queue order: fifo (default) or lifo').optional(),
   maxWait: duration
     .describe('messages that waited longer than this are dropped when dequeued; default: unlimited')
     .optional(),

@@ -59,7 +59,9 @@ export interface PlantedNodes {
   readonly nodes: NodeSources;
 }
 
-/** The options of {@link simulation}: the code under test, its rules, and a {@link SimulationSpec}. */
+/**
+ * The options of {@link simulation}: the code under test, its rules, and a {@link SimulationSpec}.
+ */
 export interface SimulationDefinition extends SimulationSpec, ServiceOptions {
   /** The name that commands use for it: lower-case letters, digits and `-`. */
   readonly name: string;

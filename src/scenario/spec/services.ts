@@ -58,7 +58,9 @@ export interface ServiceOptions {
    * names of the {@link nodes} that are clients.
    */
   readonly clients?: number | readonly string[] | ClientFile;
-  /** HTTP statuses of 400 and above that the test expects, such as `[409]`. They count as success. */
+  /**
+   * HTTP statuses of 400 and above that the test expects, such as `[409]`. They count as success.
+   */
   readonly expectedStatuses?: readonly number[];
 }
 

@@ -16,7 +16,9 @@ import type { WrittenScenario } from './schema.ts';
 export interface SimulationSpec {
   /** Determines every random choice of the run. @defaultValue `'1'` */
   readonly seed?: string | undefined;
-  /** The virtual time during which faults happen. At its end they are healed. @defaultValue `'5s'` */
+  /**
+   * The virtual time during which faults happen. At its end they are healed. @defaultValue `'5s'`
+   */
   readonly duration?: string | undefined;
   /**
    * The time that the system may take to recover after `duration`, or `'none'` to end the run

@@ -21,11 +21,7 @@ import {
 } from './schema-values.ts';
 
 const link = {
-  latency: latency
-    .describe(
-      'one-way latency: constant (5ms), uniform ([1ms, 10ms], the default), exponential, lognormal or bimodal',
-    )
-    .optional(),
+  latency: latency.describe('one-way latency; default [1ms, 10ms]').optional(),
   loss: percent.describe('percentage of messages dropped; default 0%').optional(),
   burst: z
     .strictObject({
@@ -110,7 +106,7 @@ const trigger = z
     ],
     TRIGGER_EXPECTED,
   )
-  .describe('a trigger: a mark, a message, a request, an event number, a fault or an operation');
+  .describe('the event that triggers it');
 
 export const moment = {
   at: duration.describe('start time, in virtual time since the start of the run').optional(),
@@ -235,9 +231,7 @@ export const specShape = {
       sync: latency.describe('fsync latency; default [500us, 3ms]').optional(),
       unsynced: z
         .enum(['none', 'prefix', 'subset'])
-        .describe(
-          'the unsynced writes that survive a power loss: none, a prefix (default) or any subset',
-        )
+        .describe('the unsynced writes that survive a power loss: none, prefix (default) or subset')
         .optional(),
       torn: percent
         .describe('probability that the last surviving unsynced write is torn; default 0%')

@@ -86,7 +86,9 @@ function listSections(protocol?: ProtocolNames): readonly (readonly [Path, Alias
   ];
 }
 
-/** Copies `value` with `change` applied to each mapping at `pattern`. A number matches any index. */
+/**
+ * Copies `value` with `change` applied to each mapping at `pattern`. A number matches any index.
+ */
 function mapAt(
   value: unknown,
   [step, ...rest]: Path,

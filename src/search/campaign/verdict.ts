@@ -187,7 +187,7 @@ export function missedGoals({
       'no service ever responded to a request: use `splitbrain run` and then `splitbrain show last` to see why',
     );
   for (const [kind, { drawn, bit }] of Object.entries(tally.faults))
-    if (bit === 0) goals.push(`no ${kind} fault (of ${drawn}) ever had an effect`);
+    if (bit === 0) goals.push(`no ${displayName(kind)} fault (of ${drawn}) ever had an effect`);
   const faulty = Object.keys(tally.faults).length > 0;
   const operations = new Set(
     subjects.flatMap(({ document: { workload, script } }) => [

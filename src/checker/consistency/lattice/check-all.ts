@@ -123,6 +123,10 @@ export interface LatticeReport {
  * @throws CheckError or HistoryError if the history is empty or has malformed values.
  * @throws LatticeContradiction if two verdicts contradict each other, which is a bug in the
  *   checker.
+ *
+ * @example
+ * const { history } = await readHistory('history.jsonl');
+ * const { verdicts } = checkAll(history, { only: ['linearizable', 'sequential'] });
  */
 export function checkAll(history: History, options: CheckAllOptions = {}): LatticeReport {
   validateOptionNames('checkAll', options, OPTION_NAMES);

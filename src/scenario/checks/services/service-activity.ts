@@ -33,7 +33,9 @@ export interface NodeExit extends ProcessExitRecord {
 
 const runs = new WeakMap<Simulation, ServiceActivity>();
 
-/** The activity of the services and clients of one run. It is recorded with or without a monitor. */
+/**
+ * The activity of the services and clients of one run. It is recorded with or without a monitor.
+ */
 export class ServiceActivity {
   readonly simulation: Simulation;
   readonly tcp: SimulatedTcp;

@@ -105,7 +105,9 @@ function checkRequests(world: World, activity: ServiceActivity, traffic: Traffic
   return [{ name: 'requests', gap: { reason, advice } }];
 }
 
-/** Clients that finish without a request may check something else. Those that are cut off do not. */
+/**
+ * Clients that finish without a request may check something else. Those that are cut off do not.
+ */
 function checkIdleClients({ history }: World, activity: ServiceActivity): CoverageCheck[] {
   const unfinished = activity.listUnfinishedClients().length;
   if (unfinished === 0 || unfinished < activity.clients.size || history.length > 0) return [];

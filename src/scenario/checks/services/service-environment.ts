@@ -1,4 +1,5 @@
-// Environment variables that Node.js itself reads. A simulated process is not started by `node`, so they have no effect on it.
+// Environment variables that Node.js itself reads. A simulated process is not started by `node`, so
+// they have no effect on it.
 
 type Variables = Readonly<Record<string, string | number | boolean | undefined>>;
 
@@ -40,7 +41,10 @@ const LOCALE = [
   /^(?:C|POSIX|en_US)(?:\.|$)/,
   'Pass the locale to Intl and toLocaleString() in the code',
 ] as const;
-/** For each variable: the values that match the simulated behaviour, and what to do about the others. */
+/**
+ * For each variable: the values that match the simulated behaviour, and what to do about the
+ * others.
+ */
 const UNSUPPORTED_VARIABLES: ReadonlyMap<string, readonly [RegExp, string]> = new Map<
   string,
   readonly [RegExp, string]
@@ -59,7 +63,10 @@ const UNSUPPORTED_VARIABLES: ReadonlyMap<string, readonly [RegExp, string]> = ne
   ['NODE_USE_ENV_PROXY', [/^0$/, 'Services always connect directly']],
 ]);
 
-/** Finds the settings that would change what the service does under Node.js, but not in a simulation. */
+/**
+ * Finds the settings that would change what the service does under Node.js, but not in a
+ * simulation.
+ */
 export function findUnsupportedVariables(env: Variables): UnsupportedVariable[] {
   const flags = parseFlags(env).filter((flag) => !HARMLESS_FLAG.test(flag));
   return [
@@ -91,7 +98,10 @@ export function listIgnoredSettings(env: Variables): string[] {
   ];
 }
 
-/** Returns each flag as `--name` or `--name=value`. Node.js accepts underscores in names, and a space before the value. */
+/**
+ * Returns each flag as `--name` or `--name=value`. Node.js accepts underscores in names, and a
+ * space before the value.
+ */
 function parseFlags({ NODE_OPTIONS: text }: Variables): string[] {
   const flags: string[] = [];
   for (const word of String(text ?? '').match(/(?:"(?:\\.|[^"\\])*"|\S)+/g) ?? []) {
