@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: abd-no-sync-keeps-writes
-title: 'The smallest run found that breaks acknowledged-kept: the same, without syncing'
+title: 'Minimal violation of acknowledged-kept: ABD without fsync'
 seed: '12'
 protocol: replication
 topology: { servers: [n3], clients: [c2] }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: abd-no-sync-monotonic-reads
-title: 'The smallest run found that breaks monotonic-reads: the same, without syncing'
+title: 'Minimal violation of monotonic-reads: ABD without fsync'
 seed: '2'
 protocol: replication
 topology: { servers: 3, clients: 3 }

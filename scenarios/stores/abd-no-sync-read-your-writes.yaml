@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: abd-no-sync-read-your-writes
-title: 'The smallest run found that breaks read-your-writes: the same, without syncing'
+title: 'Minimal violation of read-your-writes: ABD without fsync'
 seed: '1'
 protocol: replication
 topology: { servers: [n2], clients: 1 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: async-keeps-writes
-title: 'The smallest run found that breaks acknowledged-kept: primary, asynchronous copies'
+title: 'Minimal violation of acknowledged-kept: primary with asynchronous replicas'
 seed: '2'
 protocol: replication
 topology: { servers: 3, clients: [c3] }

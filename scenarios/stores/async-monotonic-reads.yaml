@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: async-monotonic-reads
-title: 'The smallest run found that breaks monotonic-reads: primary, asynchronous copies'
+title: 'Minimal violation of monotonic-reads: primary with asynchronous replicas'
 seed: '2'
 protocol: replication
 topology: { servers: 3, clients: 2 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: async-own-writes-causal
-title: 'The smallest run found that breaks weak-causal: the same; the primary for 200 ms after a write'
+title: 'Minimal violation of weak-causal: asynchronous; reads from the primary for 200 ms after a write'
 seed: '15'
 protocol: replication
 topology: { servers: 3, clients: 4 }

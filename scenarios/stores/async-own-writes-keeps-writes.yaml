@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: async-own-writes-keeps-writes
-title: 'The smallest run found that breaks acknowledged-kept: the same; the primary for 200 ms after a write'
+title: 'Minimal violation of acknowledged-kept: asynchronous; reads from the primary for 200 ms after a write'
 seed: '2'
 protocol: replication
 topology: { servers: 3, clients: [c3] }

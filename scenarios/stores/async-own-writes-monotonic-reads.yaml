@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: async-own-writes-monotonic-reads
-title: 'The smallest run found that breaks monotonic-reads: the same; the primary for 200 ms after a write'
+title: 'Minimal violation of monotonic-reads: asynchronous; reads from the primary for 200 ms after a write'
 seed: '8'
 protocol: replication
 topology: { servers: [n2, n3], clients: [c1, c2, c4] }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: async-own-writes-read-your-writes
-title: 'The smallest run found that breaks read-your-writes: the same; the primary for 200 ms after a write'
+title: 'Minimal violation of read-your-writes: asynchronous; reads from the primary for 200 ms after a write'
 seed: '3'
 protocol: replication
 topology: { servers: 2, clients: [c2, c3] }

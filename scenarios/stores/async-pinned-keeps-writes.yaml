@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: async-pinned-keeps-writes
-title: 'The smallest run found that breaks acknowledged-kept: asynchronous; readers ask their copy'
+title: 'Minimal violation of acknowledged-kept: asynchronous; each client reads from one replica'
 seed: '2'
 protocol: replication
 topology: { servers: 3, clients: [c3] }

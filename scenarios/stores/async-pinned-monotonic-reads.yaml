@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: async-pinned-monotonic-reads
-title: 'The smallest run found that breaks monotonic-reads: asynchronous; readers ask their copy'
+title: 'Minimal violation of monotonic-reads: asynchronous; each client reads from one replica'
 seed: '10'
 protocol: replication
 topology: { servers: 3, clients: [c2, c3, c4] }

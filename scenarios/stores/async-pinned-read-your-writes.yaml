@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: async-pinned-read-your-writes
-title: 'The smallest run found that breaks read-your-writes: asynchronous; readers ask their copy'
+title: 'Minimal violation of read-your-writes: asynchronous; each client reads from one replica'
 seed: '1'
 protocol: replication
 topology: { servers: 2, clients: [c2, c3] }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: async-random-keeps-writes
-title: 'The smallest run found that breaks acknowledged-kept: asynchronous; readers ask any copy'
+title: 'Minimal violation of acknowledged-kept: asynchronous; reads from any replica'
 seed: '2'
 protocol: replication
 topology: { servers: 3, clients: [c4] }

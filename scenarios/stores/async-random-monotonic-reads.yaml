@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: async-random-monotonic-reads
-title: 'The smallest run found that breaks monotonic-reads: asynchronous; readers ask any copy'
+title: 'Minimal violation of monotonic-reads: asynchronous; reads from any replica'
 seed: '1'
 protocol: replication
 topology: { servers: 2, clients: [c1, c4] }

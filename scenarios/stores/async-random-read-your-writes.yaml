@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: async-random-read-your-writes
-title: 'The smallest run found that breaks read-your-writes: asynchronous; readers ask any copy'
+title: 'Minimal violation of read-your-writes: asynchronous; reads from any replica'
 seed: '1'
 protocol: replication
 topology: { servers: 2, clients: [c3] }

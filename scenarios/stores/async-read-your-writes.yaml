@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: async-read-your-writes
-title: 'The smallest run found that breaks read-your-writes: primary, asynchronous copies'
+title: 'Minimal violation of read-your-writes: primary with asynchronous replicas'
 seed: '9'
 protocol: replication
 topology: { servers: 3, clients: [c4] }

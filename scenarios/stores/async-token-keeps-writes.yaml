@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: async-token-keeps-writes
-title: 'The smallest run found that breaks acknowledged-kept: asynchronous; readers bring a token'
+title: 'Minimal violation of acknowledged-kept: asynchronous; reads carry a session token'
 seed: '2'
 protocol: replication
 topology: { servers: 3, clients: [c2] }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: async-token-linearizable
-title: 'The smallest run found that breaks linearizable: asynchronous; readers bring a token'
+title: 'Minimal violation of linearizable: asynchronous; reads carry a session token'
 seed: '1'
 protocol: replication
 topology: { servers: 2, clients: [c1, c3] }

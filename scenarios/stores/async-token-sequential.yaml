@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: async-token-sequential
-title: 'The smallest run found that breaks sequential: asynchronous; readers bring a token'
+title: 'Minimal violation of sequential: asynchronous; reads carry a session token'
 seed: '88'
 protocol: replication
 topology: { servers: 3, clients: [c1, c2, c4] }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: async-unfenced-keeps-writes
-title: 'The smallest run found that breaks acknowledged-kept: the same; a cut-off primary serves on'
+title: 'Minimal violation of acknowledged-kept: asynchronous; an isolated primary keeps serving'
 seed: '2'
 protocol: replication
 topology: { servers: 3, clients: [c3] }

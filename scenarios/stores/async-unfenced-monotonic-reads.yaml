@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: async-unfenced-monotonic-reads
-title: 'The smallest run found that breaks monotonic-reads: the same; a cut-off primary serves on'
+title: 'Minimal violation of monotonic-reads: asynchronous; an isolated primary keeps serving'
 seed: '2'
 protocol: replication
 topology: { servers: 3, clients: 4 }

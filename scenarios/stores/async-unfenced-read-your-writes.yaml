@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: async-unfenced-read-your-writes
-title: 'The smallest run found that breaks read-your-writes: the same; a cut-off primary serves on'
+title: 'Minimal violation of read-your-writes: asynchronous; an isolated primary keeps serving'
 seed: '5'
 protocol: replication
 topology: { servers: 3, clients: [c4] }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: cache-aside-monotonic-reads
-title: 'The smallest run found that breaks monotonic-reads: database behind a cache, deleted after each write'
+title: 'Minimal violation of monotonic-reads: cache-aside, invalidated after each write'
 seed: '43'
 protocol: tiers
 topology: { servers: [shop, redis, db], clients: [c2, c3, c4] }

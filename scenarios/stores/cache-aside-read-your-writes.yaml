@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: cache-aside-read-your-writes
-title: 'The smallest run found that breaks read-your-writes: database behind a cache, deleted after each write'
+title: 'Minimal violation of read-your-writes: cache-aside, invalidated after each write'
 seed: '10'
 protocol: tiers
 topology: { servers: [shop, redis, db], clients: [c2, c3, c4] }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: cache-in-process-monotonic-reads
-title: 'The smallest run found that breaks monotonic-reads: a cache in the memory of each of two services'
+title: 'Minimal violation of monotonic-reads: an in-process cache in each of two services'
 seed: '1'
 protocol: tiers
 topology: { servers: [shop1, shop2, db], clients: 3 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: cache-in-process-read-your-writes
-title: 'The smallest run found that breaks read-your-writes: a cache in the memory of each of two services'
+title: 'Minimal violation of read-your-writes: an in-process cache in each of two services'
 seed: '1'
 protocol: tiers
 topology: { servers: [shop1, shop2, db], clients: [c3, c4] }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: cache-lease-causal
-title: 'The smallest run found that breaks weak-causal: the same, filled in by leave alone'
+title: 'Minimal violation of weak-causal: cache-aside with leases'
 seed: '82'
 protocol: tiers
 topology: { servers: [shop, redis, db], clients: 3 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: cache-lease-pram
-title: 'The smallest run found that breaks pram: the same, filled in by leave alone'
+title: 'Minimal violation of pram: cache-aside with leases'
 seed: '82'
 protocol: tiers
 topology: { servers: [shop, redis, db], clients: [c1, c3] }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: cache-set-monotonic-reads
-title: 'The smallest run found that breaks monotonic-reads: database behind a cache that is set after each write'
+title: 'Minimal violation of monotonic-reads: cache updated after each write'
 seed: '43'
 protocol: tiers
 topology: { servers: [shop, redis, db], clients: [c2, c3, c4] }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: cache-set-read-your-writes
-title: 'The smallest run found that breaks read-your-writes: database behind a cache that is set after each write'
+title: 'Minimal violation of read-your-writes: cache updated after each write'
 seed: '21'
 protocol: tiers
 topology: { servers: [shop, redis, db], clients: 3 }

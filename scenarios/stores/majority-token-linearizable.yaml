@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: majority-token-linearizable
-title: 'The smallest run found that breaks linearizable: a majority has it; readers bring a token (ZooKeeper)'
+title: 'Minimal violation of linearizable: majority writes; reads carry a session token (ZooKeeper)'
 seed: '1'
 protocol: replication
 topology: { servers: 3, clients: 4 }

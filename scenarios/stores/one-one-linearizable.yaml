@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: one-one-linearizable
-title: 'The smallest run found that breaks linearizable: N = 3, R = W = 1, hints and comparison'
+title: 'Minimal violation of linearizable: N = 3, R = W = 1, hinted handoff and anti-entropy'
 seed: '1'
 protocol: replication
 topology: { servers: 5, clients: 4 }

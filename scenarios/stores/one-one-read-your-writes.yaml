@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: one-one-read-your-writes
-title: 'The smallest run found that breaks read-your-writes: N = 3, R = W = 1, hints and comparison'
+title: 'Minimal violation of read-your-writes: N = 3, R = W = 1, hinted handoff and anti-entropy'
 seed: '12'
 protocol: replication
 topology: { servers: 5, clients: 1 }

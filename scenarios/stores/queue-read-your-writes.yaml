@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: queue-read-your-writes
-title: 'The smallest run found that breaks read-your-writes: writes go through a queue, reads to the database'
+title: 'Minimal violation of read-your-writes: writes through a queue; reads from the database'
 seed: '13'
 protocol: tiers
 topology: { servers: [shop, queue, db], clients: 4 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: quorum-causal
-title: 'The smallest run found that breaks weak-causal: R + W > N, versions asked for'
+title: 'Minimal violation of weak-causal: R + W > N, versions read from a quorum'
 seed: '86'
 protocol: replication
 topology: { servers: 3, clients: 4 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: quorum-clocks-pram
-title: 'The smallest run found that breaks pram: R + W > N, versions by clocks that differ'
+title: 'Minimal violation of pram: R + W > N, versions from skewed clocks'
 seed: '1'
 protocol: replication
 topology: { servers: 3, clients: 4 }

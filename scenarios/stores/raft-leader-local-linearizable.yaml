@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: raft-leader-local-linearizable
-title: 'The smallest run found that breaks linearizable: Raft, the leader answers at once'
+title: 'Minimal violation of linearizable: Raft, the leader reads locally'
 seed: '3'
 protocol: raft
 topology: { servers: 3, clients: 2 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: raft-leader-local-monotonic-reads
-title: 'The smallest run found that breaks monotonic-reads: Raft, the leader answers at once'
+title: 'Minimal violation of monotonic-reads: Raft, the leader reads locally'
 seed: '1'
 protocol: raft
 topology: { servers: 3, clients: [c1, c3, c4] }

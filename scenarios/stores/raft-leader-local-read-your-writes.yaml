@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: raft-leader-local-read-your-writes
-title: 'The smallest run found that breaks read-your-writes: Raft, the leader answers at once'
+title: 'Minimal violation of read-your-writes: Raft, the leader reads locally'
 seed: '1'
 protocol: raft
 topology: { servers: 3, clients: 3 }

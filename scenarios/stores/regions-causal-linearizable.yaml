@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: regions-causal-linearizable
-title: 'The smallest run found that breaks linearizable: three regions in causal order'
+title: 'Minimal violation of linearizable: three regions with causal delivery'
 seed: '1'
 protocol: replication
 topology: { servers: 3, clients: 4 }

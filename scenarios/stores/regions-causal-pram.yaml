@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: regions-causal-pram
-title: 'The smallest run found that breaks pram: three regions in causal order'
+title: 'Minimal violation of pram: three regions with causal delivery'
 seed: '82'
 protocol: replication
 topology: { servers: 2, clients: 2 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: regions-causal-sequential
-title: 'The smallest run found that breaks sequential: three regions in causal order'
+title: 'Minimal violation of sequential: three regions with causal delivery'
 seed: '5'
 protocol: replication
 topology: { servers: 2, clients: [c1, c3] }

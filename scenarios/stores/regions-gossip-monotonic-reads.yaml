@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: regions-gossip-monotonic-reads
-title: 'The smallest run found that breaks monotonic-reads: three regions that gossip all they have'
+title: 'Minimal violation of monotonic-reads: three regions with full-state gossip'
 seed: '1'
 protocol: replication
 topology: { servers: 3, clients: 4 }

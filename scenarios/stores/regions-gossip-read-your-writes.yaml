@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: regions-gossip-read-your-writes
-title: 'The smallest run found that breaks read-your-writes: three regions that gossip all they have'
+title: 'Minimal violation of read-your-writes: three regions with full-state gossip'
 seed: '1'
 protocol: replication
 topology: { servers: 2, clients: 1 }

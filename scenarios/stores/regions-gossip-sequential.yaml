@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: regions-gossip-sequential
-title: 'The smallest run found that breaks sequential: three regions that gossip all they have'
+title: 'Minimal violation of sequential: three regions with full-state gossip'
 seed: '1'
 protocol: replication
 topology: { servers: 2, clients: [c1, c3] }

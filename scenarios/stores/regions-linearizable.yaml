@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: regions-linearizable
-title: 'The smallest run found that breaks linearizable: three regions, the last writer wins'
+title: 'Minimal violation of linearizable: three regions, last writer wins'
 seed: '1'
 protocol: replication
 topology: { servers: 3, clients: 4 }

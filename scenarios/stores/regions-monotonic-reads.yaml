@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: regions-monotonic-reads
-title: 'The smallest run found that breaks monotonic-reads: three regions, the last writer wins'
+title: 'Minimal violation of monotonic-reads: three regions, last writer wins'
 seed: '3'
 protocol: replication
 topology: { servers: 2, clients: 2 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: regions-read-your-writes
-title: 'The smallest run found that breaks read-your-writes: three regions, the last writer wins'
+title: 'Minimal violation of read-your-writes: three regions, last writer wins'
 seed: '3'
 protocol: replication
 topology: { servers: 3, clients: 3 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: regions-sequential
-title: 'The smallest run found that breaks sequential: three regions, the last writer wins'
+title: 'Minimal violation of sequential: three regions, last writer wins'
 seed: '2'
 protocol: replication
 topology: { servers: 3, clients: 4 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: semi-sync-after-commit-causal
-title: 'The smallest run found that breaks weak-causal: others see it before a copy has it'
+title: 'Minimal violation of weak-causal: semi-synchronous; visible before a replica acknowledges'
 seed: '68'
 protocol: replication
 topology: { servers: 3, clients: 3 }

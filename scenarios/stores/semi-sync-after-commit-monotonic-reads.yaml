@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: semi-sync-after-commit-monotonic-reads
-title: 'The smallest run found that breaks monotonic-reads: others see it before a copy has it'
+title: 'Minimal violation of monotonic-reads: semi-synchronous; visible before a replica acknowledges'
 seed: '68'
 protocol: replication
 topology: { servers: 3, clients: [c1, c2, c4] }

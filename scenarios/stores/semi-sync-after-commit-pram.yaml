@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: semi-sync-after-commit-pram
-title: 'The smallest run found that breaks pram: others see it before a copy has it'
+title: 'Minimal violation of pram: semi-synchronous; visible before a replica acknowledges'
 seed: '79'
 protocol: replication
 topology: { servers: 3, clients: [c1, c2, c4] }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: semi-sync-timeout-keeps-writes
-title: 'The smallest run found that breaks acknowledged-kept: the same, and asynchronous after 200 ms'
+title: 'Minimal violation of acknowledged-kept: semi-synchronous; falls back to asynchronous after 200 ms'
 seed: '2'
 protocol: replication
 topology: { servers: 3, clients: [c4] }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: semi-sync-timeout-monotonic-reads
-title: 'The smallest run found that breaks monotonic-reads: the same, and asynchronous after 200 ms'
+title: 'Minimal violation of monotonic-reads: semi-synchronous; falls back to asynchronous after 200 ms'
 seed: '6'
 protocol: replication
 topology: { servers: 3, clients: [c1, c2, c4] }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: semi-sync-timeout-read-your-writes
-title: 'The smallest run found that breaks read-your-writes: the same, and asynchronous after 200 ms'
+title: 'Minimal violation of read-your-writes: semi-synchronous; falls back to asynchronous after 200 ms'
 seed: '6'
 protocol: replication
 topology: { servers: 3, clients: 1 }

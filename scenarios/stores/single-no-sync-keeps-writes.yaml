@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: single-no-sync-keeps-writes
-title: 'The smallest run found that breaks acknowledged-kept: one server that does not sync'
+title: 'Minimal violation of acknowledged-kept: one server without fsync'
 seed: '1'
 protocol: replication
 topology: { servers: 1, clients: [c2] }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: single-no-sync-monotonic-reads
-title: 'The smallest run found that breaks monotonic-reads: one server that does not sync'
+title: 'Minimal violation of monotonic-reads: one server without fsync'
 seed: '2'
 protocol: replication
 topology: { servers: 1, clients: [c1, c4] }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: single-no-sync-read-your-writes
-title: 'The smallest run found that breaks read-your-writes: one server that does not sync'
+title: 'Minimal violation of read-your-writes: one server without fsync'
 seed: '1'
 protocol: replication
 topology: { servers: 1, clients: [c2] }

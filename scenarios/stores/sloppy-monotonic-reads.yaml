@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: sloppy-monotonic-reads
-title: 'The smallest run found that breaks monotonic-reads: sloppy quorum'
+title: 'Minimal violation of monotonic-reads: sloppy quorum'
 seed: '6'
 protocol: replication
 topology: { servers: 5, clients: 2 }

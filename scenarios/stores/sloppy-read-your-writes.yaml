@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: sloppy-read-your-writes
-title: 'The smallest run found that breaks read-your-writes: sloppy quorum'
+title: 'Minimal violation of read-your-writes: sloppy quorum'
 seed: '8'
 protocol: replication
 topology: { servers: 5, clients: 4 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: write-all-causal
-title: 'The smallest run found that breaks weak-causal: all copies have it; readers ask any'
+title: 'Minimal violation of weak-causal: writes to all replicas; reads from any'
 seed: '13'
 protocol: replication
 topology: { servers: 3, clients: 4 }

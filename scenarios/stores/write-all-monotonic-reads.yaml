@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: write-all-monotonic-reads
-title: 'The smallest run found that breaks monotonic-reads: all copies have it; readers ask any'
+title: 'Minimal violation of monotonic-reads: writes to all replicas; reads from any'
 seed: '14'
 protocol: replication
 topology: { servers: 3, clients: 4 }

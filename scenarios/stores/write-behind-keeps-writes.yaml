@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: write-behind-keeps-writes
-title: 'The smallest run found that breaks promises-kept: a cache takes writes, the database comes to know later'
+title: 'Minimal violation of promises-kept: write-behind cache'
 seed: '1'
 protocol: tiers
 topology: { servers: [shop, redis, db], clients: [c2] }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: write-behind-read-your-writes
-title: 'The smallest run found that breaks read-your-writes: a cache takes writes, the database comes to know later'
+title: 'Minimal violation of read-your-writes: write-behind cache'
 seed: '8'
 protocol: tiers
 topology: { servers: [shop, redis, db], clients: [c3] }
