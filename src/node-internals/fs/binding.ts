@@ -18,7 +18,10 @@ type Binding = Readonly<Record<string, unknown>>;
 
 /** libuv's directory entry types (`UV_DIRENT_*`). */
 const KINDS = { file: 1, folder: 2, link: 3 };
-/** Newer releases read the fragment size after the block size. */
+/**
+ * Whether `statfs` results include the fragment size, which newer Node.js releases read after the
+ * block size.
+ */
 const HAS_FRAGMENT_SIZE = readLibraryFile('internal/fs/utils').includes('frsize');
 
 const bytesOf = (view: ArrayBufferView): Uint8Array =>

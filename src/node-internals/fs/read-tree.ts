@@ -2,7 +2,7 @@ import type { Inode } from '../../sim/files/inode.ts';
 import { textOf, type FilePath, type SystemCalls } from './system-calls.ts';
 
 export interface FolderListing {
-  /** Relative to the root of the walk; empty for the root. */
+  /** The path relative to the root of the walk, which is empty for the root itself. */
   readonly folder: string;
   readonly entries: readonly (readonly [name: string, inode: Inode])[];
 }

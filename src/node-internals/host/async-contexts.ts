@@ -18,12 +18,13 @@ interface HostProcess {
   setUncaughtExceptionCaptureCallback(capture: ((error: unknown) => void) | null): void;
 }
 
-// Not imported, because the live report runs this module in a browser.
+// `node:async_hooks` cannot be imported statically, because the live report runs this module in a
+// browser.
 const asyncHooks = (globalThis as Partial<typeof globalThis>).process?.getBuiltinModule(
   'node:async_hooks',
 );
 
-/** Always 0 in a browser, which has no async contexts. */
+/** Returns the id of the current async context, or 0 in a browser. */
 export const executionAsyncId: () => number = asyncHooks?.executionAsyncId ?? (() => 0);
 
 /**

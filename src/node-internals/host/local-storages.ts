@@ -9,8 +9,8 @@ interface HookedStorage {
 }
 
 /**
- * Takes these storages off the thread's list, from which their values are copied to every new
- * promise and timer. Pending work keeps its values. Returns the function that puts them back.
+ * Disables these `AsyncLocalStorage` instances, so that their values are not copied to every new
+ * promise and timer. Pending work keeps its values. Returns a function that enables them again.
  */
 export function suspendStorages(storages: readonly object[]): () => void {
   const enabled = (storages as readonly HookedStorage[]).filter(({ enabled }) => enabled === true);

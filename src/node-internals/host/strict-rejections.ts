@@ -21,7 +21,7 @@ export function suspendStrictRejections(unguarded: Unguarded): (() => void) | nu
   const original = host._fatalException;
   host._fatalException = (error, isRejection) => {
     if (isRejection !== true) return original.call(host, error, isRejection);
-    // The caller relies on this side effect of the original.
+    // Node.js relies on `_fatalException` to clear the async context stack.
     leaveAllContexts(unguarded);
     return true;
   };

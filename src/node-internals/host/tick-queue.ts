@@ -4,7 +4,7 @@ interface HostProcess {
   getBuiltinModule?(name: string): { readonly drainMicrotasks: () => void } | undefined;
 }
 
-// Read once: during a run, the global is an accessor that inspects its caller.
+// Read `process` only once, because during a run it is an accessor that inspects its caller.
 const host = (globalThis as unknown as { readonly process?: HostProcess }).process;
 
 /** Returns the host's function that runs all pending ticks and promise jobs. Browsers have none. */

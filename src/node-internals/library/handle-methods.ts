@@ -16,7 +16,7 @@ const OF_HANDLE = /(?:\b_?handle|\[kHandle\])\??\.(\w+)(\()?/g;
 const OF_OWN_HANDLE = /\[kHandle\]\??\.(\w+)(\()?/g;
 const OF_PARSER = /\bparser\??\.(?!onIncoming)(\w+)(\()?/g;
 
-/** Which library files call methods of which native classes. */
+/** The native classes whose methods each library file calls. */
 const HANDLE_USES: readonly HandleUse[] = [
   { files: /^net$/, member: OF_HANDLE, binding: 'tcp_wrap', classes: ['TCP'] },
   {

@@ -38,7 +38,10 @@ const TURN_SHARE = 1 / 30_000;
  */
 const EVENT_SHARE = 1 / 100;
 const MAX_EVENT_US = 1_000;
-/** About one round trip through libuv's thread pool. */
+/**
+ * The maximum delay of a callback in a spin, which is about one round trip through libuv's thread
+ * pool.
+ */
 const MAX_CALLBACK_US = 100;
 /** The run summary mentions a spin whose iterations have become this slow. */
 const SLOW_TURN_US = 20;
@@ -203,12 +206,13 @@ export class LoopPhases implements ProgramLoop {
     this.#nextPhase = phase === 'poll' && !hasBlocked ? phase : phaseAfter(phase);
     if (hasBlocked) this.#reportStall(this.eventStartUs, host.nowUs);
     const check = this.#check;
-    // Pending immediates follow a timer or I/O at once, however slow their spin has become.
+    // Pending immediates run right after a timer or I/O event, even if their spin has been slowed
+    // down.
     if (check?.isDelayed === true && phase !== IMMEDIATES && this.#spin === NO_SPIN) {
       check.isDelayed = false;
       env.setTimer(IMMEDIATES, 0);
     }
-    // Time with immediates pending is counted when they run.
+    // Busy time during which immediates are pending is counted when they run.
     if (check === null) this.#busyUs += host.aheadUs;
     else this.#busyUs += Math.max(0, check.sinceUs - this.eventStartUs);
     this.#phase = 'poll';

@@ -294,7 +294,10 @@ export function tcpBindings(site: BindingSite, loop: EventLoop): Readonly<Record
       return 0;
     }
 
-    /** Only stored: simulated links, like most real ones, do not prioritize packets. */
+    /**
+     * Only stores the value, because simulated links, like most real ones, do not prioritize
+     * packets.
+     */
     setTypeOfService(value: number): number {
       this.#typeOfService = value;
       return 0;

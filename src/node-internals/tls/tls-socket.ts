@@ -159,7 +159,8 @@ export function defineTlsSocket(needs: TlsSocketNeeds): TlsSocketClass {
 
     _writeGeneric(isMany: boolean, data: unknown, encoding: string, done: Done): void {
       this.#whenSecure(() => {
-        // The server would discard it unread, and reset the connection before its alert is read.
+        // Drop the write. The server would not read it, and would reset the connection before the
+        // client sees the alert.
         if (this.#expectsAlert) done();
         else prototype._writeGeneric.call(this, isMany, data, encoding, done);
       });
@@ -248,7 +249,7 @@ export function defineTlsSocket(needs: TlsSocketNeeds): TlsSocketClass {
         return;
       }
       compareAlgorithms(own.algorithms, algorithms);
-      // Read only now: an ALPN callback may have called `setKeyCert`.
+      // Read the chain only now, because an ALPN callback may have called `setKeyCert`.
       const { chain } = this.#credentials;
       if (chain.length === 0)
         needs.note('accepted a TLS connection without a `cert`. In Node.js the handshake fails.');

@@ -1,4 +1,5 @@
-// Not plain JSON: values of one field are stored together, so that deflate compresses them better.
+// This columnar format stores the values of each field together, which compresses better than plain
+// JSON.
 import {
   columnCount,
   INTEGER_TAG,

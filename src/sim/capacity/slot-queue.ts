@@ -10,6 +10,7 @@ export interface SlotQueueOptions {
   readonly slots: number;
   /** Maximum number of queued jobs. Defaults to no limit. */
   readonly queue?: number;
+  /** The order in which queued jobs start. Defaults to `fifo`. */
   readonly discipline?: Discipline;
 }
 
@@ -31,10 +32,12 @@ export class SlotQueue<Job> {
     this.#options = options;
   }
 
+  /** The number of queued jobs. */
   get waiting(): number {
     return this.#line.length - this.#first;
   }
 
+  /** Submits a job, which takes a free slot, joins the queue, or is rejected if the queue is full. */
   arrive(job: Job): Admission {
     const { slots, queue = Infinity } = this.#options;
     if (this.busy < slots) {

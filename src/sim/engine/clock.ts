@@ -59,10 +59,12 @@ export class NodeClock {
     this.#wall.jump(wallOffsetUs);
   }
 
+  /** Returns the wall clock's reading at the true time `nowUs`. */
   wallUs(nowUs: number): number {
     return this.#wall.read(nowUs);
   }
 
+  /** Returns the monotonic clock's reading at the true time `nowUs`. */
   monotonicUs(nowUs: number): number {
     return this.#monotonic.read(nowUs);
   }
@@ -92,6 +94,7 @@ export class NodeClock {
     this.#apply(nowUs);
   }
 
+  /** Stops or restarts both clocks. */
   setFrozen(frozen: boolean, nowUs: number): void {
     this.#frozen = frozen;
     this.#apply(nowUs);

@@ -9,7 +9,9 @@ export interface Divergence {
   readonly event: number;
   /** The index of the row in both traces. All earlier rows are equal. */
   readonly row: number;
+  /** The row in the first trace. */
   readonly left: TraceRow | null;
+  /** The row in the second trace. */
   readonly right: TraceRow | null;
 }
 

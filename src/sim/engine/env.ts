@@ -8,6 +8,7 @@ export type NodeId = number;
  * after you send it. Runs that check for this freeze it.
  */
 export interface Message {
+  /** The message type, which faults and triggers can match. */
   readonly type: string;
 }
 
@@ -127,7 +128,9 @@ export type Task<T = void> = Generator<TaskStep, T, unknown>;
  * a node, from start to crash) has its own. After the crash, its methods have no effect.
  */
 export interface NodeEnv {
+  /** The id of this node. */
   readonly id: NodeId;
+  /** The name of this node, such as `n1`. */
   readonly name: string;
   /**
    * The number of nodes in the topology, including clients. Node ids range from 0 to
@@ -136,8 +139,10 @@ export interface NodeEnv {
   readonly nodeCount: number;
   /** The boot count: 1 on the first boot, and one more after each restart. */
   readonly incarnation: number;
+  /** The disk of this node. Its contents outlive crashes. */
   readonly disk: Disk;
 
+  /** Returns the name of the node with this id. */
   nameOf(id: NodeId): string;
   /**
    * Returns the node's wall clock in microseconds. Faults can make it drift, freeze, or jump in
@@ -170,6 +175,7 @@ export interface NodeEnv {
    * clock.
    */
   setTimer(name: string, delayUs: number): void;
+  /** Cancels the named timer. Does nothing if it is not set. */
   cancelTimer(name: string): void;
 
   /**

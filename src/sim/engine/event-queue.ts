@@ -1,4 +1,5 @@
-// Not a heap library: events are stored in typed arrays, so scheduling one allocates nothing.
+// This is not a heap library because it stores events in typed arrays, so that scheduling allocates
+// nothing.
 import { CHECK_INVARIANTS, invariant } from './invariant.ts';
 import type { WakeLane } from './wake-lane.ts';
 
@@ -160,7 +161,10 @@ export class EventQueue {
     return slot;
   }
 
-  /** Takes constant time: disorder deeper in the heap is found when it reaches the top. */
+  /**
+   * Checks only the top of the heap, in constant time. Deeper disorder is found when it reaches the
+   * top.
+   */
   #checkInvariants(popped: number): void {
     invariant(this.kind[popped] !== FREE, 'event queue: the popped slot is in use');
     invariant(this.size + this.#freeCount < this.#capacity, 'event queue: size + free < capacity');

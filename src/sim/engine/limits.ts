@@ -25,6 +25,7 @@ export interface UnsupportedFeature {
 export interface RunNote {
   /** A stable identifier for programs and tests, such as `native-add-on`. */
   readonly kind: string;
+  /** The text that the summary shows. */
   readonly message: string;
 }
 
@@ -48,7 +49,7 @@ export interface ToleratedUse extends UnsupportedFeature {
  * limit.
  */
 export interface SuspectPeriod extends UnsupportedFeature, RunPosition {
-  /** Lower it to end the period early. */
+  /** The end of the period. Lower it to end the period early. */
   untilUs: number;
 }
 

@@ -56,7 +56,9 @@ export class NodeHost {
   readonly name: string;
   readonly clock: NodeClock;
   status: NodeStatus = 'down';
+  /** The number of times that the node has booted. */
   incarnation = 0;
+  /** The running program, or null while the node is down. */
   program: NodeProgram | null = null;
   env: IncarnationEnv | null = null;
   /** Whether a fault holds the machine down, so that attempts to start it have no effect. */
@@ -182,6 +184,7 @@ export class NodeHost {
     return this.#calls;
   }
 
+  /** Whether the node is down and no fault holds it down. */
   canBoot(): boolean {
     return this.status === 'down' && !this.keptDown;
   }
@@ -242,6 +245,7 @@ export class NodeHost {
       });
   }
 
+  /** Suspends a running node, like SIGSTOP. Its events are buffered until it resumes. */
   pause(): void {
     if (this.status !== 'up') return;
     this.status = 'paused';
@@ -309,6 +313,7 @@ export class NodeHost {
     this.tasks.reschedule();
   }
 
+  /** Passes a message to `onMessage`, or a response to the task that waits for it. */
   deliver(from: NodeId, message: Message, call: number): void {
     try {
       if (call < 0) this.tasks.answer(-call, message);
@@ -318,6 +323,7 @@ export class NodeHost {
     }
   }
 
+  /** Passes a message that did not fit into the node's queue to `onQueueFull`. */
   refuse(from: NodeId, message: Message, call: number): void {
     try {
       this.#follow('onQueueFull', this.program?.onQueueFull?.(from, message, call));

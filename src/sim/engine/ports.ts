@@ -64,10 +64,15 @@ export class ProcessExit extends Error {
 
 /** An uncaught exception in a node's code. It crashes that node, and the simulation continues. */
 export interface NodeFailure {
+  /** The node that crashed. */
   readonly node: NodeId;
+  /** The incarnation that threw the exception. */
   readonly incarnation: number;
+  /** The number of the event in which it was thrown. */
   readonly event: number;
+  /** The virtual time at which it was thrown. */
   readonly timeUs: number;
+  /** The exception. A thrown value that is not an `Error` is wrapped in one. */
   readonly error: Error;
 }
 
@@ -104,13 +109,20 @@ export interface Watchdog {
 
 /** Hooks for observing a run. Each is optional and has no cost when omitted. */
 export interface SimulationObserver {
+  /** Called when a node calls `env.mark()`. */
   onMark?(node: NodeId, name: string, detail: Readonly<Record<string, unknown>>): void;
+  /** Called when a message is sent, even if it is later dropped. */
   onSend?(from: NodeId, to: NodeId, message: Message): void;
+  /** Called just before a message is passed to its receiver. */
   onDeliver?(from: NodeId, to: NodeId, message: Message): void;
+  /** Called just before a node is notified that a sync has completed. */
   onSynced?(node: NodeId, error: DiskError | null): void;
   /** Called after each event, when all of its effects have been applied. */
   onEvent?(event: number): void;
+  /** Called when a node crashes, pauses or resumes, or its wall clock steps. */
   onNodeChange?(node: NodeId, change: NodeChange): void;
+  /** Called when node code throws an uncaught exception. */
   onFailure?(failure: NodeFailure): void;
+  /** Called for each `env.log()` line, but only at trace level `full`. */
   onLog?(node: NodeId, text: string): void;
 }

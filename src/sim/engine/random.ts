@@ -6,6 +6,7 @@ import type { DrawTally } from './trace.ts';
  * every machine. The number of draws is part of the trace hash.
  */
 export class RandomStream {
+  /** The name of the stream, which determines its values together with the seed. */
   readonly name: string;
   /** The number of values drawn from this stream so far. */
   draws = 0;
@@ -55,7 +56,8 @@ export class RandomStream {
    * @throws RangeError if the list is empty.
    */
   pick<T>(items: readonly T[]): T {
-    if (items.length === 0) throw new RangeError(`random stream ${this.name}: cannot pick from an empty list`);
+    if (items.length === 0)
+      throw new RangeError(`random stream ${this.name}: cannot pick from an empty list`);
     return items[this.below(items.length)]!;
   }
 
@@ -77,6 +79,7 @@ export class RandomStream {
  * stream depends only on the seed and its name, so drawing from one stream never changes another.
  */
 export class RandomStreams {
+  /** The seed of the run. */
   readonly seed: string;
   /** Counts the draws of all streams. The count is hashed with every trace row. */
   readonly tally: DrawTally = { draws: 0 };
@@ -97,6 +100,7 @@ export class RandomStreams {
     for (const stream of this.#streams.values()) stream.reseed(seed);
   }
 
+  /** Returns the stream with this name, and creates it on first use. */
   get(name: string): RandomStream {
     let stream = this.#streams.get(name);
     if (stream === undefined) {

@@ -31,6 +31,7 @@ import type { NamedTimer } from './timers.ts';
 import { Trace, type TraceLevel } from './trace.ts';
 import { isOver, type WakeLane } from './wake-lane.ts';
 
+/** The options of a {@link Simulation}. */
 export interface SimulationOptions {
   /** The seed, which can be any string. The same seed produces the same run. */
   readonly seed: string;
@@ -39,6 +40,7 @@ export interface SimulationOptions {
    * to `fifo`.
    */
   readonly ties?: 'fifo' | 'shuffled';
+  /** The level of detail at which the run is recorded. Defaults to `off`. */
   readonly trace?: TraceLevel;
   /**
    * Whether using the real clock, randomness or I/O during the run throws. `globals` guards only
@@ -52,6 +54,7 @@ export interface SimulationOptions {
   readonly hashContents?: boolean;
 }
 
+/** The limits at which {@link Simulation.run} returns. The run can be continued afterward. */
 export interface RunLimits {
   /** Stops before the first event that is later than this virtual time. */
   readonly untilUs?: number;
@@ -75,10 +78,13 @@ export type EventHandler = (slot: number) => void;
  * the network, disks and faults schedule their events here and are called back from here.
  */
 export class Simulation {
+  /** The seeded random streams of this run. */
   readonly streams: RandomStreams;
+  /** The record of this run, and its hash. */
   readonly trace: Trace;
   readonly queue: EventQueue = new EventQueue();
   readonly digester: Digester;
+  /** The machines, indexed by node id. */
   readonly hosts: NodeHost[] = [];
   /**
    * The true virtual time in microseconds. Nodes can only read their own clocks, which may differ.
@@ -86,9 +92,11 @@ export class Simulation {
   nowUs = 0;
   transport: Transport = noTransport;
   disks: DiskProvider = noDisks;
+  /** Optional hooks that observe the run. */
   observer: SimulationObserver | null = null;
   /** The uncaught exceptions of node code, in order. */
   readonly failures: NodeFailure[] = [];
+  /** The unsupported features that this run has used. */
   readonly limits: SimulatorLimits = new SimulatorLimits(() => ({
     event: this.trace.events,
     timeUs: this.nowUs,
@@ -170,6 +178,7 @@ export class Simulation {
     return host;
   }
 
+  /** Returns the name of the node with this id. */
   nameOf(id: NodeId): string {
     return this.hosts[id]?.name ?? `node#${id}`;
   }
@@ -197,6 +206,7 @@ export class Simulation {
         });
   }
 
+  /** Adds an event to the queue. `event-kind.ts` describes the fields of each kind. */
   schedule(
     atUs: number,
     kind: number,
@@ -270,6 +280,7 @@ export class Simulation {
     this.schedule(Math.max(atUs, this.nowUs), CONTROL, -1, -1, 0, digest, { label, action });
   }
 
+  /** Adds a row to the trace at the current time. */
   record(
     kind: number,
     node: number,
@@ -281,6 +292,7 @@ export class Simulation {
     this.trace.record(this.nowUs, kind, node, peer, a, digest, payload);
   }
 
+  /** Records an uncaught exception of a node and notifies the observer. */
   recordFailure(host: NodeHost, error: Error): void {
     const failure = {
       node: host.id,

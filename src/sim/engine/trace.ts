@@ -17,13 +17,21 @@ const FIRST_ROWS = 128;
 
 /** One row of a trace: an event, or something that happened within an event. */
 export interface TraceRow {
+  /** The number of the event that produced the row, starting at 1. */
   readonly event: number;
+  /** The true virtual time. */
   readonly timeUs: number;
+  /** The kind of row, such as a send, a delivery or a timer. */
   readonly kind: number;
+  /** The node that the row is about, or -1. */
   readonly node: number;
+  /** The other node of a message, or -1. */
   readonly peer: number;
+  /** An argument whose meaning depends on `kind`, such as a call number or a drop reason. */
   readonly a: number;
+  /** The 32-bit digest that represents the payload in the trace hash. */
   readonly digest: number;
+  /** The total number of random draws up to this row. */
   readonly draws: number;
   /**
    * The index of the row that caused this one, or -1. For the first row of an event, this is the
@@ -31,6 +39,7 @@ export interface TraceRow {
    * is not hashed.
    */
   readonly cause: number;
+  /** The message, mark or other data of the row. It is only stored at trace level `full`. */
   readonly payload: unknown;
 }
 
@@ -82,6 +91,7 @@ export interface DrawTally {
  * arrays, at about 35 bytes each.
  */
 export class Trace {
+  /** The level of detail at which rows are stored. */
   readonly level: TraceLevel;
   /** The number of events dispatched so far. */
   events = 0;
@@ -108,6 +118,7 @@ export class Trace {
     this.#payloads = level === 'full' ? [] : null;
   }
 
+  /** Adds a row to the hash, and stores it if the level requires that. */
   record(
     timeUs: number,
     kind: number,

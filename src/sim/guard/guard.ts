@@ -19,11 +19,14 @@ const IN_JAVASCRIPT: Readonly<Record<string, string>> = { bcrypt: 'bcryptjs' };
  * reproduced. The command line exits with code 3.
  */
 export class AmbientAccessError extends Error {
+  /** The API that was used, such as `Date.now`. */
   readonly api: string;
 
   /** @param module The installed package that made the call, if any. */
   constructor(api: string, module: string | null = null) {
-    super(`${api} used in simulated code, so the run would not be reproducible. ${adviceFor(api, module)}`);
+    super(
+      `${api} used in simulated code, so the run would not be reproducible. ${adviceFor(api, module)}`,
+    );
     this.name = 'AmbientAccessError';
     this.api = api;
   }

@@ -37,7 +37,10 @@ export function getInputs(): readonly HostInput[] {
   return inputs;
 }
 
-/** Depends only on content, so a copy of the project has the same fingerprints. */
+/**
+ * Returns a fingerprint of a path. It depends only on content, so a copy of the project has the
+ * same ones.
+ */
 export function takeFingerprint(kind: InputKind, path: string): string {
   try {
     switch (kind) {

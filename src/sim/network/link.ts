@@ -7,7 +7,9 @@ import { latencySampler, type LatencyModel, type LatencySampler } from './latenc
  * so 50000 is 5%.
  */
 export interface LinkProfile {
+  /** The distribution of the one-way delay. */
   readonly latency: LatencyModel;
+  /** The probability that a message is dropped. Defaults to 0. */
   readonly lossPpm?: number;
   /**
    * Burst loss (Gilbert-Elliott model). Each message may move the link into or out of a bad state,
@@ -18,15 +20,18 @@ export interface LinkProfile {
     readonly exitPpm: number;
     readonly lossPpm: number;
   };
+  /** The probability that a message is delivered twice. Defaults to 0. */
   readonly duplicatePpm?: number;
   /**
    * The probability that a message is delayed by up to `reorderByUs`, so that later messages
    * overtake it.
    */
   readonly reorderPpm?: number;
+  /** The upper bound of the extra delay of a reordered message. Defaults to 10 ms. */
   readonly reorderByUs?: number;
   /** Whether messages arrive in the order in which they were sent, as on a TCP connection. */
   readonly fifo?: boolean;
+  /** The bandwidth. A message's size is the length of its JSON. Defaults to no limit. */
   readonly bytesPerSecond?: number;
   /**
    * The size of the send queue when `bytesPerSecond` is set. Messages that do not fit are dropped.

@@ -28,6 +28,7 @@ import {
 import { latencySampler, type LatencySampler } from './latency.ts';
 import type { CutChange } from './partition.ts';
 
+/** The options of a {@link Network}. */
 export interface NetworkOptions {
   /** The profile of every link that `links` does not override. */
   readonly profile: LinkProfile;
@@ -52,7 +53,9 @@ const REORDER_BY_US = 10_000;
 export class Network implements Transport {
   /** The number of messages sent so far. */
   sent = 0;
+  /** The number of messages delivered so far, including duplicates. */
   delivered = 0;
+  /** The number of messages dropped so far. */
   lost = 0;
   /** The number of times that a fault has started or ended on a link. */
   changes = 0;
@@ -334,11 +337,13 @@ export class Network implements Transport {
     this.#simulation.record(DROP, from, to, DROP_REASONS.indexOf(reason), digest, message);
   }
 
+  /** Drops all messages on a directed link, including those in flight. `effect` counts them. */
   cut(from: NodeId, to: NodeId, effect: EffectCounter): void {
     this.cuts?.push({ timeUs: this.#simulation.nowUs, from, to, isCut: true });
     this.#change(from, to, (link) => link.cuts.push(effect));
   }
 
+  /** Heals the cut that was made with the same `effect`. */
   uncut(from: NodeId, to: NodeId, effect: EffectCounter): void {
     this.cuts?.push({ timeUs: this.#simulation.nowUs, from, to, isCut: false });
     this.#change(from, to, (link) => {
@@ -346,6 +351,7 @@ export class Network implements Transport {
     });
   }
 
+  /** Applies a rule to a directed link until {@link removeRule} is called. */
   addRule(from: NodeId, to: NodeId, rule: LinkRule): void {
     this.#change(from, to, (link) => link.rules.push(rule));
   }
@@ -356,6 +362,7 @@ export class Network implements Transport {
     });
   }
 
+  /** Scripts the outcome of one future message on a directed link. */
   addJourney(from: NodeId, to: NodeId, journey: Journey): void {
     this.#change(from, to, (link) => link.journeys.push(journey));
   }

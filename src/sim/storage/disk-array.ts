@@ -262,6 +262,7 @@ export class DiskArray implements DiskProvider {
     return troubles.length > 0 || stalledEnds > 0;
   }
 
+  /** Applies a disk fault to a node until {@link removeTrouble} is called. */
   addTrouble(node: NodeId, trouble: DiskTrouble): void {
     this.#unit(node).troubles.push(trouble);
   }

@@ -173,7 +173,7 @@ export class TcpEnd implements Notice {
     this.#tell();
   }
 
-  /** Null turns keep-alive probes off. */
+  /** Sets the keep-alive options. Null turns the probes off. */
   keepAlive(settings: KeepAlive | null): void {
     this.#keepAlive = settings;
     this.#probes = 0;
@@ -239,7 +239,7 @@ export class TcpEnd implements Notice {
     if (CHECK_INVARIANTS) this.#checkInvariants();
   }
 
-  /** Sequence numbers count a FIN as one byte. */
+  /** Checks the send and receive accounting, in which a FIN counts as one byte. */
   #checkInvariants(): void {
     if (this.#state !== 'open') return;
     const { sendBufferBytes, receiveBufferBytes } = this.#machine.options;

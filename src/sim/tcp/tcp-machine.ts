@@ -129,7 +129,7 @@ export class TcpMachine implements SocketFaults {
     return isDuplicate ? 'EADDRNOTAVAIL' : null;
   }
 
-  /** A `localPort` of 0 picks a free port. */
+  /** Opens a connection. A `localPort` of 0 picks a free port. */
   connect(address: string, port: number, owner: EndOwner, localPort = 0): TcpEnd {
     const peer = isLoopback(address) ? this.host.id : this.#doors.nodeAt(address);
     const route = {

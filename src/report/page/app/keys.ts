@@ -234,7 +234,7 @@ export function listenToKeys(store: Store, actions: KeyActions): void {
     if (writes && event.key !== 'Escape') return;
     if (writes) target.blur();
     // Focused tabs and lists handle arrow keys themselves.
-    if (target.closest('[data-own-keys]') !== null && event.key.startsWith('Arrow')) return;
+    if (target.closest('[data-handles-keys]') !== null && event.key.startsWith('Arrow')) return;
     const name = event.shiftKey && event.key.startsWith('Arrow') ? `Shift+${event.key}` : event.key;
     const key = KEYS.find(({ keys }) => keys.includes(name));
     if (key === undefined) return;

@@ -151,7 +151,7 @@ export function laneOf(scene: Scene, node: number): Lane | undefined {
   return scene.layout.byNode[node];
 }
 
-/** An interval cut to the drawing area; null when it lies outside. */
+/** Clips a horizontal interval to the plot area. Returns null if it lies outside. */
 export function clampX(scene: Scene, from: number, to: number): [number, number] | null {
   const right = scene.left + scene.width;
   const [a, b] = [Math.max(scene.left, from), Math.min(right, to)];

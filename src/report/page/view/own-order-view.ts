@@ -22,7 +22,7 @@ export class OwnOrder {
   readonly #order: number[] = [];
   readonly #placed = h('ol', {
     class: 'placed',
-    'data-own-keys': true,
+    'data-handles-keys': true,
     'aria-label': 'Your order',
   });
   readonly #pool = h('div', { class: 'pool', 'aria-label': 'Operations to place' });
@@ -148,7 +148,9 @@ export class OwnOrder {
         class: optional ? 'chip optional' : 'chip',
         draggable: 'true',
         'data-operation': index,
-        title: optional ? 'Its outcome is unknown, so the order may omit it' : 'Append to the order',
+        title: optional
+          ? 'Its outcome is unknown, so the order may omit it'
+          : 'Append to the order',
         onclick: () => {
           this.#order.push(index);
           this.#render();

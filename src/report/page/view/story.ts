@@ -10,7 +10,7 @@ import { byId, h, replace, visible } from './dom.ts';
  * compared.
  */
 export function mountStory(store: Store, difference?: string): void {
-  const element = byId('story-text');
+  const element = byId('summary-text');
   let shown: unknown = null;
   store.listen(() => {
     // A live report replaces the run under the same index.
