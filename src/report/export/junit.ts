@@ -20,7 +20,7 @@ export function junitXml(result: CampaignResult, requireCoverage: boolean): stri
   const notes = listCampaignNotes(tally).map((note) => `Note: ${note}`);
   suites.push(
     `  <testsuite name="campaign" tests="1" failures="${bad ? 1 : 0}" errors="0" skipped="0" time="0.000">\n` +
-      `    <testcase classname="campaign" name="deterministic, judged and covered" time="0.000">` +
+      `    <testcase classname="campaign" name="deterministic, checked and covered" time="0.000">` +
       (bad
         ? `\n      <failure message="${attribute(own[0]!)}">${text(own.join('\n'))}</failure>\n    `
         : '') +

@@ -48,7 +48,7 @@ export interface DrawnFault<Fields> {
   readonly draw: (stream: RandomStream) => Fields;
 }
 
-/** What a started fault did in one run. */
+/** The targets and effects of a started fault. */
 export type FaultOutcome = Pick<FaultReport, 'targets' | 'effect' | 'words'>;
 
 /**
@@ -116,7 +116,7 @@ export interface FaultDefinition<Keys extends FaultKeys = FaultKeys, Word extend
    * The nemesis entries that generate this kind. Names that end in `-client` or `-clients` affect
    * clients.
    */
-  readonly drawn?: { readonly [Name in Word]: DrawnFault<FieldsOf<Keys>> };
+  readonly nemesisEntries?: { readonly [Name in Word]: DrawnFault<FieldsOf<Keys>> };
 }
 
 /**

@@ -9,7 +9,7 @@ import {
 type Kinds = typeof FAULT_KINDS;
 /** The name of a nemesis entry, which generates faults of one kind with random parameters. */
 export type NemesisKind = {
-  [Kind in FaultKind]: keyof NonNullable<Kinds[Kind]['drawn']>;
+  [Kind in FaultKind]: keyof NonNullable<Kinds[Kind]['nemesisEntries']>;
 }[FaultKind];
 
 /** Returns whether this nemesis entry affects clients or the links between clients and servers. */
@@ -23,8 +23,8 @@ interface DrawnKind {
   readonly draw: (stream: RandomStream) => FaultAction;
 }
 
-const ALL_DRAWN = FAULT_DEFINITIONS.flatMap(([kind, { drawn = {} }]) =>
-  Object.entries(drawn).map(([word, { says, draw }]): [NemesisKind, DrawnKind] => [
+const ALL_DRAWN = FAULT_DEFINITIONS.flatMap(([kind, { nemesisEntries = {} }]) =>
+  Object.entries(nemesisEntries).map(([word, { says, draw }]): [NemesisKind, DrawnKind] => [
     word as NemesisKind,
     { faultKind: kind, says, draw: (stream) => ({ kind, ...draw(stream) }) as FaultAction },
   ]),

@@ -19,8 +19,8 @@ describe('the diff of two runs', () => {
   });
 
   it('starts at the removed fault, and finds the first message that it dropped', () => {
-    const twin = without(showcase, 'cut');
-    const diff = diffRuns(showcase, twin)!;
+    const passing = without(showcase, 'cut');
+    const diff = diffRuns(showcase, passing)!;
     const { trace } = showcase.result;
     expect(trace.row(diff.first.a)).toMatchObject({ kind: Kind.CONTROL, payload: 'fault cut' });
     expect(diff.equalEvents).toBe(trace.row(diff.first.a).event - 1);
@@ -36,8 +36,8 @@ describe('the diff of two runs', () => {
   });
 
   it('is symmetric', () => {
-    const twin = without(showcase, 'cut');
-    const [there, back] = [diffRuns(showcase, twin)!, diffRuns(twin, showcase)!];
+    const passing = without(showcase, 'cut');
+    const [there, back] = [diffRuns(showcase, passing)!, diffRuns(passing, showcase)!];
     expect(back.first).toEqual({ a: there.first.b, b: there.first.a });
     expect(back.equalEvents).toBe(there.equalEvents);
     expect(back.scheduleOnlyB).toEqual(there.scheduleOnlyA);
@@ -66,9 +66,9 @@ describe('the diff of two runs', () => {
   });
 
   it('prints faults, verdicts and results before the side-by-side rows', () => {
-    const twin = without(showcase, 'cut');
+    const passing = without(showcase, 'cut');
     const options = { style: PLAIN, width: 160, lines: 10 };
-    const text = [...diffText(showcase, twin, diffRuns(showcase, twin)!, options)].join('\n');
+    const text = [...diffText(showcase, passing, diffRuns(showcase, passing)!, options)].join('\n');
     expect(text).toEqual(matchMessage('- only A', 'cut', '30ms', 'r1', 'isolate leader', '1.8s'));
     expect(text).toContain('  linearizable   A violated, B holds\n');
     expect(text).toEqual(matchMessage(230, /\n( +22[89]| +230) 0\.\d+ n1 /));

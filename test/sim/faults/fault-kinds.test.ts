@@ -33,7 +33,7 @@ function beats(world: FaultedWorld, link: string): number {
   return world.delivered.get(link) ?? 0;
 }
 
-const BITING: readonly (readonly [string, FaultAction, targets: number])[] = [
+const EFFECTIVE_FAULTS: readonly (readonly [string, FaultAction, targets: number])[] = [
   ['partition', { kind: 'partition', groups: [['n1', 'n2'], ['n3']] }, 3],
   ['isolate', { kind: 'isolate', target: LEADER }, 1],
   ['halves', { kind: 'halves' }, 2],
@@ -64,28 +64,34 @@ const BITING: readonly (readonly [string, FaultAction, targets: number])[] = [
 ];
 
 describe('every kind of fault', () => {
-  it.each(BITING)('%s reports its targets and counts its effect', (_name, action, targets) => {
-    const { report, faults, simulation, hosts } = runWith(action);
-    const found = report('f1');
-    expect([found.kind, found.state, found.startUs, found.endUs]).toEqual([
-      action.kind,
-      'ended',
-      300_000,
-      600_000,
-    ]);
-    expect(found.targets).toHaveLength(targets);
-    expect(found.effect).toBeGreaterThan(0);
-    expect(faults.active).toBe(0);
-    expect(simulation.failures).toEqual([]);
-    expect(hosts.map(({ status }) => status)).toEqual(hosts.map(() => 'up'));
-  });
+  it.each(EFFECTIVE_FAULTS)(
+    '%s reports its targets and counts its effect',
+    (_name, action, targets) => {
+      const { report, faults, simulation, hosts } = runWith(action);
+      const found = report('f1');
+      expect([found.kind, found.state, found.startUs, found.endUs]).toEqual([
+        action.kind,
+        'ended',
+        300_000,
+        600_000,
+      ]);
+      expect(found.targets).toHaveLength(targets);
+      expect(found.effect).toBeGreaterThan(0);
+      expect(faults.active).toBe(0);
+      expect(simulation.failures).toEqual([]);
+      expect(hosts.map(({ status }) => status)).toEqual(hosts.map(() => 'up'));
+    },
+  );
 
   it.each<[string, FaultAction]>([
     [
       'isolate a leader that does not exist',
       { kind: 'isolate', target: { kind: 'role', role: 'king' } },
     ],
-    ['drop a message type that nobody sends', { ...MESSAGES, types: ['Vote'], dropPpm: 1_000_000 }],
+    [
+      'drop a message type that is never sent',
+      { ...MESSAGES, types: ['Vote'], dropPpm: 1_000_000 },
+    ],
     ['fire a timer that is not set', { kind: 'fire-timer', target: nodes('n1'), timer: 'none' }],
     ['keep all links', { kind: 'partition', groups: [['n1', 'n2']] }],
   ])('reports that it had no effect: %s', (_name, action) => {

@@ -37,7 +37,7 @@ describe('a trigger', () => {
   it.each<[string, Trigger, number | null]>([
     ['the first mark of any node', MARK, 30_000],
     ['the mark of one node', { ...MARK, node: 'n4' }, 30_000],
-    ['a mark that nobody makes', { ...MARK, mark: 'fourth' }, null],
+    ['a mark that is never set', { ...MARK, mark: 'fourth' }, null],
     ['a mark with a field', { ...MARK, where: { number: 3 } }, 30_000],
     ['a mark with another field', { ...MARK, where: { number: 4 } }, null],
     ['more marks than there are', { ...MARK, nth: 8 }, null],

@@ -37,7 +37,7 @@ export const CLOCKS = {
     words: ({ target, ppm }) => `skew the clock rate of ${target} by ${ppm} ppm`,
     describePast: ({ target }, { ppm }) =>
       `made the clocks of ${target} run ${Number((Math.abs(ppm) / 10_000).toPrecision(2))}% ${ppm < 0 ? 'slow' : 'fast'}`,
-    drawn: {
+    nemesisEntries: {
       'clock-drift': {
         says: 'the clocks of one server run up to 10% fast or slow',
         draw: drift(ONE),
@@ -66,7 +66,7 @@ export const CLOCKS = {
       }),
     words: ({ target, by }) => `step the wall clock of ${target} by ${by}`,
     describePast: ({ target, by }) => `stepped the wall clock of ${target} by ${by}`,
-    drawn: {
+    nemesisEntries: {
       'clock-step': {
         says: 'the wall clock of one server jumps forward or back by up to 2 s',
         draw: step(ONE, 2_000_000),
@@ -96,7 +96,7 @@ export const CLOCKS = {
       }),
     words: ({ target }) => `freeze the clocks of ${target}`,
     describePast: ({ target }) => `froze the clocks of ${target}`,
-    drawn: {
+    nemesisEntries: {
       'clock-freeze': {
         says: 'the clocks of one server stop',
         draw: () => ({ target: ONE }),

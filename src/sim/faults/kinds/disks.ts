@@ -59,7 +59,7 @@ export const DISKS = {
     words: ({ target, factor }) => `slow down the disk of ${target} ${factor}x`,
     describePast: ({ target, factor }) => `slowed down the disk of ${target} ${factor}x`,
     effectUnit: () => ['fsync', 'delayed'],
-    drawn: {
+    nemesisEntries: {
       'slow-disk': {
         says: 'the disk of one server is 5 to 50 times slower',
         draw: (stream) => ({ target: ONE, factor: stream.between(5, 50) }),
@@ -74,7 +74,7 @@ export const DISKS = {
     words: ({ target }) => `stall the disk of ${target}`,
     describePast: ({ target }) => `stalled the disk of ${target}`,
     effectUnit: () => ['fsync', 'blocked'],
-    drawn: {
+    nemesisEntries: {
       'stalled-disk': {
         says: 'no fsync completes on one server',
         draw: () => ({ target: ONE }),

@@ -78,7 +78,7 @@ export const MESSAGES = {
       const [only, ...others] = action === undefined ? [] : listOperations(action);
       return ['message', only === undefined || others.length > 0 ? 'affected' : only.past];
     },
-    drawn: {
+    nemesisEntries: {
       drop: among('drop', '5% to 50% of the messages between servers are dropped'),
       delay: among(
         'delay',
@@ -130,7 +130,7 @@ export const MESSAGES = {
     words: ({ from, to }) => `hold back messages from ${from} to ${to}`,
     describePast: ({ from, to }) => `held back messages from ${from} to ${to}`,
     effectUnit: () => ['message', 'delayed'],
-    drawn: {
+    nemesisEntries: {
       clog: {
         says: 'messages from the leader or one server to the servers are held back, then delivered at once',
         draw: (stream) => ({ from: leaderOrOne(stream), to: SERVERS }),

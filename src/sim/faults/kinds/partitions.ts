@@ -60,7 +60,7 @@ export const PARTITIONS = {
     words: ({ target }) => `isolate ${target}`,
     describePast: ({ target }) => `isolated ${target}`,
     effectUnit: () => DROPPED,
-    drawn: {
+    nemesisEntries: {
       'isolate-leader': {
         says: 'the leader is cut off from the other servers; clients still reach it',
         draw: () => ({ target: LEADER }),
@@ -90,7 +90,9 @@ export const PARTITIONS = {
     describePast: (_text, _action, { targets }) =>
       `partitioned ${targets.join(', ')} from the other half`,
     effectUnit: () => DROPPED,
-    drawn: { halves: { says: 'the servers are partitioned into two halves', draw: () => ({}) } },
+    nemesisEntries: {
+      halves: { says: 'the servers are partitioned into two halves', draw: () => ({}) },
+    },
   }),
   bridge: defineFault({
     says: 'the servers are partitioned into two random halves, with one bridge server that reaches both',
@@ -104,7 +106,7 @@ export const PARTITIONS = {
     words: () => 'partition the network into two halves with one bridge node',
     describePast: (_text, _action, { targets }) => describeBridge(targets),
     effectUnit: () => DROPPED,
-    drawn: {
+    nemesisEntries: {
       bridge: {
         says: 'the servers are partitioned into two halves, with one bridge server that reaches both',
         draw: () => ({}),
@@ -124,7 +126,7 @@ export const PARTITIONS = {
     describePast: (_text, _action, { targets }) =>
       `partitioned the network into a ring of majorities (${targets.join(', ')})`,
     effectUnit: () => DROPPED,
-    drawn: {
+    nemesisEntries: {
       ring: { says: 'every server reaches a different majority', draw: () => ({}) },
     },
   }),
@@ -144,7 +146,7 @@ export const PARTITIONS = {
     words: ({ from, to }) => `block messages from ${from} to ${to} (one way)`,
     describePast: ({ from, to }) => `blocked messages from ${from} to ${to} (one way)`,
     effectUnit: () => DROPPED,
-    drawn: {
+    nemesisEntries: {
       'one-way': {
         says: 'messages from the leader or one server to the other servers are dropped',
         draw: (stream) => ({ from: leaderOrOne(stream), to: SERVERS }),
@@ -187,7 +189,7 @@ export const PARTITIONS = {
     describePast: ({ target, cut, healed }) =>
       `repeatedly isolated ${target} (${cut} off, ${healed} on)`,
     effectUnit: () => DROPPED,
-    drawn: {
+    nemesisEntries: {
       flapping: {
         says: 'the leader or one server is repeatedly cut off and reconnected',
         draw: (stream) => ({

@@ -32,7 +32,7 @@ export const PROCESSES = {
     describePast: ({ target }, _action, { effect }) =>
       effect > 0 ? `killed ${target}` : describeHeldDown(target),
     holdsTargets: true,
-    drawn: {
+    nemesisEntries: {
       'kill-leader': {
         says: 'the leader is killed and restarts when the fault ends',
         draw: () => ({ target: LEADER }),
@@ -68,7 +68,7 @@ export const PROCESSES = {
     describePast: ({ target }, _action, { effect }) =>
       effect > 0 ? `sent SIGTERM to ${target}` : describeHeldDown(target),
     holdsTargets: true,
-    drawn: {
+    nemesisEntries: {
       'stop-one': {
         says: 'one server receives SIGTERM and restarts, as in a rolling deploy',
         draw: () => ({ target: ONE }),
@@ -96,7 +96,7 @@ export const PROCESSES = {
     describePast: ({ target }, _action, { effect }) =>
       effect > 0 ? `cut power to ${target}` : describeHeldDown(target),
     holdsTargets: true,
-    drawn: {
+    nemesisEntries: {
       'power-loss-one': {
         says: 'one server loses power, and writes that were not fsynced may be lost',
         draw: () => ({ target: ONE }),
@@ -125,7 +125,7 @@ export const PROCESSES = {
     words: ({ target, nth }) => `kill ${target} before file change ${nth}`,
     describePast: ({ target }, _action, { words }) =>
       `killed ${target} ${words ?? 'during a file change'}`,
-    drawn: {
+    nemesisEntries: {
       'kill-at-write': {
         says: 'one server is killed between two file changes',
         draw: (stream) => ({ target: ONE, nth: stream.between(1, MOST_CHANGES) }),
@@ -150,7 +150,7 @@ export const PROCESSES = {
     words: ({ target, nth }) => `cut power to ${target} before file change ${nth}`,
     describePast: ({ target }, _action, { words }) =>
       `cut power to ${target} ${words ?? 'during a file change'}`,
-    drawn: {
+    nemesisEntries: {
       'power-loss-at-write': {
         says: 'one server loses power between two file changes',
         draw: (stream) => ({ target: ONE, nth: stream.between(1, MOST_CHANGES) }),
@@ -175,7 +175,7 @@ export const PROCESSES = {
     describePast: ({ target }, _action, { effect }) =>
       `paused ${target}${effect > 0 ? '' : ' (already paused or down)'}`,
     holdsTargets: true,
-    drawn: {
+    nemesisEntries: {
       'pause-leader': {
         says: 'the leader is suspended while its clocks keep running',
         draw: () => ({ target: LEADER }),

@@ -17,7 +17,7 @@ export const SOCKETS = {
     words: ({ target }) => `reset all connections of ${target}`,
     describePast: ({ target }) => `reset all connections of ${target}`,
     effectUnit: () => ['connection', 'reset'],
-    drawn: {
+    nemesisEntries: {
       'reset-connections': {
         says: 'all connections of one server are reset, even in the middle of a response',
         draw: () => ({ target: ONE }),
@@ -36,7 +36,7 @@ export const SOCKETS = {
     words: ({ target }) => `fail DNS lookups on ${target}`,
     describePast: ({ target }) => `broke DNS on ${target}`,
     effectUnit: () => ['lookup', 'failed'],
-    drawn: {
+    nemesisEntries: {
       'failing-names': {
         says: 'DNS lookups from one server fail',
         draw: () => ({ target: ONE }),
