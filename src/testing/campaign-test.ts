@@ -46,7 +46,10 @@ export interface FailedCampaign {
 /** Formats the error message of a failed campaign. */
 export type TellCampaign = (failed: FailedCampaign) => string;
 
-/** The options of `campaign()`. */
+/**
+ * The options of `campaign()`.
+ * @example campaign('raft tolerates faults', 'default-faults', { seeds: '1..200', swarm: true });
+ */
 export interface CampaignTestOptions extends SeedOptions {
   /** The file name for error messages. Defaults to the file that was read. */
   readonly file?: string;

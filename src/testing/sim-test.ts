@@ -70,8 +70,9 @@ export interface SimTestOptions
   /** Rules that must become true after the faults have ended; see also `sim.eventually()`. */
   readonly eventually?: Rules;
   /**
-   * The model that checks the recorded operations; with `null`, only the body does. With services
-   * it is inferred from the operations by default, unless the body reads the run's `history`.
+   * The model that checks the recorded operations, or `null` to leave that to the test body. With
+   * services it is inferred from the operations by default, unless the body reads the run's
+   * `history`.
    */
   readonly model?: ModelName | Model | null;
   /** The consistency levels that the model checks. @defaultValue `['linearizable']` */
@@ -80,7 +81,10 @@ export interface SimTestOptions
   readonly promises?: readonly ConsistencyLevel[];
   /** @deprecated It is derived from `services`. */
   readonly watched?: Watched;
-  /** The real time limit of the whole test. No seed starts late in it. @defaultValue 60000 */
+  /**
+   * The real time limit of the whole test. No new seed starts after 60% of it has passed.
+   * @defaultValue 60000
+   */
   readonly timeoutMs?: number;
   /**
    * Whether to shrink the first failure, which runs the body many more times. @defaultValue true

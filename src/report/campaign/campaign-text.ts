@@ -159,7 +159,7 @@ function tallyText(result: CampaignResult, style: Style): string[] {
   const { tally, elapsedMs, workers } = result;
   const rate = (result.seedsDone - result.resumed) / (elapsedMs / 1_000);
   const lines = [
-    `  ${tally.runs} runs in ${(elapsedMs / 1_000).toFixed(1)} s (${rate.toFixed(1)} seeds/s, ${workers} ${workers === 1 ? 'worker' : 'workers'})   ` +
+    `  ${tally.runs} ${tally.runs === 1 ? 'run' : 'runs'} in ${(elapsedMs / 1_000).toFixed(1)} s (${rate.toFixed(1)} seeds/s, ${counted(workers, 'worker')})   ` +
       `${formatDuration(tally.virtualUs)} virtual   ${grouped(tally.events)} events`,
     `  determinism check: ${counted(tally.verified, 'run')} repeated, ${tally.divergenceCount} diverged`,
   ];

@@ -88,7 +88,7 @@ function seconds(ms: number): string {
   return (ms / 1_000).toFixed(3);
 }
 
-/** Text content; characters that XML 1.0 forbids even escaped are replaced. */
+/** Escapes text content, and replaces the characters that XML 1.0 does not allow at all. */
 function text(raw: string): string {
   return raw
     .replaceAll(/[\u0000-\u0008\u000b\u000c\u000e-\u001f\ufffe\uffff]/g, '?')

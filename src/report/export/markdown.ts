@@ -45,7 +45,7 @@ export function* markdown(run: RecordedRun, options: ExportOptions): Generator<s
 
 function scenarioFileName(name: string, project: ProjectCode | undefined): string {
   if (project === undefined) return `${name}.yaml`;
-  // `<name>.yaml` is often the user's own services file.
+  // Avoid `<name>.yaml`, which is often the name of the user's services file.
   return project.isScenario ? project.file : `${name}.repro.yaml`;
 }
 

@@ -113,7 +113,7 @@ export class FaultBegun {
   }
 }
 
-/** When a fault was active in a run, which nodes it affected, and what effect it had. */
+/** Records when a fault was active in a run, which nodes it affected, and what effect it had. */
 export interface FaultReport {
   readonly id: string;
   readonly kind: FaultKind;

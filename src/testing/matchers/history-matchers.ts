@@ -63,6 +63,9 @@ const ANOMALIES: readonly string[] = [
  * The matchers for histories, for use with `expect.extend()`. Each accepts a `HistoryInput` and
  * fails with the checker's explanation. An inconclusive verdict fails both the assertion and its
  * negation.
+ * @example
+ * expect.extend(historyMatchers);
+ * expect('history.jsonl').toBeLinearizable();
  */
 export const historyMatchers = {
   /** Asserts that the history of every key is linearizable with respect to its data type. */
