@@ -18,7 +18,7 @@ function shopWith(name, server) {
         return { status: 201 };
       },
     },
-    { lostAnswerRate: 0.1 },
+    { lostResponseRate: 0.1 },
   );
   return simulation({
     name,

@@ -22,6 +22,7 @@ function shortenType({ type, preset }) {
       : type
   )
     .replace(/^one of /, '')
+    .replace('integer of ', 'integer ')
     .replace('at least ', '≥ ')
     .replace('more than ', '> ');
 }

@@ -143,7 +143,7 @@ function writeStory(
   { out }: ExploreCommandOptions,
 ): string {
   const { property, path } = violation;
-  const name = plainName(`${subject.document.name}-${displayName(property)}`, 80);
+  const name = plainName(`${subject.document.name}-${property}`, 80);
   const file =
     out !== undefined && index === 0 ? out : join('.splitbrain', 'explored', `${name}.yaml`);
   const document = {

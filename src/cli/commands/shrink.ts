@@ -110,7 +110,7 @@ function shrunkDocument({ document, failure }: ShrunkRun, name: string): Scenari
 }
 
 function shrunkName({ subject, failure, seed }: ShrunkRun): string {
-  return plainName(`${subject.document.name}-${displayName(failure.property)}-seed-${seed}`, 80);
+  return plainName(`${subject.document.name}-${failure.property}-seed-${seed}`, 80);
 }
 
 /** Opens a run folder, `last-failed`, or a scenario with a seed. */

@@ -35,7 +35,7 @@ export function measureLocks({ judge }: LockMonitor): MetricValues<typeof LOCK_M
 export function listSkipped(config: { readonly judgeBelief: boolean }): readonly NotJudged[] {
   if (config.judgeBelief) return [];
   const properties = ['mutual-exclusion-belief', 'belief-within-grant'];
-  return properties.map((property) => ({ property, reason: 'judgeBelief is false' }));
+  return properties.map((property) => ({ property, reason: 'checkBelief is false' }));
 }
 
 export function getLockTimeline({ judge }: LockMonitor): LockTimeline {
