@@ -6,11 +6,11 @@ import { bruteForce } from './oracle/brute-force.ts';
 import { ORACLE_TYPES } from './oracle/data-types.ts';
 import { drawFrom, randomHistory } from './oracle/random-histories.ts';
 
-/** `SPLITBRAIN_ORACLE=200000` runs as many histories in all; the default keeps the suite light. */
+/** The total number of histories. Set `SPLITBRAIN_ORACLE=200000` for a thorough run. */
 const total = Number(env['SPLITBRAIN_ORACLE'] ?? 20_000);
 const each = Math.ceil(total / ORACLE_TYPES.length);
 
-describe(`on random small histories the checker agrees with trying every order (${each} each)`, () => {
+describe(`the checker agrees with brute force on small random histories (${each} per data type)`, () => {
   it.each(ORACLE_TYPES.map((type) => [type.name, type] as const))('%s', (_, type) => {
     let holding = 0;
     for (let seed = 1; seed <= each; seed++) {
@@ -27,11 +27,11 @@ describe(`on random small histories the checker agrees with trying every order (
       const { verdict } = check(history, { model: type.model });
       if ((verdict === 'holds') !== truth)
         expect.fail(
-          `seed ${seed}: ${verdict}, but every order says ${truth}\n${writeJsonl(history)}`,
+          `seed ${seed}: ${verdict}, but brute force says ${truth}\n${writeJsonl(history)}`,
         );
       if (truth) holding++;
     }
-    // Both answers must be common, or the comparison shows nothing.
+    // Both verdicts must be common, or the comparison proves little.
     expect(holding).toBeGreaterThan(each / 50);
     expect(holding).toBeLessThan((each * 49) / 50);
   });

@@ -44,7 +44,7 @@ const histories = (type: OracleType, count: number): History[] =>
 const pure = ['read', 'get', 'contains', 'peek'];
 
 describe.each(ORACLE_TYPES.map((type) => [type.name, type] as const))('%s', (_, type) => {
-  it('give a certificate for every verdict, and a verifier that shares no code accepts it', () => {
+  it('every verdict has a certificate that an independent verifier accepts', () => {
     for (const history of histories(type, 300)) {
       const verdict: Verdict = check(history, { model: type.model, witness: true });
       const object = {
@@ -68,7 +68,7 @@ describe.each(ORACLE_TYPES.map((type) => [type.name, type] as const))('%s', (_, 
     }
   });
 
-  it('are judged alike by the depth-first and by the frontier search', () => {
+  it('the depth-first search and the frontier search agree', () => {
     const model = variantFor(
       modelNamed(type.model)!,
       ['append'].filter(() => type.name === 'appending stores'),

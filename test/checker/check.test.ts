@@ -22,9 +22,11 @@ const generated = (more: Partial<GeneratedHistory>) =>
     ...more,
   });
 
-describe('the router takes the cheapest exact procedure and says which', () => {
-  it('zones for different values, a search where a value repeats or is compared', () => {
-    expect(check(generated({}), { model: 'register' }).procedure).toEqual(matchMessage('zones', 1));
+describe('algorithm selection', () => {
+  it('uses the zone check for distinct values, and a search for repeated values or cas', () => {
+    expect(check(generated({}), { model: 'register' }).procedure).toEqual(
+      matchMessage('zone check', 1),
+    );
     expect(check(generated({ kind: 'cas' }), { model: 'cas-register' }).procedure).toEqual(
       matchMessage('search', 1),
     );
@@ -34,7 +36,7 @@ describe('the router takes the cheapest exact procedure and says which', () => {
     );
   });
 
-  it('a store whose keys are only added to is judged, and told, as counters', () => {
+  it('checks and explains a store with only adds and reads as counters', () => {
     const add = (from: number) => op(1, 'add', from, from + 1, { key: 'x', input: 1 });
     const read = (output: number) => op(2, 'read', 90, 91, { key: 'x', output });
     const adds = Array.from({ length: 40 }, (_, index) => add(2 * index));
@@ -45,7 +47,7 @@ describe('the router takes the cheapest exact procedure and says which', () => {
     });
   });
 
-  it('judges the same value written to different keys by zones', () => {
+  it('uses the zone check when the same value is written to different keys', () => {
     const put = (key: string, from: number) => op(1, 'put', from, from + 1, { key, input: 1 });
     const get = (key: string, from: number, output: unknown) =>
       op(1, 'get', from, from + 1, { key, output });
@@ -53,11 +55,11 @@ describe('the router takes the cheapest exact procedure and says which', () => {
     expect(check(good, { model: 'kv' })).toMatchObject({ verdict: 'holds' });
     const bad = recorded([put('x', 0), put('y', 2), get('x', 4, 1), get('y', 6, null)]);
     expect(check(bad, { model: 'kv' })).toMatchObject({ verdict: 'violated', object: 'y' });
-    expect(check(bad, { model: 'kv' }).procedure).toMatch(/^zones .* for 2 objects$/);
+    expect(check(bad, { model: 'kv' }).procedure).toMatch(/zone check .* for 2 objects$/);
   });
 });
 
-describe('a certificate can be checked without the searches', () => {
+describe('an independent verifier checks certificates', () => {
   it.each([
     ['zones', generated({ operations: 400, crashedPerMille: 20 }), 'register'],
     ['zones, many keys', generated({ operations: 400, keys: 7 }), 'register'],
@@ -74,7 +76,7 @@ describe('a certificate can be checked without the searches', () => {
     expect(verified).toMatchObject({ accepted: true });
   });
 
-  it('and a wrong one is turned down', () => {
+  it('rejects a wrong certificate', () => {
     const history = recorded([
       op(1, 'write', 0, 1, { input: 1 }),
       op(2, 'read', 2, 3, { output: 1 }),
@@ -90,9 +92,9 @@ describe('a certificate can be checked without the searches', () => {
   });
 });
 
-describe('a budget is work and bytes, so that running out of it is reproducible', () => {
+describe('the search budget', () => {
   const history = generated({ kind: 'cas', operations: 2_000, clients: 20 });
-  it('says what was proven, what exploded and what to try, the same every time', () => {
+  it('reports the proven prefix and the exhausted resource deterministically', () => {
     const once = check(history, { model: 'cas-register', budget: { configurations: 900 } });
     expect(once.verdict).toBe('inconclusive');
     expect(once.inconclusive).toMatchObject({ resource: 'configurations', operations: 2_000 });
@@ -105,8 +107,9 @@ describe('a budget is work and bytes, so that running out of it is reproducible'
     expect(bytes.inconclusive).toMatchObject({ resource: 'bytes' });
   });
 
-  it('also when one completion alone has more possibilities than it allows', () => {
-    // Each known value may have come from the increment that says so, or from one of those without an answer before it.
+  it('also stops the search within a single completion', () => {
+    // Each returned count may follow any subset of the pending increments, so the number of
+    // configurations explodes.
     const lines = Array.from({ length: 80 }, (_, process) =>
       JSON.stringify({ process, type: 'invoke', f: 'increment', value: null }),
     );
@@ -122,25 +125,25 @@ describe('a budget is work and bytes, so that running out of it is reproducible'
   });
 });
 
-describe('dialects', () => {
+describe('history conventions', () => {
   const failedCas = parseHistory(
     '[{:process 0 :type :invoke :f :cas :value [0 1]} {:process 0 :type :fail :f :cas :value [0 1]}' +
       '{:process 0 :type :invoke :f :read} {:process 0 :type :ok :f :read :value nil}]',
   ).history;
-  it('a failed cas did not happen, or compared and found another value', () => {
+  it('casFail selects whether a failed cas had no effect or found another value', () => {
     expect(check(failedCas, { model: 'cas-register', initial: 0 }).verdict).toBe('holds');
     const options = { model: 'cas-register', initial: 0, casFail: 'compare-failed' } as const;
     expect(check(failedCas, options).verdict).toBe('violated');
   });
 
-  it('a nil read is unknown, or read nil', () => {
+  it('nilRead selects whether a read of nil is unknown or observed nil', () => {
     expect(check(failedCas, { model: 'cas-register', initial: 0 }).verdict).toBe('holds');
     const options = { model: 'cas-register', initial: 0, nilRead: 'value' } as const;
     expect(check(failedCas, options).verdict).toBe('violated');
   });
 });
 
-/** A bank account that refuses to go below zero, in a few lines. */
+/** A minimal user-defined model: a bank account that cannot be overdrawn. */
 const account: Model<number> = {
   name: 'account',
   functions: ['deposit', 'withdraw'],
@@ -153,8 +156,8 @@ const account: Model<number> = {
   },
 };
 
-describe('a specification of one’s own', () => {
-  it('is judged like any other', () => {
+describe('a user-defined specification', () => {
+  it('is checked like a built-in model', () => {
     const withdraw = (process: number, output: boolean) =>
       op(process, 'withdraw', 2, 3 + process, { input: 60, output });
     const deposit = op(1, 'deposit', 0, 1, { input: 100 });
@@ -168,20 +171,25 @@ describe('a specification of one’s own', () => {
   });
 });
 
-describe('what a model cannot judge is refused, never passed', () => {
+describe('a history that does not fit the model is an error', () => {
   it.each([
     ['an unknown model', [op(1, 'read', 0, 1)], 'teapot', matchMessage('"teapot"', 'register')],
     ['an unknown operation', [op(1, 'pop', 0, 1)], 'register', matchMessage('"register"', '"pop"')],
     [
-      'a cas without pair',
+      'a cas without a pair',
       [op(1, 'cas', 0, 1, { input: 3 })],
       'cas-register',
       matchMessage(3, 'cas'),
     ],
     ['an append of a number', [op(1, 'append', 0, 1, { input: 3 })], 'kv', matchMessage('append')],
-    ['a dequeue without answer', [op(1, 'dequeue', 0, 1)], 'queue', matchMessage('dequeue')],
+    ['a dequeue without a result', [op(1, 'dequeue', 0, 1)], 'queue', matchMessage('dequeue')],
     ['a set read of a number', [op(1, 'read', 0, 1, { output: 3 })], 'set', matchMessage()],
-    ['a counter read of a text', [op(1, 'read', 0, 1, { output: 'x' })], 'counter', matchMessage()],
+    [
+      'a counter read of a string',
+      [op(1, 'read', 0, 1, { output: 'x' })],
+      'counter',
+      matchMessage(),
+    ],
     ['an empty history', [], 'register', matchMessage()],
   ] as const)('%s', (_, ops, model, message) => {
     const history = ops.length === 0 ? new HistoryBuilder().build() : recorded(ops);
@@ -189,8 +197,8 @@ describe('what a model cannot judge is refused, never passed', () => {
   });
 });
 
-describe('the bench', () => {
-  it('finds what its generator planted, and nothing else', () => {
+describe('the checker benchmark', () => {
+  it('finds exactly the violations that its generator planted', () => {
     const small = checkerBenchCases().map(({ name, generated: options }) => ({
       name,
       generated: { ...options, operations: 2_000 },

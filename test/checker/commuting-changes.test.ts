@@ -2,7 +2,9 @@ import { expect, it } from 'vitest';
 import { check } from '../../src/checker/check.ts';
 import { parseHistory } from '../../src/history/formats/read-history.ts';
 
-/** Every client adds at the same time, each another amount; then one reads. */
+/**
+ * Builds a history in which all clients concurrently add different amounts, followed by one read.
+ */
 function addsThenRead(clients: number, read: number): string {
   const amounts = Array.from({ length: clients }, (_, client) => client + 1);
   const adds = (type: string): string[] =>
@@ -14,10 +16,13 @@ function addsThenRead(clients: number, read: number): string {
 }
 
 it.each([
-  ['all of it', 820, 'holds'],
-  ['one less', 819, 'violated'],
-])('forty additions at once, then a read of %s', (_, read, expected) => {
-  const { history } = parseHistory(addsThenRead(40, read));
-  const budget = { configurations: 2_000, bytes: 64 * 1024 * 1024 };
-  expect(check(history, { model: 'counter', budget }).verdict).toBe(expected);
-});
+  ['their sum', 820, 'holds'],
+  ['one less than their sum', 819, 'violated'],
+])(
+  'checks forty concurrent adds followed by a read of %s within a small budget',
+  (_, read, expected) => {
+    const { history } = parseHistory(addsThenRead(40, read));
+    const budget = { configurations: 2_000, bytes: 64 * 1024 * 1024 };
+    expect(check(history, { model: 'counter', budget }).verdict).toBe(expected);
+  },
+);

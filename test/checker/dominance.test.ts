@@ -3,7 +3,7 @@ import { ConfigTable } from '../../src/checker/linearizability/search/config-tab
 import { CrashTable } from '../../src/checker/linearizability/search/crash-table.ts';
 import { keepUndominated } from '../../src/checker/linearizability/search/dominance.ts';
 
-/** How many of these configurations (state, crash vector, used bits, spared bits) are kept. */
+/** Counts the undominated configurations. Each is [state, crash vector, used bits, spared bits]. */
 function kept(configs: readonly number[][], crash = new CrashTable()): number {
   const from = new ConfigTable(4);
   for (const config of configs) from.add(Int32Array.from(config), 0);
@@ -12,7 +12,7 @@ function kept(configs: readonly number[][], crash = new CrashTable()): number {
   return to.count;
 }
 
-describe('one configuration makes another superfluous', () => {
+describe('one configuration dominates another', () => {
   it('when an operation is spared in it and used or free in the other', () => {
     expect(
       kept([
@@ -28,7 +28,7 @@ describe('one configuration makes another superfluous', () => {
     ).toBe(1);
   });
 
-  it('but not when an operation is used in it and free in the other, however much else it spares', () => {
+  it('but not when an operation is used in one and free in the other', () => {
     expect(
       kept([
         [1, 0, 0b001, 0b110],
@@ -43,7 +43,7 @@ describe('one configuration makes another superfluous', () => {
     ).toBe(2);
   });
 
-  it('but not in another state', () => {
+  it('but not when their states differ', () => {
     expect(
       kept([
         [1, 0, 0, 0b1],

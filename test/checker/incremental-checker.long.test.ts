@@ -13,7 +13,10 @@ interface Event {
   readonly ends: boolean;
 }
 
-/** The events of a history in order; operations without answer end `info` when nothing else is left. */
+/**
+ * Lists the events of a history in order. An operation with an unknown outcome has no completion
+ * event.
+ */
 function eventsOf(history: History): Event[] {
   const events = history
     .operations()
@@ -24,7 +27,7 @@ function eventsOf(history: History): Event[] {
   return events.sort((a, b) => a.at - b.at);
 }
 
-/** The first event after which the history so far is violated, found by judging every prefix. */
+/** Finds the first violating event by checking every prefix. Returns -1 if there is none. */
 function firstViolation(events: readonly Event[], history: History, model: string): number {
   for (let length = 1; length <= events.length; length++) {
     if (!events[length - 1]!.ends) continue;
@@ -38,7 +41,7 @@ function firstViolation(events: readonly Event[], history: History, model: strin
   return -1;
 }
 
-describe('a checker that follows a run', () => {
+describe('the incremental checker', () => {
   it.each(ORACLE_TYPES.map((type) => [type.name, type] as const))(
     'stops at the first violating event: %s',
     (_, type) => {
@@ -62,7 +65,7 @@ describe('a checker that follows a run', () => {
     },
   );
 
-  it('forgets the past: what it holds does not grow with the history', () => {
+  it('retains bounded state however long the history is', () => {
     const history = generateHistory({
       kind: 'register',
       operations: 20_000,
@@ -82,7 +85,7 @@ describe('a checker that follows a run', () => {
     expect(most).toBeLessThan(200);
   });
 
-  it('refuses an unknown operation, a second open one and an answer to nothing', () => {
+  it('rejects an unknown operation, a second open operation and a completion without an invocation', () => {
     const checker = new IncrementalChecker('register');
     expect(() => {
       checker.invoke(1, 'pop', undefined, null);
@@ -92,11 +95,13 @@ describe('a checker that follows a run', () => {
       checker.invoke(1, 'read', undefined, null);
     }).toThrow(matchMessage());
     expect(() => checker.complete(2, 'ok')).toThrow(matchMessage());
-    expect(() => new IncrementalChecker('teapot')).toThrow(/no model "teapot"/);
+    expect(() => new IncrementalChecker('teapot')).toThrow(/unknown model "teapot"/);
   });
 });
 
-/** So many increments at once, of which `answered` are answered, the last value first. */
+/**
+ * Starts `clients` concurrent increments and completes `completed` of them, highest count first.
+ */
 function increments(clients: number, answered: number): IncrementalChecker {
   const checker = new IncrementalChecker('counter');
   for (let process = 0; process < clients; process++)
@@ -108,17 +113,17 @@ function increments(clients: number, answered: number): IncrementalChecker {
   return checker;
 }
 
-describe('a checker that follows more than it can', () => {
+describe('the incremental checker at its limits', () => {
   it.each([
-    ['possibilities', 80, 60],
-    ['operations open at once', 200, 150],
-  ])('says so, and nothing else (%s)', (_, clients, answered) => {
+    ['configurations', 80, 60],
+    ['concurrent operations', 200, 150],
+  ])('reports undecided and no violation when there are too many %s', (_, clients, answered) => {
     const checker = increments(clients, answered);
     expect(checker.undecided).toBe(true);
     expect(checker.violation).toBeUndefined();
   });
 
-  it('and is not undecided when it can', () => {
+  it('is not undecided within its limits', () => {
     expect(increments(8, 4).undecided).toBe(false);
   });
 });

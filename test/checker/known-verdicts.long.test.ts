@@ -6,7 +6,7 @@ import { readHistory } from '../../src/history/formats/read-history.ts';
 import { EXTERNAL_HISTORIES, knownVerdicts, NEEDS_EXTERNAL_HISTORIES } from './shared-histories.ts';
 import type { KnownVerdict } from './shared-histories.ts';
 
-/** How the wording of a VERDICTS.tsv row is said to the checker. */
+/** Translates the model description in a row of VERDICTS.tsv to checker options. */
 function optionsFor(model: string): CheckOptions {
   if (model.includes('multi-register')) return { model: 'multi-register', initial: 0 };
   if (model.includes('cas-register (initial 0)')) return { model: 'cas-register', initial: 0 };
@@ -25,18 +25,22 @@ async function judge(folder: string, known: KnownVerdict): Promise<string> {
 const expected = { ok: 'holds', violation: 'violated' };
 const isLinearizability = (row: KnownVerdict): boolean => row.model.startsWith('linearizable');
 
-describe('recorded histories get the verdict that is known for them', () => {
+describe('recorded histories get their known verdicts', () => {
   const rows =
     EXTERNAL_HISTORIES === undefined
       ? []
       : knownVerdicts(EXTERNAL_HISTORIES).filter(isLinearizability);
-  it('the linearizability verdicts of other projects', NEEDS_EXTERNAL_HISTORIES, async () => {
-    const wrong: string[] = [];
-    for (const row of rows) {
-      const verdict = await judge(EXTERNAL_HISTORIES!, row);
-      if (verdict !== expected[row.expected]) wrong.push(`${row.file}: ${verdict}`);
-    }
-    expect(wrong).toEqual([]);
-    expect(rows.length).toBeGreaterThan(150);
-  });
+  it(
+    'agrees with the linearizability verdicts of other projects',
+    NEEDS_EXTERNAL_HISTORIES,
+    async () => {
+      const wrong: string[] = [];
+      for (const row of rows) {
+        const verdict = await judge(EXTERNAL_HISTORIES!, row);
+        if (verdict !== expected[row.expected]) wrong.push(`${row.file}: ${verdict}`);
+      }
+      expect(wrong).toEqual([]);
+      expect(rows.length).toBeGreaterThan(150);
+    },
+  );
 });

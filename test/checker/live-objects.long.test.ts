@@ -7,11 +7,11 @@ import { bruteForce, inClientOrder } from './oracle/brute-force.ts';
 import { LIVE_OBJECTS, liveHistory, roleOf, stepOf } from './oracle/live-objects.ts';
 import { drawFrom } from './oracle/random-histories.ts';
 
-/** `SPLITBRAIN_ORACLE=200000` compares as many histories in all; the default keeps the suite light. */
+/** The total number of histories. Set `SPLITBRAIN_ORACLE=200000` for a thorough run. */
 const total = Number(env['SPLITBRAIN_ORACLE'] ?? 6_000);
 const each = Math.ceil(total / LIVE_OBJECTS.length);
 
-describe(`what a working object did, recorded with blemishes, is judged as every order says (${each} each)`, () => {
+describe(`the checker agrees with brute force on slightly corrupted histories (${each} per data type)`, () => {
   it.each(LIVE_OBJECTS.map((object) => [object.name, object] as const))('%s', (_, object) => {
     const [step, role] = [stepOf(object), roleOf(object)];
     let holding = 0;
@@ -28,15 +28,15 @@ describe(`what a working object did, recorded with blemishes, is judged as every
         expect.fail(`seed ${seed}: ${what}\n${writeJsonl(history)}`);
       const truth = bruteForce(history, object.initial, step, role);
       const { verdict } = check(history, { model: object.model });
-      if ((verdict === 'holds') !== truth) wrong(`${verdict}, but every order says ${truth}`);
+      if ((verdict === 'holds') !== truth) wrong(`${verdict}, but brute force says ${truth}`);
       if (truth) holding++;
       const only = ['sequential'] as const;
       const sequential = checkAll(history, { model: object.model, only }).verdicts[0]!.verdict;
       const ordered = truth || bruteForce(history, object.initial, step, role, inClientOrder);
       if ((sequential === 'holds') !== ordered)
-        wrong(`sequential ${sequential}, but every order says ${ordered}`);
+        wrong(`sequential ${sequential}, but brute force says ${ordered}`);
     }
-    // Both answers must be common, or the comparison shows nothing.
+    // Both verdicts must be common, or the comparison proves little.
     expect(holding).toBeGreaterThan(each / 50);
     expect(holding).toBeLessThan((each * 49) / 50);
   });

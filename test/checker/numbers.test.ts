@@ -8,7 +8,9 @@ const HUGE = 2n ** 60n;
 const transfer: Step = [0, 'transfer', '{:from :a, :to :b, :amount "3"}'];
 const read = (output: string): Step => [1, 'read', 'nil', output];
 
-/** By model: the steps before the last, and the last step with a correct and with a wrong result. */
+/**
+ * By model: the steps before the last, and the last step with a correct and with a wrong result.
+ */
 const CASES: readonly (readonly [model: string, before: Step[], right: Step, wrong: Step])[] = [
   [
     'bank',
@@ -109,7 +111,7 @@ const CASES: readonly (readonly [model: string, before: Step[], right: Step, wro
 ];
 
 it.each(CASES)(
-  '%s compares numbers exactly, in any spelling (%#)',
+  '%s compares numbers exactly, in any notation (%#)',
   (model, before, right, wrong) => {
     const options = { model, independent: false };
     const held = check(sequence(...before, right), options);
@@ -120,7 +122,7 @@ it.each(CASES)(
   },
 );
 
-it('recognizes a counter whose reads are text, under every consistency', () => {
+it('recognizes a counter whose reads are strings when checking sequential consistency', () => {
   const history = sequence([0, 'add', '0.1'], [0, 'add', '0.2'], read('"0.30"'));
   const { model, verdicts } = checkAll(history, { only: ['sequential'], independently: true });
   expect([model, verdicts[0]!.verdict]).toEqual(['counter', 'holds']);
@@ -135,7 +137,7 @@ it.each<[string, Step]>([
   ['monotonic', read('{:a "x"}')],
   ['monotonic-rows', read('[{:val "x" :sts 1}]')],
   ['log', [0, 'length', 'nil', '"long"']],
-])('%s rejects what is not a number, and names the operation (%#)', (model, step) => {
+])('%s rejects a non-numeric value and names the operation (%#)', (model, step) => {
   expect(() => check(sequence(step), { model })).toThrow(/operation #0 .* number/);
 });
 

@@ -7,7 +7,10 @@ import type { Model } from '../../src/checker/models/model.ts';
 import { matchMessage } from '../message.ts';
 import { sequence, type Step } from './workloads/sequence.ts';
 
-/** By model: an initial state, a write, and a read with the result that it has with and without that state. */
+/**
+ * For each model: an initial state, a write, a read operation, and its result with and without that
+ * state.
+ */
 const CASES: readonly (readonly [
   string,
   unknown,
@@ -72,7 +75,7 @@ it.each<[Step, CheckOptions, string]>([
   [[0, 'enqueue', '1'], { casFail: 'compare-failed' }, '--cas-fail'],
   [[0, 'write', '1'], { allowNegative: true }, '--allow-negative'],
   [[0, 'broadcast', '1'], { witness: true }, '--witness'],
-])('%j keeps its verdict with the option %j, and warns of it', (step, options, flag) => {
+])('%j keeps its verdict with the unused option %j, and warns about it', (step, options, flag) => {
   const { verdict, notes } = check(sequence(step), options);
   expect(verdict).toBe(check(sequence(step)).verdict);
   expect(notes).toContainEqual(matchMessage(flag));
@@ -90,7 +93,7 @@ it('rejects an initial state that a custom model does not read', () => {
   expect(check(history, { model, initial: 0 }).verdict).toBe('holds');
 });
 
-it.each(['set', 'set-full'])('%s follows the option for a read of null', (model) => {
+it.each(['set', 'set-full'])('%s respects the nilRead option', (model) => {
   const history = sequence([0, 'add', '1'], [1, 'read', 'nil', '[1]'], [1, 'read', 'nil', 'nil']);
   expect(check(history, { model, nilRead: 'value' }).verdict).toBe('violated');
   expect(check(history, { model, nilRead: 'unknown' }).verdict).toBe('holds');

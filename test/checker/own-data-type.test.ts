@@ -11,7 +11,7 @@ import { matchMessage } from '../message.ts';
 
 type Done = readonly [process: number, f: string, input: unknown, output: unknown];
 
-/** One operation after the other, each answered before the next begins. */
+/** Builds a history of operations that run one after another. */
 function oneByOne(...operations: readonly Done[]): History {
   return historyOf(
     operations.flatMap(([process, f, input, output]) => [
@@ -63,8 +63,8 @@ const paper: Model<{ readonly version: number; readonly text: string }> = {
   },
 };
 
-describe('a violation of a data type of one’s own', () => {
-  it('says which answer fits nowhere, and in which state it found the object', () => {
+describe('a violation of a user-defined data type', () => {
+  it('names the impossible result and the state in which it was returned', () => {
     const verdict = check(
       oneByOne([1, 'deposit', 100, 100], [2, 'withdraw', 70, true], [3, 'withdraw', 50, true]),
       { model: account },
@@ -73,12 +73,12 @@ describe('a violation of a data type of one’s own', () => {
     expect(verdict.summary).toEqual(
       matchMessage('Impossible withdraw', 'c3', 'withdraw 50 -> true', 'a balance of 30'),
     );
-    // Where the balance comes from is shown, too.
+    // The explanation also lists the deposit that produced the balance.
     expect(verdict.explanation).toContain('c1  deposit 100');
     expect(verdict.explanation).toEqual(matchMessage('#2', 'a balance of 30'));
   });
 
-  it('speaks the words of the specification, not those of a set whose operations have the same names', () => {
+  it('uses the descriptions of the specification, even if its operation names match a set', () => {
     const { summary, explanation, anomaly } = check(
       oneByOne([1, 'add', '12A', true], [2, 'add', '12A', true]),
       { model: seats },
@@ -88,7 +88,7 @@ describe('a violation of a data type of one’s own', () => {
     expect(explanation).toEqual(matchMessage());
   });
 
-  it('names every state that it can have found while others were under way', () => {
+  it('lists every possible state when operations are concurrent', () => {
     const history = historyOf([
       { process: 1, type: 'invoke', f: 'deposit', value: 10 },
       { process: 2, type: 'invoke', f: 'balance' },
@@ -102,7 +102,7 @@ describe('a violation of a data type of one’s own', () => {
 
   it.each([
     [
-      'a token too many',
+      'an acquire beyond the limit',
       limiter,
       [
         [1, 'acquire', null, true],
@@ -122,7 +122,7 @@ describe('a violation of a data type of one’s own', () => {
       matchMessage('Impossible read', 'c2', 'read -> [1,"a"]', '{"text":"b","version":2}'),
     ],
     [
-      'a version given twice',
+      'a duplicate version',
       paper,
       [
         [1, 'write', 'a', 1],
@@ -131,7 +131,7 @@ describe('a violation of a data type of one’s own', () => {
       matchMessage('Impossible write', 'c2', '"b" -> 1', '{"text":"a","version":1}'),
     ],
   ] as const)(
-    'without words of its own is told as recorded: %s',
+    'shows the recorded values if the specification has no descriptions: %s',
     (_, model, operations, sentence) => {
       expect(
         check(oneByOne(...(operations as readonly Done[])), { model: model as Model }).summary,
@@ -139,7 +139,7 @@ describe('a violation of a data type of one’s own', () => {
     },
   );
 
-  it('of a long history is the one answer, not all that led there', () => {
+  it('reports only the impossible result of a long history', () => {
     const deposits = Array.from({ length: 300 }, (_, i): Done => [i % 3, 'deposit', 1, null]);
     const { core, summary, explanation } = check(oneByOne(...deposits, [4, 'balance', null, 7]), {
       model: account,
@@ -148,7 +148,7 @@ describe('a violation of a data type of one’s own', () => {
     expect(explanation.split('\n').length).toBeLessThan(12);
   });
 
-  it('has the same words in the matchers, and under sequential consistency', () => {
+  it('uses the same descriptions in the matchers, and is found under sequential consistency', () => {
     const history = oneByOne([1, 'add', '1A', true], [1, 'read', null, []]);
     const { pass, message } = historyMatchers.toBeLinearizable(history, { model: seats });
     expect([pass, message()]).toEqual([false, matchMessage('c1', '0 seats taken', '1A taken')]);
@@ -159,7 +159,7 @@ describe('a violation of a data type of one’s own', () => {
   });
 });
 
-describe('a specification that cannot judge says why', () => {
+describe('an invalid specification is reported with the reason', () => {
   const history = oneByOne([1, 'deposit', 100, 100], [2, 'deposit', 70, 70]);
   const whole: Model = {
     name: 'mine',
@@ -176,9 +176,9 @@ describe('a specification that cannot judge says why', () => {
       { step: (state: { of: { alice: number } }) => state.of.alice },
       matchMessage('step', 'deposit 100', 0, 'TypeError'),
     ],
-    ['chance', { step: () => (calls += 1) }, matchMessage('step')],
+    ['a nondeterministic step', { step: () => (calls += 1) }, matchMessage('step')],
     [
-      'a changed state',
+      'a mutated state',
       {
         init: () => ({ left: 0 }),
         step: (state: { left: number }) => {
@@ -189,7 +189,7 @@ describe('a specification that cannot judge says why', () => {
       matchMessage('step', 'deposit 100'),
     ],
     [
-      'a changed call',
+      'a mutated call',
       {
         step: (state: number, call: { input: number }) => {
           call.input += 1;
@@ -198,16 +198,16 @@ describe('a specification that cannot judge says why', () => {
       },
       matchMessage('step', 'deposit'),
     ],
-    ['states that all look alike', { init: () => new Map() }, matchMessage('Map')],
+    ['a Map as the state', { init: () => new Map() }, matchMessage('Map')],
     ['a function as a state', { step: () => ({ next: () => 1 }) }, matchMessage('next')],
     [
       'a promise',
       { step: (state: unknown) => Promise.resolve(state) },
       matchMessage('step', 'async'),
     ],
-    ['no state at first', { init: () => undefined }, matchMessage('init')],
+    ['no initial state', { init: () => undefined }, matchMessage('init')],
     [
-      'false for what is impossible',
+      'false instead of undefined',
       { step: () => false },
       matchMessage('step', 'false', 'deposit 100'),
     ],
@@ -217,7 +217,7 @@ describe('a specification that cannot judge says why', () => {
     expect(() => check(history, { model: { ...whole, ...part } as Model })).toThrow(words);
   });
 
-  it('and takes states of any kind that have an identity', () => {
+  it('accepts any kind of state if the specification defines identity()', () => {
     const model: Model<ReadonlyMap<string, number>> = {
       name: 'mine',
       functions: ['deposit'],

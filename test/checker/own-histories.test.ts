@@ -4,7 +4,7 @@ import { check } from '../../src/checker/check.ts';
 import { readHistory } from '../../src/history/formats/read-history.ts';
 import { OWN_HISTORIES, ownHistories } from './shared-histories.ts';
 
-describe('recorded histories get the verdict that they were made with', () => {
+describe('each recorded fixture gets the verdict that its name states', () => {
   it.each(ownHistories())('$file', async ({ file, isCorrect }) => {
     const { history } = await readHistory(join(OWN_HISTORIES, file));
     expect(check(history).verdict).toBe(isCorrect ? 'holds' : 'violated');

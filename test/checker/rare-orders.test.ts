@@ -3,7 +3,7 @@ import { check } from '../../src/checker/check.ts';
 import { IncrementalChecker } from '../../src/checker/linearizability/stream/incremental-checker.ts';
 import { op, recorded } from './golden/op.ts';
 
-it('of two equal appends the later one may be the one that shows, when the earlier one was overwritten', () => {
+it('a read may see the later of two equal appends if the earlier one was overwritten', () => {
   const append = (process: number, from: number, to: number) =>
     op(process, 'append', from, to, { input: 'a' });
   const get = (from: number, to: number) => op(9, 'get', from, to, { output: 'ba' });
@@ -17,7 +17,7 @@ it('of two equal appends the later one may be the one that shows, when the earli
   expect(check(history, { model: 'kv', initial: '' }).verdict).toBe('holds');
 });
 
-it('a write that changes nothing may be needed all the same, to hide another one', () => {
+it('a write of the current value may be needed to overwrite a concurrent write', () => {
   const write = (process: number, value: number, from: number, to: number) =>
     op(process, 'write', from, to, { input: value });
   const history = recorded([
@@ -29,7 +29,7 @@ it('a write that changes nothing may be needed all the same, to hide another one
   expect(check(history, { model: 'register' }).verdict).toBe('holds');
 });
 
-it('a crashed write shows only once, also when the checker has forgotten almost everything since', () => {
+it('a crashed write takes effect only once, even after the incremental checker has compacted its state', () => {
   const checker = new IncrementalChecker('register');
   const does = (f: string, value: unknown): boolean => {
     checker.invoke(1, f, 'x', f === 'write' ? value : null);

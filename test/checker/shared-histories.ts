@@ -7,16 +7,16 @@ import { skipUnless } from '../support/skip.ts';
 /** Histories from other projects, which we may not redistribute. See test/histories/README.md. */
 export const EXTERNAL_HISTORIES = process.env['SPLITBRAIN_TEST_HISTORIES'] || undefined;
 
-/** Options for a test that reads them. */
+/** Test options that skip a test if the external histories are not available. */
 export const NEEDS_EXTERNAL_HISTORIES = skipUnless(
   EXTERNAL_HISTORIES !== undefined,
   'needs histories from other projects: set SPLITBRAIN_TEST_HISTORIES',
 );
 
-/** What the project has recorded itself. */
+/** The folder of the histories that this project recorded. */
 export const OWN_HISTORIES = join(dirname(fileURLToPath(import.meta.url)), '..', 'histories');
 
-/** Their files; the name says whether the code behind one was correct. */
+/** Lists the recorded fixtures. A name with `-ok.` comes from a correct system. */
 export const ownHistories = (): { file: string; isCorrect: boolean }[] =>
   readdirSync(OWN_HISTORIES)
     .filter((file) => file !== 'README.md')
@@ -28,7 +28,7 @@ export interface KnownVerdict {
   readonly expected: 'ok' | 'violation';
 }
 
-/** The rows of a VERDICTS.tsv. */
+/** Parses the VERDICTS.tsv in a folder. */
 export function knownVerdicts(folder: string): KnownVerdict[] {
   return readFileSync(join(folder, 'VERDICTS.tsv'), 'utf8')
     .split('\n')

@@ -6,7 +6,10 @@ import type { ModelVerdict } from '../../src/checker/consistency/lattice/model-v
 import { HistoryBuilder } from '../../src/history/history-builder.ts';
 import { matchMessage } from '../message.ts';
 
-/** One client after the other asks a store whose copies are behind; `places`: what the store says of each operation. */
+/**
+ * Checks sequential consistency of consecutive operations on a store with lagging replicas.
+ * `positions` is the order that the store reports.
+ */
 function judged(
   steps: readonly { client: number; write?: number | null; read?: number | null }[],
   places: readonly (number | undefined)[],
@@ -37,7 +40,7 @@ const STEPS = [
 ];
 const PLACES = [1, 2, 3, 0, 1, 2, 3];
 
-it('takes the order that the store states for a proof when it explains every answer', () => {
+it('accepts the order that the store reports if it explains every result', () => {
   expect(judged(STEPS, PLACES)).toMatchObject({
     verdict: 'holds',
     procedure: matchMessage(),
@@ -45,7 +48,7 @@ it('takes the order that the store states for a proof when it explains every ans
   });
 });
 
-it('never lets a store talk it into another verdict', () => {
+it('a reported order never changes the verdict', () => {
   const value = fc.constantFrom(1, null);
   const step = fc.record({ client: fc.integer({ min: 0, max: 2 }) }).chain(({ client }) =>
     fc.oneof(

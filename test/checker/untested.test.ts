@@ -13,7 +13,7 @@ import { sequence } from './workloads/sequence.ts';
 
 type Step = readonly [f: string, input: unknown, output?: unknown];
 
-/** One client that is answered each time. */
+/** Builds a history of one client whose operations all succeed. */
 function historyOf(steps: readonly Step[]): History {
   const lines = steps.flatMap(([f, input, output = input]) => [
     JSON.stringify({ process: 0, type: 'invoke', f, value: input }),
@@ -22,7 +22,7 @@ function historyOf(steps: readonly Step[]): History {
   return parseHistory(lines.join('\n')).history;
 }
 
-/** By model: changes whose answers cannot be wrong, and a last step that can. */
+/** For each model: updates whose results cannot be wrong, and a final query whose result can. */
 const CASES: Readonly<Record<string, readonly [changes: readonly Step[], look: Step]>> = {
   set: [
     [
@@ -52,12 +52,14 @@ it.each([
   ['kv', 'put'],
   ['counter', 'add'],
   ['log', 'append'],
-])('%s: changes alone are in some order', (model, f) => {
+])('%s: a history of only writes passes with a note', (model, f) => {
   const { verdict, vacuous, notes } = check(historyOf([[f, 1]]), { model });
   expect([verdict, vacuous, notes]).toEqual(['holds', undefined, [NO_READ_NOTE]]);
 });
 
-/** By model: a write, a read that sees it, and what that read returns in the initial state. */
+/**
+ * For each model: a write, a read that sees it, and the result of that read in the initial state.
+ */
 const PAIRS: readonly (readonly [model: string, write: string[], read: string[], empty: string])[] =
   [
     ['register', ['write', '1'], ['read', 'nil', '1'], 'nil'],
@@ -90,27 +92,27 @@ describe.each(PAIRS)('%s', (model, [write, value], [read, input, output], empty)
       [1, read!, input!, readEnd === 'ok' ? result! : input!, readEnd],
     ).withDialect({ nilRead: 'value' });
 
-  it.each(['fail', 'info'] as const)('is vacuous when every read ends with %s', (end) => {
+  it.each(['fail', 'info'] as const)('is not exercised when every read ends with %s', (end) => {
     const expected = { vacuous: matchMessage('read', 1), vacuousCause: 'reads-failed' };
     expect(check(build('ok', end), { model })).toMatchObject(expected);
     const levels = checkAll(build('ok', end), { model }).verdicts;
     expect(levels.find(({ verdict }) => verdict === 'holds')).toMatchObject(expected);
   });
 
-  it.each(['fail', 'info'] as const)('is vacuous when every write ends with %s', (end) => {
+  it.each(['fail', 'info'] as const)('is not exercised when every write ends with %s', (end) => {
     expect(check(build(end, 'ok', empty), { model })).toMatchObject({
       vacuous: 'no write succeeded (1 attempted)',
       vacuousCause: 'writes-failed',
     });
   });
 
-  it.each(['ok', 'info'] as const)('holds when a read sees a write that ended with %s', (end) => {
+  it.each(['ok', 'info'] as const)('passes when a read sees a write that ended with %s', (end) => {
     const { verdict, vacuous, notes } = check(build(end, 'ok'), { model });
     expect([verdict, vacuous, notes]).toEqual(['holds', undefined, undefined]);
   });
 });
 
-it('a custom model is vacuous when all its reads or all its writes failed', () => {
+it('a custom model is not exercised when all its reads or all its writes failed', () => {
   const model: Model<number> = {
     name: 'meter',
     functions: ['turn', 'look'],
@@ -128,7 +130,7 @@ it('a custom model is vacuous when all its reads or all its writes failed', () =
 });
 
 it.each(Object.entries(CASES))(
-  '%s: without a look at the state nothing is shown',
+  '%s is not exercised unless an operation observes the state',
   (model, [changes, look]) => {
     const blind = check(historyOf(changes), { model });
     expect(blind.verdict).toBe('holds');
@@ -139,7 +141,7 @@ it.each(Object.entries(CASES))(
   },
 );
 
-it('a lock is looked at by whoever takes it, and an own data type unless it says otherwise', () => {
+it('lock operations observe the state, and so do those of a custom model by default', () => {
   expect(
     check(
       historyOf([
@@ -160,7 +162,7 @@ it('a lock is looked at by whoever takes it, and an own data type unless it says
   expect(check(turned, { model: { ...own, observes: () => false } }).vacuous).toMatch(/^only turn/);
 });
 
-it('every level says so, and a run that it is not judged; a matcher asks only for an order', () => {
+it('a history of only adds is not exercised at any level or in a run, but passes the matcher', () => {
   const blind = historyOf([
     ['add', 1],
     ['add', 2],
@@ -181,7 +183,7 @@ it('every level says so, and a run that it is not judged; a matcher asks only fo
   expect(historyMatchers.toBeLinearizable(blind, { model: 'set' }).pass).toBe(true);
 });
 
-it('rules of a workload that nothing was asked of are no green run, and no spent budget', () => {
+it('a workload without reads is inconclusive, and a run reports it as not exercised', () => {
   const blind = historyOf([['add', 1]]);
   expect(check(blind, { model: 'set-full' }).verdict).toBe('inconclusive');
   expect(judge(blind, { model: 'set-full' }).properties[0]).toMatchObject({ verdict: 'vacuous' });

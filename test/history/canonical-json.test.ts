@@ -2,16 +2,16 @@ import { describe, expect, it } from 'vitest';
 
 import { canonicalJson } from '../../src/history/canonical-json.ts';
 
-describe('the canonical text of a value', () => {
+describe('canonical JSON', () => {
   it.each([
     ['', 'plain', 'a "word"', 'back\\slash', 'line\nbreak', 'é', '\u007f', '\ud800', '分布式'],
     [[], [[]], [1, [2.5, 'x'], null], [true, false]],
     ['x'.repeat(33), `${'x'.repeat(33)}"`],
-  ])('is that of JSON where no order is open', (...values) => {
+  ])('equals JSON.stringify for values without object keys', (...values) => {
     for (const value of values) expect(canonicalJson(value)).toBe(JSON.stringify(value));
   });
 
-  it('has keys in order, and nothing in place of what is undefined', () => {
+  it('sorts keys and writes undefined as null', () => {
     expect(canonicalJson({ b: 1, 'a"': { z: undefined, y: 2n } })).toBe(
       '{"a\\"":{"y":2,"z":null},"b":1}',
     );

@@ -5,7 +5,7 @@ import { ABSENT, NULL_VALUE, ValueTable } from '../../src/history/value-table.ts
 import { matchMessage } from '../message.ts';
 
 describe('a history builder', () => {
-  it('keeps operations in columns and gives them back as plain objects', () => {
+  it('stores operations in columns and returns them as plain objects', () => {
     const builder = new HistoryBuilder();
     builder.invoke(0, 'write', 'x', 1, 10, 1);
     builder.invoke(7, 'read', 'x', undefined, 11, 2);
@@ -33,7 +33,7 @@ describe('a history builder', () => {
     expect(() => history.operation(2)).toThrow('no operation 2');
   });
 
-  it('treats an operation that never completes, and one that ends info, as open for ever', () => {
+  it('treats a pending operation and one that ends with info as never completing', () => {
     const builder = new HistoryBuilder();
     builder.invoke(0, 'write', undefined, 1);
     builder.complete(0, 'info', undefined, NaN, 'timed out');
@@ -44,14 +44,14 @@ describe('a history builder', () => {
     expect(history.operation(1)).toMatchObject({ status: 'info', complete: Infinity, error: null });
   });
 
-  it('refuses a completion without invocation, naming file, line and remedy', () => {
+  it('rejects a completion without an invocation, with the file, the line and the fix', () => {
     const builder = new HistoryBuilder('h.jsonl');
     expect(() => builder.complete(3, 'ok', 1, NaN, null, 5, 2)).toThrow(
       matchMessage('h.jsonl:5:2', 3, '"invoke"'),
     );
   });
 
-  it('refuses two open operations on one process', () => {
+  it('rejects two open operations on one process', () => {
     const builder = new HistoryBuilder();
     builder.invoke(3, 'read', undefined, undefined, NaN, 1);
     expect(() => builder.invoke(3, 'write', undefined, 1, NaN, 2)).toThrow(
@@ -59,7 +59,7 @@ describe('a history builder', () => {
     );
   });
 
-  it('refuses a process that acts after its info', () => {
+  it('rejects an event from a process after its info', () => {
     const builder = new HistoryBuilder();
     builder.invoke(3, 'read', undefined, undefined);
     builder.complete(3, 'info');
@@ -67,7 +67,7 @@ describe('a history builder', () => {
     expect(() => builder.complete(3, 'ok')).toThrow(matchMessage('"info"'));
   });
 
-  it('ordered by time, makes operations that touch at one instant concurrent', () => {
+  it('makes operations that touch concurrent when ordering by time', () => {
     const builder = new HistoryBuilder();
     builder.invoke(0, 'write', undefined, 1, 10);
     builder.complete(0, 'ok', 1, 20);
@@ -82,10 +82,10 @@ describe('a history builder', () => {
     expect(byTime.complete[1]! < byTime.invoke[2]!).toBe(true);
   });
 
-  it('ordered by time, refuses an event without time', () => {
+  it('rejects an event without a time when ordering by time', () => {
     const builder = new HistoryBuilder();
     builder.invoke(0, 'write', undefined, 1);
-    expect(() => builder.build({ order: 'time' })).toThrow(/without time/);
+    expect(() => builder.build({ order: 'time' })).toThrow(/has no time/);
   });
 
   it('grows past its first capacity without losing a column', () => {
@@ -128,7 +128,7 @@ describe('the value table', () => {
     expect(table.intern(5n)).toBe(table.intern(5));
   });
 
-  it('refuses what is not data', () => {
+  it('rejects a value that is not plain data', () => {
     expect(() => new ValueTable().intern(() => 1)).toThrow(matchMessage('JSON'));
   });
 });

@@ -16,7 +16,7 @@ it.each([
   ['9007199254740993', 9007199254740993n],
   ['1.000000000000000001', '1.000000000000000001'],
   ['0.30000000000000004', 0.1 + 0.2],
-])('reads the text %j without loss', (text, expected) => {
+])('parses the string %j without loss', (text, expected) => {
   expect(toNumeric(text)).toBe(expected);
 });
 
@@ -35,7 +35,7 @@ it('adds and compares exactly', () => {
   expect(compareNumerics('1.000000000000000001', -Infinity)).toBe(1);
 });
 
-it('forgives only the error of a rounded double', () => {
+it('tolerates only the rounding error of a double', () => {
   expect(numericsMatch(0.1 + 0.2, 0.3)).toBe(true);
   expect(numericsMatch(0.1 + 0.2 - 0.3, 0)).toBe(true);
   expect(numericsMatch(10_000_000_000, 9_999_999_999)).toBe(false);

@@ -20,9 +20,9 @@ const name = fc.oneof(
 const step = fc.tuple(name, part, fc.oneof(part, fc.array(part, { maxLength: 3 })));
 const transaction = fc.array(step, { maxLength: 3 });
 
-describe('transactions in a table of values', () => {
+describe('transactions in a value table', () => {
   property.prop([fc.array(transaction, { maxLength: 40 })])(
-    'come back as they were given, and are equal exactly if their JSON is',
+    'round-trip, and have equal codes exactly if their JSON is equal',
     (all) => {
       const values = new ValueTable();
       const codes = all.map((one) => values.intern(one));
@@ -33,14 +33,14 @@ describe('transactions in a table of values', () => {
     },
   );
 
-  it('keep a value that was left undefined, which equals null', () => {
+  it('keep an undefined value, and equal the same transaction with null', () => {
     const values = new ValueTable();
     const code = values.intern([['r', 1, undefined]]);
     expect(values.decode(code)).toStrictEqual([['r', 1, undefined]]);
     expect(values.intern([['r', 1, null]])).toBe(code);
   });
 
-  it('know thousands of lists apart, also where one begins as another', () => {
+  it('distinguish thousands of lists, including prefixes of each other', () => {
     const table = new SequenceTable();
     const lists = Array.from({ length: 5000 }, (_, index) =>
       new Array<number>(1 + (index % 10)).fill(Math.floor(index / 10)),
@@ -51,8 +51,11 @@ describe('transactions in a table of values', () => {
   });
 });
 
-describe('transactions that are scanned', () => {
-  /** `final` leaves a line to the parser; in place of `other` it moves no column. */
+describe('scanned transactions', () => {
+  /**
+   * Parses the lines with the parser (`final`) or the scanner (`other`). Both names have the same
+   * length, so columns match.
+   */
   function outcome(values: readonly string[], f: string, field: 'final' | 'other'): unknown {
     const lines = values.map((value, index) => {
       const type = index % 2 === 0 ? 'invoke' : 'ok';
@@ -75,7 +78,7 @@ describe('transactions that are scanned', () => {
       fc.option(fc.tuple(fc.nat(), damage, fc.nat(1)), { freq: 2 }),
     ],
     { numRuns: 1000 },
-  )('say what the parser reads in them, or are refused as by it', (all, f, comma, damaged) => {
+  )('give the same result or error as the parser', (all, f, comma, damaged) => {
     const texts = all.map((one) => JSON.stringify(one).replaceAll(',', comma));
     if (damaged !== null) {
       const [where, put, cut] = damaged;

@@ -6,7 +6,7 @@ import { ValueTable } from '../../src/history/value-table.ts';
 const text = fc.string({ unit: fc.constantFrom('a', 'b', '\0', 'é', '键', '😀'), maxLength: 4 });
 
 property.prop([fc.array(fc.tuple(text, fc.boolean()), { minLength: 50, maxLength: 300 })])(
-  'a string has one code, whether it comes as characters or as bytes',
+  'a string has the same code whether it is interned as a string or as bytes',
   (all) => {
     const values = new ValueTable();
     const codes = all.map(([one, asBytes]) => {
@@ -19,9 +19,9 @@ property.prop([fc.array(fc.tuple(text, fc.boolean()), { minLength: 50, maxLength
   },
 );
 
-test('strings with the same hash stay apart', () => {
+test('strings with the same hash get different codes', () => {
   const values = new ValueTable();
-  // Equal under FNV-1a, and equally long.
+  // These strings have the same length and the same FNV-1a hash.
   const texts = ['declinate', 'macallums'];
   const codes = texts.map((one) => values.internBytes(Buffer.from(one), 0, one.length));
   expect(codes.map((code) => values.decode(code))).toEqual(texts);

@@ -1,5 +1,5 @@
-// Records histories of real etcd servers into test/histories: `node tools/histories/etcd.mjs`. ETCD names the binary when it is
-// not in the path (Debian: apt-get install etcd-server).
+// Records histories from real etcd servers into test/histories: `node tools/histories/etcd.mjs`.
+// Set ETCD to the binary if it is not on the PATH (Debian: apt-get install etcd-server).
 import { setTimeout as pause } from 'node:timers/promises';
 
 import {
@@ -19,7 +19,7 @@ const peerUrl = (member) => `http://${HOST}:${19081 + 2 * member}`;
 const encoded = (value) => Buffer.from(String(value)).toString('base64');
 const KEY = encoded('x');
 
-async function ask(member, path, body, timeoutMs = 1_000) {
+async function sendRequest(member, path, body, timeoutMs = 1_000) {
   const response = await fetch(`${clientUrl(member)}/v3/${path}`, {
     method: 'POST',
     body: JSON.stringify(body),
@@ -50,17 +50,17 @@ async function cluster() {
     ]),
   );
   for (const member of MEMBERS)
-    while ((await ask(member, 'kv/range', { key: KEY }).catch(() => null)) === null)
+    while ((await sendRequest(member, 'kv/range', { key: KEY }).catch(() => null)) === null)
       await pause(50);
   return members;
 }
 
-/** A client that goes to the next member when one does not answer. */
+/** Creates a client that fails over to the next member after an error. */
 const clientOf = (number) => {
   let member = number % MEMBERS.length;
   const request = async (path, body) => {
     try {
-      return await ask(member, path, body);
+      return await sendRequest(member, path, body);
     } catch (error) {
       member = (member + 1) % MEMBERS.length;
       throw error;
@@ -80,7 +80,10 @@ const clientOf = (number) => {
   };
 };
 
-/** Etcd 3.4 gives its lock to a waiter whose lease has ended (etcd-io/etcd#11456): the next one gets it, too. */
+/**
+ * Reproduces etcd-io/etcd#11456: etcd 3.4 grants its lock to a waiter whose lease has expired, and
+ * then also to the next client.
+ */
 async function recordLock() {
   const recording = new Recording();
   const act = async (process, f, work) => {
@@ -90,14 +93,14 @@ async function recordLock() {
     return result;
   };
   const acquire = async (process, seconds) => {
-    const { ID: lease } = await ask(1, 'lease/grant', { TTL: seconds });
+    const { ID: lease } = await sendRequest(1, 'lease/grant', { TTL: seconds });
     const name = encoded('lock');
-    return act(process, 'acquire', () => ask(1, 'lock/lock', { name, lease }, 60_000));
+    return act(process, 'acquire', () => sendRequest(1, 'lock/lock', { name, lease }, 60_000));
   };
   const { key } = await acquire(0, 60);
   const second = acquire(1, 2);
   await pause(6_000);
-  await act(0, 'release', () => ask(1, 'lock/unlock', { key }));
+  await act(0, 'release', () => sendRequest(1, 'lock/unlock', { key }));
   await second;
   await acquire(2, 60);
   recording.save('etcd-lock-given-twice');
@@ -107,7 +110,7 @@ await withServers(async () => {
   const members = await cluster();
   await recordLock();
   await recordRegister('etcd-ok', clientOf, async () => {
-    // While the clients go on.
+    // Kill one member while the clients are still running.
     setTimeout(() => members[0].kill('SIGKILL'), 20);
   });
 });

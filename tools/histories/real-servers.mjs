@@ -1,4 +1,5 @@
-// What the recorders of real servers share: servers of our own on loopback, which end with the recording, and five clients.
+// Shared code for recording real servers. It starts them on loopback, runs five clients against
+// them, and stops them afterwards.
 import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -12,7 +13,7 @@ const OPERATIONS = 12;
 const started = [];
 const folders = [];
 
-/** An empty folder for a server's data. */
+/** Creates an empty temporary folder for a server's data. */
 export function dataFolder() {
   folders.push(mkdtempSync(join(tmpdir(), 'splitbrain-recorded-')));
   return folders.at(-1);
@@ -23,7 +24,7 @@ export function startServer(binary, args) {
   return started.at(-1);
 }
 
-/** Does `work`, and ends every server. */
+/** Runs `work`, then kills the servers and removes their data. */
 export async function withServers(work) {
   try {
     await work();
@@ -33,7 +34,7 @@ export async function withServers(work) {
   }
 }
 
-/** Events as JSON lines, in the order in which they were noted. */
+/** Collects events in order and saves them as JSON Lines. */
 export class Recording {
   #lines = [];
   #start = process.hrtime.bigint();
@@ -50,9 +51,10 @@ export class Recording {
 }
 
 /**
- * Records what five clients ask at once. `connect(number)` gives one its `read()`, `write(value)` and `cas(from, to)`; what these
- * throw leaves the outcome unknown. `halfway` is done when all have half their answers. Every value is written once. The last
- * client only reads, after `halfway` and at the end while nobody else asks: what was lost or is stale shows for sure.
+ * Records five concurrent clients of one register. `connect(number)` returns a client's `read()`,
+ * `write(value)` and `cas(from, to)`, and an exception makes the outcome unknown. `halfway` runs
+ * after half of the operations. Every value is written once. The last client only reads, and does
+ * so alone after `halfway` and at the end, which exposes any lost or stale value.
  */
 export async function recordRegister(name, connect, halfway = async () => undefined) {
   const recording = new Recording();
@@ -61,7 +63,7 @@ export async function recordRegister(name, connect, halfway = async () => undefi
     known: null,
     ...connect(number),
   }));
-  const ask = async (client, number, turn) => {
+  const sendRequest = async (client, number, turn) => {
     const fresh = turn * CLIENTS + number + 1;
     const f = number === CLIENTS - 1 ? 'read' : ['write', 'read', 'cas'][(turn + number) % 3];
     const value = { read: null, write: fresh, cas: [client.known, fresh] }[f];
@@ -75,17 +77,17 @@ export async function recordRegister(name, connect, halfway = async () => undefi
       else recording.note({ ...event, type: 'ok', value: f === 'read' ? client.known : value });
     } catch {
       recording.note({ ...event, type: 'info', value, error: 'no answer' });
-      // Whoever does not know what became of a request goes on as another process.
+      // After an unknown outcome, the client continues as a new process.
       client.process += CLIENTS;
     }
   };
   const work = (from, to) =>
     Promise.all(
       clients.map(async (client, number) => {
-        for (let turn = from; turn < to; turn += 1) await ask(client, number, turn);
+        for (let turn = from; turn < to; turn += 1) await sendRequest(client, number, turn);
       }),
     );
-  const readAlone = () => ask(clients.at(-1), CLIENTS - 1, OPERATIONS);
+  const readAlone = () => sendRequest(clients.at(-1), CLIENTS - 1, OPERATIONS);
   await work(0, OPERATIONS / 2);
   await halfway();
   await readAlone();

@@ -1,5 +1,6 @@
-// Records the simulated histories of test/histories anew: `npm run build && node tools/histories/record.mjs`. Each has its
-// verdict by the way it is made: correct code, or a flaw that clients are sure to meet.
+// Regenerates the simulated histories in test/histories:
+// `npm run build && node tools/histories/record.mjs`. Each verdict is known by construction,
+// because the system is either correct or has a bug that the clients always hit.
 import { writeFileSync } from 'node:fs';
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
@@ -13,7 +14,10 @@ import { store } from './store.mjs';
 const root = fileURLToPath(new URL('../../', import.meta.url));
 const save = (name, text) => writeFileSync(join(root, 'test', 'histories', name), text);
 
-/** Raft, by the product's own exports: correct under faults, and with reads that a deposed leader answers. */
+/**
+ * Exports two Raft runs: a correct one under faults, and one in which a deposed leader serves
+ * reads.
+ */
 for (const [name, scenario] of [
   ['raft-ok', join(root, 'tools', 'histories', 'raft-faults.yaml')],
   ['raft-stale', 'leader-read-local'],
@@ -35,7 +39,7 @@ const eventsOf = (nodes, lossPpm) => {
     .map((line) => JSON.parse(line));
 };
 
-/** Every value is written once, so that a stale read cannot pass for a fresh one. */
+/** Generates a register request. Every value is written once, so a stale read cannot look fresh. */
 const register = ({ env, known, onlyReads, fresh }) => {
   const mix = onlyReads ? 0 : env.random('mix').between(0, 9);
   if (mix < 4) return { f: 'read' };
@@ -61,20 +65,20 @@ const lists = ({ env, fresh }) => {
   };
 };
 
-for (const isFlawed of [false, true]) {
-  const word = isFlawed ? 'stale' : 'ok';
+for (const hasBug of [false, true]) {
+  const suffix = hasBug ? 'stale' : 'ok';
   const stored = (draw, lossPpm) =>
-    eventsOf(store({ clients: 5, count: 20, draw, isFlawed }), lossPpm);
+    eventsOf(store({ clients: 5, count: 20, draw, hasBug }), lossPpm);
   const registerEvents = stored(register, 20_000);
-  save(`register-${word}.jsonl`, registerEvents.map((e) => `${JSON.stringify(e)}\n`).join(''));
-  save(`register-${word}.json`, FORMATS.jsonArray(registerEvents));
-  save(`register-${word}.history.txt`, FORMATS.historyText(registerEvents));
-  save(`register-${word}.jepsen.log`, FORMATS.jepsenLog(registerEvents));
-  save(`register-${word}.2014.log`, FORMATS.oldJepsenLog(registerEvents));
-  save(`strings-${word}.txt`, FORMATS.keyValueLog(stored(strings, 0)));
-  save(`lists-${word}.edn`, FORMATS.historyEdn(stored(lists, 20_000)));
+  save(`register-${suffix}.jsonl`, registerEvents.map((e) => `${JSON.stringify(e)}\n`).join(''));
+  save(`register-${suffix}.json`, FORMATS.jsonArray(registerEvents));
+  save(`register-${suffix}.history.txt`, FORMATS.historyText(registerEvents));
+  save(`register-${suffix}.jepsen.log`, FORMATS.jepsenLog(registerEvents));
+  save(`register-${suffix}.2014.log`, FORMATS.oldJepsenLog(registerEvents));
+  save(`strings-${suffix}.txt`, FORMATS.keyValueLog(stored(strings, 0)));
+  save(`lists-${suffix}.edn`, FORMATS.historyEdn(stored(lists, 20_000)));
   save(
-    `broadcast-${isFlawed ? 'lost' : 'ok'}.edn`,
-    FORMATS.historyEdn(eventsOf(gossip({ count: 20, isFlawed }), 0)),
+    `broadcast-${hasBug ? 'lost' : 'ok'}.edn`,
+    FORMATS.historyEdn(eventsOf(gossip({ count: 20, hasBug }), 0)),
   );
 }

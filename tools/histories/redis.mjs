@@ -1,11 +1,11 @@
-// Records histories of real Redis servers into test/histories: `node tools/histories/redis.mjs`. REDIS_SERVER names the binary
-// when it is not in the path (Debian: apt-get install redis-server).
+// Records histories from real Redis servers into test/histories: `node tools/histories/redis.mjs`.
+// Set REDIS_SERVER to the binary if it is not on the PATH (Debian: apt-get install redis-server).
 import { once } from 'node:events';
 import { createRequire } from 'node:module';
 
 import { dataFolder, HOST, recordRegister, startServer, withServers } from './real-servers.mjs';
 
-/** `npm run setup` installs the clients of real servers there. */
+/** `npm run setup` installs ioredis in test/conformance. */
 const { Redis } = createRequire(new URL('../../test/conformance/package.json', import.meta.url))(
   'ioredis',
 );
@@ -17,13 +17,13 @@ const connections = [];
 
 function connect(port) {
   const client = new Redis(port, HOST, { retryStrategy: () => 20 });
-  // Until the server listens, every try is an error event.
+  // Each connection attempt emits an error until the server is listening.
   client.on('error', () => undefined);
   connections.push(client);
   return client;
 }
 
-/** A server that starts empty, and loses all when it is killed. */
+/** Starts an empty server without persistence. */
 async function server(port, ...options) {
   const args = ['--port', port, '--bind', HOST, '--dir', dataFolder(), '--save', '', ...options];
   const child = startServer(BINARY, args);
@@ -47,7 +47,7 @@ await withServers(async () => {
   await server(19071);
   await recordRegister('redis-ok', () => clientOf(19071));
 
-  // The last client reads from a replica, which is taken from its master halfway.
+  // The last client reads from a replica, which is detached from its primary halfway through.
   await server(19072);
   await server(19073, '--replicaof', HOST, 19072);
   const replica = connect(19073);
@@ -58,7 +58,7 @@ await withServers(async () => {
     () => replica.replicaof('NO', 'ONE'),
   );
 
-  // The server is killed halfway and comes back empty: what it had acknowledged is lost.
+  // The server is killed halfway through and restarts empty, losing its acknowledged writes.
   const first = await server(19074);
   await recordRegister(
     'redis-killed-lost',

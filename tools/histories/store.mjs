@@ -1,8 +1,11 @@
-// A store that clients ask, as nodes for `simulate`. It carries out one operation after the other, so there is an order that
-// explains what its clients see. In its flawed twin the last client asks a copy, which is told of changes no longer than
-// 100 ms: there is none.
+// A single-server store and its clients, as nodes for `simulate`. It applies operations one at a
+// time, so its histories are linearizable. In the buggy variant, the last client reads from a
+// replica that stops receiving updates after 100 ms.
 
-/** What each operation does to the values of a store, and its answer. `undefined`: it compared, and did nothing. */
+/**
+ * Applies each kind of operation and returns its result. A cas returns `undefined` if its
+ * comparison fails.
+ */
 const OPERATIONS = {
   read: (values, { key }) => values.get(key) ?? null,
   write: (values, { key, value }) => values.set(key, value).get(key),
@@ -25,8 +28,8 @@ const OPERATIONS = {
     }),
 };
 
-const COPY = 1;
-const COPIED_FOR_US = 100_000;
+const REPLICA = 1;
+const REPLICATION_ENDS_US = 100_000;
 
 const server = (env) => {
   const values = new Map();
@@ -35,13 +38,16 @@ const server = (env) => {
       const answer = OPERATIONS[request.f](values, request);
       if (request.isCopied) return;
       env.reply(from, replyTo, { answer });
-      if (env.id !== COPY && env.monotonicUs() < COPIED_FOR_US)
-        env.send(COPY, { ...request, isCopied: true });
+      if (env.id !== REPLICA && env.monotonicUs() < REPLICATION_ENDS_US)
+        env.send(REPLICA, { ...request, isCopied: true });
     },
   };
 };
 
-/** Asks `target` for what `draw` makes of the client's last answer; without an answer the outcome is unknown. */
+/**
+ * Creates a client that sends `target` the requests that `draw` generates from its last result. A
+ * timeout is an unknown outcome.
+ */
 const client = (target, count, draw) => (env, record) => {
   function* work() {
     let known = null;
@@ -58,13 +64,13 @@ const client = (target, count, draw) => (env, record) => {
   return { onStart: () => void env.spawn(work()) };
 };
 
-/** The nodes of a store, its copy, and `clients` that ask for `count` operations each. */
-export function store({ clients, count, draw, isFlawed }) {
+/** Returns the store, its replica, and `clients` clients that each run `count` operations. */
+export function store({ clients, count, draw, hasBug }) {
   const nodes = { store: server, copy: server };
   for (let at = 0; at < clients; at += 1) {
-    const asksCopy = isFlawed && at === clients - 1;
-    nodes[`c${at + 1}`] = client(asksCopy ? COPY : 0, count, (env, n, known) =>
-      draw({ env, known, onlyReads: asksCopy, fresh: n * clients + at + 1 }),
+    const readsReplica = hasBug && at === clients - 1;
+    nodes[`c${at + 1}`] = client(readsReplica ? REPLICA : 0, count, (env, n, known) =>
+      draw({ env, known, onlyReads: readsReplica, fresh: n * clients + at + 1 }),
     );
   }
   return nodes;

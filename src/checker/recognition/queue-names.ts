@@ -10,7 +10,7 @@ const KNOWN: readonly string[] = ['enqueue', 'dequeue'];
  * if every result is a plain element, because messages of a log come with offsets. `assumption`
  * describes the renaming.
  */
-export function withQueueNames(history: History): { history: History; taken?: string } {
+export function withQueueNames(history: History): { history: History; assumption?: string } {
   const { columns, dialect } = history;
   if (!columns.functions.some((name) => TAKES.includes(name))) return { history };
   const used = [...new Set(columns.f)].map((f) => columns.functions[f]!);
@@ -27,7 +27,7 @@ export function withQueueNames(history: History): { history: History; taken?: st
   const told = others.map((name) => `${name} as ${puts.includes(name) ? 'enqueue' : 'dequeue'}`);
   return {
     history: new History({ ...columns, functions }, dialect),
-    taken: `Interpreted as a queue: ${told.join(', ')}.`,
+    assumption: `Interpreted as a queue: ${told.join(', ')}.`,
   };
 }
 

@@ -20,10 +20,10 @@ export interface Reading {
    * Assumptions about the results. The verdict depends on them, so they are reported even if the
    * user chose the model.
    */
-  readonly taken: readonly string[];
+  readonly assumptions: readonly string[];
 }
 
-type Shape = Omit<Reading, 'taken'>;
+type Shape = Omit<Reading, 'assumptions'>;
 
 /**
  * Detects transactions and `[key value]` pairs of independent objects, and normalizes the history.
@@ -35,8 +35,10 @@ export function readValues(history: History, independent?: boolean, ownNames = f
   const shape = readShape(withPlainNames(history), independent);
   const spelled = withOneSpelling(shape.history);
   const named = ownNames ? { history: spelled.history } : withQueueNames(spelled.history);
-  const taken = [spelled.taken, named.taken].filter((sentence) => sentence !== undefined);
-  return { ...shape, history: named.history, taken };
+  const assumptions = [spelled.assumption, named.assumption].filter(
+    (sentence) => sentence !== undefined,
+  );
+  return { ...shape, history: named.history, assumptions };
 }
 
 function readShape(history: History, independent: boolean | undefined): Shape {

@@ -11,10 +11,10 @@ const WRITES: readonly string[] = ['write', 'put', 'w', 'set'];
  */
 export function takenForGranted(reading: Reading, history: History): string[] {
   const silent = silentRead(history);
-  if (silent === undefined) return [...reading.taken];
+  if (silent === undefined) return [...reading.assumptions];
   const { write, read } = silent;
   return [
-    ...reading.taken,
+    ...reading.assumptions,
     `#${read} returned nil after #${write} had written a value. Reads of nil are ignored, as in Jepsen's checker. ` +
       'If nil means that the value was missing, pass --nil-read value (nilRead: "value").',
   ];

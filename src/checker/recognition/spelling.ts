@@ -25,7 +25,7 @@ type Spelling = 'number' | 'text';
  * strings. A store of strings returns "1" where the client wrote 1, and some recorders keep that.
  * `assumption` describes the conversion.
  */
-export function withOneSpelling(history: History): { history: History; taken?: string } {
+export function withOneSpelling(history: History): { history: History; assumption?: string } {
   const { columns, values, dialect } = history;
   const written = spellingOfWrites(history);
   if (written === undefined) return { history };
@@ -58,11 +58,11 @@ export function withOneSpelling(history: History): { history: History; taken?: s
   if (!columns.output.some((code, index) => ofAnswer(code, index) !== code)) return { history };
   const output = columns.output.map(ofAnswer);
   const example = canonicalJson(others[0]);
-  const taken =
+  const assumption =
     written === 'number'
       ? `The writes are numbers but the results are strings (${example}), so the results were converted to numbers.`
       : `The writes are strings but the results are numbers (${example}), so the results were converted to strings.`;
-  return { history: new History({ ...columns, output }, dialect), taken };
+  return { history: new History({ ...columns, output }, dialect), assumption };
 }
 
 /**

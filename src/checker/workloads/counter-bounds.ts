@@ -56,7 +56,7 @@ const COUNTER = {
       ? undefined
       : `a number as the argument of ${op.f}, or no argument for 1`;
   },
-};
+} satisfies Partial<Workload>;
 
 interface Counter {
   readonly start: Numeric;

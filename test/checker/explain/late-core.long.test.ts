@@ -18,14 +18,14 @@ const TYPES = ORACLE_TYPES.filter((type) =>
 );
 
 describe.each(TYPES.map((type) => [type.name, type] as const))(
-  'a cut before %s fail',
+  'cutting a failing history of %s',
   (_, type) => {
-    // A cut at the last quiescent moment, and cuts right through open operations.
+    // One cut at the last quiescent point, and two through open operations.
     it.each([
       { quiescentWithin: 200, busy: 0 },
       { quiescentWithin: -1, busy: 1 },
       { quiescentWithin: -1, busy: 2 },
-    ])('leaves a core that is violated and 1-minimal behind it: %j', (window) => {
+    ])('yields a 1-minimal counterexample after the cut: %j', (window) => {
       let cut = 0;
       const object: VerifiedObject = {
         initial: type.initial,
@@ -58,7 +58,8 @@ describe.each(TYPES.map((type) => [type.name, type] as const))(
           if (!accepts(indices))
             expect.fail(`seed ${seed} ${indices.join()} ${settledBefore}\n${writeJsonl(history)}`);
           for (const left of indices)
-            // What fails may itself have begun before the cut; then it is required either way.
+            // The failing operation may have started before the cut, in which case it is always
+            // required.
             if (indices.length > 1 && history.columns.invoke[left]! >= settledBefore)
               expect(accepts(indices.filter((op) => op !== left))).toBe(false);
           if (settledBefore > 0) cut++;
@@ -69,8 +70,8 @@ describe.each(TYPES.map((type) => [type.name, type] as const))(
   },
 );
 
-describe('the search for a core behind a cut', () => {
-  it('gives up, instead of going on, when its budget does not reach the cut', () => {
+describe('the search for a counterexample after a cut', () => {
+  it('gives up when the budget runs out before the cut', () => {
     const draw = drawFrom(3);
     const type = TYPES[0]!;
     for (;;) {

@@ -2,13 +2,19 @@ import { HistoryBuilder } from '../../../src/history/history-builder.ts';
 import type { History, Status } from '../../../src/history/history.ts';
 import { drawFrom } from '../oracle/random-histories.ts';
 
-/** What one client does: a request, its effect at a single moment, and the answer (or how it ends without one). */
+/**
+ * Simulates a data type. `perform` applies a request atomically and returns its result, or an
+ * object with its status.
+ */
 export interface LongKind {
   readonly request: (draw: (n: number) => number, process: number) => { f: string; input: unknown };
   readonly perform: (f: string, input: unknown, process: number) => unknown;
 }
 
-/** `operations` operations by `clients` clients that are always busy; `spoil` changes the answer of one operation near the end. */
+/**
+ * Generates a history of clients that are always busy. `spoil` corrupts the result of one operation
+ * near the end.
+ */
 export function longHistory(
   kind: LongKind,
   operations: number,
@@ -46,7 +52,7 @@ export function longHistory(
   return builder.build();
 }
 
-/** Data types whose one violation lies near the end of a long history. */
+/** Generators for long histories with one violation near the end, one per data type. */
 export const LONG_KINDS: readonly {
   readonly model: string;
   readonly kind: () => LongKind;

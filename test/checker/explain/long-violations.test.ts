@@ -5,7 +5,10 @@ import { verifyVerdict } from '../oracle/verify-verdict.ts';
 import type { VerifiedObject } from '../oracle/verify-verdict.ts';
 import { LONG_KINDS, longHistory } from './long-history.ts';
 
-/** The most that verdict and core together may cost here; the core's own budget is 1.2 million. */
+/**
+ * The maximum work for the verdict and the counterexample together. Minimization alone may use 1.2
+ * million.
+ */
 const MOST_WORK = 1_600_000;
 
 const counterObject: VerifiedObject = {
@@ -16,7 +19,7 @@ const counterObject: VerifiedObject = {
   observes: (op) => op.f === 'read',
 };
 
-describe('one violation near the end of 10,000 operations gets its verdict and a core for little work', () => {
+describe('a violation near the end of 10,000 operations is found and minimized cheaply', () => {
   it.each(LONG_KINDS.map((each) => [each.model, each] as const))('%s', (model, { kind, spoil }) => {
     for (const clients of [2, 5]) {
       const verdict = check(longHistory(kind(), 10_000, clients, spoil), { model });
@@ -29,10 +32,10 @@ describe('one violation near the end of 10,000 operations gets its verdict and a
   });
 });
 
-describe('a core behind a cut', () => {
+describe('a counterexample after a cut', () => {
   const { kind, spoil } = LONG_KINDS[0]!;
 
-  it('says what it takes as recorded, and is accepted by the verifier', () => {
+  it('states the prefix that it assumes, and passes the verifier', () => {
     const history = longHistory(kind(), 900, 3, spoil);
     const verdict = check(history, { model: 'counter' });
     const { certificate } = verdict;

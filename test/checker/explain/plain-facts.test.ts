@@ -4,7 +4,7 @@ import { check } from '../../../src/checker/check.ts';
 import { HistoryBuilder } from '../../../src/history/history-builder.ts';
 import { matchMessage } from '../../message.ts';
 
-/** Operations one after the other, each by a client of its own: what, with what, and the answer. */
+/** Checks a sequence of [name, argument, result] operations, each from a different client. */
 function explained(
   model: string,
   ...steps: readonly (readonly [f: string, input: unknown, output?: unknown])[]
@@ -17,20 +17,20 @@ function explained(
   return check(builder.build(), { model, consistency: 'linearizable' });
 }
 
-describe('a violation is told as the plain fact that it is', () => {
-  it('a log that shows entries turned round names who appended them', () => {
+describe('a violation is reported as a specific anomaly', () => {
+  it('a log read that is out of order names the appends', () => {
     const { summary, context, explanation } = explained(
       'log',
       ['append', 1],
       ['append', 2],
       ['read', null, [2, 1]],
     );
-    expect(summary).toEqual(matchMessage('Order broken', 'c2', 2, 1));
+    expect(summary).toEqual(matchMessage('Out of order', 'c2', 2, 1));
     expect(context).toEqual([0, 1]);
-    expect(explanation).toContain('#2 shows 2 of #1 before 1 of #0.');
+    expect(explanation).toContain('#2 has 2 from #1 before 1 from #0.');
   });
 
-  it('a log that shows an entry twice', () => {
+  it('a log read that contains an entry twice', () => {
     const { summary } = explained('log', ['append', 1], ['read', null, [1, 1]]);
     expect(summary).toEqual(matchMessage('Duplicated element', 'c1', 1));
   });
@@ -61,12 +61,15 @@ describe('a violation is told as the plain fact that it is', () => {
       ],
       matchMessage('length', 0, 'c0', 'append', 1),
     ],
-  ] as const)('a %s that was looked at: %j', (model, steps, said) => {
+  ] as const)('a wrong peek or length of a %s: %j', (model, steps, said) => {
     expect(explained(model, ...steps).summary).toEqual(said);
   });
 });
 
-/** One event a word: `0 write 1` begins, `0 = 1` answers; what follows has no answer. */
+/**
+ * Checks a history given as events: `0 write 1` is an invocation by process 0, and `0 = 1` is its
+ * completion.
+ */
 function interleaved(model: string, ...events: readonly string[]) {
   const builder = new HistoryBuilder();
   for (const event of events) {
@@ -78,12 +81,12 @@ function interleaved(model: string, ...events: readonly string[]) {
   return check(builder.build(), { model, consistency: 'linearizable' });
 }
 
-describe('two operations tell it, where others overlap them', () => {
+describe('a two-operation counterexample is found among concurrent operations', () => {
   it.each([
     [
       'register',
       ['1 write 2', '1 =', '1 read', '2 read', '1 = 2', '2 = null'],
-      matchMessage('Stale read', 'c2', 'null', 'c1', ':= 2'),
+      matchMessage('Stale read', 'c2', 'null', 'c1', 'write of 2'),
     ],
     [
       'log',
@@ -113,7 +116,7 @@ describe('two operations tell it, where others overlap them', () => {
     [
       'queue',
       ['3 dequeue', '4 enqueue 2', '4 =', '0 enqueue 3', '0 =', '3 = 3', '5 dequeue'],
-      matchMessage('Order broken', 'c3', 3, 2),
+      matchMessage('Out of order', 'c3', 3, 2),
     ],
     [
       'stack',
@@ -123,7 +126,7 @@ describe('two operations tell it, where others overlap them', () => {
     [
       'stack',
       ['1 push 1', '1 =', '1 push 2', '1 =', '2 pop', '2 = 1', '3 pop', '3 = 2'],
-      matchMessage('Order broken', 'c2', 1, 2),
+      matchMessage('Out of order', 'c2', 1, 2),
     ],
   ] as const)('a %s: %j', (model, events, said) => {
     const verdict = interleaved(model, ...events);
@@ -152,13 +155,13 @@ it.each([
     'the first and the second read',
     ['4 write 3', '1 read', '0 read', '1 = 3', '1 write 7', '4 =', '0 = 7', '4 read', '4 = 3'],
   ],
-])('a value that came back is told where %s overlap', (_, events) => {
+])('a flip-flop is detected when %s overlap', (_, events) => {
   const verdict = interleaved('register', ...events);
   expect(verdict.summary).toEqual(matchMessage('Flip-flop', 'c4', 3, 7));
   expect(verdict.core).toHaveLength(3);
 });
 
-it('a count that is wrong while many changes are under way is told by its bounds', () => {
+it('a wrong count with many concurrent updates is explained by its bounds', () => {
   const adds = Array.from({ length: 60 }, (_, i) => `${i} add 3`);
   const ends = Array.from({ length: 50 }, (_, i) => `${i} =`);
   const { summary, explanation } = interleaved('counter', ...adds, ...ends, '99 read', '99 = 149');
@@ -166,7 +169,7 @@ it('a count that is wrong while many changes are under way is told by its bounds
   expect(explanation).toEqual(matchMessage('#60', 10));
 });
 
-it('transactions are what their values say, and a name for others is corrected', () => {
+it('the values of transactions override a mismatched model name', () => {
   const builder = new HistoryBuilder();
   const steps = [['append', 'x', 1]];
   builder.invoke(0, 'txn', undefined, steps);

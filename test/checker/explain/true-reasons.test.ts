@@ -14,7 +14,7 @@ import { drawFrom } from '../oracle/random-histories.ts';
 const total = Number(env['SPLITBRAIN_ORACLE'] ?? 4_000);
 const each = Math.ceil(total / LIVE_OBJECTS.length);
 
-/** The history with only these operations. */
+/** Returns a history with only the given operations. */
 function only(history: History, keep: readonly Operation[]): History {
   const events = keep.flatMap((op) => [
     { at: op.invoke, op, ends: false },
@@ -28,10 +28,13 @@ function only(history: History, keep: readonly Operation[]): History {
   return builder.build({ dialect: history.dialect });
 }
 
-/** What is said of the search, not of the history. */
+/** Kinds of remarks about the search, which make no claim about the history. */
 const REMARKS = ['minimal', 'not minimal', 'settled'];
 
-/** Whether a reason is a true statement about the history; undefined: nobody knows this reason. */
+/**
+ * Whether a reason is a true statement about the history. Returns undefined for an unknown kind of
+ * reason.
+ */
 function isTrue(told: Fact, history: History, object: LiveObject): boolean | undefined {
   const { kind, parameters } = told;
   const ops = history.operations();
@@ -52,7 +55,7 @@ function isTrue(told: Fact, history: History, object: LiveObject): boolean | und
     typeof op.output === 'string'
       ? op.output.includes(JSON.parse(element) as string)
       : (op.output as unknown[]).map(canonicalJson).includes(element);
-  /** What it found, or what is in the collection that it read. */
+  /** Whether the operation observed this value, or read a collection that contains it. */
   const sees = (op: Operation, element: string): boolean =>
     seen(op) === element ||
     ((Array.isArray(op.output) || typeof op.output === 'string') && shows(op, element));
@@ -73,7 +76,7 @@ function isTrue(told: Fact, history: History, object: LiveObject): boolean | und
       b.status === 'fail' &&
       (seen(a) !== value || writers(false).every((op) => op.invoke > a.complete))
     );
-  // Not product wording: the kind of a reason.
+  // This string is the stored kind of a reason, not message text.
   if (kind === 'found before it was put')
     return sees(a, value) && b.invoke > a.complete && puts(b) === value;
   if (kind === 'found the start')
@@ -83,10 +86,10 @@ function isTrue(told: Fact, history: History, object: LiveObject): boolean | und
     );
   if (kind === 'found nothing') return a.output === null;
   if (kind === 'shows')
-    return shows(a, value) === (parameters[1] === '') && canonicalJson(b.input) === value;
+    return shows(a, value) === (parameters[1] === 'contains') && canonicalJson(b.input) === value;
   if (kind === 'shows so often') {
     const often = parameters[2] as string;
-    const times = { nowhere: 0, once: 1 }[often] ?? Number.parseInt(often);
+    const times = often === 'once' ? 1 : Number.parseInt(often);
     const count =
       typeof a.output === 'string'
         ? a.output.split(JSON.parse(value) as string).length - 1
@@ -131,7 +134,7 @@ function isTrue(told: Fact, history: History, object: LiveObject): boolean | und
     );
   }
   if (kind === 'could only find') {
-    // With any of these answers there is an order of what had begun by then; with the recorded one there is none.
+    // Each listed count must have a linearization, and the recorded count must not.
     const begun = ops
       .filter((op) => op.invoke < a.complete && op.status !== 'fail')
       .map((op) => (op.complete > a.complete ? { ...op, complete: Infinity } : op));
@@ -149,7 +152,7 @@ function isTrue(told: Fact, history: History, object: LiveObject): boolean | und
   return kind === 'impossible alone' || kind === 'all tried' ? true : undefined;
 }
 
-describe(`what is said of a violation is true (${each} histories each)`, () => {
+describe(`every reason in an explanation is true (${each} histories per data type)`, () => {
   it.each(LIVE_OBJECTS.map((object) => [object.name, object] as const))('%s', (_, object) => {
     let violated = 0;
     for (let seed = 1; seed <= each; seed++) {
@@ -166,12 +169,12 @@ describe(`what is said of a violation is true (${each} histories each)`, () => {
         core.map((index) => history.operation(index)),
       );
       if (bruteForce(alone, object.initial, stepOf(object), roleOf(object)))
-        // Not product wording: a failure of this test.
+        // This is the test's own failure message.
         wrong('the operations of the core have an order');
       const lines = explanation.split('\n');
       const listed = lines.flatMap((line) => /^ {4}(#\d+)/.exec(line)?.[1] ?? []);
       for (const [id] of explanation.matchAll(/#\d+/g))
-        if (!listed.includes(id)) wrong(`${id} is spoken of and not listed`);
+        if (!listed.includes(id)) wrong(`${id} is mentioned but not listed`);
       for (const reason of reasons!) {
         if (REMARKS.includes(reason.kind!)) continue;
         const truth = isTrue(reason, history, object);

@@ -8,12 +8,15 @@ export interface RecordedOp {
   readonly input: unknown;
   readonly output: unknown;
   readonly from: number;
-  /** Infinity: no answer. */
+  /** The completion time, or Infinity if the operation never completed. */
   readonly to: number;
   readonly status: 'ok' | 'fail' | 'info';
 }
 
-/** One operation over `[from, to]` ms; `output` is what it answered. `to: Infinity` means that no answer came. */
+/**
+ * Describes an operation over the interval `[from, to]` in milliseconds. With `to = Infinity` its
+ * outcome is unknown.
+ */
 export function op(
   process: number,
   text: string,
@@ -34,7 +37,7 @@ export function op(
   };
 }
 
-/** The history of these operations. */
+/** Builds a history from operations with explicit intervals. */
 export function recorded(ops: readonly RecordedOp[]): History {
   const builder = new HistoryBuilder();
   const events = ops.flatMap((each) => [

@@ -3,7 +3,7 @@ import { check } from '../../../src/checker/check.ts';
 import { recorded } from './op.ts';
 import { VIOLATIONS } from './violations.ts';
 
-describe('a violation is explained by the operations a person would name', () => {
+describe('a linearizability violation is explained by the expected counterexample', () => {
   it.each(VIOLATIONS.map((violation) => [violation.name, violation] as const))(
     '%s',
     async (name, violation) => {

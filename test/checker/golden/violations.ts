@@ -1,16 +1,16 @@
 import { op } from './op.ts';
 import type { RecordedOp } from './op.ts';
 
-/** A violation made by hand, and the operations a person would name. */
+/** A known violation and its expected explanation. */
 export interface Violation {
   readonly name: string;
   readonly model: string;
   readonly ops: readonly RecordedOp[];
-  /** Numbers in order of invocation. */
+  /** The indices of the operations in the expected counterexample. */
   readonly core: readonly number[];
-  /** The anomaly, and the clients and values that the summary names. */
+  /** Substrings that the summary must contain: the anomaly, the clients and the values. */
   readonly details: readonly string[];
-  /** Initial value, when it is not null. */
+  /** The initial value. Defaults to null. */
   readonly initial?: unknown;
 }
 
@@ -73,7 +73,7 @@ export const VIOLATIONS: readonly Violation[] = [
     model: 'register',
     ops: [op(1, 'write', 0, 1, { ...x, input: 7, fail: true }), r(2, 7, 2, 3)],
     core: [1],
-    // Not product wording: the kind of the anomaly.
+    // This title comes from a stored anomaly kind, so it is stable.
     details: ['Read of a failed write', 'c2', 'x = 7', 'c1', '7'],
   },
   {
@@ -81,7 +81,7 @@ export const VIOLATIONS: readonly Violation[] = [
     model: 'register',
     ops: [r(2, 1, 0, 1), w(1, 1, 2, 3)],
     core: [0],
-    // Not product wording: the kind of the anomaly.
+    // This title comes from a stored anomaly kind, so it is stable.
     details: ['Read of a value that was never written', 'c2', 'x = 1', '1'],
   },
   {
@@ -134,11 +134,11 @@ export const VIOLATIONS: readonly Violation[] = [
     details: ['Stale compare', 'c2', '1', '3', 'c1', 'x := 2'],
   },
   {
-    name: 'cas refused although the value was right',
+    name: 'cas fails although the value matched',
     model: 'cas-register',
     ops: [w(1, 1, 0, 1), cas(2, 1, 3, 2, 3, true)],
     core: [0, 1],
-    details: ['Wrong refusal', 'c2', '1', 'c1', 'x := 1'],
+    details: ['Spurious compare-and-set failure', 'c2', '1', 'c1', 'x := 1'],
   },
   {
     name: 'deleted value is read',
@@ -183,18 +183,18 @@ export const VIOLATIONS: readonly Violation[] = [
     details: ['Duplicate delivery', 'c2', 'c3', '"a"'],
   },
   {
-    name: 'queue delivers what nobody sent',
+    name: 'queue delivers an element that was never enqueued',
     model: 'queue',
     ops: [enq(1, 'a', 0, 1), deq(2, 'b', 2, 3)],
     core: [1],
-    details: ['Element out of nowhere', 'c2', '"b"'],
+    details: ['Unexpected element', 'c2', '"b"'],
   },
   {
     name: 'queue out of order',
     model: 'queue',
     ops: [enq(1, 'a', 0, 1), enq(1, 'b', 2, 3), deq(2, 'b', 4, 5), deq(2, 'a', 6, 7)],
     core: [2, 3],
-    details: ['Order broken', 'c2', '"b"', '"a"'],
+    details: ['Out of order', 'c2', '"b"', '"a"'],
   },
   {
     name: 'queue loses an element',
@@ -208,7 +208,7 @@ export const VIOLATIONS: readonly Violation[] = [
     model: 'stack',
     ops: [push(1, 'a', 0, 1), push(1, 'b', 2, 3), pop(2, 'a', 4, 5)],
     core: [1, 2],
-    details: ['Order broken', 'c2', '"a"', '"b"'],
+    details: ['Out of order', 'c2', '"a"', '"b"'],
   },
   {
     name: 'set loses an element',
@@ -236,7 +236,7 @@ export const VIOLATIONS: readonly Violation[] = [
     model: 'lock',
     ops: [acquire(1, 0, 1), release(2, 2, 3)],
     core: [1],
-    // Not product wording: the kind of the anomaly.
+    // This title comes from a stored anomaly kind, so it is stable.
     details: ['Release of a lock that was not held', 'c2'],
   },
   {
@@ -244,7 +244,7 @@ export const VIOLATIONS: readonly Violation[] = [
     model: 'lock',
     ops: [acquire(1, 0, 1, 34), release(1, 2, 3), acquire(2, 4, 5, 33)],
     core: [0, 2],
-    details: ['Fencing token went back', 'c2', '33', 'c1', '34'],
+    details: ['Non-monotonic fencing token', 'c2', '33', 'c1', '34'],
   },
   {
     name: 'counter misses an increment',

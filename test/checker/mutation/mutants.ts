@@ -1,6 +1,7 @@
 /**
- * A rule of an algorithm taken out: the text that states it, and what stands in its place. Rules that random histories
- * hardly ever need have tests of their own: `dominance.test.ts`, `rare-orders.test.ts`.
+ * A mutation that removes one rule from an algorithm, by replacing the source text `from` with
+ * `to`. Rules that random histories rarely exercise are tested in `dominance.test.ts` and
+ * `rare-orders.test.ts`.
  */
 export interface Mutant {
   readonly rule: string;
@@ -34,13 +35,13 @@ export const MUTANTS: readonly Mutant[] = [
     to: 'wasSpared',
   },
   {
-    rule: 'after the completing operation was spared on the way, it may still be used',
+    rule: 'a completing operation that was spared during the extension may still be used',
     file: engine,
     from: 'const added = this.#open.add(config, 0);',
     to: 'const added = goalSpared ? -1 : this.#open.add(config, 0);',
   },
   {
-    rule: 'of equal operations only the one that must complete earlier takes precedence',
+    rule: 'among equal operations, only one with an earlier completion takes precedence',
     file: engine,
     from: 'slotDeadline[other]! < slotDeadline[slot]!',
     to: 'other !== slot',
@@ -76,25 +77,25 @@ export const MUTANTS: readonly Mutant[] = [
     to: '',
   },
   {
-    rule: 'goals: the way to a value may lead over several compare-and-sets',
+    rule: 'goals: a value may be reached through several compare-and-sets',
     file: goals,
     from: 'next < this.#count',
     to: 'false',
   },
   {
-    rule: 'goals: a compare-and-set that is owed may be used whatever it leaves',
+    rule: 'goals: a compare-and-set that is owed may be used whatever it writes',
     file: goals,
     from: 'return owed && this.#register.kind(action) === CAS;',
     to: 'return false;',
   },
   {
-    rule: 'goals: to be refused, a compare-and-set needs any other value',
+    rule: 'goals: a failed comparison needs any other value',
     file: goals,
     from: 'if (kind === OTHER) return false;',
     to: '',
   },
   {
-    rule: 'goals: other operations that wait have goals, too',
+    rule: 'goals: other open operations also contribute goals',
     file: goals,
     from: 'if (kind === WRITE || ((spared & (1 << slot)) !== 0 && slot !== goal)) continue;',
     to: 'if (kind === WRITE || slot !== goal) continue;',
@@ -166,9 +167,9 @@ export const MUTANTS: readonly Mutant[] = [
     to: 'kind[i] = WRITE;',
   },
   {
-    rule: 'a refused compare-and-set tells something',
+    rule: 'a failed comparison constrains the state',
     file: 'checker/linearizability/compile/compile-registers.ts',
-    from: 'if (status === FAIL && !refused) continue;',
+    from: 'if (status === FAIL && !comparisonFailed) continue;',
     to: 'if (status === FAIL) continue;',
   },
   {
@@ -178,34 +179,34 @@ export const MUTANTS: readonly Mutant[] = [
     to: '',
   },
   {
-    rule: 'containers: no value comes out more often than it had gone in',
-    file: 'checker/linearizability/monitors/passages.ts',
+    rule: 'containers: no value is taken more often than it was put',
+    file: 'checker/linearizability/monitors/put-take-pairs.ts',
     from: 'if (takes.some((take, at) => !(begin(puts[at] ?? -1) < end(take))))',
     to: 'if (takes.length > puts.length + 1)',
   },
   {
-    rule: 'containers: they are not empty while something is inside',
+    rule: 'containers: a take cannot return empty while an element is present',
     file: 'checker/linearizability/monitors/container-monitor.ts',
     from: 'if (empty !== undefined) return empty;',
     to: '',
   },
   {
-    rule: 'queue: values come out in the order in which they went in',
+    rule: 'queue: values are dequeued in FIFO order',
     file: 'checker/linearizability/monitors/queue-monitor.ts',
     from: 'if (latest >= 0 && take >= 0 && end(take) < popped(latest)) return [latest, b];',
     to: '',
   },
   {
-    rule: 'stack: something is pushed first and popped last',
+    rule: 'stack: some element is pushed first and popped last',
     file: 'checker/linearizability/monitors/nesting.ts',
-    from: 'if (outermost < 0) return this.#left(first, last);',
+    from: 'if (outermost < 0) return this.#listRemaining(first, last);',
     to: 'if (outermost < 0) return undefined;',
   },
   {
-    rule: 'stack: what is pushed first must also be popped last',
+    rule: 'stack: the element pushed first must be popped last',
     file: 'checker/linearizability/monitors/nesting.ts',
-    from: 'return ended > lastPopBegan || ended === Infinity ? place : -1;',
-    to: 'return place;',
+    from: 'return ended > lastPopBegan || ended === Infinity ? index : -1;',
+    to: 'return index;',
   },
   {
     rule: 'logs and growing sets: the order that reads show agrees with real time',

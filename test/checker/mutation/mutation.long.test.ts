@@ -30,7 +30,7 @@ const MOST_HISTORIES = 12_000;
 
 interface Judges {
   readonly check: typeof CheckModule.check;
-  /** The verdict of the frontier search on every object. */
+  /** Whether the frontier search finds every object linearizable. */
   readonly frontier: (history: History, type: OracleType) => boolean;
 }
 
@@ -45,7 +45,7 @@ function compile(text: string): string {
   }).outputText;
 }
 
-describe('a rule taken out is noticed', () => {
+describe('the oracle tests detect a mutation of each checker rule', () => {
   let root: string;
   const files = new Map<string, string>();
   /** The brute-force verdicts by seed: every mutant gets the same histories. */
@@ -104,7 +104,10 @@ describe('a rule taken out is noticed', () => {
     return { check, frontier };
   }
 
-  /** How many histories it took until a judge was wrong (or broke down); undefined when none was. */
+  /**
+   * Returns the number of histories checked until a verdict was wrong or a checker threw, or
+   * undefined if none did.
+   */
   function noticedAfter(judges: Judges, most: number): number | undefined {
     for (let seed = 1; seed <= most; seed++) {
       const type = ORACLE_TYPES[seed % ORACLE_TYPES.length]!;
@@ -129,13 +132,13 @@ describe('a rule taken out is noticed', () => {
     return undefined;
   }
 
-  it('the rules as they are make no mistake on the same histories', async () => {
+  it('the unmutated checker is correct on the same histories', async () => {
     expect(noticedAfter(await judgesWith(), 3_000)).toBeUndefined();
   });
 
   it.each(MUTANTS.map((mutant) => [mutant.rule, mutant] as const))('%s', async (_, mutant) => {
     const text = readFileSync(join(source, mutant.file), 'utf8');
-    expect(text, 'the rule must be stated like this').toContain(mutant.from);
+    expect(text, 'the source must contain the text to mutate').toContain(mutant.from);
     const judges = await judgesWith(
       mutant.file,
       text.replaceAll(mutant.from, () => mutant.to),

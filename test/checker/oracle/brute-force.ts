@@ -1,23 +1,26 @@
 import { canonicalJson } from '../../../src/history/canonical-json.ts';
 import type { History, Operation } from '../../../src/history/history.ts';
 
-/** What an operation may do to a state in the oracle: the state after it, or undefined. Written anew for each data type. */
+/**
+ * The oracle's transition function: the state after an operation, or undefined if it is impossible.
+ * It is written independently of the models.
+ */
 export type OracleStep = (state: unknown, op: Operation) => unknown;
 
-/** Which operations count: `must` have happened, `may` have happened, or say nothing. */
+/** Whether an operation `must` have taken effect, `may` have, or is ignored (`nothing`). */
 export type OracleRole = (op: Operation) => 'must' | 'may' | 'nothing';
 
-/** Whether `a` has to come before `b`. */
+/** Whether `a` must come before `b`. */
 export type Precedes = (a: Operation, b: Operation) => boolean;
 
-/** Linearizability: who ended before another one began comes first. */
+/** The real-time order that linearizability requires. */
 const inRealTime: Precedes = (a, b) => a.complete < b.invoke;
-/** Sequential consistency: only a client's own order counts. */
+/** The program order that sequential consistency requires. */
 export const inClientOrder: Precedes = (a, b) => a.process === b.process && a.invoke < b.invoke;
 
 /**
- * Tries every order of a small history, one object at a time: no memory, no pruning but real time. Up to about 8 operations an
- * object.
+ * Tries every order of a small history, one object at a time, with no caching or pruning. It is
+ * practical for up to about 8 operations per object.
  */
 export function bruteForce(
   history: Pick<History, 'operations'>,

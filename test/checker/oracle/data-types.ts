@@ -3,7 +3,7 @@ import type { Dialect, Operation } from '../../../src/history/history.ts';
 import type { OracleRole, OracleStep } from './brute-force.ts';
 import type { Draw, Request } from './random-histories.ts';
 
-/** A data type as the oracle knows it, and requests to fuzz it with. */
+/** A data type for the brute-force oracle, with a generator of random requests. */
 export interface OracleType {
   readonly name: string;
   readonly model: string;

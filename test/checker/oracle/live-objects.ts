@@ -9,22 +9,28 @@ interface Asked {
   readonly input: unknown;
 }
 
-/** What an object does with one request: its state afterwards and its answer; `refused`: it declines, and that tells something. */
+/**
+ * The effect of one request: the next state and the result. `refused` marks a cas whose comparison
+ * failed.
+ */
 interface Reaction {
   readonly state: unknown;
   readonly answer?: unknown;
   readonly refused?: boolean;
 }
 
-/** An object that works, written from its definition and nothing else; `undefined`: the request has to wait. */
+/**
+ * A correct reference implementation of a data type. `react` returns undefined if the request must
+ * block.
+ */
 export interface LiveObject {
   readonly name: string;
   readonly model: string;
   readonly initial: unknown;
   readonly dialect?: Partial<Dialect>;
-  /** Functions that never change anything. */
+  /** The names of the read-only operations. */
   readonly observers: readonly string[];
-  /** `fresh`: a number that was not given before. */
+  /** Generates a random request. `fresh` returns a new unique number. */
   readonly ask: (draw: Draw, fresh: () => number) => Asked;
   readonly react: (state: unknown, asked: Asked, process: number | string) => Reaction | undefined;
 }
@@ -36,7 +42,7 @@ const pick = <T>(draw: Draw, from: readonly T[]): T => from[draw(from.length)]!;
 function container(kind: 'queue' | 'stack', values: number, peeks: boolean): LiveObject {
   const [put, take] = kind === 'queue' ? ['enqueue', 'dequeue'] : ['push', 'pop'];
   return {
-    name: `${kind}s of ${values === 0 ? 'different' : 'repeated'} values${peeks ? ', peeked into' : ''}`,
+    name: `${kind}s of ${values === 0 ? 'different' : 'repeated'} values${peeks ? ', with peek' : ''}`,
     model: kind,
     initial: [],
     observers: ['peek'],
@@ -113,7 +119,7 @@ function text(overwrites: boolean, pieces: readonly string[]): LiveObject {
     ask(draw, fresh) {
       const piece = pieces.length === 0 ? `${'abcdefghij'[fresh() % 10]!}.` : pick(draw, pieces);
       const kind = draw(overwrites ? 6 : 3);
-      // What is written as a whole need not be a text.
+      // A put may also store a value that is not a string.
       if (kind === 3) return { f: 'put', input: pick(draw, [piece, 7]) };
       if (kind === 5) return { f: 'delete', input: null };
       if (kind === 4) return { f: 'cas', input: [pick(draw, [...pieces, 'a.', 7]), piece] };
@@ -148,7 +154,7 @@ export const LIVE_OBJECTS: readonly LiveObject[] = [
   text(false, ['a', 'ab', 'b']),
   text(true, ['a', 'b']),
   ...[false, true].map((signs): LiveObject => ({
-    name: signs ? 'counters up and down, with answers' : 'counters',
+    name: signs ? 'counters with decrements and results' : 'counters',
     model: 'counter',
     initial: 0,
     observers: ['read'],
@@ -167,7 +173,7 @@ export const LIVE_OBJECTS: readonly LiveObject[] = [
     },
   })),
   {
-    name: 'registers that compare and set',
+    name: 'cas registers',
     model: 'cas-register',
     initial: null,
     observers: ['read'],
@@ -216,7 +222,10 @@ export const LIVE_OBJECTS: readonly LiveObject[] = [
   },
 ];
 
-/** The oracle's step, derived from what the object does. A token only has to be higher than all before it. */
+/**
+ * Derives the oracle's transition function from the implementation. Any fencing token above the
+ * previous ones is accepted.
+ */
 export function stepOf(object: LiveObject): OracleStep {
   return (state, op) => {
     const reaction = object.react(state, op, op.process);
@@ -228,7 +237,7 @@ export function stepOf(object: LiveObject): OracleStep {
       if (op.status !== 'ok' || typeof op.output !== 'number') return { holder: op.process, token };
       return op.output > token ? { holder: op.process, token: op.output } : undefined;
     }
-    // What a change answers may be left unsaid.
+    // An update need not report a result.
     const said =
       object.observers.includes(op.f) ||
       isTake(op.f) ||
@@ -257,15 +266,18 @@ export function roleOf(object: LiveObject): OracleRole {
 export interface Blemishes {
   readonly operations: number;
   readonly clients: number;
-  /** One in so many answers is another one's; 0: none. */
+  /** One result in this many is replaced with an earlier one. 0 disables this. */
   readonly wrongOneIn: number;
-  /** One in so many operations is never answered; 0: none. */
+  /** One operation in this many has an unknown outcome. 0 disables this. */
   readonly crashOneIn: number;
-  /** One in so many changes takes effect and is told to have failed; 0: none. */
+  /** One update in this many takes effect but is reported as failed. 0 disables this. */
   readonly deniedOneIn?: number;
 }
 
-/** A history of an object that works, recorded with a few blemishes; each request takes effect between call and answer. */
+/**
+ * Records a history of a correct object, with a few injected errors. Each request takes effect
+ * between its invocation and its completion.
+ */
 export function liveHistory(draw: Draw, object: LiveObject, want: Blemishes): History {
   const builder = new HistoryBuilder();
   const busy = new Map<number, { asked: Asked; reaction: Reaction | undefined }>();

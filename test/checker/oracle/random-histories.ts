@@ -1,7 +1,7 @@
 import { HistoryBuilder } from '../../../src/history/history-builder.ts';
 import type { Dialect, History, Status } from '../../../src/history/history.ts';
 
-/** A small deterministic generator of integers below `n`. */
+/** A deterministic generator of random integers below `n`. */
 export type Draw = (n: number) => number;
 
 export function drawFrom(seed: number): Draw {
@@ -20,15 +20,15 @@ export interface Request {
   readonly f: string;
   readonly key?: unknown;
   readonly input: unknown;
-  /** Any answer that the operation might give, right or wrong. */
+  /** Generates a random result, which may be right or wrong. */
   readonly answer: () => unknown;
-  /** Whether it may end with `fail`. */
+  /** Whether the operation may end with `fail`. */
   readonly mayFail?: boolean;
 }
 
 /**
- * A random history of `operations` operations by `clients` clients that come and go: answers are random, so that about half
- * of the histories are wrong; some operations crash or never end.
+ * Generates a history with random results, so that about half of the histories are violations. Some
+ * operations have an unknown outcome, and their client is then replaced.
  */
 export function randomHistory(
   draw: Draw,

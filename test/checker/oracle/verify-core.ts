@@ -3,7 +3,7 @@ import type { Verdict } from '../../../src/checker/verdict/verdict.ts';
 import { verifyVerdict } from './verify-verdict.ts';
 import type { VerifiedObject } from './verify-verdict.ts';
 
-/** Whether the verifier would accept these operations as a core. */
+/** Whether the verifier accepts these operations as a counterexample. */
 export function verifyCoreOf(
   history: History,
   verdict: Verdict,

@@ -3,31 +3,31 @@ import type { Dialect, History, Operation } from '../../../src/history/history.t
 import type { Verdict } from '../../../src/checker/verdict/verdict.ts';
 
 /**
- * A data type as the verifier needs it: the state after an operation, or `undefined` when it cannot end like this. It is given
- * the recorded operation itself and shares nothing with the searches.
+ * A data type for the verifier. `step` returns the state after a recorded operation, or undefined
+ * if its result is impossible. It shares no code with the checker.
  */
 export interface VerifiedObject {
   readonly initial: unknown;
   readonly step: (state: unknown, op: Operation) => unknown;
-  /** `must`: it happened. `may`: it may have. `ignore`: it says and does nothing. */
+  /** Whether the operation `must` have taken effect, `may` have, or should be ignored. */
   readonly role: (op: Operation) => 'must' | 'may' | 'ignore';
-  /** Never changes the state. */
+  /** Whether the operation is read-only. */
   readonly observes: (op: Operation) => boolean;
 }
 
 export interface Verification {
   readonly accepted: boolean;
-  /** Why it was not accepted; what was checked if it was. */
+  /** The reason for a rejection, or a description of what was verified. */
   readonly reason: string;
 }
 
 const MOST_STEPS = 2_000_000;
-/** The verifier goes one call deep for each operation. */
+/** The limit for the verifier, which recurses once per operation. */
 const MOST_OPERATIONS = 1_000;
 
 /**
- * Checks a verdict's certificate on its own: an order by replaying it, a core by trying every order of its operations, among
- * which every other operation of the object may or may not have happened within its own interval.
+ * Verifies a certificate independently. It replays a linearization, or tries every order of a
+ * counterexample while treating the object's other operations as optional.
  */
 export function verifyVerdict(
   history: History,
@@ -41,7 +41,7 @@ export function verifyVerdict(
   return verifyOrders(history, certificate.orders, object);
 }
 
-/** The verifier's own reading of a register, a cas register and a store without append. */
+/** The verifier's own model of a register, a cas register or a store without append. */
 export function verifiedRegister(dialect: Dialect): VerifiedObject {
   const reads = ['read', 'get', 'r'];
   const same = (a: unknown, b: unknown): boolean => canonicalJson(a) === canonicalJson(b);
@@ -90,7 +90,7 @@ function verifyOrders(
       const op = history.operation(index);
       if (seen.has(index)) return { accepted: false, reason: `#${index} is in the order twice` };
       seen.add(index);
-      // Whoever comes later must not have ended before someone earlier began.
+      // An operation must not have completed before one that precedes it in the order started.
       if (op.complete < begun)
         return { accepted: false, reason: `#${index} ended before an operation ahead of it began` };
       begun = Math.max(begun, op.invoke);
@@ -98,7 +98,7 @@ function verifyOrders(
       if (after === undefined)
         return {
           accepted: false,
-          // Not product wording: the oracle's own reason.
+          // This is the verifier's own message, not the checker's.
           reason: `#${index} cannot end like this after ${canonicalJson(state)}`,
         };
       state = after;
@@ -159,7 +159,10 @@ function verifyCore(
     : { accepted: true, reason: `tried every order of ${must.length} operations` };
 }
 
-/** Whether the rest can be ordered. `now` is the latest invocation so far: what ended before it can no longer happen. */
+/**
+ * Whether the remaining operations have a valid order. `now` is the latest invocation so far, and
+ * operations that completed before it can no longer be placed.
+ */
 function someOrder(
   must: readonly Operation[],
   may: readonly Operation[],

@@ -6,7 +6,7 @@ import { readValues } from '../../../src/checker/recognition/read-values.ts';
 import { parseHistory } from '../../../src/history/formats/read-history.ts';
 import { matchMessage } from '../../message.ts';
 
-/** Operations one after the other: each line `f, input, output` in EDN. */
+/** Builds a sequential history from [name, argument, result] triples in EDN. */
 function sequence(...operations: readonly (readonly [f: string, input: string, output: string])[]) {
   const events = operations.flatMap(([f, input, output], index) => [
     `{:type :invoke, :f :${f}, :value ${input}, :process ${index % 3}}`,
@@ -18,8 +18,8 @@ function sequence(...operations: readonly (readonly [f: string, input: string, o
 const verdict = (history: ReturnType<typeof sequence>): string =>
   checkAll(history, { only: ['linearizable'] }).verdicts[0]!.verdict;
 
-describe('transactions are told by their value', () => {
-  it.each(['read', 'write', 'txn', 'anything'])('whatever the operation is called (%s)', (f) => {
+describe('transactions are detected from their values', () => {
+  it.each(['read', 'write', 'txn', 'anything'])('whatever the operation name is (%s)', (f) => {
     const history = sequence(
       [f, '[[:w x 1] [:w y 1]]', '[[:w x 1] [:w y 1]]'],
       [f, '[[:r x nil] [:r y nil]]', '[[:r x 1] [:r y nil]]'],
@@ -29,7 +29,7 @@ describe('transactions are told by their value', () => {
     expect(report.verdicts.map((one) => one.verdict)).toEqual(['not judged', 'violated']);
   });
 
-  it('reads appends under the names of single operations', () => {
+  it('including appends in operations named read and write', () => {
     const history = sequence(
       ['write', '[[:append 0 1]]', '[[:append 0 1]]'],
       ['read', '[[:r 0 nil] [:append 0 2]]', '[[:r 0 [1]] [:append 0 2]]'],
@@ -40,8 +40,9 @@ describe('transactions are told by their value', () => {
     });
   });
 
-  it('keeps the keys of independent objects apart', () => {
-    // x of object 1 and x of object 2 are two registers: both may be written first.
+  it('with the keys of independent objects kept separate', () => {
+    // Key x of object 1 and key x of object 2 are different registers, so both may be written with
+    // 1.
     const history = sequence(
       ['txn', '[1 [[:w x 1]]]', '[1 [[:w x 1]]]'],
       ['txn', '[2 [[:w x 1]]]', '[2 [[:w x 1]]]'],
@@ -50,28 +51,28 @@ describe('transactions are told by their value', () => {
     expect(checkAll(history, { only: ['serializable'] }).verdicts[0]!.verdict).toBe('holds');
   });
 
-  it('a data type of single operations refuses them', () => {
+  it('and a single-operation model rejects them', () => {
     const history = sequence(['write', '[[:w x 1]]', '[[:w x 1]]']);
     expect(() => check(history, { model: 'register' })).toThrow(/--model transactions/);
     expect(() => checkAll(history, { model: 'register' })).toThrow(/--model transactions/);
   });
 
-  it('a list that is no micro-operation is a value', () => {
+  it('but not from a list that is not a micro-operation', () => {
     expect(readValues(sequence(['write', '[[1 2] [3 4]]', '[[1 2] [3 4]]'])).transactions).toBe(
       false,
     );
   });
 });
 
-it('transactions that send and poll are those of a log service', () => {
+it('transactions that send and poll are detected as the kafka workload', () => {
   const sent = ['txn', '[[:send 5 1]]', '[[:send 5 [0 1]]]'] as const;
   const polled = '[[:poll {5 [[0 1]]}]]';
   expect(check(sequence(sent, ['poll', '[[:poll]]', polled]))).toMatchObject({ model: 'kafka' });
   expect(check(sequence(sent, ['txn', '[[:poll]]', polled]))).toMatchObject({ model: 'kafka' });
 });
 
-describe('names and values as programs spell them', () => {
-  it('are one whether numbers are written as numbers or as text', () => {
+describe('normalization of names and numbers', () => {
+  it('treats a number and its string as the same value', () => {
     const stale = sequence(['write', '1', '1'], ['write', '2', '2'], ['read', 'nil', '"1"']);
     const fresh = sequence(['Write', '"1"', 'nil'], ['READ', 'nil', '1']);
     expect(check(stale)).toMatchObject({ verdict: 'violated', anomaly: { kind: 'stale read' } });
@@ -87,7 +88,7 @@ describe('names and values as programs spell them', () => {
     expect(report.verdicts).toMatchObject([{ verdict: 'holds', evidence: [matchMessage('"1"')] }]);
   });
 
-  it('are left as they are where both kinds were written, or a number is no answer of others', () => {
+  it('converts nothing if both types were written, or if the number is a length', () => {
     const mixed = sequence(['write', '1', '1'], ['write', '"2"', '"2"'], ['read', 'nil', '2']);
     expect(check(mixed).verdict).toBe('violated');
     const lengths = sequence(['append', '"1"', 'nil'], ['length', 'nil', '1']);
@@ -96,7 +97,7 @@ describe('names and values as programs spell them', () => {
 });
 
 describe('a read of nil after a write', () => {
-  it('is told where it is passed over', () => {
+  it('is reported in the evidence when it is ignored', () => {
     const history = sequence(['write', '1', '1'], ['read', 'nil', 'nil']);
     const said = [expect.stringContaining('--nil-read value')];
     expect(check(history, { model: 'register' })).toMatchObject({
@@ -112,8 +113,8 @@ describe('a read of nil after a write', () => {
   });
 });
 
-describe('pairs of independent objects', () => {
-  it('are told by reads that name their key', () => {
+describe('[key value] pairs of independent objects', () => {
+  it('are detected from reads that name their key', () => {
     const history = sequence(
       ['write', '[1 3]', '[1 3]'],
       ['write', '[2 5]', '[2 5]'],
@@ -124,7 +125,7 @@ describe('pairs of independent objects', () => {
     expect(check(history, { model: 'register' }).verdict).toBe('holds');
   });
 
-  it('still show a stale read of one key', () => {
+  it('still reveal a stale read of one key', () => {
     const history = sequence(
       ['write', '[1 3]', '[1 3]'],
       ['write', '[1 4]', '[1 4]'],
@@ -136,7 +137,7 @@ describe('pairs of independent objects', () => {
     });
   });
 
-  it('are told by compare-and-sets alone', () => {
+  it('are detected from compare-and-sets alone', () => {
     const history = sequence(
       ['write', '[1 3]', '[1 3]'],
       ['cas', '[1 [3 4]]', '[1 [3 4]]'],
@@ -145,7 +146,7 @@ describe('pairs of independent objects', () => {
     expect(check(history, { model: 'cas-register' }).verdict).toBe('holds');
   });
 
-  it('are not seen in a register whose values are pairs', () => {
+  it('are not detected in a register whose values are pairs', () => {
     const good = sequence(['write', '[1 3]', '[1 3]'], ['read', 'nil', '[1 3]']);
     const stale = sequence(
       ['write', '[1 3]', '[1 3]'],
@@ -156,8 +157,8 @@ describe('pairs of independent objects', () => {
     expect(verdict(stale)).toBe('violated');
   });
 
-  it('are asked for when nothing tells, and only then', () => {
-    // Recorded by answers alone: 1 may be a key.
+  it('require an option only when the history is ambiguous', () => {
+    // The read's argument is a copy of its result, so 1 may or may not be a key.
     const history = sequence(['write', '[1 3]', '[1 3]'], ['read', '[1 3]', '[1 3]']);
     expect(() => check(history, { model: 'register' })).toThrow(/--independent.*--no-independent/);
     expect(check(history, { model: 'register', independent: true }).object).toBeUndefined();
@@ -166,7 +167,7 @@ describe('pairs of independent objects', () => {
     expect(() => readValues(sequence(['write', '[1 3]', '[1 3]']))).not.toThrow();
   });
 
-  it('leave the values of a specification of one’s own alone', () => {
+  it('are not split for a user-defined specification', () => {
     const seen: unknown[] = [];
     const history = sequence(['write', '[1 3]', '[1 3]'], ['read', '[1 nil]', '[1 3]']);
     check(history, {
@@ -181,7 +182,7 @@ describe('pairs of independent objects', () => {
   });
 });
 
-describe('maps of a key and its value', () => {
+describe('maps with a key and a value', () => {
   const wrote = (key: string, value: number) => {
     const map = `{:key ${key} :value ${value}}`;
     return ['write', map, map] as const;
@@ -191,7 +192,7 @@ describe('maps of a key and its value', () => {
     ['{:key x}', '{:key x :value 1}'],
     ['{:key x :value nil}', '{:key x :value 1}'],
     ['{:key x}', '1'],
-  ])('belong to independent objects: a read of %s that answers %s', (asked, answer) => {
+  ])('are detected as independent objects: a read of %s that returns %s', (asked, answer) => {
     const apart = sequence(wrote('x', 1), wrote('y', 2), ['read', asked, answer]);
     expect(check(apart)).toMatchObject({
       verdict: 'holds',
@@ -211,13 +212,13 @@ describe('maps of a key and its value', () => {
     expect(check(lost).verdict).toBe('violated');
   });
 
-  it('are refused with what to do when a read names no key and there are several', () => {
+  it('are rejected with advice when there are several keys and a read has none', () => {
     const history = sequence(wrote('x', 1), wrote('y', 2), ['read', 'nil', '{:key x :value 1}']);
     expect(() => check(history)).toThrow(matchMessage('#2', '--no-independent'));
     expect(check(history, { independent: false }).verdict).toBe('violated');
   });
 
-  it('are elements where a queue or a set holds them', () => {
+  it('are plain elements in a queue or a set', () => {
     const [a, b] = ['{:key x :value 1}', '{:key y :value 2}'];
     const queue = sequence(['enqueue', a, a], ['enqueue', b, b], ['dequeue', 'nil', b]);
     expect(check(queue)).toMatchObject({ model: 'queue', verdict: 'violated' });
@@ -226,13 +227,13 @@ describe('maps of a key and its value', () => {
   });
 });
 
-describe('a queue under other names', () => {
+describe('a queue with other operation names', () => {
   it.each([
     ['offer', 'poll'],
     ['put', 'take'],
     ['send', 'receive'],
     ['produce', 'consume'],
-  ])('is one when its answers are elements (%s, %s)', (put, take) => {
+  ])('is detected when its results are plain elements (%s, %s)', (put, take) => {
     const puts = [
       [put, '1', '1'],
       [put, '2', '2'],
@@ -247,12 +248,12 @@ describe('a queue under other names', () => {
     expect(all.model).toBe('queue');
   });
 
-  it('is a log where messages come with their offsets', () => {
+  it('is not detected when messages have offsets', () => {
     const history = sequence(['send', '[5 1]', '[5 [0 1]]'], ['poll', 'nil', '{5 [[0 1]]}']);
-    expect(readValues(history, false).taken).toEqual([]);
+    expect(readValues(history, false).assumptions).toEqual([]);
   });
 
-  it('keeps its names for a specification of one’s own', () => {
+  it('keeps its names for a user-defined specification', () => {
     const model = {
       name: 'mine',
       functions: ['put', 'take'],
@@ -264,7 +265,7 @@ describe('a queue under other names', () => {
   });
 });
 
-it('a read of a log that answers no list is told what it should answer', () => {
+it('a read of a log that does not return a list is reported as malformed', () => {
   const history = sequence(['append', '1', '1'], ['read', 'nil', 'nil']);
   const { model, summary } = check(history, { nilRead: 'value' });
   expect(model).toBe('log');

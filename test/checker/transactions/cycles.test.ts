@@ -16,7 +16,10 @@ const dependency = (from: number, to: number, type: DependencyType = 'ww'): Depe
   later: NOTHING,
 });
 
-/** Transactions that lasted from .. to, each by a process of its own unless told. */
+/**
+ * Finds the cycles among transactions given as [invoke, complete, process]. By default each has its
+ * own process.
+ */
 function cyclesOf(
   times: readonly (readonly [number, number, number?])[],
   edges: readonly Dependency[],
@@ -33,7 +36,7 @@ function cyclesOf(
 }
 const together = Array.from({ length: 5 }, () => [0, 9] as const);
 
-test('a cycle without adjacent anti-dependencies is found behind a shorter one with', () => {
+test('finds a G-nonadjacent cycle even if a shorter G2-item cycle exists', () => {
   const cycles = cyclesOf(together, [
     dependency(0, 1, 'rw'),
     dependency(1, 0, 'rw'),
@@ -45,7 +48,7 @@ test('a cycle without adjacent anti-dependencies is found behind a shorter one w
   expect(cycles.map(({ name }) => name)).toEqual(['G-nonadjacent', 'G2-item']);
 });
 
-test('a cycle that needs process or real-time order is named after it, and the weaker order wins', () => {
+test('names a cycle after the weakest order that it needs: none, process or real time', () => {
   const names = (times: Parameters<typeof cyclesOf>[0], ...edges: Dependency[]): string[] =>
     cyclesOf(times, edges).map(({ name }) => name);
   const after = [
@@ -66,7 +69,7 @@ test('a cycle that needs process or real-time order is named after it, and the w
   expect(names(together, dependency(1, 0, 'rw'))).toEqual([]);
 });
 
-test('a stale read is two operations, whatever happened around it', () => {
+test('reports a stale read as a cycle of two transactions among others', () => {
   const [cycle] = cyclesOf(
     [
       [0, 1],
@@ -84,7 +87,7 @@ test('a stale read is two operations, whatever happened around it', () => {
   ]);
 });
 
-test('a longer way round through time is found when two do not show it', () => {
+test('finds a longer real-time cycle when there is no cycle of two', () => {
   const cycles = cyclesOf(
     [
       [0, 9],

@@ -6,7 +6,7 @@ import { transactionStory } from '../consistency/lattice/story.ts';
 
 const story = transactionStory;
 
-describe('a value that was there before the recording', () => {
+describe('a value that existed before the recording', () => {
   const register = story(
     { steps: [['w', 'x', 2]] },
     { steps: [['r', 'x', 3]] },
@@ -25,17 +25,20 @@ describe('a value that was there before the recording', () => {
   test.each([
     ['register', register, 3],
     ['list', list, [3]],
-  ])('is no garbage in a %s once it is named', (_, history, initial) => {
-    for (const verdict of checkAll(history, { only: ISOLATION_LEVELS }).verdicts) {
-      expect(verdict.verdict).toBe('violated');
-      expect(verdict.summary).toContain('garbage-read');
-      expect(verdict.because.join()).toContain('--initial');
-    }
-    for (const { verdict } of checkAll(history, { only: ISOLATION_LEVELS, initial }).verdicts)
-      expect(verdict).toBe('holds');
-  });
+  ])(
+    'is not a garbage read of a %s when it is passed as the initial value',
+    (_, history, initial) => {
+      for (const verdict of checkAll(history, { only: ISOLATION_LEVELS }).verdicts) {
+        expect(verdict.verdict).toBe('violated');
+        expect(verdict.summary).toContain('garbage-read');
+        expect(verdict.because.join()).toContain('--initial');
+      }
+      for (const { verdict } of checkAll(history, { only: ISOLATION_LEVELS, initial }).verdicts)
+        expect(verdict).toBe('holds');
+    },
+  );
 
-  test('does not leave a list', () => {
+  test('must remain at the start of a list', () => {
     const history = story({ steps: [['append', 'x', 1]] }, { steps: [['r', 'x', [1]]], after: 0 });
     const [verdict] = checkAll(history, { only: ['serializable'], initial: [3] }).verdicts;
     expect(verdict).toMatchObject({ verdict: 'violated' });
@@ -43,7 +46,7 @@ describe('a value that was there before the recording', () => {
   });
 });
 
-test('a history of lists and registers is refused with what to record instead', () => {
+test('a history that mixes lists and registers is not checked, and the reason gives advice', () => {
   const history = story({
     steps: [
       ['append', 'x', 1],

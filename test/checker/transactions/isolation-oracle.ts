@@ -12,8 +12,9 @@ interface Txn {
 }
 
 /**
- * Exhaustive judges of tiny transactional histories from operational definitions: all subsets of unknown transactions, all
- * serial orders, all interleavings of starts and commits, all orders and sets of visible transactions.
+ * A brute-force oracle for tiny transactional histories, based on operational definitions. It tries
+ * all outcomes of unknown transactions, and all serial orders, interleavings of starts and commits,
+ * or visibility sets.
  */
 export function isolationOracle(history: History, lists: boolean, level: IsolationLevel): boolean {
   const certain: Txn[] = [];
@@ -74,7 +75,10 @@ const realBefore: Before = (a, b) => a.complete < b.invoke;
 
 type State = ReadonlyMap<number, readonly unknown[]>;
 
-/** The state after a transaction that saw `base`, or undefined if one of its reads is wrong. Registers: the last element. */
+/**
+ * Runs a transaction on the snapshot `base` and returns its writes, or undefined if a read is
+ * wrong. A register is the last element of its list.
+ */
 function run(txn: Txn, base: State, lists: boolean): Map<number, unknown[]> | undefined {
   const own = new Map<number, unknown[]>();
   for (const [f, key, value] of txn.steps) {
@@ -122,7 +126,8 @@ function snapshots(txns: readonly Txn[], lists: boolean, before: Before): boolea
   const place = (waiting: readonly Txn[], started: readonly Started[], state: State): boolean => {
     if (waiting.length === 0 && started.length === 0) return true;
     const commits = started.some((entry) => {
-      // First committer wins: nobody who started before this commit and wrote the same key may commit after it.
+      // First committer wins: a concurrent transaction that wrote the same key cannot commit
+      // afterwards.
       if ([...entry.own.keys()].some((key) => entry.conflicts.has(key))) return false;
       const others = started
         .filter((other) => other !== entry)
@@ -148,7 +153,10 @@ function snapshots(txns: readonly Txn[], lists: boolean, before: Before): boolea
   return place(txns, [], new Map());
 }
 
-/** Orders of arbitration with, for every transaction, a set of earlier ones that it saw whole (Cerone et al., CONCUR 2015). */
+/**
+ * Tries every arbitration order, with each transaction seeing some subset of the earlier ones
+ * atomically (Cerone et al., CONCUR 2015).
+ */
 function readAtomic(txns: readonly Txn[], lists: boolean): boolean {
   const order: Txn[] = [];
   const place = (): boolean => {
@@ -170,7 +178,10 @@ function readAtomic(txns: readonly Txn[], lists: boolean): boolean {
   return place();
 }
 
-/** A list read after an own append is the version that the transaction installed, hence a prefix of the final one. */
+/**
+ * Checks that every list read is a prefix of the final list, including reads after the
+ * transaction's own appends.
+ */
 function ownListsFit(order: readonly Txn[]): boolean {
   let state: State = new Map();
   for (const txn of order) state = install(state, writesOf(txn));
@@ -196,7 +207,7 @@ function subsets<T>(items: readonly T[]): T[][] {
   );
 }
 
-/** Orders of the elements, each once. */
+/** Lists all permutations. */
 function orders<T>(items: readonly T[]): T[][] {
   if (items.length === 0) return [[]];
   return items.flatMap((item, at) =>
@@ -205,8 +216,8 @@ function orders<T>(items: readonly T[]): T[][] {
 }
 
 /**
- * Adya's PL-1: some order of the transactions is the order of versions of every key. A read may show any of them, and on top
- * of it or in between what others wrote who aborted; never what nobody wrote.
+ * Adya's PL-1: one order of the transactions is the version order of every key. A read may return
+ * any version and may include aborted writes, but never a value that was not written.
  */
 function readUncommitted(txns: readonly Txn[], aborted: readonly Txn[], lists: boolean): boolean {
   const wrote = (some: readonly Txn[], key: number, value: unknown): boolean =>
@@ -228,9 +239,9 @@ function readUncommitted(txns: readonly Txn[], aborted: readonly Txn[], lists: b
 }
 
 /**
- * Adya's PL-2: some order of the transactions agrees with the order of versions of every key and puts every read after the
- * transaction whose final version it returned. Each read may look at another prefix, also past own writes; of its own
- * writes a transaction can only have read what it had written by then.
+ * Adya's PL-2: one order of the transactions matches the version order of every key, and puts each
+ * reader after the transaction whose final version it read. Each read may see a different prefix,
+ * even one that omits the transaction's own writes, but never its own later writes.
  */
 function readCommitted(txns: readonly Txn[], lists: boolean): boolean {
   const order: Txn[] = [];

@@ -10,11 +10,14 @@ import { committedAlone } from '../../../src/checker/transactions/uncommitted.ts
 import { isolationOracle } from './isolation-oracle.ts';
 import { describeTransactions, randomTransactions } from './random-transactions.ts';
 
-/** For a long campaign: SPLITBRAIN_ORACLE_HISTORIES=100000 npx vitest run --testTimeout=0 test/checker/transactions */
+/**
+ * For a thorough run: SPLITBRAIN_ORACLE_HISTORIES=100000 npx vitest run --testTimeout=0
+ * test/checker/transactions
+ */
 const HISTORIES = Number(process.env['SPLITBRAIN_ORACLE_HISTORIES'] ?? 1_200);
 
 test.each(['list-append', 'rw-register'] as const)(
-  '%s: every level agrees with an exhaustive judge',
+  '%s: every isolation level agrees with brute force',
   (kind) => {
     const random = new RandomStream('oracle', `transactions ${kind}`);
     const verdicts = new Map<string, number>();
@@ -28,12 +31,13 @@ test.each(['list-append', 'rw-register'] as const)(
       if (reading.kind === 'not transactions') continue;
       const analysis = analyse(history, reading.kind, reading.transactions, {
         writtenElsewhere: () => false,
-        // Half of them as if there were too many edges to draw.
+        // Force half of the histories to route their rw edges through auxiliary nodes.
         directEdges: round % 2 === 0 ? 0 : DIRECT_EDGES,
       });
       if (analysis.kind === 'not judged') continue;
       const committed = analyse(history, reading.kind, committedAlone(reading.transactions));
-      if (committed.kind === 'not judged') expect.fail('judged only with those who aborted');
+      if (committed.kind === 'not judged')
+        expect.fail('the committed subset could not be analysed');
       const judge = new IsolationJudge(analysis.dependencies);
       const weakest = new IsolationJudge(committed.dependencies);
       for (const level of ISOLATION_LEVELS) {
@@ -44,7 +48,7 @@ test.each(['list-append', 'rw-register'] as const)(
           : 'violated';
         if (outcome.verdict !== expected)
           expect.fail(
-            `${level}: judged ${outcome.verdict} (${outcome.procedure}), exhaustively ${expected}\n${describeTransactions(history)}\n${JSON.stringify(analysis.dependencies.anomalies.map((a) => a.sentence))}`,
+            `${level}: checked as ${outcome.verdict} (${outcome.procedure}), brute force says ${expected}\n${describeTransactions(history)}\n${JSON.stringify(analysis.dependencies.anomalies.map((a) => a.sentence))}`,
           );
         if (outcome.verdict === 'violated' && round % 8 === 0) {
           const whole = isWeakest ? committed : analysis;
@@ -52,7 +56,7 @@ test.each(['list-append', 'rw-register'] as const)(
           const told = `${level}\n${describeTransactions(history)}`;
           expect(core, told).toMatchObject({ minimal: true });
           const anomaly = explainCore(core!.analysis, level, () => true);
-          // A cycle with adjacent anti-dependencies is no argument against snapshot isolation.
+          // Snapshot isolation allows a cycle with adjacent anti-dependencies.
           if (level.includes('snapshot')) expect(anomaly?.name, told).not.toMatch(/^G2-item/);
           const kind = anomaly === undefined ? 'unexplained' : 'explained';
           verdicts.set(kind, (verdicts.get(kind) ?? 0) + 1);
@@ -65,7 +69,8 @@ test.each(['list-append', 'rw-register'] as const)(
     for (const level of ISOLATION_LEVELS)
       for (const verdict of ['holds', 'violated'])
         expect(verdicts.get(`${level} ${verdict}`) ?? 0, `${level} ${verdict}`).toBeGreaterThan(
-          // Of registers only a value that nobody wrote contradicts the weakest level.
+          // For registers, only a value that was never written violates read uncommitted, which is
+          // rare.
           HISTORIES / (level === 'read-uncommitted' ? 200 : 20),
         );
   },

@@ -6,7 +6,7 @@ import { RandomStream } from '../../../src/sim/engine/random.ts';
 
 type Rule = readonly [a: number, b: number, c: number, d: number];
 
-/** Rules as they are; all of them are looked at every time. */
+/** Wraps an explicit list of constraints, all of which are tested on every call. */
 const told = (rules: readonly Rule[]): OrderRules => ({
   broken: (rank, _moved, report) => {
     for (const [a, b, c, d] of rules)
@@ -15,7 +15,7 @@ const told = (rules: readonly Rule[]): OrderRules => ({
   },
 });
 
-/** Whether some order of the nodes agrees with the edges and the rules. */
+/** Whether some order of the nodes satisfies the edges and the constraints, by brute force. */
 function possible(
   nodes: number,
   edges: readonly (readonly [number, number])[],
@@ -37,7 +37,7 @@ function possible(
   return place(0);
 }
 
-test('agrees with trying all orders', () => {
+test('agrees with brute force', () => {
   const random = new RandomStream('order search', '1');
   const seen = new Map<string, number>();
   for (let round = 0; round < 3_000; round += 1) {
@@ -62,7 +62,7 @@ test('agrees with trying all orders', () => {
     const kind = result.kind === 'order' && result.decisions === 0 ? 'at once' : result.kind;
     seen.set(kind, (seen.get(kind) ?? 0) + 1);
     if (result.kind !== 'contradiction') continue;
-    // Those that the proof is about contradict each other without the rest.
+    // The nodes of the refutation must be contradictory without the others.
     const part = new Set(result.nodes);
     const within = rules.filter((rule) => rule.every((node) => part.has(node)));
     expect(
@@ -77,7 +77,7 @@ test('agrees with trying all orders', () => {
     expect(seen.get(kind) ?? 0, kind).toBeGreaterThan(200);
 });
 
-test('gives up after so many steps', () => {
+test('stops when the budget runs out', () => {
   const graph = digraph(4, []);
   const rules = told([[3, 0, 2, 1]]);
   expect(searchOrder(graph, Int32Array.of(0, 1, 2, 3), rules, 0)).toMatchObject({

@@ -19,23 +19,26 @@ describe.each([
   ['register', 'w', 3],
 ] as const)('a %s', (_, write, three) => {
   const committed = ISOLATION_LEVELS.filter((level) => level !== 'read-uncommitted');
-  test.each(committed)('that a transaction reads before it writes it is not %s', (level) => {
-    const verdict = judged(
-      transactionStory({
-        steps: [
-          ['r', 'k', three],
-          [write, 'k', 3],
-        ],
-      }),
-      level,
-    );
-    expect(verdict.verdict).toBe('violated');
-    expect(verdict.summary).toEqual(matchMessage('G1c', '#0', 'k'));
-    expect(verdict.anomalies[0]!.aliases).toContain('future-read');
-  });
+  test.each(committed)(
+    'that a transaction reads before writing that value violates %s',
+    (level) => {
+      const verdict = judged(
+        transactionStory({
+          steps: [
+            ['r', 'k', three],
+            [write, 'k', 3],
+          ],
+        }),
+        level,
+      );
+      expect(verdict.verdict).toBe('violated');
+      expect(verdict.summary).toEqual(matchMessage('G1c', '#0', 'k'));
+      expect(verdict.anomalies[0]!.aliases).toContain('future-read');
+    },
+  );
 });
 
-test('a transaction may read what it wrote, several times and in between', () => {
+test('a transaction may read its own writes, including intermediate ones', () => {
   const history = transactionStory({
     steps: [
       ['r', 'k', null],
@@ -49,7 +52,7 @@ test('a transaction may read what it wrote, several times and in between', () =>
   for (const level of ISOLATION_LEVELS) expect(judged(history, level).verdict).toBe('holds');
 });
 
-test('a fractured read is called that, with the read that shows it', () => {
+test('a fractured read is named, with the read that shows it', () => {
   const writes = (value: number) =>
     ({
       steps: [
@@ -68,11 +71,11 @@ test('a fractured read is called that, with the read that shows it', () => {
     const { summary, core, because } = judged(history, level);
     expect(summary).toEqual(matchMessage('Fractured read', '#2', 'x = 1', '#0', 'y = 2', '#1'));
     expect(core).toEqual([0, 1, 2]);
-    expect(because[0]).toContain('#2 read x = 1 of #0');
+    expect(because[0]).toContain('#2 read x = 1 from #0');
   }
 });
 
-test('an acknowledged append that no read shows is lost', () => {
+test('an acknowledged append that no read returns is a lost append', () => {
   const { summary, core } = judged(
     transactionStory(
       { steps: [['append', 'k', 1]] },
@@ -85,7 +88,7 @@ test('an acknowledged append that no read shows is lost', () => {
   expect(core).toEqual([0, 2]);
 });
 
-test('what happened can be asked for by its name', () => {
+test('toHaveAnomaly finds an anomaly by its alias', () => {
   const history = transactionStory(
     { steps: [['w', 'x', 1]] },
     { steps: [['r', 'x', null]], after: 0 },
@@ -95,9 +98,9 @@ test('what happened can be asked for by its name', () => {
 });
 
 test.each([
-  ['append', [1], 'x with the 1 that #1 appended'],
+  ['append', [1], 'x containing 1, which #1 appended'],
   ['w', 1, 'x = 1, which #1 wrote'],
-] as const)('who read what %s brought only later read the future', (write, read, told) => {
+] as const)('reading the value of a later %s is a future read', (write, read, told) => {
   const history = transactionStory(
     { steps: [['r', 'x', read]] },
     { steps: [[write, 'x', 1]], after: 0 },
@@ -109,7 +112,7 @@ test.each([
   expect(historyMatchers.toHaveAnomaly(history, 'future-read').pass).toBe(true);
 });
 
-test('a stale read is two operations among bystanders', () => {
+test('a stale read has a counterexample of two transactions among unrelated ones', () => {
   const { summary, core } = judged(
     transactionStory(
       { steps: [['w', 'x', 1]] },
@@ -123,7 +126,7 @@ test('a stale read is two operations among bystanders', () => {
   expect(core).toEqual([0, 3]);
 });
 
-test('one stale read in a long history is told by the operations that show it', () => {
+test('one stale read in a long history has a small counterexample', () => {
   for (const kind of ['list-append', 'rw-register'] as const) {
     const history = generateTransactions({
       kind,
@@ -143,7 +146,7 @@ test('one stale read in a long history is told by the operations that show it', 
   }
 });
 
-test('a spent budget names the option that raises it', () => {
+test('an exhausted budget names the option that raises it', () => {
   const history = generateTransactions({
     kind: 'rw-register',
     transactions: 300,
@@ -176,7 +179,7 @@ describe('read uncommitted', () => {
       ],
     }) as const;
 
-  test('forbids only that transactions overwrite each other in a circle', () => {
+  test('forbids only write cycles', () => {
     const cycle = judged(
       transactionStory(both(1), both(2), read([1, 2], [2, 1])),
       'read-uncommitted',
@@ -187,12 +190,15 @@ describe('read uncommitted', () => {
     expect(judged(fractured, 'read-uncommitted').verdict).toBe('holds');
   });
 
-  test.each(['fail', 'info'] as const)('lets reads see what may have aborted (%s)', (status) => {
-    // 2 was rolled back between the two reads.
-    const history = transactionStory(both(1), both(2, status), read([1, 2], [2, 1]), both(3), {
-      steps: [['r', 'x', [1, 3]]],
-    });
-    expect(judged(history, 'read-uncommitted').verdict).toBe('holds');
-    expect(judged(history, 'read-committed').verdict).toBe('violated');
-  });
+  test.each(['fail', 'info'] as const)(
+    'allows reads of transactions that may have aborted (%s)',
+    (status) => {
+      // The append of 2 was rolled back between the two reads.
+      const history = transactionStory(both(1), both(2, status), read([1, 2], [2, 1]), both(3), {
+        steps: [['r', 'x', [1, 3]]],
+      });
+      expect(judged(history, 'read-uncommitted').verdict).toBe('holds');
+      expect(judged(history, 'read-committed').verdict).toBe('violated');
+    },
+  );
 });

@@ -8,16 +8,16 @@ interface Plan {
   readonly process: number;
   readonly status: 'ok' | 'fail' | 'info';
   readonly steps: Step[];
-  /** Whether others see what it wrote. */
+  /** Whether its writes are visible to other transactions. */
   readonly applied: boolean;
-  /** When it takes effect, on the line of events. */
+  /** The event position at which it takes effect. */
   at: number;
 }
 
 /**
- * A small random history of transactions with every order of operations in them. A store applies them one by one at some
- * moment (in half of the histories within their time), and most reads tell the truth of that moment; the others tell
- * anything that was ever written to the key: older, newer, by the transaction itself before or after, by failed ones.
+ * Generates a small random transactional history. A store applies each transaction atomically,
+ * within its interval in half of the histories. Most reads are correct. The others return arbitrary
+ * values of the key, including stale, future, own and aborted writes.
  */
 export function randomTransactions(
   random: RandomStream,
@@ -75,7 +75,7 @@ export function randomTransactions(
   return builder.build();
 }
 
-/** Fills in the reads; one of `noise` tells something else than the truth (none if it is 0). */
+/** Fills in the results of the reads. One read in `noise` is wrong, or none if it is 0. */
 function answer(random: RandomStream, plans: readonly Plan[], lists: boolean, noise: number): void {
   const everything = (key: number): unknown[] =>
     plans.flatMap(({ steps }) =>

@@ -26,15 +26,15 @@ test.each([
   ['w', 'r'],
   ['W', 'R'],
   ['Write', 'Read'],
-])('%s and %s are a write and a read, and a write needs no answer', (write, read) => {
+])('accepts %s and %s as a write and a read, and a write without a result', (write, read) => {
   const done = { type: 'ok', process: 0, f: 'txn', value: null };
   expect(verdictOf(written(write), done, ...reads(read, 1))).toBe('holds');
   expect(verdictOf(written(write), done, ...reads(read, null))).toBe('violated');
 });
 
-test('a read without an answer is refused with its place', () => {
+test('a successful read without a result is an error that names the transaction', () => {
   const [asked] = reads('r', null);
   expect(() => verdictOf(asked!, { type: 'ok', process: 1, f: 'txn', value: null })).toThrow(
-    /transaction #0 has value null/,
+    /transaction #0 has the value null/,
   );
 });

@@ -10,7 +10,7 @@ import { WRITERS, type DrawnEvent } from '../../history/formats/written-formats.
 import { isolationOracle } from './isolation-oracle.ts';
 import { describeTransactions, randomTransactions } from './random-transactions.ts';
 
-/** For a long campaign: SPLITBRAIN_ORACLE_HISTORIES=100000 */
+/** For a thorough run, set SPLITBRAIN_ORACLE_HISTORIES=100000. */
 const HISTORIES = Number(process.env['SPLITBRAIN_ORACLE_HISTORIES'] ?? 800);
 
 function eventsOf(history: History): DrawnEvent[] {
@@ -28,7 +28,7 @@ function eventsOf(history: History): DrawnEvent[] {
 }
 
 test.each(['list-append', 'rw-register'] as const)(
-  '%s: written in each format and read back, every level agrees with an exhaustive judge',
+  '%s: every level agrees with brute force after a round trip through each format',
   (kind) => {
     const random = new RandomStream('written', `transactions ${kind}`);
     let judged = 0;
@@ -47,7 +47,7 @@ test.each(['list-append', 'rw-register'] as const)(
         const expected = isolationOracle(history, lists, consistency as never);
         if ((verdict === 'holds') !== expected)
           expect.fail(
-            `${format}, ${consistency}: ${verdict}, exhaustively ${expected ? 'holds' : 'violated'}\n${describeTransactions(history)}`,
+            `${format}, ${consistency}: ${verdict}, brute force says ${expected ? 'holds' : 'violated'}\n${describeTransactions(history)}`,
           );
       }
     }

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 
 import { anomaly, because, fact, factText, tell } from '../../../src/checker/verdict/fact.ts';
 
-it('a fact is its template and what fills it, and becomes a sentence at the edge', () => {
+it('a structured message keeps its template and parameters until it is formatted', () => {
   const read = fact`${'c1'} read ${'{0}'}`;
   const told = anomaly('stale read', fact`${read} ${2} times.`);
   expect(told).toEqual({
@@ -10,7 +10,7 @@ it('a fact is its template and what fills it, and becomes a sentence at the edge
     template: 'Stale read: {0} {1} times.',
     parameters: [{ template: '{0} read {1}', parameters: ['c1', '{0}'] }, 2],
   });
-  // A value that looks like a place is none.
+  // A parameter that looks like a placeholder is not substituted.
   expect(factText(told)).toBe('Stale read: c1 read {0} 2 times.');
   expect(tell(told, [because('ended first', fact`${[1, 2]} ended first.`)])).toMatchObject({
     anomaly: { kind: 'stale read' },

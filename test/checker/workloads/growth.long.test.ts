@@ -26,9 +26,9 @@ function measureUs(model: string, read: Read, length: number): number {
 
 it.each<[string, string, Read]>([
   ['monotonic', 'the same keys', (at) => ['read', null, { a: at, b: at }]],
-  ['monotonic', 'ever new keys', (at) => ['read', null, { a: at, [at]: 1, [at + 1]: 0 }]],
+  ['monotonic', 'new keys in every read', (at) => ['read', null, { a: at, [at]: 1, [at + 1]: 0 }]],
   ['long-fork', 'one group', (at) => ['txn', [['r', 0, null]], [['r', 0, at === 0 ? null : 1]]]],
 ])('%s takes linear time with %s', (model, _, read) => {
-  // 16 times the reads: quadratic time would be 256 times as long.
+  // With 16 times the reads, quadratic time would take 256 times as long.
   expect(measureUs(model, read, 32_000) / measureUs(model, read, 2_000)).toBeLessThan(80);
 });

@@ -38,7 +38,7 @@ it.each<[string, Step[]]>([
       poll(1, '[9007199254740992 1] [9007199254740993 2]'),
     ],
   ],
-])('holds when %s', (_, steps) => {
+])('passes when %s', (_, steps) => {
   expect(check(sequence(...steps))).toMatchObject({ model: 'kafka', verdict: 'holds', notes: [] });
 });
 

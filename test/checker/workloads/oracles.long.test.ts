@@ -12,7 +12,7 @@ it('every workload has an oracle', () => {
   );
 });
 
-it.each(ORACLES)('$model agrees with a search for an execution', (oracle) => {
+it.each(ORACLES)('$model agrees with a brute-force search for an execution', (oracle) => {
   const { holds, violated, differences } = compareWithOracle(oracle, HISTORIES);
   expect(differences.slice(0, 1)).toEqual([]);
   expect(Math.min(holds, violated)).toBeGreaterThan(HISTORIES / 10);

@@ -1,7 +1,10 @@
 import { parseHistory } from '../../../src/history/formats/read-history.ts';
 import type { History } from '../../../src/history/history.ts';
 
-/** An operation in Jepsen's words: process, function, argument, answer, and how it ended (`none`: never). */
+/**
+ * One operation with EDN values: the process, the name, the argument, the result and the outcome
+ * (`none` if it never completed).
+ */
 export type Step = readonly [
   process: number,
   f: string,
@@ -10,7 +13,7 @@ export type Step = readonly [
   end?: 'ok' | 'fail' | 'info' | 'none',
 ];
 
-/** A recorded history: one operation after the other, with the lines of a nemesis between them. */
+/** Builds a sequential history in EDN, with a nemesis event inside each operation. */
 export function sequence(...steps: readonly Step[]): History {
   const lines = steps.flatMap(([process, f, input, output = input, end = 'ok']) => [
     `{:type :invoke, :process ${process}, :f :${f}, :value ${input}}`,

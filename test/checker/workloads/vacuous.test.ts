@@ -27,10 +27,10 @@ it.each<[string, Step[], string]>([
   ['strong-reads', [fail('write', '1'), read('[]', 'strong-read')], matchMessage('write')],
   ['sequential', [fail('write', '1'), [1, 'read', '1', '[1 [nil nil]]']], matchMessage('write')],
   ['long-fork', [fail('txn', '[[:w 0 1]]'), [1, 'txn', '[[:r 0 nil]]']], matchMessage('write')],
-  ['unique-ids', [read('4', 'generate'), fail('generate', 'nil')], matchMessage('id')],
+  ['unique-ids', [read('4', 'generate'), fail('generate', 'nil')], matchMessage('ID')],
   ['leader', [read('["n1" 1]', 'leader')], matchMessage()],
   ['predicate-inserts', [[0, 'insert', '[1 [nil 1]]']], matchMessage(/insert/)],
-])('%s is vacuous when no result could be wrong (%#)', (model, steps, reason) => {
+])('%s is not exercised when no result could be wrong (%#)', (model, steps, reason) => {
   expect(check(sequence(...steps), { model }).vacuous).toEqual(reason);
 });
 

@@ -11,7 +11,10 @@ import { sequence, type Step } from './sequence.ts';
 interface Case {
   readonly model: string;
   readonly good: readonly Step[];
-  /** What goes wrong, the plain fact that is told, and the operations shown. */
+  /**
+   * The violations to test: the expected kind, the history, the expected summary and the expected
+   * counterexample.
+   */
   readonly bad: readonly (readonly [
     kind: string,
     steps: readonly Step[],
@@ -395,13 +398,13 @@ const CASES: readonly Case[] = [
 ];
 
 describe.each(CASES)('$model', ({ model, good, bad }) => {
-  it('is told by the operations, and holds', () => {
+  it('is detected from the operations, and passes', () => {
     const verdict = check(sequence(...good));
     expect(verdict).toMatchObject({ model, verdict: 'holds', consistency: 'invariant' });
     expect(verdict.evidence!.at(-1)).toEqual(matchMessage(model));
   });
 
-  it.each(bad)('names what is wrong: %s', (kind, steps, sentence, core) => {
+  it.each(bad)('reports the violation: %s', (kind, steps, sentence, core) => {
     const verdict = check(sequence(...steps), { model });
     expect(verdict.summary).toEqual(sentence);
     expect(verdict).toMatchObject({ verdict: 'violated', core });
@@ -410,30 +413,31 @@ describe.each(CASES)('$model', ({ model, good, bad }) => {
   });
 });
 
-describe('rules that have to be asked for', () => {
+describe('workload options and variants', () => {
   const counter = (...reads: readonly string[]): Step[] => [
     [0, 'add', '1'],
     [1, 'add', '2', 'nil', 'info'],
     ...reads.map((read): Step => [0, 'read', 'nil', read]),
   ];
 
-  it('a counter within its bounds', () => {
+  it('counter-bounds checks each read against its bounds', () => {
     const bounds = (...reads: string[]) =>
       check(sequence(...counter(...reads)), { model: 'counter-bounds' });
-    // No order has 3 before 1, yet each lies between what was acknowledged and what was attempted.
+    // No linearization has 3 before 1, but each read lies between the acknowledged and the
+    // attempted total.
     expect(bounds('3', '1').verdict).toBe('holds');
     expect(bounds('4').summary).toEqual(matchMessage('#2', 4, 3));
     expect(bounds('0').summary).toEqual(matchMessage('#2', 0, 1));
   });
 
-  it('a counter that arrives in the end', () => {
+  it('eventual-counter checks only the last read', () => {
     const last = (...reads: string[]) =>
       check(sequence(...counter(...reads)), { model: 'g-counter' }).verdict;
     expect(last('0', '3')).toBe('holds');
     expect(last('3', '2')).toBe('violated');
   });
 
-  it('a queue that delivers at least once', () => {
+  it('at-least-once-queue allows duplicates', () => {
     const twice = sequence(
       [0, 'enqueue', '1'],
       [0, 'dequeue', 'nil', '1'],
@@ -445,7 +449,7 @@ describe('rules that have to be asked for', () => {
     });
   });
 
-  it('a long fork between two reads, also where the writes were not recorded', () => {
+  it('long-fork is found even if the writes were not recorded', () => {
     const forked = sequence(
       [0, 'read', '[[:r 0 nil] [:r 1 nil]]', '[[:r 0 1] [:r 1 nil]]'],
       [1, 'read', '[[:r 1 nil] [:r 0 nil]]', '[[:r 1 1] [:r 0 nil]]'],
@@ -457,7 +461,7 @@ describe('rules that have to be asked for', () => {
     });
   });
 
-  it('accounts below zero', () => {
+  it('bank allows negative balances only with allowNegative', () => {
     const overdrawn = sequence(
       [0, 'transfer', '{:from 0, :to 1, :amount 1}'],
       [0, 'read', 'nil', '{0 -1, 1 1}'],
@@ -468,8 +472,8 @@ describe('rules that have to be asked for', () => {
   });
 });
 
-describe('what is not known', () => {
-  it('an element that a dequeue without answer may have taken is not lost', () => {
+describe('incomplete information', () => {
+  it('an element is not lost if a dequeue with an unknown outcome may have removed it', () => {
     const history = sequence(
       [0, 'enqueue', '1'],
       [1, 'dequeue', 'nil', 'nil', 'none'],
@@ -479,14 +483,14 @@ describe('what is not known', () => {
     expect(check(history).notes!.join()).toEqual(matchMessage('#1'));
   });
 
-  it('nothing is green that was never read', () => {
+  it('a history without a successful read is inconclusive', () => {
     expect(check(sequence([0, 'broadcast', '1'], [0, 'read', 'nil', 'nil', 'fail'])).verdict).toBe(
       'inconclusive',
     );
     expect(check(sequence([0, 'generate', 'nil', 'nil', 'info'])).verdict).toBe('inconclusive');
   });
 
-  it('stale is told, and forbidden when linearizability is asked for', () => {
+  it('a stale set read is a note, or a violation if linearizability is requested', () => {
     const history = sequence(
       [0, 'add', '1'],
       [0, 'add', '2'],
@@ -501,7 +505,7 @@ describe('what is not known', () => {
     });
   });
 
-  it('each independent key is judged by itself', () => {
+  it('each independent key is checked separately', () => {
     const history = sequence(
       [0, 'add', '[1 7]'],
       [0, 'add', '[2 7]'],
@@ -512,8 +516,8 @@ describe('what is not known', () => {
   });
 });
 
-describe('the table of models', () => {
-  it('names every model that there is, once, and nothing else', () => {
+describe('the model table', () => {
+  it('lists every model exactly once', () => {
     const names = [...MODELS, ...WORKLOADS].map(({ name }) => name);
     expect(new Set([...names, 'transactions'])).toEqual(
       new Set(MODEL_TABLE.map(({ name }) => name)),
@@ -524,8 +528,11 @@ describe('the table of models', () => {
     expect(modelNamed('Fenced Lock')?.name).toBe('lock');
   });
 
-  it('is what the manual prints', () => {
-    const page = readFileSync(new URL('../../../docs/reference/histories.md', import.meta.url), 'utf8');
+  it('matches the reference page', () => {
+    const page = readFileSync(
+      new URL('../../../docs/reference/histories.md', import.meta.url),
+      'utf8',
+    );
     const rows = page.split('\n').map((line) => line.replaceAll(/\s+/g, ' '));
     for (const { name, aliases, operations, rule } of MODEL_TABLE)
       expect(rows).toContain(
@@ -533,11 +540,11 @@ describe('the table of models', () => {
       );
   });
 
-  it('a wrong model is refused with the name of the right one', () => {
+  it('suggests the detected model when the chosen one does not fit', () => {
     const ids = sequence([0, 'generate', 'nil', '7']);
-    expect(() => check(ids, { model: 'register' })).toThrow(/say --model unique-ids/);
+    expect(() => check(ids, { model: 'register' })).toThrow(/Use --model unique-ids/);
     const numbers = sequence([0, 'add', '1'], [0, 'read', 'nil', '1']);
-    expect(() => check(numbers, { model: 'set-full' })).toThrow(/say --model counter/);
+    expect(() => check(numbers, { model: 'set-full' })).toThrow(/Use --model counter/);
     expect(() => check(ids, { model: 'nonsense' })).toThrow(matchMessage('register', 'unique-ids'));
   });
 });

@@ -31,19 +31,19 @@ describe("Porcupine's operations", () => {
       { client: 7, f: 'read', value: 1, call: ends[4]!, end: ends[5]! },
     ]);
 
-  it('are ordered to the nanosecond, whoever made them', () => {
+  it('are ordered with nanosecond precision', () => {
     const ns = [100, 200, 300, 400, 500, 600].map((n) => `1766020000123456${n}`);
     expect(verdictOf(stale(0, 1, ns))).toBe('violated');
     expect(verdictOf(stale(0, 0, ns))).toBe('violated');
   });
 
-  it('of one client keep their order where they touch; those of two overlap there', () => {
+  it('keep their order when they touch within one client, but overlap across clients', () => {
     const touching = ['1', '2', '2', '3', '5', '6'];
     expect(verdictOf(stale(0, 0, touching))).toBe('violated');
     expect(verdictOf(stale(0, 1, touching))).toBe('holds');
   });
 
-  it('may all bear the same client number, as it is only for pictures', () => {
+  it('may all have the same ClientId, which Porcupine uses only for display', () => {
     const text = stale(0, 0, ['1', '4', '2', '3', '5', '6']);
     expect(verdictOf(text)).toBe('holds');
     expect(parseHistory(text).notes).toEqual([matchMessage()]);
@@ -53,13 +53,13 @@ describe("Porcupine's operations", () => {
     ['a plain value', '1', 'violated'],
     ['a plain value that fits', '2', 'holds'],
     ['an object', '{"value":1}', 'violated'],
-  ])('may answer with %s, and a change with null', (_, answer, expected) => {
+  ])('may return %s from a read, and null from a write', (_, answer, expected) => {
     const text = `[{"ClientId":0,"Input":{"op":"write","value":2},"Call":1,"Output":null,"Return":2},
       {"ClientId":1,"Input":{"op":"read"},"Call":3,"Output":${answer},"Return":4}]`;
     expect(verdictOf(text)).toBe(expected);
   });
 
-  it("of a Go program's key-value store: by number, and empty text where nothing was put", () => {
+  it('from a Go key-value store use numeric operation codes and an empty initial string', () => {
     const store = (found: string): ReturnType<typeof parseHistory> =>
       parseHistory(`[{"ClientId":0,"Input":{"Op":0,"Key":"a","Value":""},"Call":"1","Output":{"Value":""},"Return":"2"},
         {"ClientId":0,"Input":{"Op":1,"Key":"a","Value":"x"},"Call":"3","Output":{"Value":""},"Return":"4"},
@@ -69,14 +69,14 @@ describe("Porcupine's operations", () => {
     expect(check(store('x').history).verdict).toBe('violated');
   });
 
-  it('whose answer is not understood are refused', () => {
+  it('are rejected if their Output is not recognized', () => {
     const text = '{"ClientId":1,"Input":{"op":"read"},"Call":3,"Output":{"result":1},"Return":4}';
     expect(() => parseHistory(text)).toThrow(
       matchMessage('line 1, column 1', 'operation 0', 'Output'),
     );
   });
 
-  it("of etcd's robustness tests are puts and gets, or transactions", () => {
+  it("from etcd's robustness tests become puts and gets, or transactions", () => {
     const put = (key: string, value: string): object => ({
       Type: 'put-operation',
       Put: { Key: key, Value: { Value: value }, LeaseID: 0 },
@@ -114,7 +114,7 @@ describe("Porcupine's operations", () => {
   });
 });
 
-describe('one operation a line, with its beginning and its end', () => {
+describe('one operation per line with start and end times', () => {
   const operations = (begin: string, end: string, times: readonly string[]): string =>
     [
       `{"client":1,"op":"write","key":"x","value":1,"${begin}":${times[0]!},"${end}":${times[1]!}}`,
@@ -129,14 +129,14 @@ describe('one operation a line, with its beginning and its end', () => {
     ['invoke_time', 'complete_time'],
     ['begin', 'end'],
     ['startTime', 'endTime'],
-  ])('is read, whatever the two are called (%s, %s)', (begin, end) => {
+  ])('accepts the field names %s and %s', (begin, end) => {
     const stale = operations(begin, end, ['1', '2', '3', '4', '5', '6']);
     expect(judged(stale)).toMatchObject({ model: 'kv', anomaly: { kind: 'stale read' } });
     expect(judged(`[${stale.replaceAll('\n', ',')}]`).verdict).toBe('violated');
     expect(judged(operations(begin, end, ['1', '2', '3', '9', '5', '6'])).verdict).toBe('holds');
   });
 
-  it('in dates, in fractions, and without an end where none came', () => {
+  it('accepts dates, fractions and a missing end', () => {
     const dates = [1, 2, 3, 4, 5, 6].map((ns) => `"2024-05-01T12:00:00.00000000${ns}Z"`);
     expect(judged(operations('start', 'end', dates)).verdict).toBe('violated');
     const seconds = ['0.1', '0.2', '0.3', '0.4', '0.5', '0.6'];
@@ -146,7 +146,7 @@ describe('one operation a line, with its beginning and its end', () => {
     expect(judged(unknown).verdict).toBe('holds');
   });
 
-  it('says how it ended in a status, in "ok" or in an error', () => {
+  it('takes the outcome from status, ok, type or error', () => {
     const write = (more: string): string =>
       `{"client":1,"op":"write","value":1,"start":1,"end":2,${more}}`;
     const statusOf = (more: string) => parseHistory(write(more)).history.operation(0).status;
@@ -156,24 +156,25 @@ describe('one operation a line, with its beginning and its end', () => {
     expect(statusOf('"error":"timeout"')).toBe('info');
   });
 
-  it('is named where a line is neither that nor an event', () => {
+  it('is suggested when a line is neither an operation nor an event', () => {
     const text = '{"client":1,"op":"write","value":1,"time":5}';
     expect(() => parseHistory(text)).toThrow(/"start": 10, "end": 20/);
   });
 });
 
-describe('a history that says less than it should', () => {
-  it('of answers alone: each began any time since the last one of its process', () => {
+describe('an incomplete history', () => {
+  it('with only completions lets each operation start after the previous one of its process', () => {
     const answers = (...list: readonly [process: number, f: string, value: number][]): string =>
       list.map(([p, f, v]) => `{:type :ok :process ${p} :f :${f} :value ${v}}`).join('\n');
-    // The read may have begun before the second write ended, unless its process answered in between.
+    // The read may have started before the second write completed, unless its process completed
+    // another operation in between.
     expect(verdictOf(answers([0, 'write', 1], [0, 'write', 2], [1, 'read', 1]))).toBe('holds');
     const later = answers([0, 'write', 1], [0, 'write', 2], [1, 'read', 2], [1, 'read', 1]);
     expect(verdictOf(later)).toBe('violated');
     expect(parseHistory(later).notes).toEqual([matchMessage()]);
   });
 
-  it('of a process that goes on after an unknown outcome: that may take effect later', () => {
+  it('with a process that continues after an unknown outcome lets that operation take effect later', () => {
     const event = (type: string, f: string, value: string): string =>
       `{:process 0 :type :${type} :f :${f} :value ${value} :index -1}`;
     const text = [
@@ -189,7 +190,7 @@ describe('a history that says less than it should', () => {
   });
 });
 
-it('whatever the nemesis says in a log is passed over', () => {
+it('nemesis lines in a log are skipped, whatever they contain', () => {
   const text = [
     ':nemesis\t:info\t:kill\t#object[java.lang.Object 0x12 "x"]',
     ':nemesis\t:info\t:start\tCut off (n1: "n2',
@@ -199,7 +200,7 @@ it('whatever the nemesis says in a log is passed over', () => {
   expect(parseHistory(text)).toMatchObject({ skipped: 2, format: 'jepsen-text' });
 });
 
-it('the map of a whole test holds its history', () => {
+it('the history is extracted from the map of a whole Jepsen test', () => {
   const text = `{:name "etcd", :history [{:process 0, :type :invoke, :f :write, :value 1}
     {:process 0, :type :ok, :f :write, :value 1} {:process 1, :type :invoke, :f :read}
     {:process 1, :type :ok, :f :read, :value 2}]}`;
@@ -211,7 +212,7 @@ it('the map of a whole test holds its history', () => {
   ]);
 });
 
-describe('comments above a history, and between its events, are passed over', () => {
+describe('comments before and between events are skipped', () => {
   const json = [
     '{"process":0,"type":"invoke","f":"write","value":1}',
     '{"process":0,"type":"ok","f":"write","value":1}',
@@ -238,7 +239,7 @@ describe('comments above a history, and between its events, are passed over', ()
 });
 
 describe('values', () => {
-  it('of EDN keep what they say', () => {
+  it('in EDN are parsed without loss', () => {
     const text =
       '{:process 0 :type :invoke :f :write :value [##NaN ##Inf ##-Inf \\u00e9 \\o101 \\formfeed "\\u00e9\\101" ' +
       '#{3 1 2} #:user{:name 1} #inst "2024-01-01" 1.5M 0.12345678901234567890M #_ gone é]}';
@@ -264,14 +265,14 @@ describe('values', () => {
     ['a JSON array', (deep: string) => `[{"process":0,"type":"invoke","f":"w","value":${deep}}]`],
     ['EDN', (deep: string) => `{:process 0 :type :invoke :f :w :value ${deep}}`],
     ['history.txt', (deep: string) => `0\t:invoke\t:w\t${deep}`],
-  ])('nested 500 deep in %s are read, 5,000 deep refused with their place', (_, write) => {
+  ])('in %s may be nested 500 deep, and 5,000 deep is an error with a position', (_, write) => {
     const nested = (depth: number): string => '['.repeat(depth) + ']'.repeat(depth);
     expect(parseHistory(write(nested(500))).history.length).toBe(1);
     expect(() => parseHistory(write(nested(5000)))).toThrow(matchMessage(/^line 1, column \d+/));
   });
 });
 
-it('bytes that are not UTF-8 are refused by their line, however far into the file', () => {
+it('invalid UTF-8 far into a file is reported with its line', () => {
   const line =
     '{"process":0,"type":"invoke","f":"write","value":1}\n{"process":0,"type":"ok","f":"write"}\n';
   const bytes = Buffer.from(
@@ -281,7 +282,7 @@ it('bytes that are not UTF-8 are refused by their line, however far into the fil
   expect(() => parseHistory(bytes, { file: 'h' })).toThrow(/^h:10001: the byte 0xe9/);
 });
 
-it('times that cannot be read, or are missing, are named by their line', () => {
+it('an invalid or missing time is reported with its line', () => {
   const line = (type: string, time: string): string =>
     `{"process":0,"type":"${type}","f":"write","value":1${time}}\n`;
   const read = (text: string) => (): unknown => parseHistory(text, { order: 'time' });
@@ -299,19 +300,19 @@ describe('transactions without processes', () => {
     ['JSON lines', `${one}\n${two}`],
     ['a JSON array', `[${one},${two}]`],
     ['EDN', '{:type :ok :value [[:append :x 1]]}\n{:type :ok :value [[:r :x [1]]]}'],
-  ])('in %s are each by a process of its own', (_, text) => {
+  ])('in %s each get their own process', (_, text) => {
     const { history } = parseHistory(text);
     expect([0, 1].map((index) => history.operation(index).process)).toEqual([0, 1]);
   });
 
-  it('do not mix with those of named processes', () => {
+  it('cannot be mixed with transactions that have one', () => {
     const named = '{"process":0,"type":"ok","value":[["r","x",[1]]]}';
     expect(() => parseHistory(`${one}\n${named}`)).toThrow(matchMessage('line 2, column 1'));
     expect(() => parseHistory(`${named}\n${one}`)).toThrow(matchMessage('line 2, column 1'));
   });
 });
 
-it('a process is one client whether it is written as a number or as text', () => {
+it('a process is the same whether it is written as a number or as a string', () => {
   const { history } = parseHistory(
     '{"process":"3","type":"invoke","f":"write","value":1}\n' +
       '{"process":3,"type":"ok","f":"write","value":1}\n' +
@@ -324,7 +325,8 @@ it('a process is one client whether it is written as a number or as text', () =>
 });
 
 describe('reads marked final', () => {
-  // The second client's last answered read was early: its next request got no answer, and it goes on as another process.
+  // The second client's last successful read was early. Its next request timed out, and it
+  // continued as another process.
   const counter = (last: number): string => `
 {:process 0, :type :invoke, :f :add, :value 1}
 {:process 0, :type :ok, :f :add, :value 1}
@@ -335,14 +337,14 @@ describe('reads marked final', () => {
 {:process 2, :type :invoke, :f :read, :final? true}
 {:process 2, :type :ok, :f :read, :value ${last}, :final? true}`;
 
-  it('are what a counter that may be behind is judged by, and tell that it is one', () => {
+  it('select the eventual-counter model, which checks only them', () => {
     const verdict = (last: number) => check(parseHistory(counter(last)).history);
     expect(verdict(3)).toMatchObject({ model: 'eventual-counter', verdict: 'holds' });
     expect(verdict(1).verdict).toBe('holds');
     expect(verdict(2)).toMatchObject({ verdict: 'violated', core: [0, 2, 3] });
   });
 
-  it('stay so when the history is written and read again', () => {
+  it('stay final after a round trip', () => {
     const { history } = parseHistory(counter(3));
     const again = parseHistory(writeJsonl(history)).history;
     expect(again.operations().map((op) => op.final)).toEqual([
@@ -355,7 +357,7 @@ describe('reads marked final', () => {
 });
 
 describe('times in nanoseconds since 1970', () => {
-  it('keep all their digits when the history is written and read again', () => {
+  it('keep all their digits after a round trip', () => {
     const at = (ns: number): string => `1766020000123456${String(ns).padStart(3, '0')}`;
     const text =
       `{"process":0,"type":"invoke","f":"write","value":1,"time":${at(100)}}\n` +
@@ -371,7 +373,7 @@ describe('times in nanoseconds since 1970', () => {
   });
 });
 
-describe('an explanation tells when operations began and ended', () => {
+describe('an explanation shows the interval of each operation', () => {
   const lines = [
     '{"process":0,"type":"invoke","f":"write","value":1}',
     '{"process":0,"type":"ok","f":"write","value":1}',
@@ -380,7 +382,7 @@ describe('an explanation tells when operations began and ended', () => {
   ];
   const explained = (text: string): string => check(parseHistory(text).history).explanation;
 
-  it('by lines, by the numbers of events where several share a line, and by the file’s own times', () => {
+  it('as lines, as event numbers if events share a line, or as the recorded times', () => {
     expect(explained(lines.join('\n'))).toContain('line 3 - line 4');
     expect(explained(`[${lines.join(',')}]`)).toContain('event 2 - event 3');
     const operations = spans([

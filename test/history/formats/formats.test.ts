@@ -15,7 +15,7 @@ const ENCODINGS: readonly ((text: string) => Buffer)[] = [
 ];
 
 describe.each(WRITERS)('a random history written as %s', (_, write, hasTimes) => {
-  it('is read back operation for operation, in every encoding', () => {
+  it('is read back unchanged in every encoding', () => {
     fc.assert(
       fc.property(events, fc.constantFrom(...ENCODINGS), (drawn, encode) => {
         const { history } = parseHistory(encode(write(drawn)));
@@ -25,7 +25,7 @@ describe.each(WRITERS)('a random history written as %s', (_, write, hasTimes) =>
     );
   });
 
-  it('becomes a history or an error with its place, whatever is done to the text', () => {
+  it('yields a history or a HistoryError however the text is corrupted', () => {
     const change = fc.record({
       at: fc.double({ min: 0, max: 1, noNaN: true }),
       cut: fc.nat(3),

@@ -5,7 +5,7 @@ import { momentOf, type Moment } from '../../../src/history/formats/moment.ts';
 const compare = (a: Moment, b: Moment): number =>
   Math.sign(a.us === b.us ? a.restUs - b.restUs : a.us - b.us);
 
-/** `1766020000123456789` as a date of nine digits after the point. */
+/** Formats epoch nanoseconds as an ISO date with nine fractional digits. */
 function dateOf(ns: bigint, offsetMinutes = 0): string {
   const seconds = Number(ns / 1_000_000_000n) + offsetMinutes * 60;
   const sign = offsetMinutes < 0 ? '-' : '+';
@@ -16,12 +16,12 @@ function dateOf(ns: bigint, offsetMinutes = 0): string {
   return `${new Date(seconds * 1000).toISOString().slice(0, 19)}.${fraction}${zone}`;
 }
 
-describe('a moment', () => {
+describe('a timestamp', () => {
   const START = 1_600_000_000_000_000_000n;
   const ns = fc.bigInt({ min: START, max: START + 10n ** 18n });
   const near = fc.tuple(ns, fc.bigInt({ min: -2000n, max: 2000n }), fc.constantFrom(0, 90, -330));
 
-  it('of nanoseconds since 1970 keeps its order to the nanosecond, as number, digits, seconds or date', () => {
+  it('keeps nanosecond order as a number, a string, seconds or a date', () => {
     fc.assert(
       fc.property(near, ([a, apart, zone]) => {
         const b = a + apart;
@@ -38,12 +38,12 @@ describe('a moment', () => {
     );
   });
 
-  it('of small numbers is that number', () => {
+  it('keeps a small number unchanged', () => {
     expect(momentOf(7.5)).toEqual({ us: 7.5, restUs: 0 });
     expect(momentOf('-12')).toEqual({ us: -12, restUs: 0 });
   });
 
-  it('is read from dates as programs print them', () => {
+  it('is parsed from common date formats', () => {
     const us = Date.UTC(2024, 4, 1, 12) * 1000;
     for (const text of [
       '2024-05-01T12:00:00Z',

@@ -10,14 +10,14 @@ const operationsOf = (text: string): Operation[] => parseHistory(text).history.o
 describe('an operation on one line', () => {
   const write = '{"client":1,"op":"write","key":"x","value":1,"start":100,"end":250}';
 
-  it('that read null saw that nothing was there', () => {
+  it('treats a read of null as observing a missing value', () => {
     const read = '{"client":2,"op":"read","key":"x","value":null,"start":500,"end":600}';
     const verdict = check(parseHistory(`${write}\n${read}`).history);
     expect(verdict.verdict).toBe('violated');
     expect(verdict.explanation).toContain('c2  read x     line 2: 500 - 600  ok -> null');
   });
 
-  it('keeps numbers apart that a double does not', () => {
+  it('distinguishes numbers that a double cannot', () => {
     const [a, b] = ['9007199254740992', '9007199254740993'].map((value) =>
       write.replace('"value":1', `"value":${value}`).replace('250', '25.12345678901234567'),
     );
@@ -25,7 +25,7 @@ describe('an operation on one line', () => {
     expect(first!.input).not.toEqual(second!.input);
   });
 
-  it('is refused in the words of the file when its times are wrong', () => {
+  it('reports invalid times with the field names of the file', () => {
     expect(() => operationsOf(write.replace('250', '50'))).toThrow(
       matchMessage(0, '"start"', 100, '"end"', 50),
     );
@@ -35,7 +35,7 @@ describe('an operation on one line', () => {
   });
 });
 
-describe('a table of operations', () => {
+describe('a CSV table of operations', () => {
   const rows = [
     ['Client', 'Op', 'Key', 'Value', 'Start', 'End'],
     ['1', 'write', 'x', '"a, ""b"";"', '100', '250'],
@@ -64,7 +64,7 @@ describe('a table of operations', () => {
     expect(plain(operationsOf(text))).toEqual(plain(told));
   });
 
-  it('is read as `export` writes it, and refused with its line', () => {
+  it('is read in the format of `export`, and errors give the line', () => {
     const exported =
       'operation,process,f,key,input,status,output,error,invoke_us,complete_us\r\n' +
       '0,0,write,"""x""",1,ok,null,,600000,642270\r\n1,1,read,"""x""",,ok,1,,662270,674643\r\n';

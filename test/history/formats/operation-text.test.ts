@@ -7,7 +7,7 @@ import {
 } from '../../../src/history/formats/operation-text.ts';
 import { matchMessage } from '../../message.ts';
 
-describe('an operation reads', () => {
+describe('an operation is formatted', () => {
   it.each([
     [{ f: 'write', key: 'x', input: 2 }, 'write x 2'],
     [{ f: 'write', key: 'x', input: null }, 'write x null'],
@@ -15,7 +15,7 @@ describe('an operation reads', () => {
     [{ f: 'cas', key: 'x', input: [1, 2] }, 'cas x 1 -> 2'],
     [{ f: 'dequeue', key: undefined, input: undefined }, 'dequeue'],
     [{ f: 'write', key: 'a\nb', input: 1 }, 'write a\\nb 1'],
-  ])('%o as what was asked', (request, text) => {
+  ])('as a request: %o', (request, text) => {
     expect(requestText(request)).toBe(text);
   });
 
@@ -24,14 +24,14 @@ describe('an operation reads', () => {
     [{ f: 'dequeue', status: 'ok', output: 7 }, 'ok -> 7'],
     [{ f: 'write', status: 'ok', input: 2, output: 2 }, 'ok'],
     [{ f: 'increment', status: 'ok', output: 3 }, 'ok -> 3'],
-    [{ f: 'cas', status: 'fail', error: 'compare' }, matchMessage('compare')],
+    [{ f: 'cas', status: 'fail', error: 'compare' }, matchMessage('did not match')],
     [{ f: 'cas', status: 'fail', error: 'no leader' }, 'failed (no leader)'],
     [{ f: 'write', status: 'info' }, matchMessage()],
-  ] as const)('%o as what was learned', (answered, text) => {
+  ] as const)('as an outcome: %o', (answered, text) => {
     expect(outcomeText(answered)).toEqual(text);
   });
 
-  it('in a table with the beginning of long values, and how many they were', () => {
+  it('as a table row, with a long list truncated and its length shown', () => {
     const output = Array.from({ length: 1_000 }, (_, index) => index);
     const [line] = operationTable(
       [{ index: 4, f: 'read', key: 's', status: 'ok', output }],

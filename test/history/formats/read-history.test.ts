@@ -13,7 +13,7 @@ const line = (process: number, type: string, f: string, value: unknown, more = {
   `${JSON.stringify({ process, type, f, value, ...more })}\n`;
 
 describe('JSON lines', () => {
-  it('are read whatever their shape: scanned or parsed, spaced, reordered, with unknown fields', () => {
+  it('are read with any spacing, field order or unknown fields', () => {
     const { history, format } = parseHistory(
       '{"process":0,"type":"invoke","f":"cas","key":"k","value":[1,2],"time":5}\r\n' +
         '{ "f": "cas", "value": [1, 2], "type": "ok", "process": 0, "time": 7.5, "node": "n1" }\n' +
@@ -27,7 +27,7 @@ describe('JSON lines', () => {
     ]);
   });
 
-  it('give the same history however the bytes are cut into chunks', async () => {
+  it('give the same history when the file spans several chunks', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'history-'));
     const path = join(folder, 'long.jsonl');
     let text = '';
@@ -40,7 +40,7 @@ describe('JSON lines', () => {
     expect(history.operation(19_999)).toMatchObject({ input: 19_999, line: 39_999 });
   });
 
-  it('keep integers apart that a double would confuse', () => {
+  it('distinguish integers that a double cannot', () => {
     const { history } = parseHistory(
       '{"process":0,"type":"invoke","f":"write","value":9007199254740993}\n' +
         '{"process":1,"type":"invoke","f":"write","value":9007199254740992}\n',
@@ -49,7 +49,7 @@ describe('JSON lines', () => {
     expect(history.operation(0).input).toBe(9007199254740993n);
   });
 
-  it('survive being written and read again', () => {
+  it('survive a round trip', () => {
     const text =
       line(0, 'invoke', 'write', 1, { time: 1 }) +
       line(1, 'invoke', 'read', null, { time: 2 }) +
@@ -62,7 +62,7 @@ describe('JSON lines', () => {
     expect(twice.operations().map(plain)).toEqual(once.operations().map(plain));
   });
 
-  it('survive it whatever stands in function, key and process', () => {
+  it('survive a round trip with special characters in the function, key and process', () => {
     const builder = new HistoryBuilder();
     builder.invoke('%', '%f"%', '%k%', '%v%');
     builder.complete('%', 'fail', null, 7, '100 % full');
@@ -74,7 +74,7 @@ describe('JSON lines', () => {
     expect([...jsonlLines(once)].join('')).toBe(writeJsonl(once));
   });
 
-  it('leave the nemesis out and count it', () => {
+  it('skip and count nemesis events', () => {
     const { history, skipped } = parseHistory(
       '{"process":"nemesis","type":"info","f":"kill","value":null}\n' +
         line(0, 'invoke', 'read', null),
@@ -84,7 +84,7 @@ describe('JSON lines', () => {
 });
 
 describe('EDN', () => {
-  it('is read as a vector or as one map after the other, with comments, tags and nested values', () => {
+  it('is read as a vector or a sequence of maps, with comments, tags and nested values', () => {
     const maps =
       '; a comment\n{:process 0, :type :invoke, :f :txn, :value [[:append 9 2] [:read :x nil]] :time 2000}' +
       '\n#_ {:ignored true} #jepsen.history.Op{:process 0 :type :ok :f :txn :value [[:append 9 2] [:r :x #{1}]] :time 3000}' +
@@ -107,13 +107,13 @@ describe('EDN', () => {
     }
   });
 
-  it('says that a nil read is unknown, and lets the caller override it', () => {
+  it('treats a nil read as unknown, and lets the caller override its defaults', () => {
     const text = '[{:process 0 :type :invoke :f :read :value nil}]';
     expect(parseHistory(text).history.dialect).toMatchObject({ nilRead: 'unknown', initial: null });
     expect(parseHistory(text, { dialect: { initial: 0 } }).history.dialect.initial).toBe(0);
   });
 
-  it('takes [key value] pairs apart when told that keys are independent', () => {
+  it('splits [key value] pairs when the independent option is set', () => {
     const text =
       '[{:process 0 :type :invoke :f :read :value [7 nil]} {:process 0 :type :ok :f :read :value [7 3]}]';
     const op = parseHistory(text, { independent: true }).history.operation(0);
@@ -138,7 +138,7 @@ describe('EDN', () => {
 });
 
 describe('logs', () => {
-  it('of jepsen.util are read as etcd runs have them: a timed-out operation is unknown', () => {
+  it('from jepsen.util give a timed-out operation an unknown outcome', () => {
     const { history, format, skipped } = parseHistory(
       'INFO  jepsen.util - 0\t:invoke\t:cas\t[1 2]\nINFO  other.logger - hello\n' +
         'INFO  jepsen.util - 0\t:info\t:cas\t:timed-out\nINFO  jepsen.util - 1\t:invoke\t:read\tnil\n' +
@@ -152,7 +152,7 @@ describe('logs', () => {
     expect(history.dialect).toEqual({ initial: null, nilRead: 'value', casFail: 'compare-failed' });
   });
 
-  it('of key-value stores start with empty strings', () => {
+  it('from key-value stores start with empty strings', () => {
     const { history, format } = parseHistory(
       '{:process 9, :type :invoke, :f :append, :key "0", :value "x 9 0 y"}\n',
     );
@@ -162,7 +162,7 @@ describe('logs', () => {
   });
 });
 
-describe('what is no history is refused with its place and the remedy', () => {
+describe('a malformed history is rejected with the position and the fix', () => {
   const cases: [name: string, text: string, message: RegExp][] = [
     ['an empty file', '', matchMessage('h:')],
     [
@@ -181,7 +181,11 @@ describe('what is no history is refused with its place and the remedy', () => {
     ['a missing type', '{"process":0,"f":"read"}', matchMessage('h:1:1', 'type')],
     ['a missing process', '{"type":"ok","f":"read"}', matchMessage('h:1:1', 'process')],
     ['a process that is no integer', '{"process":1.5,"type":"ok"}', matchMessage('h:1:1', '1.5')],
-    ['a missing function', '{"process":0,"type":"invoke"}', matchMessage('h:1:1', 'function')],
+    [
+      'a missing function',
+      '{"process":0,"type":"invoke"}',
+      matchMessage('h:1:1', 'operation name'),
+    ],
     [
       'a lone completion',
       line(1, 'invoke', 'read', null) + line(0, 'ok', 'read', 1),
@@ -265,7 +269,7 @@ describe('compressed and missing files', () => {
     expect(() => parseHistory(gzipSync(text).subarray(0, 30))).toThrow(matchMessage('gzip'));
   });
 
-  it('a missing file and a folder are named', async () => {
+  it('a missing file or a directory is reported with its path', async () => {
     await expect(readHistory(join(folder, 'none'))).rejects.toThrow(matchMessage('none'));
     await expect(readHistory(folder)).rejects.toThrow(/a directory/);
   });

@@ -4,11 +4,16 @@ import { describe, expect, it } from 'vitest';
 import { HistoryError } from '../../../src/history/history-error.ts';
 import { parseHistory, type ReadOptions } from '../../../src/history/formats/read-history.ts';
 
-/** Says nothing, and is left to the parser: with it no line has a shape that is scanned. */
+/**
+ * A field with no effect that the scanner does not handle, so it forces a line through the parser.
+ */
 const LEFT = '"final":false,';
 const leftToParser = (line: string): string => `{${LEFT}${line.slice(1)}`;
 
-/** All that a file says, or where it is refused and why; `isLeft`: its lines begin with {@link LEFT}. */
+/**
+ * Returns the parsed history, or the error's position and advice. `isLeft` corrects columns for the
+ * {@link LEFT} prefix.
+ */
 function outcome(text: string | Uint8Array, options: ReadOptions = {}, isLeft = false): unknown {
   try {
     const { history, skipped, notes } = parseHistory(text, { format: 'jsonl', ...options });
@@ -65,7 +70,7 @@ const value = fc.oneof(
 const maybe = <T>(arbitrary: fc.Arbitrary<T>): fc.Arbitrary<T | undefined> =>
   fc.option(arbitrary, { nil: undefined, freq: 5 });
 
-/** `rare`: what most recorders never write, once in so many events; 0: never. */
+/** Generates events with an unusual field about once in `rare`, or never if it is 0. */
 const eventsWith = (rare: number) => {
   const among = <T>(usual: fc.Arbitrary<T>, strange: readonly T[]): fc.Arbitrary<T> =>
     rare === 0
@@ -90,7 +95,7 @@ const eventsWith = (rare: number) => {
 const events = fc.oneof(eventsWith(0), eventsWith(0), eventsWith(100), eventsWith(5));
 
 const NAMES = ['process', 'type', 'f', 'key', 'value', 'time', 'error', 'other'];
-/** How a file was written: all of its lines are alike. */
+/** Generates the formatting style, which all lines of a file share. */
 const spelling = fc.record({
   names: fc.oneof(fc.constant(NAMES), fc.shuffledSubarray(NAMES, { minLength: NAMES.length })),
   comma: fc.constantFrom(',', ',', ', ', ' ,\t'),
@@ -101,7 +106,7 @@ const spelling = fc.record({
 
 type Drawn<A> = A extends fc.Arbitrary<infer T> ? T : never;
 
-/** One line an event: a process without open operation begins one, any other is answered. */
+/** Formats one event per line: an invocation if its process is idle, and otherwise a completion. */
 function written(list: Drawn<typeof events>, how: Drawn<typeof spelling>): string[] {
   const open = new Map<unknown, unknown>();
   const numbers = new Map<unknown, unknown>();
@@ -127,11 +132,11 @@ function written(list: Drawn<typeof events>, how: Drawn<typeof spelling>): strin
   });
 }
 
-describe('lines that are scanned', () => {
+describe('the fast line scanner', () => {
   const asked = fc.constantFrom<ReadOptions>({}, {}, {}, { order: 'time' });
 
   property.prop([events, spelling, fc.constantFrom('', '\n'), asked], { numRuns: 1000 })(
-    'say what the parser reads in them',
+    'gives the same history as the parser',
     (list, how, last, options) => {
       const lines = written(list, how);
       const found = outcome(lines.join(how.lineEnd) + last, options);
@@ -142,7 +147,7 @@ describe('lines that are scanned', () => {
 
   const damage = fc.constantFrom('', '"', '}', ',', '0', '\\', 'é', '\n', ' ', '-', '\u0001');
   property.prop([eventsWith(0), spelling, fc.nat(), fc.nat(), damage], { numRuns: 1000 })(
-    'are refused where the parser refuses them',
+    'rejects a corrupted line exactly like the parser',
     (list, how, which, where, put) => {
       const lines = written(list, how);
       const index = which % lines.length;
@@ -155,7 +160,7 @@ describe('lines that are scanned', () => {
     },
   );
 
-  it('know thousands of texts apart', () => {
+  it('distinguishes thousands of strings', () => {
     const lines = Array.from({ length: 8000 }, (_, index) => {
       const type = index % 2 === 0 ? 'invoke' : 'ok';
       const text = 'k'.repeat(index % 7) + String((index >> 1) % 3000);
@@ -165,7 +170,7 @@ describe('lines that are scanned', () => {
     expect(outcome(lines.join('\n'))).toEqual(outcome(parsed.join('\n'), {}, true));
   });
 
-  it('are the same in every encoding and with every end of line', () => {
+  it('gives the same result for every encoding and line ending', () => {
     const lines = Array.from({ length: 50 }, (_, index) => {
       const type = index % 4 < 2 ? 'invoke' : 'ok';
       return JSON.stringify({ process: index % 2, type, f: 'write', value: `é${index >> 2}` });

@@ -59,13 +59,10 @@ describe('columns', () => {
     expect(() => read(...lines)).toThrow(message);
   });
 
-  it.each(['val', 'result'])(
-    'an empty %s cell of a read means that nothing was there',
-    (column) => {
-      const { history } = read(`op,input,${column},start,end`, 'write,1,,0,1', 'read,,,2,3');
-      expect(check(history).verdict).toBe('violated');
-    },
-  );
+  it.each(['val', 'result'])('an empty %s cell of a read means null', (column) => {
+    const { history } = read(`op,input,${column},start,end`, 'write,1,,0,1', 'read,,,2,3');
+    expect(check(history).verdict).toBe('violated');
+  });
 
   it('reads the results and the arguments of workloads', () => {
     const ids = read('op,value,start,end', 'generate,1,0,1', 'generate,2,2,3').history;
@@ -107,7 +104,7 @@ describe('cells', () => {
     expect(() => readStatus(column, cell)).toThrow(matchMessage(`"${column}"`));
   });
 
-  it('a read with status 404 found nothing', () => {
+  it('a read with status 404 returns null', () => {
     const { history } = read(`${HEAD},status`, '1,write,x,1,0,1,200', '1,read,x,,2,3,404');
     expect(check(history).verdict).toBe('violated');
   });
@@ -126,7 +123,7 @@ describe('cells', () => {
     ]);
   });
 
-  it('orders times exactly, whether they are numbers or text', () => {
+  it('orders times exactly, whether they are numbers or strings', () => {
     const row = (op: string, value: number, start: unknown, end: unknown): string =>
       JSON.stringify({ client: value, op, value, start, end });
     const { history } = read(

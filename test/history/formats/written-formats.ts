@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import type { Operation } from '../../../src/history/history.ts';
 
-/** One event of a history as a test draws it; times are nanoseconds since 1970. */
+/** One generated event of a history. Its time is in nanoseconds since 1970. */
 export interface DrawnEvent {
   readonly process: number;
   readonly type: 'invoke' | 'ok' | 'fail' | 'info';
@@ -21,7 +21,10 @@ const value = fc.oneof(
   fc.array(fc.oneof(fc.integer(), text), { maxLength: 3 }),
 );
 
-/** Histories of a few clients; whoever gets `info` goes on under a new number. */
+/**
+ * Generates histories of a few clients. A client continues under a new process number after an
+ * `info`.
+ */
 export const events: fc.Arbitrary<DrawnEvent[]> = fc
   .array(
     fc.record({
@@ -97,7 +100,7 @@ function porcupine(drawn: readonly DrawnEvent[]): string[] {
   });
 }
 
-/** Each way in which people have their histories, and whether it has times. */
+/** A writer for each supported file layout, and whether that layout includes times. */
 export const WRITERS: readonly [
   name: string,
   write: (drawn: readonly DrawnEvent[]) => string,
@@ -150,7 +153,7 @@ export const WRITERS: readonly [
   ['Porcupine operations as lines', (e) => porcupine(e).join('\n'), false],
 ];
 
-/** What the events say, as a history has it. */
+/** Returns the operations that reading these events should produce. */
 export function expectedOperations(
   drawn: readonly DrawnEvent[],
   hasTimes: boolean,

@@ -40,7 +40,7 @@ test('a table aligns its columns when cells have wide characters', () => {
   ]);
 });
 
-test('a table with more rows than a call can have arguments is formatted', () => {
+test('formats a table with more rows than the argument limit of a call', () => {
   expect(formatTable(Array.from({ length: 200_000 }, () => ['a', 'b']))).toHaveLength(200_000);
 });
 

@@ -7,7 +7,7 @@ import { TextStream } from '../../../src/util/text/text-stream.ts';
 import { matchMessage } from '../../message.ts';
 
 const swapped = (text: string): Buffer => Buffer.from(text, 'utf16le').swap16();
-/** How programs save a text. */
+/** The supported encodings. */
 const ENCODINGS: readonly [name: string, encode: (text: string) => Buffer][] = [
   ['UTF-8', (text) => Buffer.from(text)],
   ['UTF-8 with mark', (text) => Buffer.from(`\ufeff${text}`)],
@@ -29,8 +29,8 @@ function inChunks(bytes: Buffer, sizes: readonly number[]): string {
   return Buffer.concat([...parts, stream.end()]).toString('utf8');
 }
 
-describe('the text of a file', () => {
-  it.each(ENCODINGS)('is the same in %s, however its bytes are cut', (_, encode) => {
+describe('decoding a file', () => {
+  it.each(ENCODINGS)('gives the same text for %s, wherever the chunks are cut', (_, encode) => {
     const text = fc
       .string({ unit: 'binary', maxLength: 40 })
       .map((s) => `{}${s}`.replaceAll('\r', ''));
@@ -43,20 +43,20 @@ describe('the text of a file', () => {
     );
   });
 
-  it('is read from gzip too', () => {
+  it('accepts gzip', () => {
     expect(decodeText(gzipSync(swapped('\ufeffé')))).toBe('é');
   });
 
-  it.each(ENCODINGS)('has newlines where %s has carriage returns alone', (_, encode) => {
+  it.each(ENCODINGS)('converts lone carriage returns to newlines in %s', (_, encode) => {
     expect(decodeText(encode('a\rb\rc\r'))).toBe('a\nb\nc\n');
     expect(decodeText(encode('a\r\nb\r\n'))).toBe('a\r\nb\r\n');
-    // The first chunk has to show the habit; later ones may end anywhere.
+    // The first chunk must contain a lone CR. Later chunks may end anywhere.
     expect(inChunks(encode('\ufeffa\rb\r\nc\rd\r\n'.slice(1)), [8, 1, 1, 3])).toBe(
       'a\nb\r\nc\nd\r\n',
     );
   });
 
-  it('is refused by line where bytes are not UTF-8, and never guessed', () => {
+  it('rejects invalid UTF-8 with its line', () => {
     const latin1 = Buffer.from('one\ntwo caf\xe9\nthree\n', 'latin1');
     expect(() => decodeText(latin1)).toThrow(
       matchMessage('line 2', '0xe9', '"two caf"', 'UTF-8', 'iconv'),
@@ -69,7 +69,7 @@ describe('the text of a file', () => {
     );
   });
 
-  it('is refused when UTF-16 breaks off or turns into something else', () => {
+  it('rejects truncated or invalid UTF-16', () => {
     const text = Buffer.from('\ufeffa\nb', 'utf16le');
     expect(() => decodeText(text.subarray(0, text.length - 1))).toThrow(/^line \d: .*UTF-16LE/);
     const lone = Buffer.concat([text, Buffer.from([0x00, 0xd8, 0x61, 0x00])]);
@@ -81,7 +81,7 @@ describe('the text of a file', () => {
     ['zstd', Buffer.from([0x28, 0xb5, 0x2f, 0xfd, 0, 0])],
     ['UTF-32', Buffer.from([0xff, 0xfe, 0, 0, 0x61, 0, 0, 0])],
     ["Jepsen's binary test file", Buffer.from('JEPSEN\0\0')],
-  ])('is not looked for in %s', (name, bytes) => {
+  ])('rejects %s', (name, bytes) => {
     expect(() => decodeText(bytes)).toThrow(name);
   });
 });

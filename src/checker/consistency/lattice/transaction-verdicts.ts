@@ -35,13 +35,13 @@ export class TransactionVerdicts {
     history: History,
     analysis: Analysed,
     work?: number,
-    words = transactionWords(history, analysis),
+    factory = transactionWords(history, analysis),
   ) {
     this.#history = history;
     this.#analysis = analysis;
     this.#work = work;
     this.#judge = new IsolationJudge(analysis.dependencies, work);
-    this.#words = words;
+    this.#words = factory;
   }
 
   /**

@@ -77,10 +77,10 @@ export function compileRegisters(
       kind[i] = READ;
     } else if (f === 'cas') {
       const pair = pairOf(i);
-      const refused =
+      const comparisonFailed =
         status === FAIL ? refusals[c.error[i]!]! : c.output[i] === falseCode && status !== INFO;
-      if (status === FAIL && !refused) continue;
-      kind[i] = refused ? OTHER : CAS;
+      if (status === FAIL && !comparisonFailed) continue;
+      kind[i] = comparisonFailed ? OTHER : CAS;
       from[i] = pair[0];
       to[i] = pair[1];
     } else {

@@ -6,8 +6,8 @@
 
 import type { History } from '../../../history/history.ts';
 import { shrink } from '../../explain/shrink.ts';
-import { passagesOf } from './passages.ts';
-import type { ContainerFinding, Passage, Passages } from './passages.ts';
+import { passagesOf } from './put-take-pairs.ts';
+import type { ContainerFinding, Passage, Passages } from './put-take-pairs.ts';
 
 /**
  * Checks FIFO or LIFO order. Returns the indices in `held` of elements that violate it, or

@@ -1,5 +1,5 @@
 import { FAIL, OK, type History, type Operation } from '../../../history/history.ts';
-import type { ContainerFinding } from './passages.ts';
+import type { ContainerFinding } from './put-take-pairs.ts';
 
 /** If no read overlaps more updates than this, the ordinary search is fast enough. */
 const FEW = 10;

@@ -2,7 +2,7 @@ import { NEVER } from '../../../history/history.ts';
 import type { History } from '../../../history/history.ts';
 import { ABSENT, NULL_VALUE } from '../../../history/value-table.ts';
 import type { Must } from './log-monitor.ts';
-import type { ContainerFinding } from './passages.ts';
+import type { ContainerFinding } from './put-take-pairs.ts';
 import { againstTime } from './ranked-order.ts';
 import type { Ranked } from './ranked-order.ts';
 

@@ -1,6 +1,6 @@
 import { CoverTree } from './cover-tree.ts';
 import { ExtremeTree } from './extreme-tree.ts';
-import type { Passages } from './passages.ts';
+import type { Passages } from './put-take-pairs.ts';
 
 /**
  * The event positions of one element's push and pop. A position is `Infinity` if the event never
@@ -31,7 +31,7 @@ function impossibleNesting(stays: readonly Stay[]): number[] | undefined {
     .filter((i) => stays[i]!.pushEnded < stays[i]!.popBegan)
     .sort((a, b) => stays[a]!.pushEnded - stays[b]!.pushEnded);
   if (sure.length < 2) return undefined;
-  return new Nesting(sure.map((i) => stays[i]!)).stuck()?.map((place) => sure[place]!);
+  return new Nesting(sure.map((i) => stays[i]!)).stuck()?.map((index) => sure[index]!);
 }
 
 class Nesting {
@@ -98,7 +98,7 @@ class Nesting {
         continue;
       }
       const outermost = this.#outermost(first, last, this.#stays[latest]!.popBegan);
-      if (outermost < 0) return this.#left(first, last);
+      if (outermost < 0) return this.#listRemaining(first, last);
       this.#remove(outermost);
       ranges.push([first, last]);
     }
@@ -109,37 +109,37 @@ class Nesting {
   #outermost(first: number, last: number, lastPopBegan: number): number {
     const firstPushEnded = this.#stays[first]!.pushEnded;
     for (;;) {
-      const place = this.#pushBegan.greatest(first, last);
-      if (place < 0 || -this.#pushBegan.at(place) > firstPushEnded) break;
+      const index = this.#pushBegan.greatest(first, last);
+      if (index < 0 || -this.#pushBegan.at(index) > firstPushEnded) break;
       // An element that can be pushed first in this range can also be first in any subrange, so it
       // is examined only once.
-      this.#pushBegan.set(place, -Infinity);
-      this.#popEnded.set(place, this.#stays[place]!.popEnded);
+      this.#pushBegan.set(index, -Infinity);
+      this.#popEnded.set(index, this.#stays[index]!.popEnded);
     }
-    const place = this.#popEnded.greatest(first, last);
-    if (place < 0) return -1;
-    const ended = this.#popEnded.at(place);
-    return ended > lastPopBegan || ended === Infinity ? place : -1;
+    const index = this.#popEnded.greatest(first, last);
+    if (index < 0) return -1;
+    const ended = this.#popEnded.at(index);
+    return ended > lastPopBegan || ended === Infinity ? index : -1;
   }
 
-  #remove(place: number): void {
-    this.#cover.add(this.#from[place]!, this.#until[place]!, -1);
-    this.#popBegan.set(place, -Infinity);
-    this.#popEnded.set(place, -Infinity);
-    this.#next[place] = place + 1;
+  #remove(index: number): void {
+    this.#cover.add(this.#from[index]!, this.#until[index]!, -1);
+    this.#popBegan.set(index, -Infinity);
+    this.#popEnded.set(index, -Infinity);
+    this.#next[index] = index + 1;
   }
 
-  #left(first: number, last: number): number[] {
+  #listRemaining(first: number, last: number): number[] {
     const places: number[] = [];
     for (let i = this.#leftFrom(first); i <= last; i = this.#leftFrom(i + 1)) places.push(i);
     return places;
   }
 
-  #leftFrom(place: number): number {
+  #leftFrom(index: number): number {
     const next = this.#next;
-    let root = place;
+    let root = index;
     while (next[root] !== root) root = next[root]!;
-    for (let at = place; at !== root;) {
+    for (let at = index; at !== root;) {
       const after = next[at]!;
       next[at] = root;
       at = after;

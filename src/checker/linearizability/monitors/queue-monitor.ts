@@ -1,4 +1,4 @@
-import type { Passages } from './passages.ts';
+import type { Passages } from './put-take-pairs.ts';
 
 /**
  * Checks FIFO order by looking for elements `a` and `b` where `a` was enqueued strictly before `b`,

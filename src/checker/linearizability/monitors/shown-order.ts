@@ -7,7 +7,7 @@ import { log } from '../../models/log.ts';
 import { growingSetMonitor } from './growing-set-monitor.ts';
 import { logMonitor } from './log-monitor.ts';
 import type { Must } from './log-monitor.ts';
-import type { ContainerFinding } from './passages.ts';
+import type { ContainerFinding } from './put-take-pairs.ts';
 import { textMonitor } from './text-monitor.ts';
 
 type Monitor = (history: History, ops: Int32Array, must: Must) => ContainerFinding;

@@ -6,9 +6,11 @@ export interface StoreOptions {
   readonly operations: number;
   readonly processes: number;
   readonly keys: number;
-  /** How replicas settle concurrent writes: the greatest Lamport time wins, or the last to arrive. */
+  /**
+   * The conflict resolution for concurrent writes: the highest Lamport time, or the last to arrive.
+   */
   readonly merge: 'last-writer-wins' | 'arrival';
-  /** How many operations of its own a replica does, on average, between two deliveries from each other one. */
+  /** The average number of local operations between two deliveries from another replica. */
   readonly lag: number;
 }
 
@@ -21,8 +23,8 @@ interface Message {
 }
 
 /**
- * A history of a replicated store with causal delivery, one client a replica: CC and CM by construction, and CCv with
- * `last-writer-wins`.
+ * Generates the history of a replicated store with causal delivery and one client per replica. It
+ * satisfies CC and CM by construction, and also CCv with `last-writer-wins`.
  */
 export function causalStoreHistory(seed: string, options: StoreOptions): History {
   const { processes, keys } = options;

@@ -23,7 +23,7 @@ function agree(
   unique: boolean,
   histories: number,
 ): void {
-  test(`${name}: the fast judges and the exhaustive ones agree on ${String(histories)} histories`, () => {
+  test(`${name}: the checker agrees with brute force on ${String(histories)} histories`, () => {
     const random = new RandomStream('oracle', name);
     const verdicts = new Map<string, number>();
     for (let round = 0; round < histories; round += 1) {
@@ -40,11 +40,13 @@ function agree(
         const expected = oracle(memory, model) ? 'holds' : 'violated';
         const { verdict } = outcomes.get(model)!;
         if (verdict !== expected)
-          expect.fail(`${model}: judged ${verdict}, exhaustively ${expected}\n${words(memory)}`);
+          expect.fail(
+            `${model}: checked as ${verdict}, brute force says ${expected}\n${words(memory)}`,
+          );
         verdicts.set(`${model} ${verdict}`, (verdicts.get(`${model} ${verdict}`) ?? 0) + 1);
       }
     }
-    // Both verdicts must have been put to the test.
+    // Both verdicts must occur for every model.
     for (const model of models)
       for (const verdict of ['holds', 'violated'])
         expect(verdicts.get(`${model} ${verdict}`) ?? 0, `${model} ${verdict}`).toBeGreaterThan(

@@ -1,8 +1,9 @@
 import { NO_VALUE, type Memory } from '../../../../src/checker/consistency/causal/memory.ts';
 
 /**
- * Exhaustive judges of tiny memories, straight from the definitions: they enumerate which unknown writes happened, all
- * partial or total orders, and all writers a read may have had. They share no code with the checkers.
+ * The models of the brute-force oracle for tiny register histories. It follows the definitions
+ * directly, enumerating the outcomes of unknown writes, all orders and all reads-from relations. It
+ * shares no code with the checker.
  */
 export type OracleModel =
   | 'sequential'
@@ -20,7 +21,7 @@ interface Op {
   readonly key: number;
   readonly read: number | undefined;
   readonly write: number | undefined;
-  /** Bits of the earlier operations of the same process. */
+  /** A bit mask of the earlier operations of the same process. */
   before: number;
 }
 
@@ -93,7 +94,10 @@ function judge(ops: readonly Op[], initial: number, model: OracleModel): boolean
 
 const processes = (ops: readonly Op[]): number[] => [...new Set(ops.map((op) => op.process))];
 
-/** Whether `members` can be put in an order that respects `before` (bitmasks) and is right for every read in `checked`. */
+/**
+ * Whether some order of `members` respects the `before` bit masks and explains every read selected
+ * by `checked`.
+ */
 function serialization(
   ops: readonly Op[],
   initial: number,
@@ -116,7 +120,10 @@ function serialization(
   return place(0, new Map());
 }
 
-/** All causal orders: operations are added one by one, each with a closed set of earlier ones as its causal past. */
+/**
+ * Enumerates all causal orders by adding operations one at a time, each with a downward-closed set
+ * as its causal past.
+ */
 function causal(ops: readonly Op[], initial: number, model: 'CC' | 'CM' | 'CCv'): boolean {
   const past = new Array<number>(ops.length).fill(0);
   const order: number[] = [];
@@ -124,7 +131,7 @@ function causal(ops: readonly Op[], initial: number, model: 'CC' | 'CM' | 'CCv')
     const op = ops[index]!;
     if (op.read === undefined) return true;
     if (model === 'CCv') {
-      // `order` is the order of arbitration: the last visible write to the key counts.
+      // `order` is the arbitration order, so the last visible write to the key wins.
       let value = initial;
       for (const i of order)
         if ((past[index]! >> i) & 1 && ops[i]!.key === op.key) value = ops[i]!.write ?? value;
@@ -143,7 +150,7 @@ function causal(ops: readonly Op[], initial: number, model: 'CC' | 'CM' | 'CCv')
       for (let chosen = placed; ; chosen = (chosen - 1) & placed) {
         if ((op.before & ~chosen) === 0 && closed(chosen, past)) {
           past[i] = chosen;
-          // A later operation's view of this one is fixed now, so it can be judged now.
+          // The causal past of this operation is now fixed, so its read can be checked.
           if (right(i)) {
             order.push(i);
             if (place(placed | (1 << i))) return true;
@@ -162,7 +169,10 @@ function causal(ops: readonly Op[], initial: number, model: 'CC' | 'CM' | 'CCv')
 const closed = (set: number, past: readonly number[]): boolean =>
   past.every((before, i) => ((set >> i) & 1) === 0 || (before & ~set) === 0);
 
-/** Every assignment of writers to reads, and for each session every order of the writes. -1 is the initial value. */
+/**
+ * Tries every reads-from relation and, for each session, every order of the writes. A writer of -1
+ * is the initial value.
+ */
 function session(ops: readonly Op[], initial: number, model: OracleModel): boolean {
   const from = new Array<number>(ops.length).fill(-2);
   const reads = ops.flatMap((op, i) => (op.read === undefined ? [] : [i]));
@@ -190,7 +200,10 @@ function sessionOrder(
 ): boolean {
   const writes = ops.flatMap((op, i) => (op.write === undefined ? [] : [i]));
   const precedes = (a: number, b: number): boolean => ((ops[b]!.before >> a) & 1) === 1;
-  /** Reads that session of `write` did before it, including its own read. */
+  /**
+   * Returns the writes that the session of `write` had read before it, including the read part of a
+   * cas.
+   */
   const readBefore = (write: number): number[] =>
     ops.flatMap((op, i) =>
       op.read !== undefined && (i === write || precedes(i, write)) ? [from[i]!] : [],

@@ -9,16 +9,19 @@ export interface RandomMemoryOptions {
   readonly steps: number;
   readonly processes: number;
   readonly keys: number;
-  /** Every write writes a fresh value; otherwise values repeat, the initial one included. */
+  /**
+   * Whether every write has a distinct value. Otherwise values repeat, including the initial one.
+   */
   readonly unique: boolean;
-  /** Chances in 1000. */
+  /**
+   * The probability of a compare-and-set, per thousand. `optional` is that of an unknown outcome.
+   */
   readonly cas: number;
   readonly optional: number;
 }
 
 const INITIAL_VALUE = 0;
 
-/** One row of a memory. */
 interface MemoryStep {
   readonly process: number;
   readonly key: number;
@@ -28,7 +31,7 @@ interface MemoryStep {
   readonly operation: number;
 }
 
-/** Builds a memory from steps in an order that keeps each process's own order. Processes and keys are renumbered. */
+/** Builds a `Memory` from steps in program order. Processes and keys are renumbered. */
 function buildMemory(steps: readonly MemoryStep[], initial: number): Memory {
   const columns = {
     process: Int32Array.from(steps, (step) => step.process),
@@ -43,7 +46,10 @@ function buildMemory(steps: readonly MemoryStep[], initial: number): Memory {
   return groupByProcess(columns, initial);
 }
 
-/** A small random memory; most are barely consistent or barely not, which is where checkers err. */
+/**
+ * Generates a small random register history. Most are borderline cases, where checker bugs tend to
+ * show.
+ */
 export function randomMemory(random: RandomStream, options: RandomMemoryOptions): Memory {
   const steps: MemoryStep[] = [];
   const dead = new Set<number>();
@@ -85,7 +91,7 @@ export function randomMemory(random: RandomStream, options: RandomMemoryOptions)
   return buildMemory(steps, INITIAL_VALUE);
 }
 
-/** The memory in words, for failure messages. */
+/** Formats a register history for failure messages. */
 export function describe(memory: Memory): string {
   return Array.from({ length: memory.steps }, (_, step) => {
     const read = memory.read[step] === NO_VALUE ? '' : ` r${String(memory.read[step])}`;

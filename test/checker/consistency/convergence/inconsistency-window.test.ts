@@ -14,7 +14,7 @@ function windowOf(history: History): ReturnType<typeof inconsistencyWindow> {
 
 describe('the inconsistency window', () => {
   test('measures from the acknowledgement of the first newer write to the stale read', () => {
-    // Line k of a story is invoked at 10 k and completes at 10 k + 5 (µs).
+    // Line k of a script is invoked at 10k µs and completes at 10k + 5 µs.
     const window = windowOf(
       story(
         'c0 write x 1',
@@ -34,7 +34,7 @@ describe('the inconsistency window', () => {
     );
   });
 
-  test('is zero when every read returned something that could still be current', () => {
+  test('is zero when every read returned a possibly current value', () => {
     expect(
       windowOf(story('c0 begins write x 1', 'c1 write x 2', 'c2 read x 1', 'c0 ends')),
     ).toMatchObject({
@@ -46,7 +46,7 @@ describe('the inconsistency window', () => {
     });
   });
 
-  test('counts a read of the initial value after a write as stale, and an unknown write never', () => {
+  test('counts the initial value as stale after an acknowledged write, and ignores unknown writes', () => {
     expect(windowOf(story('c0 write x 1', 'c1 read x null'))).toMatchObject({
       staleReads: 1,
       mostVersionsBehind: 1,
@@ -67,7 +67,7 @@ describe('the inconsistency window', () => {
     expect(windowOf(history)).toMatchObject({ staleReads: 1, mostVersionsBehind: 1 });
   });
 
-  test('takes a read of a value that was written twice for one of the newer write', () => {
+  test('attributes a value that was written twice to the newer write', () => {
     const [first, second, again] = ['c0 write x 1', 'c1 write x 2', 'c0 write x 1'];
     expect(windowOf(story(first, second, again, 'c2 read x 1'))).toMatchObject({ staleReads: 0 });
     expect(windowOf(story(first, again, second, 'c2 read x 1'))).toMatchObject({
@@ -76,13 +76,13 @@ describe('the inconsistency window', () => {
     });
   });
 
-  test('does not take a write for seen that was asked for after the read had ended', () => {
+  test('does not attribute a read to a write that started after the read completed', () => {
     expect(
       windowOf(story('c0 write x 1', 'c0 write x 2', 'c1 read x 1', 'c0 write x 1')),
     ).toMatchObject({ reads: 1, staleReads: 1 });
   });
 
-  test('agrees with comparing every read with every pair of writes', () => {
+  test('agrees with a brute-force comparison of all reads and writes', () => {
     const random = new RandomStream('window', '1');
     for (let round = 0; round < 40; round += 1) {
       const history = causalStoreHistory(String(round), {

@@ -13,7 +13,7 @@ function judge(history: History, quietFrom?: number): ConvergenceOutcome {
   return quiescentConvergence(history, reading.memory, quietFrom);
 }
 
-test('reads after the last write agree on it', () => {
+test('passes when the reads after the last write return its value', () => {
   const history = story(
     'c0 write x 1',
     'c1 read x null',
@@ -24,7 +24,7 @@ test('reads after the last write agree on it', () => {
   expect(judge(history)).toEqual({ verdict: 'holds', keys: 1, reads: 2 });
 });
 
-test('a key is quiet by itself: another key may still be written', () => {
+test('checks a quiescent key while another key is still being written', () => {
   const history = story('c0 write x 1', 'c1 read x 1', 'c0 write y 1', 'c1 read x null');
   expect(judge(history)).toMatchObject({
     verdict: 'violated',
@@ -33,7 +33,7 @@ test('a key is quiet by itself: another key may still be written', () => {
   });
 });
 
-test('all agreeing on a value that was replaced is no convergence', () => {
+test('fails when all reads agree on an overwritten, initial or unwritten value', () => {
   expect(judge(story('c0 write x 1', 'c0 write x 2', 'c1 read x 1', 'c2 read x 1'))).toMatchObject({
     verdict: 'violated',
     operations: [0, 1, 2],
@@ -49,7 +49,7 @@ test('all agreeing on a value that was replaced is no convergence', () => {
   });
 });
 
-test('concurrent writes may settle on either', () => {
+test('accepts either of two concurrent writes as the final value', () => {
   for (const winner of [1, 2]) {
     const history = story(
       'c0 begins write x 1',
@@ -62,14 +62,14 @@ test('concurrent writes may settle on either', () => {
   }
 });
 
-test('without a read after the last write there is nothing to judge', () => {
+test('is not checked without a read after the last write', () => {
   expect(
     judge(story('c0 write x 1', 'c1 begins read x 1', 'c0 write x 2', 'c1 ends', 'c2 read y null'))
       .verdict,
   ).toBe('not judged');
 });
 
-test('a write of unknown outcome may still arrive, unless the caller knows better', () => {
+test('is not checked after a write with an unknown outcome, unless quietFrom is set', () => {
   const history = story('c0 write x 1', 'c1 write x 2 info', 'c2 read x 1', 'c2 read x 2');
   expect(judge(history).verdict).toBe('not judged');
   expect(judge(history, 4)).toMatchObject({ verdict: 'holds', reads: 1 });

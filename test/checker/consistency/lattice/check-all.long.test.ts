@@ -23,7 +23,10 @@ import { story, transactionStory } from './story.ts';
 
 const HISTORIES = Number(process.env['SPLITBRAIN_ORACLE_HISTORIES'] ?? 1_500);
 
-/** Overlapping reads, writes and compare-and-sets; answers are plausible, not right. Some writes fail or stay unknown. */
+/**
+ * Generates concurrent reads, writes and compare-and-sets with plausible but unchecked results.
+ * Some writes fail or have an unknown outcome.
+ */
 function randomHistory(random: RandomStream, unique: boolean): History {
   const builder = new HistoryBuilder();
   const open = new Map<number, () => void>();
@@ -69,9 +72,9 @@ function randomHistory(random: RandomStream, unique: boolean): History {
   return builder.build();
 }
 
-describe('the lattice', () => {
+describe('the hierarchy of consistency models', () => {
   test.each([true, false])(
-    'never contradicts itself when every model is judged by itself (unique values: %s)',
+    'has no contradictions when every model is checked independently (unique values: %s)',
     (unique) => {
       const random = new RandomStream('lattice', String(unique));
       const seen = new Set<string>();
@@ -98,7 +101,7 @@ describe('the lattice', () => {
   );
 
   test.each(['list-append', 'rw-register'] as const)(
-    'never contradicts itself on %s transactions',
+    'has no contradictions on %s transactions',
     (kind) => {
       const random = new RandomStream('lattice', kind);
       for (let round = 0; round < HISTORIES; round += 1) {
@@ -123,7 +126,7 @@ describe('the lattice', () => {
     },
   );
 
-  test('a contradiction is an internal error that names both', () => {
+  test('reports a contradiction as an internal error that names both models', () => {
     const words = new VerdictWords(story('c0 write x 1'), 'kv');
     const strong = words.holds('linearizable', 'a mistake');
     const weak = words.violated(
@@ -142,7 +145,7 @@ describe('the lattice', () => {
     );
   });
 
-  test('an undecided model takes the verdict that follows from another', () => {
+  test('replaces an inconclusive verdict with one that another model implies', () => {
     const words = new VerdictWords(story('c0 write x 1'), 'kv');
     const holds = applyImplications(
       new Map(
@@ -180,14 +183,14 @@ describe('the lattice', () => {
     });
   });
 
-  test('implications are between known models and have no circle', () => {
+  test('has acyclic implications between known models', () => {
     const place = (name: (typeof CONSISTENCIES)[number]): number => CONSISTENCIES.indexOf(name);
     for (const [stronger, weaker] of IMPLICATIONS)
       expect(place(stronger)).toBeLessThan(place(weaker));
   });
 });
 
-describe('what cannot be judged is said', () => {
+describe('a model that cannot be checked gives the reason', () => {
   const verdictsOf = (history: History, options = {}) =>
     Object.fromEntries(
       checkAll(history, options).verdicts.map(({ consistency, verdict, reason }) => [
@@ -196,13 +199,13 @@ describe('what cannot be judged is said', () => {
       ]),
     );
 
-  test('isolation levels on single operations, and the other way round', () => {
+  test('isolation levels on single operations, and operation-level models on transactions', () => {
     expect(verdictsOf(story('c0 write x 1'))['serializable']).toEqual(matchMessage('transactions'));
     const transactions = transactionStory({ steps: [['append', 'x', 1]] });
     expect(verdictsOf(transactions)['sequential']).toEqual(matchMessage('transactions'));
   });
 
-  test('causal models on a queue, but sequential consistency by search', () => {
+  test('causal models on a queue, although sequential consistency is checked', () => {
     const queue = new HistoryBuilder();
     for (const [process, f, value] of [
       [0, 'enqueue', 1],
@@ -218,7 +221,7 @@ describe('what cannot be judged is said', () => {
     expect(verdicts['pram']).toEqual(matchMessage('queue'));
   });
 
-  test('operations that no model, or more than one, knows', () => {
+  test('operations that match no model or several', () => {
     expect(verdictsOf(story('c0 frobnicate x 1'))['linearizable']).toEqual(
       matchMessage('frobnicate'),
     );
@@ -228,7 +231,7 @@ describe('what cannot be judged is said', () => {
     );
   });
 
-  test('refused compare-and-sets, where the definition has no room for them', () => {
+  test('causal models on a compare-and-set whose comparison failed', () => {
     const builder = new HistoryBuilder();
     builder.invoke(0, 'cas', 'x', [5, 6]);
     builder.complete(0, 'fail', [5, 6], NaN, 'compare');
@@ -237,7 +240,7 @@ describe('what cannot be judged is said', () => {
     expect(verdicts['weak-causal']).toEqual(matchMessage(1, '#0'));
   });
 
-  test('transactions whose values do not name their writer', () => {
+  test('transactions whose reads have an ambiguous writer', () => {
     const twice = [{ steps: [['append', 'x', 1]] }, { steps: [['append', 'x', 1]] }] as const;
     expect(verdictsOf(transactionStory(...twice))['serializable']).toEqual(
       matchMessage(1, 'x', '#0, #1'),
@@ -256,7 +259,7 @@ describe('what cannot be judged is said', () => {
     );
   });
 
-  test('values that repeat: every pairing is tried, and the procedure says so', () => {
+  test('repeated values, when the budget for reads-from relations runs out', () => {
     const { verdicts } = checkAll(
       story('c0 write x 1', 'c1 write x 1', 'c0 read x 1', 'c1 read x null'),
       { only: ['weak-causal', 'sequential'] },
@@ -269,7 +272,7 @@ describe('what cannot be judged is said', () => {
     expect(repeated.verdicts.map(({ verdict }) => verdict)).toEqual(['holds', 'holds']);
     expect(repeated.verdicts[0]!.procedure).toEqual(matchMessage('search'));
     const budget = { memoryBudget: { pairingWork: 1 } };
-    // Of c1 it would bring y along.
+    // If c0 had read x from c1, it would also have to see y.
     const own = ['c0 write x 1', 'c1 write y 5', 'c1 write x 1', 'c0 read x 1', 'c0 read y null'];
     const undecided = checkAll(story(...own), { ...budget, only: ['weak-causal'] });
     expect(undecided.verdicts[0]).toMatchObject({ verdict: 'inconclusive' });
@@ -277,19 +280,19 @@ describe('what cannot be judged is said', () => {
   });
 });
 
-test('values of the wrong shape are errors that name the place', () => {
+test('a malformed value is an error that names the operation', () => {
   expect(() => checkAll(story('c0 cas x 1'), { only: ['sequential'] })).toThrow(
     matchMessage('#0', 'cas', 0, '[from, to]'),
   );
   expect(() => checkAll(transactionStory({ steps: [['frob', 'x', 1]] }))).toThrow(
-    /transaction #0 has micro-operation \["frob","x",1\]/,
+    /transaction #0 has the invalid micro-operation \["frob","x",1\]/,
   );
   expect(() =>
     checkAll(transactionStory({ steps: [['append', 'x', 1]] }, { steps: [['r', 'x', 1]] })),
   ).toThrow(matchMessage('#1', '"x"', 1));
 });
 
-test('models are known by their usual names', () => {
+test('consistency models are found by their common names', () => {
   expect(consistencyNamed('Causal')).toBe('weak-causal');
   expect(consistencyNamed('CCv')).toBe('causal-convergence');
   expect(consistencyNamed('read your writes')).toBe('read-your-writes');

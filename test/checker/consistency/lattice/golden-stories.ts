@@ -5,7 +5,10 @@ import { story, transactionStory } from './story.ts';
 export interface GoldenStory {
   readonly name: string;
   readonly history: History;
-  /** The weakest model that the story violates, the operations a person would name, and what the summary names. */
+  /**
+   * The weakest model that the history violates. `core` is the expected counterexample, and
+   * `details` are expected in the summary.
+   */
   readonly consistency: Consistency;
   readonly core: readonly number[];
   readonly details: readonly string[];
@@ -30,7 +33,7 @@ export const memoryStories: readonly GoldenStory[] = [
     name: 'store buffering (both miss the other write)',
     consistency: 'sequential',
     core: [1, 2, 3, 4],
-    details: ['No order fits', '#1', '#3', '#2', '#4'],
+    details: ['Ordering cycle', '#1', '#3', '#2', '#4'],
     history: story(
       'c2 write z 9',
       'c0 write x 1',
@@ -44,14 +47,14 @@ export const memoryStories: readonly GoldenStory[] = [
     name: 'own write lost',
     consistency: 'read-your-writes',
     core: [0, 2],
-    details: ['Stale own write', 'c0', 'x = null', '#2', 'x = 1', '#0'],
+    details: ['Read-your-writes violation', 'c0', 'x = null', '#2', 'x = 1', '#0'],
     history: story('c0 write x 1', 'c1 write y 5', 'c0 read x null', 'c1 read y 5'),
   },
   {
     name: 'own older write',
     consistency: 'read-your-writes',
     core: [0, 1, 3],
-    details: ['Stale own write', 'c0', 'x = 1', '#3', 'x = 2', '#1'],
+    details: ['Read-your-writes violation', 'c0', 'x = 1', '#3', 'x = 2', '#1'],
     history: story('c0 write x 1', 'c0 write x 2', 'c1 read x 2', 'c0 read x 1'),
   },
   {
@@ -131,7 +134,7 @@ export const memoryStories: readonly GoldenStory[] = [
     name: 'converged without a common view',
     consistency: 'pram',
     core: [0, 1, 2, 3, 4, 5, 6],
-    details: ['No view fits', 'c1', 'z = null', '#4', '#0', 'z = 1'],
+    details: ['Inconsistent view', 'c1', 'z = null', '#4', '#0', 'z = 1'],
     history: story(
       'c0 write z 1',
       'c0 write x 1',
@@ -153,7 +156,7 @@ export const memoryStories: readonly GoldenStory[] = [
     name: 'value out of nowhere',
     consistency: 'pram',
     core: [1],
-    // Not product wording: the kind of the anomaly.
+    // This title comes from a stored anomaly kind, so it is stable.
     details: ['Read of a value that was never written', 'c1', 'x = 7', '#1'],
     history: story('c0 write x 1', 'c1 read x 7'),
   },

@@ -9,7 +9,7 @@ import { memoryStories, transactionStories } from './golden-stories.ts';
 
 const stories = [...memoryStories, ...transactionStories];
 
-/** Every model that is implied by this one. */
+/** Lists the models that this one implies. */
 function weakerThan(consistency: Consistency): Consistency[] {
   const direct = IMPLICATIONS.filter(([stronger]) => stronger === consistency).map(
     ([, weaker]) => weaker,
@@ -17,7 +17,7 @@ function weakerThan(consistency: Consistency): Consistency[] {
   return [...direct, ...direct.flatMap(weakerThan)];
 }
 
-describe('hand-made violations are explained with the operations a person would name', () => {
+describe('a known violation is explained by the expected counterexample', () => {
   test.each(stories)('$name', async ({ name, history, consistency, core, details }) => {
     const { verdicts } = checkAll(history);
     const verdict = verdicts.find((candidate) => candidate.consistency === consistency)!;
@@ -29,13 +29,14 @@ describe('hand-made violations are explained with the operations a person would 
     );
   });
 
-  // These two name answers that cannot both be right, and leave out the writes that everybody knows of.
+  // Counterexamples to linearizability and convergence omit the writes that they depend on, so they
+  // are not self-contained.
   const closed = stories.filter(
     ({ consistency, core }) =>
       consistency !== 'linearizable' && consistency !== 'quiescent-convergence' && core.length > 1,
   );
   test.each(closed)(
-    '$name: the core alone is a violation, and needs each of its reads',
+    '$name: the counterexample alone is a violation, and needs each of its reads',
     ({ history, consistency, core }) => {
       const judge = (operations: readonly number[]): string =>
         checkAll(subHistory(history, operations), { only: [consistency] }).verdicts[0]!.verdict;
@@ -50,7 +51,7 @@ describe('hand-made violations are explained with the operations a person would 
   );
 });
 
-test('what is weaker than a violated model is judged by itself', () => {
+test('independent checks of the known violations respect the implications', () => {
   for (const { history, consistency } of stories) {
     const violated = new Set(
       checkAll(history, { independently: true })

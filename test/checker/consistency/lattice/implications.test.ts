@@ -8,7 +8,7 @@ const { history } = parseHistory('{"process":1,"type":"invoke","f":"read"}\n', {
 
 const words = new VerdictWords(history, 'register');
 
-it('what a stronger consistency implies over several steps holds, also when nobody asked for those between', () => {
+it('a pass propagates to weaker models even if the intermediate ones were not requested', () => {
   const asked = [
     words.holds('linearizable', 'search'),
     words.inconclusive('read-your-writes', 'search', 'the budget ended'),

@@ -4,7 +4,7 @@ import { checkAll } from '../../../../src/checker/consistency/lattice/check-all.
 import type { Consistency } from '../../../../src/checker/consistency/lattice/consistency.ts';
 import { story } from './story.ts';
 
-it('who is interrupted between two consistencies knows the verdicts of those before', () => {
+it('onVerdict reports the verdicts that were reached before an interruption', () => {
   const history = story('c0 write x 1', 'c0 read x null');
   const only = ['linearizable', 'sequential', 'read-your-writes'] as const;
   const known: [Consistency, string][] = [];

@@ -13,7 +13,10 @@ import {
   type KnownVerdict,
 } from '../../shared-histories.ts';
 
-/** The consistency models that a row of VERDICTS.tsv speaks of; none for linearizability, which has a test of its own. */
+/**
+ * Lists the consistency models of a row of VERDICTS.tsv. Linearizability is omitted, because it has
+ * its own test.
+ */
 function modelsOf(row: KnownVerdict): Consistency[] {
   const said = /^elle [a-z-]+: (.*)$/.exec(row.model)?.[1] ?? /^(CCv?|CM) \(/.exec(row.model)?.[1];
   if (said === undefined) return [];
@@ -53,7 +56,7 @@ test(
 );
 
 test(
-  'register histories of other projects: linearizability holds together with all that it implies',
+  'register histories from other projects pass all models exactly when they are linearizable',
   NEEDS_EXTERNAL_HISTORIES,
   async () => {
     let judged = 0;

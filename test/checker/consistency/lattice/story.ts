@@ -2,9 +2,10 @@ import { HistoryBuilder } from '../../../../src/history/history-builder.ts';
 import type { History, Status } from '../../../../src/history/history.ts';
 
 /**
- * A history in a few words, one operation a line, one after the other:
- * `c1 write x 1`, `c2 read x 1` (the value is the answer), `c1 cas x 1 2`, and `... fail` or `... info` for their outcome.
- * Values are integers or null. `c1 begins write x 1` and `c1 ends` overlap with what stands between them.
+ * Builds a history from a script with one operation per line: `c1 write x 1`, `c2 read x 1` (the
+ * value is the result) or `c1 cas x 1 2`, optionally followed by `fail` or `info`. Values are
+ * integers or null. Operations run in sequence, except that `c1 begins write x 1` stays open until
+ * `c1 ends`.
  */
 export function story(...lines: readonly string[]): History {
   const builder = new HistoryBuilder();
@@ -35,7 +36,8 @@ export function story(...lines: readonly string[]): History {
 type MicroOperation = readonly [string, string, unknown];
 
 /**
- * A history of transactions, all concurrent unless `after` tells otherwise: `after: 0` begins when transaction 0 has ended.
+ * Builds a history of concurrent transactions. One with `after: 0` starts only after transaction 0
+ * has completed.
  */
 export function transactionStory(
   ...transactions: readonly {
@@ -66,7 +68,7 @@ export function transactionStory(
   return builder.build();
 }
 
-/** The history with only these operations. */
+/** Returns a history with only the given operations. */
 export function subHistory(history: History, operations: readonly number[]): History {
   const builder = new HistoryBuilder();
   const events = operations

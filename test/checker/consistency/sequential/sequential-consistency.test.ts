@@ -10,7 +10,10 @@ import { describe as words, randomMemory } from '../causal/random-memory.ts';
 
 const COMPARISONS = Number(process.env['SPLITBRAIN_ORACLE_HISTORIES'] ?? 4_000);
 
-/** Whether an order of operations keeps each process's order, leaves out only unknown writes, and explains every read. */
+/**
+ * Whether an order respects program order, omits only writes with unknown outcomes, and explains
+ * every read.
+ */
 function explains(memory: Memory, order: readonly number[]): boolean {
   const held = new Map<number, number>();
   const next = memory.firstStep.slice();
@@ -28,7 +31,8 @@ function explains(memory: Memory, order: readonly number[]): boolean {
   return true;
 }
 
-// `paths`: how many pairs of a verdict and a procedure the random histories must reach.
+// `paths` is the number of distinct (verdict, procedure) pairs that the random histories must
+// reach.
 test.each([
   {
     unique: true,
@@ -46,7 +50,7 @@ test.each([
   },
   { unique: false, steps: 9, keys: 2, saturationWork: Infinity, paths: 5 },
 ])(
-  'agrees with trying every interleaving: unique values $unique, $steps steps, saturation $saturationWork',
+  'agrees with brute force: unique values $unique, $steps steps, saturation $saturationWork',
   ({ unique, steps, keys, saturationWork, paths }) => {
     const random = new RandomStream('oracle', `sequential ${String(unique)} ${String(keys)}`);
     const procedures = new Map<string, number>();
@@ -63,7 +67,7 @@ test.each([
       const expected = oracle(memory, 'sequential') ? 'holds' : 'violated';
       if (outcome.verdict !== expected)
         expect.fail(
-          `judged ${outcome.verdict} by ${outcome.procedure}, exhaustively ${expected}\n${words(memory)}`,
+          `checked as ${outcome.verdict} by ${outcome.procedure}, brute force says ${expected}\n${words(memory)}`,
         );
       if (outcome.verdict === 'holds' && !explains(memory, outcome.order))
         expect.fail(`the witness ${outcome.order.join(' ')} explains nothing\n${words(memory)}`);
@@ -87,7 +91,7 @@ test.each([
     rule: 'a read comes before the write that overwrites what it returned',
     history: story('c0 write x 1', 'c0 read y null', 'c1 write y 1', 'c1 read x null'),
   },
-])('saturation alone refutes by its rule: $rule', ({ history }) => {
+])('saturation alone finds a violation with the rule: $rule', ({ history }) => {
   const reading = memoryOf(history);
   if (reading.kind !== 'memory') throw new Error(reading.reason);
   expect(sequentialConsistency(reading.memory)).toMatchObject({
@@ -96,13 +100,13 @@ test.each([
   });
 });
 
-test('a value is not replaced while someone still has to read it', () => {
+test('the greedy search does not overwrite a value that still has to be read', () => {
   const reading = memoryOf(story('c0 write x 1', 'c1 write x 2', 'c2 write y 1', 'c2 read x 1'));
   if (reading.kind !== 'memory') throw new Error(reading.reason);
-  expect(sequentialConsistency(reading.memory).procedure).toBe('a witness');
+  expect(sequentialConsistency(reading.memory).procedure).toBe('a greedy search');
 });
 
-test('a search remembers where it failed: interleavings of independent writes are not tried again', () => {
+test('the search caches dead ends, so it does not retry interleavings of independent writes', () => {
   const independent = Array.from(
     { length: 24 },
     (_, i) => `c${String(i % 4)} write k${String(i)} 1`,

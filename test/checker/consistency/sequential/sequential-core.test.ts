@@ -19,14 +19,14 @@ function recorded(steps: readonly Step[]): History {
 const judged = (steps: readonly Step[], model: string) =>
   checkAll(recorded(steps), { model, only: ['sequential'] }).verdicts[0]!;
 
-/** Others who go in and out meanwhile, and have no part in it. */
+/** Generates unrelated puts and takes by two other clients. */
 const noise = (put: string, take: string): Step[] =>
   Array.from({ length: 20 }, (_, value): Step[] => [
     [8, put, 100 + value],
     [9, take, null, 100 + value],
   ]).flat();
 
-describe('a history that is not sequential is told by few operations', () => {
+describe('a violation of sequential consistency has a small counterexample', () => {
   it.each([
     [
       'queue',
@@ -38,13 +38,13 @@ describe('a history that is not sequential is told by few operations', () => {
         [1, 'dequeue', null, 1],
       ],
       4,
-      matchMessage('Order broken', 'c1', 2, 1),
+      matchMessage('Out of order', 'c1', 2, 1),
     ],
     [
       'stack',
       [...noise('push', 'pop'), [0, 'push', 1], [0, 'push', 2], [0, 'pop', null, 1]],
       3,
-      matchMessage('Order broken'),
+      matchMessage('Out of order'),
     ],
     [
       'set',
@@ -65,7 +65,7 @@ describe('a history that is not sequential is told by few operations', () => {
     expect(reasons.map(({ kind }) => kind)).not.toContain('ended first');
   });
 
-  it('and these alone, with those that put their elements there, are not sequential either', () => {
+  it('the counterexample and the enqueues of its elements are a violation by themselves', () => {
     const step = fc.tuple(fc.nat(2), fc.boolean(), fc.nat(5));
     let violated = 0;
     fc.assert(

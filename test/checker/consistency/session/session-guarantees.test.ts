@@ -10,7 +10,7 @@ const GUARANTEES = [
   'writes-follow-reads',
 ] as const;
 
-/** Which of the four the history violates, judged each by itself. */
+/** Lists the session guarantees that the history violates, checking each independently. */
 function broken(history: History): string[] {
   const { verdicts } = checkAll(history, { only: GUARANTEES, independently: true });
   return verdicts
@@ -18,7 +18,7 @@ function broken(history: History): string[] {
     .map(({ consistency }) => consistency);
 }
 
-test('each guarantee can be broken alone', () => {
+test('each guarantee can be violated on its own', () => {
   expect(broken(story('c0 write x 1', 'c0 read x null'))).toEqual(['read-your-writes']);
   expect(broken(story('c0 write x 1', 'c1 read x 1', 'c1 read x null'))).toEqual([
     'monotonic-reads',
@@ -31,7 +31,7 @@ test('each guarantee can be broken alone', () => {
   ).toEqual(['writes-follow-reads']);
 });
 
-test('writes follow reads through any number of clients', () => {
+test('writes-follow-reads is transitive across clients', () => {
   const chain = [
     'c0 write x 1',
     'c1 read x 1',
@@ -44,7 +44,7 @@ test('writes follow reads through any number of clients', () => {
   expect(broken(story(...chain))).toEqual(['writes-follow-reads']);
 });
 
-test('a guarantee is about one session: others may see another order', () => {
+test('different sessions may see different write orders', () => {
   const history = story(
     'c0 begins write x 1',
     'c1 begins write x 2',
@@ -58,13 +58,13 @@ test('a guarantee is about one session: others may see another order', () => {
   expect(broken(history)).toEqual([]);
 });
 
-test('an unknown write that nobody read is not missed', () => {
+test('an unread write with an unknown outcome is not a violation', () => {
   expect(broken(story('c0 write x 1', 'c0 write x 2 info', 'c1 read x 1', 'c1 read x 1'))).toEqual(
     [],
   );
 });
 
-test('PRAM and causal memory follow consequences of consequences', () => {
+test('PRAM and causal memory derive constraints over several rounds', () => {
   const rounds = story(
     'c0 write v 1',
     'c0 write z 1',

@@ -12,7 +12,7 @@ describe.each(['queue', 'stack'] as const)('the %s monitor', (kind) => {
     { values: 'different values', crashOneIn: 0, share: 1 },
     { values: 'different values', crashOneIn: 6, share: 0.9 },
     { values: 'repeated values', crashOneIn: 0, share: 0.4 },
-  ])('judges most small histories, of $values, one in $crashOneIn unanswered', (sort) => {
+  ])('decides most small histories of $values with one unknown outcome in $crashOneIn', (sort) => {
     const count = 300;
     let judged = 0;
     for (let seed = 1; seed <= count; seed++) {
@@ -24,7 +24,7 @@ describe.each(['queue', 'stack'] as const)('the %s monitor', (kind) => {
     expect(judged).toBeGreaterThanOrEqual(count * sort.share);
   });
 
-  it('judges a long history with everything in it, and finds the one wrong answer', () => {
+  it('decides a long history with unknown outcomes, and finds a wrong result', () => {
     const long = { operations: 3_000, clients: 10, crashOneIn: 100 };
     const object = live('different values');
     const good = liveHistory(drawFrom(5), object, { ...long, wrongOneIn: 0 });
@@ -37,7 +37,7 @@ describe.each(['queue', 'stack'] as const)('the %s monitor', (kind) => {
 });
 
 describe('the queue monitor', () => {
-  it('knows that values may take turns in keeping a queue from being empty', () => {
+  it('detects a queue that overlapping elements keep non-empty', () => {
     const enqueue = (input: number, from: number, to: number) =>
       op(input, 'enqueue', from, to, { input });
     const dequeue = (process: number, output: number | null, from: number, to: number) =>
@@ -54,7 +54,7 @@ describe('the queue monitor', () => {
     expect(check(history(4), { model: 'queue' })).toMatchObject({ verdict: 'holds' });
   });
 
-  it('leaves to the search, and says so, what it cannot judge', () => {
+  it('falls back to the search for a peek, and reports why', () => {
     const enqueue = op(1, 'enqueue', 0, 1, { input: 1 });
     const peek = op(3, 'peek', 5, 6, { output: 1 });
     const { procedure } = check(recorded([enqueue, peek]), { model: 'queue' });

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { check } from '../../../../src/checker/check.ts';
 import { HistoryBuilder } from '../../../../src/history/history-builder.ts';
 
-/** A read during which all of these are added; `after` more reads follow. */
+/** Checks a read of `count` that overlaps adds of all `amounts`, followed by a read of `last`. */
 function busy(amounts: readonly number[], count: number, last: number) {
   const builder = new HistoryBuilder();
   builder.invoke('reader', 'read', undefined, null);
@@ -17,7 +17,7 @@ function busy(amounts: readonly number[], count: number, last: number) {
   return check(builder.build(), { model: 'counter', budget: { configurations: 1_000 } });
 }
 
-it('a read during many additions is explained by any choice of them', () => {
+it('a read that overlaps many adds may include any subset of them', () => {
   fc.assert(
     fc.property(
       fc.array(fc.tuple(fc.integer({ min: -999, max: 99_999 }), fc.boolean()), {
@@ -36,7 +36,7 @@ it('a read during many additions is explained by any choice of them', () => {
   );
 });
 
-it('and by nothing else', () => {
+it('a read that matches no subset of the concurrent adds does not pass', () => {
   const even = Array.from({ length: 24 }, (_, at) => 2 * at + 2);
   expect(busy(even, 7, 600).verdict).not.toBe('holds');
   expect(busy(even, 8, 600).verdict).toBe('holds');

@@ -36,7 +36,10 @@ const shows = (read: Operation, value: number): boolean => listNumbers(read.outp
 const wasAdded = (done: readonly Operation[], f: string, value: number): boolean =>
   select(done, f).some(({ input }) => input === value);
 
-/** Any read may come from a stale replica, except the one that begins last. Each element replicates by itself. */
+/**
+ * The oracle for a grow-only set. Any read may come from a stale replica, except the one that
+ * starts last. Each element replicates independently.
+ */
 function growingSet(model: string, add: string): Oracle {
   return {
     model,
@@ -81,7 +84,10 @@ const causalReverse: Oracle = {
       ),
 };
 
-/** Each value is a linearizable flag. It no longer changes once strong reads begin after the last write. */
+/**
+ * Each value is a linearizable flag. It no longer changes once strong reads begin after the last
+ * write.
+ */
 const strongReads: Oracle = {
   model: 'strong-reads',
   start(draw) {
@@ -122,7 +128,10 @@ interface Copy {
   readonly put?: Operation;
 }
 
-/** Assigns every returned value to a copy. A copy that was due before the queue was last emptied must have a taker. */
+/**
+ * The oracle for a queue. It matches each returned value with an enqueued copy. Every copy enqueued
+ * before the queue was last emptied must be matched.
+ */
 function queue(model: string, once: boolean): Oracle {
   return {
     model,

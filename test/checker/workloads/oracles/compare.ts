@@ -15,7 +15,7 @@ export const ORACLES: readonly Oracle[] = [
 ];
 
 export interface Comparison {
-  /** Histories that hold and are not vacuous. */
+  /** The number of histories that passed and exercised the workload. */
   readonly holds: number;
   readonly violated: number;
   /** The histories on which the checker and the oracle disagree, as text. */

@@ -72,14 +72,17 @@ function replays(operations: readonly Operation[], committed: readonly Operation
   });
 }
 
-/** Searches for the transactions that committed and for their order. A poll sees only what committed before it. */
+/**
+ * Searches for the transactions that committed and for their order. A poll sees only what committed
+ * before it.
+ */
 export const KAFKA_ORACLE: Oracle = {
   model: 'kafka',
   start(draw) {
     const logs = new Map(KEYS.map((key): [string, (number | undefined)[]] => [key, []]));
     const cursors = new Map<string, number>();
     let values = 0;
-    /** Writes at the end, and now and then leaves a gap, fills one or overwrites an entry. */
+    /** Appends a message. Occasionally it leaves a gap, fills one or overwrites an entry. */
     const append = (key: string, value: number): number => {
       const log = logs.get(key)!;
       const offset = draw(8) === 0 ? draw(log.length + 3) : log.length;

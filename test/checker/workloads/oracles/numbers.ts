@@ -16,7 +16,10 @@ import {
 
 const BEYOND_DOUBLES = 2n ** 60n;
 
-/** Amounts are whole hundredths here. The checker sees them as decimals, small or huge, in numbers or in text. */
+/**
+ * Amounts are whole hundredths here. The checker sees them as decimals, small or huge, in numbers
+ * or in text.
+ */
 function formatCents(draw: Draw, cents: bigint): unknown {
   const digits = String(cents < 0n ? -cents : cents).padStart(3, '0');
   const text = `${cents < 0n ? '-' : ''}${digits.slice(0, -2)}.${digits.slice(-2)}`;
@@ -50,7 +53,7 @@ function startCounter(draw: Draw, marksFinal: boolean): System {
   };
 }
 
-/** The counts of all executions of the changes and this one read. */
+/** Lists the counts that this read can return in some execution of the updates. */
 function listCounts(operations: readonly Operation[], read: Operation, initial: unknown): bigint[] {
   const adds = select(operations, 'add');
   return listOutcomes(adds).flatMap((effective) =>
@@ -94,7 +97,10 @@ const eventualCounter: Oracle = {
   },
 };
 
-/** Every read is a state that moving money between the accounts can reach. The starting state is known or is any read. */
+/**
+ * Every read is a state that moving money between the accounts can reach. The starting state is
+ * known or is any read.
+ */
 const bank: Oracle = {
   model: 'bank',
   start(draw) {
@@ -138,7 +144,8 @@ const bank: Oracle = {
       .filter(isOk)
       .map(({ output }) => parse(output));
     const moves = range(81).map((step) => BigInt(step - 40));
-    // Any redistribution is one move from the first account to the second and one from the second to the third.
+    // Any redistribution is one move from the first account to the second and one from the second
+    // to the third.
     const reaches = ([a, b, c]: bigint[], goal: bigint[]): boolean =>
       (allowNegative === true || goal.every((balance) => balance >= 0n)) &&
       moves.some(
@@ -193,12 +200,15 @@ interface Row {
   readonly sts: unknown;
 }
 
-/** The rows of each read can be inserted one by one, with growing values and a clock that never goes back. */
+/**
+ * The rows of each read can be inserted one by one, with growing values and a clock that never goes
+ * back.
+ */
 const monotonicRows: Oracle = {
   model: 'monotonic-rows',
   start(draw) {
     const rows: Row[] = [];
-    // Text of different lengths, which sorts differently from the numbers.
+    // Strings of different lengths sort differently from their numbers.
     const base = draw(2) === 0 ? 8n : 10n ** 19n - 2n;
     return {
       request() {
@@ -245,7 +255,7 @@ const monotonicRows: Oracle = {
   },
 };
 
-/** A generator takes each id out of a pool. */
+/** The oracle for unique IDs: no two successful operations return the same one. */
 const uniqueIds: Oracle = {
   model: 'unique-ids',
   start(draw) {

@@ -32,8 +32,9 @@ export interface Oracle {
 const CLIENTS = 3;
 
 /**
- * Records overlapping requests. Each takes effect at a random moment while it is open. Some fail, and a few of those take effect
- * all the same. Some time out, and take effect at once, later or never.
+ * Records concurrent requests, each of which takes effect at a random point in its interval. Some
+ * fail, and a few of those still take effect. Some time out, and take effect immediately, later or
+ * never.
  */
 export function recordHistory({ request }: System, draw: Draw): History {
   const builder = new HistoryBuilder();
@@ -77,11 +78,11 @@ export const listNumbers = (value: unknown): number[] => ((value ?? []) as unkno
 export const select = (operations: readonly Operation[], f: string): Operation[] =>
   operations.filter((op) => op.f === f);
 
-/** A number, now and then as text. */
+/** Returns the number, or occasionally its string. */
 export const spell = (draw: Draw, value: number | bigint): unknown =>
   draw(4) === 0 ? String(value) : value;
 
-/** The list, now and then with an item missing or an arbitrary one added. */
+/** Copies the list, and occasionally removes an item or adds an arbitrary one. */
 export function corrupt(draw: Draw, items: readonly number[], odds: number): number[] {
   const fault = draw(2 * odds);
   if (fault === 0) return items.toSpliced(draw(items.length + 1), 1);
@@ -92,14 +93,19 @@ export function listSubsets<Item>(items: readonly Item[]): Item[][] {
   return items.reduce<Item[][]>((all, item) => all.flatMap((one) => [one, [...one, item]]), [[]]);
 }
 
-/** Every choice of the operations that took effect: all successful ones, and any of those with an unknown outcome. */
+/**
+ * Every choice of the operations that took effect: all successful ones, and any of those with an
+ * unknown outcome.
+ */
 export function listOutcomes(operations: readonly Operation[]): Operation[][] {
   return listSubsets(operations.filter(({ status }) => status === 'info')).map((chosen) =>
     operations.filter((op) => isOk(op) || chosen.includes(op)),
   );
 }
 
-/** Tries every order of the items. `fits` says whether `next` can follow `done` and precede `rest`. */
+/**
+ * Tries every order of the items. `fits` says whether `next` can follow `done` and precede `rest`.
+ */
 export function hasOrder<Item>(
   items: readonly Item[],
   fits: (next: Item, done: readonly Item[], rest: readonly Item[]) => boolean,

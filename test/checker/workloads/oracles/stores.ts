@@ -107,7 +107,10 @@ const causalRegister: Oracle = {
     ),
 };
 
-/** Each row holds its initial value or that of a committed write. An unknown initial value is one that no write had tried. */
+/**
+ * Each row holds its initial value or that of a committed write. An unknown initial value is one
+ * that no write had tried.
+ */
 const dirtyReads: Oracle = {
   model: 'dirty-reads',
   start(draw) {
@@ -148,7 +151,10 @@ const dirtyReads: Oracle = {
 
 const PARTS = 3;
 
-/** A writer inserts the parts oldest first while the reader looks them up newest first. Tries every interleaving. */
+/**
+ * A writer inserts the parts oldest first while the reader looks them up newest first. Tries every
+ * interleaving.
+ */
 const sequential: Oracle = {
   model: 'sequential',
   start(draw) {
