@@ -232,7 +232,7 @@ export function tcpBindings(site: BindingSite, loop: EventLoop): Readonly<Record
       if (!isLoopback(serverAddress))
         return this.#fillName(name, site.network.addressOf(this.#end.peer), toPort);
       // A loopback client is in this process, and may have chosen its `localAddress`.
-      const client = site.network.askerOf(this.#end)?.owner;
+      const client = site.network.findClientEnd(this.#end)?.owner;
       const source = (client instanceof Tcp ? client : this).#sourceAddress(serverAddress);
       return this.#fillName(name, source, toPort);
     }

@@ -4,7 +4,7 @@ import { Notices } from '../engine/notice.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import type { DiskArray } from '../storage/disk-array.ts';
 import type { FileSystemOptions } from './file-system.ts';
-import { MachineFiles } from './machine-files.ts';
+import { MachineFiles, type FilesWorld } from './machine-files.ts';
 import { NO_PROJECT } from './project-files.ts';
 
 const DEFAULTS: FileSystemOptions = {
@@ -22,7 +22,7 @@ export class SimulatedFiles {
 
   constructor(simulation: Simulation, disks: DiskArray, options: Partial<FileSystemOptions> = {}) {
     const notices = new Notices(simulation, FILE, 'file I/O');
-    const world = { simulation, disks, notices };
+    const world: FilesWorld = { simulation, disks, notices };
     this.#machines = simulation.hosts.map(
       (host) => new MachineFiles(world, host, { ...DEFAULTS, ...options }),
     );

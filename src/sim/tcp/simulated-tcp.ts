@@ -21,7 +21,7 @@ export type TcpDoors = Pick<
   | 'options'
   | 'addressOf'
   | 'nodeAt'
-  | 'askerOf'
+  | 'findClientEnd'
   | 'nextConnection'
   | 'notify'
   | 'setTimer'
@@ -67,8 +67,8 @@ export class SimulatedTcp {
    * Returns the client's end of a server-side socket, or null if the client's kernel has dropped
    * it.
    */
-  askerOf({ peer, route }: TcpEnd): TcpEnd | null {
-    return this.machineOf(peer).askerOf(route);
+  findClientEnd({ peer, route }: TcpEnd): TcpEnd | null {
+    return this.machineOf(peer).findClientEnd(route);
   }
 
   nextConnection(): number {

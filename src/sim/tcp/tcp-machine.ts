@@ -74,7 +74,7 @@ export class TcpMachine implements SocketFaults {
     );
   }
 
-  askerOf(route: Route): TcpEnd | null {
+  findClientEnd(route: Route): TcpEnd | null {
     return this.#ends.get(keyOf({ ...route, fromClient: true })) ?? null;
   }
 
@@ -244,7 +244,7 @@ export class TcpMachine implements SocketFaults {
   }
 
   #reportLoss(end: TcpEnd): void {
-    if (!end.route.fromClient) this.#doors.askerOf(end)?.observer?.peerLost();
+    if (!end.route.fromClient) this.#doors.findClientEnd(end)?.observer?.peerLost();
   }
 
   waitOut(end: TcpEnd): void {

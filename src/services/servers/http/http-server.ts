@@ -179,7 +179,7 @@ export class HttpServer implements NodeProgram {
       status,
       outcome,
     };
-    const asker = this.#tcp.askerOf(end);
+    const asker = this.#tcp.findClientEnd(end);
     const readBefore = asker?.bytesRead ?? 0;
     // The property is not enumerable, so that it does not appear when a record is printed or
     // compared.
