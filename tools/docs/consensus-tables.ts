@@ -2,16 +2,10 @@ import { compareConsensus, type ConsensusFigures } from '../../src/bench/consens
 import type { OperationCost } from '../../src/bench/consensus/calm-cost.ts';
 import { markdown, type Table } from './table.ts';
 
-/** What a cluster of each size survives, and how soon it has a leader again. */
+/** Builds the table of tolerated failures and failover time by cluster size. */
 function failureTable(figures: readonly ConsensusFigures[]): Table {
   return [
-    [
-      'servers',
-      'protocol',
-      'may be down',
-      'no leader, half of the runs',
-      'no leader, 95 of 100 runs',
-    ],
+    ['servers', 'protocol', 'tolerated failures', 'failover p50', 'failover p95'],
     ...figures.map(({ servers, protocol, survives, leaderless: { medianUs, us95 } }) => [
       String(servers),
       protocol,
@@ -27,12 +21,12 @@ function costTable(figures: readonly ConsensusFigures[]): Table {
     [
       'servers',
       'protocol',
-      'messages a write',
-      'syncs a write',
-      'messages a read',
-      'write, asked at the leader',
-      'write, asked at a follower',
-      'read, asked at the leader',
+      'messages per write',
+      'fsyncs per write',
+      'messages per read',
+      'write at leader',
+      'write at follower',
+      'read at leader',
     ],
     ...figures.map(({ servers, protocol, cost }) => [
       String(servers),
@@ -47,16 +41,16 @@ function costTable(figures: readonly ConsensusFigures[]): Table {
   ];
 }
 
-/** In message delays: what the links and disks make of it is up to them. */
+/** Formats latency in message delays and fsyncs, which is independent of network and disk speed. */
 function latency({ delays, syncsAwaited }: OperationCost): string {
-  return `${delays} delays${syncsAwaited === 0 ? '' : ` + ${syncsAwaited} sync`}`;
+  return `${delays} delays${syncsAwaited === 0 ? '' : ` + ${syncsAwaited} fsync`}`;
 }
 
 function milliseconds(us: number): string {
   return `${Math.round(us / 1_000)} ms`;
 }
 
-/** In Markdown, by the name under which the page asks for them. */
+/** Returns the Markdown tables, keyed by the block names in the page. */
 export function consensusTables(): Readonly<Record<string, string>> {
   const figures = compareConsensus();
   return { cost: markdown(costTable(figures)), failures: markdown(failureTable(figures)) };

@@ -1,5 +1,5 @@
-// Fills the marked tables of docs/protocols/replication.md with what is measured; it takes some minutes. `--check` changes nothing and fails when
-// the page is not up to date.
+// Measures and fills the marked tables of docs/protocols/replication.md, which takes several
+// minutes. With `--check`, it only fails if the page is outdated.
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 

@@ -20,7 +20,7 @@ export function copyTables(root: string): Readonly<Record<string, string>> {
       ) as ScenarioDocument,
   );
   const matrix: string[][] = [
-    ['store', 'what it is', ...COLUMNS, 'answers in a partition', 'read, write'],
+    ['store', 'description', ...COLUMNS, 'availability in a partition', 'read, write latency'],
   ];
   for (const row of STORE_ROWS) {
     const { broken, divided, cost } = measureStore(bases, row, seeds);
@@ -42,7 +42,7 @@ export function copyTables(root: string): Readonly<Record<string, string>> {
   return {
     matrix: markdown(matrix),
     systems: markdown([
-      ['`system`', 'what it is', 'source'],
+      ['`system`', 'description', 'source'],
       ...SYSTEMS.map(({ name, says, source }) => [`\`${name}\``, says, source]),
     ]),
   };

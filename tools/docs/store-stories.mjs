@@ -1,4 +1,5 @@
-// Writes scenarios/stores: the smallest story found of each level that a store of docs/protocols/replication.md breaks. An argument chooses stores.
+// Writes scenarios/stores: a minimal failing scenario for each consistency level that a store in
+// docs/protocols/replication.md violates. An optional regular expression selects the stores.
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 

@@ -21,7 +21,9 @@ import type { RunResult } from '../../src/scenario/run/run-result.ts';
 const SEEDS = Array.from({ length: 100 }, (_, at) => String(at + 1));
 const MOST_MS = 10_000;
 
-/** Writes the smallest story found of each level that a store breaks. Slow: it looks for each, and shrinks it. */
+/**
+ * Finds, shrinks and writes a failing scenario for each level that a store violates. This is slow.
+ */
 export function writeStoreStories(root: string, only: RegExp): void {
   const folder = join(root, 'scenarios', 'stores');
   mkdirSync(folder, { recursive: true });
@@ -42,7 +44,7 @@ export function writeStoreStories(root: string, only: RegExp): void {
           ...base,
           ...row.set,
           name,
-          // Some protocols promise more, which is then broken as well.
+          // Some protocols also guarantee linearizability, which is then violated too.
           properties: { linearizable: 'violated', [level]: 'violated' },
         };
         const path = join(folder, `${name}.yaml`);
@@ -78,7 +80,10 @@ export function writeStoreStories(root: string, only: RegExp): void {
   }
 }
 
-/** Whoever breaks a level breaks the stronger ones, too, which some protocols promise. */
+/**
+ * Declares every violated property as expected, because violating a level also violates the
+ * stronger ones.
+ */
 function declared(
   document: Omit<ScenarioDocument, 'claim' | 'source' | 'tags'>,
   { properties }: RunResult,

@@ -5,8 +5,8 @@ import { runScenario } from '../../../src/scenario/run/run.ts';
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../../src/scenario/registry.ts';
 
-describe('how many writes a copy is behind', () => {
-  it('grows with each write that is done, and falls when the copy shows them', () => {
+describe('replica lag', () => {
+  it('grows with each acknowledged write and shrinks when the replica applies it', () => {
     const windows = new Windows([0, 1]);
     windows.shows(0, 1, 10);
     windows.acknowledged(1, 10);
@@ -27,7 +27,7 @@ describe('how many writes a copy is behind', () => {
     ]);
   });
 
-  it.each(['primary', 'quorum'])('is nothing in the end, where %s takes writes', (writes) => {
+  it.each(['primary', 'quorum'])('returns to zero with writes: %s', (writes) => {
     const text = `
 name: behind
 title: one copy is cut off for a while

@@ -4,7 +4,7 @@ import { compileScenario } from '../../../src/scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../../src/scenario/registry.ts';
 import { complaints } from '../../bundled/bundled.ts';
 
-it('a copy that alone was cut off ends no primary when it is back', () => {
+it('a replica that rejoins after a partition does not depose the primary', () => {
   const text = `
 name: back
 title: back

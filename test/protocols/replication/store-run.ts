@@ -3,7 +3,7 @@ import { PROTOCOLS } from '../../../src/scenario/registry.ts';
 import { runScenario } from '../../../src/scenario/run/run.ts';
 import type { RunResult } from '../../../src/scenario/run/run-result.ts';
 
-/** One run of the replicated store; what the document leaves out is calm. */
+/** Runs the replicated store once. There are no faults unless the document adds them. */
 export function storeRun(
   document: Partial<ScenarioDocument> & Pick<ScenarioDocument, 'topology' | 'duration'>,
   seed = '1',

@@ -6,9 +6,9 @@ import { SYSTEMS } from '../../../src/protocols/replication/systems.ts';
 import { matchMessage } from '../../message.ts';
 import { storeRun } from './store-run.ts';
 
-describe('real systems as rules of the store', () => {
+describe('system presets', () => {
   it.each(SYSTEMS.map(({ name }) => name))(
-    '%s serves clients and keeps what it promises',
+    '%s serves clients and provides its consistency levels',
     (system) => {
       const { properties, figures } = storeRun({
         topology: { servers: 3, clients: 4 },
@@ -24,7 +24,7 @@ describe('real systems as rules of the store', () => {
     },
   );
 
-  it('differ from the defaults in what they say, and a scenario differs from them in what it says', () => {
+  it('override the defaults, and explicit keys override them', () => {
     const redis = replication.parseConfig({ system: 'redis' }, 3);
     expect(redis).toMatchObject({ fenced: false, acknowledge: 1 });
     expect(replication.parseConfig({ system: 'redis', acknowledge: 2 }, 3)).toMatchObject({
@@ -34,13 +34,13 @@ describe('real systems as rules of the store', () => {
   });
 });
 
-describe('a configuration that cannot work', () => {
+describe('an invalid configuration', () => {
   it.each([
     [{ acknowledge: 4 }, 'acknowledge', matchMessage(1, 3)],
     [{ readCopies: 2 }, 'readCopies', matchMessage('writes: quorum')],
     [{ failoverAfter: '100ms' }, 'failoverAfter', matchMessage()],
     [{ system: 'radis' }, 'system', matchMessage('radis')],
-  ])('%j names the key and the reason', (config, key, reason) => {
+  ])('%j is rejected with the key and the reason', (config, key, reason) => {
     expect(() => replication.parseConfig(config, 3)).toThrow(
       expect.objectContaining({ key }) as Error,
     );

@@ -13,8 +13,8 @@ function opened(machine: KeyValueMachine, timeUs = 0): number {
   return machine.apply(entry('register', null, 0, 0, timeUs)).value as number;
 }
 
-describe('the key-value machine', () => {
-  it('starts with nothing, writes, reads and deletes', () => {
+describe('the key-value state machine', () => {
+  it('starts empty, and writes, reads and deletes a key', () => {
     const machine = new KeyValueMachine(0);
     expect(machine.apply(entry('read')).value).toBeNull();
     machine.apply(entry('write', 4));
@@ -23,7 +23,7 @@ describe('the key-value machine', () => {
     expect(machine.read('x')).toBeNull();
   });
 
-  it('compares and sets, also from nothing', () => {
+  it('supports compare-and-set, including on a missing key', () => {
     const machine = new KeyValueMachine(0);
     expect(machine.apply(entry('cas', [null, 1])).status).toBe('ok');
     expect(machine.apply(entry('cas', [2, 3])).status).toBe('compare');
@@ -31,7 +31,7 @@ describe('the key-value machine', () => {
     expect(machine.read('x')).toBe(2);
   });
 
-  it('appends to strings, and starts a new one on anything else', () => {
+  it('appends to a string, and replaces a value of any other type', () => {
     const machine = new KeyValueMachine(0);
     machine.apply(entry('append', 'a'));
     machine.apply(entry('append', 'b'));
@@ -41,13 +41,13 @@ describe('the key-value machine', () => {
     expect(machine.read('x')).toBe('c');
   });
 
-  it('refuses an operation it does not know', () => {
+  it('throws on an unknown operation', () => {
     expect(() => new KeyValueMachine(0).apply(entry('increment'))).toThrow(/increment/);
   });
 });
 
 describe('sessions (dissertation §6.3)', () => {
-  it('a repeated command takes effect once and is answered as before', () => {
+  it('applies a retried command once and returns the cached result', () => {
     const machine = new KeyValueMachine(0);
     const session = opened(machine);
     expect(machine.apply(entry('cas', [null, 1], session, 1)).status).toBe('ok');
@@ -57,13 +57,13 @@ describe('sessions (dissertation §6.3)', () => {
     expect(machine.read('x')).toBe(5);
   });
 
-  it('a session that nobody opened is refused', () => {
+  it('rejects a command from an unknown session', () => {
     const machine = new KeyValueMachine(0);
     expect(machine.apply(entry('write', 5, 99, 1)).status).toBe('sessionExpired');
     expect(machine.read('x')).toBeNull();
   });
 
-  it('a session expires by the time in the log, and activity keeps it', () => {
+  it('expires an idle session by log time and keeps an active one', () => {
     const machine = new KeyValueMachine(100);
     const idle = opened(machine, 0);
     const busy = opened(machine, 0);
@@ -73,14 +73,14 @@ describe('sessions (dissertation §6.3)', () => {
     expect(machine.apply(entry('write', 3, idle, 1, 181)).status).toBe('sessionExpired');
   });
 
-  it('time never runs backwards, whatever a new leader has for a clock', () => {
+  it('never moves its clock backward when a new leader has an earlier clock', () => {
     const machine = new KeyValueMachine(100);
     const session = opened(machine, 1_000);
     expect(machine.apply(entry('write', 1, session, 1, 0)).status).toBe('ok');
     expect(machine.sessionCount).toBe(1);
   });
 
-  it('saved and restored, a machine is the same: values, sessions, clock and hash', () => {
+  it('restores values, sessions, clock and hash from a snapshot', () => {
     const machine = new KeyValueMachine(100);
     const session = opened(machine, 50);
     machine.apply(entry('write', { a: [1] }, session, 1, 60));
@@ -92,7 +92,7 @@ describe('sessions (dissertation §6.3)', () => {
     expect(copy.apply(next)).toEqual(machine.apply(next));
   });
 
-  it('the hash tells states apart, not ways to them', () => {
+  it('hashes the state independently of how it was reached', () => {
     const one = new KeyValueMachine(0);
     const other = new KeyValueMachine(0);
     one.apply(entry('write', 1));

@@ -13,21 +13,24 @@ const write = (key: string, value: unknown): Value => ({
 });
 
 describe('ballots', () => {
-  it.each([1, 2, 3, 4, 5, 7])('of %i servers are never shared, and always higher', (servers) => {
-    const places = Array.from({ length: servers }, (_, place) => new Ballots(place, servers));
-    for (let ballot = 0; ballot < 3 * servers; ballot += 1) {
-      const next = places.map((place) => place.above(ballot));
-      expect(new Set(next).size).toBe(servers);
-      for (const higher of next) {
-        expect(higher).toBeGreaterThan(ballot);
-        expect(higher).toBeLessThanOrEqual(ballot + servers);
+  it.each([1, 2, 3, 4, 5, 7])(
+    'are unique per server and always increase, with %i servers',
+    (servers) => {
+      const places = Array.from({ length: servers }, (_, place) => new Ballots(place, servers));
+      for (let ballot = 0; ballot < 3 * servers; ballot += 1) {
+        const next = places.map((place) => place.above(ballot));
+        expect(new Set(next).size).toBe(servers);
+        for (const higher of next) {
+          expect(higher).toBeGreaterThan(ballot);
+          expect(higher).toBeLessThanOrEqual(ballot + servers);
+        }
       }
-    }
-  });
+    },
+  );
 });
 
 describe('an acceptor', () => {
-  it('promises a ballot once, and accepts nothing below it', () => {
+  it('promises a ballot once and accepts no lower ballot', () => {
     const acceptor = new Acceptor();
     acceptor.promise(7);
     expect(acceptor.mayPromise(7)).toBe(false);
@@ -36,13 +39,13 @@ describe('an acceptor', () => {
     expect(acceptor.mayAccept(7)).toBe(true);
   });
 
-  it('promises with what it accepts', () => {
+  it('treats an acceptance as a promise', () => {
     const acceptor = new Acceptor();
     acceptor.accept({ slot: 1, ballot: 9, value: write('x', 1) });
     expect(acceptor.mayAccept(8)).toBe(false);
   });
 
-  it('tells the latest proposal of each slot from the one asked for on', () => {
+  it('reports the latest proposal of each slot from the requested one onward', () => {
     const acceptor = new Acceptor();
     const [old, early, late] = [
       { slot: 4, ballot: 2, value: write('x', 1) },
@@ -56,7 +59,7 @@ describe('an acceptor', () => {
 });
 
 describe('a learner', () => {
-  it('executes in the order of the slots, and waits at a gap', () => {
+  it('executes slots in order and stops at a gap', () => {
     const learner = new Learner(new KeyValueMachine(0));
     const executed: number[] = [];
     const execute = (): void => {

@@ -9,7 +9,7 @@ import type { RunResult } from '../../../../src/scenario/run/run-result.ts';
 import { runScenario } from '../../../../src/scenario/run/run.ts';
 import { runText, violatedOf } from '../../run-text.ts';
 
-/** What a message says, in a few words. */
+/** Formats a message as one short line. */
 function told(message: PaxosMessage): string {
   switch (message.type) {
     case 'Prepare':
@@ -36,37 +36,40 @@ function told(message: PaxosMessage): string {
   }
 }
 
-describe('a bundled story, message by message', () => {
-  it.each(['half-accepted-value-found', 'gap-filled'])('%s is as in test/golden', async (name) => {
-    const file = join(import.meta.dirname, `../../../../scenarios/multi-paxos/${name}.yaml`);
-    const scenario = compileScenario(readFileSync(file, 'utf8'), file, PROTOCOLS);
-    const lines: string[] = [];
-    runScenario(scenario, {
-      seed: '1',
-      prepare: ({ simulation, servers }) => {
-        const { observer } = simulation;
-        simulation.observer = {
-          ...observer,
-          onSend: (from, to, message) => {
-            observer?.onSend?.(from, to, message);
-            if (!servers.includes(from) || !servers.includes(to)) return;
-            if (message.type.startsWith('Heartbeat')) return;
-            const atMs = (simulation.nowUs / 1_000).toFixed(1).padStart(7);
-            const [sender, receiver] = [from, to].map((id) => 'abcde'[id]);
-            lines.push(`${atMs} ms  ${sender} > ${receiver}  ${told(message as PaxosMessage)}`);
-          },
-        };
-      },
-    });
-    const golden = join(import.meta.dirname, `../../../golden/multi-paxos-${name}.txt`);
-    await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot(golden);
-  });
+describe('the messages of a bundled scenario', () => {
+  it.each(['half-accepted-value-found', 'gap-filled'])(
+    '%s matches its golden file',
+    async (name) => {
+      const file = join(import.meta.dirname, `../../../../scenarios/multi-paxos/${name}.yaml`);
+      const scenario = compileScenario(readFileSync(file, 'utf8'), file, PROTOCOLS);
+      const lines: string[] = [];
+      runScenario(scenario, {
+        seed: '1',
+        prepare: ({ simulation, servers }) => {
+          const { observer } = simulation;
+          simulation.observer = {
+            ...observer,
+            onSend: (from, to, message) => {
+              observer?.onSend?.(from, to, message);
+              if (!servers.includes(from) || !servers.includes(to)) return;
+              if (message.type.startsWith('Heartbeat')) return;
+              const atMs = (simulation.nowUs / 1_000).toFixed(1).padStart(7);
+              const [sender, receiver] = [from, to].map((id) => 'abcde'[id]);
+              lines.push(`${atMs} ms  ${sender} > ${receiver}  ${told(message as PaxosMessage)}`);
+            },
+          };
+        },
+      });
+      const golden = join(import.meta.dirname, `../../../golden/multi-paxos-${name}.txt`);
+      await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot(golden);
+    },
+  );
 });
 
 const answered = ({ operations }: RunResult): number =>
   [...operations.values()].reduce((sum, { ok }) => sum + ok, 0);
 
-describe('a cluster of Multi-Paxos', () => {
+describe('a Multi-Paxos cluster', () => {
   const cluster = (servers: number, more: string): string => `protocol: multi-paxos
 topology: { servers: ${servers}, clients: 3 }
 network: { latency: [1ms, 10ms] }
@@ -74,7 +77,7 @@ duration: 2s
 workload: { mix: { read: 1, write: 2, cas: 1, append: 1, delete: 1 }, keys: 2 }
 ${more}`;
 
-  it.each([1, 2, 3, 4, 7])('of %i servers serves', (servers) => {
+  it.each([1, 2, 3, 4, 7])('serves clients with %i servers', (servers) => {
     const result = runText(cluster(servers, ''));
     expect(violatedOf(result)).toEqual([]);
     expect(answered(result)).toBeGreaterThan(50);
@@ -85,7 +88,7 @@ ${more}`;
     ['requests: forward', 'forward'],
     ['slotsPerMessage: 1, window: 1', 'small messages and no pipeline'],
     ['sessionExpiry: 300ms', 'sessions that end'],
-  ])('keeps its properties under faults with %s', (config) => {
+  ])('passes all checks under faults with %s', (config) => {
     for (const seed of ['1', '2', '3', '4'])
       expect(
         violatedOf(runText(cluster(5, `config: { ${config} }\nnemesis: default`), seed)),
@@ -97,7 +100,7 @@ ${more}`;
     { servers: 4, down: 2, serves: false },
     { servers: 5, down: 2, serves: true },
     { servers: 5, down: 3, serves: false },
-  ])('of $servers servers with $down of them down serves: $serves', ({ servers, down, serves }) => {
+  ])('with $servers servers and $down down, is available: $serves', ({ servers, down, serves }) => {
     const faults = `liveness: none
 faults: [{ id: down, at: 0ms, kind: kill, target: random ${down}, for: 2s }]`;
     expect(answered(runText(cluster(servers, faults))) > 0).toBe(serves);

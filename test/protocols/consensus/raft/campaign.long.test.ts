@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { campaignRun } from './campaign.ts';
 import type { CampaignOptions } from './campaign.ts';
 
-/** More with RAFT_SEEDS=200, for a night. */
+/** Set RAFT_SEEDS=200 for a longer, overnight run. */
 const SEEDS = Number(process.env['RAFT_SEEDS'] ?? 6);
 
 const churn = { transferEvery: '300ms', reconfigureEvery: '200ms' };
@@ -58,7 +58,7 @@ const matrix: Readonly<Record<string, CampaignOptions>> = {
   'four servers and a learner': { config: { learners: 1 } },
 };
 
-describe('correct code under faults: every invariant, the black-box checker and liveness', () => {
+describe('correct Raft passes the invariants, the history checker and liveness under faults', () => {
   it.each(Object.keys(matrix))('%s', (name) => {
     for (let seed = 0; seed < SEEDS; seed += 1) {
       const { world, found } = campaignRun(`${name}/${seed}`, matrix[name]!);
@@ -70,7 +70,7 @@ describe('correct code under faults: every invariant, the black-box checker and 
     }
   });
 
-  it('reads that promise nothing may be stale: the checker sees it, the invariants do not complain', () => {
+  it('stale local reads fail the history checker but violate no invariant', () => {
     const verdicts = new Set<string | null>();
     for (let seed = 0; seed < 40 && !verdicts.has('linearizable'); seed += 1)
       verdicts.add(campaignRun(`local/${seed}`, { config: { reads: 'leaderLocal' } }).found);
@@ -80,7 +80,7 @@ describe('correct code under faults: every invariant, the black-box checker and 
     expect([...verdicts]).toEqual([]);
   });
 
-  it('the same seed gives the same run', () => {
+  it('the same seed produces the same run', () => {
     const run = (): unknown[] => {
       const { world } = campaignRun('twice', { config: { ...churn, snapshotEvery: 20 } });
       return [world.simulation.trace.events, world.done, world.marks];
@@ -90,7 +90,7 @@ describe('correct code under faults: every invariant, the black-box checker and 
     expect(run()).toEqual(first);
   });
 
-  it('no message is changed after it was sent', () => {
+  it('no message is mutated after it is sent', () => {
     const { found } = campaignRun('frozen', {
       freeze: true,
       config: { ...churn, snapshotEvery: 20, snapshotChunk: 2 },

@@ -3,13 +3,16 @@ import { World } from './world.ts';
 import type { WorldOptions } from './world.ts';
 
 export interface CampaignOptions extends Omit<WorldOptions, 'seed'> {
-  /** A nemesis profile by name, or the schedule itself. */
+  /** The name of a nemesis profile, or an explicit fault schedule. */
   readonly faults?: string | readonly Fault[];
 }
 
 export interface CampaignRun {
   readonly world: World;
-  /** The first thing that went wrong: an invariant's name, `crash`, `liveness`, `linearizable`; null when nothing did. */
+  /**
+   * The first failure: an invariant's name, `crash`, `liveness` or `linearizable`. It is null if
+   * the run passed.
+   */
   readonly found: string | null;
 }
 
@@ -18,7 +21,10 @@ const HEAL_US = 2_500_000;
 const CLIENTS_UNTIL_US = 3_200_000;
 const BOUND_US = 4_000_000;
 
-/** True when one leader serves, out of any joint phase, and every voter has all that it committed. */
+/**
+ * Returns true if there is a leader outside joint consensus and every voter has committed its whole
+ * log.
+ */
 function settled(world: World): boolean {
   const leader = world.leader();
   return (
@@ -31,7 +37,10 @@ function settled(world: World): boolean {
   );
 }
 
-/** A fault phase under client load, a heal, and a phase in which the cluster must serve and converge. */
+/**
+ * Runs a fault phase under client load, heals the faults, and then requires the cluster to serve
+ * and converge.
+ */
 export function campaignRun(seed: string, options: CampaignOptions): CampaignRun {
   const world = new World({ seed, servers: 5, clients: 4, ...options });
   const { faults = 'default' } = options;

@@ -30,20 +30,23 @@ describe('a client', () => {
     expect(world.do(CLIENT, 'read', 'x')).toEqual({ type: 'ok', value: null });
   });
 
-  it('reports a cas that found another value as failed by comparison', () => {
+  it('reports a compare-and-set mismatch as a failure', () => {
     const world = serving();
     expect(world.do(CLIENT, 'cas', 'x', [1, 2])).toEqual({ type: 'fail', error: 'compare' });
   });
 
-  it.each(['redirect', 'forward'])('is served whichever server it asks first (%s)', (requests) => {
-    for (let seed = 0; seed < 6; seed += 1) {
-      const world = new World({ seed: `first/${seed}`, config: { requests } });
-      world.runUntil('a leader', () => world.leader() !== null);
-      expect(world.do(CLIENT, 'write', 'x', seed).type).toBe('ok');
-    }
-  });
+  it.each(['redirect', 'forward'])(
+    'is served regardless of which server it contacts first (%s)',
+    (requests) => {
+      for (let seed = 0; seed < 6; seed += 1) {
+        const world = new World({ seed: `first/${seed}`, config: { requests } });
+        world.runUntil('a leader', () => world.leader() !== null);
+        expect(world.do(CLIENT, 'write', 'x', seed).type).toBe('ok');
+      }
+    },
+  );
 
-  it('calls a write unknown when nothing came back, and a read failed', () => {
+  it('reports a timed-out write as unknown and a timed-out read as failed', () => {
     const world = serving();
     world.do(CLIENT, 'write', 'x', 1);
     world.faults([{ ...everythingLost, start: { atUs: world.simulation.nowUs } }]);
@@ -52,7 +55,7 @@ describe('a client', () => {
     expect(world.do(CLIENT, 'read', 'x')).toMatchObject({ type: 'fail' });
   });
 
-  it('calls a write failed when no session could be opened: it was never sent', () => {
+  it('reports a write as failed if no session could be opened, because it was never sent', () => {
     const world = new World({ seed: 'client' });
     world.faults([everythingLost]);
     world.runFor(1_000);
@@ -62,7 +65,7 @@ describe('a client', () => {
     });
   });
 
-  it('repeats a lost write within its session, and it takes effect once', () => {
+  it('retries a write after a lost response, and the session applies it once', () => {
     const world = serving({ config: { attemptTimeout: '60ms' } });
     world.do(CLIENT, 'write', 'x', 'a');
     world.faults([
@@ -82,7 +85,7 @@ describe('a client', () => {
     expect(world.do(CLIENT, 'read', 'x')).toEqual({ type: 'ok', value: 'ab' });
   });
 
-  it('without sessions does not repeat a write that may have happened', () => {
+  it('does not retry a possibly applied write without sessions', () => {
     const world = serving({ config: { sessions: false, attemptTimeout: '60ms' } });
     world.do(CLIENT, 'write', 'x', 'a');
     world.faults([{ ...everythingLost, start: { atUs: world.simulation.nowUs } }]);
@@ -92,7 +95,7 @@ describe('a client', () => {
     expect(world.simulation.nowUs - askedUs).toBeLessThan(100_000);
   });
 
-  it('opens a new session when its own has expired', () => {
+  it('opens a new session after its session expires', () => {
     const world = serving({ config: { sessionExpiry: '100ms' }, clients: 2 });
     expect(world.do(CLIENT, 'write', 'x', 1).type).toBe('ok');
     world.runFor(300_000);

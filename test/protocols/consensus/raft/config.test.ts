@@ -13,8 +13,8 @@ function refusal(input: Readonly<Record<string, unknown>>, servers = 5): ConfigE
   throw new Error('the configuration was accepted');
 }
 
-describe('a configuration', () => {
-  it('may be empty: every key has a preset', () => {
+describe('the Raft configuration', () => {
+  it('has a default for every key', () => {
     expect(raft.parseConfig({}, 5)).toMatchObject({
       electionTimeoutMinUs: 150_000,
       electionTimeoutMaxUs: 300_000,
@@ -26,14 +26,14 @@ describe('a configuration', () => {
     });
   });
 
-  it('takes one duration for the minimum election timeout, and doubles it', () => {
+  it('expands a single election timeout to the range [t, 2t)', () => {
     expect(raft.parseConfig({ electionTimeout: '1s' }, 3)).toMatchObject({
       electionTimeoutMinUs: 1_000_000,
       electionTimeoutMaxUs: 2_000_000,
     });
   });
 
-  it('leaves the servers that are no learners to be voters', () => {
+  it('makes every server that is not a learner a voter', () => {
     expect(raft.parseConfig({ learners: 2 }, 5)).toMatchObject({ voters: 3, learners: 2 });
   });
 
@@ -67,17 +67,17 @@ describe('a configuration', () => {
     },
     { input: { attemptTimeout: '5s' }, key: 'attemptTimeout', fix: 'operationTimeout' },
     { input: { clockDriftPpm: 1_000_000 }, key: 'clockDriftPpm', fix: '1000' },
-  ])('$input is refused at $key', ({ input, key, fix }) => {
+  ])('rejects $input and names the key $key', ({ input, key, fix }) => {
     const error = refusal(input);
     expect(error.key).toBe(key);
     expect(error.fix).toContain(fix);
     expect(error).toEqual(matchMessage());
   });
 
-  it('accepts every key that it describes, and describes each differently', () => {
+  it('accepts every documented key, and each has a distinct description', () => {
     const described = Object.keys(raft.configKeys);
     expect(described).toEqual(expect.arrayContaining(['electionTimeout', 'heartbeat', 'voters']));
-    // No key takes this value, so the message shows whether the key itself is known.
+    // No key accepts this value, so the message shows whether the key itself is known.
     const complaint = (key: string): string => refusal({ [key]: () => 0 }).message;
     const unknown = complaint('noSuchKey');
     for (const key of described) expect(complaint(key)).not.toBe(unknown.replace('noSuchKey', key));
@@ -87,8 +87,8 @@ describe('a configuration', () => {
   });
 });
 
-describe('the registration', () => {
-  it('names each bug, invariant and message once', () => {
+describe('the Raft protocol definition', () => {
+  it('has unique bug, invariant and message names', () => {
     for (const names of [
       raft.bugs.map((bug) => bug.id),
       raft.invariants.map((invariant) => invariant.name),
@@ -97,7 +97,7 @@ describe('the registration', () => {
       expect(new Set(names).size).toBe(names.length);
   });
 
-  it('expects every bug to be caught by something that exists', () => {
+  it('lists only existing properties in caughtBy', () => {
     const known = new Set([
       ...raft.invariants.map((invariant) => invariant.name),
       'checkers-agree',
@@ -108,7 +108,7 @@ describe('the registration', () => {
       for (const property of bug.caughtBy) expect(known, bug.id).toContain(property);
   });
 
-  it('refuses an unknown bug by name', () => {
+  it('rejects an unknown bug name', () => {
     expect(() =>
       raft.createServer({
         env: undefined as never,

@@ -3,7 +3,7 @@ import { append, elect, fill, lonelyServer, requestVote, vote } from './letters.
 
 describe('terms (Raft §5.1)', () => {
   it.each(['follower', 'candidate', 'leader'] as const)(
-    'a %s that sees a higher term adopts it and follows',
+    'a %s that sees a higher term adopts it and becomes a follower',
     (role) => {
       const hand = lonelyServer(3);
       if (role !== 'follower') hand.timeout('election');
@@ -16,7 +16,7 @@ describe('terms (Raft §5.1)', () => {
     },
   );
 
-  it('a message of an earlier term is refused, and the refusal teaches the term', () => {
+  it('a message from an earlier term is rejected with the current term', () => {
     const hand = lonelyServer(3);
     fill(hand, [1], 3);
     hand.step(2, append({ term: 2, leaderId: 2 }));
@@ -25,7 +25,7 @@ describe('terms (Raft §5.1)', () => {
     expect(hand.takeOf('RequestVoteReply')).toMatchObject([{ term: 3, voteGranted: false }]);
   });
 
-  it('a leader whose message is refused with a higher term steps down', () => {
+  it('a leader steps down when a reply carries a higher term', () => {
     const hand = lonelyServer(3);
     elect(hand, 1);
     hand.step(1, {
@@ -45,14 +45,14 @@ describe('terms (Raft §5.1)', () => {
 });
 
 describe('leader election (Raft §5.2)', () => {
-  it('every server starts as a follower of nobody', () => {
+  it('a server starts as a follower without a leader', () => {
     const hand = lonelyServer(3);
     expect(hand.raft.role).toBe('follower');
     expect(hand.raft.leaderId).toBeNull();
     expect(hand.timers.has('election')).toBe(true);
   });
 
-  it('a timeout makes a follower a candidate of the next term that votes for itself and asks all others', () => {
+  it('on a timeout, a follower increments its term, votes for itself and requests votes from all peers', () => {
     const hand = lonelyServer(5);
     hand.timeout('election');
     expect(hand.raft.role).toBe('candidate');
@@ -63,7 +63,7 @@ describe('leader election (Raft §5.2)', () => {
     expect(new Set(letters.map(({ message }) => message.type))).toEqual(new Set(['RequestVote']));
   });
 
-  it('a candidate whose election comes to nothing campaigns again in the next term', () => {
+  it('a candidate whose election times out starts another in the next term', () => {
     const hand = lonelyServer(3);
     hand.timeout('election');
     hand.timeout('election');
@@ -83,7 +83,7 @@ describe('leader election (Raft §5.2)', () => {
     { size: 7, granted: 2, refused: 4, role: 'candidate' },
     { size: 7, granted: 3, refused: 0, role: 'leader' },
   ])(
-    'of $size servers, with $granted votes of others and $refused refusals: $role',
+    'with $size servers, $granted other votes and $refused rejections, the role is $role',
     ({ size, granted, refused, role }) => {
       const hand = lonelyServer(size);
       hand.timeout('election');
@@ -93,14 +93,14 @@ describe('leader election (Raft §5.2)', () => {
     },
   );
 
-  it('a repeated vote counts once', () => {
+  it('a duplicate vote counts once', () => {
     const hand = lonelyServer(5);
     hand.timeout('election');
     for (let time = 0; time < 4; time += 1) hand.step(1, vote(1));
     expect(hand.raft.role).toBe('candidate');
   });
 
-  it('a vote of an earlier term does not count', () => {
+  it('a vote from an earlier term does not count', () => {
     const hand = lonelyServer(3);
     hand.timeout('election');
     hand.timeout('election');
@@ -108,7 +108,7 @@ describe('leader election (Raft §5.2)', () => {
     expect(hand.raft.role).toBe('candidate');
   });
 
-  it('a server votes for the first candidate that asks, again for the same, and for no other', () => {
+  it('a server votes for the first candidate, repeats that vote, and rejects other candidates', () => {
     const hand = lonelyServer(3);
     hand.step(1, requestVote({ candidateId: 1 }));
     hand.step(2, requestVote({ candidateId: 2 }));
@@ -120,7 +120,7 @@ describe('leader election (Raft §5.2)', () => {
     ]);
   });
 
-  it('the vote survives a power loss', () => {
+  it('a vote survives a power loss', () => {
     const hand = lonelyServer(3);
     hand.step(1, requestVote({ candidateId: 1 }));
     hand.powerLoss();
@@ -129,7 +129,7 @@ describe('leader election (Raft §5.2)', () => {
     expect(hand.takeOf('RequestVoteReply')).toMatchObject([{ voteGranted: false }]);
   });
 
-  it('the vote is told only after the sync that makes it durable', () => {
+  it('a vote is sent only after it is synced to disk', () => {
     const hand = lonelyServer(3);
     hand.autoSync = false;
     hand.step(1, requestVote({ candidateId: 1 }));
@@ -138,7 +138,7 @@ describe('leader election (Raft §5.2)', () => {
     expect(hand.takeOf('RequestVoteReply')).toMatchObject([{ voteGranted: true }]);
   });
 
-  it('a candidate asks for votes, and counts its own, only after its vote for itself is durable', () => {
+  it('a candidate counts its own vote only after it is synced to disk', () => {
     const hand = lonelyServer(1);
     hand.autoSync = false;
     hand.timeout('election');
@@ -147,7 +147,7 @@ describe('leader election (Raft §5.2)', () => {
     expect(hand.raft.role).toBe('leader');
   });
 
-  it('a failed sync stops the server', () => {
+  it('a failed fsync stops the server', () => {
     const hand = lonelyServer(3);
     hand.autoSync = false;
     hand.step(1, requestVote({ candidateId: 1 }));
@@ -157,7 +157,7 @@ describe('leader election (Raft §5.2)', () => {
     expect(hand.take()).toEqual([]);
   });
 
-  it('a candidate that hears the leader of its own term follows it', () => {
+  it('a candidate becomes a follower when it hears from a leader of its term', () => {
     const hand = lonelyServer(3);
     hand.timeout('election');
     hand.step(2, append({ term: 1, leaderId: 2 }));
@@ -165,7 +165,7 @@ describe('leader election (Raft §5.2)', () => {
     expect(hand.raft.leaderId).toBe(2);
   });
 
-  it('the winner tells everybody at once', () => {
+  it('a new leader sends AppendEntries immediately', () => {
     const hand = lonelyServer(3);
     hand.timeout('election');
     hand.take();
@@ -175,7 +175,7 @@ describe('leader election (Raft §5.2)', () => {
     expect(letters.every(({ message }) => message.type === 'AppendEntries')).toBe(true);
   });
 
-  it('timeouts are drawn from all of [min, max)', () => {
+  it('election timeouts cover the whole range [min, max)', () => {
     const hand = lonelyServer(3, { electionTimeout: ['10us', '20us'], heartbeat: '3us' });
     const seen = new Set<number>();
     for (let time = 0; time < 500; time += 1) {
@@ -197,7 +197,7 @@ describe('the election restriction (Raft §5.4.1)', () => {
     { own: [2], index: 2, term: 1, granted: false },
     { own: [1, 2], index: 9, term: 1, granted: false },
   ])(
-    'a voter with log $own answers a candidate whose log ends at $index with term $term: $granted',
+    'with log $own, for a candidate whose log ends at index $index and term $term, the vote is $granted',
     ({ own, index, term, granted }) => {
       const hand = lonelyServer(3);
       fill(hand, own, 3);
@@ -209,7 +209,7 @@ describe('the election restriction (Raft §5.4.1)', () => {
     },
   );
 
-  it('a vote request says where the log ends', () => {
+  it('a vote request contains the last log index and term', () => {
     const hand = lonelyServer(3);
     fill(hand, [1, 2, 2], 2);
     hand.timeout('election');
@@ -222,7 +222,7 @@ describe('the election restriction (Raft §5.4.1)', () => {
 });
 
 describe('pre-vote (dissertation §9.6)', () => {
-  it('asks first, and raises the term only when a majority would vote', () => {
+  it('increments the term only after a majority grants a pre-vote', () => {
     const hand = lonelyServer(3, { preVote: true });
     hand.timeout('election');
     expect(hand.raft.currentTerm).toBe(0);
@@ -232,7 +232,7 @@ describe('pre-vote (dissertation §9.6)', () => {
     expect(hand.raft.currentTerm).toBe(1);
   });
 
-  it('changes nothing at the server that is asked', () => {
+  it('does not change the state of the receiver', () => {
     const hand = lonelyServer(3, { preVote: true });
     const timer = hand.timers.get('election');
     hand.step(1, {
@@ -248,7 +248,7 @@ describe('pre-vote (dissertation §9.6)', () => {
     expect(hand.timers.get('election')).toBe(timer);
   });
 
-  it('is refused while a leader is heard', () => {
+  it('is rejected while the receiver hears from a leader', () => {
     const hand = lonelyServer(3, { preVote: true });
     fill(hand, [1], 1);
     hand.step(2, {
@@ -261,7 +261,7 @@ describe('pre-vote (dissertation §9.6)', () => {
     expect(hand.takeOf('RequestPreVoteReply')).toMatchObject([{ voteGranted: false }]);
   });
 
-  it('a refusal from a later term teaches that term (etcd#8501)', () => {
+  it('adopts the higher term from a rejection (etcd#8501)', () => {
     const hand = lonelyServer(3, { preVote: true });
     hand.timeout('election');
     hand.step(1, { type: 'RequestPreVoteReply', term: 8, proposedTerm: 1, voteGranted: false });
@@ -270,8 +270,8 @@ describe('pre-vote (dissertation §9.6)', () => {
   });
 });
 
-describe('protecting a leader (dissertation §4.2.3, §6.2)', () => {
-  it('a server that hears a leader ignores vote requests, and does not learn their term', () => {
+describe('leader stickiness and CheckQuorum (dissertation §4.2.3, §6.2)', () => {
+  it('a server that hears from a leader ignores vote requests and their terms', () => {
     const hand = lonelyServer(3, { stickyLeader: true });
     fill(hand, [1], 1);
     hand.step(2, requestVote({ term: 5, candidateId: 2, lastLogIndex: 9, lastLogTerm: 4 }));
@@ -279,7 +279,7 @@ describe('protecting a leader (dissertation §4.2.3, §6.2)', () => {
     expect(hand.raft.currentTerm).toBe(1);
   });
 
-  it('it votes when the leader itself asked for the election', () => {
+  it('a server grants its vote during a leadership transfer', () => {
     const hand = lonelyServer(3, { stickyLeader: true });
     fill(hand, [1], 1);
     hand.step(
@@ -295,7 +295,7 @@ describe('protecting a leader (dissertation §4.2.3, §6.2)', () => {
     expect(hand.takeOf('RequestVoteReply')).toMatchObject([{ voteGranted: true }]);
   });
 
-  it('it votes when the leader has been silent for the minimum election timeout', () => {
+  it('a server grants its vote after the minimum election timeout without a leader', () => {
     const hand = lonelyServer(3, { stickyLeader: true });
     fill(hand, [1], 1);
     hand.nowUs += 150_000;
@@ -303,14 +303,14 @@ describe('protecting a leader (dissertation §4.2.3, §6.2)', () => {
     expect(hand.takeOf('RequestVoteReply')).toMatchObject([{ voteGranted: true }]);
   });
 
-  it('a restarted server first waits as if it had just heard a leader: some lease may rest on it', () => {
+  it('a restarted server initially ignores vote requests, because a lease may depend on it', () => {
     const hand = lonelyServer(3, { stickyLeader: true });
     hand.powerLoss();
     hand.step(2, requestVote({ term: 2, candidateId: 2 }));
     expect(hand.take()).toEqual([]);
   });
 
-  it('a leader that no quorum answers steps down at the second check', () => {
+  it('a leader without a quorum steps down at the second check', () => {
     const hand = lonelyServer(3, { checkQuorum: true });
     elect(hand, 1);
     hand.timeout('checkQuorum');
@@ -322,7 +322,7 @@ describe('protecting a leader (dissertation §4.2.3, §6.2)', () => {
 });
 
 describe('a slow disk', () => {
-  it('a campaign that was lost while its vote went to disk asks for no votes any more', () => {
+  it('a candidate that steps down during its fsync sends no vote requests', () => {
     const hand = lonelyServer(3);
     hand.autoSync = false;
     hand.timeout('election');

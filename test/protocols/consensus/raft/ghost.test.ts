@@ -26,7 +26,7 @@ function judgeInto(broken: string[]): Judge {
   );
 }
 
-describe('what a restart must find again', () => {
+describe('the entries that a restart must recover', () => {
   function diskWith(terms: readonly number[]): ShadowDisk {
     const disk = new ShadowDisk();
     for (const entry of entriesOf(terms)) disk.wroteEntry(entry);
@@ -35,37 +35,37 @@ describe('what a restart must find again', () => {
     return disk;
   }
 
-  it('is all that was synced', () => {
+  it('include everything that was synced', () => {
     expect(diskWith([1, 1, 1]).mustRecover()).toBe(3);
   });
 
-  it('not what a snapshot was replacing when the server ended: it may stand on the disk without a sync', () => {
+  it('exclude entries that an unsynced snapshot was replacing at the crash', () => {
     const disk = diskWith([1, 1, 1]);
     disk.wroteSnapshot(2, false);
     expect(disk.mustRecover()).toBe(2);
   });
 
-  it('what follows a snapshot of its own log stays', () => {
+  it('include the entries after a local snapshot', () => {
     const disk = diskWith([1, 1, 1]);
     disk.wroteSnapshot(2, true);
     expect(disk.mustRecover()).toBe(3);
   });
 });
 
-describe('snapshots are taken when they are due', () => {
+describe('the snapshot frequency check', () => {
   const config = raft.parseConfig({ snapshotEvery: 3, uncommittedEntries: 4 }, 3);
 
   function node(lastApplied: number): RaftView {
     return { id: 0, lastApplied, log: new RaftLog(), role: 'follower' } as RaftView;
   }
 
-  it('a server that went far beyond and took none is caught', () => {
+  it('reports a server that is long overdue for a snapshot', () => {
     const broken: string[] = [];
     new Resources(judgeInto(broken), config).advanced(node(7));
     expect(broken).toEqual(['resources-are-bounded']);
   });
 
-  it('a disk that does not make a snapshot durable is no fault of the server', () => {
+  it('does not blame a server whose disk is slow to sync a snapshot', () => {
     const broken: string[] = [];
     const resources = new Resources(judgeInto(broken), config);
     for (let index = 3; index <= 30; index += 3) {
@@ -75,7 +75,7 @@ describe('snapshots are taken when they are due', () => {
     expect(broken).toEqual([]);
   });
 
-  it('what was taken before a crash may be lost', () => {
+  it('does not count a snapshot that was lost in a crash', () => {
     const broken: string[] = [];
     const resources = new Resources(judgeInto(broken), config);
     resources.snapshotTaken(node(9), 9);
@@ -85,8 +85,8 @@ describe('snapshots are taken when they are due', () => {
   });
 });
 
-describe('logs converge', () => {
-  /** A follower has nothing of what its leader, which began to follow it `beganUs` ago, has committed. */
+describe('the log convergence check', () => {
+  /** Counts the violations for an empty follower whose replication session began `agoUs` ago. */
   function unfinished(config: RaftConfig, agoUs: number): number {
     const cluster = new Cluster(judgeInto([]));
     let nowUs = 0;
@@ -109,18 +109,18 @@ describe('logs converge', () => {
     return convergence.unfinished().length;
   }
 
-  it('a follower that stays behind is caught', () => {
+  it('reports a follower that stays behind', () => {
     expect(unfinished(raft.parseConfig({}, 3), 1_000_000)).toBe(1);
     expect(unfinished(raft.parseConfig({ backtracking: 'slow' }, 3), 10_000_000)).toBe(1);
   });
 
-  it('one entry a round trip back takes its time after each new beginning', () => {
+  it('gives slow backtracking extra time in each new replication session', () => {
     expect(unfinished(raft.parseConfig({ backtracking: 'slow' }, 3), 1_000_000)).toBe(0);
   });
 });
 
-describe('what an acceptance tells a leader', () => {
-  it('is the match alone: a late one does not end the search where it stands', () => {
+describe('a successful AppendEntries reply', () => {
+  it('resets nextIndex to matchIndex + 1, because the reply may be delayed', () => {
     const progress = new Progress(144, 1);
     progress.matchIndex = 100;
     progress.becomeReplicate();
@@ -128,7 +128,7 @@ describe('what an acceptance tells a leader', () => {
   });
 });
 
-describe('a server that its latest membership leaves out (dissertation §4.2.2)', () => {
+describe('a server that its latest membership excludes (dissertation §4.2.2)', () => {
   function leftOut(): HandCluster {
     const cluster = new HandCluster(3);
     cluster.campaign(0);
@@ -139,7 +139,7 @@ describe('a server that its latest membership leaves out (dissertation §4.2.2)'
     return cluster;
   }
 
-  it('campaigns while that one is not committed: nobody else may be able to win', () => {
+  it('campaigns while that membership is uncommitted, because it may be the only electable server', () => {
     const cluster = leftOut();
     cluster.drop();
     cluster.hands[0]!.start();
@@ -147,14 +147,14 @@ describe('a server that its latest membership leaves out (dissertation §4.2.2)'
     left.marks.length = 0;
     cluster.campaign(0);
     cluster.stabilize();
-    // It finishes the change, and then makes way.
+    // It completes the membership change and then steps down.
     expect(left.marks).toContain('leader');
     expect(stays.raft.membership.voters).toEqual([1, 2]);
     expect(left.raft.role).toBe('follower');
     expect(cluster.violations).toEqual([]);
   });
 
-  it('no longer once it is', () => {
+  it('stops campaigning once that membership is committed', () => {
     const cluster = leftOut();
     cluster.stabilize();
     cluster.heartbeat(0);
@@ -163,9 +163,9 @@ describe('a server that its latest membership leaves out (dissertation §4.2.2)'
   });
 });
 
-describe('no world that correct code cannot live in', () => {
+describe('test setups that correct code must be able to pass', () => {
   it.each([{ stickyLeader: true }, { preVote: true }, { reconfigureEvery: '100ms' }])(
-    'no quorum core is relied on with %j',
+    'the quorum core check is skipped with %j',
     (config) => {
       const core = raft.core!;
       expect(core.excuse?.(raft.parseConfig(config, 3))).not.toBeNull();
@@ -176,7 +176,7 @@ describe('no world that correct code cannot live in', () => {
     },
   );
 
-  it('every directed setup compiles, whatever a swarm draws beside it', () => {
+  it('every directed setup compiles together with any swarm configuration', () => {
     const file = 'scenarios/raft/default-faults.yaml';
     const subject = readSubject(readFileSync(file, 'utf8'), file);
     for (const setup of Object.values(setups))
@@ -184,7 +184,7 @@ describe('no world that correct code cannot live in', () => {
         compileDocument(withDocument(subject, directedDocument(subject, setup, `${seed}`)));
   });
 
-  it('no directed setup gives up what makes a repeated command take effect once', () => {
+  it('no directed setup disables sessions', () => {
     for (const { config } of Object.values(setups)) expect(config?.['sessions']).not.toBe(false);
   });
 });

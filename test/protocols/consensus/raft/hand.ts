@@ -12,7 +12,7 @@ import type { RaftMessage } from '../../../../src/protocols/consensus/raft/messa
 import { CORRECT, initialMembership } from '../../../../src/protocols/consensus/raft/node.ts';
 import { raft } from '../../../../src/protocols/consensus/raft/index.ts';
 
-/** Files in memory. What `powerLoss` keeps is what the last completed sync covered. */
+/** In-memory disk. A power loss keeps only what the last completed fsync covered. */
 class HandDisk implements Disk {
   #files = new Map<string, unknown[]>();
   #durable = new Map<string, unknown[]>();
@@ -63,7 +63,10 @@ export interface Letter {
   readonly message: RaftMessage;
 }
 
-/** One server whose world is the test: nothing is sent, synced or timed out unless the test says so. */
+/**
+ * A server that the test drives manually: no message is delivered and no timer fires unless the
+ * test triggers it.
+ */
 export class Hand {
   readonly disk = new HandDisk();
   readonly timers = new Map<string, number>();
@@ -72,7 +75,7 @@ export class Hand {
   readonly marks: string[] = [];
   nowUs = 0;
   raft!: KeyValueReplica;
-  /** Complete each sync at once. */
+  /** If true, every fsync completes immediately. */
   autoSync = true;
   #incarnation = 0;
   readonly #id: NodeId;
@@ -86,7 +89,7 @@ export class Hand {
     this.start();
   }
 
-  /** A new incarnation on the same disk. */
+  /** Restarts the server on the same disk. */
   start(): void {
     this.#incarnation += 1;
     this.timers.clear();
@@ -135,7 +138,7 @@ export class Hand {
     this.settle();
   }
 
-  /** Ends the syncs under way. */
+  /** Completes all pending fsyncs. */
   sync(error: DiskError | null = null): void {
     while (this.disk.tokens.length > 0) {
       this.disk.tokens.shift();
@@ -148,19 +151,19 @@ export class Hand {
     if (this.autoSync) this.sync();
   }
 
-  /** Takes what was sent since the last call. */
+  /** Removes and returns the messages sent since the last call. */
   take(): Letter[] {
     return this.sent.splice(0);
   }
 
-  /** Taken messages of one type. */
+  /** Like `take`, but returns only the messages of one type. */
   takeOf<T extends RaftMessage['type']>(type: T): Extract<RaftMessage, { type: T }>[] {
     return this.take()
       .map(({ message }) => message)
       .filter((message): message is Extract<RaftMessage, { type: T }> => message.type === type);
   }
 
-  /** The log as terms, from index 1: `[1, 1, 2]`. */
+  /** Returns the terms of the uncompacted entries, for example `[1, 1, 2]`. */
   terms(): number[] {
     const { log } = this.raft;
     const terms: number[] = [];
@@ -170,12 +173,14 @@ export class Hand {
   }
 }
 
-/** What a client's command in this entry writes; undefined when there is none. */
+/** Returns the value that the entry's command writes, or undefined if it has no command. */
 export function valueIn(entry: Entry | undefined): unknown {
   return (entry?.command as Command | null | undefined)?.value;
 }
 
-/** Entries of the given terms, from index 1 on; index and term name the content. */
+/**
+ * Creates entries with the given terms, starting at index 1. Each writes the value `index/term`.
+ */
 export function entriesOf(terms: readonly number[]): Entry[] {
   return terms.map((term, at) => ({
     index: at + 1,
@@ -193,7 +198,7 @@ export function entriesOf(terms: readonly number[]): Entry[] {
   }));
 }
 
-/** Several servers, a mailbox between them, and the invariants watching. */
+/** Manually driven servers with a shared message queue and the invariant monitor. */
 export class HandCluster {
   readonly hands: Hand[] = [];
   readonly violations: InvariantViolation[] = [];
@@ -228,7 +233,10 @@ export class HandCluster {
       );
   }
 
-  /** Moves what was sent into the mailbox, then delivers what `keep` lets through until nothing moves. */
+  /**
+   * Delivers the messages that `keep` accepts, and drops the others, until no server sends any
+   * more.
+   */
   stabilize(keep: (letter: Letter) => boolean = () => true): void {
     for (let round = 0; round < 200; round += 1) {
       this.collect();
@@ -248,7 +256,10 @@ export class HandCluster {
     this.hands[letter.to]?.step(letter.from, letter.message);
   }
 
-  /** The server campaigns among the given ones (itself included), and everybody else hears nothing. */
+  /**
+   * Runs an election for `id`. Only messages between the servers in `among`, which must include it,
+   * are delivered.
+   */
   campaign(id: NodeId, among?: readonly NodeId[]): void {
     this.drop();
     this.hands[id]!.timeout('election');
@@ -263,13 +274,16 @@ export class HandCluster {
     );
   }
 
-  /** A heartbeat of the server, and all that follows, among the given servers. */
+  /**
+   * Fires the server's heartbeat timer and delivers the resulting messages between the servers in
+   * `among`.
+   */
   heartbeat(id: NodeId, among?: readonly NodeId[]): void {
     this.hands[id]!.timeout('heartbeat');
     this.stabilize(this.between(among));
   }
 
-  /** Loses everything under way. */
+  /** Drops all messages in flight. */
   drop(): void {
     this.collect();
     this.mail = [];

@@ -2,23 +2,23 @@ import { describeMembership } from '../../../../src/protocols/consensus/raft/mem
 import { HandCluster, entriesOf } from './hand.ts';
 import { append } from './letters.ts';
 
-/** `n2` or `2`: the server's id. */
+/** Parses `n2` or `2` into a server id. */
 const idOf = (word: string): number => Number(word.replace('n', '')) - 1;
 const nameOf = (id: number): string => `n${id + 1}`;
 
-/** `voters=1,2 learners=3` as lists of ids. */
+/** Parses an argument such as `voters=1,2` into a list of ids. */
 function idsOf(words: readonly string[], key: string): number[] {
   const found = words.find((word) => word.startsWith(`${key}=`))?.slice(key.length + 1) ?? '';
   return found === '' ? [] : found.split(',').map(idOf);
 }
 
-/** What a script said: its own lines, with what the servers answered behind those that ask. */
+/** Result of a script: its lines, with the output of each command inserted after it. */
 export interface Played {
   readonly said: string;
   readonly violations: readonly unknown[];
 }
 
-/** Plays a script of commands on a cluster in which nothing happens by itself. */
+/** Runs a command script against a manually driven cluster. */
 export class InteractionScript {
   #cluster = new HandCluster(3);
   readonly #said: string[] = [];
@@ -43,7 +43,7 @@ export class InteractionScript {
         this.#begin(words);
         return;
       case 'has':
-        // `has n2 term=6 1 1 1 4`: the server has this log, from a leader of that term.
+        // `has n2 term=6 1 1 1 4` gives the server this log, as if sent by a leader of that term.
         this.#fill(words);
         return;
       case 'campaign':
@@ -82,7 +82,7 @@ export class InteractionScript {
         for (const id of among) cluster.hands[id]!.sync();
         return;
       case 'sync-one':
-        // Only the oldest sync ends.
+        // Completes only the oldest fsync.
         hand.disk.tokens.shift();
         hand.disk.settle();
         hand.raft.synced(null);
@@ -149,7 +149,10 @@ export class InteractionScript {
     hand.nowUs += 1_000_000;
   }
 
-  /** Delivers once what is under way: all, what goes to the given servers, or only one `type=`; the rest is lost. */
+  /**
+   * Delivers the messages in flight once, optionally filtered by recipient and `type=`, and drops
+   * the rest.
+   */
   #deliver(among: readonly number[], words: readonly string[]): void {
     const cluster = this.#cluster;
     const type = words.find((word) => word.startsWith('type='))?.slice(5);

@@ -5,7 +5,7 @@ import { InteractionScript } from './interaction-script.ts';
 
 const FOLDER = new URL('./interaction/', import.meta.url);
 
-describe('scripts of commands and the logs they lead to', () => {
+describe('interaction scripts produce the expected output', () => {
   it.each(readdirSync(FOLDER))('%s', async (file) => {
     const url = new URL(file, FOLDER);
     const text = readFileSync(url, 'utf8');

@@ -17,7 +17,7 @@ import { zooOptions } from './zoo-options.ts';
 
 const SEEDS = 80;
 
-/** For each invariant a bug that it is the first to see, in some run under drawn faults. */
+/** For each invariant, a bug that it detects first in some run with random faults. */
 const firstToSee: Readonly<Record<string, string>> = {
   'election-safety': 'leader-keeps-office',
   'election-quorum': 'pre-votes-counted',
@@ -49,7 +49,7 @@ const firstToSee: Readonly<Record<string, string>> = {
   'reads-are-fresh': 'local-follower-read',
 };
 
-/** Two that chance shows too rarely: what the script makes happen, and who sees it first. */
+/** Scripts for two invariants that random faults rarely trigger. */
 const byScript: Readonly<Record<string, () => HandCluster>> = {
   'own-term-commit': () => {
     const cluster = new HandCluster(3, { entriesPerAppend: 1, pipeline: false }, 'figure-8');
@@ -58,7 +58,8 @@ const byScript: Readonly<Record<string, () => HandCluster>> = {
     cluster.hands[0]!.timeout('heartbeat');
     cluster.drop();
     cluster.hands[0]!.start();
-    // The old entry, and nothing newer, reaches the others: the leader of the next term counts it.
+    // Only the old entry reaches the other servers, and the leader of the next term commits it by
+    // counting.
     cluster.hands[0]!.timeout('election');
     cluster.stabilize(({ to, message }) => {
       if (message.type !== 'AppendEntries') return true;
@@ -81,7 +82,9 @@ const byScript: Readonly<Record<string, () => HandCluster>> = {
   },
 };
 
-/** Those that are judged after the heal, or from what clients were told: a bug, and the seed from which it is looked for. */
+/**
+ * For invariants that need a recovery phase or client responses: a bug, and the first seed to try.
+ */
 const firstInScenarios: Readonly<Record<string, readonly [bug: string, fromSeed: number]>> = {
   'answers-follow-the-log': ['read-cache-kept', 1],
   'values-were-written': ['read-cache-without-key', 1],
@@ -96,7 +99,7 @@ const firstInScenarios: Readonly<Record<string, readonly [bug: string, fromSeed:
 
 const CALM = new URL('../../../../scenarios/raft/calm-after-faults.yaml', import.meta.url);
 
-/** The first property that a run of the directed search shows violated. */
+/** Returns the first property that a directed run violates. */
 function firstViolated(id: string, seed: string): string | undefined {
   const subject = readSubject(readFileSync(CALM, 'utf8'), 'calm-after-faults.yaml');
   const { setup = {} } = bugs.find((bug) => bug.id === id)!;
@@ -105,8 +108,8 @@ function firstViolated(id: string, seed: string): string | undefined {
   return violationsOf(runScenario(scenario, { seed }))[0]?.property;
 }
 
-describe('every invariant earns its keep', () => {
-  it('has a bug that it is the first to see', () => {
+describe('no invariant is redundant', () => {
+  it('each has a bug that it detects first', () => {
     const covered = new Set([
       ...Object.keys(firstToSee),
       ...Object.keys(byScript),
@@ -115,7 +118,7 @@ describe('every invariant earns its keep', () => {
     expect(covered).toEqual(new Set(invariants.map(({ name }) => name)));
   });
 
-  it.each(Object.entries(firstToSee))('%s is the first to see %s', (invariant, id) => {
+  it.each(Object.entries(firstToSee))('%s is the first to detect %s', (invariant, id) => {
     const options = zooOptions(bugs.find((bug) => bug.id === id)!);
     let seed = 0;
     while (seed < SEEDS && campaignRun(`zoo/${id}/${seed}`, options).found !== invariant) seed += 1;
@@ -123,7 +126,7 @@ describe('every invariant earns its keep', () => {
   });
 
   it.each(Object.entries(firstInScenarios))(
-    '%s is the first to see %j',
+    '%s is the first to detect %j',
     (invariant, [id, from]) => {
       let seed = from;
       while (seed < from + 20 && firstViolated(id, String(seed)) !== invariant) seed += 1;
@@ -131,13 +134,13 @@ describe('every invariant earns its keep', () => {
     },
   );
 
-  it.each(Object.entries(byScript))('%s is the first to see what its script does', (name, run) => {
+  it.each(Object.entries(byScript))('%s is the first to detect its scripted bug', (name, run) => {
     expect(run().violations[0]?.invariant).toBe(name);
   });
 });
 
-describe('two verdicts on the same answers: from inside, and from what clients saw', () => {
-  /** Both verdicts on one run that goes on after a violation. */
+describe('the invariants and the history checker are consistent', () => {
+  /** Returns both results for one run, which continues after a violation. */
   function verdicts(seed: string, bug: string | null): { inside: boolean; outside: boolean } {
     const definition = bugs.find(({ id }) => id === bug);
     const options = definition === undefined ? {} : zooOptions(definition);
@@ -163,7 +166,7 @@ describe('two verdicts on the same answers: from inside, and from what clients s
     'reply-by-index-only',
     'no-dedup',
     'dedup-at-propose',
-  ])('%s: the checker never sees a broken promise that no invariant saw', (bug) => {
+  ])('%s: the history checker finds no violation that the invariants missed', (bug) => {
     const seen = { both: 0, insideOnly: 0, outsideOnly: 0 };
     for (let seed = 0; seed < 30; seed += 1) {
       const { inside, outside } = verdicts(`double/${bug}/${seed}`, bug);

@@ -2,14 +2,14 @@ import { describe, expect, it } from 'vitest';
 import { wireSizeBytes } from '../../../../src/sim/network/network.ts';
 import { Lab } from './lab.ts';
 
-// The behaviours that MIT 6.5840 asks of its Lab 3, on a network and disks of ours.
+// The test cases of MIT 6.5840 Lab 3, run on the simulated network and disks.
 
 function lab(seed: string, servers: number, config: Readonly<Record<string, unknown>> = {}): Lab {
   return new Lab({ seed, servers, config });
 }
 
 describe('elections (Lab 3A)', () => {
-  it('one leader is found, all know its term, and nothing changes while nothing breaks', () => {
+  it('one leader is elected, and the leader and term stay the same without faults', () => {
     const cluster = lab('initial', 3);
     const leader = cluster.leader();
     cluster.sleep(200_000);
@@ -20,7 +20,7 @@ describe('elections (Lab 3A)', () => {
     expect(cluster.world.server(leader).currentTerm).toBe(terms[0]);
   });
 
-  it('a lost leader is replaced and does not disturb when it is back; without a quorum nobody leads', () => {
+  it('a disconnected leader is replaced and rejoins as a follower, and there is no leader without a quorum', () => {
     const cluster = lab('again', 3);
     const first = cluster.leader();
     cluster.disconnect(first);
@@ -36,7 +36,7 @@ describe('elections (Lab 3A)', () => {
     expect(cluster.leader()).toBe(third);
   });
 
-  it('of seven servers any three may be cut off, again and again', () => {
+  it('seven servers keep electing a leader while up to three are disconnected', () => {
     const cluster = lab('many', 7);
     cluster.leader();
     for (let round = 0; round < 10; round += 1) {
@@ -51,14 +51,14 @@ describe('elections (Lab 3A)', () => {
 });
 
 describe('agreement (Lab 3B)', () => {
-  it('commands are applied by all, in the order in which they were started', () => {
+  it('all servers apply commands in the order of submission', () => {
     const cluster = lab('basic', 3);
     const first = cluster.agree('a', 3);
     expect(cluster.agree('b', 3)).toBe(first + 1);
     expect(cluster.agree('c', 3)).toBe(first + 2);
   });
 
-  it('each command travels to each follower once', () => {
+  it('each command is sent to each follower once', () => {
     const cluster = lab('bytes', 3);
     cluster.agree('warm', 3);
     let bytes = 0;
@@ -73,7 +73,7 @@ describe('agreement (Lab 3B)', () => {
     expect(bytes).toBeLessThanOrEqual(3 * commands + 50_000);
   });
 
-  it('goes on without one of three, and stops without two, whoever they are', () => {
+  it('three servers commit with any one disconnected, but not with two', () => {
     for (const leaderToo of [false, true]) {
       const cluster = lab(`failure ${leaderToo}`, 3);
       cluster.agree('a', 3);
@@ -95,7 +95,7 @@ describe('agreement (Lab 3B)', () => {
     }
   });
 
-  it('who was cut off catches up when it is back', () => {
+  it('a disconnected follower catches up when it reconnects', () => {
     const cluster = lab('catch up', 3);
     cluster.agree('a', 3);
     const away = cluster.others(cluster.leader())[1]!;
@@ -107,7 +107,7 @@ describe('agreement (Lab 3B)', () => {
     expect(cluster.applied[away]!.size).toBe(cluster.applied[cluster.leader()]!.size);
   });
 
-  it('what a minority of two of five was told is not committed, and may be replaced', () => {
+  it('an entry on only two of five servers is not committed and may be replaced', () => {
     const cluster = lab('no quorum', 5);
     cluster.agree('a', 5);
     const leader = cluster.leader();
@@ -121,7 +121,7 @@ describe('agreement (Lab 3B)', () => {
     expect(cluster.world.violations).toEqual([]);
   });
 
-  it('commands started at the same moment all take a place of their own', () => {
+  it('concurrent commands each get their own index', () => {
     const cluster = lab('at once', 3);
     const leader = cluster.leader();
     const values = ['a', 'b', 'c', 'd', 'e'];
@@ -133,7 +133,7 @@ describe('agreement (Lab 3B)', () => {
     );
   });
 
-  it('the commands that a cut-off leader took in vain are given up when it is back', () => {
+  it('the uncommitted commands of a disconnected leader are discarded when it rejoins', () => {
     const cluster = lab('rejoin', 3);
     cluster.agree('a', 3);
     const first = cluster.leader();
@@ -152,7 +152,7 @@ describe('agreement (Lab 3B)', () => {
   });
 
   it.each(['fast', 'slow'])(
-    'logs that differ in fifty entries and more come together (%s)',
+    'logs that differ in fifty or more entries converge (%s)',
     (backtracking) => {
       const cluster = lab('backup', 5, { backtracking });
       cluster.agree('a', 5);
@@ -163,14 +163,14 @@ describe('agreement (Lab 3B)', () => {
         number,
         number,
       ];
-      // Fifty that cannot be committed, at the leader and one more.
+      // The leader and one follower get fifty entries that cannot be committed.
       cluster.disconnect(third, fourth, fifth);
       for (let count = 0; count < 50; count += 1) cluster.start(first, `lost ${count}`);
       cluster.sleep(250_000);
       cluster.disconnect(first, second);
       cluster.connect(third, fourth, fifth);
       for (let count = 0; count < 50; count += 1) cluster.agree(`kept ${count}`, 3);
-      // And again among these, with one of them away.
+      // Repeat this within the new majority, with its followers disconnected.
       const next = cluster.leader();
       const other = [third, fourth, fifth].find((id) => id !== next)!;
       cluster.disconnect(other);
@@ -193,7 +193,7 @@ describe('agreement (Lab 3B)', () => {
 });
 
 describe('persistence (Lab 3C)', () => {
-  it('power may fail at the leader, a follower or all servers between commands', () => {
+  it('the leader, a follower or all servers can lose power between commands', () => {
     const cluster = lab('persist', 3);
     cluster.agree('a', 3);
     cluster.crash(...cluster.servers);
@@ -210,7 +210,7 @@ describe('persistence (Lab 3C)', () => {
     cluster.verify();
   });
 
-  it('of five, pairs and majorities that overlap in one server take turns', () => {
+  it('successive majorities that overlap in one server keep all entries', () => {
     const cluster = lab('turns', 5);
     let value = 0;
     const next = (): string => `v${(value += 1)}`;
@@ -223,7 +223,7 @@ describe('persistence (Lab 3C)', () => {
       cluster.crash(at(0), at(3), at(4));
       cluster.restart(at(1), at(2));
       cluster.sleep(500_000);
-      // Two are up, and the third that joins them is the only one of the three that has the last entry.
+      // Two servers are up. The third to join is the only one of them that has the last entry.
       expect(cluster.leaders()).toEqual([]);
       cluster.restart(at(3));
       cluster.agree(next(), 3);
@@ -234,7 +234,7 @@ describe('persistence (Lab 3C)', () => {
     cluster.verify();
   });
 
-  it('a leader and a follower, apart from the third, crash in turn', () => {
+  it('an entry survives when the leader and a follower crash while the third server is disconnected', () => {
     const cluster = lab('apart', 3);
     cluster.agree('a', 3);
     const leader = cluster.leader();
@@ -254,7 +254,7 @@ describe('persistence (Lab 3C)', () => {
   it.each([
     { name: 'crashes', unreliable: false },
     { name: 'cuts, losses and, later, long delays', unreliable: true },
-  ])('Figure 8, a thousand rounds of leaders that come and go: $name', ({ unreliable }) => {
+  ])('Figure 8 with a thousand rounds of leader failures: $name', ({ unreliable }) => {
     const cluster = lab(`figure 8 ${unreliable}`, 5);
     const away = new Set<number>();
     const bring = (id: number): void => {
@@ -285,7 +285,7 @@ describe('persistence (Lab 3C)', () => {
     expect(cluster.world.marks.filter(({ name }) => name === 'leader').length).toBeGreaterThan(5);
   });
 
-  it('many commands at once on a network that loses and delays', () => {
+  it('concurrent commands commit on a lossy, slow network', () => {
     const cluster = lab('unreliable', 5);
     cluster.unreliable(100_000, 27_000);
     for (let round = 1; round < 50; round += 1) {
@@ -301,7 +301,7 @@ describe('persistence (Lab 3C)', () => {
   });
 
   it.each([false, true])(
-    'clients see nothing of servers that crash and are cut off all the time (lossy: %s)',
+    'the history stays linearizable under constant crashes and disconnections (lossy: %s)',
     (lossy) => {
       const cluster = new Lab({ seed: `churn ${lossy}`, servers: 5, clients: 3 });
       if (lossy) cluster.unreliable(100_000, 27_000);
@@ -333,7 +333,7 @@ describe('snapshots (Lab 3D)', () => {
   const EVERY = 10;
   const small = { snapshotEvery: EVERY, snapshotChunk: 3 };
 
-  /** How many entries a log keeps. */
+  /** Returns the largest number of uncompacted entries on any running server. */
   function kept(cluster: Lab): number {
     return Math.max(
       ...cluster.servers
@@ -385,7 +385,7 @@ describe('snapshots (Lab 3D)', () => {
     expect(cluster.world.server(0).log.compactedIndex).toBeGreaterThan(100);
   });
 
-  it('all crash at once after a snapshot, again and again, and once more before anything is new', () => {
+  it('all servers repeatedly crash twice in a row after a snapshot', () => {
     const cluster = lab('all crash', 3, small);
     cluster.agree('begin', 3);
     for (let round = 0; round < 5; round += 1) {

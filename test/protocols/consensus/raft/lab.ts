@@ -9,7 +9,7 @@ import type { WorldOptions } from './world.ts';
 
 const ELECTION_US = 500_000;
 const AGREEMENT_US = 20_000_000;
-/** A call that no client waits for. */
+/** Call id for commands that no client is waiting for. */
 const NOBODYS_CALL = 1_000_000;
 
 export interface Started {
@@ -18,12 +18,12 @@ export interface Started {
 }
 
 /**
- * A cluster driven from outside: commands are started at servers without any client, servers are cut off or lose power
- * as wholes, and what each of them applies is noted.
+ * Test harness in the style of MIT 6.5840. It submits commands directly to servers, disconnects or
+ * crashes servers, and records what each applies.
  */
 export class Lab {
   readonly world: World;
-  /** By server and index: what it applied there. */
+  /** The applied entries, by server and index. */
   readonly applied: Map<number, Entry>[];
   readonly #cutOff = new Set<number>();
   #apart: ReadonlySet<number> = new Set<number>();
@@ -49,14 +49,14 @@ export class Lab {
     return this.world.simulation.streams.get('test/lab').below(below);
   }
 
-  /** Virtual time stands at the last event: the moment that is waited for must be one. */
+  /** Virtual time advances only to events, so this schedules one at the end of the sleep. */
   sleep(us: number): void {
     const { simulation } = this.world;
     simulation.control(simulation.nowUs + us, 'slept', () => undefined);
     this.world.runFor(us);
   }
 
-  /** Two election timeouts: long enough for whatever may still happen. */
+  /** Waits for two election timeouts, which is enough for the cluster to settle. */
   wait(): void {
     this.sleep(2 * ELECTION_US);
   }
@@ -66,14 +66,17 @@ export class Lab {
     this.sleep(0);
   }
 
-  /** As the server's own code, in an event of its own. */
+  /** Runs `action` in the server's context, as a separate event. */
   act(id: number, action: () => void): void {
     this.#now(`at ${id}`, () => {
       this.world.simulation.hosts[id]!.act(action);
     });
   }
 
-  /** These servers hear only each other, the rest too; clients hear everybody. Nobody: all are together again. */
+  /**
+   * Partitions these servers from the others; clients still reach all. An empty list heals the
+   * partition.
+   */
   splitOff(ids: readonly number[]): void {
     this.#relink(() => {
       this.#apart = new Set(ids);
@@ -123,7 +126,10 @@ export class Lab {
     );
   }
 
-  /** Between servers: this share of messages lost, all others later by up to `delayUs`; 0 and 0 ends it. */
+  /**
+   * Drops this share of server-to-server messages and delays the rest by up to `delayUs`. Pass 0
+   * and 0 to stop.
+   */
   unreliable(dropPpm: number, delayUs: number): void {
     const { network, servers } = this.world;
     const before = this.#rule;
@@ -146,7 +152,7 @@ export class Lab {
       }
   }
 
-  /** Power loss: only what was synced is found again. */
+  /** Cuts the power, so that only synced data survives. */
   crash(...ids: readonly number[]): void {
     this.#now('crash', () => {
       for (const id of ids) if (this.world.up(id)) this.world.disks.powerLoss(id);
@@ -158,7 +164,7 @@ export class Lab {
     this.sleep(0);
   }
 
-  /** Puts a command into the log of a server; null when it does not lead. */
+  /** Submits a command to a server. Returns null if it is not the leader. */
   start(id: number, value: unknown): Started | null {
     if (!this.world.up(id)) return null;
     let started: Started | null = null;
@@ -174,7 +180,10 @@ export class Lab {
     return started;
   }
 
-  /** The only server that leads the latest term among those that are connected and up. */
+  /**
+   * Waits until the connected, running servers have exactly one leader in the latest term, and
+   * returns it.
+   */
   leader(): number {
     let found: number[] = [];
     for (let look = 0; look < 100 && found.length !== 1; look += 1) {
@@ -190,7 +199,7 @@ export class Lab {
     return found[0]!;
   }
 
-  /** Connected servers that lead now. */
+  /** Returns the connected, running servers that consider themselves leader. */
   leaders(): number[] {
     return this.servers.filter(
       (id) => this.isConnected(id) && this.world.up(id) && this.world.server(id).role === 'leader',
@@ -201,14 +210,17 @@ export class Lab {
     return this.servers.filter((id) => !ids.includes(id));
   }
 
-  /** How many servers have applied something at this index, and what; all the same. */
+  /** Returns how many servers have applied this index and its value, asserting that they agree. */
   appliedAt(index: number): { readonly count: number; readonly value: unknown } {
     const entries = this.applied.flatMap((map) => map.get(index) ?? []);
     for (const { term } of entries) expect(term).toBe(entries[0]!.term);
     return { count: entries.length, value: valueIn(entries[0]) };
   }
 
-  /** Starts the command at whoever leads, again when that comes to nothing, until `expected` servers have applied it. */
+  /**
+   * Submits the command to the leader, with retries, until `expected` servers have applied it.
+   * Returns its index.
+   */
   agree(value: unknown, expected: number, repeat = true): number {
     const endUs = this.world.simulation.nowUs + AGREEMENT_US;
     while (this.world.simulation.nowUs < endUs) {
@@ -230,7 +242,7 @@ export class Lab {
     throw new Error(`${String(value)}: ${expected} servers have not agreed on it`);
   }
 
-  /** Whatever any server has applied, in order, each value once. */
+  /** Returns the distinct values that any server has applied, in log order. */
   values(): ReadonlySet<unknown> {
     const entries = this.applied.flatMap((map) => [...map.values()]);
     return new Set(
@@ -253,7 +265,10 @@ export class Lab {
     };
   }
 
-  /** Same logs, same states, and whatever a client was told of is in them; no invariant was broken on the way. */
+  /**
+   * Asserts that logs and states are equal, every acknowledged write was applied, and no invariant
+   * was violated.
+   */
   verify(members: readonly number[] = this.servers): void {
     const servers = members.map((id) => this.world.server(id));
     const [first] = servers;

@@ -3,22 +3,25 @@ import { World } from './world.ts';
 
 const CLIENT = 5;
 const DOWN_US = 400_000;
-/** Crashes so many events after the answer too: the followers have yet to hear of the commitment. */
+/**
+ * Number of events after the response at which to crash too, while the followers still learn of the
+ * commit.
+ */
 const AFTERWARDS = 30;
 
 type Crash = 'kill' | 'power loss';
 
 interface Told {
-  /** From the request to its answer. */
+  /** Number of events from the request to its response. */
   readonly events: number;
   readonly outcome: string;
-  /** Each application of an update appends one word. */
+  /** Final value. Each application of an update appends one word. */
   readonly state: unknown;
 }
 
 /**
- * One update, and its leader crashes right after the `at`-th event since it was asked for (null: never). The leader
- * comes back, everybody settles, and the client reads. Safety is judged in each story.
+ * Runs one update and crashes the leader `at` events after the request, or never if `at` is null.
+ * The leader then restarts and the client reads. Safety is checked in every run.
  */
 function story(crash: Crash, sessions: boolean, at: number | null): Told {
   const world = new World({
@@ -56,7 +59,7 @@ function story(crash: Crash, sessions: boolean, at: number | null): Told {
   return { events, outcome: outcome.type, state: value };
 }
 
-describe('the leader crashes after each event of one update, exhaustively', () => {
+describe('a leader crash after every event of one update', () => {
   it.each<[Crash, boolean]>([
     ['kill', true],
     ['kill', false],
@@ -74,7 +77,8 @@ describe('the leader crashes after each event of one update, exhaustively', () =
         const seen = `${told.outcome}: ${String(told.state)}`;
         states.set(seen, (states.get(seen) ?? 0) + 1);
       }
-      // Inside a session the client repeats until it is done; without one it may only learn that it does not know.
+      // With a session, the client retries until it succeeds. Without one, the outcome may be
+      // unknown.
       const possible = sessions
         ? ['ok: first update ']
         : ['ok: first update ', 'info: first ', 'info: first update '];

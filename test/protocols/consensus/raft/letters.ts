@@ -11,7 +11,10 @@ import { initialMembership } from '../../../../src/protocols/consensus/raft/node
 import { raft } from '../../../../src/protocols/consensus/raft/index.ts';
 import { Hand, entriesOf } from './hand.ts';
 
-/** Server 0 of a cluster of `size`; the others exist only in the messages that the test writes. */
+/**
+ * Creates server 0 of a cluster of `size`. The other servers exist only as messages that the test
+ * sends.
+ */
 export function lonelyServer(size: number, config: Readonly<Record<string, unknown>> = {}): Hand {
   const parsed = raft.parseConfig(config, size);
   const servers = Array.from({ length: size }, (_, id) => id);
@@ -72,14 +75,14 @@ export function accepted(
   };
 }
 
-/** Gives the server this log, as a leader of term `leaderTerm` would. */
+/** Gives the server this log, as if sent by a leader of term `leaderTerm`. */
 export function fill(hand: Hand, terms: readonly number[], leaderTerm: number, commit = 0): void {
   const entries: readonly Entry[] = entriesOf(terms);
   hand.step(1, append({ term: leaderTerm, entries, leaderCommit: commit }));
   hand.take();
 }
 
-/** Makes the server leader of its next term with the votes of 1, 2, ... */
+/** Makes the server leader of its next term with votes from servers 1 to `votes`. */
 export function elect(hand: Hand, votes: number): void {
   hand.timeout('election');
   for (let voter = 1; voter <= votes; voter += 1) hand.step(voter, vote(hand.raft.currentTerm));

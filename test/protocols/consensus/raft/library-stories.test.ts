@@ -6,14 +6,15 @@ import { HandCluster } from './hand.ts';
 import type { Hand } from './hand.ts';
 import { accepted, append, elect, fill, lonelyServer, requestVote, vote } from './letters.ts';
 
-// Behaviours that etcd-io/raft (the paper's sections and more), raft-rs and openraft test, told to our servers.
+// Behaviors that the test suites of etcd-io/raft, raft-rs and openraft cover, checked on this
+// implementation.
 
 const [S1, S2, S3] = [0, 1, 2] as const;
 const SAFE = { checkQuorum: true, stickyLeader: true };
 
 type Role = 'follower' | 'preCandidate' | 'candidate' | 'leader';
 
-/** Server 0 of three, in the given role and term 1 (a pre-candidate: 0). */
+/** Creates server 0 of three in the given role, in term 1 (term 0 for a pre-candidate). */
 function inRole(role: Role): Hand {
   const hand = lonelyServer(3, role === 'preCandidate' ? { preVote: true } : {});
   if (role === 'follower') hand.step(1, append({ term: 1 }));
@@ -49,7 +50,7 @@ function read(hand: Hand): void {
 const ROLES: readonly Role[] = ['follower', 'preCandidate', 'candidate', 'leader'];
 const snapshotReply = { received: 0, installed: false, round: 0, session: 0 };
 
-/** Whatever says a term, saying 9. */
+/** One message of each type that carries a term, all with term 9. */
 const LETTERS: readonly RaftMessage[] = [
   append({ term: 9, leaderId: 2 }),
   accepted(append({ term: 9 }), { success: false }),
@@ -60,7 +61,7 @@ const LETTERS: readonly RaftMessage[] = [
 ];
 
 describe('terms and roles', () => {
-  it.each(ROLES)('a %s follows in the higher term that any message tells', (role) => {
+  it.each(ROLES)('a %s becomes a follower when any message carries a higher term', (role) => {
     for (const letter of LETTERS) {
       const hand = inRole(role);
       hand.step(2, letter);
@@ -73,7 +74,7 @@ describe('terms and roles', () => {
   });
 
   it.each(ROLES)(
-    'a %s votes in a higher term, and would vote without changing anything',
+    'a %s handles a pre-vote without changing state, and votes in a higher term',
     (role) => {
       const asked = inRole(role);
       const { currentTerm } = asked.raft;
@@ -84,7 +85,7 @@ describe('terms and roles', () => {
         lastLogIndex: 9,
         lastLogTerm: 1,
       });
-      // A leader would lose nothing by it, but it is heard.
+      // A leader rejects pre-votes, because it counts itself as a live leader.
       expect(asked.takeOf('RequestPreVoteReply')).toMatchObject([
         { voteGranted: role !== 'leader' },
       ]);
@@ -95,7 +96,7 @@ describe('terms and roles', () => {
     },
   );
 
-  it('a leader tells all others at each heartbeat, with its term and no entries', () => {
+  it('a leader sends each peer a heartbeat with its term and no entries', () => {
     const cluster = led(5);
     cluster.hands[S1]!.timeout('heartbeat');
     const letters = cluster.hands[S1]!.take();
@@ -104,7 +105,7 @@ describe('terms and roles', () => {
       expect(message).toMatchObject({ type: 'AppendEntries', term: 1, entries: [] });
   });
 
-  it('of one to seven servers more than half elect, however the others answer', () => {
+  it('a candidate wins exactly when it has a majority, for one to seven servers', () => {
     for (let size = 1; size <= 7; size += 1)
       for (let granted = 0; granted < size; granted += 1)
         for (let refused = 0; granted + refused < size; refused += 1) {
@@ -123,7 +124,7 @@ describe('terms and roles', () => {
   });
 
   it.each(['followers', 'candidates'])(
-    'timeouts of five %s seldom meet: in at most three of ten rounds two come first together',
+    'the timeouts of five %s collide in at most 30% of rounds',
     (role) => {
       const timeouts = { electionTimeout: ['10ms', '20ms'], heartbeat: '3ms' };
       const { hands } = new HandCluster(5, timeouts);
@@ -145,9 +146,9 @@ describe('terms and roles', () => {
   );
 });
 
-describe('what a quorum holds', () => {
+describe('quorums', () => {
   it.each([[[]], [[2]], [[1, 2]], [[1]]])(
-    'entries %j of earlier terms are committed with the first of the own term',
+    'entries %j from earlier terms commit with the first entry of the current term',
     (terms) => {
       const hand = lonelyServer(3);
       fill(hand, terms, 2);
@@ -161,7 +162,7 @@ describe('what a quorum holds', () => {
     },
   );
 
-  it('is what counting each index by itself gives, for any matches, in joint phases too', () => {
+  it('the quorum index matches a naive count for any match indexes, including joint consensus', () => {
     const stream = new RandomStream('quorum', 'test');
     const hand = lonelyServer(9);
     const reached = ({ matchIndex }: Progress): number => matchIndex;
@@ -189,7 +190,7 @@ describe('what a quorum holds', () => {
     }
   });
 
-  it('an entry that waited for a server is committed when that one is removed', () => {
+  it('an entry that was waiting for a server commits when that server is removed', () => {
     const cluster = led(2);
     cluster.propose(S1, 'a');
     cluster.drop();
@@ -201,7 +202,7 @@ describe('what a quorum holds', () => {
     expect(cluster.violations).toEqual([]);
   });
 
-  it('a read that waited for a server is answered when that one is removed', () => {
+  it('a read that was waiting for a server completes when that server is removed', () => {
     const cluster = led(2);
     const hand = cluster.hands[S1]!;
     read(hand);
@@ -217,8 +218,8 @@ describe('what a quorum holds', () => {
   });
 });
 
-describe('leaders under CheckQuorum', () => {
-  it('stay while a quorum answers, round after round', () => {
+describe('a leader with CheckQuorum', () => {
+  it('stays leader while a quorum keeps responding', () => {
     const cluster = led(5, { checkQuorum: true });
     for (let round = 0; round < 10; round += 1) {
       cluster.heartbeat(S1, [S1, S2, S3]);
@@ -227,7 +228,7 @@ describe('leaders under CheckQuorum', () => {
     expect(cluster.hands[S1]!.raft.role).toBe('leader');
   });
 
-  it('are superseded only once the voter has not heard them for the election timeout', () => {
+  it('is replaced only after a voter has not heard from it for an election timeout', () => {
     const cluster = led(3, SAFE);
     cluster.heartbeat(S1);
     cluster.campaign(S3, [S2, S3]);
@@ -238,7 +239,7 @@ describe('leaders under CheckQuorum', () => {
     expect(cluster.violations).toEqual([]);
   });
 
-  it('free a candidate that is stuck in a higher term: its refusal makes them resign', () => {
+  it('steps down when a stuck candidate rejects it with a higher term', () => {
     const cluster = led(3, SAFE);
     cluster.heartbeat(S1);
     for (let time = 0; time < 3; time += 1) cluster.campaign(S3);
@@ -247,7 +248,7 @@ describe('leaders under CheckQuorum', () => {
     cluster.heartbeat(S1);
     expect(cluster.hands[S1]!.raft).toMatchObject({ role: 'follower', currentTerm });
     pass(cluster, 150_000);
-    // The first campaign learns the term, the second wins in the next one.
+    // The first election only learns the term, and the second wins the next term.
     cluster.campaign(S2);
     cluster.campaign(S2);
     cluster.heartbeat(S2);
@@ -258,18 +259,21 @@ describe('leaders under CheckQuorum', () => {
   it.each([
     { preVote: false, role: 'follower', terms: 2 },
     { preVote: true, role: 'leader', terms: 1 },
-  ])('a follower that heard nothing for long deposes one: $preVote', ({ preVote, role, terms }) => {
-    const cluster = led(3, { ...SAFE, preVote });
-    cluster.heartbeat(S1);
-    cluster.campaign(S3);
-    cluster.heartbeat(S1);
-    expect(cluster.hands[S1]!.raft.role).toBe(role);
-    expect(cluster.hands[S1]!.raft.currentTerm).toBe(terms);
-  });
+  ])(
+    'is deposed by a timed-out follower only without pre-vote (preVote: $preVote)',
+    ({ preVote, role, terms }) => {
+      const cluster = led(3, { ...SAFE, preVote });
+      cluster.heartbeat(S1);
+      cluster.campaign(S3);
+      cluster.heartbeat(S1);
+      expect(cluster.hands[S1]!.raft.role).toBe(role);
+      expect(cluster.hands[S1]!.raft.currentTerm).toBe(terms);
+    },
+  );
 });
 
-describe('handing over', () => {
-  it('there and back', () => {
+describe('leadership transfer', () => {
+  it('works in both directions', () => {
     const cluster = led(3, SAFE);
     for (const [from, to] of [[S1, S2] as const, [S2, S1] as const]) {
       expect(cluster.hands[from]!.raft.requestTransfer(to)).toBe(true);
@@ -281,14 +285,14 @@ describe('handing over', () => {
     expect(cluster.violations).toEqual([]);
   });
 
-  it('is not for a server that does not lead, nor to one that nobody knows', () => {
+  it('is rejected on a follower and for an unknown target', () => {
     const cluster = led(3);
     expect(cluster.hands[S2]!.raft.requestTransfer(S3)).toBe(false);
     expect(cluster.hands[S1]!.raft.requestTransfer(7)).toBe(false);
     expect(cluster.hands[S1]!.raft.role).toBe('leader');
   });
 
-  it('ends with the office: a vote of a higher term clears it', () => {
+  it('is aborted when the leader sees a higher term', () => {
     const cluster = led(3);
     cluster.hands[S1]!.raft.requestTransfer(S3);
     cluster.drop();
@@ -298,7 +302,7 @@ describe('handing over', () => {
     expect(cluster.hands[S2]!.raft.role).toBe('leader');
   });
 
-  it('brings a target up to date by snapshot first', () => {
+  it('first brings a lagging target up to date with a snapshot', () => {
     const cluster = led(3, { snapshotEvery: 3, snapshotChunk: 1 });
     for (let count = 0; count < 8; count += 1) {
       cluster.propose(S1, count);
@@ -311,7 +315,7 @@ describe('handing over', () => {
     expect(cluster.violations).toEqual([]);
   });
 
-  it('does nothing when the word comes late, in a later term', () => {
+  it('ignores a TimeoutNow that arrives in a later term', () => {
     const cluster = led(3);
     cluster.hands[S1]!.raft.requestTransfer(S2);
     cluster.collect();

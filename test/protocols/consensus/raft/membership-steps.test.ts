@@ -13,7 +13,7 @@ type Voting = Omit<Membership, 'outgoing'>;
 const NAMES = ['n0', 'n1', 'n2', 'n3'];
 const idOf = (name: string) => NAMES.indexOf(name);
 
-/** The memberships that a leader goes through until nothing is left to do. */
+/** Returns the memberships that a leader passes through to complete the steps. */
 function way(steps: unknown, before: Voting, atOnce = false) {
   const seen: Voting[] = [];
   let now: Membership = { outgoing: null, ...before };
@@ -25,28 +25,28 @@ function way(steps: unknown, before: Voting, atOnce = false) {
   }
 }
 
-describe('a listed change of the membership', () => {
-  it('removes the server that it names', () => {
+describe('a scheduled membership change', () => {
+  it('removes the named server', () => {
     expect(way([{ at: '1s', remove: 'n0' }], { voters: [0, 1, 2], learners: [] })).toEqual([
       { voters: [1, 2], learners: [] },
     ]);
   });
 
-  it('takes a server in as a learner first', () => {
+  it('adds a server as a learner first', () => {
     expect(way([{ at: '1s', add: 'n3' }], { voters: [0, 1, 2], learners: [] })).toEqual([
       { voters: [0, 1, 2], learners: [3] },
       { voters: [0, 1, 2, 3], learners: [] },
     ]);
   });
 
-  it('changes one voter at a time, or all together', () => {
+  it('changes one voter at a time, or all at once with joint consensus', () => {
     const steps = [{ at: '1s', remove: ['n0', 'n1'] }];
     const before = { voters: [0, 1, 2, 3], learners: [] };
     expect(way(steps, before)).toHaveLength(2);
     expect(way(steps, before, true)).toEqual([{ voters: [2, 3], learners: [] }]);
   });
 
-  it('of two steps about one server the later counts', () => {
+  it('uses the later of two steps for the same server', () => {
     const steps = [
       { at: '5s', add: 'n0' },
       { at: '1s', remove: 'n0' },
@@ -54,7 +54,10 @@ describe('a listed change of the membership', () => {
     expect(way(steps, { voters: [0, 1, 2], learners: [] })).toEqual([]);
   });
 
-  /** Two of four servers die at 2 s: whoever is left serves on only if the dead are no members any more. */
+  /**
+   * Kills two of four servers at 2 s. The others can keep serving only if those two were removed
+   * first.
+   */
   const run = (config: string, seed: string) =>
     runText(
       `protocol: raft
@@ -68,10 +71,13 @@ require: { outcomes: { w: ok } }
       seed,
     );
 
-  it.each(['1', '2', '3', '4', '5'])('happens whoever leads (seed %s)', (seed) => {
-    expect(violatedOf(run('reconfigure: [{ at: 1s, remove: [n2, n3] }]', seed))).toEqual([]);
-    expect(violatedOf(run('preVote: false', seed))).toEqual(['as-told']);
-  });
+  it.each(['1', '2', '3', '4', '5'])(
+    'is carried out by whichever server is leader (seed %s)',
+    (seed) => {
+      expect(violatedOf(run('reconfigure: [{ at: 1s, remove: [n2, n3] }]', seed))).toEqual([]);
+      expect(violatedOf(run('preVote: false', seed))).toEqual(['as-told']);
+    },
+  );
 
   it.each([
     ['reconfigure: 2s', matchMessage()],
@@ -81,7 +87,7 @@ require: { outcomes: { w: ok } }
     ['reconfigure: [{ at: 2s, drop: n1 }]', matchMessage('"drop"')],
     ['reconfigure: [{ at: 2s, add: n1, remove: n1 }]', matchMessage('n1')],
     ['reconfigure: [{ at: 2s, remove: n1 }], reconfigureEvery: 1s', matchMessage()],
-  ])('%s is refused with the reason', (config, reason) => {
+  ])('rejects %s with the reason', (config, reason) => {
     expect(() => run(config, '1')).toThrow(reason);
   });
 });

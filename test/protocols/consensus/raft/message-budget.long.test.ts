@@ -4,7 +4,7 @@ import { World } from './world.ts';
 const SERVERS = 3;
 const CLIENT = SERVERS;
 
-/** A cluster at rest that knows its leader, whose client does too. */
+/** Starts an idle cluster whose servers and client know the leader. */
 function settled(config: Readonly<Record<string, unknown>> = {}): World {
   const world = new World({ seed: 'budget', config });
   world.runUntil('a leader', () => world.leader() !== null, 200_000_000);
@@ -13,15 +13,15 @@ function settled(config: Readonly<Record<string, unknown>> = {}): World {
   return world;
 }
 
-/** Messages sent while `act` runs, those of clients included. */
+/** Counts the messages sent while `act` runs, including client messages. */
 function sent(world: World, act: () => void): number {
   const before = world.network.sent;
   act();
   return world.network.sent - before;
 }
 
-describe('what things cost in messages (bounds in the manner of MIT 6.5840, Lab 3)', () => {
-  it('a first election stays under 30 messages', () => {
+describe('message budgets, in the style of MIT 6.5840 Lab 3', () => {
+  it('the first election takes at most 30 messages', () => {
     const world = new World({ seed: 'election', clients: 0 });
     const count = sent(world, () => {
       world.runUntil('a leader', () => world.leader() !== null);
@@ -30,7 +30,7 @@ describe('what things cost in messages (bounds in the manner of MIT 6.5840, Lab 
     expect(count).toBeLessThanOrEqual(30);
   });
 
-  it('an idle second costs at most 60 messages a second at ten heartbeats', () => {
+  it('an idle second with ten heartbeats takes at most 60 messages', () => {
     const world = settled({ heartbeat: '100ms', electionTimeout: ['400ms', '800ms'] });
     const count = sent(world, () => {
       world.runFor(1_000_000);
@@ -39,12 +39,12 @@ describe('what things cost in messages (bounds in the manner of MIT 6.5840, Lab 
     expect(count).toBeLessThanOrEqual(60);
   });
 
-  it('ten writes one after the other cost at most (10 + 1 + 3) x 3 messages between servers', () => {
+  it('ten sequential writes take at most (10 + 1 + 3) x 3 messages between servers', () => {
     const world = settled({ heartbeat: '10s', electionTimeout: ['60s', '61s'] });
     const count = sent(world, () => {
       for (let value = 1; value <= 10; value += 1) world.do(CLIENT, 'write', 'x', value);
     });
-    // A request and an answer each are the client's own.
+    // Subtract the client's request and response for each write.
     expect(count - 20).toBeLessThanOrEqual((10 + 1 + 3) * 3);
     expect(count - 20).toBeGreaterThanOrEqual(10 * (SERVERS - 1));
   });
@@ -54,13 +54,16 @@ describe('what things cost in messages (bounds in the manner of MIT 6.5840, Lab 
     ['lease', { checkQuorum: true, stickyLeader: true }, 0],
     ['readIndex', {}, 4],
     ['log', {}, 4],
-  ])('a read by %s %j costs %i messages beyond request and answer', (reads, more, servers) => {
-    const world = settled({ reads, ...more, heartbeat: '2s', electionTimeout: ['60s', '61s'] });
-    const count = sent(world, () => {
-      world.do(CLIENT, 'read', 'x');
-    });
-    expect(count - 2).toBe(servers);
-  });
+  ])(
+    'a read with %s %j takes %i messages besides the request and response',
+    (reads, more, servers) => {
+      const world = settled({ reads, ...more, heartbeat: '2s', electionTimeout: ['60s', '61s'] });
+      const count = sent(world, () => {
+        world.do(CLIENT, 'read', 'x');
+      });
+      expect(count - 2).toBe(servers);
+    },
+  );
 
   it('a command is sent to each follower once', () => {
     const world = settled({ heartbeat: '10s', electionTimeout: ['60s', '61s'] });

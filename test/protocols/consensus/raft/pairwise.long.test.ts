@@ -5,7 +5,7 @@ import { campaignRun } from './campaign.ts';
 
 type Row = Readonly<Record<string, unknown>>;
 
-/** Each switch with its values; reads bring what they need. */
+/** The values of each option. A read mode includes the settings that it requires. */
 const switches: Readonly<Record<string, readonly Row[]>> = {
   reads: [
     { reads: 'readIndex' },
@@ -33,7 +33,7 @@ const switches: Readonly<Record<string, readonly Row[]>> = {
 };
 const names = Object.keys(switches);
 
-/** Rows in which every two values of two switches meet: greedily, each row takes what meets most that is new. */
+/** Greedily builds rows that cover every pair of values of two options. */
 function pairwise(): number[][] {
   const open = new Set<string>();
   const pair = (a: number, x: number, b: number, y: number): string => `${a}:${x} ${b}:${y}`;
@@ -43,7 +43,7 @@ function pairwise(): number[][] {
       for (const x of values[a]!) for (const y of values[b]!) open.add(pair(a, x, b, y));
   const rows: number[][] = [];
   while (open.size > 0) {
-    // Begins with a pair that has not met, so that every row brings something new.
+    // Start from an uncovered pair, so that every row covers something new.
     const [first, second] = [...open][0]!.split(' ').map((part) => part.split(':').map(Number));
     const row: (number | undefined)[] = names.map(() => undefined);
     row[first![0]!] = first![1];
@@ -68,17 +68,17 @@ function pairwise(): number[][] {
 const configOf = (row: readonly number[]): Row =>
   row.reduce<Row>((config, value, at) => ({ ...config, ...switches[names[at]!]![value] }), {});
 
-describe('any two switches together, correct code, default faults', () => {
+describe('pairwise option coverage of correct Raft under the default faults', () => {
   const rows = pairwise();
 
-  it('every pair of values meets in some row, and every row is a configuration that works', () => {
+  it('the rows cover every pair of values and are valid configurations', () => {
     expect(rows.length).toBeGreaterThanOrEqual(16);
     expect(rows.length).toBeLessThan(40);
     for (const row of rows)
       expect(() => raft.parseConfig(configOf(row), 5)).not.toThrow(ConfigError);
   });
 
-  it.each(rows.map((row) => [row.join(''), row] as const))('%s raises no alarm', (name, row) => {
+  it.each(rows.map((row) => [row.join(''), row] as const))('%s passes all checks', (name, row) => {
     for (let seed = 0; seed < 3; seed += 1) {
       const { world, found } = campaignRun(`pair/${name}/${seed}`, { config: configOf(row) });
       expect({ found, violations: world.violations, config: configOf(row) }).toEqual({

@@ -4,8 +4,8 @@ import { parseLogs } from '../../../../src/protocols/consensus/raft/planted-logs
 import { matchMessage } from '../../../message.ts';
 import { World } from './world.ts';
 
-describe('logs that servers start with', () => {
-  it('are found on the disks, the highest term is known to all, and one log wins', () => {
+describe('initial logs', () => {
+  it('are loaded from disk with the highest term, and converge on one log', () => {
     const world = new World({ seed: 'planted', config: { logs: [[1, 1, 3], [1, 2], []] } });
     world.runFor(1_000);
     expect(world.servers.map((id) => world.server(id).log.lastIndex)).toEqual([3, 2, 0]);
@@ -16,7 +16,7 @@ describe('logs that servers start with', () => {
     expect(world.violations).toEqual([]);
   });
 
-  it('are planted once: a restart finds what the server has written since', () => {
+  it('are written only once, so a restart recovers later entries', () => {
     const world = new World({ seed: 'planted', config: { logs: [[1], [1], [1]] } });
     world.faults([
       {
@@ -46,7 +46,7 @@ describe('logs that servers start with', () => {
       ],
       matchMessage(3, 2),
     ],
-  ])('%s is refused', (_, logs, reason) => {
+  ])('rejects %s', (_, logs, reason) => {
     expect(() => parseLogs(logs, 3)).toThrow(ConfigError);
     expect(() => parseLogs(logs, 3)).toThrow(reason);
   });

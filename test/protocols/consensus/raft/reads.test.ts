@@ -32,7 +32,7 @@ function answers(cluster: HandCluster, id: number): Pick<ClientReply, 'status' |
 const SEVEN = { status: 'ok', value: 7 };
 
 describe('ReadIndex (dissertation §6.4)', () => {
-  it('a follower asks in no term that it could forget (Raft Figure 2)', () => {
+  it('a follower requests a read index only after its term is durable (Raft Figure 2)', () => {
     const cluster = led({ followerReads: true });
     const follower = cluster.hands[S2]!;
     follower.autoSync = false;
@@ -45,7 +45,7 @@ describe('ReadIndex (dissertation §6.4)', () => {
     expect(follower.takeOf('ReadIndexRequest')).toMatchObject([{ term: 2 }]);
   });
 
-  it('asks a quorum, and answers without adding to the log', () => {
+  it('confirms leadership with a quorum and responds without appending to the log', () => {
     const cluster = led();
     const last = cluster.hands[S1]!.raft.log.lastIndex;
     read(cluster, S1);
@@ -55,7 +55,7 @@ describe('ReadIndex (dissertation §6.4)', () => {
     expect(cluster.hands[S1]!.raft.log.lastIndex).toBe(last);
   });
 
-  it('answers of messages sent before the read do not confirm it', () => {
+  it('replies to heartbeats sent before the read do not confirm it', () => {
     const cluster = led();
     cluster.hands[S1]!.timeout('heartbeat');
     cluster.collect();
@@ -68,7 +68,7 @@ describe('ReadIndex (dissertation §6.4)', () => {
     expect(answers(cluster, S1)).toEqual([]);
   });
 
-  it('one round serves all reads that arrived before it, later ones share the next', () => {
+  it('one round serves all earlier reads, and later reads share the next round', () => {
     const cluster = led();
     read(cluster, S1, 1);
     cluster.collect();
@@ -83,7 +83,7 @@ describe('ReadIndex (dissertation §6.4)', () => {
     expect(cluster.hands[S1]!.replies.map(({ call }) => call)).toEqual([1, 2, 3]);
   });
 
-  it('survives a lost round: the next heartbeat confirms', () => {
+  it('the next heartbeat confirms a read whose round was lost', () => {
     const cluster = led();
     read(cluster, S1);
     cluster.drop();
@@ -91,7 +91,7 @@ describe('ReadIndex (dissertation §6.4)', () => {
     expect(answers(cluster, S1)).toEqual([SEVEN]);
   });
 
-  it('a new leader waits until an entry of its own term is committed', () => {
+  it('a new leader waits until it has committed an entry in its term', () => {
     const cluster = led();
     cluster.hands[S2]!.timeout('election');
     cluster.stabilize(({ message }) => message.type.startsWith('RequestVote'));
@@ -104,7 +104,7 @@ describe('ReadIndex (dissertation §6.4)', () => {
     expect(answers(cluster, S2)).toEqual([SEVEN]);
   });
 
-  it('a deposed leader sends its readers away', () => {
+  it('a deposed leader rejects its pending reads', () => {
     const cluster = led();
     read(cluster, S1);
     cluster.drop();
@@ -112,7 +112,7 @@ describe('ReadIndex (dissertation §6.4)', () => {
     expect(answers(cluster, S1)).toEqual([{ status: 'notLeader', value: null }]);
   });
 
-  it('a lonely server answers at once', () => {
+  it('a single-server cluster responds immediately', () => {
     const cluster = new HandCluster(1);
     cluster.hands[S1]!.timeout('election');
     read(cluster, S1);
@@ -120,8 +120,8 @@ describe('ReadIndex (dissertation §6.4)', () => {
   });
 });
 
-describe('reads at followers', () => {
-  it('ask the leader for the index, and wait until it is applied here', () => {
+describe('follower reads', () => {
+  it('get the read index from the leader and wait until it is applied locally', () => {
     const cluster = led({ followerReads: true });
     cluster.propose(S1, 8);
     cluster.stabilize(cluster.between([S1, S3]));
@@ -138,7 +138,7 @@ describe('reads at followers', () => {
     expect(answers(cluster, S2)).toContainEqual({ status: 'ok', value: 8 });
   });
 
-  it('a late answer from before a restart releases no newer read', () => {
+  it('use new tickets after a restart, so a late reply cannot release a newer read', () => {
     const cluster = led({ followerReads: true });
     read(cluster, S2);
     cluster.stabilize(({ message }) => message.type !== 'ReadIndexReply');
@@ -157,14 +157,14 @@ describe('reads at followers', () => {
 });
 
 describe('lease reads (dissertation §6.4.1)', () => {
-  it('are answered at once while the lease holds', () => {
+  it('are served immediately while the lease is valid', () => {
     const cluster = led(lease);
     cluster.heartbeat(S1);
     read(cluster, S1);
     expect(answers(cluster, S1)).toEqual([SEVEN]);
   });
 
-  it('count from when the confirmed round was sent, shortened by the drift of both clocks', () => {
+  it('expire relative to the send time of the confirmed round, minus the drift of both clocks', () => {
     const cluster = led({ ...lease, clockDriftPpm: 100_000 });
     cluster.heartbeat(S1);
     const sentUs = cluster.hands[S1]!.nowUs;
@@ -177,7 +177,7 @@ describe('lease reads (dissertation §6.4.1)', () => {
     expect(answers(cluster, S1)).toHaveLength(1);
   });
 
-  it('fall back to asking a quorum when the lease is over', () => {
+  it('fall back to ReadIndex when the lease has expired', () => {
     const cluster = led(lease);
     cluster.hands[S1]!.nowUs += 200_000;
     read(cluster, S1);
@@ -186,7 +186,7 @@ describe('lease reads (dissertation §6.4.1)', () => {
     expect(answers(cluster, S1)).toEqual([SEVEN]);
   });
 
-  it('end for good in a term in which another was told to campaign', () => {
+  it('are disabled for the rest of the term after TimeoutNow is sent', () => {
     const cluster = led(lease);
     cluster.hands[S1]!.raft.requestTransfer(S2);
     cluster.drop();
@@ -197,7 +197,7 @@ describe('lease reads (dissertation §6.4.1)', () => {
   });
 });
 
-describe('messages a read costs in a cluster of five', () => {
+describe('the message cost of a read with five servers', () => {
   function cost(config: Readonly<Record<string, unknown>>): number {
     const cluster = led(config, 5);
     cluster.heartbeat(S1);
@@ -210,7 +210,7 @@ describe('messages a read costs in a cluster of five', () => {
     return messages;
   }
 
-  it('local and lease none, ReadIndex one round, the log one round and the entry', () => {
+  it('is zero for local and lease reads, and one round for ReadIndex and log reads', () => {
     expect(cost({ reads: 'leaderLocal' })).toBe(0);
     expect(cost(lease)).toBe(0);
     expect(cost({ reads: 'readIndex' })).toBe(8);

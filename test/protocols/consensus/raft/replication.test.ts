@@ -8,7 +8,7 @@ function write(hand: Hand, value: unknown): void {
   hand.step(9, { type: 'ClientRequest', session: 0, sequence: 0, f: 'write', key: 'x', value }, 1);
 }
 
-/** A leader of term 1 in a cluster of `size`, whose no-op is replicated to everybody. */
+/** Creates a leader of term 1 in a cluster of `size`, with its no-op replicated to every peer. */
 function settledLeader(size: number, config: Readonly<Record<string, unknown>> = {}): Hand {
   const hand = lonelyServer(size, config);
   elect(hand, Math.floor(size / 2));
@@ -26,7 +26,7 @@ function settledLeader(size: number, config: Readonly<Record<string, unknown>> =
 }
 
 describe('the leader (Raft §5.3)', () => {
-  it('starts its term with an entry of its own', () => {
+  it('starts its term with a no-op', () => {
     const hand = lonelyServer(3);
     fill(hand, [1, 1], 1);
     elect(hand, 1);
@@ -34,7 +34,7 @@ describe('the leader (Raft §5.3)', () => {
     expect(hand.raft.log.at(3)?.command).toBeNull();
   });
 
-  it('sends a new entry to everybody with the index and term of the one before', () => {
+  it('sends a new entry to every peer with the previous index and term', () => {
     const hand = settledLeader(3);
     write(hand, 7);
     const sent = hand.take();
@@ -56,7 +56,7 @@ describe('the leader (Raft §5.3)', () => {
     { size: 4, acks: [2], committed: false },
     { size: 4, acks: [2, 3], committed: true },
   ])(
-    'of $size servers, acknowledged by $acks: committed is $committed',
+    'with $size servers and acknowledgements from $acks, committed is $committed',
     ({ size, acks, committed }) => {
       const hand = settledLeader(size);
       write(hand, 7);
@@ -70,7 +70,7 @@ describe('the leader (Raft §5.3)', () => {
     },
   );
 
-  it('does not count its own copy before it is on its disk', () => {
+  it('does not count its own entry before it is synced to disk', () => {
     const hand = settledLeader(3);
     hand.autoSync = false;
     write(hand, 7);
@@ -80,7 +80,7 @@ describe('the leader (Raft §5.3)', () => {
     expect(hand.raft.commitIndex).toBe(2);
   });
 
-  it('does not commit an entry of an earlier term by counting, but with one of its own (§5.4.2)', () => {
+  it('commits an entry from an earlier term only together with one from its own term (§5.4.2)', () => {
     const hand = lonelyServer(3);
     fill(hand, [1, 1], 1);
     elect(hand, 1);
@@ -91,14 +91,14 @@ describe('the leader (Raft §5.3)', () => {
     expect(hand.raft.commitIndex).toBe(3);
   });
 
-  it('an acknowledgement of an earlier term changes nothing', () => {
+  it('ignores an acknowledgement from an earlier term', () => {
     const hand = settledLeader(3);
     write(hand, 7);
     hand.step(1, accepted(append({ term: 0 }), { matchIndex: 2, session: 1 }));
     expect(hand.raft.commitIndex).toBe(1);
   });
 
-  it('a late acknowledgement does not take the match back', () => {
+  it('does not lower matchIndex for a delayed acknowledgement', () => {
     const hand = settledLeader(3);
     write(hand, 7);
     const letter = hand.take()[0]!.message as AppendEntries;
@@ -107,7 +107,7 @@ describe('the leader (Raft §5.3)', () => {
     expect(hand.raft.progress[1]!.matchIndex).toBe(2);
   });
 
-  it('sends again from the match on when a heartbeat passes without any acknowledgement', () => {
+  it('resends from matchIndex when a heartbeat interval passes without an acknowledgement', () => {
     const hand = settledLeader(3);
     write(hand, 7);
     write(hand, 8);
@@ -119,13 +119,13 @@ describe('the leader (Raft §5.3)', () => {
     expect(again).toMatchObject({ prevLogIndex: 1, entries: [{ index: 2 }, { index: 3 }] });
   });
 
-  it('sends ahead of answers, up to the limit of entries in flight', () => {
+  it('pipelines entries up to the in-flight limit', () => {
     const hand = settledLeader(3, { inflightEntries: 2 });
     for (let value = 0; value < 5; value += 1) write(hand, value);
     expect(hand.take().filter(({ to }) => to === 1)).toHaveLength(2);
   });
 
-  it('without pipelining sends one message at a time', () => {
+  it('sends one message at a time without pipelining', () => {
     const hand = settledLeader(3, { pipeline: false });
     for (let value = 0; value < 5; value += 1) write(hand, value);
     const sent = hand.take().filter(({ to }) => to === 1);
@@ -134,11 +134,12 @@ describe('the leader (Raft §5.3)', () => {
     expect(hand.takeOf('AppendEntries')[0]!.entries).toHaveLength(4);
   });
 
-  it('sends one message for an acknowledgement and its duplicates to who refused again and again', () => {
+  it('ignores duplicate acknowledgements from a follower that has rejected too often', () => {
     const hand = settledLeader(3, { entriesPerAppend: 1 });
     for (let value = 0; value < 20; value += 1) write(hand, value);
     let letter = hand.take()[0]!.message as AppendEntries;
-    // Later entries overtook this one each time: the server refuses them, then takes what is sent again.
+    // Each time, later entries overtake this one: the follower rejects them and then accepts the
+    // resend.
     for (let refusals = 0; refusals < 8; refusals += 1) {
       const { matchIndex } = hand.raft.progress[1]!;
       const refused = { rejectedIndex: matchIndex + 1, conflictIndex: matchIndex + 1 };
@@ -151,13 +152,13 @@ describe('the leader (Raft §5.3)', () => {
     expect(hand.takeOf('AppendEntries')).toHaveLength(1);
   });
 
-  it('refuses proposals when too much is not committed', () => {
+  it('rejects proposals when too many entries are uncommitted', () => {
     const hand = settledLeader(3, { uncommittedEntries: 2 });
     for (let value = 0; value < 3; value += 1) write(hand, value);
     expect(hand.replies.map(({ reply }) => reply.status)).toEqual(['busy']);
   });
 
-  it('collects proposals for the batching time and sends them together', () => {
+  it('batches proposals for the configured time', () => {
     const hand = settledLeader(3, { batch: '5ms' });
     for (let value = 0; value < 3; value += 1) write(hand, value);
     expect(hand.take()).toEqual([]);
@@ -174,7 +175,7 @@ describe('the follower (Raft §5.3)', () => {
     { index: 2, term: 1, success: false },
     { index: 3, term: 3, success: false },
   ])(
-    'with log [1 2] meets an entry before of index $index, term $term: $success',
+    'with log [1 2], for prevLogIndex $index and prevLogTerm $term, success is $success',
     ({ index, term, success }) => {
       const hand = lonelyServer(3);
       fill(hand, [1, 2], 2);
@@ -189,27 +190,30 @@ describe('the follower (Raft §5.3)', () => {
     { own: [1, 2], prev: 0, sent: [1], after: [1, 2] },
     { own: [1, 2], prev: 0, sent: [3], after: [3] },
     { own: [1, 2, 2], prev: 1, sent: [1, 2], after: [1, 2, 2] },
-  ])('with log $own takes $sent after index $prev: $after', ({ own, prev, sent, after }) => {
-    const hand = lonelyServer(3);
-    fill(hand, own, 2);
-    const entries = entriesOf(sent);
-    const prevLogTerm = prev === 0 ? 0 : sent[prev - 1]!;
-    hand.step(
-      1,
-      append({ term: 4, prevLogIndex: prev, prevLogTerm, entries: entries.slice(prev) }),
-    );
-    expect(hand.terms()).toEqual(after);
-    expect(hand.takeOf('AppendEntriesReply')).toMatchObject([{ matchIndex: sent.length }]);
-  });
+  ])(
+    'with log $own, receiving $sent after index $prev results in $after',
+    ({ own, prev, sent, after }) => {
+      const hand = lonelyServer(3);
+      fill(hand, own, 2);
+      const entries = entriesOf(sent);
+      const prevLogTerm = prev === 0 ? 0 : sent[prev - 1]!;
+      hand.step(
+        1,
+        append({ term: 4, prevLogIndex: prev, prevLogTerm, entries: entries.slice(prev) }),
+      );
+      expect(hand.terms()).toEqual(after);
+      expect(hand.takeOf('AppendEntriesReply')).toMatchObject([{ matchIndex: sent.length }]);
+    },
+  );
 
-  it('an old heartbeat never shortens the log', () => {
+  it('does not truncate its log for a delayed heartbeat', () => {
     const hand = lonelyServer(3);
     fill(hand, [1, 1, 1], 1);
     hand.step(1, append({ term: 1, prevLogIndex: 1, prevLogTerm: 1 }));
     expect(hand.terms()).toEqual([1, 1, 1]);
   });
 
-  it('acknowledges entries only when they are on its disk', () => {
+  it('acknowledges entries only after they are synced to disk', () => {
     const hand = lonelyServer(3);
     hand.autoSync = false;
     hand.step(1, append({ term: 1, entries: entriesOf([1]) }));
@@ -218,7 +222,7 @@ describe('the follower (Raft §5.3)', () => {
     expect(hand.takeOf('AppendEntriesReply')).toMatchObject([{ success: true, matchIndex: 1 }]);
   });
 
-  it('does not send an acknowledgement whose term has passed while it waited for the disk', () => {
+  it('drops an acknowledgement whose term ended during the fsync', () => {
     const hand = lonelyServer(3);
     hand.sync();
     hand.autoSync = false;
@@ -233,7 +237,7 @@ describe('the follower (Raft §5.3)', () => {
     { leaderCommit: 2, sent: 3, commit: 2 },
     { leaderCommit: 9, sent: 3, commit: 3 },
   ])(
-    'told of commit $leaderCommit with $sent entries commits $commit',
+    'with leaderCommit $leaderCommit and $sent entries, commits up to $commit',
     ({ leaderCommit, sent, commit }) => {
       const hand = lonelyServer(3);
       const entries = entriesOf([1, 1, 1]).slice(0, sent);
@@ -243,7 +247,7 @@ describe('the follower (Raft §5.3)', () => {
     },
   );
 
-  it('commits only up to what the message has checked, not to its own end', () => {
+  it('commits only up to the last entry that the message verified', () => {
     const hand = lonelyServer(3);
     fill(hand, [1, 1, 1], 1);
     hand.step(
@@ -275,10 +279,10 @@ describe('Figure 7', () => {
   }
 
   it.each(['fast', 'slow'])(
-    'all six followers come to the log of the leader (%s)',
+    'all six followers converge on the log of the leader (%s)',
     (backtracking) => {
       const cluster = figure(backtracking);
-      // Followers a, b, e and f can vote for it; c and d have more.
+      // Followers a, b, e and f can vote for it; c and d have more up-to-date logs.
       cluster.campaign(0);
       expect(cluster.hands[0]!.raft.role).toBe('leader');
       cluster.heartbeat(0);
@@ -287,7 +291,7 @@ describe('Figure 7', () => {
     },
   );
 
-  it('skipping terms needs fewer rejections than stepping back one by one', () => {
+  it('fast backtracking needs fewer rejections than slow backtracking', () => {
     const rejections = (backtracking: string): number => {
       const cluster = figure(backtracking);
       let count = 0;
@@ -298,7 +302,7 @@ describe('Figure 7', () => {
       });
       return count;
     };
-    // b: 10..5, e: 10..6, f: 10..4 step by step; a lacks one entry.
+    // One at a time, b rejects 10..5, e rejects 10..6 and f rejects 10..4; a lacks one entry.
     expect(rejections('slow')).toBe(1 + 6 + 5 + 7);
     expect(rejections('fast')).toBeLessThanOrEqual(1 + 1 + 2 + 3);
   });

@@ -3,8 +3,8 @@ import type { Fault, TargetSelector } from '../../../../src/sim/faults/fault.ts'
 import { Lab } from './lab.ts';
 import type { WorldOptions } from './world.ts';
 
-// The stories of hashicorp/raft's fuzzy suite. Each ends with its checks: the same log and the same state everywhere, and
-// every write that a client was told of among what was applied.
+// The test cases of hashicorp/raft's fuzzy suite. Each ends by checking that all servers have the
+// same log and state, and that every acknowledged write was applied.
 
 const PROTECTED = { preVote: true, checkQuorum: true, stickyLeader: true };
 const END_US = 8_000_000;
@@ -13,7 +13,10 @@ interface Story {
   readonly name: string;
   readonly servers?: number;
   readonly config?: Readonly<Record<string, unknown>>;
-  /** What happens while clients write; returns the members at the end. */
+  /**
+   * Injects faults while clients write. Returns the final members, or undefined if they are all
+   * servers.
+   */
   readonly tell: (cluster: Lab) => readonly number[] | undefined;
 }
 
@@ -38,13 +41,13 @@ function slowVotes(type: string, of: readonly string[], direction: 'from' | 'to'
   };
 }
 
-/** The leader and some others, drawn. */
+/** Returns the leader and `others` more servers. */
 function leaderPlus(cluster: Lab, others: number): number[] {
   const leader = cluster.leader();
   return [leader, ...cluster.others(leader).slice(0, others)];
 }
 
-/** Asks the leader of the moment until it agrees, as an operator would. */
+/** Retries a membership change on the current leader until it is accepted, as an operator would. */
 function reconfigure(
   cluster: Lab,
   voters: (now: readonly number[], leader: number) => readonly number[],
@@ -191,7 +194,7 @@ function crashLeader(cluster: Lab): void {
   cluster.restart(leader);
 }
 
-describe('rough networks and busy operators', () => {
+describe('unreliable networks and operator actions', () => {
   it.each(stories)('$name', ({ name, servers = 5, config = {}, tell }) => {
     const options: WorldOptions = { seed: name, servers, clients: 3, config };
     const cluster = new Lab(options);
@@ -210,8 +213,8 @@ describe('rough networks and busy operators', () => {
   });
 });
 
-describe('who may lead, vote and read', () => {
-  it('a server that could not know better campaigns all the time: pre-votes keep the leader in office', () => {
+describe('leadership, voting and reads under faults', () => {
+  it('pre-vote keeps a repeatedly disconnected server from deposing the leader', () => {
     const cluster = new Lab({ seed: 'spam', servers: 3, config: { preVote: true } });
     const leader = cluster.leader();
     const { currentTerm } = cluster.world.server(leader);
@@ -227,7 +230,7 @@ describe('who may lead, vote and read', () => {
     expect(cluster.world.server(away).currentTerm).toBe(currentTerm);
   });
 
-  it('a non-voter that comes back with a higher term takes the cluster along, which is stable then', () => {
+  it('the cluster adopts the higher term of a learner and then stays stable', () => {
     const cluster = new Lab({ seed: 'non-voter', servers: 4, config: { voters: 3, learners: 1 } });
     const leader = cluster.leader();
     const { currentTerm } = cluster.world.server(leader);
@@ -243,7 +246,7 @@ describe('who may lead, vote and read', () => {
     expect(cluster.world.violations).toEqual([]);
   });
 
-  it('a leader that no quorum hears confirms no read, one that half of the others hear does', () => {
+  it('a leader serves reads with a quorum and not without one', () => {
     const cluster = new Lab({ seed: 'verify', servers: 5, config: { operationTimeout: '1s' } });
     const client = cluster.world.clients[0]!;
     expect(cluster.world.do(client, 'write', 'x', 1).type).toBe('ok');
@@ -254,7 +257,7 @@ describe('who may lead, vote and read', () => {
     expect(cluster.world.do(client, 'read', 'x').type).toBe('fail');
   });
 
-  it('a leader whose quorum is gone resigns within two election timeouts, and another is not disturbed', () => {
+  it('an isolated leader steps down within two election timeouts and rejoins without disruption', () => {
     const cluster = new Lab({ seed: 'lease', servers: 3, config: PROTECTED });
     const leader = cluster.leader();
     cluster.disconnect(leader);

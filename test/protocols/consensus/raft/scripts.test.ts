@@ -9,28 +9,32 @@ function broken(cluster: HandCluster): string[] {
   return cluster.violations.map((violation) => violation.invariant);
 }
 
-/** The client's messages of a call that the server answered, if it did. */
+/** Returns the statuses of the server's replies to clients. */
 function answers(cluster: HandCluster, id: number): ClientReply['status'][] {
   return cluster.hands[id]!.replies.map(({ reply }) => reply.status);
 }
 
-describe('Figure 8: an entry of an earlier term on a majority is not yet committed', () => {
-  /** (a) to (c), as far as the old entry, and not the no-op of S1's new term, is on S1, S2, S3 and S4. */
+describe('Figure 8: an entry from an earlier term on a majority is not yet committed', () => {
+  /**
+   * Runs steps (a) to (c), until S1, S2, S3 and S4 have the old entry but only S1 has its new
+   * no-op.
+   */
   function untilC(bug: string | null): HandCluster {
     const cluster = new HandCluster(5, { entriesPerAppend: 1, pipeline: false }, bug);
     cluster.campaign(S1);
     cluster.heartbeat(S1);
-    // (a) an entry on S1 and S2 only; then S1 crashes.
+    // (a) Only S1 and S2 get an entry, and then S1 crashes.
     cluster.propose(S1, 'a');
     cluster.stabilize(cluster.between([S1, S2]));
     cluster.hands[S1]!.start();
-    // (b) S5 is elected by S3, S4 and itself, takes another entry at the same index, and crashes.
+    // (b) S5 is elected by S3, S4 and itself, appends a different entry at the same index, and
+    // crashes.
     cluster.hands[S5]!.timeout('election');
     cluster.stabilize(({ to, message }) => to !== S1 && to !== S2 && !('entries' in message));
     expect(cluster.hands[S5]!.raft.role).toBe('leader');
     cluster.drop();
     cluster.hands[S5]!.start();
-    // (c) S1 is elected again and replicates the old entry; what would carry its new one is lost.
+    // (c) S1 is re-elected and replicates the old entry. Messages with its new entry are lost.
     cluster.hands[S1]!.timeout('election');
     cluster.drop();
     cluster.hands[S1]!.timeout('election');
@@ -60,7 +64,7 @@ describe('Figure 8: an entry of an earlier term on a majority is not yet committ
       expected: ['own-term-commit', 'leader-completeness', 'committed-never-removed'],
     },
   ])(
-    '(d) S5 comes back and overwrites it; planted bug $bug: $expected',
+    '(d) S5 restarts and overwrites it; with bug $bug, the violations are $expected',
     ({ bug, commit, expected }) => {
       const cluster = untilC(bug);
       expect(cluster.hands[S1]!.raft.commitIndex).toBe(commit);
@@ -78,7 +82,7 @@ describe('Figure 8: an entry of an earlier term on a majority is not yet committ
     },
   );
 
-  it('(e) once an entry of its own term is on a majority, S5 cannot win any more', () => {
+  it('(e) S5 cannot win once an entry from the current term is on a majority', () => {
     const cluster = untilC(null);
     cluster.heartbeat(S1, [S1, S2, S3]);
     cluster.heartbeat(S1, [S1, S2, S3]);
@@ -89,8 +93,8 @@ describe('Figure 8: an entry of an earlier term on a majority is not yet committ
   });
 });
 
-describe('the stale leader of five servers', () => {
-  it('two leaders of different terms are no violation, and the stale one acknowledges nothing', () => {
+describe('a stale leader among five servers', () => {
+  it('is not a violation, and acknowledges nothing', () => {
     const cluster = new HandCluster(5);
     cluster.campaign(S2);
     cluster.heartbeat(S2);
@@ -103,7 +107,8 @@ describe('the stale leader of five servers', () => {
     cluster.stabilize(cluster.between([S3, S4, S5]));
     expect(answers(cluster, S2)).toEqual([]);
     expect(answers(cluster, S5)).toEqual(['ok']);
-    // Healed: the stale leader follows, cuts its entry, and its client learns that nobody knows.
+    // After the partition heals, the stale leader steps down, truncates its entry and reports an
+    // unknown outcome.
     cluster.heartbeat(S5);
     cluster.heartbeat(S5);
     expect(cluster.hands[S2]!.raft.role).toBe('follower');
@@ -113,7 +118,7 @@ describe('the stale leader of five servers', () => {
     expect(broken(cluster)).toEqual([]);
   });
 
-  it('a read at the stale leader waits for a quorum that does not come', () => {
+  it('does not serve a read without a quorum', () => {
     const cluster = new HandCluster(5);
     cluster.campaign(S2);
     cluster.heartbeat(S2);
@@ -131,7 +136,7 @@ describe('the stale leader of five servers', () => {
 });
 
 describe('elections, message by message', () => {
-  it('A and B campaign, C hears A first: B is refused and follows A at its first heartbeat', () => {
+  it('A and B campaign and C votes for A, so B steps down at the first heartbeat of A', () => {
     const cluster = new HandCluster(3);
     const [A, B, C] = [0, 1, 2] as const;
     cluster.hands[A]!.timeout('election');
@@ -159,7 +164,7 @@ describe('elections, message by message', () => {
     expect(cluster.hands[B]!.raft.leaderId).toBe(A);
   });
 
-  it('of four servers C and D get two votes each: the term has no leader, a later one has', () => {
+  it('a split vote among four servers leaves a term without a leader, and a later term has one', () => {
     const cluster = new HandCluster(4);
     const [A, B, C, D] = [0, 1, 2, 3] as const;
     cluster.hands[C]!.timeout('election');
@@ -179,7 +184,10 @@ describe('elections, message by message', () => {
 });
 
 describe('membership scripts', () => {
-  /** Ongaro, raft-dev, July 2015: S1 adds S5 in term 1, S2 removes S4 in term 2, S1 comes back in term 3. */
+  /**
+   * From Ongaro, raft-dev, July 2015: S1 adds S5 in term 1, S2 removes S4 in term 2, and S1 returns
+   * in term 3.
+   */
   function twoLeadersChange(bug: string | null): { cluster: HandCluster; refused: string | null } {
     const cluster = new HandCluster(5, { voters: 4, learners: 1 }, bug);
     cluster.campaign(S1, [S1, S2, S3, S4]);
@@ -202,20 +210,20 @@ describe('membership scripts', () => {
     return { cluster, refused };
   }
 
-  it('a leader must not change the membership before an entry of its term is committed', () => {
+  it('a leader rejects a membership change before it has committed an entry in its term', () => {
     const { cluster, refused } = twoLeadersChange(null);
     expect(refused).toEqual(matchMessage());
     expect(broken(cluster)).toEqual([]);
   });
 
-  it('with that rule missing a committed entry gets lost', () => {
+  it('without that rule, a committed entry is lost', () => {
     const { cluster, refused } = twoLeadersChange('change-before-own-term-commit');
     expect(refused).toBeNull();
     cluster.heartbeat(S2, [S2, S3]);
     cluster.heartbeat(S2, [S2, S3]);
     expect(cluster.hands[S2]!.raft.commitIndex).toBe(cluster.hands[S2]!.raft.log.lastIndex);
     cluster.drop();
-    // S1 restarts; S4 and S5 vote with it by the five-server membership that never was committed.
+    // S1 restarts. S4 and S5 elect it under the five-server membership that was never committed.
     cluster.hands[S1]!.start();
     cluster.hands[S1]!.timeout('election');
     cluster.drop();
@@ -228,7 +236,7 @@ describe('membership scripts', () => {
     );
   });
 
-  it('an acknowledgement from before a member was removed and added again is not counted (etcd raft#349)', () => {
+  it('an acknowledgement from before a member was removed and re-added is ignored (etcd raft#349)', () => {
     for (const { bug, counted } of [
       { bug: null, counted: false },
       { bug: 'ack-of-earlier-session-counted', counted: true },
@@ -275,7 +283,7 @@ describe('membership scripts', () => {
     expect(broken(cluster)).toEqual([]);
   });
 
-  it('a joint change needs both majorities, and the leader ends it by itself', () => {
+  it('joint consensus needs both majorities, and the leader leaves it automatically', () => {
     const cluster = new HandCluster(5, { voters: 3, learners: 2, membershipChange: 'joint' });
     cluster.campaign(S1, [S1, S2, S3]);
     cluster.heartbeat(S1);
@@ -291,7 +299,7 @@ describe('membership scripts', () => {
     expect(broken(cluster)).toEqual([]);
   });
 
-  it('with autoLeave off the joint phase stays until it is left explicitly', () => {
+  it('with autoLeave off, joint consensus lasts until it is left explicitly', () => {
     const cluster = new HandCluster(3, {
       voters: 2,
       learners: 1,
@@ -314,7 +322,7 @@ describe('membership scripts', () => {
 });
 
 describe('leadership transfer (dissertation §3.10)', () => {
-  it('tells a target that is up to date to campaign, and it wins against a leader that everybody hears', () => {
+  it('an up-to-date target wins despite leader stickiness', () => {
     const cluster = new HandCluster(3, { stickyLeader: true, checkQuorum: true });
     cluster.hands.forEach((hand) => (hand.nowUs = 1_000_000));
     cluster.campaign(S1);
@@ -325,7 +333,7 @@ describe('leadership transfer (dissertation §3.10)', () => {
     expect(cluster.hands[S1]!.raft.role).toBe('follower');
   });
 
-  it('refuses proposals meanwhile, and serves again when the target does not take over', () => {
+  it('the leader rejects proposals during a transfer and accepts them again after it times out', () => {
     const cluster = new HandCluster(3);
     cluster.campaign(S1);
     cluster.heartbeat(S1);
@@ -339,7 +347,7 @@ describe('leadership transfer (dissertation §3.10)', () => {
     expect(answers(cluster, S1)).toEqual(['busy', 'ok']);
   });
 
-  it('waits for a slow target to catch up', () => {
+  it('the leader waits for a lagging target to catch up', () => {
     const cluster = new HandCluster(3);
     cluster.campaign(S1);
     cluster.heartbeat(S1);

@@ -4,7 +4,7 @@ import { HandCluster, entriesOf } from './hand.ts';
 import { append, fill, lonelyServer } from './letters.ts';
 import type { InstallSnapshot } from '../../../../src/protocols/consensus/raft/messages.ts';
 
-/** The snapshot of a log of plain writes up to `index`. */
+/** Builds an InstallSnapshot for a log of plain writes up to `index`. */
 function snapshotOf(
   index: number,
   term: number,
@@ -29,7 +29,7 @@ function snapshotOf(
 }
 
 describe('compaction (Raft §7)', () => {
-  it('drops the entries only when the snapshot is durable', () => {
+  it('discards entries only after the snapshot is durable', () => {
     const hand = lonelyServer(3, { snapshotEvery: 3 });
     hand.autoSync = false;
     hand.step(1, append({ entries: entriesOf([1, 1, 1, 1]), leaderCommit: 3 }));
@@ -40,7 +40,7 @@ describe('compaction (Raft §7)', () => {
     expect(hand.terms()).toEqual([1]);
   });
 
-  it('a restart begins with the snapshot and goes on with the log', () => {
+  it('a restart loads the snapshot and then the remaining log', () => {
     const hand = lonelyServer(3, { snapshotEvery: 3 });
     fill(hand, [1, 1, 1, 1], 1, 3);
     hand.powerLoss();
@@ -49,7 +49,7 @@ describe('compaction (Raft §7)', () => {
     expect(hand.raft.log.lastIndex).toBe(4);
   });
 
-  it('a server with an empty log after compaction still compares by the last term', () => {
+  it('a fully compacted log still knows its last term', () => {
     const hand = lonelyServer(3, { snapshotEvery: 3 });
     fill(hand, [1, 1, 4], 4, 3);
     expect(hand.raft.log.size).toBe(0);
@@ -58,7 +58,7 @@ describe('compaction (Raft §7)', () => {
 });
 
 describe('InstallSnapshot (Raft Figure 13)', () => {
-  it('replaces a log that does not have its last entry', () => {
+  it('replaces a log that lacks the last included entry', () => {
     const hand = lonelyServer(3);
     fill(hand, [1, 1], 1);
     hand.step(1, snapshotOf(5, 2));
@@ -69,7 +69,7 @@ describe('InstallSnapshot (Raft Figure 13)', () => {
     expect(hand.takeOf('InstallSnapshotReply')).toMatchObject([{ installed: true }]);
   });
 
-  it('keeps the entries after it when the log has its last entry', () => {
+  it('keeps the later entries if the log has the last included entry', () => {
     const hand = lonelyServer(3);
     fill(hand, [2, 2, 2, 2], 2);
     hand.step(1, snapshotOf(3, 2));
@@ -77,7 +77,7 @@ describe('InstallSnapshot (Raft Figure 13)', () => {
     expect(hand.raft.commitIndex).toBe(3);
   });
 
-  it('is ignored when it is not ahead of what is committed', () => {
+  it('is ignored if it is not ahead of the commit index', () => {
     const hand = lonelyServer(3);
     fill(hand, [2, 2, 2, 2], 2, 4);
     hand.step(1, snapshotOf(3, 2));
@@ -86,7 +86,7 @@ describe('InstallSnapshot (Raft Figure 13)', () => {
     expect(hand.takeOf('InstallSnapshotReply')).toMatchObject([{ installed: true }]);
   });
 
-  it('is acknowledged only when it is on disk', () => {
+  it('is acknowledged only after it is synced to disk', () => {
     const hand = lonelyServer(3);
     fill(hand, [1], 2);
     hand.autoSync = false;
@@ -96,7 +96,7 @@ describe('InstallSnapshot (Raft Figure 13)', () => {
     expect(hand.takeOf('InstallSnapshotReply')).toMatchObject([{ installed: true }]);
   });
 
-  it('takes chunks in order, says where it stands, and starts over with another snapshot', () => {
+  it('accepts chunks in order, reports its progress, and does not mix two snapshots', () => {
     const hand = lonelyServer(3);
     const whole = snapshotOf(5, 2);
     const records = [...whole.data];
@@ -119,7 +119,7 @@ describe('InstallSnapshot (Raft Figure 13)', () => {
     expect(hand.raft.lastApplied).toBe(5);
   });
 
-  it('brings a member that lags behind the compaction up to date, in chunks', () => {
+  it('brings a member that needs compacted entries up to date, in chunks', () => {
     const cluster = new HandCluster(3, { snapshotEvery: 5, snapshotChunk: 1 });
     cluster.campaign(0);
     cluster.heartbeat(0);

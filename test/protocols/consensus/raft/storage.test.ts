@@ -18,32 +18,33 @@ function snapshotAt(index: number, term: number): Snapshot {
   };
 }
 
-describe('replaying a log', () => {
+describe('log replay', () => {
   const header = { baseIndex: 0, baseTerm: 0 };
 
-  it('an entry whose index is taken replaces it and what followed', () => {
+  it('an entry with an existing index replaces that entry and all later ones', () => {
     const replay = new LogReplay(null);
     const [, second] = entriesOf([1, 2]);
     replay.segment([header, ...entriesOf([1, 1, 1]), second!]);
     expect(replay.entries().map((entry) => entry.term)).toEqual([1, 2]);
   });
 
-  it('an entry that does not stand on what is there is left out', () => {
+  it('skips an entry whose predecessor does not match', () => {
     const replay = new LogReplay(null);
-    // The write of the third entry of term 2 was swallowed; the fourth must not stand on the old third.
+    // The write of the third entry, from term 2, was lost. The fourth must not follow the old third
+    // entry.
     const lost = entriesOf([1, 1, 2, 2]);
     replay.segment([header, ...entriesOf([1, 1, 1]), lost[3]!]);
     expect(replay.entries().map((entry) => entry.term)).toEqual([1, 1, 1]);
   });
 
-  it('a segment that does not follow the log is left out', () => {
+  it('skips a segment that does not continue the log', () => {
     const replay = new LogReplay(null);
     replay.segment([header, ...entriesOf([1, 1])]);
     replay.segment([{ baseIndex: 5, baseTerm: 1 }, ...entriesOf([1, 1, 1, 1, 1, 1]).slice(5)]);
     expect(replay.entries()).toHaveLength(2);
   });
 
-  it('an entry that replaced the base of the first segment is found', () => {
+  it('recovers an entry that overwrote the base of the first segment', () => {
     const replay = new LogReplay(snapshotAt(1, 1));
     replay.segment([{ baseIndex: 2, baseTerm: 1 }, ...entriesOf([1, 2, 2]).slice(1)]);
     expect(replay.entries().map(({ index, term }) => [index, term])).toEqual([
@@ -52,7 +53,7 @@ describe('replaying a log', () => {
     ]);
   });
 
-  it('a log that does not reach its snapshot is dropped', () => {
+  it('discards a log that does not reach its snapshot', () => {
     const replay = new LogReplay(snapshotAt(9, 3));
     replay.segment([header, ...entriesOf([1, 1])]);
     expect(replay.entries()).toEqual([]);
@@ -90,7 +91,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   { weight: 1, arbitrary: fc.record({ kind: fc.constant('power-loss') }) },
 );
 
-/** A store on a simulated disk, beside a plain model of the log: what must survive, and what may. */
+/** A store on a simulated disk, with a reference model of the entries that must survive a crash. */
 class Bench {
   readonly disk = new NodeDisk();
   readonly stream = new RandomStream('storage', 'survival');
@@ -98,7 +99,7 @@ class Bench {
   base: { index: number; term: number } = { index: 0, term: 0 };
   log: Entry[] = [];
   term = 1;
-  /** The log when the last sync ended; nothing of it may be missing, unless it was truncated since. */
+  /** The log as of the last fsync. All of it must survive, unless it was truncated since. */
   durable: Entry[] = [];
   durableBase = 0;
   leastSinceSync = Number.POSITIVE_INFINITY;
@@ -155,7 +156,7 @@ class Bench {
     }
   }
 
-  /** A later leader replaces the last entries, as only a conflict does. */
+  /** Replaces the last entries, as a conflict with a later leader does. */
   truncate(back: number): void {
     const count = Math.min(back, this.log.length);
     if (count === 0) return;
@@ -169,7 +170,7 @@ class Bench {
 
   snapshot(back: number): void {
     const entry = this.log[this.log.length - 1 - back];
-    // Only what is committed goes into a snapshot, and a truncation never reaches it.
+    // A snapshot contains only committed entries, so a truncation never reaches it.
     if (entry === undefined) return;
     this.store.saveSnapshot(snapshotAt(entry.index, entry.term), this.last.index, this.last.term);
     this.log = this.log.filter(({ index }) => index > entry.index);
@@ -193,7 +194,7 @@ class Bench {
     this.leastSinceSync = Number.POSITIVE_INFINITY;
   }
 
-  /** A restart finds every durable entry, in a contiguous log of rising terms. */
+  /** Restarts and asserts that every durable entry is recovered in a contiguous log. */
   restart(): void {
     const expected = this.durable.filter(({ index }) => index <= this.leastSinceSync);
     this.open();
@@ -211,12 +212,12 @@ class Bench {
   }
 }
 
-describe('the store', () => {
+describe('the Raft store', () => {
   test.prop([fc.array(step, { maxLength: 60 }), fc.constantFrom('none', 'prefix', 'subset')], {
     numRuns: 400,
     seed: 7,
   })(
-    'after any crash holds everything that was synced, and never a log with a hole',
+    'recovers everything that was synced after any crash, and never leaves a gap in the log',
     (steps, survival) => {
       const bench = new Bench();
       for (const one of steps)
@@ -247,7 +248,7 @@ describe('the store', () => {
     },
   );
 
-  it('keeps no more segments than it needs', () => {
+  it('deletes segments that it no longer needs', () => {
     const bench = new Bench();
     for (let round = 0; round < 20; round += 1) {
       bench.append(3);
@@ -259,7 +260,7 @@ describe('the store', () => {
     expect(files.filter((length) => length > 0).length).toBeLessThanOrEqual(2);
   });
 
-  it('after a failed sync and a restart, a later power loss takes nothing that was promised since', () => {
+  it('rewrites recovered entries after a failed fsync, so that a later power loss keeps them', () => {
     const bench = new Bench();
     bench.append(3);
     bench.disk.fail(bench.disk.written());

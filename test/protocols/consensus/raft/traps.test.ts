@@ -15,7 +15,9 @@ function led(size: number, config: Readonly<Record<string, unknown>> = {}): Hand
   return cluster;
 }
 
-/** Who has the entry that S1 has at this index; every write is on disk here. */
+/**
+ * Returns the servers that have the same entry as S1 at this index. All writes are durable here.
+ */
 function holders({ hands }: HandCluster, index: number): number[] {
   const term = hands[S1]!.raft.log.termAt(index);
   return [...hands.keys()].filter((id) => hands[id]!.raft.log.termAt(index) === term);
@@ -28,7 +30,7 @@ function wasRead(world: World, written: unknown): boolean {
   );
 }
 
-/** How often the client is refused from now on. */
+/** Returns a function that counts the `notLeader` replies to the client from now on. */
 function countRefusals(world: World, client: number): () => number {
   let count = 0;
   const { observer } = world.simulation;
@@ -42,12 +44,13 @@ function countRefusals(world: World, client: number): () => number {
 }
 
 /**
- * Each builds the very state in which a check that looks right complains, and says so by asserting it, before it asserts
- * that no alarm was raised.
+ * Each test builds a state that a naive check would flag, asserts that state, and then asserts that
+ * no violation was reported.
  */
-describe('legal behaviour that looks like a violation raises no alarm', () => {
-  it('a voter that commits, under another leader of the term, what its candidate never got', () => {
-    // The property VotesGrantedInv of ongardie/raft.tla is false, as the specification of etcd-io/raft explains.
+describe('legal behavior is not reported as a violation', () => {
+  it('a voter commits entries that the candidate it voted for in the same term never received', () => {
+    // The property VotesGrantedInv of ongardie/raft.tla is false, as the specification of
+    // etcd-io/raft explains.
     const cluster = new HandCluster(5);
     cluster.campaign(S1, [S1, S3]);
     cluster.campaign(S2, [S2, S4, S5]);
@@ -70,8 +73,9 @@ describe('legal behaviour that looks like a violation raises no alarm', () => {
     expect(cluster.violations).toEqual([]);
   });
 
-  it('an entry before a membership entry, committed by the quorum of the new membership', () => {
-    // Two of three suffice for it, although three of the four that were voters when it was made would have been needed.
+  it('an entry that precedes a membership entry is committed by the quorum of the new membership', () => {
+    // Two of three servers are enough, although three of four were required when the entry was
+    // created.
     const cluster = led(4);
     cluster.propose(S1, 'a');
     cluster.drop();
@@ -85,7 +89,7 @@ describe('legal behaviour that looks like a violation raises no alarm', () => {
     expect(cluster.violations).toEqual([]);
   });
 
-  it('an entry on a majority of the membership that committed it, and not of the one after', () => {
+  it('an entry is on a majority of the membership that committed it, but not of the next one', () => {
     const cluster = led(3);
     cluster.propose(S1, 'a');
     cluster.stabilize(cluster.between([S1, S2]));
@@ -100,7 +104,7 @@ describe('legal behaviour that looks like a violation raises no alarm', () => {
     expect(cluster.violations).toEqual([]);
   });
 
-  it('a commit that rests on the disk of a server that is down', () => {
+  it('a commit depends on the disk of a server that is down', () => {
     const cluster = led(3);
     cluster.propose(S1, 'a');
     cluster.collect();
@@ -110,13 +114,13 @@ describe('legal behaviour that looks like a violation raises no alarm', () => {
     cluster.hands[S2]!.disk.powerLoss();
     cluster.monitor.crashed(S2);
     for (const letter of acknowledgement) cluster.deliver(letter);
-    // Of the three only S1 is up and holds it.
+    // S1 is the only running server that has the entry.
     expect(cluster.hands[S3]!.terms()).toEqual([1]);
     expect(cluster.hands[S1]!.raft.commitIndex).toBe(2);
     expect(cluster.violations).toEqual([]);
   });
 
-  it('uncommitted ends of logs that differ', () => {
+  it('logs have different uncommitted tails', () => {
     const cluster = led(5);
     cluster.propose(S1, 'a');
     cluster.drop();
@@ -126,7 +130,7 @@ describe('legal behaviour that looks like a violation raises no alarm', () => {
     expect(cluster.violations).toEqual([]);
   });
 
-  it('two leaders of different terms', () => {
+  it('two leaders exist in different terms', () => {
     const cluster = led(5);
     cluster.campaign(S5, [S3, S4, S5]);
     cluster.heartbeat(S1, [S1, S2]);
@@ -135,7 +139,7 @@ describe('legal behaviour that looks like a violation raises no alarm', () => {
     expect(cluster.violations).toEqual([]);
   });
 
-  it('a lagging server whose membership shares no quorum with the present one', () => {
+  it('the membership of a lagging server shares no quorum with the current one', () => {
     const cluster = new HandCluster(6, { voters: 3, learners: 3, membershipChange: 'joint' });
     cluster.campaign(S1, [S1, S2, S3]);
     cluster.heartbeat(S1, [S1, S2, S4, S5, 5]);
@@ -148,7 +152,7 @@ describe('legal behaviour that looks like a violation raises no alarm', () => {
     expect(cluster.violations).toEqual([]);
   });
 
-  it('a commit index that is lower after a restart', () => {
+  it('the commit index is lower after a restart', () => {
     const cluster = led(3);
     cluster.propose(S1, 'a');
     cluster.stabilize();
@@ -160,7 +164,7 @@ describe('legal behaviour that looks like a violation raises no alarm', () => {
     expect(cluster.violations).toEqual([]);
   });
 
-  it('a removed leader that has not heard of its removal and goes on as leader', () => {
+  it('a removed leader has not learned of its removal and still acts as leader', () => {
     const cluster = led(3);
     cluster.campaign(S2, [S2, S3]);
     cluster.heartbeat(S2, [S2, S3]);
@@ -176,8 +180,9 @@ describe('legal behaviour that looks like a violation raises no alarm', () => {
     expect(cluster.violations).toEqual([]);
   });
 
-  it('an operation that timed out and took effect later', () => {
-    // Shorter than an election: many operations end unknown, and the checker must accept all of them.
+  it('an operation times out and takes effect later', () => {
+    // The timeout is shorter than an election, so many outcomes are unknown, and the checker must
+    // accept them.
     let seenLater = 0;
     for (let seed = 0; seed < 5; seed += 1) {
       const { world, found } = campaignRun(`unknown/${seed}`, {
@@ -189,14 +194,15 @@ describe('legal behaviour that looks like a violation raises no alarm', () => {
           f === 'write' && outcome.type === 'info' && wasRead(world, value),
       ).length;
     }
-    // Taken for failures these would be reads of values that nobody wrote.
+    // If those writes were treated as failed, these reads would return values that were never
+    // written.
     expect(seenLater).toBeGreaterThan(0);
   });
 
   it.each(['redirect', 'forward'])(
-    'an operation that took effect at a server which could not say so, and that all others refused (requests: %s)',
+    'an operation takes effect, its response is lost, and all retries are rejected (requests: %s)',
     (requests) => {
-      // A refusal speaks only of the attempt that it answers.
+      // A rejection applies only to its own attempt.
       const config = { requests, operationTimeout: '600ms', attemptTimeout: '60ms' };
       const world = new World({ seed: 'refused', config });
       const client = world.clients[0]!;
@@ -223,7 +229,7 @@ describe('legal behaviour that looks like a violation raises no alarm', () => {
     },
   );
 
-  it('a match that a leader counts of a server whose disk was lost since', () => {
+  it('a leader counts an acknowledgement from a server that has since lost its disk', () => {
     const cluster = led(3);
     cluster.propose(S1, 'a');
     cluster.collect();
@@ -239,7 +245,7 @@ describe('legal behaviour that looks like a violation raises no alarm', () => {
     expect(cluster.violations).toEqual([]);
   });
 
-  it('the acknowledgements of a server whose disk was lost: it takes no part any more', () => {
+  it('a server that lost its disk stops participating', () => {
     const wipe: Fault = {
       id: 'wipe',
       start: { atUs: 700_000 },
@@ -254,7 +260,7 @@ describe('legal behaviour that looks like a violation raises no alarm', () => {
     }
   });
 
-  it('a cluster that has no leader for as long as the faults do not stop', () => {
+  it('a cluster has no leader while the faults continue', () => {
     const world = new World({ seed: 'cut for good' });
     const cut: Fault = {
       id: 'cut',
@@ -265,11 +271,11 @@ describe('legal behaviour that looks like a violation raises no alarm', () => {
     const faults = world.faults([cut]);
     world.keepBusy(20_000_000);
     world.runFor(20_000_000);
-    // A hundred election timeouts, ten times the bound that holds after a heal.
+    // This is a hundred election timeouts, ten times the bound that applies after healing.
     expect(world.servers.some((id) => world.server(id).currentTerm > 20)).toBe(true);
     expect(raft.unfinished!(world.monitor!)).toEqual([]);
     expect(world.violations).toEqual([]);
-    // Once they do, the bound begins, and is met.
+    // The bound starts when the faults are healed, and the cluster meets it.
     faults.heal();
     raft.onPhase!(world.monitor!, 'healed');
     world.runFor(3_000_000);

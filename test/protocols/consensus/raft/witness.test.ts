@@ -11,7 +11,7 @@ import { matchMessage } from '../../../message.ts';
 
 const DONE: ApplyResult = { status: 'ok', value: null };
 
-/** Clients and a log, both in the hands of the test. */
+/** Drives a witness with scripted client operations and log entries. */
 class Bench {
   readonly broken: string[] = [];
   readonly witness: Witness;
@@ -46,7 +46,7 @@ class Bench {
     return entry;
   }
 
-  /** An entry of the request is made and applied at `index`. */
+  /** Proposes and applies an entry for the request at `index`. */
   apply(
     index: number,
     request: ClientRequest,
@@ -72,8 +72,8 @@ class Bench {
   }
 }
 
-describe('the witness: the log is the order of everything that clients were told', () => {
-  it('proves writes at their indexes and reads after them', () => {
+describe('the linearizability witness', () => {
+  it('proves a history of writes and the reads that follow them', () => {
     const bench = new Bench();
     bench.read('x', null);
     bench.write(2, 'x', 1);
@@ -85,7 +85,7 @@ describe('the witness: the log is the order of everything that clients were told
     expect(bench.broken).toEqual([]);
   });
 
-  it('a read beside a write may see it or not', () => {
+  it('allows a read that is concurrent with a write to see either value', () => {
     for (const value of [1, 2]) {
       const bench = new Bench();
       bench.write(2, 'x', 1);
@@ -98,7 +98,7 @@ describe('the witness: the log is the order of everything that clients were told
     }
   });
 
-  it('two reads beside a write see it in order: new, then old, is refused', () => {
+  it('reports two reads that see the new value and then the old one', () => {
     const bench = new Bench();
     bench.write(2, 'x', 1);
     const [, written] = bench.invoke('write', 'x', 2);
@@ -109,7 +109,7 @@ describe('the witness: the log is the order of everything that clients were told
     expect(bench.broken).toEqual(['answers-follow-the-log']);
   });
 
-  it('a value that was overwritten before the read began is refuted, whatever the order', () => {
+  it('refutes a read of a value that was overwritten before the read began', () => {
     const bench = new Bench();
     bench.write(2, 'x', 1);
     bench.write(3, 'x', 2);
@@ -117,7 +117,7 @@ describe('the witness: the log is the order of everything that clients were told
     expect(bench.verdict).toBe('refuted');
   });
 
-  it('a value that nobody wrote is refuted', () => {
+  it('refutes a read of a value that was never written', () => {
     const bench = new Bench();
     bench.write(2, 'x', 1);
     bench.read('x', 7);
@@ -125,7 +125,7 @@ describe('the witness: the log is the order of everything that clients were told
     expect(bench.broken[0]).toBe('values-were-written');
   });
 
-  it('a repeated command took effect where it stands first', () => {
+  it('places a retried command at its first index', () => {
     const bench = new Bench();
     const [operation, request] = bench.invoke('write', 'x', 1);
     bench.apply(2, request);
@@ -135,7 +135,7 @@ describe('the witness: the log is the order of everything that clients were told
     expect(bench.verdict).toBe('proved');
   });
 
-  it('what no session protects may take effect twice, and then the log proves nothing and refuses neither answer', () => {
+  it('leaves the verdict open if a command without a session takes effect twice', () => {
     const bench = new Bench(true, 0);
     const [operation, request] = bench.invoke('cas', 'x', [null, 1]);
     bench.apply(2, request, DONE, 1);
@@ -145,7 +145,7 @@ describe('the witness: the log is the order of everything that clients were told
     expect(bench.verdict).toBe('open');
   });
 
-  it('an unknown outcome binds nobody, and may take effect later', () => {
+  it('allows an operation with an unknown outcome to take effect later', () => {
     const bench = new Bench();
     const [operation, request] = bench.invoke('write', 'x', 1);
     const entry = bench.propose(2, request);
@@ -156,7 +156,7 @@ describe('the witness: the log is the order of everything that clients were told
     expect(bench.verdict).toBe('proved');
   });
 
-  it('a failure that takes effect, before or after it was told, is none', () => {
+  it('reports a failed operation that takes effect, before or after the failure', () => {
     for (const early of [true, false]) {
       const bench = new Bench();
       const [operation, request] = bench.invoke('write', 'x', 1);
@@ -168,7 +168,7 @@ describe('the witness: the log is the order of everything that clients were told
     }
   });
 
-  it('a compare-and-set that did not match is an answer too, and must be the one of its index', () => {
+  it('checks a compare-and-set mismatch against the result at its index', () => {
     const bench = new Bench();
     bench.write(2, 'x', 1);
     const [operation, request] = bench.invoke('cas', 'x', [5, 6]);
@@ -181,7 +181,7 @@ describe('the witness: the log is the order of everything that clients were told
     expect(bench.broken).toEqual(['answers-follow-the-log']);
   });
 
-  it('where nothing is promised a stale read is no fault, but it is not proved either', () => {
+  it('refutes a stale read without a violation if stale reads are allowed', () => {
     const bench = new Bench(false);
     bench.write(2, 'x', 1);
     bench.write(3, 'x', 2);

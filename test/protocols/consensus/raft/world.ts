@@ -36,7 +36,7 @@ export interface WorldOptions {
   readonly freeze?: boolean;
 }
 
-/** One completed operation, as a client saw it. */
+/** A completed operation, as its client observed it. */
 export interface Done {
   readonly client: number;
   readonly operation: OperationRequest;
@@ -45,7 +45,7 @@ export interface Done {
   readonly completedUs: number;
 }
 
-/** A Raft cluster with clients in the real simulator, driven by tests. */
+/** A Raft cluster with clients in the full simulator, driven by tests. */
 export class World {
   readonly simulation: Simulation;
   readonly network: Network;
@@ -58,13 +58,13 @@ export class World {
   readonly done: Done[] = [];
   readonly marks: { node: number; name: string; detail: Readonly<Record<string, unknown>> }[] = [];
   readonly #history = new HistoryBuilder();
-  /** A client that got `info` goes on as another process. */
+  /** After an `info` outcome, a client continues as a new process in the history. */
   readonly #processes = new Map<number, number>();
   readonly #programs: (RaftNode | undefined)[] = [];
   readonly #clientPrograms: (ClientProgram | undefined)[] = [];
   #pending = new Map<number, { client: number; operation: OperationRequest; invokedUs: number }>();
   #nextToken = 1;
-  /** Keeps every client busy with drawn operations until this time. */
+  /** Clients keep issuing random operations until this time. */
   busyUntilUs = 0;
 
   constructor(options: WorldOptions) {
@@ -139,7 +139,7 @@ export class World {
     return this.simulation.hosts[id]!.status === 'up';
   }
 
-  /** The leader of the highest term among servers that are up. */
+  /** Returns the running leader with the highest term, or null. */
   leader(): KeyValueReplica | null {
     let best: KeyValueReplica | null = null;
     for (const id of this.servers) {
@@ -154,12 +154,12 @@ export class World {
     this.simulation.run({ untilUs: this.simulation.nowUs + us });
   }
 
-  /** Runs in steps of 1 ms until the condition holds; throws when it does not within `us`. */
+  /** Runs in steps of 1 ms until the condition is true. Throws if that takes longer than `us`. */
   runUntil(what: string, condition: () => boolean, us = 10_000_000): void {
     const endUs = this.simulation.nowUs + us;
     for (let atUs = this.simulation.nowUs; !condition(); atUs += 1_000) {
       if (atUs > endUs) throw new Error(`${what}: not within ${us / 1_000} ms`);
-      // Most steps have no event, and to begin a run takes as long as many.
+      // Most steps have no event, so skip the overhead of starting a run for them.
       if (this.simulation.queue.nextTimeUs() <= atUs) this.simulation.run({ untilUs: atUs });
     }
   }
@@ -187,7 +187,7 @@ export class World {
     return this.done[this.done.length - 1]!.outcome;
   }
 
-  /** Clients perform drawn operations one after the other until `untilUs`. */
+  /** Makes each client issue random operations, one at a time, until `untilUs`. */
   keepBusy(untilUs: number): void {
     this.busyUntilUs = untilUs;
     for (const client of this.clients) this.#drawOperation(client);
@@ -213,7 +213,7 @@ export class World {
     if (this.simulation.nowUs < this.busyUntilUs) this.#drawOperation(pending.client);
   }
 
-  /** What the black-box checker says of everything the clients saw so far. */
+  /** Returns the history checker's verdict on all operations so far. */
   linearizable(): string {
     if (this.done.length === 0) return 'nothing was done';
     return check(this.#history.build(), { model: 'kv', consistency: 'linearizable' }).verdict;

@@ -4,7 +4,9 @@ import type { BugDefinition } from '../../../../src/protocols/kit/protocol.ts';
 import type { Fault } from '../../../../src/sim/faults/fault.ts';
 import type { CampaignOptions } from './campaign.ts';
 
-/** What a campaign run needs for this bug: its setup, with the words of scenario files compiled. */
+/**
+ * Converts a bug's setup to campaign options, compiling its faults from the scenario file format.
+ */
 export function zooOptions({ id, setup = {} }: BugDefinition): CampaignOptions {
   const { servers = 5, config, nemesis, faults, unsynced = 'none' } = setup;
   return {

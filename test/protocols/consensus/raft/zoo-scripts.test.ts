@@ -4,7 +4,7 @@ import { append } from './letters.ts';
 
 const [S1, S2, S3, S4, S5] = [0, 1, 2, 3, 4] as const;
 
-/** Runs the story with the correct code or the bug; says whether what must not happen happened. */
+/** Runs a script with the correct code or a bug, and returns true if the bad behavior occurred. */
 type Script = (bug: string | null) => boolean;
 
 const lease = { reads: 'lease', checkQuorum: true, stickyLeader: true, clockDriftPpm: 100_000 };
@@ -34,7 +34,7 @@ function read(cluster: HandCluster, id: number): void {
   );
 }
 
-/** Times out, and loses what is sent, until the server's next campaign is one of a term nobody has seen. */
+/** Advances the server's term by running `count` elections whose messages are lost. */
 function fruitlessCampaigns(cluster: HandCluster, id: number, count: number): void {
   for (let time = 0; time < count; time += 1) {
     cluster.hands[id]!.timeout('election');
@@ -48,7 +48,7 @@ const scripts: Readonly<Record<string, Script>> = {
     for (const id of [S1, S2, S3]) cluster.hands[id]!.timeout('election');
     cluster.collect();
     const late = cluster.mail.splice(0).filter(({ from, to }) => from === S3 && to === S2);
-    // A heartbeat of the term's leader makes S2 a follower again.
+    // A heartbeat from the leader of the term makes S2 a follower again.
     cluster.hands[S2]!.step(S1, append({ term: 1, leaderId: S1 }));
     for (const letter of late) cluster.deliver(letter);
     cluster.drop();
@@ -114,7 +114,8 @@ const scripts: Readonly<Record<string, Script>> = {
     for (let value = 0; value < 7; value += 1) cluster.propose(S1, value);
     cluster.collect();
     const mail = cluster.mail.splice(0);
-    // S3 has all of it, but its acknowledgements are late; S2 has enough for a snapshot, and no more.
+    // S3 gets all entries, but its acknowledgements are delayed. S2 gets just enough to trigger a
+    // snapshot.
     for (const letter of mail) if (letter.to === S3) cluster.deliver(letter);
     cluster.collect();
     const late = cluster.mail.splice(0);
@@ -166,7 +167,7 @@ const scripts: Readonly<Record<string, Script>> = {
     cluster.hands[S2]!.settle();
     cluster.drop();
     cluster.hands[S2]!.start();
-    // S3 stays away. S1's log is the better one, S2's term the later one.
+    // S3 stays disconnected. S1 has the more up-to-date log, and S2 has the higher term.
     for (let round = 0; round < 4; round += 1)
       for (const id of [S2, S1]) cluster.campaign(id, [S1, S2]);
     return cluster.hands[S1]!.raft.role !== 'leader';
@@ -207,7 +208,7 @@ const scripts: Readonly<Record<string, Script>> = {
 
   'lease-without-margin': (bug) => {
     const cluster = led(3, lease, bug);
-    // The leader's clock runs 7 % slow, which is within the bound that the configuration states.
+    // The leader's clock runs 7% slow, which is within the configured bound.
     cluster.hands[S1]!.nowUs += 140_000;
     for (const id of [S2, S3]) cluster.hands[id]!.nowUs += 150_500;
     cluster.campaign(S2, [S2, S3]);
@@ -216,8 +217,8 @@ const scripts: Readonly<Record<string, Script>> = {
   },
 };
 
-describe('bugs that a random search needs luck for, killed by script', () => {
-  it.each(Object.keys(scripts))('%s shows, and the correct code does not do it', (bug) => {
+describe('scripted detection of bugs that random search rarely finds', () => {
+  it.each(Object.keys(scripts))('%s is detected, and the correct code passes', (bug) => {
     expect(scripts[bug]!(null)).toBe(false);
     expect(scripts[bug]!(bug)).toBe(true);
   });

@@ -6,7 +6,10 @@ import { zooOptions } from './zoo-options.ts';
 
 const SEEDS = 80;
 
-/** What only a whole scenario shows (after the heal, idle, or by its setup's faults): `splitbrain zoo` searches for them. */
+/**
+ * Bugs that need a full scenario (a recovery phase, an idle phase or specific faults).
+ * `splitbrain mutants` finds them.
+ */
 const IN_SCENARIOS = new Set([
   ...recoveryBugs.map(({ id }) => id),
   'read-cache-without-key',
@@ -27,13 +30,15 @@ const IN_SCENARIOS = new Set([
   'joint-never-left',
 ]);
 
-/** Those that chance rarely shows are killed by script (`scripts.test.ts`, `zoo-scripts.test.ts`). */
-describe('the zoo: planted bugs under random faults', () => {
+/**
+ * Bugs that random faults rarely expose are covered by `scripts.test.ts` and `zoo-scripts.test.ts`.
+ */
+describe('mutation testing: planted bugs under random faults', () => {
   it.each(
     bugs
       .filter(({ id, setup }) => !setup?.byScript && !IN_SCENARIOS.has(id))
       .map((bug) => [bug.id, bug] as const),
-  )('%s is caught by a property that it names', (id, bug) => {
+  )('%s is caught by one of its expected properties', (id, bug) => {
     const options = zooOptions(bug);
     const found = new Set<string | null>();
     for (let seed = 0; seed < SEEDS; seed += 1) {

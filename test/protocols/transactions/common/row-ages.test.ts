@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 
 import { RowAges } from '../../../../src/protocols/transactions/common/row-ages.ts';
 
-/** The keys that are left after each cleaning. */
+/** Returns the remaining keys after each cleanup. */
 function leftOf(writes: readonly (readonly [string, number])[], cleanings: readonly number[]) {
   const ages = new RowAges();
   const table = new Map(writes);
@@ -13,8 +13,8 @@ function leftOf(writes: readonly (readonly [string, number])[], cleanings: reado
   });
 }
 
-describe('cleaning a table by the ages of its rows', () => {
-  it('deletes what was written before the limit, and not what was written at it', () => {
+describe('cleaning up rows by age', () => {
+  it('deletes rows written before the limit, but not at it', () => {
     expect(
       leftOf(
         [
@@ -26,7 +26,7 @@ describe('cleaning a table by the ages of its rows', () => {
     ).toEqual(['ab', 'b', '']);
   });
 
-  it('goes by the last write of a row', () => {
+  it('uses the last write of each row', () => {
     expect(
       leftOf(
         [

@@ -4,7 +4,7 @@ import { paxosCommit } from '../../../../src/protocols/transactions/paxos-commit
 import { matchMessage } from '../../../message.ts';
 import { complaintOf } from '../../complaint.ts';
 
-describe('the configuration of Paxos Commit', () => {
+describe('the Paxos Commit configuration', () => {
   it.each([
     [{ faults: 3 }, 9, matchMessage('faults:', 0, 2)],
     [{ faults: -1 }, 9, matchMessage('faults:')],
@@ -12,7 +12,7 @@ describe('the configuration of Paxos Commit', () => {
     [{ takeoverTimeout: '0s' }, 6, matchMessage('takeoverTimeout:')],
     [{ presume: 'commit' }, 6, matchMessage('presume:', 'paxos-commit')],
     [{ lockTimeout: '5s' }, 6, matchMessage('lockTimeout:')],
-  ])('refuses %j with %i servers', (input, servers, message) => {
+  ])('rejects %j with %i servers', (input, servers, message) => {
     expect(complaintOf(() => paxosCommit.parseConfig(input, servers))).toEqual(message);
   });
 });

@@ -7,7 +7,7 @@ import { oneOrder, watch } from './one-order.ts';
 
 const MANAGERS = 3;
 const SYNC_AND_LATENCY = { latencyUs: 5_000, syncUs: 1_000 };
-/** What the client and the work cost, which is no part of the protocols' tables. */
+/** Message types that the published cost tables do not count. */
 const NOT_COUNTED = ['Begin', 'BeginReply', 'Work', 'WorkReply', 'Ack', 'Read', 'ReadReply'];
 
 function count(messages: ReadonlyMap<string, number>): number {
@@ -17,10 +17,12 @@ function count(messages: ReadonlyMap<string, number>): number {
   );
 }
 
-// The paper's abstract was read: one message delay more than two-phase commit, the same delay for stable storage, and
-// two-phase commit is F = 0. Its table (messages NF + F + 3N - 1, stable writes N + F + 1) is remembered, and derived here
-// from the rules: there a manager begins the transaction and saves one message, here the client does.
-describe('what Paxos Commit costs without faults, over three updating managers', () => {
+// The paper's abstract states that Paxos Commit needs one more message delay than two-phase commit,
+// has the same stable-storage delay, and equals two-phase commit for F = 0. The counts (NF + F + 3N
+// - 1 messages, N + F + 1 stable writes) are derived from the protocol rules and were not checked
+// against the paper's table. There, a resource manager starts the transaction, which saves one
+// message.
+describe('the fault-free cost of Paxos Commit with three updating resource managers', () => {
   it.each([0, 1, 2])(
     'F = %i: NF + F + 3N messages and N + F + 1 forced writes before the decision',
     (f) => {
@@ -32,25 +34,25 @@ describe('what Paxos Commit costs without faults, over three updating managers',
       const group = Array.from({ length: 2 * f + 1 }, (_, node) => monitor.logs.get(node)!.forces);
       expect(group).toEqual(group.map((_, index) => (index <= f ? 1 : 0)));
       const managers = [0, 1, 2].map((index) => monitor.logs.get(2 * f + 1 + index)!.forces);
-      // One for the yes, one for the outcome before its acknowledgement, as in two-phase commit.
+      // As in two-phase commit, each forces its yes vote, and the outcome before acknowledging it.
       expect(managers).toEqual([2, 2, 2]);
     },
   );
 
-  it('with F = 0 sends what two-phase commit with presumed abort sends, type by type', () => {
+  it('with F = 0, commits with the same messages as two-phase commit with presumed abort', () => {
     const paxos = watch(oneOrder(0)).monitor.metrics.messages;
     const twoPhase = watchRun(commit, twoPhaseOrder('')).monitor.metrics.messages;
     expect(Object.fromEntries(paxos)).toEqual(Object.fromEntries(twoPhase));
   });
 
-  it('with F = 0 aborts with the messages of two-phase commit, too', () => {
+  it('with F = 0, aborts with the same messages as two-phase commit', () => {
     const overdraft = (text: string) => text.replace('price: 7', 'price: 700');
     const paxos = watch(overdraft(oneOrder(0))).monitor.metrics.messages;
     const twoPhase = watchRun(commit, overdraft(twoPhaseOrder(''))).monitor.metrics.messages;
     expect(Object.fromEntries(paxos)).toEqual(Object.fromEntries(twoPhase));
   });
 
-  it('needs one message delay more than two-phase commit when F > 0, and no disk write more in a row', () => {
+  it('with F > 0, adds one message delay and no sequential disk write to two-phase commit', () => {
     const latencyUs = (result: ReturnType<typeof watch>['result']): number => {
       const [order] = result.history.operations();
       return order!.completeTimeUs - order!.invokeTimeUs;

@@ -2,7 +2,10 @@ import { paxosCommit } from '../../../../src/protocols/transactions/paxos-commit
 import type { PaxosMonitor } from '../../../../src/protocols/transactions/paxos-commit/monitor.ts';
 import { watchRun, type Watched } from '../../watch.ts';
 
-/** One order over three managers rm1 to rm3, decided by a commit group of 2F+1 members tm1, tm2, ... */
+/**
+ * Returns a scenario with one order across rm1 to rm3 and a commit group of 2F+1 members tm1, tm2,
+ * ...
+ */
 export function oneOrder(faultsTolerated: number, extra = ''): string {
   const group = Array.from({ length: 2 * faultsTolerated + 1 }, (_, index) => `tm${index + 1}`);
   return `

@@ -4,23 +4,26 @@ import { paxosCommit } from '../../../../src/protocols/transactions/paxos-commit
 import { crashSweep, figureOf, withVerdict } from '../../watch.ts';
 import { oneOrder, watch } from './one-order.ts';
 
-/** An inquiry after 200 ms, the takeover of the next members, two rounds of messages, and some disks. */
+/**
+ * Covers an inquiry after 200 ms, the takeover delay of the next members, two round trips and their
+ * fsyncs.
+ */
 const BOUND_US = 200_000 + 2 * 50_000 + 60_000;
 
-describe('Paxos Commit, when servers crash at any event of one transaction', () => {
-  it.each(['tm1', 'tm2', 'tm3', 'rm1'])('F = 1, crash of %s: nothing breaks', (node) => {
+describe('Paxos Commit with a server crash at every event of one transaction', () => {
+  it.each(['tm1', 'tm2', 'tm3', 'rm1'])('F = 1, crash of %s: no property is violated', (node) => {
     const { runs, broken } = crashSweep(paxosCommit, (faults) => oneOrder(1, faults), node, 150);
     expect(broken).toEqual([]);
     expect(runs).toBeGreaterThan(60);
   });
 
-  it.each(['tm', 'rm1'])('F = 0, crash of %s: nothing breaks', (node) => {
+  it.each(['tm', 'rm1'])('F = 0, crash of %s: no property is violated', (node) => {
     const name = node === 'tm' ? 'tm1' : node;
     expect(crashSweep(paxosCommit, (faults) => oneOrder(0, faults), name, 150).broken).toEqual([]);
   });
 });
 
-describe('how long doubt lasts when the leader is away', () => {
+describe('in-doubt time while the leader is down', () => {
   const doubtUs = (f: number, awayMs: number, event: number): number => {
     const fault = `faults: [{ id: crash, when: { event: ${event} }, kind: power-loss, target: tm1, for: ${awayMs}ms, mayMiss: true }]`;
     const { result } = watch(oneOrder(f, fault));
@@ -28,13 +31,13 @@ describe('how long doubt lasts when the leader is away', () => {
     return figureOf(result, 'in-doubt-max');
   };
 
-  it.each([1, 2])('with F = %i it is bounded, whenever the leader dies and however long', (f) => {
+  it.each([1, 2])('is bounded with F = %i, regardless of when the leader crashes', (f) => {
     const { events } = watch(oneOrder(f)).result;
     for (let event = 1; event <= events; event += 1)
       expect(doubtUs(f, 1_800, event)).toBeLessThanOrEqual(BOUND_US);
   });
 
-  it('with F = 0 it lasts as long as the leader is away: two-phase commit blocks', () => {
+  it('lasts as long as the downtime with F = 0, as in two-phase commit', () => {
     const { events } = watch(oneOrder(0)).result;
     const longest = (awayMs: number): number =>
       Math.max(...Array.from({ length: events }, (_, index) => doubtUs(0, awayMs, index + 1)));

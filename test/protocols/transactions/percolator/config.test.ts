@@ -4,14 +4,14 @@ import { percolator } from '../../../../src/protocols/transactions/percolator/in
 import { matchMessage } from '../../../message.ts';
 import { complaintOf } from '../../complaint.ts';
 
-describe('the configuration of Percolator', () => {
+describe('the Percolator configuration', () => {
   it.each([
     [{ ttl: '200ms' }, 3, matchMessage('ttl:', 'attemptTimeout')],
     [{ sweepEvery: '0s' }, 3, matchMessage('sweepEvery:')],
     [{ window: 0 }, 3, matchMessage('window:', 1)],
     [{ presume: 'abort' }, 3, matchMessage('presume:')],
     [{}, 1, matchMessage('topology:')],
-  ])('refuses %j with %i servers', (input, servers, message) => {
+  ])('rejects %j with %i servers', (input, servers, message) => {
     expect(complaintOf(() => percolator.parseConfig(input, servers))).toEqual(message);
   });
 });

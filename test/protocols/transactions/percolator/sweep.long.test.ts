@@ -3,7 +3,10 @@ import { describe, expect, it } from 'vitest';
 import { percolator } from '../../../../src/protocols/transactions/percolator/index.ts';
 import { crashSweep } from '../../watch.ts';
 
-/** One order over four rows, and readers that meet what it leaves. */
+/**
+ * Returns a scenario with one order across four rows, followed by an audit that encounters any
+ * leftover locks.
+ */
 function oneOrder(faults: string): string {
   return `
 name: one-order
@@ -21,10 +24,13 @@ script:
 ${faults}`;
 }
 
-describe('an order, when somebody crashes at any event of it', () => {
-  it.each(['n1', 'n2', 'n3', 'c1'])('%s: all rows or none, and no lock is left', (node) => {
-    const { runs, broken } = crashSweep(percolator, oneOrder, node, 150);
-    expect(broken).toEqual([]);
-    expect(runs).toBeGreaterThan(20);
-  });
+describe('a Percolator order with a crash at every event', () => {
+  it.each(['n1', 'n2', 'n3', 'c1'])(
+    'crash of %s: the order is atomic and no lock remains',
+    (node) => {
+      const { runs, broken } = crashSweep(percolator, oneOrder, node, 150);
+      expect(broken).toEqual([]);
+      expect(runs).toBeGreaterThan(20);
+    },
+  );
 });

@@ -4,7 +4,7 @@ import { saga } from '../../../../src/protocols/transactions/saga/index.ts';
 import { matchMessage } from '../../../message.ts';
 import { complaintOf } from '../../complaint.ts';
 
-describe('the configuration of sagas', () => {
+describe('the saga configuration', () => {
   it.each([
     [{ retry: '0s' }, 3, matchMessage('retry:')],
     [{ retry: '1s', retryMax: '10ms' }, 3, matchMessage('retryMax:')],
@@ -13,7 +13,7 @@ describe('the configuration of sagas', () => {
     [{ fee: 1 }, 3, matchMessage('fee:')],
     [{ undo: 'image', lockRetry: '0s' }, 3, matchMessage('lockRetry:')],
     [{}, 1, matchMessage('topology:')],
-  ])('refuses %j with %i servers', (input, servers, message) => {
+  ])('rejects %j with %i servers', (input, servers, message) => {
     expect(complaintOf(() => saga.parseConfig(input, servers))).toEqual(message);
   });
 });

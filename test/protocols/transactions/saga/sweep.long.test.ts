@@ -3,7 +3,10 @@ import { describe, expect, it } from 'vitest';
 import { saga } from '../../../../src/protocols/transactions/saga/index.ts';
 import { crashSweep } from '../../watch.ts';
 
-/** One order over three services; `stock` decides whether it is done or taken back. */
+/**
+ * Returns a scenario with one order across three services. `stock` decides whether it commits or is
+ * compensated.
+ */
 function oneOrder(stock: number, faults: string): string {
   return `
 name: one-order
@@ -20,11 +23,11 @@ script:
 ${faults}`;
 }
 
-describe('a saga, when a server crashes at any event of it', () => {
+describe('a saga with a server crash at every event', () => {
   it.each([
-    ['is done', 5],
-    ['is taken back', 0],
-  ])('that %s: nothing breaks', (_, stock) => {
+    ['commits', 5],
+    ['is compensated', 0],
+  ])('violates no property when it %s', (_, stock) => {
     for (const node of ['n1', 'n2', 'n3', 'n4']) {
       const { runs, broken } = crashSweep(saga, (faults) => oneOrder(stock, faults), node, 150);
       expect(broken).toEqual([]);

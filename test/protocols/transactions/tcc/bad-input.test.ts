@@ -4,14 +4,14 @@ import { ReservationBook } from '../../../../src/protocols/transactions/tcc/rese
 
 const CHANGES = [{ account: 'x', delta: -30 }];
 
-describe('what a TCC service answers to calls that come wrong', () => {
-  it('a Confirm of what was never tried, or never registered: refused, and nothing moves', () => {
+describe('a TCC service with invalid calls', () => {
+  it('rejects a Confirm without a Try and changes nothing', () => {
     const book = new ReservationBook(100, 10);
     expect(book.confirm('unknown', CHANGES)).toEqual({ ok: false, write: null });
     expect([book.amount('x'), book.frozen.size]).toEqual([100, 0]);
   });
 
-  it('a Confirm after the Cancel, and a Cancel after the Confirm: refused', () => {
+  it('rejects a Confirm after a Cancel, and a Cancel after a Confirm', () => {
     const cancelled = new ReservationBook(100, 10);
     cancelled.tryIt('g', CHANGES);
     cancelled.cancel('g');

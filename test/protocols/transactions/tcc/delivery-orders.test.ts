@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 
 import { ReservationBook } from '../../../../src/protocols/transactions/tcc/reservation-book.ts';
 
-/** One delivery: which branch gets which call. */
+/** One delivered message: the branch and the call. */
 type Delivery = `${'debit' | 'credit'} ${'try' | 'confirm' | 'cancel'}`;
 
 const CHANGE = {
@@ -10,7 +10,7 @@ const CHANGE = {
   credit: [{ account: 'y', delta: 30 }],
 } as const;
 
-/** Two services in any state that deliveries can bring them to. */
+/** Two services that receive the calls of one transaction in any order. */
 class TwoBranches {
   readonly debit = new ReservationBook(100, 0);
   readonly credit = new ReservationBook(100, 0);
@@ -28,7 +28,7 @@ class TwoBranches {
     else book.cancel('g');
   }
 
-  /** What is left: x, y, and whether something is still reserved. */
+  /** Returns the final amounts of x and y and the number of remaining reservations. */
   end(): readonly [number, number, number] {
     return [
       this.debit.amount('x'),
@@ -38,7 +38,7 @@ class TwoBranches {
   }
 }
 
-/** Every order of every part of `deliveries` that has at least one of each `needed`. */
+/** Yields every permutation of every subset of `deliveries` that contains each of `needed`. */
 function* orders(
   deliveries: readonly Delivery[],
   needed: readonly Delivery[],
@@ -57,8 +57,8 @@ function* orders(
 
 const twice = (deliveries: readonly Delivery[]): Delivery[] => [...deliveries, ...deliveries];
 
-describe('two branches, with every loss, repetition, delay and order of deliveries', () => {
-  it('a cancelled transaction leaves nothing, whatever arrives when', () => {
+describe('two branches under every combination of loss, duplication and reordering', () => {
+  it('a cancelled transaction has no effect', () => {
     const cancels: Delivery[] = ['debit cancel', 'credit cancel'];
     let explored = 0;
     for (const order of orders(twice(['debit try', 'credit try', ...cancels]), cancels)) {
@@ -71,11 +71,11 @@ describe('two branches, with every loss, repetition, delay and order of deliveri
     expect(explored).toBeGreaterThan(2_000);
   });
 
-  it('a confirmed transaction moves the money once, whatever arrives when', () => {
+  it('a confirmed transaction moves the money exactly once', () => {
     const tries: Delivery[] = ['debit try', 'credit try'];
     const confirms: Delivery[] = ['debit confirm', 'credit confirm'];
     let explored = 0;
-    // It is decided when both have reserved; a second Try may be under way still.
+    // The decision is made once both have reserved, but a duplicate Try may still be in flight.
     for (const first of orders(tries, tries))
       for (const rest of orders(twice([...tries.slice(0, 2), ...confirms]), confirms)) {
         const branches = new TwoBranches();
@@ -88,7 +88,7 @@ describe('two branches, with every loss, repetition, delay and order of deliveri
     expect(explored).toBeGreaterThan(2_000);
   });
 
-  it('a debit without cover reserves nothing, and its cancel is empty', () => {
+  it('a debit without funds reserves nothing, and its Cancel is an empty rollback', () => {
     const book = new ReservationBook(10, 0);
     expect(book.tryIt('g', CHANGE.debit)).toEqual({ ok: false, write: null });
     expect(book.cancel('g')).toEqual({ ok: true, write: 'suspended' });

@@ -37,14 +37,14 @@ function runWith(forged: readonly TccMessage[]) {
 
 const LIVE = 'n1.1.1';
 
-describe('answers of somebody who never registered, while a transfer is under way', () => {
-  it('a refusal does not cancel it', () => {
+describe('messages from a non-participant during a transfer', () => {
+  it('a failed Try reply does not cancel the transfer', () => {
     const { result, transfer } = runWith([{ type: 'TryReply', gid: LIVE, ok: false }]);
     expect(withVerdict(result, 'violated')).toEqual([]);
     expect(transfer.status).toBe('ok');
   });
 
-  it('a Confirm and a Cancel of what was never tried move nothing', () => {
+  it('a Confirm and a Cancel without a Try change nothing', () => {
     const changes = [{ account: 'x', delta: -30 }];
     const { result, transfer, monitor } = runWith([
       { type: 'Confirm', gid: 'n1.1.99', changes },
@@ -52,7 +52,8 @@ describe('answers of somebody who never registered, while a transfer is under wa
     ]);
     expect(withVerdict(result, 'violated')).toEqual([]);
     expect(transfer.status).toBe('ok');
-    // Three services, asked in the run and once more after it, answer the Cancel; two confirm the transfer.
+    // Three services reply to each forged call twice, during and after the run. Two more replies
+    // confirm the transfer.
     expect(monitor.messages.get('ConfirmReply')).toBe(2 + 2 * 3);
     expect(monitor.messages.get('CancelReply')).toBe(2 * 3);
   });

@@ -4,7 +4,7 @@ import { compileScenario } from '../../../../src/scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../../../src/scenario/registry.ts';
 import { runScenario } from '../../../../src/scenario/run/run.ts';
 
-/** Of the audits of x, y and the merchant that succeeded, how many did not add up to 300. */
+/** Counts the successful audits of x, y and the merchant, and those whose total is not 300. */
 function audits(protocol: string): { readonly seen: number; readonly torn: number } {
   const text = `
 name: audits
@@ -24,8 +24,8 @@ workload: { mix: { transfer: 3, audit: 1 }, keys: 2, think: [1ms, 20ms] }`;
   return { seen: sums.length, torn: sums.filter((sum) => sum !== 300).length };
 }
 
-describe('"strong consistency", as the seed calls TCC', () => {
-  it('does not mean isolation: audits see transfers half done, under two-phase commit they do not', () => {
+describe('TCC isolation', () => {
+  it('audits see partial transfers under TCC, but not under two-phase commit', () => {
     const tcc = audits('tcc');
     expect(tcc.seen).toBeGreaterThan(20);
     expect(tcc.torn).toBeGreaterThan(0);

@@ -4,13 +4,13 @@ import { threePhase } from '../../../../src/protocols/transactions/three-phase/i
 import { matchMessage } from '../../../message.ts';
 import { complaintOf } from '../../complaint.ts';
 
-describe('the configuration of three-phase commit', () => {
+describe('the three-phase commit configuration', () => {
   it.each([
     [{ pollTimeout: '0s' }, 4, matchMessage('pollTimeout:')],
     [{ terminationTimeout: '300ms' }, 4, matchMessage('terminationTimeout:')],
     [{ presume: 'abort' }, 4, matchMessage('presume:', 'three-phase')],
     [{}, 1, matchMessage('topology:')],
-  ])('refuses %j with %i servers', (input, servers, message) => {
+  ])('rejects %j with %i servers', (input, servers, message) => {
     expect(complaintOf(() => threePhase.parseConfig(input, servers))).toEqual(message);
   });
 });

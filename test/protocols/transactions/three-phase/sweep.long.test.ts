@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { threePhase } from '../../../../src/protocols/transactions/three-phase/index.ts';
 import { crashSweep, figureOf, watchRun, withVerdict } from '../../watch.ts';
 
-/** One order over three managers: coordinator n1, managers n2 to n4. */
+/** Returns a scenario with one order, the coordinator n1 and the resource managers n2 to n4. */
 function oneOrder(faults: string): string {
   return `
 name: one-order
@@ -19,21 +19,18 @@ script:
 ${faults}`;
 }
 
-describe('three-phase commit, when servers crash at any event of one transaction', () => {
-  it.each(['n1', 'n2', 'n4'])(
-    'crash of %s, back before the others notice: nothing breaks',
-    (node) => {
-      const { runs, broken } = crashSweep(threePhase, oneOrder, node, 150);
-      expect(broken).toEqual([]);
-      expect(runs).toBeGreaterThan(60);
-    },
-  );
+describe('three-phase commit with a fault at every event of one transaction', () => {
+  it.each(['n1', 'n2', 'n4'])('a short crash of %s violates no property', (node) => {
+    const { runs, broken } = crashSweep(threePhase, oneOrder, node, 150);
+    expect(broken).toEqual([]);
+    expect(runs).toBeGreaterThan(60);
+  });
 
-  it.each(['n1', 'n2', 'n4'])('crash of %s, away for long: nothing breaks', (node) => {
+  it.each(['n1', 'n2', 'n4'])('a long crash of %s violates no property', (node) => {
     expect(crashSweep(threePhase, oneOrder, node, 2_500).broken).toEqual([]);
   });
 
-  it('never waits for a coordinator that is away: a termination timeout and its messages, no more', () => {
+  it('participants wait only for the termination protocol, not for a crashed coordinator', () => {
     const { events } = watchRun(threePhase, oneOrder('')).result;
     for (let event = 1; event <= events; event += 1) {
       const fault = `faults: [{ id: crash, when: { event: ${event} }, kind: power-loss, target: n1, for: 3s, mayMiss: true }]`;
@@ -42,7 +39,7 @@ describe('three-phase commit, when servers crash at any event of one transaction
     }
   });
 
-  it('breaks agreement for some moment of a partition, and for some it does not', () => {
+  it('a partition violates agreement at some events but not at others', () => {
     const verdicts = Array.from({ length: 90 }, (_, index) => {
       const fault = `faults: [{ id: cut, when: { event: ${index + 1} }, kind: partition, groups: [[n1, n2, c1], [n3, n4]], for: 3s, mayMiss: true }]
 properties: { agreement: violated, conservation: violated }`;

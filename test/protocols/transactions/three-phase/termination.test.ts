@@ -6,7 +6,7 @@ import {
   type Verdict,
 } from '../../../../src/protocols/transactions/three-phase/termination.ts';
 
-/** The verdict of a server that stands `own` when of three others these have answered. */
+/** Returns the decision of a server in `localState` that has these replies from three others. */
 function verdict(own: Standing, answers: readonly Standing[], recovered = false): Verdict {
   const poll = new Poll([1, 2, 3]);
   for (const [node, standing] of answers.entries()) poll.standings.set(node + 1, standing);
@@ -21,11 +21,11 @@ describe('the termination protocol of three-phase commit', () => {
     ['preCommitted', ['uncertain', 'uncertain'], 'preCommit'],
     ['preCommitted', ['aborted'], 'abort'],
     ['uncertain', ['committed', 'uncertain'], 'commit'],
-  ])('%s, who hears %j, concludes %s', (own, answers, expected) => {
+  ])('in state %s with replies %j, decides %s', (own, answers, expected) => {
     expect(verdict(own, answers)).toBe(expected);
   });
 
-  it('lets a server that was dead decide only what is decided, or with everybody', () => {
+  it('a restarted server decides only with a known outcome or with replies from all servers', () => {
     expect(verdict('preCommitted', ['uncertain', 'uncertain'], true)).toBe('wait');
     expect(verdict('uncertain', ['aborted'], true)).toBe('abort');
     expect(verdict('uncertain', ['uncertain', 'uncertain', 'uncertain'], true)).toBe('abort');

@@ -4,7 +4,7 @@ import { ResourceManager } from '../../../../src/protocols/transactions/two-phas
 import { XA } from '../../../../src/protocols/transactions/two-phase/xa.ts';
 import { oneOrder, watch } from './harness.ts';
 
-/** A manager with branch `g` that has taken 30 from x, prepared. */
+/** Creates a resource manager with a prepared branch `g` that debits 30 from x. */
 function prepared(): ResourceManager {
   const rm = new ResourceManager(100, 10, () => undefined);
   rm.start('g', 'r1');
@@ -14,29 +14,29 @@ function prepared(): ResourceManager {
   return rm;
 }
 
-describe('what a resource manager answers to verbs that come wrong', () => {
-  it('a commit after the rollback: XAER_NOTA, and nothing is applied', () => {
+describe('a resource manager with invalid XA calls', () => {
+  it('returns XAER_NOTA for a commit after a rollback and applies nothing', () => {
     const rm = prepared();
     expect(rm.rollback('g')).toBe(XA.OK);
     expect([rm.commit('g', false), rm.commit('g', true)]).toEqual([XA.NOTA, XA.NOTA]);
     expect(rm.amount('x')).toBe(100);
   });
 
-  it('a rollback after the commit: XAER_NOTA, and nothing is taken back', () => {
+  it('returns XAER_NOTA for a rollback after a commit and undoes nothing', () => {
     const rm = prepared();
     expect(rm.commit('g', false)).toBe(XA.OK);
     expect(rm.rollback('g')).toBe(XA.NOTA);
     expect(rm.amount('x')).toBe(70);
   });
 
-  it('a rollback of work that is not ended: XAER_PROTO; then end and rollback', () => {
+  it('returns XAER_PROTO for a rollback of an active branch, and accepts it after end', () => {
     const rm = new ResourceManager(100, 10, () => undefined);
     rm.start('g', 'r1');
     expect(rm.rollback('g')).toBe(XA.PROTO);
     expect([rm.end('g'), rm.rollback('g')]).toEqual([XA.OK, XA.OK]);
   });
 
-  it('work for a branch that can only be rolled back: XA_RBROLLBACK', () => {
+  it('returns XA_RBROLLBACK for work on a rollback-only branch', () => {
     const rm = new ResourceManager(100, 10, () => undefined);
     rm.start('g', 'r1');
     expect(rm.execute('g', [{ account: 'x', delta: -101 }])).toBe(XA.RBINTEGRITY);
@@ -44,8 +44,8 @@ describe('what a resource manager answers to verbs that come wrong', () => {
   });
 });
 
-describe('a whole transaction under repeated and unknown messages', () => {
-  it('every message twice: applied once, committed once', () => {
+describe('a transaction with duplicated messages', () => {
+  it('commits once when every message is delivered twice', () => {
     const fault =
       'faults: [{ id: twice, at: 1ms, kind: messages, types: [Begin, Work, WorkReply, Prepare, Vote, Decision, Ack], duplicate: 100% }]';
     const { result } = watch(oneOrder('', fault));

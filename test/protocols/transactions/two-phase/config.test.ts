@@ -4,7 +4,7 @@ import { commit } from '../../../../src/protocols/transactions/two-phase/index.t
 import { matchMessage } from '../../../message.ts';
 import { complaintOf } from '../../complaint.ts';
 
-describe('the configuration of atomic commitment', () => {
+describe('the two-phase commit configuration', () => {
   it('fills in every default', () => {
     const config = commit.parseConfig({}, 3);
     expect(config.presume).toBe('abort');
@@ -20,11 +20,11 @@ describe('the configuration of atomic commitment', () => {
     [{ lockTimeout: '2s' }, matchMessage('lockTimeout:')],
     [{ balance: -1 }, matchMessage('balance:')],
     [{ readOnlyVote: 1 }, matchMessage('readOnlyVote:')],
-  ])('refuses %j', (input, message) => {
+  ])('rejects %j', (input, message) => {
     expect(complaintOf(() => commit.parseConfig(input, 3))).toEqual(message);
   });
 
-  it('refuses a topology without a resource manager', () => {
+  it('rejects a topology without a resource manager', () => {
     expect(complaintOf(() => commit.parseConfig({}, 1))).toEqual(matchMessage());
   });
 });

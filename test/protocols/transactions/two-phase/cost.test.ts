@@ -8,7 +8,10 @@ const KILLED_BEFORE_VOTE = `
 faults:
   - { id: k, when: { message: Prepare, to: n3, on: sent }, kind: kill, target: n3, for: 1ms }`;
 
-/** What one transaction cost: records and forced writes at the coordinator and per yes-voter, messages. */
+/**
+ * Returns a transaction's cost: log records and forced writes of the coordinator and of one
+ * yes-voter, and messages.
+ */
 function cost({ monitor }: Watched<CommitMonitor>): Record<string, unknown> {
   const log = (node: number) => [monitor.logs.get(node)!.records, monitor.logs.get(node)!.forces];
   const { messages } = monitor.metrics;
@@ -20,9 +23,9 @@ function cost({ monitor }: Watched<CommitMonitor>): Record<string, unknown> {
   };
 }
 
-// The table of Lampson & Lomet 1993 and Mohan, Lindsay & Obermarck 1986 for updating branches,
-// derived from the protocols' rules: the papers' own tables were not read.
-describe('what a commit costs without faults, over three updating managers', () => {
+// The costs for updating branches in Lampson & Lomet 1993 and Mohan, Lindsay & Obermarck 1986. They
+// are derived from the protocol rules and were not checked against the papers' tables.
+describe('the fault-free cost of a commit with three updating resource managers', () => {
   it.each([
     ['nothing', [2, 1], [2, 2], [3, 3, 3, 3]],
     ['abort', [2, 1], [2, 2], [3, 3, 3, 3]],
@@ -39,7 +42,7 @@ describe('what a commit costs without faults, over three updating managers', () 
   );
 });
 
-describe('what an abort costs a manager that voted yes, when another votes no', () => {
+describe('the cost of an abort for a yes-voter when another participant votes no', () => {
   it.each([
     ['nothing', [2, 1], [2, 2], [3, 3, 2, 2]],
     ['abort', [0, 0], [2, 1], [3, 3, 2, 0]],
@@ -68,7 +71,7 @@ describe('optimizations', () => {
     expect(monitor.metrics.messages.get('Decision')).toBeUndefined();
   });
 
-  it('a transaction with one manager is committed in one phase with one forced write', () => {
+  it('a transaction with one resource manager commits in one phase with one forced write', () => {
     const text = oneOrder('').replace(
       'do: order, key: x, value: { price: 7 }',
       'do: transfer, key: x, value: { to: u, amount: 1 }',

@@ -4,7 +4,7 @@ import { commit } from '../../../../src/protocols/transactions/two-phase/index.t
 import { crashSweep, withVerdict } from '../../watch.ts';
 import { oneOrder, watch } from './harness.ts';
 
-/** Eight clients that transfer without a pause over twenty accounts. */
+/** Returns a scenario in which eight clients continuously transfer between twenty accounts. */
 const busy = (groupCommit: string) => `
 name: busy
 title: busy
@@ -16,21 +16,21 @@ disk: { sync: 1ms, unsynced: none }
 duration: 2s
 workload: { mix: { transfer: 1 }, keys: 20 }`;
 
-describe('decisions that are forced in groups', () => {
-  it('cost the coordinator fewer forces for each commit', () => {
+describe('group commit', () => {
+  it('reduces the forced writes per commit at the coordinator', () => {
     const forcesPerCommit = (groupCommit: string): number => {
       const { result, monitor } = watch(busy(groupCommit));
       expect(withVerdict(result, 'violated')).toEqual([]);
       expect(monitor.metrics.committed).toBeGreaterThan(100);
       return monitor.logs.get(0)!.forces / monitor.metrics.committed;
     };
-    // A transfer within one manager commits there, in one phase.
+    // A transfer within one resource manager uses one-phase commit, so the ratio is below 1.
     const single = forcesPerCommit('0s');
     expect(single).toBeLessThan(1);
     expect(forcesPerCommit('5ms')).toBeLessThan(0.6 * single);
   });
 
-  it('with a crash of the coordinator at every event: nothing breaks', () => {
+  it('violates no property with a coordinator crash at any event', () => {
     const order = (faults: string) => oneOrder('groupCommit: 20ms, inquiryTimeout: 15ms', faults);
     expect(crashSweep(commit, order, 'n1', 150).broken).toEqual([]);
   });

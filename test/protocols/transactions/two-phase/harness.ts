@@ -2,12 +2,15 @@ import { commit } from '../../../../src/protocols/transactions/two-phase/index.t
 import type { CommitMonitor } from '../../../../src/protocols/transactions/two-phase/monitor.ts';
 import { watchRun, type Watched } from '../../watch.ts';
 
-/** Runs a scenario text of the commit protocol once and keeps its monitor. */
+/** Runs a two-phase commit scenario once and returns its result and monitor. */
 export function watch(text: string, seed = '1'): Watched<CommitMonitor> {
   return watchRun(commit, text, seed);
 }
 
-/** One order over three managers: 4 rows, coordinator n1, managers n2 to n4. */
+/**
+ * Returns a scenario with one order across four rows, the coordinator n1 and the resource managers
+ * n2 to n4.
+ */
 export function oneOrder(config: string, extra = ''): string {
   return `
 name: one-order

@@ -8,8 +8,8 @@ import { oneOrder, watch } from './harness.ts';
 
 const LAST = 'lastResource: true';
 
-describe('a last resource that cannot prepare', () => {
-  it('is asked to commit when the two others have voted, and its commit is the decision', () => {
+describe('last resource commit', () => {
+  it('commits the last resource after the other two have voted, which decides the transaction', () => {
     const { result, monitor } = watch(oneOrder(LAST));
     expect(withVerdict(result, 'violated')).toEqual([]);
     expect(figureOf(result, 'committed')).toBe(1);
@@ -19,7 +19,7 @@ describe('a last resource that cannot prepare', () => {
     ]);
   });
 
-  it('that has lost its work aborts for all, and nothing moves', () => {
+  it('aborts the whole transaction if the last resource has lost its work', () => {
     const { result } = watch(
       oneOrder(
         LAST,
@@ -31,7 +31,7 @@ describe('a last resource that cannot prepare', () => {
   });
 
   it.each(['abort', 'nothing', 'commit'])(
-    'presumed %s, with a crash of anybody at every event: nothing breaks',
+    'with presumed %s, violates no property with a crash at any event',
     (presume) => {
       for (const node of ['n1', 'n2', 'n4']) {
         const order = (faults: string) => oneOrder(`${LAST}, presume: ${presume}`, faults);
@@ -42,7 +42,7 @@ describe('a last resource that cannot prepare', () => {
     },
   );
 
-  it('is refused where one-phase commit is off', () => {
+  it('is rejected if one-phase commit is off', () => {
     const input = { lastResource: true, onePhase: false };
     expect(complaintOf(() => commit.parseConfig(input, 3))).toEqual(matchMessage('lastResource:'));
   });

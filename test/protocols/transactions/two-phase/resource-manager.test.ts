@@ -5,7 +5,7 @@ import { XA } from '../../../../src/protocols/transactions/two-phase/xa.ts';
 
 const manager = (): ResourceManager => new ResourceManager(100, 10, () => undefined);
 
-/** A manager with branch `g` that has taken `amount` from x, ended. */
+/** Creates a resource manager with an ended branch `g` that debits `amount` from x. */
 function worked(amount: number): ResourceManager {
   const rm = manager();
   rm.start('g', 'r1');
@@ -14,8 +14,8 @@ function worked(amount: number): ResourceManager {
   return rm;
 }
 
-describe('the XA verbs of a resource manager', () => {
-  it('start, work, end, prepare, commit: then the money has moved and the branch is gone', () => {
+describe('the XA functions of a resource manager', () => {
+  it('start, execute, end, prepare and commit move the money and remove the branch', () => {
     const rm = worked(30);
     expect(rm.amount('x')).toBe(100);
     expect(rm.prepare('g', true)).toBe(XA.OK);
@@ -27,7 +27,7 @@ describe('the XA verbs of a resource manager', () => {
     expect(rm.amount('x')).toBe(70);
   });
 
-  it('refuses verbs in the wrong order with XAER_PROTO and changes nothing', () => {
+  it('return XAER_PROTO and change nothing when called in the wrong order', () => {
     const rm = manager();
     rm.start('g', 'r1');
     expect(rm.prepare('g', true)).toBe(XA.PROTO);
@@ -45,7 +45,7 @@ describe('the XA verbs of a resource manager', () => {
     expect(rm.amount('x')).toBe(101);
   });
 
-  it('knows no branch it has not seen: XAER_NOTA for every verb', () => {
+  it('return XAER_NOTA for an unknown branch', () => {
     const rm = manager();
     const codes = [
       rm.execute('g', []),
@@ -60,7 +60,7 @@ describe('the XA verbs of a resource manager', () => {
     expect(codes).toEqual(codes.map(() => XA.NOTA));
   });
 
-  it('refuses a name twice, over or not, and names that are no xid', () => {
+  it('reject a duplicate or invalid xid', () => {
     const rm = worked(1);
     expect(rm.start('g', 'r1')).toBe(XA.DUPID);
     rm.commit('g', true);
@@ -69,7 +69,7 @@ describe('the XA verbs of a resource manager', () => {
     expect(rm.start('g'.repeat(65), 'r3')).toBe(XA.INVAL);
   });
 
-  it('an overdraft makes the branch rollback-only; prepare then rolls it back and says so', () => {
+  it('mark a branch rollback-only after an overdraft, and prepare then rolls it back', () => {
     const rm = manager();
     rm.start('g', 'r1');
     expect(rm.execute('g', [{ account: 'x', delta: -101 }])).toBe(XA.RBINTEGRITY);
@@ -79,7 +79,7 @@ describe('the XA verbs of a resource manager', () => {
     expect(rm.amount('x')).toBe(100);
   });
 
-  it('a branch that changed nothing votes read-only and is over, locks and all', () => {
+  it('let a branch without changes vote read-only and release its locks', () => {
     const rm = manager();
     rm.start('g', 'r1');
     rm.locks.acquire('x', 'g', () => undefined);
@@ -90,7 +90,7 @@ describe('the XA verbs of a resource manager', () => {
     expect(rm.commit('g', false)).toBe(XA.NOTA);
   });
 
-  it('remembers a heuristic outcome until it is forgotten, and reports it whatever is asked', () => {
+  it('report a heuristic outcome on commit and rollback until it is forgotten', () => {
     for (const [outcome, code, amount] of [
       ['commit', XA.HEURCOM, 70],
       ['abort', XA.HEURRB, 100],
@@ -109,7 +109,7 @@ describe('the XA verbs of a resource manager', () => {
 });
 
 describe('row locks', () => {
-  it('are granted in the order they were asked for, and places in the queue can be given up', () => {
+  it('are granted in FIFO order, and a waiter can leave the queue', () => {
     const { locks } = manager();
     const got: string[] = [];
     for (const owner of ['a', 'b', 'c', 'd']) locks.acquire('x', owner, () => got.push(owner));

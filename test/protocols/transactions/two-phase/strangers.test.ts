@@ -7,7 +7,7 @@ import type { OperationRequest } from '../../../../src/protocols/kit/protocol.ts
 import { figureOf, watchRun, withVerdict } from '../../watch.ts';
 import { oneOrder } from './harness.ts';
 
-/** Who takes part in nothing and sends `forged` to everybody. */
+/** Runs an order while a non-participant sends `forged` to every server. */
 function runWith(forged: readonly CommitMessage[]) {
   class Stranger extends CommitClient {
     override perform(_operation: OperationRequest, token: number): void {
@@ -30,8 +30,8 @@ function runWith(forged: readonly CommitMessage[]) {
 const LIVE = 'n1.1.1';
 const UNKNOWN = 'n1.1.99';
 
-describe('messages of somebody who takes part in nothing, while an order is under way', () => {
-  it('a vote and an answer to work that was not asked for do not count', () => {
+describe('messages from a non-participant during an order', () => {
+  it('an unsolicited vote, work reply and acknowledgement are ignored', () => {
     const { result } = runWith([
       { type: 'Vote', gid: LIVE, vote: 'no' },
       { type: 'WorkReply', gid: LIVE, status: 'failed', code: XA.RBROLLBACK, amounts: {} },
@@ -41,7 +41,7 @@ describe('messages of somebody who takes part in nothing, while an order is unde
     expect(figureOf(result, 'committed')).toBe(1);
   });
 
-  it('verbs for a branch that nobody has begun change nothing', () => {
+  it('calls for an unknown branch change nothing', () => {
     const { result, monitor } = runWith([
       { type: 'Prepare', gid: UNKNOWN, peers: [] },
       { type: 'Decision', gid: UNKNOWN, outcome: 'commit', ack: true, presumed: false },
@@ -51,12 +51,13 @@ describe('messages of somebody who takes part in nothing, while an order is unde
     ]);
     expect(withVerdict(result, 'violated')).toEqual([]);
     expect(figureOf(result, 'committed')).toBe(1);
-    // Three managers, asked in the run and once more after it: a no to the question, XAER_NOTA to both commits.
+    // Three resource managers get the calls twice, during and after the run. They vote no and
+    // return XAER_NOTA for both commits.
     expect(monitor.metrics.messages.get('Vote')).toBe(3 + 2 * 3);
     expect(monitor.metrics.messages.get('Ack')).toBe(3 + 2 * 6);
   });
 
-  it('work under a name that is taken is not done a second time', () => {
+  it('work with an existing transaction id is not executed', () => {
     const { result } = runWith([
       {
         type: 'Work',
@@ -70,14 +71,15 @@ describe('messages of somebody who takes part in nothing, while an order is unde
     expect(figureOf(result, 'committed')).toBe(1);
   });
 
-  it('work of which a copy comes after the branch has voted read-only does not open it again', () => {
+  it('duplicate work after a read-only vote does not reopen the branch', () => {
     const { result, monitor } = runWith([
       { type: 'Work', gid: UNKNOWN, request: 'c2/9', changes: [], reads: ['untouched'] },
       { type: 'Prepare', gid: UNKNOWN, peers: [] },
       { type: 'Work', gid: UNKNOWN, request: 'c2/9', changes: [], reads: ['untouched'] },
     ]);
     expect(withVerdict(result, 'violated')).toEqual([]);
-    // Each of the three managers answers the first of them, and no copy, not even the one asked after the heal.
+    // Each of the three resource managers replies to the first Work and to no duplicate, even after
+    // the run.
     const without = runWith([]).monitor.metrics.messages.get('WorkReply')!;
     expect(monitor.metrics.messages.get('WorkReply')).toBe(without + 3);
   });

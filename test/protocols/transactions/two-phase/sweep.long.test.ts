@@ -4,14 +4,14 @@ import { commit } from '../../../../src/protocols/transactions/two-phase/index.t
 import { crashSweep, figureOf, withVerdict } from '../../watch.ts';
 import { oneOrder, watch } from './harness.ts';
 
-/** Crashes of one node at every event of one transaction. */
+/** Crashes one node at every event of one transaction. */
 function sweep(config: string, node: string): ReturnType<typeof crashSweep> {
   return crashSweep(commit, (faults) => oneOrder(config, faults), node, 150);
 }
 
-describe('a crash at every event of one transaction over three managers', () => {
+describe('a crash at every event of one transaction with three resource managers', () => {
   it.each(['abort', 'nothing', 'commit'])(
-    'of the coordinator, presumed %s: nothing breaks',
+    'a coordinator crash with presumed %s violates no property',
     (presume) => {
       const { runs, broken } = sweep(`presume: ${presume}`, 'n1');
       expect(broken).toEqual([]);
@@ -20,20 +20,20 @@ describe('a crash at every event of one transaction over three managers', () => 
   );
 
   it.each(['abort', 'nothing', 'commit'])(
-    'of a manager, presumed %s: nothing breaks',
+    'a resource manager crash with presumed %s violates no property',
     (presume) => {
       for (const node of ['n2', 'n3'])
         expect(sweep(`presume: ${presume}`, node).broken).toEqual([]);
     },
   );
 
-  it('with cooperative termination: nothing breaks', () => {
+  it('a crash with cooperative termination violates no property', () => {
     for (const node of ['n1', 'n4'])
       expect(sweep('termination: cooperative', node).broken).toEqual([]);
   });
 });
 
-describe('how long doubt lasts', () => {
+describe('in-doubt time', () => {
   const away = (downMs: number, trigger: string) =>
     watch(
       oneOrder(
@@ -41,19 +41,19 @@ describe('how long doubt lasts', () => {
         `faults: [{ id: crash, when: ${trigger}, kind: power-loss, target: n1, for: ${downMs}ms }]`,
       ),
     ).monitor.metrics.doubt.maxUs;
-  /** All have voted; the coordinator dies before the first vote arrives. */
+  /** Crashes the coordinator after all have voted but before the first vote arrives. */
   const inTheWindow = '{ message: Vote, on: sent, nth: 3 }';
 
-  it('grows with the time the coordinator is away: two-phase commit blocks', () => {
+  it('grows with the downtime of the coordinator, because two-phase commit blocks', () => {
     for (const downMs of [200, 800, 1_600]) {
       const doubtUs = away(downMs, inTheWindow);
       expect(doubtUs).toBeGreaterThanOrEqual(downMs * 1_000);
-      // Its restart, one more inquiry and its answer.
+      // Allow for the restart, one more inquiry and its reply.
       expect(doubtUs).toBeLessThanOrEqual(downMs * 1_000 + 200_000 + 15_000);
     }
   });
 
-  it('and so does the work that is blocked, whenever the coordinator dies', () => {
+  it('bounds the time that other requests are blocked, for a coordinator crash at any event', () => {
     const AWAY_MS = 600;
     const text = (fault: string) =>
       oneOrder('', fault)
@@ -72,13 +72,13 @@ describe('how long doubt lasts', () => {
     }
     expect(longest.doubtUs).toBeGreaterThanOrEqual(AWAY_MS * 1_000);
     expect(longest.doubtUs).toBeLessThanOrEqual(AWAY_MS * 1_000 + 200_000 + 15_000);
-    // The reader came 200 ms after the order.
+    // The read starts 200 ms after the order.
     expect(longest.blockedUs).toBeGreaterThanOrEqual((AWAY_MS - 200) * 1_000);
     expect(longest.blockedUs).toBeLessThanOrEqual(longest.doubtUs);
     expect(blockedRuns).toBeGreaterThan(3);
   });
 
-  it('is short when one manager was told and all work together', () => {
+  it('is short with cooperative termination if one participant has the decision', () => {
     const text = (termination: string) =>
       oneOrder(
         `termination: ${termination}`,

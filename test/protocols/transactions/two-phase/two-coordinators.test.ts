@@ -19,22 +19,22 @@ liveness: 10s
 workload: { mix: { transfer: 3, order: 1 }, keys: 4, think: [1ms, 20ms] }
 ${faults}`;
 
-describe('two coordinators over the same managers', () => {
-  it('both commit, and neither scan touches a branch of the other', () => {
+describe('two coordinators that share resource managers', () => {
+  it('both commit, and neither recovery scan touches the branches of the other', () => {
     const { result, monitor } = watch(shared(''));
     expect(withVerdict(result, 'violated')).toEqual([]);
     expect(figureOf(result, 'committed')).toBeGreaterThan(20);
     for (const node of [0, 1]) expect(monitor.logs.get(node)!.records).toBeGreaterThan(5);
   });
 
-  it('one is away for a while: the other goes on, and nothing breaks', () => {
+  it('violate no property when either is down for a while', () => {
     const fault =
       'faults: [{ id: away, at: 300ms, kind: power-loss, target: n2, for: 1s }, { id: late, at: 1500ms, kind: kill, target: n1, for: 100ms }]';
     for (const seed of ['1', '2', '3', '4', '5'])
       expect(withVerdict(watch(shared(fault), seed).result, 'violated')).toEqual([]);
   });
 
-  it('leave at least one manager', () => {
+  it('require at least one resource manager', () => {
     expect(complaintOf(() => commit.parseConfig({ coordinators: 3 }, 3))).toEqual(
       matchMessage('coordinators:', 3),
     );
