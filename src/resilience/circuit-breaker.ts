@@ -1,3 +1,9 @@
+// Overview: Building blocks that protect a caller and its dependencies under load: circuit
+// breakers, retries, rate limiters, load balancers, caches, sharding and degradation. Each is a
+// plain class that takes its clock and its random stream as arguments, so it is deterministic in a
+// simulation. The presets hold the defaults of well-known libraries, and `preset-notes.ts` records
+// their sources. `protocol: tiers` and the gateway for services use these classes.
+
 // Not opossum or cockatiel: they use the real clock, and this class takes a simulated one.
 import { callWindow, type CallCounts, type CallWindow, type WindowOptions } from './call-window.ts';
 

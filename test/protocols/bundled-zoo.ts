@@ -7,18 +7,21 @@ import { compileScenario } from '../../src/scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../src/scenario/registry.ts';
 import { runScenario } from '../../src/scenario/run/run.ts';
 
-/** Seeds within which a bug must be caught. */
+/** The number of seeds within which a bug of each rarity must be caught. */
 const SEEDS = { easy: 100, medium: 400, hard: 1_000 };
 const SEEDS_OF_CORRECT_CODE = 30;
 
 type Document = Readonly<Record<string, unknown>>;
 
-/** The tests of a protocol's zoo over one scenario, `scenarios/FAMILY/NAME.yaml`, with what each bug needs beyond it. */
+/**
+ * Defines the mutation tests of a protocol. Each bug runs in `scenarios/FAMILY/NAME.yaml`, with its
+ * `setup` applied.
+ */
 export function describeZoo(family: string, name: string, bugs: readonly BugDefinition[]): void {
   const file = new URL(`../../scenarios/${family}/${name}.yaml`, import.meta.url);
   const base = parse(readFileSync(file, 'utf8')) as Document;
 
-  describe(`the zoo of ${family}`, () => {
+  describe(`the planted bugs of ${family}`, () => {
     it.each(bugs.map((bug) => [bug.id, bug] as const))(
       '%s is caught by its invariant',
       (id, bug) => {
@@ -33,12 +36,12 @@ export function describeZoo(family: string, name: string, bugs: readonly BugDefi
       },
     );
 
-    it('accuses no correct code', () => {
+    it('correct code violates no property', () => {
       for (let seed = 1; seed <= SEEDS_OF_CORRECT_CODE; seed += 1)
         expect(broken(base, `zoo-${seed}`)).toEqual([]);
     });
 
-    it('accuses no correct code of what a bug is caught by, in the surroundings of that bug', () => {
+    it("correct code violates none of a bug's expected properties under that bug's setup", () => {
       for (const { setup, caughtBy } of bugs)
         for (let seed = 1; seed <= SEEDS_OF_CORRECT_CODE && setup !== undefined; seed += 1) {
           const names = broken(withSetup(base, setup), `zoo-${seed}`).map(nameOf);

@@ -1,6 +1,6 @@
 import { ConfigError } from '../../src/protocols/kit/protocol.ts';
 
-/** What a configuration is refused with: `key: reason; fix`, or `none`. */
+/** Returns the ConfigError that `parse` throws as `key: reason; fix`, or `none` if it succeeds. */
 export function complaintOf(parse: () => unknown): string {
   try {
     parse();

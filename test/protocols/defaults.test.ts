@@ -4,7 +4,10 @@ import { PROTOCOLS } from '../../src/scenario/registry.ts';
 import { runText } from './run-text.ts';
 import { shippedProtocols } from './shipped.ts';
 
-/** A Redis as it is installed keeps nothing that is younger than its snapshot: most servers without power are a lock lost. */
+/**
+ * By default Redis loses everything since its last snapshot, so a majority power loss always loses
+ * locks.
+ */
 const BY_NATURE = { protocol: 'redlock', fault: 'power-loss-majority' };
 
 const SERVERS: Readonly<Record<string, number>> = {
@@ -13,7 +16,7 @@ const SERVERS: Readonly<Record<string, number>> = {
   notification: 3,
 };
 
-describe('correct code with its default configuration is not accused', () => {
+describe('correct code with its default configuration passes all checks', () => {
   it.each(
     shippedProtocols().flatMap(({ name: protocol }) =>
       [

@@ -8,7 +8,7 @@ function sentenceOf({ properties }: RunResult, name: string): string {
   return properties.find((property) => property.name === name)!.sentence;
 }
 
-describe('what a rule of the protocol allows is not judged, and the reason is said', () => {
+describe('a violation that the protocol permits is exempted with a reason', () => {
   const REMOVED = `protocol: raft
 topology: { servers: [n0, n1, n2, n3], clients: 1 }
 network: { latency: 5ms }
@@ -21,13 +21,13 @@ faults:
   - { id: remove, at: 2s, kind: fire-timer, target: n1, timer: operator-reconfigure }
 `;
 
-  it('Raft: a removed server campaigns on, and nothing protects the leaders', () => {
+  it('Raft without pre-vote: a removed server may keep disrupting the leader', () => {
     const run = runText(`${REMOVED}config: { reconfigureEvery: 60s, checkQuorum: true }`, '3');
     expect(violatedOf(run)).toEqual([]);
     expect(sentenceOf(run, 'terms-settle')).toEqual(matchMessage('n0'));
   });
 
-  it('Raft: with pre-votes it disturbs nobody, and the same is judged', () => {
+  it('Raft with pre-vote: a removed server causes no disruption, so the property is checked', () => {
     const run = runText(`${REMOVED}config: { reconfigureEvery: 60s, preVote: true }`, '3');
     expect(violatedOf(run)).toEqual([]);
     expect(sentenceOf(run, 'terms-settle')).toBe('');
@@ -40,20 +40,20 @@ workload: { mix: { transfer: 3, order: 1, audit: 1, read: 1 }, keys: 2 }
 nemesis: default
 `;
 
-  it('three-phase commit: a partition looks like death', () => {
+  it('three-phase commit: a partition is indistinguishable from a crash', () => {
     const run = runText(PARTED, '41');
     expect(violatedOf(run)).toEqual([]);
     expect(sentenceOf(run, 'agreement')).toEqual(matchMessage('three-phase'));
   });
 
-  it('what a scenario declares violated is judged all the same', () => {
+  it('a property that the scenario expects to fail is still checked', () => {
     const run = runText(`${PARTED}properties: { agreement: violated }`, '41');
     expect(violatedOf(run)).toContain('agreement');
   });
 });
 
-describe('a leader whose followers refuse what overtook other messages', () => {
-  it('does not answer every refusal with all that it has', () => {
+describe('a leader whose followers reject reordered messages', () => {
+  it('does not resend its whole log after every rejection', () => {
     const { messages, operations } = runText(`protocol: raft
 topology: { servers: 4, clients: 6 }
 config: { entriesPerAppend: 1, preVote: true, syncsInFlight: 4 }

@@ -15,7 +15,7 @@ faults: [${crash}]
 it.each(
   ['raft', 'multi-paxos'].flatMap((protocol) => [3, 12, 25].map((atMs) => ({ protocol, atMs }))),
 )(
-  'a server of $protocol that lost power $atMs ms after its first start takes part again',
+  'a $protocol server that loses power $atMs ms after its first start rejoins the cluster',
   ({ protocol, atMs }) => {
     const early = `{ id: early, at: ${atMs}ms, kind: power-loss, target: n1, for: 1ms, mayMiss: true }`;
     const { history } = runText(scenario(protocol, early), '1');
@@ -24,7 +24,7 @@ it.each(
 );
 
 it.each(['raft', 'multi-paxos'])(
-  'a server of %s whose disk was lost later takes no part: it cannot know what it promised',
+  'a %s server that later loses its disk does not rejoin, because it has lost its promises',
   (protocol) => {
     const late = '{ id: late, at: 500ms, kind: disk-loss, target: n1, for: 1ms }';
     const { history } = runText(scenario(protocol, late), '1');

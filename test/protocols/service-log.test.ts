@@ -8,7 +8,7 @@ import { zookeeper } from '../../src/protocols/locks/zookeeper/index.ts';
 import type { NodeProgram } from '../../src/sim/engine/env.ts';
 import { watchRun } from './watch.ts';
 
-/** What a report shows of the log of the first server, at the end of a bundled scenario. */
+/** Returns the first server's log as the report shows it at the end of a bundled scenario. */
 function logOf<Config, Monitor>(
   protocol: ProtocolDefinition<Config, Monitor>,
   scenario: string,
@@ -28,8 +28,8 @@ function logOf<Config, Monitor>(
   return Array.from({ length }, (_, index) => at(index));
 }
 
-describe('the log of a service shows what its changes are', () => {
-  it('in ZooKeeper, transactions and their paths', () => {
+describe('the log of a replicated service describes its entries', () => {
+  it('ZooKeeper shows transactions and their paths', () => {
     const log = logOf(zookeeper, 'zookeeper/zk-happy');
     expect(log).toContainEqual(expect.stringMatching(/^\d+ no-op$/));
     expect(log).toContainEqual(expect.stringMatching(/^\d+ createSession$/));
@@ -37,7 +37,7 @@ describe('the log of a service shows what its changes are', () => {
     expect(log).toContainEqual(expect.stringMatching(/^\d+ delete \/lock\/.+/));
   });
 
-  it('in etcd, grants of leases and transactions', () => {
+  it('etcd shows lease grants and transactions', () => {
     const log = logOf(etcd, 'etcd/etcd-happy');
     expect(log).toContainEqual(expect.stringMatching(/^\d+ grant$/));
     expect(log).toContainEqual(expect.stringMatching(/^\d+ txn$/));

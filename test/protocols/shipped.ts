@@ -1,7 +1,10 @@
 import type { ProtocolDefinition } from '../../src/protocols/kit/protocol.ts';
 import { fileOfProtocol, PROTOCOLS } from '../../src/scenario/registry.ts';
 
-/** Without those of people's own, which stay for as long as the process does: other tests load some. */
+/**
+ * Returns the built-in protocols. Other tests load user-defined ones, which stay registered for the
+ * rest of the process.
+ */
 export function shippedProtocols(): readonly ProtocolDefinition[] {
   return Object.values(PROTOCOLS).filter(({ name }) => fileOfProtocol(name) === null);
 }

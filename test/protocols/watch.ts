@@ -3,13 +3,13 @@ import { compileScenario } from '../../src/scenario/compile/compile.ts';
 import type { RunResult } from '../../src/scenario/run/run-result.ts';
 import { runScenario } from '../../src/scenario/run/run.ts';
 
-/** A finished run with the monitor that watched it. */
+/** A finished run and its monitor. */
 export interface Watched<Monitor> {
   readonly result: RunResult;
   readonly monitor: Monitor;
 }
 
-/** Runs a scenario text of `protocol` once and keeps its monitor. */
+/** Runs a scenario of `protocol` once and returns the result and the monitor. */
 export function watchRun<Config, Monitor>(
   protocol: ProtocolDefinition<Config, Monitor>,
   text: string,
@@ -25,19 +25,19 @@ export function watchRun<Config, Monitor>(
   return { result, monitor: monitor! };
 }
 
-/** Names of the properties with this verdict. */
+/** Returns the names of the properties with this verdict. */
 export function withVerdict({ properties }: RunResult, verdict: string): readonly string[] {
   return properties.filter((property) => property.verdict === verdict).map(({ name }) => name);
 }
 
-/** The value of a figure the run measured. */
+/** Returns the value of a metric. */
 export function figureOf({ figures }: RunResult, name: string): number {
   return figures.find((figure) => figure.name === name)!.value;
 }
 
 /**
- * Crashes of `node` at every event of the run of `textWith('')`, killed and without power, as long as `forMs`; says what
- * broke where.
+ * Crashes `node` for `forMs` at every event of the fault-free run, once by a kill and once by a
+ * power loss. Returns the violations and where they occurred.
  */
 export function crashSweep<Config, Monitor>(
   protocol: ProtocolDefinition<Config, Monitor>,

@@ -23,7 +23,7 @@ const paced = (steps: readonly RateStep[], changes: object = {}): ArrivalPlan =>
 const together = (atUs: number): number[] => new Array<number>(10).fill(atUs);
 
 describe('arrivals', () => {
-  it('at random come as often as asked, and as many in one second as in a Poisson process', () => {
+  it('at random times have the configured rate and a Poisson distribution', () => {
     const times = timesUs(paced([{ fromUs: 0, perSecond: 50 }]), 2_000 * SECOND_US);
     const counts = new Array<number>(2_000).fill(0);
     for (const atUs of times) counts[Math.floor(atUs / SECOND_US)]! += 1;
@@ -31,12 +31,12 @@ describe('arrivals', () => {
     const variance = counts.reduce((sum, one) => sum + (one - mean) ** 2, 0) / counts.length;
     expect(mean).toBeGreaterThan(49.5);
     expect(mean).toBeLessThan(50.5);
-    // The variance of a Poisson process is its mean.
+    // In a Poisson process, the variance of the count equals its mean.
     expect(variance / mean).toBeGreaterThan(0.9);
     expect(variance / mean).toBeLessThan(1.1);
   });
 
-  it('follow a rate that changes, also to nothing', () => {
+  it('follow rate changes, including a rate of 0', () => {
     const steps = [
       { fromUs: SECOND_US, perSecond: 100 },
       { fromUs: 2 * SECOND_US, perSecond: 0 },
@@ -49,7 +49,7 @@ describe('arrivals', () => {
     expect(counts).toEqual([0, 99, 0, 0, 1_000, 0, 0]);
   });
 
-  it('come together in bursts', () => {
+  it('come in bursts of the configured size', () => {
     const times = timesUs(
       paced([{ fromUs: 0, perSecond: 30 }], { spacing: 'even', burst: 10 }),
       SECOND_US,
@@ -57,7 +57,7 @@ describe('arrivals', () => {
     expect(times).toEqual([...together(333_333), ...together(666_666)]);
   });
 
-  it('come as recorded', () => {
+  it('replay recorded times', () => {
     expect(timesUs({ kind: 'recorded', atUs: [3, 3, 900] }, SECOND_US)).toEqual([3, 3, 900]);
   });
 });

@@ -14,7 +14,7 @@ function balancer(servers: number, options: Partial<BalancerOptions>) {
     new RandomStream('1', 'balancer'),
     () => clock.nowUs,
   );
-  /** How many of so many requests each server gets; `ill` ones fail. */
+  /** Sends requests and returns how many each server got. The servers in `failing` fail. */
   const spread = (requests: number, ill: readonly number[] = []): number[] => {
     const got = new Array<number>(servers).fill(0);
     for (let count = 0; count < requests; count += 1) {
@@ -28,14 +28,15 @@ function balancer(servers: number, options: Partial<BalancerOptions>) {
 }
 
 describe('a balancer', () => {
-  it('goes round', () => {
+  it('distributes requests evenly with round-robin', () => {
     expect(balancer(3, {}).spread(9)).toEqual([3, 3, 3]);
   });
 
-  it('gives the next request to the least busy of all, or of two', () => {
+  it('picks the least loaded of all servers, or of two random ones', () => {
     const { one } = balancer(4, { policy: 'least-requests' });
     expect([one.begin(), one.begin(), one.begin(), one.begin()]).toEqual([0, 1, 2, 3]);
-    // Balls into bins: the fullest of n has about log log n with two choices, log n / log log n without.
+    // Balls into bins: the maximum load is about log log n with two choices, and log n / log log n
+    // with one.
     const fullest = (policy: 'random' | 'two-choices'): number => {
       const { one: many } = balancer(10_000, { policy });
       for (let ball = 0; ball < 10_000; ball += 1) many.begin();
@@ -45,7 +46,7 @@ describe('a balancer', () => {
     expect(fullest('random')).toBeGreaterThanOrEqual(6);
   });
 
-  it('takes out a server that fails, for longer each time', () => {
+  it('ejects a failing server for longer each time', () => {
     const { clock, spread } = balancer(10, { ejection: EJECTION_PRESETS.envoy });
     expect(spread(1_000, [4])[4]).toBe(5);
     clock.nowUs += MINUTE_US / 2;
@@ -54,7 +55,7 @@ describe('a balancer', () => {
     expect(spread(1_000, [4])[4]).toBe(0);
   });
 
-  it('takes out no more than it may when all are ill, and then everybody works', () => {
+  it('limits ejections when all servers fail, or falls back to using all of them', () => {
     const ill = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9];
     const capped = balancer(10, { ejection: EJECTION_PRESETS.envoy });
     expect(capped.spread(1_000, ill).filter((got) => got > 100)).toHaveLength(9);

@@ -8,7 +8,7 @@ function cache(maxEntries = Infinity) {
 }
 
 describe('a cache', () => {
-  it('knows nothing whose time is over', () => {
+  it('does not return expired entries', () => {
     const { one, clock } = cache();
     one.set('x', 1, 50);
     clock.nowUs = 49;
@@ -17,7 +17,7 @@ describe('a cache', () => {
     expect([one.get('x'), one.hits, one.misses]).toEqual([undefined, 1, 1]);
   });
 
-  it('drops what was used the longest ago', () => {
+  it('evicts the least recently used entry', () => {
     const { one } = cache(2);
     one.set('x', 1, 50);
     one.set('y', 2, 50);
@@ -26,7 +26,7 @@ describe('a cache', () => {
     expect([one.get('x'), one.get('y'), one.get('z')]).toEqual([1, undefined, 3]);
   });
 
-  it('lets one fill in what is missing, and nobody an old value', () => {
+  it('grants one lease per missing key and rejects a fill after a delete', () => {
     const { one } = cache();
     const lease = one.lease('x')!;
     expect(one.lease('x')).toBeNull();
@@ -35,7 +35,7 @@ describe('a cache', () => {
     expect([one.fill('x', 2, 50, one.lease('x')!), one.get('x')]).toEqual([true, 2]);
   });
 
-  it('waits for nobody who does not come back', () => {
+  it('expires an unused lease', () => {
     const { one, clock } = cache();
     const lost = one.lease('x')!;
     clock.nowUs = 100;

@@ -8,7 +8,7 @@ import {
 
 const SECOND_US = 1_000_000;
 
-/** A breaker on a clock that the test moves. */
+/** Creates a breaker with a manual clock. */
 function breaker(options: CircuitBreakerOptions) {
   const clock = { nowUs: 0 };
   const one = new CircuitBreaker(options, () => clock.nowUs);
@@ -28,7 +28,7 @@ describe('a circuit breaker', () => {
     ['hystrix', 20],
     ['sentinel', 5],
     ['opossum', 1],
-  ])('of %s opens at failure number %i when all fail', (preset, opensAt) => {
+  ])('with the %s preset opens after %i consecutive failures', (preset, opensAt) => {
     const { one, call } = breaker(BREAKER_PRESETS[preset]);
     let calls = 0;
     while (one.state === 'closed' && call('wrong')) calls += 1;
@@ -36,7 +36,7 @@ describe('a circuit breaker', () => {
     expect(call('well')).toBe(false);
   });
 
-  it('opens at half the calls, or only above, as its library does', () => {
+  it('opens at exactly 50% failures or only above, depending on the preset', () => {
     const half = (preset: BreakerPreset): string => {
       const { one, call } = breaker(BREAKER_PRESETS[preset]);
       for (let pair = 0; pair < 50; pair += 1) {
@@ -48,7 +48,7 @@ describe('a circuit breaker', () => {
     expect([half('hystrix'), half('sentinel')]).toEqual(['open', 'closed']);
   });
 
-  it('lets so many probes through after its time, and closes when they go well', () => {
+  it('admits a limited number of probes after the open time, and closes if they succeed', () => {
     const { one, clock, call } = breaker(BREAKER_PRESETS.resilience4j);
     while (call('wrong'));
     clock.nowUs += 60 * SECOND_US;
@@ -65,14 +65,14 @@ describe('a circuit breaker', () => {
     expect([call('wrong'), one.state, call('well')]).toEqual([true, 'open', false]);
   });
 
-  it('gives the place of a probe that says nothing to another', () => {
+  it('frees the slot of an ignored probe', () => {
     const { one, clock, call } = breaker(BREAKER_PRESETS.hystrix);
     while (call('wrong'));
     clock.nowUs += 5 * SECOND_US;
     expect([call('ignored'), call('well'), one.state]).toEqual([true, true, 'closed']);
   });
 
-  it('hears nothing of calls from before it changed', () => {
+  it('ignores the results of calls from before its last state change', () => {
     const { one, clock, call } = breaker(BREAKER_PRESETS.hystrix);
     const early = one.begin()!;
     while (call('wrong'));
@@ -82,13 +82,13 @@ describe('a circuit breaker', () => {
     expect(one.state).toBe('half-open');
   });
 
-  it('opens for calls that are slow, though they go well', () => {
+  it('opens on slow calls even if they succeed', () => {
     const { one, call } = breaker({ ...BREAKER_PRESETS.resilience4j, slowUs: SECOND_US });
     while (call('well', 2 * SECOND_US));
     expect(one.state).toBe('open');
   });
 
-  it('forgets failures with their time', () => {
+  it('forgets failures that have left the window', () => {
     const { one, clock, call } = breaker(BREAKER_PRESETS.hystrix);
     for (let count = 0; count < 19; count += 1) call('wrong');
     clock.nowUs += 10 * SECOND_US;

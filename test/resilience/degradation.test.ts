@@ -10,7 +10,7 @@ function degradation() {
     { windowUs: 10 * SECOND_US, minCalls: 20, holdUs: 5 * SECOND_US },
     () => clock.nowUs,
   );
-  /** So many seconds of 100 requests each, of which some fail: the levels that were reached on the way. */
+  /** Runs 100 requests per second, of which `failing` fail, and returns the sequence of levels. */
   const pass = (seconds: number, failing: number): DegradationLevel[] => {
     const levels = [one.level];
     for (let call = 0; call < 100 * seconds; call += 1) {
@@ -24,7 +24,7 @@ function degradation() {
 }
 
 describe('degradation', () => {
-  it('knows a level for every share of success', () => {
+  it('has a level for every success rate', () => {
     const tenths = Array.from({ length: 201 }, (_, index) => 80 + index / 10);
     const levels = tenths.map((successPercent) => levelOf({ successPercent, isOverrun: false }));
     const from = (level: DegradationLevel): number => tenths[levels.indexOf(level)]!;
@@ -32,7 +32,7 @@ describe('degradation', () => {
     expect(levelOf({ successPercent: 100, isOverrun: true })).toBe('error');
   });
 
-  it('rises at once, and falls when things have been better for a while', () => {
+  it('rises immediately and falls only after the hold time', () => {
     const { pass } = degradation();
     expect(pass(20, 0)).toEqual(['normal']);
     expect(pass(20, 3)).toEqual(['normal', 'warning']);
@@ -41,20 +41,20 @@ describe('degradation', () => {
     expect(pass(20, 0).at(-1)).toBe('normal');
   });
 
-  it('makes nothing of one request that fails of a few', () => {
+  it('ignores a failure among too few requests', () => {
     const { one } = degradation();
     one.called(false);
     expect(one.level).toBe('normal');
   });
 
-  it('is an error when there is no room, however well the rest goes', () => {
+  it('reaches error under overload regardless of the success rate', () => {
     const { one, pass } = degradation();
     pass(1, 0);
     one.overrun();
     expect(one.level).toBe('error');
   });
 
-  it('falls level by level when nobody asks for what is still served', () => {
+  it('falls level by level if all requests are shed', () => {
     const { one, clock, pass } = degradation();
     pass(20, 20);
     const levels = Array.from({ length: 30 }, () => {
@@ -65,7 +65,7 @@ describe('degradation', () => {
     expect([...new Set(levels)]).toEqual(['error', 'warning', 'normal']);
   });
 
-  it('leaves wrong data to people', () => {
+  it('stays critical until an operator changes it', () => {
     const { one, pass } = degradation();
     one.byHand('critical');
     expect(pass(60, 0)).toEqual(['critical']);

@@ -11,8 +11,8 @@ import { RandomStream } from '../../src/sim/engine/random.ts';
 const keys = (count: number): string[] => Array.from({ length: count }, (_, at) => `k${at}`);
 const servers = ['a', 'b', 'c', 'd', 'e'];
 
-describe('keys on a ring', () => {
-  it('move to others only from the server that is out', () => {
+describe('keys on a hash ring', () => {
+  it('move only if their server is ejected', () => {
     const ring = new HashRing(servers);
     for (const key of keys(2_000)) {
       const before = ring.serverOf(key);
@@ -22,7 +22,7 @@ describe('keys on a ring', () => {
     }
   });
 
-  it('are spread more evenly by more points', () => {
+  it('are distributed more evenly with more points', () => {
     const unevenness = (points: number): number => {
       const ring = new HashRing(servers, points);
       const loads = new Array<number>(5).fill(0);
@@ -33,7 +33,7 @@ describe('keys on a ring', () => {
     expect(unevenness(1_000)).toBeLessThan(1.15);
   });
 
-  it('belong to somebody again when everybody is out', () => {
+  it('return to their usual server if all servers are ejected', () => {
     const everybody = (): boolean => true;
     for (const policy of ['ring', 'modulo'] as const) {
       const placement = new Placement(servers, policy);
@@ -43,7 +43,7 @@ describe('keys on a ring', () => {
 });
 
 describe('popularity', () => {
-  it('draws the n-th thing 1 / n times as often as the first', () => {
+  it('draws the nth key 1/n as often as the first', () => {
     const popularity = new Popularity(100, 1);
     const stream = new RandomStream('1', 'keys');
     const drawn = new Array<number>(100).fill(0);
@@ -54,7 +54,7 @@ describe('popularity', () => {
   });
 });
 
-describe('a cache that is full', () => {
+describe('a full cache', () => {
   const hitsWith = (evicts: Eviction): number => {
     const clock = { nowUs: 0 };
     const cache = new Cache<number>({ maxEntries: 100, evicts, leaseUs: 1 }, () => clock.nowUs);
@@ -68,11 +68,11 @@ describe('a cache that is full', () => {
     return cache.hits / 50_000;
   };
 
-  it('hits more often when it keeps what is wanted often', () => {
+  it('has a higher hit rate with TinyLFU than with LRU', () => {
     expect(hitsWith('tiny-lfu')).toBeGreaterThan(hitsWith('lru') + 0.05);
   });
 
-  it('refuses what is new when it evicts nothing, until something is over', () => {
+  it('without eviction rejects new entries until one expires', () => {
     const clock = { nowUs: 0 };
     const cache = new Cache<number>(
       { maxEntries: 1, evicts: 'nothing', leaseUs: 1 },
@@ -89,7 +89,7 @@ describe('a cache that is full', () => {
 });
 
 describe('a Bloom filter', () => {
-  it('takes one absent key of 120 for known with 10 bits for each', () => {
+  it('has a false positive rate of about 1 in 120 with 10 bits per key', () => {
     const filter = new BloomFilter({ keys: 10_000, bitsPerKey: 10 });
     for (const key of keys(10_000)) filter.add(key);
     const wrong = keys(60_000)
@@ -100,7 +100,7 @@ describe('a Bloom filter', () => {
   });
 });
 
-describe('a message that fails', () => {
+describe('a failing message', () => {
   it.each([
     ['rocketmq', 17, 'set-aside'],
     ['rabbitmq', 21, 'set-aside'],
@@ -111,7 +111,7 @@ describe('a message that fails', () => {
     expect(nextDelivery(options, attempts).kind).toBe(atLast);
   });
 
-  it('waits longer each time with RocketMQ', () => {
+  it('gets increasing delays with RocketMQ', () => {
     const pauses = [1, 2, 3, 16].map((failed) => nextDelivery(REDELIVERY_PRESETS.rocketmq, failed));
     expect(pauses.map((next) => (next.kind === 'again' ? next.pauseUs / 1_000_000 : null))).toEqual(
       [10, 30, 60, 7200],

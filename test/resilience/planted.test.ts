@@ -14,7 +14,10 @@ import { RandomStream } from '../../src/sim/engine/random.ts';
 const SECOND_US = 1_000_000;
 const SEEDS = 100;
 
-/** A property that the correct part has under every seed, and the one with the bug loses under some. */
+/**
+ * A property that the correct class satisfies under every seed, and the buggy one violates under
+ * some.
+ */
 interface Planted<Part> {
   readonly bug: string;
   readonly correct: Part;
@@ -33,7 +36,7 @@ const plant = <Part>({ bug, correct, broken, holds }: Planted<Part>) => ({
   },
 });
 
-/** Calls a server that is ill for 20 s of 60, some of them given up by the caller. */
+/** Calls a server that fails for 20 of 60 seconds. The caller cancels some of the calls. */
 function callsOver(Breaker: typeof CircuitBreaker, stream: RandomStream) {
   const clock = { nowUs: 0 };
   const breaker = new Breaker(BREAKER_PRESETS.hystrix, () => clock.nowUs);
@@ -60,7 +63,7 @@ function callsOver(Breaker: typeof CircuitBreaker, stream: RandomStream) {
   return { breaker, probes };
 }
 
-/** Whether a wrong answer that the server gave when it was ill can end its recovery. */
+/** Returns whether a late failure from before the breaker opened leaves it half-open. */
 function hearsOnlyOfNow(Breaker: typeof CircuitBreaker): boolean {
   const clock = { nowUs: 0 };
   const breaker = new Breaker(BREAKER_PRESETS.hystrix, () => clock.nowUs);
@@ -75,7 +78,10 @@ function hearsOnlyOfNow(Breaker: typeof CircuitBreaker): boolean {
   return breaker.state === 'half-open';
 }
 
-/** The most requests that pass in a second after a quiet time, with 100 a second and bursts of 10. */
+/**
+ * Returns whether a limit of 100 per second with a burst of 10 admits at most 110 requests in the
+ * second after an idle period.
+ */
 function passesAfterQuiet(Limiter: typeof RateLimiter, stream: RandomStream): boolean {
   const clock = { nowUs: 0 };
   const options = { policy: 'token-bucket', limit: 100, windowUs: SECOND_US, burst: 10 } as const;
@@ -89,7 +95,7 @@ function passesAfterQuiet(Limiter: typeof RateLimiter, stream: RandomStream): bo
   return passed <= 110;
 }
 
-/** Beside a plain map of what was set when. */
+/** Compares the cache with a simple reference model. */
 function cacheTellsNoLies(OneCache: typeof Cache, stream: RandomStream): boolean {
   const clock = { nowUs: 0 };
   const cache = new OneCache<number>({ maxEntries: 5, leaseUs: SECOND_US }, () => clock.nowUs);
@@ -117,7 +123,7 @@ function cacheTellsNoLies(OneCache: typeof Cache, stream: RandomStream): boolean
   return true;
 }
 
-/** Whoever read before a change does not put the old value back. */
+/** Returns whether a delete prevents an earlier reader from caching the old value. */
 function leaseEndsWithTheKey(OneCache: typeof Cache): boolean {
   const cache = new OneCache<string>({ maxEntries: 5, leaseUs: SECOND_US }, () => 0);
   const lease = cache.lease('x')!;
@@ -125,7 +131,10 @@ function leaseEndsWithTheKey(OneCache: typeof Cache): boolean {
   return !cache.fill('x', 'old', SECOND_US, lease);
 }
 
-/** So many seconds of 100 requests each, of which about `failing` of 100 fail: the levels on the way. */
+/**
+ * Runs 100 requests per second, of which about `failing` percent fail, and returns the sequence of
+ * levels.
+ */
 function levelsOf(
   OneDegradation: typeof Degradation,
   stream: RandomStream,
@@ -168,7 +177,7 @@ function retriesOf(OneRetry: typeof Retry, stream: RandomStream): number[] {
   }).filter((pauseUs) => pauseUs !== null);
 }
 
-/** The share of keys that move when an eleventh server comes. */
+/** Returns the fraction of keys that move when an eleventh server is added. */
 function keysThatMove(policy: 'ring' | 'modulo', stream: RandomStream): number {
   const servers = Array.from({ length: 11 }, (_, at) => `s${at}-${stream.below(1_000)}`);
   const [before, after] = [servers.slice(0, 10), servers].map((all) => new Placement(all, policy));
@@ -178,7 +187,7 @@ function keysThatMove(policy: 'ring' | 'modulo', stream: RandomStream): number {
 
 const bugs = [
   plant({
-    bug: 'a breaker keeps the place of a probe whose caller gave up, and never closes',
+    bug: 'a breaker leaks the slot of a canceled probe and never closes',
     correct: CircuitBreaker,
     broken: class extends CircuitBreaker {
       override end(...[permit, went]: Parameters<CircuitBreaker['end']>): void {
@@ -188,7 +197,7 @@ const bugs = [
     holds: (part, stream) => callsOver(part, stream).breaker.state === 'closed',
   }),
   plant({
-    bug: 'a half-open breaker lets everybody through',
+    bug: 'a half-open breaker admits all calls',
     correct: CircuitBreaker,
     broken: class extends CircuitBreaker {
       protected override mayProbe(): boolean {
@@ -198,7 +207,7 @@ const bugs = [
     holds: (part, stream) => callsOver(part, stream).probes.every((probes) => probes <= 1),
   }),
   plant({
-    bug: 'a breaker hears of calls from before it changed',
+    bug: 'a breaker counts calls from before its last state change',
     correct: CircuitBreaker,
     broken: class extends CircuitBreaker {
       protected override isOfNow(): boolean {
@@ -208,7 +217,7 @@ const bugs = [
     holds: (part) => hearsOnlyOfNow(part),
   }),
   plant({
-    bug: 'a breaker opens at the first failure, however few calls there were',
+    bug: 'a breaker ignores its minimum number of calls',
     correct: CircuitBreaker,
     broken: class extends CircuitBreaker {
       protected override isEnough(): boolean {
@@ -222,7 +231,7 @@ const bugs = [
     },
   }),
   plant({
-    bug: 'a token bucket saves up without end',
+    bug: 'a token bucket has no capacity limit',
     correct: RateLimiter,
     broken: class extends RateLimiter {
       protected override dueUs(dueUs: number): number {
@@ -232,7 +241,7 @@ const bugs = [
     holds: passesAfterQuiet,
   }),
   plant({
-    bug: 'a cache serves what is over',
+    bug: 'a cache serves expired entries',
     correct: Cache,
     broken: class<Value> extends Cache<Value> {
       protected override isOver(): boolean {
@@ -242,27 +251,27 @@ const bugs = [
     holds: cacheTellsNoLies,
   }),
   plant({
-    bug: 'a cache forgets what was put in first, though it is used',
+    bug: 'a cache evicts in insertion order instead of by recent use',
     correct: Cache,
     broken: class<Value> extends Cache<Value> {
       protected override touch(): void {
-        // Stays where it is.
+        // The entry keeps its position.
       }
     },
     holds: cacheTellsNoLies,
   }),
   plant({
-    bug: 'a lease outlives the key that it was given for',
+    bug: 'a lease survives the deletion of its key',
     correct: Cache,
     broken: class<Value> extends Cache<Value> {
       protected override endLease(): void {
-        // Goes on.
+        // The lease stays valid.
       }
     },
     holds: (part) => leaseEndsWithTheKey(part),
   }),
   plant({
-    bug: 'from 90 to 95 % of success no level is named, and nothing is done',
+    bug: 'a success rate of 90 to 95% causes no degradation',
     correct: Degradation,
     broken: class extends Degradation {
       protected override levelOf(reading: Parameters<Degradation['levelOf']>[0]): DegradationLevel {
@@ -274,7 +283,7 @@ const bugs = [
     holds: (part, stream) => levelsOf(part, stream, 7).at(-1) !== 'normal',
   }),
   plant({
-    bug: 'one request that fails of a few is an outage',
+    bug: 'one failure among a few requests counts as an outage',
     correct: Degradation,
     broken: class extends Degradation {
       protected override isTooFew(): boolean {
@@ -284,7 +293,7 @@ const bugs = [
     holds: (part, stream) => levelsOf(part, stream, 50, 10).at(-1) === 'normal',
   }),
   plant({
-    bug: 'the level falls as soon as things are better, and rises again',
+    bug: 'the level flaps without a hold time',
     correct: Degradation,
     broken: class extends Degradation {
       protected override isLower(): boolean {
@@ -294,7 +303,7 @@ const bugs = [
     holds: (part, stream) => levelsOf(part, stream, 10).length <= 4,
   }),
   plant({
-    bug: 'all servers that are a little ill are taken out',
+    bug: 'all degraded servers are ejected at once',
     correct: OutlierEjection,
     broken: class extends OutlierEjection {
       protected override mayBeOut(): boolean {
@@ -314,7 +323,7 @@ const bugs = [
     holds: (part, stream) => retriesOf(part, stream).length <= 110,
   }),
   plant({
-    bug: 'those who failed together come back together',
+    bug: 'retries have no jitter',
     correct: Retry,
     broken: class extends Retry {
       protected override drawn(longestUs: number): number {
@@ -330,11 +339,11 @@ const bugs = [
     holds: (policy, stream) => keysThatMove(policy, stream) < 1.5 / 11,
   }),
   plant({
-    bug: 'a filter is not told of new keys, and hides them',
+    bug: 'a Bloom filter misses new keys',
     correct: BloomFilter,
     broken: class extends BloomFilter {
       override add(): void {
-        // Nothing is noted.
+        // The key is not recorded.
       }
     },
     holds: (Part, stream) => {
@@ -346,7 +355,7 @@ const bugs = [
   }),
 ];
 
-it.each(bugs)('its property finds that $bug', ({ failures }) => {
+it.each(bugs)('the property test detects that $bug', ({ failures }) => {
   expect(failures(false)).toBe(0);
   expect(failures(true)).toBeGreaterThan(0);
 });

@@ -7,7 +7,7 @@ const LIMIT = 5;
 const WINDOW_US = 1_000_000;
 const BURST = 3;
 
-/** When requests pass that come at these times. */
+/** Returns the times of the admitted requests. */
 function passed(policy: RatePolicy, timesUs: readonly number[]): number[] {
   let nowUs = 0;
   const limiter = new RateLimiter(
@@ -20,7 +20,7 @@ function passed(policy: RatePolicy, timesUs: readonly number[]): number[] {
   });
 }
 
-/** The most that pass within any stretch of so many µs. */
+/** Returns the maximum number of requests in any interval of `stretchUs`. */
 function mostIn(timesUs: readonly number[], stretchUs: number): number {
   return Math.max(
     0,
@@ -36,7 +36,7 @@ const MOST: Readonly<Record<RatePolicy, number>> = {
 };
 
 describe('a rate limiter', () => {
-  it.each(RATE_POLICIES)('(%s) lets no more through in any window than it may', (policy) => {
+  it.each(RATE_POLICIES)('(%s) never exceeds its bound in any window', (policy) => {
     const times = fc.array(fc.nat(5_000_000), { maxLength: 80 });
     fc.assert(
       fc.property(times, (all) => {
@@ -50,13 +50,13 @@ describe('a rate limiter', () => {
     );
   });
 
-  it('with a fixed window lets twice its limit through where one ends and the next begins', () => {
+  it('with a fixed window admits twice its limit at a window boundary', () => {
     const edge = Array.from({ length: 2 * LIMIT }, (_, at) => (at < LIMIT ? 999_999 : 1_000_000));
     expect(passed('fixed-window', edge)).toHaveLength(2 * LIMIT);
     expect(passed('sliding-window', edge)).toHaveLength(LIMIT);
   });
 
-  it('with a token bucket saves up a burst, and then goes by the rate', () => {
+  it('with a token bucket admits a burst and then follows the rate', () => {
     const all = Array.from({ length: 40 }, (_, at) => 3_000_000 + at * 50_000);
     expect(passed('token-bucket', all).slice(0, 5)).toEqual([
       3_000_000, 3_050_000, 3_100_000, 3_200_000, 3_400_000,

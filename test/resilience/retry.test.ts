@@ -7,12 +7,12 @@ const retry = (options: Partial<RetryOptions>): Retry =>
   new Retry({ ...RESILIENCE4J_RETRY, ...options }, new RandomStream('1', 'retry'));
 
 describe('a retry', () => {
-  it('is over after so many attempts, with longer pauses when told so', () => {
+  it('gives up after the last attempt, and doubles its delay if configured', () => {
     const one = retry({ attempts: 4, pauseUs: 100, doubles: true });
     expect([1, 2, 3, 4].map((failed) => one.pauseUs(failed))).toEqual([100, 200, 400, null]);
   });
 
-  it('adds no more to the load than its budget when everything fails', () => {
+  it('stays within its budget when all calls fail', () => {
     const one = retry({ budgetPercent: 20 });
     let retries = 0;
     for (let call = 0; call < 1_000; call += 1) {
@@ -23,7 +23,7 @@ describe('a retry', () => {
     expect(retries).toBeLessThanOrEqual(210);
   });
 
-  it('spreads those who failed together', () => {
+  it('spreads simultaneous retries with jitter', () => {
     const one = retry({ jitter: true, pauseUs: 1_000_000 });
     const pauses = Array.from({ length: 100 }, () => one.pauseUs(1)!);
     expect(new Set(pauses).size).toBeGreaterThan(90);

@@ -1,5 +1,5 @@
-// Fills the tables of docs/protocols/lock-comparison.md with what the built product measures, and docs/protocols/locks.md with pictures of scenarios.
-// `--check` changes nothing and fails when a page is not up to date.
+// Regenerates the tables in docs/protocols/lock-comparison.md and the lock diagrams in
+// docs/protocols/locks.md. With `--check`, it changes nothing and fails if a page is outdated.
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';

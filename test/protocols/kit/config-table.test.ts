@@ -17,19 +17,19 @@ import { shippedProtocols } from '../shipped.ts';
 const TABLE = {
   servers: count(
     workedOut('all', ({ servers }) => servers),
-    'How many take part.',
+    'Number of servers.',
     [1],
   ),
   extend: choice(['none', 'auto'], 'Whether a lease is extended.'),
-  threshold: duration('500ms', 'When it is extended.', { needs: 'extend: auto' }),
-  every: period('1s', 'How often somebody checks.', { most: '1m' }),
-  ask: orWord('never', null, period('2s', 'When somebody asks.')),
-  loud: flag(false, 'Whether that is told.'),
+  threshold: duration('500ms', 'Extension threshold.', { needs: 'extend: auto' }),
+  every: period('1s', 'Check interval.', { most: '1m' }),
+  ask: orWord('never', null, period('2s', 'Request interval.')),
+  loud: flag(false, 'Whether to log.'),
 };
 const read = (input: Readonly<Record<string, unknown>>) => readConfig('toy', TABLE, input, 3);
 
-describe('a table of config keys', () => {
-  it('fills in what a file leaves out, under names that tell the unit', () => {
+describe('a config table', () => {
+  it('fills in defaults and adds the unit to field names', () => {
     expect(read({})).toEqual({
       servers: 3,
       extend: 'none',
@@ -53,7 +53,7 @@ describe('a table of config keys', () => {
     [{ threshold: '1s' }, matchMessage('threshold:', 'extend: auto')],
     [{ every: '1us' }, matchMessage('every:', '"1us"', '1ms', '1s')],
     [{ every: '2m' }, matchMessage('every:', '"2m"', '1m')],
-  ])('refuses %j with the key, the reason and what to do', (input, complaint) => {
+  ])('rejects %j with the key, the reason and the fix', (input, complaint) => {
     expect(complaintOf(() => read(input))).toEqual(complaint);
   });
 });
@@ -61,7 +61,7 @@ describe('a table of config keys', () => {
 describe.each(shippedProtocols())('the config keys of $name', ({ configTable = {} }) => {
   const rows: readonly (readonly [string, ConfigRow])[] = Object.entries(configTable);
 
-  it('mean the same when a default is written out', () => {
+  it('parse to the same value when the default is written explicitly', () => {
     const above = { config: { learners: 0 }, servers: 5 };
     for (const [key, row] of rows)
       if ('default' in row.schema)
@@ -70,7 +70,7 @@ describe.each(shippedProtocols())('the config keys of $name', ({ configTable = {
         );
   });
 
-  it('are told in one sentence each, and need only what there is', () => {
+  it('have a one-sentence description and require only existing keys', () => {
     expect(rows.length).toBeGreaterThan(0);
     for (const [key, { sentence, needs }] of rows) {
       expect(sentence, key).toMatch(/^[A-Z].{15,}\.$/);

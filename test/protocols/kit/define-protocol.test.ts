@@ -19,7 +19,7 @@ interface Vote extends Message {
   readonly votes: number;
 }
 
-/** Counts votes; on disk only when it is `careful`. */
+/** Counts votes, and stores them on disk only if it is `careful`. */
 class Box {
   readonly role = 'box';
   votes: number;
@@ -36,7 +36,7 @@ class Box {
     if (message.type === 'vote') {
       this.votes += 1;
       if (this.careful) this.env.disk.put('votes', this.votes);
-      // As a service that looks something up before it answers.
+      // Simulates an asynchronous lookup before the response.
       await this.env.sleepAsync(1_000);
     }
     this.env.reply<Vote>(from, replyTo, { type: 'count', votes: this.votes });
@@ -66,7 +66,7 @@ const ballot = (careful: boolean): ProtocolDefinition =>
 
 const scenario = (when: string): string => `
 name: votes
-title: Votes survive the death of the box
+title: Votes survive a crash of the box
 protocol: ballot
 topology: { servers: [box], clients: 3 }
 duration: 1s
@@ -76,8 +76,8 @@ faults:
 `;
 const VOTED = 'message: vote, nth: 12';
 
-describe('a protocol with no more than servers, clients and operations', () => {
-  it('runs from a scenario file, with async handlers, and its messages are triggers', async () => {
+describe('a minimal protocol with only servers, clients and operations', () => {
+  it('runs from a scenario file with async handlers, and its messages work as triggers', async () => {
     const protocols = { ballot: ballot(true) };
     const compiled = compileScenario(scenario(VOTED), 'votes.yaml', protocols);
     const run = await inHostTurn(() => recordRun(compiled, { seed: '1' }));
@@ -86,7 +86,7 @@ describe('a protocol with no more than servers, clients and operations', () => {
     expect([role, text]).toEqual(['box', expect.stringMatching(/^box votes \d+ careful true$/)]);
   });
 
-  it('is searched for failures as the shipped ones are', async () => {
+  it('can be fuzzed like a built-in protocol', async () => {
     const subject = readSubject(scenario(VOTED), 'votes.yaml', { ballot: ballot(false) });
     const { tally } = await runTestCampaign(subject, { seeds: 5, freshSeeds: 0 }, {});
     expect([...Object.values(tally.buckets)].map(({ signature }) => signature)).toEqual([
@@ -117,14 +117,14 @@ describe('a protocol whose clients cannot read', () => {
     });
   const text = `
 name: everybody
-title: Whoever asks is let in
+title: The server grants every request
 protocol: turns
 topology: { servers: 1, clients: 2 }
 duration: 1s
 workload: { mix: { acquire: 1 }, keys: 1 }
 `;
 
-  it('is asked nothing after the heal, and judged by its model', async () => {
+  it('gets no final reads and is checked against its model', async () => {
     const compiled = compileScenario(text, 'turns.yaml', { turns: turns('mutex') });
     const { properties, history } = await inHostTurn(() => runScenario(compiled, { seed: '1' }));
     expect(new Set(history.operations().map(({ f }) => f))).toEqual(new Set(['acquire']));
@@ -134,7 +134,7 @@ workload: { mix: { acquire: 1 }, keys: 1 }
     expect(properties.find(({ name }) => name === 'liveness')).toBeUndefined();
   });
 
-  it('names a model that there is', () => {
+  it('is rejected if it names an unknown model', () => {
     expect(() => turns('mutx' as 'mutex')).toThrow(matchMessage('"mutx"', 'turns', '"mutex"'));
   });
 });

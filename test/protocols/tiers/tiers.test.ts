@@ -14,7 +14,7 @@ function figuresOf(...lines: readonly string[]): Readonly<Record<string, number>
 const ASKED = 'workload: { mix: { read: 1 }, keys: 50, arrivals: { perSecond: 200 } }';
 
 describe('tiers', () => {
-  it('look into a cache before they read the data', () => {
+  it('read the cache before the database', () => {
     const { requests, reads, ...all } = figuresOf(
       'topology: { servers: [shop, redis, db], clients: 1 }',
       'config: { tiers: { shop: { asks: { db: {} }, cache: { at: redis } } } }',
@@ -25,7 +25,7 @@ describe('tiers', () => {
     expect(all['data-reads']).toBeLessThan(60);
   });
 
-  it('ask once for a key that many want, when told so', () => {
+  it('load a hot key once with coalescing or leases', () => {
     const burst = 'workload: { mix: { read: 1 }, keys: 1, arrivals: { at: [1s, 1s, 1s, 1s, 1s] } }';
     const readsWith = (cache: string): number =>
       figuresOf(
@@ -37,7 +37,7 @@ describe('tiers', () => {
   });
 
   it.each(['lease: false', 'lease: true'])(
-    'answer from the data when the cache is silent (%s)',
+    'fall back to the database when the cache is down (%s)',
     (cache) => {
       const { availability } = figuresOf(
         'topology: { servers: [shop, redis, db], clients: 1 }',
@@ -49,7 +49,7 @@ describe('tiers', () => {
     },
   );
 
-  it('spread requests over servers, and keys over databases', () => {
+  it('balance requests over servers and shard keys over databases', () => {
     const { availability, reads } = figuresOf(
       'topology: { servers: [shop1, shop2, db1, db2, db3], clients: 1 }',
       'config: { tiers: { shop: { servers: [shop1, shop2], asks: { db: {} } }, db: { servers: [db1, db2, db3] } } }',
@@ -62,8 +62,10 @@ describe('tiers', () => {
   it.each([
     ['db', 'holds'],
     ['redis', 'violated'],
-  ])('write behind a cache: while %s is away, promises-kept %s', (target, verdict) => {
-    const { properties } = runText(`
+  ])(
+    'with write-behind caching and %s down, the verdict of promises-kept is %s',
+    (target, verdict) => {
+      const { properties } = runText(`
 protocol: tiers
 topology: { servers: [shop, redis, db], clients: 1 }
 config: { tiers: { shop: { asks: { db: {} }, cache: { at: redis, onWrite: write-behind, lease: true } } } }
@@ -71,10 +73,11 @@ duration: 3s
 workload: { mix: { write: 1 }, keys: 5, arrivals: { perSecond: 50 } }
 faults: [{ id: away, at: 1s, kind: kill, target: ${target}, for: 600ms }]
 properties: { promises-kept: ${verdict}, linearizable: holds }`);
-    expect(properties.find(({ name }) => name === 'promises-kept')?.verdict).toBe(verdict);
-  });
+      expect(properties.find(({ name }) => name === 'promises-kept')?.verdict).toBe(verdict);
+    },
+  );
 
-  it('lose nothing and invent nothing, whatever breaks', () => {
+  it('neither lose nor invent requests under random faults', () => {
     const text = `
 protocol: tiers
 topology: { servers: [shop1, shop2, stock, db1, db2], clients: 3 }

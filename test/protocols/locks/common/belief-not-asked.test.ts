@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { runText } from '../../run-text.ts';
 
 it.each(['redlock', 'zookeeper', 'etcd'])(
-  'with judgeBelief: false, %s says that nobody looked at belief, and not that it holds',
+  'with judgeBelief: false, %s reports the belief properties as not checked rather than passed',
   (protocol) => {
     const { properties } = runText(`protocol: ${protocol}
 topology: { servers: 4, clients: 1 }

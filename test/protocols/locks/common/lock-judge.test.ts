@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest';
 
 import { LockJudge } from '../../../../src/protocols/locks/common/lock-judge.ts';
 
-/** A judge with a clock that is set by hand; `found` are the invariants it reported, in order. */
+/** Creates a checker with a manual clock. `found` lists the reported invariants in order. */
 function court(judgeBelief = true) {
   const found: string[] = [];
   let nowUs = 0;
   const endsUs = new Map<string, number>();
-  /** The service ends a grant. */
+  /** Makes the service end a grant. */
   const ends = (id: string, us: number): void => {
     endsUs.set(id, us);
   };
@@ -32,7 +32,7 @@ function court(judgeBelief = true) {
   return { judge, found, grant, write, at, ends };
 }
 
-/** A grant to read, of the client whose grant to write it goes on from. */
+/** Returns a read grant that is downgraded from the write grant `writer`. */
 const readerFrom = (writer: string) => ({
   id: 'read 1',
   key: 'x',
@@ -42,8 +42,8 @@ const readerFrom = (writer: string) => ({
   continues: writer,
 });
 
-describe('the judge of locks', () => {
-  it('has nothing to say about holders one after the other', () => {
+describe('the lock checker', () => {
+  it('accepts consecutive holders', () => {
     const { judge, found, grant, write } = court();
     for (const client of [1, 2]) {
       const id = grant(client, client);
@@ -54,7 +54,7 @@ describe('the judge of locks', () => {
     expect(found).toEqual([]);
   });
 
-  it('lets a writer hold to read as well, and reports who writes before it ends', () => {
+  it("allows a downgrade, and reports another client's write before the read lock ends", () => {
     const { judge, found, grant, write } = court();
     const writer = grant(1);
     write(writer, 1);
@@ -67,7 +67,7 @@ describe('the judge of locks', () => {
     expect(found).toEqual(['mutual-exclusion-belief', 'downgrade-keeps-the-write']);
   });
 
-  it('does not say that a writer was kept out by a lock to read that the service had ended', () => {
+  it('does not report a downgrade violation if the service had ended the read lock', () => {
     const { judge, found, grant, write, ends } = court(false);
     const writer = grant(1);
     write(writer, 1);
@@ -79,7 +79,7 @@ describe('the judge of locks', () => {
     expect(found).toEqual([]);
   });
 
-  it('reports two believers, unless belief is not judged', () => {
+  it('reports two concurrent holders unless belief checks are off', () => {
     const { found, grant } = court();
     grant(1);
     grant(2);
@@ -90,7 +90,7 @@ describe('the judge of locks', () => {
     expect(blind.found).toEqual([]);
   });
 
-  it('measures how long a client believed after the service had ended its grant', () => {
+  it('measures how long a client outlived its grant', () => {
     const { judge, found, grant, at, ends } = court();
     const id = grant(1);
     at(9_000);
@@ -100,7 +100,7 @@ describe('the judge of locks', () => {
     expect(judge.measures.overrunUs).toBe(7_000);
   });
 
-  it('judges a belief that goes on when the run ends as far as it went', () => {
+  it('checks a belief that is still held at the end of the run', () => {
     const { judge, found, grant, at, ends } = court();
     const ended = grant(1);
     grant(2);
@@ -115,7 +115,7 @@ describe('the judge of locks', () => {
     ]);
   });
 
-  it("reports a write in the middle of another's critical section, and the update that it loses", () => {
+  it("reports a write during another client's critical section, and the lost update", () => {
     const { judge, found, grant, write } = court(false);
     const first = grant(1);
     judge.resourceRead('x', first);
@@ -126,7 +126,7 @@ describe('the judge of locks', () => {
     expect(found).toEqual(['mutual-exclusion-effect', 'no-lost-update']);
   });
 
-  it('wants tokens to rise, of grants that stand when the client hears of them', () => {
+  it('requires increasing tokens only for grants that are valid when the client receives them', () => {
     const { found, grant } = court(false);
     grant(1, 7);
     grant(2, 5, false);

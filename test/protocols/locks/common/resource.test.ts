@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 
 import { runText, violatedOf } from '../../run-text.ts';
 
-/** A disk of the resource that fails for a while, and what becomes of the resource long after that. */
+/** Fails the resource's fsync for a while, and crashes the resource much later. */
 function runWith(later: 'kill' | 'power-loss') {
   const text = `protocol: redlock
 topology: { servers: [r1, r2, r3, store], clients: [c1, c2] }
@@ -22,7 +22,7 @@ require: { outcomes: { a: info, b: ok } }
 }
 
 it.each(['kill', 'power-loss'] as const)(
-  'a resource whose disk failed stops, and what it acknowledges after it was started again outlives a %s',
+  'the resource exits after a failed fsync, and writes acknowledged after its restart survive a %s',
   (later) => {
     expect(violatedOf(runWith(later))).toEqual([]);
   },

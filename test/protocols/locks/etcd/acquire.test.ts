@@ -8,7 +8,7 @@ import { complaintsOf, documentOf, runOf } from './runs.ts';
 
 const happy = documentOf('etcd-happy');
 
-it('a contender with no time at all asks once all the same, and one that has failed may ask again at once', () => {
+it('a contender with an acquire timeout of 0 still tries once, and can retry immediately after failing', () => {
   const scenario = compileScenario(JSON.stringify(happy), 'impatient.yaml', PROTOCOLS);
   const config = { ...(scenario.config as EtcdConfig), acquireTimeoutUs: 0 };
   const { figures, properties } = runScenario({ ...scenario, config }, { seed: '1' });
@@ -16,6 +16,6 @@ it('a contender with no time at all asks once all the same, and one that has fai
   expect(figures.find(({ name }) => name === 'grants')!.value).toBeGreaterThan(0);
 });
 
-it('a contender with hardly any time breaks nothing', () => {
+it('an acquire timeout of 1 µs violates no property', () => {
   expect(complaintsOf(runOf({ ...happy, config: { acquireTimeout: '1us' } }, '1'))).toEqual([]);
 });

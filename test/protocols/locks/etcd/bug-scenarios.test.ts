@@ -6,7 +6,7 @@ import { BUNDLED, textOf } from '../../../bundled/bundled.ts';
 const texts = BUNDLED.filter((name) => name.startsWith('etcd/')).map(textOf);
 
 it.each(etcd.bugs.map(({ id, caughtBy }) => ({ id, caughtBy })))(
-  '$id has a scenario that declares a property which the bug names',
+  '$id has a scenario that expects a violation of one of its caughtBy properties',
   ({ id, caughtBy }) => {
     const own = texts.find((text) => text.includes(`\nbug: ${id}\n`))!;
     const declared = own.slice(own.indexOf('\nproperties:'));

@@ -11,7 +11,7 @@ const FILE = new URL('../../../../scenarios/etcd/etcd-faults-lock-delay.yaml', i
 const profile = parse(readFileSync(FILE, 'utf8')) as Readonly<Record<string, unknown>>;
 const delayed = etcd.bugs.filter(({ setup }) => setup !== undefined);
 
-/** What is violated in the profile under a seed, with what the bug needs beyond it. */
+/** Runs the fault profile with the setup of bug `id`, and returns the violated properties. */
 function violated(id: string, seed: number, bug: string | undefined): readonly string[] {
   const { config, faults } = etcd.bugs.find((one) => one.id === id)!.setup!;
   const document = {
@@ -26,7 +26,7 @@ function violated(id: string, seed: number, bug: string | undefined): readonly s
 }
 
 it.each(delayed.map(({ id, caughtBy }) => ({ id, caughtBy })))(
-  '$id is caught within 10 seeds, where its setup lets it show',
+  '$id is caught within 10 seeds under its setup',
   ({ id, caughtBy }) => {
     const seeds = Array.from({ length: 10 }, (_, at) => at + 1);
     expect(seeds.some((seed) => violated(id, seed, id).includes(caughtBy[0]!))).toBe(true);
@@ -34,7 +34,7 @@ it.each(delayed.map(({ id, caughtBy }) => ({ id, caughtBy })))(
 );
 
 it.each(delayed.map(({ id, setup }) => ({ id, breaks: setup!.breaks ?? [] })))(
-  'the correct code violates nothing but what is so by nature, where $id shows',
+  'correct code violates only the expected properties under the setup of $id',
   ({ id, breaks }) => {
     for (let seed = 1; seed <= 10; seed += 1)
       expect(violated(id, seed, undefined).filter((name) => !breaks.includes(name))).toEqual([]);

@@ -22,7 +22,7 @@ it.each([
   ['resourceChecks', { resourceChecks: true }, 4],
   ['fence', { fence: 'revision', resourceChecks: false }, 4],
   ['tll', { tll: '9s' }, 4],
-])('refuses an unworkable %s with a reason and a fix', (key, input, servers) => {
+])('rejects an invalid %s with a reason and a fix', (key, input, servers) => {
   let thrown: unknown;
   try {
     etcd.parseConfig(input, servers);
@@ -34,36 +34,36 @@ it.each([
   expect((thrown as ConfigError).fix).not.toBe('');
 });
 
-it('knows no lock-delay unless asked, and takes one of up to a minute', () => {
+it('has no lock-delay by default, and accepts one of up to a minute', () => {
   expect(etcd.parseConfig({}, 4).lockDelayUs).toBe(0);
   expect(etcd.parseConfig({ lockDelay: '60s' }, 4).lockDelayUs).toBe(60_000_000);
 });
 
-it('names the bound of a lock-delay, and why', () => {
+it('explains the maximum lock-delay', () => {
   expect(complaintOf(() => etcd.parseConfig({ lockDelay: '90s' }, 4))).toEqual(
     matchMessage('lockDelay', 'lock-delay', 90, '60s'),
   );
 });
 
-it('says of a period that is too short what it would do, and what is the least', () => {
+it('explains why a period is too short and names the minimum', () => {
   expect(complaintOf(() => etcd.parseConfig({ expiryCheck: '1us' }, 4))).toEqual(
     matchMessage('expiryCheck:', '0.001', '500ms', '1ms'),
   );
 });
 
-it('says of a request that outlasts the acquire timeout both times', () => {
+it('names both values if the request timeout exceeds the acquire timeout', () => {
   expect(complaintOf(() => etcd.parseConfig({ requestTimeout: '61s' }, 4))).toEqual(
     matchMessage('requestTimeout:', 61000, 60000, '60000ms', 'acquireTimeout'),
   );
 });
 
-it('takes the least of each, and an acquire timeout that is shorter than the default of a request', () => {
+it('accepts the minimum values, and an acquire timeout below the default request timeout', () => {
   const least = { expiryCheck: '1ms', heartbeat: '1ms', resourceTimeout: '1ms' };
   expect(complaintOf(() => etcd.parseConfig({ ...least, requestTimeout: '1ms' }, 4))).toBe('none');
   expect(complaintOf(() => etcd.parseConfig({ acquireTimeout: '100ms' }, 4))).toBe('none');
 });
 
-it('counts a lease from sending, and waits half a second for an answer, unless told otherwise', () => {
+it('defaults to measuring leases from the request, with a 500 ms request timeout', () => {
   expect(etcd.parseConfig({}, 4)).toMatchObject({
     leaseCounted: 'from-sending',
     requestTimeoutUs: 500_000,

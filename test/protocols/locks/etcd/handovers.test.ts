@@ -7,7 +7,7 @@ import { matchMessage } from '../../../message.ts';
 const LOCK_DELAY_US = 1_000_000;
 let complaints: string[];
 let handovers: Handovers;
-/** True time; server 0 goes by it, and server 1's clock can be made fast. */
+/** The true time. Server 0 follows it, and server 1 is ahead by `gainedUs`. */
 let nowUs: number;
 let gainedUs: number;
 
@@ -23,7 +23,7 @@ beforeEach(() => {
   handovers.showClock(1, () => nowUs + gainedUs);
 });
 
-/** The holder's key `lock/x/1` ends at revision 10. */
+/** Ends the hold of `lock/x/1` at revision 10. */
 function end(released: boolean): void {
   const key: KeyValue = {
     key: 'lock/x/1',
@@ -47,7 +47,7 @@ function grantAfter(us: number, path = 'lock/x/2', revision = 3): void {
   );
 }
 
-it('complains when a lost lock is taken within the lock-delay', () => {
+it('reports an expired lock that is acquired within the lock-delay', () => {
   end(false);
   grantAfter(999_900);
   expect(complaints).toEqual([
@@ -55,7 +55,7 @@ it('complains when a lost lock is taken within the lock-delay', () => {
   ]);
 });
 
-it('says nothing when the lock-delay is over, or when the holder had released', () => {
+it('accepts a grant after the lock-delay or after a release', () => {
   end(false);
   grantAfter(LOCK_DELAY_US);
   end(true);
@@ -63,21 +63,21 @@ it('says nothing when the lock-delay is over, or when the holder had released', 
   expect(complaints).toEqual([]);
 });
 
-it('says nothing of another lock, nor of the key that has ended itself', () => {
+it('ignores other locks and the expired key itself', () => {
   end(false);
   grantAfter(1, 'lock/y/2');
   grantAfter(1, 'lock/x/1');
   expect(complaints).toEqual([]);
 });
 
-it('lets the lock-delay be over when it is so by the clock of a server that may have led', () => {
+it("accepts a grant once the lock-delay has passed on any server's clock", () => {
   end(false);
   gainedUs = 200_000;
   grantAfter(800_000);
   expect(complaints).toEqual([]);
 });
 
-it('measures how long those waited who stood in the queue when the holder ended, and no others', () => {
+it('measures the wait only for clients that were queued when the hold ended', () => {
   end(true);
   grantAfter(30_000, 'lock/x/2', 10);
   end(true);
@@ -85,7 +85,7 @@ it('measures how long those waited who stood in the queue when the holder ended,
   expect(handovers.longestUs).toBe(30_000);
 });
 
-it('counts those who still wait, unless nobody does or the lock was taken', () => {
+it('counts an ongoing wait only while a client is waiting and the lock is free', () => {
   end(true);
   expect(handovers.longestByUs(nowUs + 40_000, () => true)).toBe(40_000);
   expect(handovers.longestByUs(nowUs + 40_000, () => false)).toBe(0);

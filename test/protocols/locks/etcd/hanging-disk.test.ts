@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 
 import { runText, violatedOf } from '../../run-text.ts';
 
-/** Mark `leader` once for the first election, and once more when the disk of the first leader hangs. */
+/** Runs a disk fault on the leader, and expects `leaders` elections in total. */
 function runWith(fault: string, leaders: number): readonly string[] {
   return violatedOf(
     runText(`protocol: etcd
@@ -18,11 +18,11 @@ require: { outcomes: { a: ok }, events: [{ mark: leader, times: ${leaders} }] }`
 }
 
 describe('the disk of an etcd leader', () => {
-  it('costs it its office when it hangs: heartbeats wait for the same loop', () => {
+  it('causes a new election if it hangs, because it blocks the heartbeats', () => {
     expect(runWith('kind: stalled-disk', 2)).toEqual([]);
   });
 
-  it('may be slow', () => {
+  it('causes no election if it is only slow', () => {
     expect(runWith('kind: slow-disk, factor: 10', 1)).toEqual([]);
   });
 });

@@ -28,7 +28,7 @@ function remove(key: string): Outcome {
 }
 
 describe('a lease that expires', () => {
-  it("leaves the holder's key where it stands, lapsed, and takes a waiter's with it", () => {
+  it("marks a holder's key as lapsed and deletes a waiter's key", () => {
     const [ours, other] = [lease(), lease()];
     put('lock/x/a', ours);
     put('lock/y/b', other);
@@ -38,7 +38,7 @@ describe('a lease that expires', () => {
     expect([...store.lapsedLeases()]).toEqual([ours]);
   });
 
-  it('is over: nothing is put under it, and it does not expire again', () => {
+  it('accepts no new keys and cannot expire again', () => {
     const ours = lease();
     put('lock/x/a', ours);
     apply({ op: 'expire', lease: ours });
@@ -47,7 +47,7 @@ describe('a lease that expires', () => {
     expect(apply({ op: 'expire', lease: ours }).status).toBe('LeaseNotFound');
   });
 
-  it('leaves nothing when its holder has released, or has held nothing', () => {
+  it('leaves no keys if its holder has released', () => {
     const ours = lease();
     put('lock/x/a', ours);
     remove('lock/x/a');
@@ -55,7 +55,7 @@ describe('a lease that expires', () => {
     expect(store.lapsedLeases().size).toBe(0);
   });
 
-  it('has its lapsed keys deleted when it is revoked, and then there is nothing to revoke', () => {
+  it('loses its lapsed keys when it is revoked, and cannot be revoked again', () => {
     const ours = lease();
     put('lock/x/a', ours);
     apply({ op: 'expire', lease: ours });
@@ -63,7 +63,7 @@ describe('a lease that expires', () => {
     expect(apply({ op: 'revoke', lease: ours }).status).toBe('LeaseNotFound');
   });
 
-  it('frees its lock at once when the holder releases it all the same', () => {
+  it('frees its lock immediately if the holder still releases it', () => {
     const ours = lease();
     put('lock/x/a', ours);
     apply({ op: 'expire', lease: ours });
@@ -73,7 +73,7 @@ describe('a lease that expires', () => {
 });
 
 describe('a snapshot', () => {
-  it('keeps what has lapsed, and its hash', () => {
+  it('preserves lapsed keys and the hash', () => {
     const ours = lease();
     put('lock/x/a', ours);
     const before = store.hash;
@@ -85,7 +85,7 @@ describe('a snapshot', () => {
     expect(store.hash).not.toBe(before);
   });
 
-  it('has another hash than one in which the key has not lapsed', () => {
+  it('has a different hash if a key has not lapsed', () => {
     const ours = lease();
     put('lock/x/a', ours);
     apply({ op: 'expire', lease: ours });

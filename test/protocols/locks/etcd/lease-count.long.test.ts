@@ -4,15 +4,15 @@ import { overrunBoundUs } from './bounds.ts';
 import { leaseCount, type LeaseCounted } from '../../../../src/protocols/locks/etcd/lease-count.ts';
 import { complaintsOf, documentOf, runOf, type Document } from './runs.ts';
 
-describe('a lease counted from sending', () => {
-  it('is over when its time has passed since it was asked for, however late the answer came', () => {
+describe('a lease measured from the request', () => {
+  it('expires one TTL after the request, however late the response is', () => {
     const count = leaseCount('from-sending', 2_000_000);
     expect(count.untilUs(5_000_000, 5_900_000)).toBe(7_000_000);
   });
 });
 
-describe('a lease counted as clientv3 does', () => {
-  it('is over at the first look, once a second since the first answer, after its time since the last', () => {
+describe('a lease measured as in clientv3', () => {
+  it('expires at the first once-per-second check after the TTL has passed since the last response', () => {
     const count = leaseCount('as-clientv3', 2_000_000);
     expect(count.untilUs(100_000, 300_000)).toBe(3_300_000);
     expect(count.untilUs(900_000, 1_000_000)).toBe(3_300_000);
@@ -21,11 +21,14 @@ describe('a lease counted as clientv3 does', () => {
   });
 });
 
-/** The scenario with a leader that ends leases on time, and a holder that never comes to its end by itself. */
+/** The base scenario. The tests make leases expire promptly and the hold outlast the partition. */
 const cutOff = documentOf('etcd-cut-off-holder-clientv3');
 const [cut] = cutOff['faults'] as readonly object[];
 
-/** How long the holder believed too long, µs, when it was cut off so long after its first lease; every message takes up to `delayMs`. */
+/**
+ * Returns the overrun in µs of a holder that is partitioned `afterMs` after its first lease, with a
+ * message latency of up to `delayMs`.
+ */
 function overrunUs(
   leaseCounted: LeaseCounted,
   delayMs: number,
@@ -51,7 +54,7 @@ function overrunUs(
   return figures.find(({ name }) => name === 'overrun-max')!.value;
 }
 
-/** Over cuts at all moments of a second, and three seeds. */
+/** Returns the maximum overrun over three seeds and partitions at all phases of a second. */
 function greatestOverrunUs(leaseCounted: LeaseCounted, delayMs: number): number {
   const afterMs = Array.from({ length: 14 }, (_, at) => 2_000 + 70 * at);
   return Math.max(
@@ -61,21 +64,21 @@ function greatestOverrunUs(leaseCounted: LeaseCounted, delayMs: number): number 
   );
 }
 
-describe.each([2, 40])('a holder that is cut off, with messages of up to %d ms,', (delayMs) => {
-  it('never believes too long when it counts from sending', () => {
+describe.each([2, 40])('a partitioned holder with a message latency of up to %d ms', (delayMs) => {
+  it('never outlives its lease if it measures from the request', () => {
     expect(greatestOverrunUs('from-sending', delayMs)).toBe(
       overrunBoundUs('from-sending', delayMs * 1_000),
     );
   });
 
-  it('believes too long for nearly as long as the bound says, and no longer, when it counts as clientv3', () => {
+  it('outlives its lease by nearly the bound, and no more, if it measures as in clientv3', () => {
     const greatestUs = greatestOverrunUs('as-clientv3', delayMs);
     expect(greatestUs).toBeLessThanOrEqual(overrunBoundUs('as-clientv3', delayMs * 1_000));
     expect(greatestUs).toBeGreaterThan(0.8 * overrunBoundUs('as-clientv3', delayMs * 1_000));
   });
 });
 
-it('with fencing nothing but belief depends on how leases are counted, whatever goes wrong', () => {
+it('with fencing, the way leases are measured affects only the belief properties under any fault', () => {
   const faults = documentOf('etcd-faults');
   const config = { ...(faults['config'] as Document), leaseCounted: 'as-clientv3' };
   for (let seed = 1; seed <= 15; seed += 1)

@@ -11,19 +11,19 @@ function grantsWithin(requestTimeout: string, seed: string): number {
   return figures.find(({ name }) => name === 'grants')!.value;
 }
 
-describe('on a network that takes 125 to 130 ms a message', () => {
+describe('with a message latency of 125 to 130 ms', () => {
   it.each(['1', '2', '3', '4', '5', '6', '7', '8'])(
-    'a client that waits for 3 s gets its lock: seed %s',
+    'a client with a 3 s timeout gets its lock: seed %s',
     (seed) => {
       expect(complaintsOf(runOf(wide, seed))).toEqual([]);
     },
   );
 
-  it.each(['1', '2', '3'])('a client that waits for 800 ms does: seed %s', (seed) => {
+  it.each(['1', '2', '3'])('a client with an 800 ms timeout gets its lock: seed %s', (seed) => {
     expect(grantsWithin('800ms', seed)).toBeGreaterThan(0);
   });
 
-  it('a client that waits for 500 ms never does, whoever leads', () => {
+  it('a client with a 500 ms timeout never gets its lock, whichever server leads', () => {
     expect(['1', '2', '3', '4', '5'].map((seed) => grantsWithin('500ms', seed))).toEqual(
       Array(5).fill(0),
     );
@@ -33,14 +33,14 @@ describe('on a network that takes 125 to 130 ms a message', () => {
 describe('a campaign', () => {
   const { stallUs, answersWithinUs } = etcd.campaign!;
 
-  it('asks for no liveness on links where a change takes longer than clients wait', () => {
+  it('skips liveness on links where a write takes longer than the request timeout', () => {
     const within = (requestTimeout: string): number =>
       answersWithinUs!(etcd.parseConfig({ requestTimeout }, 4) as never, 4);
     expect(within('600ms')).toBe(200_000);
     expect(within('3s')).toBe(1_000_000);
   });
 
-  it('allows for a lost request as long as its sender waits', () => {
+  it('allows a lost request to stall for the request timeout', () => {
     const stalls = (input: Document): number => stallUs!(etcd.parseConfig(input, 4) as never);
     expect(stalls({})).toBe(10_500_000);
     expect(stalls({ requestTimeout: '20s' })).toBe(20_000_000);

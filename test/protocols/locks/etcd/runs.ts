@@ -8,7 +8,7 @@ import { runScenario } from '../../../../src/scenario/run/run.ts';
 
 export type Document = Readonly<Record<string, unknown>>;
 
-/** A bundled scenario, to be varied. */
+/** Parses a bundled scenario so that a test can modify it. */
 export function documentOf(name: string): Document {
   const file = new URL(`../../../../scenarios/etcd/${name}.yaml`, import.meta.url);
   return parse(readFileSync(file, 'utf8')) as Document;
@@ -18,7 +18,7 @@ export function runOf(document: Document, seed: string): RunResult {
   return runScenario(compileScenario(JSON.stringify(document), 'varied.yaml', PROTOCOLS), { seed });
 }
 
-/** What of a run is not as its file declares it. */
+/** Lists the properties whose verdict differs from the one that the scenario expects. */
 export function complaintsOf({ properties }: RunResult): readonly string[] {
   return properties
     .filter(({ verdict, declared }) => verdict !== declared)

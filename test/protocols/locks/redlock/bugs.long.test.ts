@@ -8,7 +8,10 @@ import { runScenario } from '../../../../src/scenario/run/run.ts';
 
 const FOLDER = new URL('../../../../scenarios/redlock/', import.meta.url);
 
-/** A bundled scenario run with a bug planted and, where it needs one, another configuration. */
+/**
+ * Runs a bundled scenario with a planted bug and text replacements, and returns the first
+ * violations.
+ */
 function caught(bug: string, file: string, changes: readonly [string, string][], seeds: number) {
   let text = readFileSync(new URL(`${file}.yaml`, FOLDER), 'utf8').replace(
     /^protocol: redlock$(\nbug: .*$)?/m,
@@ -33,7 +36,9 @@ function caught(bug: string, file: string, changes: readonly [string, string][],
 const JUDGED: [string, string] = ['judgeBelief: false', 'judgeBelief: true'];
 const NO_PAUSES: [string, string] = ['pause-one: 2', 'pause-one: 0'];
 
-/** Where each bug shows: the scenario, what to change in it, and within how many seeds. */
+/**
+ * For each bug: the scenario that exposes it, the replacements to apply, and the number of seeds.
+ */
 const WHERE: Readonly<Record<string, readonly [string, readonly [string, string][], number]>> = {
   'seed-literal-quorum': ['seed-redlock-literal-quorum', [], 1],
   'seed-gap': ['seed-redlock-gap', [], 1],
@@ -85,13 +90,16 @@ const WHERE: Readonly<Record<string, readonly [string, readonly [string, string]
   'opens-too-early': ['restart-delay-too-short', [], 1],
 };
 
-it('every planted bug has a place where it shows', () => {
+it('every planted bug has a scenario that exposes it', () => {
   expect(new Set(Object.keys(WHERE))).toEqual(new Set(redlock.bugs.map(({ id }) => id)));
 });
 
-it.each(redlock.bugs.map(({ id }) => id))('%s is caught by a property that it names', (bug) => {
-  const [file, changes, seeds] = WHERE[bug]!;
-  const found = caught(bug, file, changes, seeds);
-  const named = redlock.bugs.find(({ id }) => id === bug)!.caughtBy;
-  expect(found.filter((name) => named.includes(name))).not.toEqual([]);
-});
+it.each(redlock.bugs.map(({ id }) => id))(
+  '%s is caught by one of its caughtBy properties',
+  (bug) => {
+    const [file, changes, seeds] = WHERE[bug]!;
+    const found = caught(bug, file, changes, seeds);
+    const named = redlock.bugs.find(({ id }) => id === bug)!.caughtBy;
+    expect(found.filter((name) => named.includes(name))).not.toEqual([]);
+  },
+);

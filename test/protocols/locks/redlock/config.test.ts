@@ -15,18 +15,18 @@ function refusal(input: Record<string, unknown>, servers = 6): ConfigError {
   throw new Error('was accepted');
 }
 
-describe('the configuration of RedLock', () => {
+describe('the RedLock configuration', () => {
   it('has the documented defaults', () => {
     const config = redlock.parseConfig({}, 6);
     expect(config).toMatchObject({ nodes: 5, ttlUs: 10_000_000, nodeTimeoutUs: 50_000 });
     expect(driftOf(config)).toBe(102_000);
   });
 
-  it('counts a majority of all nodes', () => {
+  it('requires a majority of all nodes', () => {
     expect([3, 4, 5].map(quorumOf)).toEqual([2, 3, 3]);
   });
 
-  it('explains why fewer than three nodes, or an even number, are no good, and takes them when told to', () => {
+  it('rejects fewer than three nodes or an even number unless allowEven is set', () => {
     expect(refusal({}, 3).message).toEqual(matchMessage());
     expect(refusal({}, 5).message).toEqual(matchMessage());
     expect(refusal({}, 3).fix).toEqual(matchMessage('servers: 4', 3));
@@ -34,17 +34,17 @@ describe('the configuration of RedLock', () => {
     expect(redlock.parseConfig({ allowEven: true }, 5).nodes).toBe(4);
   });
 
-  it('wants a waiter of a fair lock to be able to ask again before it is dropped', () => {
+  it("requires fairWait to be longer than a waiter's retry interval", () => {
     const fair = { fair: true, allowEven: true };
     expect(refusal({ ...fair, fairWait: '350ms' }, 2).key).toBe('fairWait');
     expect(redlock.parseConfig({ ...fair, fairWait: '351ms' }, 2).fair).toBe(true);
   });
 
-  it('takes several locks at once only where that is one script, and each of them once', () => {
+  it('accepts multi-resource locks only without duplicates, fairness or notifications', () => {
     expect(redlock.parseConfig({ alsoLocks: { x: ['y', 'z'] } }, 6).alsoLocks).toEqual({
       x: ['y', 'z'],
     });
-    expect(refusal({ alsoLocks: { x: ['x'] } }).message).toContain('twice');
+    expect(refusal({ alsoLocks: { x: ['x'] } }).message).toContain('duplicate');
     expect(refusal({ alsoLocks: { x: ['y', 'y'] } }).fix).toContain('once');
     expect(refusal({ alsoLocks: { x: 'y' } }).fix).toBe('write { x: [y, z] }');
     expect(refusal({ alsoLocks: { x: ['y'] }, wait: 'notify' }).message).toContain('one lock');
@@ -52,14 +52,14 @@ describe('the configuration of RedLock', () => {
     expect(refusal({ ...fair, alsoLocks: { x: ['y'] } }, 2).message).toContain('queue');
   });
 
-  it('takes servers for such as Redis is installed', () => {
+  it('uses the Redis defaults for the servers', () => {
     const { redis } = redlock.parseConfig({}, 6);
     expect(redis).toMatchObject({ aof: 'off', memory: { maxBytes: 0, policy: 'noeviction' } });
     const points = redis.snapshots.points.map(({ afterS, changes }) => [afterS, changes]);
     expect(points.flat().join(' ')).toBe('3600 1 300 100 60 10000');
   });
 
-  it('reads save points and sizes as redis.conf has them', () => {
+  it('parses save points and sizes in redis.conf syntax', () => {
     const points = (save: unknown) => redlock.parseConfig({ save }, 6).redis.snapshots.points;
     expect(points('900 1')).toEqual([{ afterS: 900, changes: 1 }]);
     expect([points(''), points('none')]).toEqual([[], []]);
@@ -77,18 +77,18 @@ describe('the configuration of RedLock', () => {
     expect(refusal({ maxmemory: '100 apples' }).fix).toContain('100mb');
   });
 
-  it('refuses what of a server has no effect', () => {
+  it('rejects server settings that have no effect', () => {
     expect(refusal({ aof: 'always', save: '900 1' }).message).toEqual(matchMessage('aof: off'));
     expect(refusal({ maxmemoryPolicy: 'allkeys-lru' }).message).toContain('without maxmemory');
     expect(refusal({ neighbourTtl: '1s' }).message).toContain('without neighbourWrites');
   });
 
-  it('keeps a released lock no longer than it can live, and only where nobody waits to be told', () => {
+  it('rejects lockAtLeast above the ttl or with notifications', () => {
     expect(refusal({ ttl: '1s', lockAtLeast: '2s' }).fix).toEqual(matchMessage('ttl'));
     expect(refusal({ lockAtLeast: '2s', wait: 'notify' }).fix).toContain('wait: poll');
   });
 
-  it('says what a range is when one is empty, and by how much a period is too short', () => {
+  it('explains an empty range and a period that is too short', () => {
     expect(refusal({ hold: [] })).toMatchObject({
       message: 'hold is []',
       fix: 'write [shortest, longest]',
@@ -98,7 +98,7 @@ describe('the configuration of RedLock', () => {
     );
   });
 
-  it('knows nothing by a name that nobody has written, even if every object has it', () => {
+  it('does not inherit object properties such as constructor in name maps', () => {
     const { alsoLocks, holdsUs } = redlock.parseConfig(
       { alsoLocks: { x: ['y'] }, holds: { c1: '1s' } },
       6,
@@ -135,7 +135,7 @@ describe('the configuration of RedLock', () => {
     ['holds', { holds: { c1: 9 } }],
     ['fair', { fair: true }],
     ['ttll', { ttll: '1s' }],
-  ])('refuses an unworkable %s with a reason and a fix', (key, input) => {
+  ])('rejects an invalid %s with a reason and a fix', (key, input) => {
     const error = refusal(input);
     expect(error.key).toBe(key);
     expect(error.fix).not.toBe('');

@@ -4,7 +4,7 @@ import { ExpiryWindow } from '../../../../src/protocols/locks/redlock/expiry-win
 import { redlock } from '../../../../src/protocols/locks/redlock/index.ts';
 import { matchMessage } from '../../../message.ts';
 
-/** A server that started at 0, judged at a time set by hand. */
+/** Creates the check for a server that started at time 0, with a manual clock. */
 function judged(config: Record<string, unknown> = {}, servers = 4) {
   const found: string[] = [];
   let nowUs = 0;
@@ -21,8 +21,8 @@ function judged(config: Record<string, unknown> = {}, servers = 4) {
   return { window, found, at };
 }
 
-describe('a key whose time is over', () => {
-  it('may stay until the next round of the active cycle, and no longer', () => {
+describe('an expired key', () => {
+  it('may remain until the next active expiry cycle, but no longer', () => {
     const { window, found, at } = judged();
     at(5_000_000);
     window.expired(1, 'x', 101);
@@ -32,7 +32,7 @@ describe('a key whose time is over', () => {
     expect(window.lateUs).toBe(103_000);
   });
 
-  it('may stay for as long as its server is paused or down', () => {
+  it('may remain while its server is paused or down', () => {
     const { window, found, at } = judged();
     at(5_000_000);
     window.awake(1);
@@ -41,7 +41,7 @@ describe('a key whose time is over', () => {
     expect(found).toEqual([]);
   });
 
-  it('may stay for long on a replica, which lets nothing expire', () => {
+  it('may remain on a replica, which does not expire keys', () => {
     const { window, found, at } = judged({ replication: 'async' }, 3);
     at(5_000_000);
     window.expired(1, 'x', 3_000);

@@ -18,7 +18,7 @@ const question = (value: string): readonly string[] => [
   '1000',
 ];
 
-describe('the judge of a queue', () => {
+describe('the fair order check', () => {
   let nowUs = 0;
   let reported: string[] = [];
   let order: FairOrder;
@@ -34,14 +34,14 @@ describe('the judge of a queue', () => {
     );
   });
 
-  /** The client asks, and is told its place at once. */
+  /** Simulates a request that immediately receives its queue position. */
   function asks(value: string, client: number, place: number): void {
     const command = question(value);
     order.asked(command, client);
     order.answered(command, place);
   }
 
-  it('reports who is passed while it waits and keeps asking', () => {
+  it('reports a waiter that is overtaken while it keeps retrying', () => {
     asks('first', 1, 1);
     asks('second', 2, 2);
     order.granted('x', 'second');
@@ -49,7 +49,7 @@ describe('the judge of a queue', () => {
     expect(reported).toEqual([matchMessage('x', 'c2', 'c1')]);
   });
 
-  it('reports nobody who was silent for longer than it may be', () => {
+  it('ignores a waiter that has not retried in time', () => {
     asks('first', 1, 1);
     nowUs = 1_500_000;
     asks('second', 2, 2);
@@ -58,7 +58,7 @@ describe('the judge of a queue', () => {
   });
 
   it.each(['ended', 'died'] as const)(
-    'reports nobody who had %s before its question came',
+    'ignores a client that had %s before its request arrived',
     (how) => {
       const monitor = new RedlockMonitor(
         [0, 1],

@@ -5,7 +5,9 @@ import { compileScenario } from '../../../../src/scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../../../src/scenario/registry.ts';
 import { runScenario } from '../../../../src/scenario/run/run.ts';
 
-/** What probes of redlock 5.0.0-beta.2 on five real servers found; here the same on simulated ones. */
+/**
+ * Reproduces in simulation the bugs that probing redlock 5.0.0-beta.2 on five real servers found.
+ */
 function run(name: string, withBug: boolean) {
   const file = new URL(`../../../../scenarios/redlock/${name}.yaml`, import.meta.url);
   const text = readFileSync(file, 'utf8');
@@ -17,8 +19,8 @@ function run(name: string, withBug: boolean) {
   return runScenario(scenario, { seed: '1' });
 }
 
-describe('a lock that is returned with less than no time left', () => {
-  it('comes from a client that never checks its validity', () => {
+describe('a lock with negative validity', () => {
+  it('is returned by a client that never checks validity', () => {
     const { properties } = run('redlock-slow-node-unchecked', true);
     const { verdict, sentence } = properties.find(({ name }) => name === 'validity-at-return')!;
     expect(verdict).toBe('violated');
@@ -32,13 +34,13 @@ describe('a lock that is returned with less than no time left', () => {
 });
 
 describe('two clients with two of four nodes each', () => {
-  it('never settle when only a majority counts', () => {
+  it('hang if they wait for a majority', () => {
     const { operations, properties } = run('redlock-2-2-split-hangs', true);
     expect(operations.get('increment')).toMatchObject({ ok: 1 });
     expect(properties.find(({ name }) => name === 'liveness')?.verdict).toBe('violated');
   });
 
-  it('settle, release and try again when all nodes have been heard', () => {
+  it('release and retry once all nodes have responded', () => {
     const { operations } = run('redlock-2-2-split-hangs', false);
     expect(operations.get('increment')).toMatchObject({ ok: 3 });
   });

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { runText, violatedOf } from '../../run-text.ts';
 
 it.each(['watchdog', 'auto, extendThreshold: 300ms'])(
-  'a lock is extended in time however long a silent server would be waited for (extend: %s)',
+  'a lock is extended in time even with a long node timeout (extend: %s)',
   (extend) => {
     const text = `protocol: redlock
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: [c1] }

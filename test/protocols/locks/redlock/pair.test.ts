@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 
 import { runText, violatedOf } from '../../run-text.ts';
 
-/** The names of what is violated in a run of a primary and its replica. */
+/** Runs a primary with a replica, and returns the violated properties. */
 function violatedWith(lines: readonly string[]): readonly string[] {
   const text = `protocol: redlock
 topology: { servers: [primary, replica, store], clients: [c1, c2] }
@@ -24,16 +24,16 @@ describe('a replica', () => {
     '  - { id: k2, at: 3s, kind: kill, target: replica, for: 200ms }',
   ];
 
-  it('that was promoted finds in its append-only file what the primary had told it', () => {
+  it('recovers replicated locks from its append-only file after a promotion and a restart', () => {
     expect(violatedWith(restarted('always'))).toEqual([]);
   });
 
-  it('without such a file has forgotten it', () => {
+  it('loses them without an append-only file', () => {
     expect(violatedWith(restarted('off'))).toContain('mutual-exclusion-grant');
   });
 });
 
-it('a client that released on a primary which had died has told the pair', () => {
+it('a release that was sent to a crashed primary counts for the pair', () => {
   const lines = [
     'config: { replication: async, failoverAfter: 500ms, ttl: 5s, hold: 1s, retryCount: -1 }',
     'script: [{ at: 10ms, client: c1, do: increment, key: x }]',

@@ -11,7 +11,7 @@ import { buildWorld, handingOut, type BuiltWorld } from '../../../sim/support/bu
 
 type Routine = (lock: Lock, signal: LossSignal, env: NodeEnv) => Task<string>;
 
-/** Three Redis servers and a client that runs `routine` under a lock of 2 s; `during` acts on the world at 1 s. */
+/** Runs `routine` under a 2 s lock on three Redis servers, and calls `during` at `atUs`. */
 function run(
   config: Readonly<Record<string, unknown>>,
   routine: Routine,
@@ -63,7 +63,9 @@ const ends: Routine = function* (_lock, _signal, env) {
   return 'done';
 };
 
-/** Works for 30 s in steps, and stops when it is told that the lock is lost; answers when and why. */
+/**
+ * Works for up to 30 s, and stops when the lock is lost. Returns the reason and the elapsed time.
+ */
 const untilLost: Routine = function* (_lock, signal, env) {
   const startUs = env.monotonicUs();
   while (!signal.aborted && env.monotonicUs() - startUs < 30_000_000) yield* env.sleep(10_000);
@@ -75,18 +77,18 @@ const cutOff = ({ hosts }: BuiltWorld): void => {
 };
 
 describe('using', () => {
-  it('runs the routine under the lock, releases it everywhere, and hands its value back', () => {
+  it('runs the routine under the lock, releases it on all nodes, and returns its value', () => {
     const { results, left } = run({}, ends);
     expect(results).toEqual([{ ok: true, value: 'done', lost: false }]);
     expect(left).toEqual([0, 0, 0]);
   });
 
-  it('signals the deadline of a lock that nobody extends', () => {
+  it('signals the deadline of a lock that is not extended', () => {
     const { results } = run({}, untilLost);
     expect(results).toEqual([{ ok: true, value: 'deadline after 2 s', lost: true }]);
   });
 
-  it('extends for as long as it is allowed to, and then signals', () => {
+  it('extends the lock up to maxExtensions times, then signals the deadline', () => {
     const { results } = run({ extend: 'auto', maxExtensions: 3 }, untilLost);
     expect(results).toMatchObject([
       { value: expect.stringMatching(/^deadline after 6\.\d s$/) as string },
@@ -100,7 +102,7 @@ describe('using', () => {
     ]);
   });
 
-  it('runs nothing when the lock cannot be had', () => {
+  it('does not run the routine if the lock is not acquired', () => {
     const { results } = run({ retryCount: 1 }, ends, cutOff, 500);
     expect(results).toEqual([{ ok: false, reason: 'lock not acquired' }]);
   });

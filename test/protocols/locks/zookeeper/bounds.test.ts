@@ -7,7 +7,10 @@ const TEXT = textOf('zk-holder-crash');
 const DELAY_US = 2_000;
 const SYNC_US = 3_000;
 
-/** Virtual µs from the holder's death until the next contender holds, for one session timeout and tick. */
+/**
+ * Returns the virtual time in µs from the holder's crash until the next contender acquires the
+ * lock.
+ */
 function measured(timeoutMs: number, tickMs: number, seed: string): number {
   const text = TEXT.replace(
     /sessionTimeout: \S+ tick: \S+/,
@@ -34,7 +37,7 @@ it.each([
     const bounds = lockBounds(config, DELAY_US, SYNC_US);
     const took = ['1', '2', '3', '4', '5', '6'].map((seed) => measured(timeout, tick, seed));
     for (const us of took) {
-      // A third of the timeout may have gone since the last heartbeat when the holder died.
+      // The last heartbeat may have been a third of the timeout before the crash.
       expect(us).toBeGreaterThan(bounds.expiryAfterUs - timeout * 334);
       expect(us).toBeLessThanOrEqual(bounds.nextGrantUs);
     }

@@ -7,33 +7,39 @@ import {
 } from '../../../../src/protocols/locks/zookeeper/client/client-loop.ts';
 import type { ZookeeperConfig } from '../../../../src/protocols/locks/zookeeper/config.ts';
 
-/** What the parameters promise of times, µs; every message at most `delayUs`, every sync at most `syncUs`, no election. */
+/**
+ * Time bounds in µs that follow from the parameters. They assume maximum latencies of `delayUs` per
+ * message and `syncUs` per fsync, and no election.
+ */
 export interface LockBounds {
-  /** A session ends later than this after the leader last heard of it, */
+  /** A session expires later than this after its last contact with the leader. */
   readonly expiryAfterUs: number;
-  /** and at the latest then. */
+  /** A session expires at most this long after its last contact with the leader. */
   readonly expiryByUs: number;
-  /** From a holder's crash until the next contender holds. */
+  /** The time from a holder's crash until the next contender acquires the lock. */
   readonly nextGrantUs: number;
-  /** How long a node stands in the queue that nobody wants any more, its client being dead. */
+  /** The time for which a crashed client's znode stays in the queue. */
   readonly orphanUs: number;
 }
 
-/** The session's end is a logged transaction: an append, its acknowledgement and the commit, each with its sync. */
+/** Closing a session is a transaction: the append, its acknowledgement and the commit. */
 const COMMIT_HOPS = 3;
-/** The event, the list and its answer. */
+/** The watch event, the list request and its response. */
 const TAKE_HOPS = 3;
-/** Over a follower to the leader. */
+/** From the client through a follower to the leader. */
 const FORWARD_HOPS = 2;
 
-/** Locks-after-a-crash in figures: one session timeout, at most one tick, and the way through the log to the waiter. */
+/**
+ * Computes the bounds after a crash: the session timeout, at most one tick, and the commit and
+ * notification.
+ */
 export function lockBounds(
   { sessionTimeoutUs, tickUs }: Pick<ZookeeperConfig, 'sessionTimeoutUs' | 'tickUs'>,
   delayUs: number,
   syncUs: number,
 ): LockBounds {
   const expiryByUs = sessionTimeoutUs + tickUs;
-  // The last thing the client said was on its way when it died, perhaps over a follower.
+  // The client's last message may still have been in flight through a follower when it crashed.
   const lastHeardUs = 2 * delayUs;
   const commitUs = COMMIT_HOPS * delayUs + 2 * syncUs;
   return {
@@ -44,21 +50,22 @@ export function lockBounds(
   };
 }
 
-/** What a cut between a holder and all servers costs, by its length, µs; the holder has nothing to say but pings. */
+/** The effects of a partition between an idle holder and all servers, by its length in µs. */
 export interface CutBounds {
-  /** A shorter one is not noticed: the connection stands, and so does the lock, whatever the holder goes by. */
+  /** A shorter partition goes unnoticed. The connection and the lock survive under every policy. */
   readonly unnoticedUs: number;
-  /** One of this length costs the connection: a holder that stops then has stopped. */
+  /** A partition of this length always closes the connection. */
   readonly connectionLostUs: number;
-  /** The session outlives a shorter one. */
+  /** The session survives any shorter partition. */
   readonly sessionKeptUs: number;
-  /** No session outlives one of this length. */
+  /** A partition of this length always expires the session. */
   readonly sessionOverUs: number;
 }
 
 /**
- * Jitter in figures. When a cut begins, the last answer may be half a read timeout old: the next ping was about to be sent.
- * When it ends, the ping is soon sent again, or, when the connection is lost, the wait for another server must end first.
+ * Computes the partition bounds. When a partition begins, the last response may be half a read
+ * timeout old, just before the next ping. When it ends, the ping is soon retransmitted, or, if the
+ * connection was lost, the pending connect must time out first.
  */
 export function cutBounds(
   { sessionTimeoutUs, tickUs }: Pick<ZookeeperConfig, 'sessionTimeoutUs' | 'tickUs'>,
@@ -70,7 +77,7 @@ export function cutBounds(
   const silentUs = readUs / 2;
   const repeatedUs = repeatUs(sessionTimeoutUs);
   const reconnectedUs = connectTimeoutUs(sessionTimeoutUs, members) + RETRY_US;
-  // Over a follower to the leader, before the cut and after it.
+  // Contact passes through a follower to the leader, both before and after the partition.
   const forwardedUs = FORWARD_HOPS * roundTripUs;
   return {
     unnoticedUs: readUs - silentUs - repeatedUs - roundTripUs,
@@ -81,9 +88,10 @@ export function cutBounds(
 }
 
 /**
- * From a contender's wish until it holds, µs, with a holder that is at work in its section and has nothing else to do; every
- * message at most `delayUs`, every sync at most `syncUs`, no election, nobody else in the queue. The contender makes its
- * node, waits, lists the queue and asks; the holder hears, reads what was written, looks up and deletes its node.
+ * Returns the maximum time in µs from a contender's request until it acquires a revoked lock. It
+ * assumes maximum latencies of `delayUs` per message and `syncUs` per fsync, no election and no
+ * other contenders. The contender creates its znode, waits, lists the queue and requests
+ * revocation. The holder gets the event, reads the marker, polls its flag and deletes its znode.
  */
 export function handOverUs(revokeAfterUs: number, delayUs: number, syncUs: number): number {
   const writeUs = (FORWARD_HOPS + COMMIT_HOPS) * delayUs + 2 * syncUs;

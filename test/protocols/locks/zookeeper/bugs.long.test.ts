@@ -9,7 +9,10 @@ import { runScenario } from '../../../../src/scenario/run/run.ts';
 const FOLDER = new URL('../../../../scenarios/zookeeper/', import.meta.url);
 const texts = readdirSync(FOLDER).map((file) => readFileSync(new URL(file, FOLDER), 'utf8'));
 
-/** The bug's own scenario, with nothing declared; or the scenario named, with the bug planted. */
+/**
+ * Returns the bug's scenario, or the scenario `file` with the bug planted, without expected
+ * failures.
+ */
 function planted(bug: string, file: string | undefined): string {
   const own = texts.find((text) => text.includes(`\nbug: ${bug}\n`));
   const text = file === undefined ? own! : readFileSync(new URL(`${file}.yaml`, FOLDER), 'utf8');
@@ -28,7 +31,7 @@ function caught(bug: string, file: string | undefined, seeds: number): readonly 
   return [];
 }
 
-/** Where a bug shows that has no scenario of its own, and within how many seeds. */
+/** For bugs without a dedicated scenario: a scenario that exposes them, and the number of seeds. */
 const WHERE: Readonly<Record<string, readonly [string, number]>> = {
   'watch-everybody': ['zk-queue', 1],
   'watch-the-lowest': ['zk-queue', 1],
@@ -42,14 +45,17 @@ const WHERE: Readonly<Record<string, readonly [string, number]>> = {
   'sessions-not-taken-over': ['zk-faults', 100],
 };
 
-it.each(zookeeper.bugs.map(({ id }) => id))('%s is caught by a property that it names', (bug) => {
-  const [file, seeds] = WHERE[bug] ?? [undefined, 1];
-  const found = caught(bug, file, seeds);
-  const named = zookeeper.bugs.find(({ id }) => id === bug)!.caughtBy;
-  expect(found.filter((name) => named.includes(name))).not.toEqual([]);
-});
+it.each(zookeeper.bugs.map(({ id }) => id))(
+  '%s is caught by one of its caughtBy properties',
+  (bug) => {
+    const [file, seeds] = WHERE[bug] ?? [undefined, 1];
+    const found = caught(bug, file, seeds);
+    const named = zookeeper.bugs.find(({ id }) => id === bug)!.caughtBy;
+    expect(found.filter((name) => named.includes(name))).not.toEqual([]);
+  },
+);
 
-it('the correct code passes where each of them is caught', () => {
+it('correct code passes the scenario of every bug', () => {
   const own = texts.filter((text) => /^bug: /m.test(text));
   for (const text of own) {
     const correct = text.replace(/^bug: .*\n/m, '').replace(/^properties:[\s\S]*/m, '');

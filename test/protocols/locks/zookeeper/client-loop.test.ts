@@ -4,7 +4,7 @@ import { ClientLoop } from '../../../../src/protocols/locks/zookeeper/client/cli
 
 const SECOND_US = 1_000_000;
 
-/** A client that has just sent and heard something, with a clock to move. */
+/** Creates a loop that has just sent and received a message, with a manual clock. */
 function connected(sessionTimeoutUs: number) {
   const clock = { nowUs: 0 };
   const loop = new ClientLoop(sessionTimeoutUs, () => clock.nowUs);
@@ -13,7 +13,7 @@ function connected(sessionTimeoutUs: number) {
   return { clock, loop };
 }
 
-/** When a client that nothing wakes but the answers to its pings, after `answerUs`, sends them, µs. */
+/** Returns the ping times in µs of an idle client whose pings get a response after `responseUs`. */
 function pingsUs(sessionTimeoutUs: number, answerUs: number, untilUs: number): readonly number[] {
   const { clock, loop } = connected(sessionTimeoutUs);
   const pings: number[] = [];
@@ -34,18 +34,19 @@ function pingsUs(sessionTimeoutUs: number, answerUs: number, untilUs: number): r
   return pings;
 }
 
-describe("the loop of a client's connection", () => {
-  // A real client (org.apache.zookeeper 3.8.0), idle, on one machine: every 1.34 s, 3.35 s and 13.40 s.
+describe("the client's connection loop", () => {
+  // An idle real client (org.apache.zookeeper 3.8.0) on one machine pinged every 1.34 s, 3.35 s and
+  // 13.40 s.
   it.each([
     [4, [1_333_333, 2_666_666, 3_999_999]],
     [10, [3_333_333, 6_666_666, 9_999_999]],
     [40, [13_333_333, 26_666_666, 39_999_999]],
-  ])('pings every third of a session timeout of %d s, as a real one does', (seconds, expected) => {
+  ])('pings every third of a %d s session timeout, like the real client', (seconds, expected) => {
     const timeoutUs = seconds * SECOND_US;
     expect(pingsUs(timeoutUs, 2_000, timeoutUs)).toEqual(expected);
   });
 
-  it('pings when it is woken more than ten seconds after its last word, or a second before its time', () => {
+  it('pings if it wakes more than ten seconds after its last send, or one second before a ping is due', () => {
     const { clock, loop } = connected(60 * SECOND_US);
     clock.nowUs = 10 * SECOND_US;
     expect(loop.isPingDue()).toBe(false);
@@ -59,7 +60,7 @@ describe("the loop of a client's connection", () => {
     expect(short.loop.isPingDue()).toBe(true);
   });
 
-  it('gives its connection up after two thirds of the timeout without a word, however late answers come', () => {
+  it('disconnects after two thirds of the timeout without a message, but not because of slow responses', () => {
     const { clock, loop } = connected(9 * SECOND_US);
     clock.nowUs = 6 * SECOND_US - 1;
     expect(loop.isLost()).toBe(false);

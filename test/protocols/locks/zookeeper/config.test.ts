@@ -16,7 +16,7 @@ it('has the documented defaults', () => {
 it.each([
   ['30ms', 30_000],
   ['never', null],
-])('knows when a holder is asked to let go: %s', (revokeAfter, us) => {
+])('parses revokeAfter: %s', (revokeAfter, us) => {
   expect(zookeeper.parseConfig({ revokeAfter }, 4).revokeAfterUs).toBe(us);
 });
 
@@ -50,7 +50,7 @@ it.each([
   ['revokeAfter', { lock: 'semaphore', revokeAfter: '1s' }, 4],
   ['heartbeat', { heartbeat: '2s' }, 4],
   ['sesionTimeout', { sesionTimeout: '9s' }, 4],
-])('refuses an unworkable %s with a reason and a fix', (key, input, servers) => {
+])('rejects an invalid %s with a reason and a fix', (key, input, servers) => {
   let thrown: unknown;
   try {
     zookeeper.parseConfig(input, servers);

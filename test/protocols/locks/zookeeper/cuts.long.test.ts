@@ -5,9 +5,12 @@ import { marksOf } from './marks.ts';
 
 const DELAY_US = 2_000;
 const MS = 1_000;
-/** A little more or less than a bound. */
+/** The margin by which a test stays inside or outside a bound. */
 const HAIR_US = 5 * MS;
-/** The holder pings every third of its timeout: cuts that begin so far apart meet it at every moment between two pings. */
+/**
+ * The holder pings every third of its timeout, so these start times cover all phases between two
+ * pings.
+ */
 const BEGINS_MS = Array.from({ length: 12 }, (_, at) => 5_000 + at * 290);
 
 const SIZES = [
@@ -20,12 +23,12 @@ interface Size {
   readonly tickMs: number;
 }
 
-/** What a holder that has nothing to do but to hold hears of a fault. */
+/** Runs an idle holder under a fault, and returns what it lost. */
 function held({ timeoutMs, tickMs }: Size, fault: string, onSuspended = 'assume-lost') {
   const { marks } = marksOf(
     `name: cut
-title: A holder on a bad network
-claim: How bad it may be.
+title: A holder on an unreliable network
+claim: Measures the effect of one network fault on an idle holder.
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 1 }
 config: { tick: ${tickMs}ms, sessionTimeout: ${timeoutMs}ms, hold: 40s, onSuspended: ${onSuspended} }
@@ -50,7 +53,7 @@ faults:
 
 const NOTHING = { connectionLost: false, lockLost: false, sessionOver: false };
 
-describe.each(SIZES)('a holder with a session timeout of $timeoutMs ms that is cut off', (size) => {
+describe.each(SIZES)('a partitioned holder with a session timeout of $timeoutMs ms', (size) => {
   const config = { sessionTimeoutUs: size.timeoutMs * MS, tickUs: size.tickMs * MS };
   const bounds = cutBounds(config, 3, DELAY_US);
   const cuts = (lengthUs: number, onSuspended?: string) =>
@@ -62,12 +65,12 @@ describe.each(SIZES)('a holder with a session timeout of $timeoutMs ms that is c
       ),
     );
 
-  it('notices nothing for nearly a quarter of the timeout', () => {
+  it('is unaffected by a partition of nearly a quarter of the timeout', () => {
     expect(bounds.unnoticedUs / config.sessionTimeoutUs).toBeCloseTo(1 / 4, 2);
     for (const seen of cuts(bounds.unnoticedUs - HAIR_US)) expect(seen).toEqual(NOTHING);
   });
 
-  it('notices nothing when for half a minute every message takes up to so much longer', () => {
+  it('is unaffected by message delays of that length for 30 s', () => {
     const delay = `[0ms, ${bounds.unnoticedUs - HAIR_US}us]`;
     for (const way of ['from: c1, to: servers', 'from: servers, to: c1'])
       expect(held(size, `at: 5s, kind: messages, ${way}, delay: ${delay}, for: 30s`)).toEqual(
@@ -75,28 +78,28 @@ describe.each(SIZES)('a holder with a session timeout of $timeoutMs ms that is c
       );
   });
 
-  it('may lose its connection, and with it the lock, a little later, and not its session', () => {
+  it('may lose its connection and its lock in a longer partition, but keeps its session', () => {
     const seen = cuts(bounds.sessionKeptUs - HAIR_US);
     expect(seen.some(({ lockLost }) => lockLost)).toBe(true);
     expect(seen.some(({ lockLost }) => !lockLost)).toBe(true);
     expect(seen.some(({ sessionOver }) => sessionOver)).toBe(false);
   });
 
-  it('has lost them after two thirds of it', () => {
+  it('always loses its connection and its lock after two thirds of the timeout', () => {
     for (const seen of cuts(bounds.connectionLostUs + HAIR_US)) {
       expect(seen.connectionLost).toBe(true);
       expect(seen.lockLost).toBe(true);
     }
   });
 
-  it('keeps the lock for as long as the session when it hopes until a server says that it is over', () => {
+  it('keeps its lock as long as its session with onSuspended: keep', () => {
     for (const seen of cuts(bounds.sessionKeptUs - HAIR_US, 'keep'))
       expect(seen.lockLost).toBe(false);
     for (const seen of cuts(bounds.sessionOverUs + HAIR_US, 'keep'))
       expect(seen.lockLost).toBe(true);
   });
 
-  it('has lost its session after the timeout and a tick', () => {
+  it('always loses its session after the timeout plus a tick', () => {
     for (const seen of cuts(bounds.sessionOverUs + HAIR_US)) expect(seen.sessionOver).toBe(true);
   });
 });

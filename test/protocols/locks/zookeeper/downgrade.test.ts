@@ -5,7 +5,7 @@ import { marksOf, textOf } from './marks.ts';
 
 const SEEDS = ['1', '2', '3', '4', '5', '6'];
 
-it('nobody writes between the write of a writer and the end of the read that it goes on with', () => {
+it('no other client writes between a write and the end of the downgraded read', () => {
   for (const seed of SEEDS) {
     const { result, marks } = marksOf(textOf('zk-downgrade'), seed);
     expect(violatedOf(result)).toEqual([]);
@@ -19,14 +19,14 @@ it('nobody writes between the write of a writer and the end of the read that it 
   }
 });
 
-it('with the readers behind the next writer, that writer holds while the first one still reads', () => {
+it('if the reader queues at the end, the next writer acquires the lock during the read', () => {
   const { result } = marksOf(textOf('zk-downgrade-at-the-end'), '1');
   expect(violatedOf(result)).toEqual(
     expect.arrayContaining(['read-write-exclusion', 'downgrade-keeps-the-write']),
   );
 });
 
-it('a writer that is cut off when it asks to read goes on with nothing, and leaves nothing behind', () => {
+it('a writer that is partitioned during its downgrade gets no read lock and leaves no znode', () => {
   const text = textOf('zk-downgrade')
     .replace(/^require:[\s\S]*/m, '')
     .concat(
@@ -42,7 +42,7 @@ it('a writer that is cut off when it asks to read goes on with nothing, and leav
   }
 });
 
-it('with the option absent a writer reads nothing after its write', () => {
+it('a writer does not reread without the downgrade option', () => {
   const { marks } = marksOf(textOf('zk-rw-mixed'), '1');
   expect(marks.filter(({ name }) => name === 'downgraded' || name === 'reread')).toEqual([]);
 });

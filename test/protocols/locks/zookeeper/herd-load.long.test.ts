@@ -4,7 +4,7 @@ import { OK } from '../../../../src/history/history.ts';
 import { runScenario } from '../../../../src/scenario/run/run.ts';
 import { bundled } from '../../../bundled/bundled.ts';
 
-/** When the last contender had had the lock, after they all began at 2 s. */
+/** Returns the time from the start at 2 s until the last contender has finished. */
 function queueTookUs(name: string): number {
   const scenario = { ...bundled(`zookeeper/${name}`), livenessUs: null };
   const { history } = runScenario(scenario, { seed: '1', invariants: false });
@@ -14,7 +14,7 @@ function queueTookUs(name: string): number {
   return Math.max(...ends) - 2_000_000;
 }
 
-it('a herd keeps the servers busy, and everybody waits longer for the lock', () => {
+it('the herd effect loads the servers and increases the waiting time', () => {
   const quiet = queueTookUs('zk-herd-throughput-150');
   const herd = queueTookUs('zk-herd-throughput-150-all');
   expect(herd / quiet).toBeGreaterThan(1.6);

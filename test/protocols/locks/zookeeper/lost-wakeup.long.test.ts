@@ -8,14 +8,14 @@ import { textOf } from './marks.ts';
 
 const SEEDS = 40;
 
-/** The scenario with so little time for everybody to be served that it ends in the middle of something. */
+/** Shortens a scenario's liveness bound so that the run ends with operations in progress. */
 function endsEarly(name: string, liveness: string): string {
   return textOf(name)
     .replace(/^liveness: .*$/m, `liveness: ${liveness}`)
     .replace(/^(properties|require):[\s\S]*/m, '');
 }
 
-/** How many of the runs violate each property. */
+/** Counts the runs that violate each property. */
 function violations(text: string): Readonly<Record<string, number>> {
   const scenario = compileScenario(text, 'early.yaml', PROTOCOLS);
   const counts: Record<string, number> = {};
@@ -25,7 +25,7 @@ function violations(text: string): Readonly<Record<string, number>> {
   return counts;
 }
 
-describe('a run that ends in the middle of a hand-over', () => {
+describe('a run that ends during a handover', () => {
   it.each([
     ['zk-faults-clients', '30ms'],
     ['zk-faults-clients', '300ms'],
@@ -33,20 +33,20 @@ describe('a run that ends in the middle of a hand-over', () => {
     ['zk-faults-semaphore', '50ms'],
     ['zk-faults-impatient', '10ms'],
     ['zk-faults-unordered', '100ms'],
-  ])('is not said to have lost a wake-up or a node: %s, %s after the faults', (name, liveness) => {
+  ])('reports no lost wakeup or orphan: %s, %s after the faults', (name, liveness) => {
     const found = violations(endsEarly(name, liveness));
     expect(found['liveness']).toBeGreaterThan(0);
     expect(Object.keys(found)).toEqual(['liveness']);
   });
 });
 
-describe('a waiter that nothing wakes', () => {
+describe('a waiter that is never notified', () => {
   it.each([
     'zk-lost-wakeup-race-missed',
     'zk-watches-not-restored',
     'zk-missed-while-away',
     'zk-rw-later-writers',
-  ])('is found, with nothing else under way: %s', (name) => {
+  ])('is reported if no event is in flight: %s', (name) => {
     const { result } = run(name);
     expect(result).toContain('no-lost-wakeup');
   });

@@ -12,7 +12,7 @@ export interface SeenMark {
   readonly detail: Readonly<Record<string, unknown>>;
 }
 
-/** The text of a bundled scenario. */
+/** Returns the text of a bundled scenario. */
 export function textOf(name: string): string {
   return readFileSync(
     new URL(`../../../../scenarios/zookeeper/${name}.yaml`, import.meta.url),
@@ -20,7 +20,7 @@ export function textOf(name: string): string {
   );
 }
 
-/** Runs a scenario's text, and keeps every mark that a node made. */
+/** Runs a scenario and collects all marks. */
 export function marksOf(
   text: string,
   seed: string,

@@ -18,29 +18,29 @@ const NEXT_WRITER = 'c-writ-0000000002';
 const NEXT_READER = 'd-read-0000000003';
 const QUEUE = [WRITER, OWN_READER, NEXT_WRITER, NEXT_READER];
 
-/** Whom each of them waits for. */
+/** Returns the znode that each contender waits for. */
 const blockers = (queue: readonly string[]): readonly (string | null)[] =>
   queue.map((_, place) => blockerOf(queue, place));
 
 describe('the queue of a read-write lock', () => {
-  it('puts a reader that bears the number of a writer right behind that writer', () => {
+  it("puts a reader with a writer's sequence number directly behind that writer", () => {
     expect(inOrder([NEXT_READER, OWN_READER, NEXT_WRITER, WRITER])).toEqual(QUEUE);
     expect(areOne(WRITER, OWN_READER)).toBe(true);
     expect(areOne(OWN_READER, NEXT_WRITER)).toBe(false);
   });
 
-  it('lets a reader hold beside its own writer, and behind nobody else', () => {
+  it('lets a reader hold the lock together with its own writer, but not behind another', () => {
     expect(blockers(QUEUE)).toEqual([null, null, OWN_READER, NEXT_WRITER]);
     expect(blockers([NEXT_WRITER, WRITER, OWN_READER])).toEqual([null, NEXT_WRITER, NEXT_WRITER]);
   });
 
-  it('keeps the next writer waiting when the writer is gone and its reader is not', () => {
+  it('blocks the next writer while the downgraded reader remains', () => {
     expect(blockers(QUEUE.slice(1))).toEqual([null, OWN_READER, NEXT_WRITER]);
   });
 });
 
-describe('the number of a node', () => {
-  it('is the one that the server put at the end of its name, whatever its sign', () => {
+describe('the sequence number of a znode', () => {
+  it('is parsed from the end of its name for either sign', () => {
     const kind = fc.constantFrom('lock', 'read', 'writ', 'leas');
     fc.assert(
       fc.property(fc.maxSafeNat(), kind, fc.integer(), (random, word, sequence) => {
@@ -57,10 +57,10 @@ describe('the number of a node', () => {
   });
 });
 
-describe("the judge's order of the queue", () => {
+describe("the checker's queue order", () => {
   const folder = '/lock/x';
 
-  /** A tree and an order that both hear of every transaction; zxids count from 1. */
+  /** Creates a tree and a queue order that both receive every transaction. Zxids start at 1. */
   function log() {
     const tree = new ZnodeTree();
     const order = new QueueOrder();
@@ -87,7 +87,7 @@ describe("the judge's order of the queue", () => {
     return { node, commit, queue: () => order.of(tree, folder) };
   }
 
-  it('places a reader that goes on from a writer of its own session with the writer, also when that is gone', () => {
+  it("keeps a downgraded reader at its writer's position, even after the writer is deleted", () => {
     const { node, commit, queue } = log();
     node(1, `${folder}/a-writ-`);
     node(2, `${folder}/b-writ-`);
@@ -97,7 +97,7 @@ describe("the judge's order of the queue", () => {
     expect(queue()).toEqual(['c-read-0000000000', 'b-writ-0000000001']);
   });
 
-  it("gives nobody a better place for the number of another's writer", () => {
+  it("does not move up a reader that uses the number of another session's writer", () => {
     const { node, queue } = log();
     node(1, `${folder}/a-writ-`);
     node(1, `${folder}/b-writ-`);

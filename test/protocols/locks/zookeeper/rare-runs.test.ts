@@ -5,24 +5,31 @@ import { compileScenario } from '../../../../src/scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../../../src/scenario/registry.ts';
 import { runScenario } from '../../../../src/scenario/run/run.ts';
 
-/** Each was one of twenty thousand runs of the fault profiles, and showed a mistake of ours. */
+/**
+ * Regression tests. Each seed exposed a bug in our code in one of 20,000 runs of the fault
+ * profiles.
+ */
 const RARE = {
-  'an event of a connection from before its restart, which had the same number, is not taken by a client':
-    ['zk-faults-rw', '3700'],
-  'a contender finds its node although one of its earlier session has the same random name': [
+  'a restarted client ignores an event for a connection from before its restart': [
+    'zk-faults-rw',
+    '3700',
+  ],
+  'a contender finds its znode although its earlier session has one with the same prefix': [
     'zk-faults-semaphore',
     '3250',
   ],
-  'a waiter whose client has restarted is told that it is its turn': [
+  'a waiter on a restarted client is notified when it reaches the head of the queue': [
     'zk-faults-semaphore',
     '4173',
   ],
-  'a new leader does not take up a session whose end stands in its log and is not applied yet': [
+  'a new leader does not resume a session whose close is logged but not applied yet': [
     'zk-faults-rw',
     '1800',
   ],
-  'a client has missing events said again once at a time, and not once for each that is said again':
-    ['zk-faults-revoke-unordered', '221'],
+  'a client requests one retransmission at a time, not one for each retransmitted event': [
+    'zk-faults-revoke-unordered',
+    '221',
+  ],
 } as const;
 
 it.each(Object.entries(RARE))('%s', (_sentence, [name, seed]) => {

@@ -8,14 +8,14 @@ import type { SeenMark } from './marks.ts';
 const SEEDS = ['1', '2', '3', '4', '5', '6'];
 const DELAY_US = 2_000;
 const SYNC_US = 3_000;
-/** When the second contender of `zk-revoke` begins. */
+/** The time at which the second contender of `zk-revoke` requests the lock. */
 const WISH_US = 2_030_000;
 
 const timeOf = (marks: readonly SeenMark[], name: string, node: string): number =>
   marks.find((mark) => mark.name === name && mark.node === node && mark.atUs > 1_900_000)!.atUs;
 
 it.each([100, 500, 1_500])(
-  'a holder that is stuck but listens hands over within its bound: asked after %d ms',
+  'a stuck holder that handles revocation hands over within the bound: revokeAfter %d ms',
   (afterMs) => {
     const text = textOf('zk-revoke').replace('revokeAfter: 500ms', `revokeAfter: ${afterMs}ms`);
     for (const seed of SEEDS) {
@@ -28,14 +28,14 @@ it.each([100, 500, 1_500])(
   },
 );
 
-it('a holder that is asked before it has written never writes', () => {
+it('a holder that is revoked before its write never writes', () => {
   for (const seed of SEEDS) {
     const { marks } = marksOf(textOf('zk-revoke'), seed);
     expect(marks.filter(({ name, node }) => name === 'writing' && node === 'c1')).toEqual([]);
   }
 });
 
-it('a reader that is asked ends its hold, and answers what it has read', () => {
+it('a revoked reader ends its hold and returns the value that it read', () => {
   const text = textOf('zk-revoke')
     .replace('config: {', 'config: { lock: read-write,')
     .replace(
@@ -50,7 +50,7 @@ it('a reader that is asked ends its hold, and answers what it has read', () => {
   }
 });
 
-it('a writer asks all the readers that hold before it', () => {
+it('a writer requests revocation from all readers that hold the lock', () => {
   const text = textOf('zk-revoke')
     .replace('config: {', 'config: { lock: read-write,')
     .replace('holds: { c1: 60s }', 'holds: { c1: 5s, c2: 5s }')
@@ -69,7 +69,7 @@ it('a writer asks all the readers that hold before it', () => {
   expect(new Set(asked)).toEqual(new Set(['c1', 'c2']));
 });
 
-it('a holder that is cut off while it is asked finds the request when it comes back', () => {
+it('a holder that is partitioned during a revocation request finds it after reconnecting', () => {
   const text = textOf('zk-revoke')
     .replace('acquireTimeout: 2s', 'acquireTimeout: 60s, onSuspended: keep')
     .replace('s3, at: 4000ms', 's3, at: 15s')
@@ -85,7 +85,7 @@ it('a holder that is cut off while it is asked finds the request when it comes b
   }
 });
 
-it('with the option absent nobody asks', () => {
+it('no revocation is requested without revokeAfter', () => {
   const text = textOf('zk-revoke')
     .replace('revokeAfter: 500ms, ', '')
     .replace(/^require:[\s\S]*/m, '');
@@ -94,7 +94,7 @@ it('with the option absent nobody asks', () => {
 });
 
 it.each(['21', '105', '152'])(
-  'a connection on which the watches never arrived, because a message was lost, shows nothing newer: seed %s',
+  'a connection that lost its SetWatches request delivers no newer state: seed %s',
   (seed) => {
     const text = textOf('zk-faults-revoke').replace(
       /^network:.*$/m,

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { runText, violatedOf } from '../../run-text.ts';
 
 it.each(['lock: mutex', 'lock: read-write, downgrade: true'])(
-  'two holders whose nodes had one path, in a folder that was deleted and made anew, are told apart (%s)',
+  'two holders whose znodes had the same path under a recreated parent are distinguished (%s)',
   (lock) => {
     const text = `protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 4 }

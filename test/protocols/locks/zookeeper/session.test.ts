@@ -8,7 +8,7 @@ interface Network {
   readonly latencyMs: readonly [number, number];
 }
 
-/** Two clients that take one lock after the other on a network with no fault at all. */
+/** Runs two clients that take one lock in turn, without faults. */
 function healthy({ timeoutMs, latencyMs: [shortest, longest] }: Network) {
   return marksOf(
     `name: healthy
@@ -39,11 +39,11 @@ require: { outcomes: { s1: ok, s2: ok } }
 describe('a session on a healthy network', () => {
   it.each([
     { timeoutMs: 4_000, latencyMs: [1, 2] },
-    // A round trip is longer than a twelfth of the timeout, and than the time after which a ping is sent again.
+    // A round trip takes longer than the ping retransmission interval, a twelfth of the timeout.
     { timeoutMs: 4_000, latencyMs: [180, 200] },
     { timeoutMs: 10_000, latencyMs: [420, 450] },
   ] as const)(
-    'keeps its connection and its lock: timeout $timeoutMs ms, one way $latencyMs ms',
+    'keeps its connection and its lock: timeout $timeoutMs ms, one-way latency $latencyMs ms',
     (network) => {
       const { result, marks } = healthy(network);
       const names = new Set(marks.map(({ name }) => name));
@@ -54,12 +54,15 @@ describe('a session on a healthy network', () => {
   );
 });
 
-describe('a client that its server cannot hear', () => {
-  /** The waiter c1 is not heard any more from 2.5 s on; the holder lets go at 4.3 s, and c1 hears of that. */
+describe('a client whose outgoing messages are dropped', () => {
+  /**
+   * The messages of the waiter c1 are dropped from 2.5 s. The holder releases at 4.3 s, and c1
+   * receives that event.
+   */
   const { marks } = marksOf(
     `name: one-way
-title: A client that hears and is not heard
-claim: What it hears keeps its connection until the session is over.
+title: A client whose outgoing messages are dropped
+claim: Incoming events keep it connected until its session expires.
 protocol: zookeeper
 topology: { servers: [z1, z2, z3, store], clients: 2 }
 config: { tick: 500ms, sessionTimeout: 4s, holds: { c2: 2200ms } }
@@ -76,12 +79,13 @@ faults:
   );
   const lostUs = marks.find(({ node, name }) => node === 'c1' && name === 'disconnected')!.atUs;
 
-  it('takes an event for a sign of life, as the real client takes every byte', () => {
-    // It last had an answer before 2.2 s: two thirds of the timeout later would be 4.9 s.
+  it('counts a watch event as contact, like any byte in the real client', () => {
+    // Its last response was before 2.2 s. Without the event it would disconnect at 4.9 s, two
+    // thirds of the timeout later.
     expect(lostUs).toBeGreaterThan(5_000_000);
   });
 
-  it('learns that its session is over when the server closes the connection, before its own silence is over', () => {
+  it('disconnects when the server closes the expired session, before its own read timeout', () => {
     const sessionOverUs = 2_100_000 + 4_000_000;
     expect(lostUs).toBeGreaterThan(sessionOverUs);
     expect(lostUs).toBeLessThan(sessionOverUs + 500_000 + 100_000);

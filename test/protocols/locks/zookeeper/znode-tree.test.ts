@@ -5,7 +5,7 @@ import type { Operation, Txn } from '../../../../src/protocols/locks/zookeeper/s
 import { Watches, missedSince } from '../../../../src/protocols/locks/zookeeper/server/watches.ts';
 import { ZnodeTree } from '../../../../src/protocols/locks/zookeeper/server/znode-tree.ts';
 
-/** A tree with one session, number 1, the folders /q and /p, and a zxid that counts. */
+/** Creates a tree with session 1 and the znodes /q and /p. Each `apply` takes the next zxid. */
 function tree(firstSequence = 0) {
   const znodes = new ZnodeTree(firstSequence);
   let zxid = 0;
@@ -39,22 +39,22 @@ const set = (path: string, version: number, data = '7'): Txn => ({
 });
 const remove = (path: string): Txn => ({ op: 'delete', session: 1, path, version: -1 });
 
-describe('a tree of nodes', () => {
-  it('numbers sequential children by all creates below their parent', () => {
+describe('the znode tree', () => {
+  it('numbers sequential children by all creates under their parent', () => {
     const { apply } = tree();
     expect(apply(create('/q/a-', 'lock')).value).toBe('/q/a-0000000000');
     apply(create('/q/plain'));
     expect(apply(create('/q/b-', 'lock')).value).toBe('/q/b-0000000002');
   });
 
-  it('counts with 32 bits and a sign, as ZooKeeper does', () => {
+  it('uses a signed 32-bit counter, like ZooKeeper', () => {
     const { apply } = tree(2_147_483_647);
     expect(apply(create('/q/a-', 'lock')).value).toBe('/q/a-2147483647');
     expect(apply(create('/q/a-', 'lock')).value).toBe('/q/a--2147483648');
     expect(apply(create('/q/a-', 'lock')).value).toBe('/q/a--2147483647');
   });
 
-  it('begins to count anew when the parent is deleted and made again', () => {
+  it('resets the counter when the parent is deleted and recreated', () => {
     const { apply } = tree();
     apply(create('/q/a-', 'lock'));
     apply(remove('/q/a-0000000000'));
@@ -63,7 +63,7 @@ describe('a tree of nodes', () => {
     expect(apply(create('/q/a-', 'lock')).value).toBe('/q/a-0000000000');
   });
 
-  it('deletes all ephemeral nodes of a session in the transaction that closes it', () => {
+  it('deletes all ephemeral znodes of a session in the transaction that closes it', () => {
     const { apply, tree: znodes } = tree();
     apply(create('/q/a-', 'lock'));
     apply(create('/p/b-', 'lock'));
@@ -73,7 +73,7 @@ describe('a tree of nodes', () => {
     expect(znodes.children('/q')).toEqual(['stays']);
   });
 
-  it('refuses what a closed session still asks for', () => {
+  it('rejects requests from a closed session', () => {
     const { apply } = tree();
     apply({ op: 'closeSession', session: 1 });
     expect(apply(create('/q/a-', 'lock')).status).toBe('SessionExpired');
@@ -95,14 +95,14 @@ describe('a tree of nodes', () => {
     expect(apply(create('/q/e-0000000001/child')).status).toBe('NoChildrenForEphemerals');
   });
 
-  it('keeps in the parent who changed its list of children last, and how often', () => {
+  it("updates the parent's pzxid and cversion when its children change", () => {
     const { apply, tree: znodes } = tree();
     apply(create('/q/a'));
     apply(remove('/q/a'));
     expect(znodes.stat('/q')).toMatchObject({ czxid: 2, mzxid: 2, pzxid: 5, cversion: 2 });
   });
 
-  it('is the same after a snapshot, owners and counters too', () => {
+  it('is restored from a snapshot with its owners and counters', () => {
     const { apply, tree: znodes } = tree();
     apply(create('/q/a-', 'lock'));
     const copy = new ZnodeTree();
@@ -117,7 +117,7 @@ describe('a tree of nodes', () => {
 });
 
 describe('a multi', () => {
-  it('does all of it at one zxid', () => {
+  it('applies all operations at one zxid', () => {
     const { apply, tree: znodes } = tree();
     const ops = [node('/q/a'), node('/q/a/b'), node('/q/s-', 'lock')];
     const { status, value } = apply({ op: 'multi', session: 1, ops });
@@ -130,7 +130,7 @@ describe('a multi', () => {
     expect(znodes.stat('/q/a/b')?.czxid).toBe(4);
   });
 
-  it('does nothing when one operation fails, and says which', () => {
+  it('changes nothing if an operation fails, and reports which one', () => {
     const { apply, tree: znodes } = tree();
     apply(create('/q/a'));
     const before = { hash: znodes.hash, stat: znodes.stat('/q') };
@@ -158,7 +158,7 @@ describe('a multi', () => {
 });
 
 describe('a watch', () => {
-  it('is told of one change, once', () => {
+  it('fires only once', () => {
     const watches = new Watches();
     watches.add('data', '/q/a', 1);
     watches.add('children', '/q', 2);
@@ -170,7 +170,7 @@ describe('a watch', () => {
     expect(watches.fire(deleted)).toEqual([]);
   });
 
-  it('on a node and on its list of children tells once that the node is gone', () => {
+  it('on both a znode and its children reports a deletion once', () => {
     const watches = new Watches();
     watches.add('data', '/q', 1);
     watches.add('children', '/q', 1);
@@ -178,13 +178,13 @@ describe('a watch', () => {
     expect(watches.size).toBe(0);
   });
 
-  it('on a list of children does not tell of changed data', () => {
+  it('on children ignores data changes', () => {
     const watches = new Watches();
     watches.add('children', '/q', 2);
     expect(watches.fire({ kind: 'changed', path: '/q/a' })).toEqual([]);
   });
 
-  it('that is registered again tells what happened meanwhile, but not of what came and went', () => {
+  it('that is restored reports missed changes, except a znode that was created and deleted', () => {
     const { apply, tree: znodes } = tree();
     apply(create('/q/a'));
     apply(set('/q/a', -1));
@@ -199,8 +199,8 @@ describe('a watch', () => {
   });
 });
 
-describe('the end of a session', () => {
-  it('comes after its timeout and at most one tick later', () => {
+describe('session expiry', () => {
+  it('happens after the timeout and at most one tick later', () => {
     for (let heardUs = 0; heardUs < 1_000; heardUs += 37) {
       const tracker = new SessionTracker(500);
       tracker.touch(1, 1_000, heardUs);
@@ -211,7 +211,7 @@ describe('the end of a session', () => {
     }
   });
 
-  it('is final: a session being closed cannot be touched back to life', () => {
+  it('is final: contact cannot revive a session that is being closed', () => {
     const tracker = new SessionTracker(500);
     tracker.touch(1, 1_000, 0);
     expect(tracker.takeExpired(9_999)).toEqual([1]);

@@ -4,15 +4,15 @@ import { notification } from '../../../../src/protocols/messaging/notification/i
 import { matchMessage } from '../../../message.ts';
 import { complaintOf } from '../../complaint.ts';
 
-/** What a `config:` section is refused with: place, reason, fix. */
+/** Returns the error for a `config:` section as `key: reason; fix`. */
 function complaint(input: Readonly<Record<string, unknown>>, servers = 3): string {
   return complaintOf(() => notification.parseConfig(input, servers));
 }
 
 const SHARED = { storage: 'shared', notifiers: 2, receivers: 2 };
 
-describe('the configuration of notification', () => {
-  it('is complete without a word, for A, one notifier and one B', () => {
+describe('the notification configuration', () => {
+  it('defaults to A, one notifier and one B', () => {
     expect(complaint({})).toBe('none');
     const { jitter, clockDrift, notifiers, receivers } = notification.parseConfig({}, 3);
     expect({ jitter, clockDrift, notifiers, receivers }).toEqual({
@@ -23,7 +23,7 @@ describe('the configuration of notification', () => {
     });
   });
 
-  it('refuses what is no value of its key', () => {
+  it('rejects invalid values', () => {
     expect(complaint({ schedule: [] })).toEqual(matchMessage());
     expect(complaint({ schedule: ['0s', 'soon'] })).toEqual(matchMessage('"soon"'));
     expect(complaint({ schedule: ['0s', '-1s'] })).toEqual(matchMessage('"-1s"'));
@@ -41,24 +41,24 @@ describe('the configuration of notification', () => {
     ['republish', '100ms'],
     ['operationTimeout', '4s'],
     ['attemptTimeout', '500ms'],
-  ])('refuses a %s of 0s', (key, preset) => {
+  ])('rejects a %s of 0s', (key, preset) => {
     expect(complaint({ [key]: '0s' })).toEqual(matchMessage(`${key}:`, '0s', preset));
   });
 
-  it('refuses a schedule that ends before it begins: a repetition without a pause', () => {
+  it('rejects a schedule with a retry that has no delay', () => {
     expect(complaint({ schedule: ['15s', '0s'] })).toEqual(matchMessage('schedule:', 2, 1, '0s'));
     expect(complaint({ schedule: ['0s', '15s', '0s'] })).toEqual(matchMessage(3));
     expect(complaint({ schedule: ['0s'] })).toBe('none');
     expect(complaint({ schedule: ['0s', '15s', '15s', '5s'] })).toBe('none');
   });
 
-  it.each(['jitter', 'clockDrift'])('refuses a %s that is no share', (key) => {
+  it.each(['jitter', 'clockDrift'])('rejects a %s that is not a fraction', (key) => {
     for (const value of [-0.1, 1, 2, '10%', Number.NaN])
       expect(complaint({ [key]: value })).toEqual(matchMessage(`${key}:`, 0, 1));
     expect(complaint({ [key]: 0 })).toBe('none');
   });
 
-  it('refuses several notifiers with a table each', () => {
+  it('rejects several notifiers with separate tables', () => {
     for (const storage of ['db', 'memory'])
       expect(complaint({ notifiers: 2, storage }, 4)).toEqual(
         matchMessage('notifiers:', 2, 'storage: shared'),
@@ -66,7 +66,7 @@ describe('the configuration of notification', () => {
     expect(complaint({ storage: 'shared' }, 4)).toBe('none');
   });
 
-  it('refuses a lease that may run out while its call is waited for, wrong clocks included', () => {
+  it('rejects a lease that may expire during a call, allowing for clock drift', () => {
     const shared = { ...SHARED, callTimeout: '200ms' };
     expect(complaint({ ...shared, claimLease: '200ms' }, 6)).toEqual(
       matchMessage('claimLease:', '200ms', '246ms', 'callTimeout'),
@@ -76,7 +76,7 @@ describe('the configuration of notification', () => {
     expect(complaint({ ...shared, claimLease: '210ms', clockDrift: 0 }, 6)).toBe('none');
   });
 
-  it('refuses another number of servers, and says who they are', () => {
+  it('rejects a wrong number of servers and lists their roles', () => {
     expect(complaint({}, 2)).toEqual(matchMessage('topology:', 'notification', 3, 2, 'A', 'B'));
     expect(complaint(SHARED, 3)).toEqual(matchMessage(6, 3, 2));
     expect(complaint({ receivers: 3 }, 5)).toBe('none');

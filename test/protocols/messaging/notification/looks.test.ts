@@ -9,7 +9,10 @@ import { figureOf, watchRun } from '../../watch.ts';
 
 const NAMES = ['a', 'db', 'n1', 'n2', 'b1', 'b2'];
 
-/** One change that b1 hears of, and one that b2, when it is cut off, does not; seen `afterMs` into the run. */
+/**
+ * Runs one change for b1 and one for b2, which may be partitioned, and returns the views after
+ * `afterMs`.
+ */
 function looks(afterMs: number, cut: boolean) {
   const programs = new Map<string, NodeProgram>();
   const watched: typeof notification = {
@@ -46,8 +49,8 @@ ${cut ? 'faults: [{ id: cut, at: 1ms, kind: isolate, target: b2 }]' : ''}`;
   return { result, programs, lanes, tellers };
 }
 
-describe('what is seen of two notifiers before one database', () => {
-  it('is nothing to do when all is told', () => {
+describe('the view of two notifiers with a shared database', () => {
+  it('shows no pending work once everything is delivered', () => {
     const { result, programs, lanes, tellers } = looks(500, false);
     expect(view.describe(programs.get('db')!)).toEqual(
       matchMessage('x v1 success #1, y v1 success #1'),
@@ -65,12 +68,13 @@ describe('what is seen of two notifiers before one database', () => {
     expect(lanes.get('b1')!.label).toBe('x v1');
     expect(lanes.get('b2')!.label).toBe('y v1');
     expect(figureOf(result, 'calls')).toBe(2);
-    // Of each fact A's commit, the row, its result and the receiver's commit; both were claimed at once.
+    // Each fact needs fsyncs for A's commit, the row, the result and B's commit. One more claims
+    // both rows.
     expect(figureOf(result, 'forced-writes')).toBe(9);
   });
 
-  it('is the row that waits, its attempts, and who is calling', () => {
-    // Between the first call, some 60 ms into the run, and the end of its time, 200 ms later.
+  it('shows the pending row, its attempts and the calling notifier', () => {
+    // This is between the first call, at about 60 ms, and its timeout 200 ms later.
     const { result, programs, lanes, tellers } = looks(150, true);
     expect(view.describe(programs.get('db')!)).toEqual(
       matchMessage('x v1 success #1, y v1 pending #1'),

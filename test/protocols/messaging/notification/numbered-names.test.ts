@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { NumberedNames } from '../../../../src/protocols/messaging/notification/numbered-names.ts';
 
-it('makes the name of each word and number, also when it has forgotten them', () => {
+it('returns the correct name for each prefix and number, even after its cache is cleared', () => {
   const names = new NumberedNames((word, number) => `${word} v${number}`);
   for (let round = 0; round < 2; round += 1)
     for (let word = 0; word < 12_000; word += 1)

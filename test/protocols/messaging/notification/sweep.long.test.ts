@@ -3,7 +3,10 @@ import { describe, expect, it } from 'vitest';
 import { notification } from '../../../../src/protocols/messaging/notification/index.ts';
 import { crashSweep } from '../../watch.ts';
 
-/** One change while B (or the first of two) is away for longer than a short schedule, or not away at all. */
+/**
+ * Returns a scenario with one change, in which the first receiver is down for `awayMs` (0 for
+ * never).
+ */
 function text(config: object, servers: readonly string[], awayMs: number, faults: string): string {
   const [away] = servers.filter((name) => name.startsWith('b'));
   const own =
@@ -30,7 +33,7 @@ const SHARED = { ...OWN, storage: 'shared', notifiers: 2, claimLease: '200ms' };
 
 describe('a crash at any event', () => {
   it.each(['a', 'notifier', 'b'])(
-    'of %s neither breaks a rule nor loses a fact or its alarm, whether B answers or not',
+    'of %s violates no invariant and loses no fact or alert, whether B is up or down',
     (node) => {
       for (const awayMs of [0, 1_300]) {
         const sweep = crashSweep(
@@ -46,7 +49,7 @@ describe('a crash at any event', () => {
   );
 
   it.each(['a', 'db', 'n1', 'n2', 'b'])(
-    'of %s, with two notifiers before one database, neither breaks a rule nor loses a fact or its alarm',
+    'of %s, with two notifiers and a shared database, violates no invariant and loses no fact or alert',
     (node) => {
       for (const awayMs of [0, 1_300]) {
         const sweep = crashSweep(

@@ -11,12 +11,15 @@ const SYNC_US = 1_000;
 interface Case {
   readonly config: Readonly<Record<string, unknown>>;
   readonly servers: readonly string[];
-  /** All clocks but B's, in parts per million. */
+  /** The drift of all server clocks except B's, in parts per million. */
   readonly driftPpm: number;
   readonly awayMs: number;
 }
 
-/** The longest window over some seeds when B is away for a while, and the bound that the parameters give. */
+/**
+ * Returns the longest convergence window over ten seeds with an outage of B, and the computed
+ * bound.
+ */
 function windowsUs({ config, servers, driftPpm, awayMs }: Case): {
   seenUs: number;
   boundUs: number;
@@ -47,9 +50,9 @@ function windowsUs({ config, servers, driftPpm, awayMs }: Case): {
   return { seenUs, boundUs };
 }
 
-describe('the window between A and B', () => {
+describe('the convergence window between A and B', () => {
   it.each([0.1, 150, 500, 1_500, 3_000])(
-    'follows from schedule, jitter and clocks when B is away for %s ms',
+    'stays within the bound from the schedule, jitter and drift when B is down for %s ms',
     (awayMs) => {
       for (const driftPpm of [-100_000, 0, 100_000])
         for (const [config, servers] of [
@@ -64,7 +67,7 @@ describe('the window between A and B', () => {
     },
   );
 
-  it('has no bound when the outage may outlast the schedule', () => {
+  it('is unbounded if the outage may outlast the schedule', () => {
     const config = notification.parseConfig({ schedule: ['0s', '1s', '1s'] }, 3);
     expect(convergenceWindowUs(config, 1_600_000, LATENCY_US, SYNC_US)).toBeLessThan(4_000_000);
     expect(convergenceWindowUs(config, 1_900_000, LATENCY_US, SYNC_US)).toBe(Infinity);

@@ -20,21 +20,21 @@ function stateOf(records: readonly BrokerRecord[], queues = 2, groups = 2): Brok
   return state;
 }
 
-describe("a broker's state", () => {
-  it('keeps a half message invisible until it is a message', () => {
+describe('the broker state', () => {
+  it('keeps a half message invisible until it is committed', () => {
     const half: BrokerRecord = { kind: 'half', half: '1', content: content('k') };
     const state = stateOf([half]);
     expect(state.halves.get('1')?.content.key).toBe('k');
     expect(deliveriesFor(state, 0, [{ queue: 0, next: 0, done: 0 }], 9)).toEqual([]);
   });
 
-  it('counts checks in the log, so that a restart forgets none', () => {
+  it('counts checks in the log, so that they survive a restart', () => {
     const half: BrokerRecord = { kind: 'half', half: '1', content: content('k') };
     const checked: BrokerRecord = { kind: 'checked', half: '1' };
     expect(stateOf([half, checked, checked]).halves.get('1')?.checks).toBe(2);
   });
 
-  it('ends several half messages with one record of the op queue', () => {
+  it('resolves several half messages with one op queue record', () => {
     const state = stateOf([
       { kind: 'half', half: '1', content: content('k') },
       { kind: 'half', half: '2', content: content('l') },
@@ -50,7 +50,7 @@ describe("a broker's state", () => {
     expect([...state.ended.values()]).toEqual(['committed', 'rolledBack']);
   });
 
-  it('puts messages of one account into one queue, in their order', () => {
+  it('puts the messages of one account into one queue, in order', () => {
     const state = stateOf(
       ['a', 'b', 'c'].map((key) => ({ kind: 'message', content: content(key), half: null })),
     );
@@ -58,7 +58,7 @@ describe("a broker's state", () => {
     expect(state.queues[queue]!.map((queued) => queued.content.key)).toEqual(['a', 'b', 'c']);
   });
 
-  it('keeps what each group has done apart', () => {
+  it("tracks each group's progress separately", () => {
     const state = stateOf([
       { kind: 'message', content: content('k'), half: null },
       { kind: 'offset', group: 1, queue: 0, offset: 1 },
@@ -73,7 +73,7 @@ describe("a broker's state", () => {
   });
 
   test.prop([fc.nat(6), fc.nat(6), fc.nat(8)])(
-    'gives a consumer what follows its place, no more than it has room for or may read',
+    "delivers from the consumer's position, limited by its room and the readable length",
     (next, room, readable) => {
       const state = stateOf(
         [0, 1, 2, 3, 4].map((n) => ({ kind: 'message', content: content(`k${n}`), half: null })),
@@ -87,7 +87,7 @@ describe("a broker's state", () => {
   );
 });
 
-describe('how long two logs are the same', () => {
+describe('the common prefix of two logs', () => {
   const entriesOf = (epochs: readonly number[]): Entry[] =>
     epochs.map((epoch) => ({ epoch, record: { kind: 'reversed', key: 'k' } }));
 

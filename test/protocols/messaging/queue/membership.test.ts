@@ -6,13 +6,13 @@ import { Membership } from '../../../../src/protocols/messaging/queue/broker/mem
 const MEMBER_US = 1_000;
 
 describe('the membership of a consumer group', () => {
-  it('gives a lonely process every queue', () => {
+  it('assigns all queues to a single member', () => {
     const members = new Membership(3, MEMBER_US);
     members.heard(7, [], 0);
     expect(members.queuesOf(7, false)).toEqual([0, 1, 2]);
   });
 
-  it('forgets who is silent, and gives its queues to the others', () => {
+  it('removes an unresponsive member and reassigns its queues', () => {
     const members = new Membership(2, MEMBER_US);
     members.heard(1, [0], 0);
     members.heard(2, [1], 0);
@@ -20,7 +20,7 @@ describe('the membership of a consumer group', () => {
     expect(members.queuesOf(2, false)).toEqual([0, 1]);
   });
 
-  it('moves a queue only when its owner has let it go, where order counts', () => {
+  it('in ordered mode, moves a queue only after its owner has released it', () => {
     const members = new Membership(2, MEMBER_US);
     members.heard(1, [0, 1], 0);
     members.heard(2, [], 1);
@@ -30,7 +30,7 @@ describe('the membership of a consumer group', () => {
     expect(members.queuesOf(2, true)).toEqual([1]);
   });
 
-  it('moves a queue at once where order does not count', () => {
+  it('in unordered mode, moves a queue immediately', () => {
     const members = new Membership(2, MEMBER_US);
     members.heard(1, [0, 1], 0);
     members.heard(2, [], 1);
@@ -38,7 +38,7 @@ describe('the membership of a consumer group', () => {
   });
 
   test.prop([fc.integer({ min: 1, max: 9 }), fc.uniqueArray(fc.nat(20), { minLength: 1 })])(
-    'gives every queue to exactly one member, and no member two more than another',
+    'assigns each queue to exactly one member, with counts that differ by at most one',
     (queueCount, nodes) => {
       const members = new Membership(queueCount, MEMBER_US);
       for (const node of nodes) members.heard(node, [], 0);

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { messaging } from '../../../../src/protocols/messaging/queue/index.ts';
 import { crashSweep } from '../../watch.ts';
 
-/** One transfer through these servers. */
+/** Returns a scenario with one transfer on these servers. */
 function oneTransfer(servers: string, config: string, faults: string): string {
   return `
 name: one-transfer
@@ -20,7 +20,7 @@ script:
 ${faults}`;
 }
 
-describe('a transfer by a reliable message, when a server crashes at any event of it', () => {
+describe('a transfer by reliable messaging, with a server crash at any event', () => {
   it.each([
     ['the three servers', 'a, mq, b', 'onDead: reverse', ['a', 'mq', 'b']],
     [
@@ -41,7 +41,7 @@ describe('a transfer by a reliable message, when a server crashes at any event o
       'mode: outbox, relays: 2, receipts: true',
       ['a', 'r1', 'mq', 'b'],
     ],
-  ])('%s: nothing is lost, and nothing happens twice', (_, servers, config, nodes) => {
+  ])('%s: nothing is lost or applied twice', (_, servers, config, nodes) => {
     for (const node of nodes) {
       const { runs, broken } = crashSweep(
         messaging,

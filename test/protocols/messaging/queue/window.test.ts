@@ -6,7 +6,10 @@ import { compileScenario } from '../../../../src/scenario/compile/compile.ts';
 import { runScenario } from '../../../../src/scenario/run/run.ts';
 import { matchMessage } from '../../../message.ts';
 
-/** The longest time from A's commit to B's effect when every EndTx of the first `lostMs` is lost, in µs. */
+/**
+ * Returns the longest time in µs from A's commit to B's effect if every EndTx in the first `lostMs`
+ * is lost.
+ */
 function windowUs(lostMs: number): number {
   let monitor: MessagingMonitor | null = null;
   const watched = {
@@ -32,8 +35,8 @@ faults:
   return monitor!.windowMaxUs;
 }
 
-describe('the window between A and B', () => {
-  it('is at most immunity and as many check intervals as the outage took, plus the way', () => {
+describe('the convergence window between A and B', () => {
+  it('is bounded by the immunity, the check intervals during the outage and the network latency', () => {
     for (const lostMs of [200, 1_000, 2_000]) {
       const checks = Math.ceil(lostMs / 500) + 1;
       const bound = 300_000 + checks * 500_000 + 100_000;
@@ -43,8 +46,8 @@ describe('the window between A and B', () => {
   });
 });
 
-describe('the configuration of reliable messages', () => {
-  it('refuses what cannot work', () => {
+describe('the messaging configuration', () => {
+  it('rejects invalid settings', () => {
     expect(() => messaging.parseConfig({}, 4)).toThrow(matchMessage(3, 4));
     expect(() => messaging.parseConfig({ checkInterval: '0s' }, 3)).toThrow(
       matchMessage('checkInterval'),
@@ -68,10 +71,10 @@ describe('the configuration of reliable messages', () => {
       matchMessage('outbox'),
     );
     expect(() => messaging.parseConfig({ producers: 2, instances: 1 }, 5)).toThrow(
-      /whose database/,
+      /instances support only one producer/,
     );
     expect(() => messaging.parseConfig({ mode: 'outbox', producers: 2, relays: 1 }, 5)).toThrow(
-      /whose outbox/,
+      /relays support only one producer/,
     );
     expect(() => messaging.parseConfig({ claimLease: '100ms' }, 3)).toThrow(
       matchMessage('sendTimeout'),
