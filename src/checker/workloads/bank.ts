@@ -59,7 +59,7 @@ export const bank: Workload = {
         'amount' in op.input &&
         (isFailed(op) || isNumeric(op.input['amount']))
         ? undefined
-        : '{from, to, amount} with a numeric amount as the argument of a transfer';
+        : '{from, to, amount} as the argument of a transfer, where amount is a number';
     return !isOk(op) || parseBalances(op.output) !== undefined
       ? undefined
       : 'a number for each account as the result of a read: {account: balance} or [{id, balance}, ...]';

@@ -30,7 +30,7 @@ export const monotonicRows: Workload = {
     if (op.f === 'add')
       return (op.output ?? null) === null || addedValueOf(op) !== undefined
         ? undefined
-        : 'the row {val, sts} with a numeric val as the result of an add';
+        : 'the row {val, sts} as the result of an add, where val is a number';
     return parseRows(op.output) === undefined
       ? 'a list of {val, sts} as the result of a read, where val is a number and sts is a number or a date'
       : undefined;
