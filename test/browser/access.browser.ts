@@ -147,7 +147,7 @@ describe('accessibility', () => {
     expect(await table.getAttribute('aria-rowcount')).toBe(String(rows + 1));
     expect(await table.locator('tbody tr').count()).toBeLessThan(80);
     const current = table.locator('tr[aria-current="true"]');
-    expect(await current.textContent()).toContain('c2 learns: read x ok -> 1');
+    expect(await current.textContent()).toContain('c2 completes: read x ok -> 1');
   });
 
   it('autoplay works, except when reduced motion is preferred', async () => {

@@ -78,7 +78,7 @@ describe('a report opened from a file', () => {
     expect(await page.getByTestId('headline').textContent()).toEqual(
       matchMessage('Stale read', 'c2', 'x = 1', 'c1', 'x := 2'),
     );
-    expect(await page.getByTestId('badge').textContent()).toBe('✗ violated, as declared');
+    expect(await page.getByTestId('badge').textContent()).toBe('✗ expected failure');
     const canvas = (await page.locator('#space-time').boundingBox())!;
     expect(story.y + story.height).toBeLessThan(800);
     const { violationRow } = await ask<{ violationRow: number }>(page, 'facts()');
@@ -149,7 +149,7 @@ describe('a report that cannot be loaded', () => {
     const file = reports.workshop.path('cut.html');
     writeFileSync(file, whole.replace(data, data.slice(0, data.length / 2)));
     const { page } = await browser.open(file);
-    expect(await page.getByTestId('failure').textContent()).toMatch(/cut off|damaged/);
+    expect(await page.getByTestId('failure').textContent()).toMatch(/truncated|corrupt/);
   });
 });
 

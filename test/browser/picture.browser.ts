@@ -135,7 +135,7 @@ describe('messages', () => {
     expect(geometry.messages).toBe(result.messages.sent);
     expect(data.rows.kind.length).toBeGreaterThan(0);
     expect(await showcase.getByTestId('shown').textContent()).toContain(
-      `${result.messages.sent} messages, each drawn`,
+      `${result.messages.sent} messages`,
     );
   });
 
@@ -144,7 +144,7 @@ describe('messages', () => {
     const { page } = await browser.open(file);
     await ask(page, 'set({ from: 0, to: 30000000 })');
     expect(await page.getByTestId('shown').textContent()).toMatch(
-      /messages drawn in bundles|each drawn/,
+      /messages (and operations )?are bundled|\d+ messages/,
     );
   });
 });
@@ -194,20 +194,22 @@ describe('the violation', () => {
     expect(await page.locator('tr.culprit').textContent()).toContain('✗ #3c2read x');
     expect(await page.locator('tr.witness').count()).toBe(2);
     expect(await page.getByTestId('order').textContent()).toContain('#0 < #1 < #2');
-    expect(await page.getByTestId('order').textContent()).toContain('stops just before #3');
+    expect(await page.getByTestId('order').textContent()).toContain('stops before #3');
   });
 
   it('is at most three keystrokes away from the fault that caused it', async () => {
     const { page } = await browser.open(await reports.write('keys', ['showcase']), {
       hash: '#e=1',
     });
-    expect(await page.getByTestId('cause').textContent()).toMatch(/^Proven cause: cut\./);
+    expect(await page.getByTestId('cause').textContent()).toMatch(
+      /^Proven cause: cut \(isolate n1\)\./,
+    );
     await page.keyboard.press('n');
     await drawn(page);
     expect(await page.locator('.fault-line').textContent()).toContain('proven cause: cut');
     await page.keyboard.press('f');
     await drawn(page);
-    expect(await page.getByTestId('inspected').textContent()).toContain('fault begins: cut');
+    expect(await page.getByTestId('inspected').textContent()).toContain('fault starts: cut');
   });
 });
 
@@ -231,7 +233,7 @@ describe('causes', () => {
     await showcase.mouse.click(box.x + x - 2, box.y + lane.barTop + 5);
     await drawn(showcase);
     expect(await showcase.getByTestId('inspected').textContent()).toContain(
-      'c1 learns: write x 1 ok',
+      'c1 completes: write x 1 ok',
     );
     expect(await showcase.getByTestId('why').locator('li').count()).toBeGreaterThan(1);
   });

@@ -23,7 +23,7 @@ describe('the manual order editor', () => {
     expect(await page.getByTestId('own-verdict').textContent()).toEqual(
       matchMessage('#3', 'x', '-> 1', 2, 1),
     );
-    await page.getByRole('button', { name: 'take #2 out' }).click();
+    await page.getByRole('button', { name: 'Remove #2' }).click();
     expect(await page.getByTestId('own-verdict').textContent()).toEqual(matchMessage('#2', 'x', 2));
   });
 
@@ -31,7 +31,7 @@ describe('the manual order editor', () => {
     const { page } = await browser.open(await reports.write('passing', ['leader-read-quorum']), {
       hash: '#v=operations',
     });
-    await page.getByRole('button', { name: 'as far as the checker came' }).click();
+    await page.getByRole('button', { name: "checker's order" }).click();
     expect(await page.getByTestId('own-verdict').textContent()).toEqual(matchMessage('✓'));
   });
 });

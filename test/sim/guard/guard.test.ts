@@ -21,6 +21,7 @@ import { describe, expect, it } from 'vitest';
 
 import { AmbientAccessError, AmbientGuard } from '../../../src/sim/guard/guard.ts';
 import { guardedModules } from '../../../src/sim/guard/modules.ts';
+import type * as Modules from '../../../src/sim/guard/modules.ts';
 import { Simulation } from '../../../src/sim/engine/simulation.ts';
 import { matchMessage } from '../../message.ts';
 import { buildWorld, starting } from '../support/build-world.ts';
@@ -297,7 +298,7 @@ describe('the guard', () => {
   it('keeps guarding imported functions when a second copy of the library loads', async () => {
     AmbientGuard.prepare();
     const again = '../../../src/sim/guard/modules.ts?again';
-    const copy = (await import(again)) as { guardedModules: typeof guardedModules };
+    const copy = (await import(again)) as typeof Modules;
     expect(copy.guardedModules).not.toBe(guardedModules);
     copy.guardedModules();
     expect(runWith(() => hrtime())).toBeInstanceOf(AmbientAccessError);
