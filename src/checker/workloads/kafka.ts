@@ -130,7 +130,7 @@ function checkStep(before: Message, next: Message, known: readonly Offset[]): Fi
     countLeading(known, (offset) => offset < to),
   );
   if (to > from && skipped.length === 0) return undefined;
-  const same = before.op === next.op ? 'in one operation' : `after ${idOf(before.op)}`;
+  const same = before.op === next.op ? 'in the same operation' : `polled by ${idOf(before.op)}`;
   const polled = fact`${idOf(next.op)} polled offset ${toParameter(to)} of key ${next.key}`;
   return finding(
     to > from ? 'skipped' : 'went back',

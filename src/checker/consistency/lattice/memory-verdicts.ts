@@ -116,7 +116,7 @@ export class MemoryVerdicts {
         if (refused === 0) return this.#words.holds(name, procedure);
         return this.#words.notJudged(
           name,
-          `${refused} compare-and-sets failed their comparison (first: #${this.#reading.refusedComparisons[0]!}), which the ` +
+          `the comparison failed in ${refused} compare-and-set${refused === 1 ? '' : 's'} (first: #${this.#reading.refusedComparisons[0]!}), which the ` +
             'definition of this model does not cover; the other operations show no violation',
         );
       }
