@@ -27,11 +27,11 @@ export default {
     'test/services/runtime/{http2,net}/run-case.ts',
     // Scripts that have no npm script.
     'tools/compat/record.mjs',
-    'tools/docs/store-stories.mjs',
+    'tools/docs/store-scenarios.mjs',
     'tools/histories/{etcd,record,redis}.mjs',
     'tools/peers/measure.mjs',
     // Scripts bundle these and then import the bundle.
-    'tools/docs/{*-tables,reference-parts,store-stories}.ts',
+    'tools/docs/{*-tables,reference-parts,store-scenarios}.ts',
     'test/node-internals/gap-report.ts',
   ],
 } satisfies KnipConfig;

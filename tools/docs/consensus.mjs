@@ -14,7 +14,7 @@ const { consensusTables } = await importSource(
 const tables = consensusTables();
 fillBlocks(
   root,
-  'docs/protocols/consensus-measured.md',
+  'docs/protocols/consensus.md',
   'npm run docs:consensus',
   (_kind, name) => tables[name],
 );

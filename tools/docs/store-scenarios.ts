@@ -24,7 +24,7 @@ const MOST_MS = 10_000;
 /**
  * Finds, shrinks and writes a failing scenario for each level that a store violates. This is slow.
  */
-export function writeStoreStories(root: string, only: RegExp): void {
+export function writeStoreScenarios(root: string, only: RegExp): void {
   const folder = join(root, 'scenarios', 'stores');
   mkdirSync(folder, { recursive: true });
   for (const row of STORE_ROWS.filter(({ id }) => only.test(id))) {

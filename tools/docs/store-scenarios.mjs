@@ -6,8 +6,8 @@ import { fileURLToPath } from 'node:url';
 import { importSource } from '../build/bundle.mjs';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
-const { writeStoreStories } = await importSource(
+const { writeStoreScenarios } = await importSource(
   root,
-  join(root, 'tools', 'docs', 'store-stories.ts'),
+  join(root, 'tools', 'docs', 'store-scenarios.ts'),
 );
-writeStoreStories(root, new RegExp(process.argv[2] ?? ''));
+writeStoreScenarios(root, new RegExp(process.argv[2] ?? ''));

@@ -11,7 +11,7 @@ import { markdown } from './table.ts';
 
 const RUNS = 100;
 
-export function copyTables(root: string): Readonly<Record<string, string>> {
+export function replicationTables(root: string): Readonly<Record<string, string>> {
   const seeds = Array.from({ length: RUNS }, (_, at) => String(at + 1));
   const bases = SITUATIONS.map(
     (name) =>
@@ -42,8 +42,8 @@ export function copyTables(root: string): Readonly<Record<string, string>> {
   return {
     matrix: markdown(matrix),
     systems: markdown([
-      ['`system`', 'description', 'source'],
-      ...SYSTEMS.map(({ name, says, source }) => [`\`${name}\``, says, source]),
+      ['`system`', 'description'],
+      ...SYSTEMS.map(({ name, says }) => [`\`${name}\``, says]),
     ]),
   };
 }

@@ -7,8 +7,11 @@ import { importSource } from '../build/bundle.mjs';
 import { fillBlocks } from './blocks.mjs';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
-const { copyTables } = await importSource(root, join(root, 'tools', 'docs', 'copy-tables.ts'));
-const tables = copyTables(root);
+const { replicationTables } = await importSource(
+  root,
+  join(root, 'tools', 'docs', 'replication-tables.ts'),
+);
+const tables = replicationTables(root);
 fillBlocks(
   root,
   'docs/protocols/replication.md',
