@@ -26,7 +26,10 @@ export class Acceptor {
    */
   lineage: object = {};
 
-  /** Phase 1b: "a number greater than that of any prepare request to which it has already responded". */
+  /**
+   * Phase 1b: "a number greater than that of any prepare request to which it has already
+   * responded".
+   */
   mayPromise(ballot: number): boolean {
     return ballot > this.promised;
   }

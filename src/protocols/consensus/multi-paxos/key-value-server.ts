@@ -56,7 +56,10 @@ export class KeyValueServer extends PaxosServer {
     else this.proposeCommand(caller, request);
   }
 
-  /** "Clients send commands to the leader, who decides where in the sequence each command should appear" (Lamport 2001, §3). */
+  /**
+   * "Clients send commands to the leader, who decides where in the sequence each command should
+   * appear" (Lamport 2001, §3).
+   */
   protected proposeCommand(caller: Caller, request: ClientRequest): void {
     if (this.nextSlot > this.chosenUpTo + this.config.window) {
       this.answer(caller, 'busy', null);

@@ -170,7 +170,10 @@ export abstract class PaxosServer extends LoggedNode<PaxosRecord> implements Pax
     if (!this.inert) this.resetElectionTimer();
   }
 
-  /** "An acceptor records its intended response in stable storage before actually sending the response" (§2.5). */
+  /**
+   * "An acceptor records its intended response in stable storage before actually sending the
+   * response" (§2.5).
+   */
   protected whenDurable(then: () => void): void {
     this.#force.whenDurable(then);
   }
@@ -319,14 +322,20 @@ export abstract class PaxosServer extends LoggedNode<PaxosRecord> implements Pax
     this.transmit(to, { type: 'Refused', ballot, promised: this.acceptor.promised });
   }
 
-  /** "If the proposer receives a response to its prepare requests (numbered n) from a majority of the acceptors" (§2.2). */
+  /**
+   * "If the proposer receives a response to its prepare requests (numbered n) from a majority of
+   * the acceptors" (§2.2).
+   */
   protected onPromise(from: NodeId, { ballot, accepted }: PromiseReply): void {
     if (this.role !== 'candidate' || !this.isCurrent(ballot)) return;
     this.promises.set(from, accepted);
     if (this.promises.size >= this.quorum()) this.lead();
   }
 
-  /** "Response messages are tagged with the corresponding proposal number to prevent confusion" (§2.5). */
+  /**
+   * "Response messages are tagged with the corresponding proposal number to prevent confusion"
+   * (§2.5).
+   */
   protected isCurrent(ballot: number): boolean {
     return ballot === this.ballot;
   }
@@ -383,7 +392,10 @@ export abstract class PaxosServer extends LoggedNode<PaxosRecord> implements Pax
     return proposal.ballot > other.ballot;
   }
 
-  /** "We let it fill the gap immediately by proposing a special no-op command that leaves the state unchanged" (§3). */
+  /**
+   * "We let it fill the gap immediately by proposing a special no-op command that leaves the state
+   * unchanged" (§3).
+   */
   protected gapValue(): Value | null {
     return this.newValue(null);
   }
@@ -413,7 +425,10 @@ export abstract class PaxosServer extends LoggedNode<PaxosRecord> implements Pax
     return { type: 'Accept', ballot, slots, values: proposed, chosenUpTo };
   }
 
-  /** "When the leader fails to receive the expected response to its phase 2 messages, it will retransmit" (§3). */
+  /**
+   * "When the leader fails to receive the expected response to its phase 2 messages, it will
+   * retransmit" (§3).
+   */
   protected retransmit(): void {
     for (const peer of this.peers) {
       const missing = new Map<number, Value>();
@@ -439,7 +454,10 @@ export abstract class PaxosServer extends LoggedNode<PaxosRecord> implements Pax
 
   // --- Phase 2, at an acceptor ---
 
-  /** Phase 2b: "it accepts the proposal unless it has already responded to a prepare request having a number greater" (§2.2). */
+  /**
+   * Phase 2b: "it accepts the proposal unless it has already responded to a prepare request having
+   * a number greater" (§2.2).
+   */
   protected onAccept(from: NodeId, { ballot, slots, values, chosenUpTo }: Accept): void {
     if (!this.acceptor.mayAccept(ballot)) {
       this.refuse(from, ballot);

@@ -99,7 +99,10 @@ export class KeyValueReplica extends Raft {
     else this.answer(caller, 'notLeader', null);
   }
 
-  /** "If command received from client: append entry to local log, respond after entry applied" (Raft Figure 2). */
+  /**
+   * "If command received from client: append entry to local log, respond after entry applied" (Raft
+   * Figure 2).
+   */
   protected proposeCommand(caller: Caller, request: ClientRequest): void {
     if (!this.acceptsProposals()) {
       this.answer(caller, 'busy', null);
@@ -391,7 +394,10 @@ export class KeyValueReplica extends Raft {
     this.serveAskedReads();
   }
 
-  /** "Wait for the state machine to advance at least as far as the readIndex" (dissertation §6.4, step 4). */
+  /**
+   * "Wait for the state machine to advance at least as far as the readIndex" (dissertation §6.4,
+   * step 4).
+   */
   protected serveAskedReads(): void {
     for (const [ticket, read] of this.#asked)
       if (read.readIndex > 0 && this.hasApplied(read.readIndex)) {

@@ -50,7 +50,10 @@ export interface RequestPreVoteReply {
   readonly voteGranted: boolean;
 }
 
-/** Invoked by the leader to replicate log entries; without entries it is the heartbeat (Raft Figure 2). */
+/**
+ * Invoked by the leader to replicate log entries; without entries it is the heartbeat (Raft Figure
+ * 2).
+ */
 export interface AppendEntries {
   readonly type: 'AppendEntries';
   readonly term: number;

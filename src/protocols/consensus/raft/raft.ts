@@ -328,7 +328,10 @@ export abstract class Raft implements RaftView, WithInnerState {
     return term < this.currentTerm;
   }
 
-  /** "Reply false if log doesn't contain an entry at prevLogIndex whose term matches prevLogTerm" (Raft §5.3). */
+  /**
+   * "Reply false if log doesn't contain an entry at prevLogIndex whose term matches prevLogTerm"
+   * (Raft §5.3).
+   */
   protected consistent(request: AppendEntries): boolean {
     // A compacted prefix is committed, so it matches the log of every leader.
     if (request.prevLogIndex < this.log.compactedIndex) return true;
@@ -470,7 +473,10 @@ export abstract class Raft implements RaftView, WithInnerState {
 
   // --- Rules for all servers (Figure 2) ---
 
-  /** "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower" (Figure 2). */
+  /**
+   * "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to
+   * follower" (Figure 2).
+   */
   protected observeTerm(term: number): void {
     if (term > this.currentTerm) this.becomeFollower(term, null);
   }
@@ -517,7 +523,10 @@ export abstract class Raft implements RaftView, WithInnerState {
     if (this.snapshotDue()) this.takeSnapshot();
   }
 
-  /** "If commitIndex > lastApplied: increment lastApplied, apply log[lastApplied] to state machine" (Figure 2). */
+  /**
+   * "If commitIndex > lastApplied: increment lastApplied, apply log[lastApplied] to state machine"
+   * (Figure 2).
+   */
   protected applyCommitted(): void {
     while (this.lastApplied < this.commitIndex) {
       const next = this.lastApplied + 1;
@@ -615,7 +624,10 @@ export abstract class Raft implements RaftView, WithInnerState {
 
   // --- Rules for candidates (Figure 2, §5.2) ---
 
-  /** "Increment currentTerm, vote for self, reset election timer, send RequestVote RPCs" (Raft Figure 2). */
+  /**
+   * "Increment currentTerm, vote for self, reset election timer, send RequestVote RPCs" (Raft
+   * Figure 2).
+   */
   startElection(leadershipTransfer: boolean): void {
     this.role = 'candidate';
     this.enterTerm(this.currentTerm + 1, this.id);
@@ -789,7 +801,10 @@ export abstract class Raft implements RaftView, WithInnerState {
       this.replicateTo(peers[at]!, this.progress[peers[at]!]!);
   }
 
-  /** "If last log index >= nextIndex for a follower: send AppendEntries with entries starting at nextIndex". */
+  /**
+   * "If last log index >= nextIndex for a follower: send AppendEntries with entries starting at
+   * nextIndex".
+   */
   protected replicateTo(peer: NodeId, progress: Progress): void {
     while (progress.nextIndex <= this.log.lastIndex && this.sendNext(peer, progress));
   }
@@ -934,7 +949,10 @@ export abstract class Raft implements RaftView, WithInnerState {
     return progress.mode === 'probe' && reply.rejectedIndex === progress.nextIndex - 1;
   }
 
-  /** "If AppendEntries fails because of log inconsistency: decrement nextIndex and retry" (Raft §5.3). */
+  /**
+   * "If AppendEntries fails because of log inconsistency: decrement nextIndex and retry" (Raft
+   * §5.3).
+   */
   protected nextAfterRejection(progress: Progress, reply: AppendEntriesReply): number {
     const next =
       this.config.backtracking === 'slow' ? reply.rejectedIndex : this.skipConflictingTerm(reply);
@@ -954,8 +972,8 @@ export abstract class Raft implements RaftView, WithInnerState {
   // --- Rules for leaders (Figure 2): committing (§5.3, §5.4.2) ---
 
   /**
-   * "If there exists an N such that N > commitIndex, a majority of matchIndex[i] >= N, and log[N].term == currentTerm:
-   * set commitIndex = N" (Raft Figure 2, §5.3, §5.4).
+   * "If there exists an N such that N > commitIndex, a majority of matchIndex[i] >= N, and
+   * log[N].term == currentTerm: set commitIndex = N" (Raft Figure 2, §5.3, §5.4).
    */
   protected commitByCounting(): void {
     const index = this.replicatedIndex();
@@ -1318,8 +1336,8 @@ export abstract class Raft implements RaftView, WithInnerState {
   }
 
   /**
-   * "If existing log entry has same index and term as snapshot's last included entry, retain log entries following it",
-   * otherwise "discard the entire log" (Raft Figure 13, rules 6-8).
+   * "If existing log entry has same index and term as snapshot's last included entry, retain log
+   * entries following it", otherwise "discard the entire log" (Raft Figure 13, rules 6-8).
    */
   protected install(snapshot: Snapshot): void {
     const { lastIncludedIndex: index, lastIncludedTerm: term } = snapshot;
@@ -1432,7 +1450,10 @@ export abstract class Raft implements RaftView, WithInnerState {
 
   // --- Membership changes (§6; single-server changes: dissertation §4.1) ---
 
-  /** "A server always uses the latest configuration in its log, regardless of whether it is committed" (Raft §6). */
+  /**
+   * "A server always uses the latest configuration in its log, regardless of whether it is
+   * committed" (Raft §6).
+   */
   protected activateMembership(entry: Entry): void {
     this.memberships.add(entry.index, entry.membership!);
     this.adoptLatestMembership();
