@@ -30,7 +30,7 @@ describe('replica lag', () => {
   it.each(['primary', 'quorum'])('returns to zero with writes: %s', (writes) => {
     const text = `
 name: behind
-title: one copy is cut off for a while
+title: one replica is briefly partitioned
 protocol: replication
 topology: { servers: 3, clients: 2 }
 config: { writes: ${writes} }

@@ -6,7 +6,7 @@ import { watchRun, withVerdict } from '../../watch.ts';
 
 const TEXT = `
 name: stranger
-title: a transfer, and somebody who takes part in nothing
+title: a transfer and a non-participant
 protocol: tcc
 topology: { servers: 4, clients: 2 }
 network: { latency: 5ms }
