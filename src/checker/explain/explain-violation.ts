@@ -166,8 +166,8 @@ function fewBefore({ before }: Pick<Possible, 'before'>): readonly number[] {
   return before.length <= MOST_BEFORE ? before : [];
 }
 
-const fewMeanwhile = ({ meanwhile }: Possible): readonly number[] =>
-  meanwhile.length <= MOST_MEANWHILE ? meanwhile : [];
+const fewMeanwhile = ({ concurrent }: Possible): readonly number[] =>
+  concurrent.length <= MOST_MEANWHILE ? concurrent : [];
 
 /**
  * Returns a remark such as ` (4 of them listed)` if the operation table shows only some of
@@ -179,8 +179,8 @@ function someListed(changes: readonly number[], listed: readonly number[]): stri
 }
 
 function countReasons(possible: Possible, listed: readonly number[]): Fact[] {
-  const { read, meanwhile, before, left } = possible;
-  const others = meanwhile.map((index) => `#${index}`).join(', ');
+  const { read, concurrent, before, left } = possible;
+  const others = concurrent.map((index) => `#${index}`).join(', ');
   const few = fewBefore(possible).map((index) => `#${index}`);
   const changes =
     few.length > 0 ? eitherOf(few, 'and') : `${before.length} updates${someListed(before, listed)}`;
@@ -193,12 +193,12 @@ function countReasons(possible: Possible, listed: readonly number[]): Fact[] {
             fact`Before #${read} started, ${changes} had completed and brought the counter to ${left}.`,
           ),
         ]),
-    meanwhile.length === 0
+    concurrent.length === 0
       ? because('nothing meanwhile', fact`No update was concurrent with #${read}.`)
-      : meanwhile.length > MOST_MEANWHILE
+      : concurrent.length > MOST_MEANWHILE
         ? because(
             'meanwhile',
-            fact`#${read} was concurrent with ${meanwhile.length} updates${someListed(meanwhile, listed)}.`,
+            fact`#${read} was concurrent with ${concurrent.length} updates${someListed(concurrent, listed)}.`,
           )
         : because('meanwhile', fact`#${read} was concurrent only with ${others}.`),
     because(

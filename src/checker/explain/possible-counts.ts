@@ -15,7 +15,7 @@ export interface Possible {
    */
   readonly between?: readonly [lowest: number, highest: number];
   /** The updates that were concurrent with the read. */
-  readonly meanwhile: readonly number[];
+  readonly concurrent: readonly number[];
   /**
    * The updates that completed before the read started. `left` is the counter's value after them.
    */
@@ -47,7 +47,7 @@ export function possibleCounts(task: SearchTask, read: number): Possible | undef
   const asked = machine.call(task.action[read]!);
   if (!machine.isPure(task.action[read]!)) return undefined;
   const start = machine.stateValue(task.starts[0]!) as number;
-  const meanwhile: number[] = [];
+  const concurrent: number[] = [];
   const before: number[] = [];
   let left = start;
   let [lowest, highest] = [0, 0];
@@ -63,22 +63,22 @@ export function possibleCounts(task: SearchTask, read: number): Possible | undef
       left += by;
       sums = new Set([...sums].map((sum) => sum + by));
     } else {
-      meanwhile.push(i);
+      concurrent.push(i);
       lowest += Math.min(0, by);
       highest += Math.max(0, by);
-      if (meanwhile.length <= MOST_MEANWHILE)
+      if (concurrent.length <= MOST_MEANWHILE)
         sums = new Set([...sums].flatMap((sum) => [sum, sum + by]));
     }
   }
   const told = asked.output as number;
   const common = {
     read: task.op[read]!,
-    meanwhile: meanwhile.map((i) => task.op[i]!),
+    concurrent: concurrent.map((i) => task.op[i]!),
     before: before.map((i) => task.op[i]!),
     left,
   };
   if (
-    meanwhile.length > MOST_MEANWHILE ||
+    concurrent.length > MOST_MEANWHILE ||
     sums.size > MOST_COUNTS ||
     sums.size * task.op.length > MOST_WORK
   ) {

@@ -87,7 +87,7 @@ function judged(history: History, model: Model, options: CheckOptions): Verdict 
       : maker.violated(task, failed, candidates, zones.violation);
   }
   if (options.witness === true) zoneOrder(history, registers, zones, maker);
-  const tasks = registerTasks(history, registers, new Set(zones.unjudged.keys()));
+  const tasks = registerTasks(history, registers, new Set(zones.undecided.keys()));
   return searchAll(tasks, budget, options, maker);
 }
 

@@ -62,7 +62,7 @@ export class VerdictMaker {
     for (let i = 0; i < registers.object.length; i++) used[registers.object[i]!] = 1;
     for (let object = 0; object < used.length; object++) {
       if (used[object] === 0) continue;
-      const reason = zones.unjudged.get(object);
+      const reason = zones.undecided.get(object);
       if (reason === undefined) this.#zoneObjects++;
       else if (reason === 'cas') this.#cas++;
       else this.#repeated++;

@@ -39,29 +39,29 @@ export function checkWorkload(
   const objects = objectsOf(history, workload, options.nilRead === 'unknown');
   const judged = [...objects].map(([key, operations]) => ({
     object: key === NO_KEY ? undefined : keyText(history.columns.keys[key]),
-    judgement: workload.judge(operations, settings),
+    result: workload.judge(operations, settings),
   }));
-  const findings = judged.flatMap(({ object, judgement }) =>
-    judgement.findings.map((one) =>
+  const findings = judged.flatMap(({ object, result }) =>
+    result.findings.map((one) =>
       object === undefined
         ? one
         : finding(one.kind, one.operations, fact`${object}: ${one.anomaly}`, one.reasons),
     ),
   );
-  const notes = judged.flatMap(({ object, judgement }) =>
-    judgement.notes.map((note) => about(object, note)),
+  const notes = judged.flatMap(({ object, result }) =>
+    result.notes.map((note) => about(object, note)),
   );
-  const decided = judged.filter(({ judgement }) => judgement.undecided === undefined);
-  const undecided = decided.length === 0 ? judged[0]!.judgement.undecided : undefined;
+  const decided = judged.filter(({ result }) => result.undecided === undefined);
+  const undecided = decided.length === 0 ? judged[0]!.result.undecided : undefined;
   const skipped = judged.filter(
-    ({ judgement }) => (judgement.undecided ?? judgement.untested) !== undefined,
+    ({ result }) => (result.undecided ?? result.untested) !== undefined,
   );
   const isVacuous = findings.length === 0 && skipped.length === judged.length;
-  const [example] = skipped.filter(({ judgement }) => judgement.findings.length === 0);
+  const [example] = skipped.filter(({ result }) => result.findings.length === 0);
   if (example !== undefined && skipped.length < judged.length)
     notes.push(
       `${skipped.length} of ${judged.length} keys were not fully checked. For ${example.object ?? 'operations without a key'}, ` +
-        `${example.judgement.undecided ?? example.judgement.untested!.vacuous!}.`,
+        `${example.result.undecided ?? example.result.untested!.vacuous!}.`,
     );
   const counts: Record<string, number> = {};
   for (const { kind } of findings) counts[kind] = (counts[kind] ?? 0) + 1;
@@ -78,7 +78,7 @@ export function checkWorkload(
     core: first?.operations ?? [],
     coreIsMinimal: true,
     context: [],
-    object: judged.find(({ judgement }) => judgement.findings.length > 0)?.object,
+    object: judged.find(({ result }) => result.findings.length > 0)?.object,
     ...(first === undefined ? {} : { anomaly: first.anomaly, reasons: first.reasons }),
     explanation: first === undefined ? summary : explained(history, first, counts),
     summary,
@@ -86,7 +86,7 @@ export function checkWorkload(
     inconclusive: undefined,
     work: history.length,
     zone: undefined,
-    ...(isVacuous ? decided[0]?.judgement.untested : {}),
+    ...(isVacuous ? decided[0]?.result.untested : {}),
     findings: findings.slice(0, MOST_FINDINGS),
     counts,
     notes,
@@ -113,8 +113,8 @@ function objectsOf(
   return objects;
 }
 
-function procedureOf(judged: readonly { readonly judgement: Judgement }[]): string {
-  const { procedure } = judged[0]!.judgement;
+function procedureOf(judged: readonly { readonly result: Judgement }[]): string {
+  const { procedure } = judged[0]!.result;
   return judged.length === 1
     ? procedure
     : `${procedure} (first of ${judged.length} keys, each checked separately)`;

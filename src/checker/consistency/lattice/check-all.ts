@@ -278,7 +278,7 @@ function objectParts(
   const skipped = linearized && options.independently !== true;
   const left = skipped ? others.filter((consistency) => consistency !== 'sequential') : others;
   if (skipped && others.includes('sequential'))
-    verdicts.push(known(words.holds('sequential', 'implied by linearizable')));
+    verdicts.push(known(words.holds('sequential', 'implication from linearizable')));
   const budget = { ...DEFAULT_MEMORY_BUDGET, ...options.memoryBudget };
   const memory = isRegisterModel(model)
     ? MemoryVerdicts.of(history, model, budget, options.independently ?? false)

@@ -59,7 +59,7 @@ function impliedHolds(stronger: ModelVerdict, weaker: ModelVerdict): ModelVerdic
   return {
     ...weaker,
     verdict: 'holds',
-    procedure: `implied by ${stronger.consistency} (${stronger.procedure})`,
+    procedure: `implication from ${stronger.consistency} (${stronger.procedure})`,
     summary,
     explanation: summary,
     reason: undefined,
@@ -84,7 +84,7 @@ function impliedViolated(
   const procedure =
     stronger.verdict === 'violated'
       ? stronger.procedure
-      : `implied by the violation of ${weaker.consistency} (${weaker.procedure})`;
+      : `implication from the violation of ${weaker.consistency} (${weaker.procedure})`;
   const core = { operations: weaker.core, minimal: weaker.coreIsMinimal };
   return {
     ...words.violated(stronger.consistency, procedure, core, weaker.anomaly!, weaker.reasons),

@@ -38,7 +38,7 @@ export function judgeSequential(question: SequentialQuestion): ModelVerdict {
     return words.holds('sequential', 'verifying the order that the store reported', stated);
   const strict = check(history, { model, budget: STRICT_BUDGET });
   if (strict.verdict === 'holds' && !independently)
-    return words.holds('sequential', `implied by linearizable (${strict.procedure})`);
+    return words.holds('sequential', `implication from linearizable (${strict.procedure})`);
   const problem = modelProblem(history, tasks);
   const suspects = new Set([...strict.core, ...strict.context]);
   const violated = (procedure: string, found: SequentialCore): ModelVerdict => {

@@ -41,7 +41,7 @@ export type ZoneViolation =
     };
 
 export interface ZoneResult {
-  readonly unjudged: ReadonlyMap<number, Unjudged>;
+  readonly undecided: ReadonlyMap<number, Unjudged>;
   /** The earliest violation. Undefined if every register that was checked is linearizable. */
   readonly violation: ZoneViolation | undefined;
   /**
@@ -55,7 +55,7 @@ export interface ZoneResult {
 
 const NO_POSITIONS = new Int32Array(0);
 const ONE_WITH_CAS: ZoneResult = {
-  unjudged: new Map([[0, 'cas']]),
+  undecided: new Map([[0, 'cas']]),
   violation: undefined,
   firstEnd: NO_POSITIONS,
   lastBegin: NO_POSITIONS,
@@ -119,10 +119,10 @@ export function zoneCheck(columns: HistoryColumns, registers: RegisterColumns): 
     if (end < firstEnd[w]!) firstEnd[w] = end;
     if (begin > lastBegin[w]!) lastBegin[w] = begin;
   }
-  const unjudged = new Map<number, Unjudged>();
+  const undecided = new Map<number, Unjudged>();
   for (let o = 0; o < objects; o++)
-    if (reasons[o] !== 0) unjudged.set(o, reasons[o] === 1 ? 'cas' : 'repeated');
-  const result = { unjudged, firstEnd, lastBegin, initialLastBegin, violation };
+    if (reasons[o] !== 0) undecided.set(o, reasons[o] === 1 ? 'cas' : 'repeated');
+  const result = { undecided, firstEnd, lastBegin, initialLastBegin, violation };
   if (violation !== undefined) return result;
 
   const zones = byPosition(n, positions, (i) => {

@@ -23,11 +23,11 @@ export function zoneOrder(
   const readers = new Map<number, number[]>();
   const clusters = new Map<number, number[]>();
   for (let i = 0; i < kind.length; i++)
-    if (kind[i] === WRITE && !zones.unjudged.has(object[i]!)) writers.add(i);
+    if (kind[i] === WRITE && !zones.undecided.has(object[i]!)) writers.add(i);
   const orders = new Map<number, number[]>();
   for (let i = 0; i < kind.length; i++) {
     const o = object[i]!;
-    if (zones.unjudged.has(o) || (kind[i] !== READ && kind[i] !== WRITE)) continue;
+    if (zones.undecided.has(o) || (kind[i] !== READ && kind[i] !== WRITE)) continue;
     if (!orders.has(o)) orders.set(o, []);
     if (kind[i] === WRITE) continue;
     const w = writers.find(o, from[i]!);
@@ -37,7 +37,7 @@ export function zoneOrder(
     else readers.set(w, [i]);
   }
   for (let w = 0; w < kind.length; w++) {
-    if (kind[w] !== WRITE || zones.unjudged.has(object[w]!)) continue;
+    if (kind[w] !== WRITE || zones.undecided.has(object[w]!)) continue;
     if (complete[w] === NEVER && !readers.has(w)) continue;
     const list = clusters.get(object[w]!);
     if (list === undefined) clusters.set(object[w]!, [w]);
