@@ -20,7 +20,10 @@ export interface EjectionOptions {
 
 /** The default outlier ejection settings of well-known proxies. */
 export const EJECTION_PRESETS = {
-  /** Envoy's outlier_detection.proto: `consecutive_5xx`, `base_ejection_time`, `max_ejection_time`, `max_ejection_percent`. */
+  /**
+   * Envoy's outlier_detection.proto: `consecutive_5xx`, `base_ejection_time`, `max_ejection_time`,
+   * `max_ejection_percent`.
+   */
   envoy: { failures: 5, baseUs: 30 * SECOND_US, maxUs: 300 * SECOND_US, maxPercent: 10 },
   /** nginx, ngx_http_upstream.c: `max_fails=1 fail_timeout=10s`. */
   nginx: { failures: 1, baseUs: 10 * SECOND_US, maxUs: 10 * SECOND_US, maxPercent: 100 },

@@ -13,13 +13,14 @@ export { runScenario } from '../../src/scenario/run/run.ts';
 
 /** Returns the section for one fault. It lists only the locks that the fault can break. */
 function formatFault(fault: LockFault): string {
-  const { title, unit, shown, most } = fault;
-  const heading = unit === null ? title : title.replace('…', formatSeverity(unit, shown));
+  const { title, unit, reportedSeverity, maxSeverity } = fault;
+  const heading =
+    unit === null ? title : title.replace('…', formatSeverity(unit, reportedSeverity));
   const cells = LOCK_SCHEMES.map((scheme) => judgeFault(scheme, fault)).filter(({ smallest }) =>
     NOTIONS.some((notion) => smallest[notion] !== null),
   );
   const thresholds = unit === null ? [] : NOTIONS.map((notion) => `${notion} from`);
-  const limit = unit === null ? '' : ` up to ${formatSeverity(unit, most)}`;
+  const limit = unit === null ? '' : ` up to ${formatSeverity(unit, maxSeverity)}`;
   const body =
     cells.length === 0
       ? `No lock is affected${limit}.`

@@ -9,7 +9,10 @@ interface NodeSeries {
   level: number;
 }
 
-/** Measures nodes in fixed time steps: `sum` counts the events of each step, `most` keeps the highest value of a gauge. */
+/**
+ * Measures nodes in fixed time steps: `sum` counts the events of each step, `most` keeps the
+ * highest value of a gauge.
+ */
 export class TimeSeries {
   readonly #name: string;
   readonly #unit: Figure['unit'];
@@ -62,7 +65,9 @@ export class TimeSeries {
     return { name: this.#name, unit: this.#unit, nodes };
   }
 
-  /** Returns the point that ends the last step. Without it, a chart would repeat that step's value. */
+  /**
+   * Returns the point that ends the last step. Without it, a chart would repeat that step's value.
+   */
   #close({ points, level }: NodeSeries): Point {
     return [points.at(-1)![0] + this.#stepUs, level];
   }

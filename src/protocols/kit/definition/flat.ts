@@ -1,6 +1,6 @@
-// The flat form of a protocol. `defineProtocol` produces it and the simulator reads it. It is public
-// because existing programs write it, read it and override its members by spreading. Its types and
-// their documentation are derived from the groups.
+// The flat form of a protocol. `defineProtocol` produces it and the simulator reads it. It is
+// public because existing programs write it, read it and override its members by spreading. Its
+// types and their documentation are derived from the groups.
 import type { ModelName } from '../../../checker/model-table.ts';
 import type { Model } from '../../../checker/models/model.ts';
 import type { NodeId, NodeProgram } from '../../../sim/engine/env.ts';

@@ -73,7 +73,9 @@ export interface ValueMisfit {
   readonly fix: string;
   /** The operation ignores the value, so this is a warning and not an error. */
   readonly ignored?: true;
-  /** The operation takes no value. It is left out of the history, where a checker would trust it. */
+  /**
+   * The operation takes no value. It is left out of the history, where a checker would trust it.
+   */
   readonly takesNone?: true;
 }
 
