@@ -7,7 +7,7 @@ const ISOLATED = [
   // ends, and `AsyncLocalStorage` needs them.
   'test/services/runtime/endless.long.test.ts',
   // Clients of killed servers leave sockets and timers, whose errors would fail a later file.
-  'test/conformance/copies/*.long.test.ts',
+  'test/conformance/replication/*.long.test.ts',
   'test/conformance/**/*-real.long.test.ts',
 ];
 

@@ -6,7 +6,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 const SLOW_FILES = [
   'runners/first-test',
   'e2e/guides',
-  'conformance/copies/',
+  'conformance/replication/',
   '-real.long',
   'runtime/endless',
   'bundled/every-seed',
