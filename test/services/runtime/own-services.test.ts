@@ -43,8 +43,8 @@ it("the trace describes requests and the service's log lines", async () => {
     describeRow(trace.row(index), names).trim(),
   );
   expect(words).toContain('office prints: the office is open');
-  expect(words).toContain('office gets :3000 POST /seats/1 {"who":1} from client2');
-  expect(words).toContain('client2 gets :3000 201 Created from office');
+  expect(words).toContain('office:3000 <- client2  POST /seats/1 {"who":1}');
+  expect(words).toContain('client2 <- office:3000  201 Created');
 });
 
 it('compressed responses are decoded inside the simulation', async () => {
