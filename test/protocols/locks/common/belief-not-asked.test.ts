@@ -3,15 +3,15 @@ import { expect, it } from 'vitest';
 import { runText } from '../../run-text.ts';
 
 it.each(['redlock', 'zookeeper', 'etcd'])(
-  'with judgeBelief: false, %s reports the belief properties as not checked rather than passed',
+  'with checkBelief: false, %s reports the belief properties as not checked rather than passed',
   (protocol) => {
     const { properties } = runText(`protocol: ${protocol}
 topology: { servers: 4, clients: 1 }
-config: { judgeBelief: false }
+config: { checkBelief: false }
 duration: 1s
 workload: { mix: { increment: 1 } }`);
-    const unasked = properties.filter(({ notJudged }) => notJudged === 'judgeBelief is false');
-    expect(new Set(unasked.map(({ name }) => name))).toEqual(
+    const skipped = properties.filter(({ notJudged }) => notJudged === 'checkBelief is false');
+    expect(new Set(skipped.map(({ name }) => name))).toEqual(
       new Set(['belief-within-grant', 'mutual-exclusion-belief']),
     );
   },

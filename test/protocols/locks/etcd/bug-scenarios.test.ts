@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 
 import { etcd } from '../../../../src/protocols/locks/etcd/index.ts';
+import { toCurrentName } from '../../../../src/util/aliases.ts';
 import { BUNDLED, textOf } from '../../../bundled/bundled.ts';
 
 const texts = BUNDLED.filter((name) => name.startsWith('etcd/')).map(textOf);
@@ -8,8 +9,10 @@ const texts = BUNDLED.filter((name) => name.startsWith('etcd/')).map(textOf);
 it.each(etcd.bugs.map(({ id, caughtBy }) => ({ id, caughtBy })))(
   '$id has a scenario that expects a violation of one of its caughtBy properties',
   ({ id, caughtBy }) => {
-    const own = texts.find((text) => text.includes(`\nbug: ${id}\n`))!;
-    const declared = own.slice(own.indexOf('\nproperties:'));
-    expect(caughtBy.some((name) => declared.includes(`${name}: violated`))).toBe(true);
+    const text = texts.find((one) => one.includes(`\nbug: ${id}\n`))!;
+    const declared = text.slice(text.indexOf('\nproperties:'));
+    expect(caughtBy.some((name) => declared.includes(`${toCurrentName(name)}: violated`))).toBe(
+      true,
+    );
   },
 );

@@ -42,7 +42,7 @@ function overrunUs(
       leaseCounted,
       expiryCheck: '1ms',
       holds: { c1: '9s' },
-      judgeBelief: false,
+      checkBelief: false,
     },
     network: { latency: ['1ms', `${delayMs}ms`], fifo: true },
     faults: [{ ...cut, after: `${afterMs}ms` }],

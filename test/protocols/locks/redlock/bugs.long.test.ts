@@ -33,7 +33,7 @@ function caught(bug: string, file: string, changes: readonly [string, string][],
   return [];
 }
 
-const JUDGED: [string, string] = ['judgeBelief: false', 'judgeBelief: true'];
+const JUDGED: [string, string] = ['checkBelief: false', 'checkBelief: true'];
 const NO_PAUSES: [string, string] = ['pause-one: 2', 'pause-one: 0'];
 
 /**

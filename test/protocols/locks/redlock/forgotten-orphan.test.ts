@@ -8,7 +8,7 @@ import { runText } from '../../run-text.ts';
 function verdictOf(lines: readonly string[]): string {
   const text = `protocol: redlock
 topology: { servers: [r1, r2, r3, r4, r5, store], clients: [c1] }
-config: { ttl: 1s, contact: sequential, hold: 10ms, judgeBelief: false }
+config: { ttl: 1s, contact: sequential, hold: 10ms, checkBelief: false }
 duration: 4s
 script: [{ at: 100ms, client: c1, do: increment, key: x }]
 ${lines.join('\n')}
