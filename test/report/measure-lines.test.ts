@@ -33,12 +33,12 @@ describe('the store metrics summary', () => {
   it('fits the width of a terminal', () => {
     expect(lines(BUSY)).toEqual([
       matchMessage('1,234', '34,012', '410 ms', '1,203'),
-      '                               versions behind',
+      '                               behind',
       matchMessage('45,001', '45,678', '12.35'),
       '      partition: larger side   12,300 of 12,340',
       matchMessage(0, 13, '1.5 s'),
-      '    reads took                 median 12.3 ms, 99% within 1.23 s',
-      '    writes took                900 us',
+      '    read latency               median 12.3 ms, p99 1.23 s',
+      '    write latency              900 us',
     ]);
     for (const line of lines(BUSY)) expect(line.length).toBeLessThanOrEqual(80);
   });

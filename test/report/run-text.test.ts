@@ -104,13 +104,13 @@ describe('the text of a run', () => {
     expect(lines.length).toBeLessThanOrEqual(40);
     for (const line of lines.slice(1).filter((one) => !one.startsWith('  Reproduce   ')))
       expect(line.length).toBeLessThanOrEqual(100);
-    expect(lines.join('\n')).toMatch(/lines more: --verbose shows them\)/);
+    expect(lines.join('\n')).toMatch(/more lines: -v shows them\)/);
   });
 
   it('lists every property with --verbose', () => {
     const lines = runText(RUNS['invariant']!(), PLAIN, true).join('\n');
     expect(lines).toContain('✗ at-most-five-writes  violated');
-    expect(lines).toContain('✓ linearizable         holds');
+    expect(lines).toContain('✓ linearizable         passed');
   });
 });
 

@@ -20,7 +20,7 @@ ${more}`;
 /** Returns the seconds in which the terminal chart shows a bar. */
 function findBusySeconds(lines: readonly string[], name: string): number[] {
   const line = lines.find((one) => one.includes(name))!;
-  const end = line.indexOf('  at most');
+  const end = line.indexOf('  max ');
   const bars = line.slice(end - 40, end);
   return Array.from({ length: 40 }, (_, second) => second).filter((at) => bars[at] !== ' ');
 }
@@ -31,7 +31,7 @@ describe('charts of two short bursts', () => {
   );
 
   // These are the names of two series.
-  it.each(['reads of data a second', 'requests under way'])(
+  it.each(['database reads per second', 'requests in progress'])(
     'show no "%s" between or after them in the terminal',
     (name) => {
       expect(findBusySeconds(chartLines(result, PLAIN), name)).toEqual([2, 21]);
@@ -66,7 +66,7 @@ faults:
   - { id: stall, at: 1s, kind: pause, target: db }
   - { id: crash, at: 2200ms, kind: kill, target: shop }`),
   );
-  expect(findBusySeconds(chartLines(result, PLAIN), 'requests under way')).toEqual([2]);
+  expect(findBusySeconds(chartLines(result, PLAIN), 'requests in progress')).toEqual([2]);
 });
 
 it('a gauge keeps its last value, not its peak, while nothing changes', () => {

@@ -39,13 +39,13 @@ describe('run -v on a terminal', () => {
       runText(pause, terminal(width), false)
         .join(' ')
         .replaceAll(/\s+/g, ' ')
-        .replace(/^.*?As declared, /, '');
+        .replace(/^.*?As expected, /, '');
     expect(words(60)).toBe(words(140));
   });
 
   it('prints the violation and its evidence before the properties that passed', () => {
     const lines = runText(pause, terminal(80), true);
-    const violation = lines.findIndex((line) => /✗ mutual-exclusion/.test(line));
+    const violation = lines.findIndex((line) => /◆ mutual-exclusion/.test(line));
     const held = lines.findIndex((line) => line.includes('✓ token-monotone'));
     expect(violation).toBeGreaterThan(0);
     expect(held).toBeGreaterThan(violation);
@@ -59,7 +59,7 @@ describe('the timeline of a service under load', () => {
     const lines = [...story(load, terminal(80))];
     expect(lines.length).toBeLessThan(100);
     expect(lines.join('\n')).toEqual(matchMessage(/\.\.\. .*[\d,]+.*[\d,]+/));
-    expect(lines.filter((line) => line.includes('c1 asks')).length).toBeGreaterThan(0);
+    expect(lines.filter((line) => line.includes('c1 invokes')).length).toBeGreaterThan(0);
   });
 
   it('lists each metric once', () => {

@@ -14,15 +14,15 @@ const run = (name: string) => runScenario(bundled(name), { seed: '1' });
 it('a run lists the key events of its scenario', () => {
   expect(momentLines(run('tcc/tcc-suspension'), PLAIN, false)).toEqual([
     matchMessage('0.312 s', 'c1 transfer x {"amount":30,"to":"y"}', 'failed'),
-    '    0.312 s  n2 gets Cancel gid n1.1.1 from n1',
-    '    2.111 s  n2 gets Try gid n1.1.1 from n1',
-    '    2.111 s  n2 sends n1 TryReply gid n1.1.1 ok false',
+    '    0.312 s  n2 receives Cancel gid n1.1.1 from n1',
+    '    2.111 s  n2 receives Try gid n1.1.1 from n1',
+    '    2.111 s  n2 sends TryReply gid n1.1.1 ok false to n1',
   ]);
 });
 
 it('repeated key events are counted', () => {
   const [line] = momentLines(run('zookeeper/zk-herd'), PLAIN, false);
-  expect(line).toEqual(matchMessage('WatchEvent', /\d{3}$/));
+  expect(line).toEqual(matchMessage('WatchEvent', /\d{3}\)$/));
 });
 
 it('an open-loop workload gets rate charts that show its peak', () => {

@@ -83,5 +83,5 @@ it("checks the clients' responses against a model", async () => {
   simTest('different', counting([1, 2]), body);
   simTest('alike', counting([1, 1]), body);
   await expect(tests[0]!()).resolves.toBeUndefined();
-  await expect(tests[1]!()).rejects.toThrow('1 was given out twice');
+  await expect(tests[1]!()).rejects.toThrow('1 was generated twice');
 });

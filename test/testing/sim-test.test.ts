@@ -96,7 +96,7 @@ describe('simTest', () => {
     );
     expect(text).toEqual(matchMessage('the counter heard 20', /event \d+, [\d.]+ ms/));
     expect(text).toMatch(
-      /\d s {2}counter gets Hello from s\d .*\n.* ← because s\d sends Hello to counter/,
+      /\d s {2}counter receives Hello from s\d .*\n.* ← because s\d sends Hello to counter/,
     );
     expect(text).toContain('faults 1 -> 0');
     expect(text).toMatch(/\n {2}Reproduce {3}SPLITBRAIN_SEED=1 run "counting"\n/);
@@ -115,7 +115,9 @@ describe('simTest', () => {
   it('reports the shrunk run, its required fault, and where the nearest passing run diverges', async () => {
     const { message } = (await outcome(cutOff))!;
     expect(message).toEqual(matchMessage('faults 3 -> 1', 'servers 3 -> 2'));
-    expect(message).toContain('\n    f2  at 100ms  isolate counter  for 700ms\n');
+    expect(message).toContain(
+      '\n    f2  0.100 s - 0.800 s  isolated counter: 70 messages dropped\n',
+    );
     expect(message).toEqual(matchMessage(/\b0(?: of |\/)20\b/));
     expect(message).toEqual(matchMessage('f2', /event \d+/));
     expect(message).toMatch(/\n {4}failing: .*\n {4}passing: .*\n\n {2}Reproduce /);
@@ -125,7 +127,7 @@ describe('simTest', () => {
     const plain = (await outcome(cutOff, { shrink: false }))!.message;
     expect(plain).not.toMatch(/faults \d+ -> \d+/);
     const hasty = (await outcome(cutOff, { timeoutMs: 1 }))!.message;
-    expect(hasty).toEqual(matchMessage('unfinished'));
+    expect(hasty).toEqual(matchMessage('stopped early'));
     // The reruns that show whether a fault is needed were left out.
     expect(hasty).not.toMatch(/\b0(?: of |\/)20\b/);
   });
@@ -180,7 +182,7 @@ describe('simTest', () => {
     };
     expect(await outcome(only('3'))).toBeNull();
     expect((await outcome(only('9')))!.message).toEqual(
-      matchMessage(/^\? VACUOUS/, 'counting', 'seed 9'),
+      matchMessage(/^\? NOT EXERCISED/, 'counting', 'seed 9'),
     );
   });
 
@@ -211,7 +213,9 @@ describe('simTest', () => {
       await sim.run('10ms');
       await sim.run('10ms');
     });
-    expect(twice!.message.split('\n').slice(0, 3)).toEqual(matchMessage('expectations', 'run'));
+    expect(twice!.message.split('\n').slice(0, 3)).toEqual(
+      matchMessage('assertion failed', 'sim.run()'),
+    );
   });
 
   it('accepts a single seed, which the environment overrides', async () => {

@@ -144,7 +144,7 @@ class Listing {
     yield* wrapEntries(legend(style), this.#options.width);
     for (const change of clocks.filter(({ event }) => event === 0))
       yield `clock of ${names[change.node] ?? ''}: ${clockText(change)}`;
-    yield `${'event'.padStart(7)}  ${'time'.padStart(11)}  ${this.#board.heads()}  description`;
+    yield `${'event'.padStart(7)}  ${'time'.padStart(11)}  ${this.#board.heads()}  details`;
   }
 
   *#row(index: number, row: TraceRow): Generator<string> {

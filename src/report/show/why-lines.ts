@@ -19,7 +19,7 @@ const ENDS: Readonly<Record<Why['end'], string>> = {
   fault: 'an injected fault',
   operation: 'a client operation',
   loss: 'a random message loss in the network',
-  scenario: 'the start of the scenario',
+  scenario: 'the beginning of the scenario',
 };
 
 /** A server state is omitted if fewer columns than this remain for it. */

@@ -81,7 +81,7 @@ export function runStory(
   const { properties } = result;
   const outcome = outcomeOf(properties);
   const lines = headlines(result, outcome, style);
-  const passed = properties.filter((property) => verdictWord(property) === 'holds');
+  const passed = properties.filter((one) => verdictWord(one) === 'holds' && !isFailure(one));
   const measured = measureLines(result, outcome === 'passed');
   const figures = figureLines(result, verbose);
   const context = [

@@ -9,7 +9,7 @@ const share = { name: 'availability', unit: 'percent', value: 99.5 } as const;
 describe('the metrics of two runs', () => {
   it('are shown side by side if they differ', () => {
     expect(figureDifferenceLines([share, outage(240_000)], [share, outage(1_500_000)])).toEqual([
-      'Measured:',
+      'Metrics:',
       '              A       B',
       '  outage-max  240 ms  1.500 s',
     ]);

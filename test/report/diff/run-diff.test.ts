@@ -69,8 +69,10 @@ describe('the diff of two runs', () => {
     const passing = without(showcase, 'cut');
     const options = { style: PLAIN, width: 160, lines: 10 };
     const text = [...diffText(showcase, passing, diffRuns(showcase, passing)!, options)].join('\n');
-    expect(text).toEqual(matchMessage('- only A', 'cut', '30ms', 'r1', 'isolate leader', '1.8s'));
-    expect(text).toContain('  linearizable   A violated, B holds\n');
+    expect(text).toEqual(
+      matchMessage('- only A', 'cut', '30ms', 'r1', 'isolate the leader', '1.8s'),
+    );
+    expect(text).toContain('  linearizable   A violated, B passed\n');
     expect(text).toEqual(matchMessage(230, /\n( +22[89]| +230) 0\.\d+ n1 /));
     expect(text).toMatch(/\n +231 0\.704643 fault cut +<\n/);
     expect(text).toEqual(matchMessage('partition, cut', 'AppendEntries', '|'));

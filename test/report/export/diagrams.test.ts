@@ -17,7 +17,9 @@ describe('the Mermaid diagram', () => {
     expect(participants).toEqual(['n1', 'n2', 'n3', 'n4', 'n5', 'c1', 'c2']);
     expect(rects).toBe(1);
     expect(messages.filter(({ lost }) => lost).length).toBeGreaterThan(0);
-    expect(shown.some(({ text: note }) => note.includes('c2 learns: read x ok -> 1'))).toBe(true);
+    expect(shown.some(({ text: note }) => note.includes('c2 completes: read x ok -> 1'))).toBe(
+      true,
+    );
     expect(notes[0]).toMatch(/^mermaid: shown: \d+ of 978 messages/);
     expect(shown.at(-1)!.text).toMatch(/^shown: \d+ of 978 messages, \d+ of \d+ other steps$/);
   });

@@ -116,7 +116,7 @@ describe.each([
     const made = run();
     const lost = of(eventsOf(made), 'i').filter(({ cat }) => cat === 'drop');
     expect(lost).toHaveLength(made.result.messages.lost);
-    for (const { name } of lost) expect(name).toMatch(/^lost \((partition|loss|node down)/);
+    for (const { name } of lost) expect(name).toMatch(/^dropped \((partition|loss|node down)/);
   });
 });
 
