@@ -76,7 +76,7 @@ faults:
   it('does not violate a recovery property if there is no liveness phase', () => {
     const result = runText(`${ORPHAN}\nrequire: { outcomes: { t: info } }`);
     expect(property(result, 'termination').notJudged).toEqual(matchMessage('liveness', 'none'));
-    expect(textOf(result, PLAIN, true).join('\n')).toMatch(/ termination +not judged {2}it speaks/);
+    expect(textOf(result, PLAIN, true).join('\n')).toMatch(/ termination +skipped: .*liveness/);
     const declared = runText(
       `${ORPHAN}\nrequire: { outcomes: { t: info } }\nproperties: { termination: holds }`,
     );
