@@ -55,24 +55,21 @@ async function subjectOf(name: string, code: string) {
   return readSubject(stringify(own.scenario), name, protocols);
 }
 
-it.each(Object.entries(LOOPS))(
-  'endless execution (%s) aborts only the run',
-  async (kind, loop) => {
-    const name = `endless-${kind.replace(' ', '-')}`;
-    const { document, file, protocols } = await subjectOf(
-      name,
-      `setTimeout(() => { ${loop} }, 100);`,
-    );
-    const scenario = compileScenario(stringify(document), file, protocols);
-    const run = inHostTurn(() => runScenario(scenario, { seed: '7' }));
-    await expect(run).rejects.toThrow(
-      matchMessage(/^web /, /0\.1\d\d s/, '0.5 s', 'SPLITBRAIN_EVENT_SECONDS=2', 'seed 7'),
-    );
-    // The host's globals are restored, and none of the run's ticks is still pending.
-    await new Promise((resolve) => setTimeout(resolve, 1));
-    expect(Math.random()).toBeLessThan(1);
-  },
-);
+it.each(Object.entries(LOOPS))('endless execution (%s) aborts only the run', async (kind, loop) => {
+  const name = `endless-${kind.replace(' ', '-')}`;
+  const { document, file, protocols } = await subjectOf(
+    name,
+    `setTimeout(() => { ${loop} }, 100);`,
+  );
+  const scenario = compileScenario(stringify(document), file, protocols);
+  const run = inHostTurn(() => runScenario(scenario, { seed: '7' }));
+  await expect(run).rejects.toThrow(
+    matchMessage(/^web /, /0\.1\d\d s/, '0.5 s', 'SPLITBRAIN_EVENT_SECONDS=2', 'seed 7'),
+  );
+  // The host's globals are restored, and none of the run's ticks is still pending.
+  await new Promise((resolve) => setTimeout(resolve, 1));
+  expect(Math.random()).toBeLessThan(1);
+});
 
 it('an infinite loop at startup aborts its run, and the other seeds continue', async () => {
   const subject = await subjectOf('endless-start', 'if (Math.random() < 0.5) for (;;);');
@@ -102,5 +99,5 @@ it('an infinite loop fails a simTest with the same message', async () => {
   simTest('endless', { services: { web: { entry } }, seed: 1 }, async (sim) => {
     await sim.run('1s');
   });
-  await expect(bodies[0]!()).rejects.toThrow(matchMessage(/^web /, 'start'));
+  await expect(bodies[0]!()).rejects.toThrow(matchMessage(/^web /, 'startup'));
 });
