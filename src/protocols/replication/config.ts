@@ -209,7 +209,7 @@ export function resolveConfig(config: StoreConfig): StoreConfig {
   if (config.heartbeatUs * 3 > config.failoverAfterUs)
     throw new ConfigError(
       'failoverAfter',
-      'it is less than three heartbeat intervals, so a late heartbeat would trigger a failover',
+      'failoverAfter is less than three heartbeat intervals, so a late heartbeat would trigger a failover',
       'increase failoverAfter, or decrease heartbeat',
     );
   return config;

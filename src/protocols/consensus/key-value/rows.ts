@@ -54,7 +54,7 @@ export function refuseUselessClient({
   if (attemptTimeoutUs > operationTimeoutUs)
     throw new ConfigError(
       'attemptTimeout',
-      'it is longer than operationTimeout',
+      'attemptTimeout is longer than operationTimeout',
       'set it to at most operationTimeout',
     );
 }

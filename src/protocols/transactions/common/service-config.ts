@@ -30,7 +30,7 @@ export function refuseUnworkableServices(
   if (retryMaxUs < retryUs)
     throw new ConfigError(
       'retryMax',
-      'it is shorter than retry, the initial delay',
+      'retryMax is shorter than retry, the initial delay',
       'set it to at least retry',
     );
 }

@@ -36,7 +36,7 @@ export function resolveConfig(config: TccConfig, { serverCount }: ConfigContext)
   if (config.fenceRetentionUs <= config.messageLifetimeUs + config.tryTimeoutUs)
     throw new ConfigError(
       'fenceRetention',
-      'it is not longer than messageLifetime plus tryTimeout, so a late Try could arrive after its fence row is deleted',
+      'fenceRetention is not longer than messageLifetime plus tryTimeout, so a late Try could arrive after its fence row is deleted',
       `set it to more than ${(config.messageLifetimeUs + config.tryTimeoutUs) / 1_000}ms, or lower messageLifetime`,
     );
   return config;

@@ -53,7 +53,7 @@ export function resolveConfig(
   if (terminationTimeoutUs <= voteTimeoutUs + 2 * pollTimeoutUs)
     throw new ConfigError(
       'terminationTimeout',
-      'it is not longer than voteTimeout plus twice pollTimeout, so a participant could presume a crash while the coordinator still waits for votes',
+      'terminationTimeout is not longer than voteTimeout plus twice pollTimeout, so a participant could presume a crash while the coordinator still waits for votes',
       `set it to more than ${(voteTimeoutUs + 2 * pollTimeoutUs) / 1_000}ms, or lower voteTimeout`,
     );
   return config;

@@ -105,7 +105,7 @@ export function refuseUnworkable(config: CommitConfig): void {
   if (config.decisionRetryMaxUs < config.decisionRetryUs)
     throw new ConfigError(
       'decisionRetryMax',
-      'it is shorter than decisionRetry, the initial delay',
+      'decisionRetryMax is shorter than decisionRetry, the initial delay',
       'set it to at least decisionRetry',
     );
   if (config.lastResource && !config.onePhase)
@@ -117,7 +117,7 @@ export function refuseUnworkable(config: CommitConfig): void {
   if (config.lockTimeoutUs >= config.txTimeoutUs)
     throw new ConfigError(
       'lockTimeout',
-      'it is not shorter than txTimeout, so the transaction would time out before the lock wait does',
+      'lockTimeout is not shorter than txTimeout, so the transaction would time out before the lock wait does',
       'set lockTimeout below txTimeout',
     );
 }

@@ -55,11 +55,11 @@ describe('the Raft configuration', () => {
     { input: { reads: 'lease', stickyLeader: true }, key: 'reads', fix: 'checkQuorum: true' },
     { input: { reads: 'lease', checkQuorum: true }, key: 'reads', fix: 'stickyLeader: true' },
     { input: { followerReads: true, reads: 'log' }, key: 'followerReads', fix: 'reads: readIndex' },
-    { input: { voters: 0 }, key: 'voters', fix: 'whole number' },
+    { input: { voters: 0 }, key: 'voters', fix: 'an integer' },
     { input: { voters: 4, learners: 2 }, key: 'voters', fix: 'add servers' },
     { input: { learners: 5 }, key: 'learners', fix: 'add servers' },
     { input: { preVote: 'yes' }, key: 'preVote', fix: 'true or false' },
-    { input: { entriesPerAppend: 0.5 }, key: 'entriesPerAppend', fix: 'whole number' },
+    { input: { entriesPerAppend: 0.5 }, key: 'entriesPerAppend', fix: 'an integer' },
     {
       input: { sessions: false, sessionExpiry: '1s' },
       key: 'sessionExpiry',
