@@ -225,7 +225,7 @@ describe('without a model', () => {
 
   it('the model is inferred from the operations', async () => {
     const { problems, notes } = await runServices(restarted);
-    expect(problems).toContain('1 was given out twice');
+    expect(problems).toContain('1 was generated twice');
     expect(notes.join()).toContain('checked as `unique-ids`');
   });
 

@@ -232,7 +232,7 @@ describe('simTest()', () => {
     const idle = { ...killFirst, kind: 'isolate' } as const;
     const run = (fault: object) =>
       declare({ nodes, faults: [{ ...idle, ...fault }] }, (sim) => sim.run())();
-    await expect(run({})).rejects.toThrow(/VACUOUS.*f1/);
+    await expect(run({})).rejects.toThrow(/NOT EXERCISED.*f1/);
     await expect(run({ mayMiss: true })).resolves.toBeUndefined();
   });
 
