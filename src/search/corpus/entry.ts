@@ -100,7 +100,7 @@ export function parseExpectation(text: string, file: string): Expectation {
   const { format } = data as { format?: unknown };
   if (format !== CORPUS_FORMAT)
     throw new CampaignError(
-      `${file} has format ${JSON.stringify(format ?? null)}, but this version reads ${CORPUS_FORMAT}: add the scenario again with \`splitbrain corpus add\``,
+      `${file}: the format is ${JSON.stringify(format ?? null)}, but this version reads ${CORPUS_FORMAT}: add the scenario again with \`splitbrain corpus add\``,
     );
   const parsed = expectation.safeParse(data);
   if (parsed.success) return parsed.data;

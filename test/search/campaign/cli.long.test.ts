@@ -315,7 +315,7 @@ describe('a scenario with an expected and an unexpected violation', () => {
   it("prints a command that shrinks the bucket's failure", async () => {
     const { stdout } = await fuzz('both.yaml', '--seeds', '2', '--no-shrink', '--no-state');
     expect(stdout).toContain(`✗ both: ${SIGNATURE}`);
-    const line = /Smaller {5}npx splitbrain (shrink .*)$/m.exec(stdout)![1]!;
+    const line = /Shrink {6}npx splitbrain (shrink .*)$/m.exec(stdout)![1]!;
     expect(shop.shell(`$SPLITBRAIN ${line}`).stdout).toMatch(new RegExp(`^✗ both: ${SIGNATURE} `));
   });
 
@@ -383,7 +383,7 @@ describe('splitbrain corpus', () => {
     expect(shrunk.code).toBe(1);
     expect(shrunk.stdout).toEqual(matchMessage(/faults \d+ -> \d+/));
     expect((await shop.cli(['corpus', 'add', 'small.yaml', '--name', 'lost-entry'])).code).toBe(0);
-    expect(readFileSync(shop.path('corpus', 'lost-entry.yaml'), 'utf8')).toContain('# needed');
+    expect(readFileSync(shop.path('corpus', 'lost-entry.yaml'), 'utf8')).toContain('# Required');
     const verify = await shop.cli(['corpus', 'verify']);
     expect(verify.stdout).toContain('lost-entry: still failing');
     expect(verify.code).toBe(0);

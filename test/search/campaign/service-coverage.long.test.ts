@@ -111,7 +111,7 @@ async function runSimTest(
 describe('a simTest', () => {
   it('fails only if no seed tested the service', async () => {
     expect(await runSimTest({ ...withApi({ EXITS: 'api' }), client: sendAll('GET /') })).toEqual(
-      matchMessage('VACUOUS', 'api'),
+      matchMessage('NOT EXERCISED', 'api'),
     );
     expect(await runSimTest({ ...failsInSomeSeeds, seeds: SEEDS })).toBe('');
   });
@@ -122,7 +122,7 @@ describe('a simTest', () => {
       sim.at('400ms').kill('api', '100ms');
       return sim.run('2s');
     };
-    expect(await runSimTest(options, restart)).toContain('1 was given out twice');
+    expect(await runSimTest(options, restart)).toContain('1 was generated twice');
     expect(await runSimTest({ ...options, model: null }, restart)).toBe('');
     const checkItself = async (sim: SimWorld): Promise<void> => {
       expect((await restart(sim)).history).toHaveLength(3);
