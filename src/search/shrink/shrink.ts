@@ -90,6 +90,8 @@ export interface ShrinkFindings {
   readonly necessity: readonly FaultNecessity[];
   /** The targets and effects of each fault in the shrunk run. */
   readonly reports?: RunResult['faults'];
+  /** Details of each fault's effect by fault id, such as the file change at which it struck. */
+  readonly words?: Readonly<Record<string, string>>;
   readonly twin: PassingTwin | null;
   /** False if the explanation was not requested or did not finish in time. */
   readonly explained: boolean;
@@ -184,7 +186,16 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
   trials.beginExplaining();
   const last = finalTrial(tidied({ ...document, seed }), trials);
 
-  const found = { ...foundBy(trials, last, before), minimal, reports: last.result.faults };
+  const reports = last.result.faults;
+  const details = reports.flatMap(({ id, words }) =>
+    words === undefined ? [] : [[id, words] as const],
+  );
+  const found = {
+    ...foundBy(trials, last, before),
+    minimal,
+    reports,
+    words: Object.fromEntries(details),
+  };
   options.onFound?.({ ...found, ...unexplained });
   const explanation =
     (options.explain ?? true)

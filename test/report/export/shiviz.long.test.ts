@@ -97,7 +97,7 @@ describe('the ShiViz log', () => {
 
   it('orders a crash after its fault', () => {
     const events = onlyExecution(exported(toyRun(...BUSY), 'shiviz').text);
-    const fault = events.find(({ event }) => event.includes('fault begins: f2'))!;
+    const fault = events.find(({ event }) => event.includes('fault starts: f2'))!;
     const crash = events.find(({ event }) => event.includes('c1 goes down'))!;
     expect(happensBefore(fault.clock, crash.clock)).toBe(true);
   });
@@ -108,9 +108,9 @@ describe('the ShiViz log', () => {
     const [label, events] = [...parseShiviz(text)][0]!;
     expectClocks(events);
     expect(events.length).toBeLessThanOrEqual(100);
-    expect(events.some(({ event }) => event.includes('c2 learns: read x ok -> 1'))).toBe(true);
+    expect(events.some(({ event }) => event.includes('c2 completes: read x ok -> 1'))).toBe(true);
     expect(label).toMatch(/^run showcase seed 1, rows [\d,]+ to [\d,]+ of [\d,]+$/);
-    expect(notes[0]).toMatch(/^shiviz: rows /);
+    expect(notes[0]).toMatch(/^shiviz: exported rows /);
   });
 
   it('includes the passing run as a second execution', () => {
