@@ -18,7 +18,10 @@ interface Node {
   readonly commands: readonly Node[];
 }
 
-/** Generates a completion script from the registered commands, so it cannot be out of date. */
+/**
+ * Generates a completion script from the registered commands and their aliases, so it cannot be out
+ * of date.
+ */
 export function completionScript(program: Command, shell: Shell): string {
   const root = nodeOf(program, '');
   const nodes = [root, ...below(root)];
@@ -29,14 +32,14 @@ function nodeOf(command: Command, path: string): Node {
   return {
     path,
     about: command.description(),
-    options: [...command.options]
-      .filter((option) => !option.hidden)
-      .map((option) => ({
-        flags: [option.short, option.long].filter((flag) => flag !== undefined),
-        about: option.description,
-        choices: option.argChoices ?? [],
-      })),
-    commands: command.commands.map((one) => nodeOf(one, `${path} ${one.name()}`.trim())),
+    options: command.options.map((option) => ({
+      flags: [option.short, option.long].filter((flag) => flag !== undefined),
+      about: option.description,
+      choices: option.argChoices ?? [],
+    })),
+    commands: command.commands.flatMap((one) =>
+      [one.name(), ...one.aliases()].map((name) => nodeOf(one, `${path} ${name}`.trim())),
+    ),
   };
 }
 

@@ -36,7 +36,6 @@ import { addSeeingCommands } from './registration/seeing.ts';
 import { packageVersion } from '../report/package-version.ts';
 import { formatTable } from '../util/text/table.ts';
 import { needsCode, OWN_SCENARIOS } from './runs/service-files.ts';
-import { CAS_FAIL_ALIASES, toCurrentName } from '../util/aliases.ts';
 
 /** Runs the command line and returns its exit code. */
 export async function runProgram(args: readonly string[]): Promise<number> {
@@ -148,13 +147,10 @@ Examples:
 const MODEL_ROWS = MODEL_TABLE.map(({ name, rule }) => [name, rule]);
 
 function casFailOption(): Option {
-  const option = new Option(
+  return new Option(
     '--cas-fail <meaning>',
-    'what a failed compare-and-set implies; compare-if-reported assumes a mismatch only if the error mentions "compare"',
-  ).choices(['no-effect', 'compare-failed', 'compare-if-reported']);
-  // The old spelling is accepted, but is not listed among the choices.
-  const parseChoice = option.parseArg!;
-  return option.argParser((value) => parseChoice(toCurrentName(value, CAS_FAIL_ALIASES), ''));
+    'what a failed compare-and-set implies; compare-if-reported (formerly compare-if-said) assumes a mismatch only if the error mentions "compare"',
+  ).choices(['no-effect', 'compare-failed', 'compare-if-reported', 'compare-if-said']);
 }
 
 function addCheck(program: Command, setExit: SetExit): void {

@@ -70,7 +70,7 @@ describe('splitbrain check', () => {
     shop.write('nothing.jsonl', events.join('\n'));
     const { code, stdout } = await shop.cli(['check', 'nothing.jsonl']);
     expect(code).toBe(2);
-    expect(stdout).toContain('vacuous\n  no operation succeeded');
+    expect(stdout).toContain('not exercised\n  no operation succeeded');
   });
 
   it('checks several histories, and prints a list in JSON or a count in text', async () => {
@@ -124,11 +124,11 @@ describe('other commands', () => {
   );
 
   it.each([
-    [['--protocols', 'redlock'], /^redlock {3}judged as counter\n(?: {2}.{1,78}\n)+$/],
+    [['--protocols', 'redlock'], /^redlock {3}checked with the counter model\n(?: {2}.{1,78}\n)+$/],
     [['--bugs', 'double-vote'], /^raft {2}double-vote {2}.*\n$/],
     [['--properties', 'liveness'], /^every run {2}liveness: .*\n$/],
     [['--properties', 'election-safety'], /^(?:\w+ {2}election-safety: .*\n)+$/],
-    [['--nemesis', 'kill-client'], /^words, .*\n {2}kill-client .*\n$/],
+    [['--nemesis', 'kill-client'], /^Fault types, .*\n {2}kill-client .*\n$/],
   ])('list %o shows only the matches', async (args, shown) => {
     const { code, stdout } = await shop.cli(['list', ...args]);
     expect(code).toBe(0);
@@ -164,7 +164,7 @@ describe('other commands', () => {
   it('list --nemesis describes every fault kind of a profile', async () => {
     const { stdout } = await shop.cli(['list', '--nemesis']);
     expect(stdout).toMatch(/^ {2}clients +isolate-client 3, /m);
-    expect(stdout).toMatch(/^ {2}kill-client +the process of one client$/m);
+    expect(stdout).toMatch(/^ {2}kill-client +one client is killed$/m);
   });
 
   it('scenario validate checks every file, and exits with 64 if one is invalid', async () => {

@@ -103,7 +103,7 @@ describe('Ctrl-C during a blocking computation', () => {
     const child = begin('check', 'easy.jsonl', 'hard.jsonl', '--budget', '2000000000');
     let seen = '';
     child.stdout.on('data', (data: Buffer) => (seen += data.toString()));
-    const { code, stderr } = await interrupted(child, () => seen.includes('holds'), 'SIGINT');
+    const { code, stderr } = await interrupted(child, () => seen.includes('passed'), 'SIGINT');
     expect(code).toBe(130);
     expect(stderr).toEqual(matchMessage('1 of 2'));
   });

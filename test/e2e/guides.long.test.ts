@@ -65,7 +65,7 @@ it('the getting started guide finds and fixes a bug, and the CI guide continues 
   const searches = steps.filter(({ command }) => command === 'npx splitbrain fuzz');
   expect(searches.map(({ code }) => code)).toEqual([1, 0]);
   expect(searches[0]!.text).toContain('Lost element');
-  expect(searches[0]!.text).toMatch(/power loss of shop/);
+  expect(searches[0]!.text).toMatch(/cut power to shop/);
   expect(steps.filter(({ command }) => command.startsWith('cp')).map(({ code }) => code)).toEqual([
     0, 0, 0,
   ]);
@@ -81,7 +81,7 @@ it('the custom protocol guide finds the planted bugs', () => {
     steps.find(({ command }) => command.includes(words))!.code;
   expect(codeOf('fuzz seats.sim.ts --seeds')).toBe(0);
   expect(codeOf('fuzz seats.sim.ts:hasty')).toBe(1);
-  expect(codeOf('zoo seats.sim.ts')).toBe(0);
+  expect(codeOf('mutants seats.sim.ts')).toBe(0);
   expect(codeOf('fuzz ballot.ts:forgetful')).toBe(1);
 });
 
@@ -91,5 +91,5 @@ it('the history guide checks a correct and a faulty recording', () => {
     steps.find(({ command }) => command.includes(words))!.code;
   expect(codeOf('check right.jsonl')).toBe(0);
   expect(codeOf('check late.jsonl')).toBe(1);
-  expect(steps.map(({ text }) => text).join('\n')).toContain('Why no order works');
+  expect(steps.map(({ text }) => text).join('\n')).toContain('Why no valid order exists');
 });

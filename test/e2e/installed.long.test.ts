@@ -53,7 +53,7 @@ function run(what: string): string {
 }
 
 it('an installed package finds its scenarios from another project', () => {
-  expect(run('showcase')).toContain('linearizable violated, as declared');
+  expect(run('showcase')).toContain('expected failure: linearizable violated');
 });
 
 it('the bundled examples run from node_modules', () => {

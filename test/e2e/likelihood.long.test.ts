@@ -11,7 +11,7 @@ afterAll(() => {
 });
 
 describe('splitbrain likelihood', () => {
-  const words = ['likelihood', 'showcase', '--cuts', '6', '--runs', '4'];
+  const words = ['likelihood', 'showcase', '--points', '6', '--runs', '4'];
 
   it('reports the point from which a run always fails, reproducibly', async () => {
     const { code, stdout, stderr } = await shop.cli(words);
@@ -42,9 +42,9 @@ describe('splitbrain likelihood', () => {
     expect(code).toBe(4);
   });
 
-  it('rejects zero cuts or runs', async () => {
-    const { code, stderr } = await shop.cli(['likelihood', 'showcase', '--cuts', '0']);
-    expect(stderr).toEqual(matchMessage('--cuts', '--runs', 1));
+  it('rejects zero points or runs', async () => {
+    const { code, stderr } = await shop.cli(['likelihood', 'showcase', '--points', '0']);
+    expect(stderr).toEqual(matchMessage('--points', '--runs', 1));
     expect(code).toBe(64);
   });
 });

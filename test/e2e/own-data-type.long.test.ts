@@ -47,7 +47,7 @@ describe('a user-defined model on the command line', () => {
        module.exports = { lax: type('lax'), other: type('other') };`,
     );
     const named = shop.spawned(['check', 'history.jsonl', '--model', 'types.cjs:lax']);
-    expect([named.code, named.stdout]).toEqual([0, expect.stringContaining('lax: holds')]);
+    expect([named.code, named.stdout]).toEqual([0, expect.stringContaining('lax: passed')]);
     const unnamed = shop.spawned(['check', 'history.jsonl', '--model', 'types.cjs']);
     expect([unnamed.code, unnamed.stderr]).toEqual([
       64,
@@ -108,7 +108,7 @@ export default simulation({
     expect([shown.code, shown.stderr, shown.stdout]).toEqual([
       0,
       '',
-      expect.stringContaining('c1 asks: withdraw 10'),
+      expect.stringContaining('c1 invokes: withdraw 10'),
     ]);
     const report = shop.spawned(['report', 'last-failed', '-o', 'bank.html']);
     expect([report.code, report.stderr]).toEqual([0, '']);

@@ -128,7 +128,9 @@ it('healing only a quorum finds a leader that waits for all servers', async () =
     return (JSON.parse(stdout) as { readonly failed: number }).failed;
   };
   expect(await failedOf('all')).toBe(0);
-  expect(textOf('campaigns')).toContain(`fails in ${await failedOf('quorum-core')} of 60 seeds`);
+  expect(textOf('guides/fuzzing')).toContain(
+    `fails in ${await failedOf('quorum-core')} of 60 seeds`,
+  );
 });
 
 it('explore visits as many states as the docs say', async () => {
@@ -137,9 +139,8 @@ it('explore visits as many states as the docs say', async () => {
     const { states } = JSON.parse((await workshop.cli(args)).stdout) as { readonly states: number };
     return states.toLocaleString('en');
   };
-  const page = textOf('finding-bugs');
-  expect(page).toContain(`gives ${await statesOf('timeouts=2,messages=4,requests=0')} states`);
+  const page = textOf('guides/search-strategies');
   const all = await statesOf('timeouts=1,requests=0');
   const alike = await statesOf('timeouts=1,requests=0,symmetry=1');
-  expect(page).toContain(`(${all} to ${alike} for`);
+  expect(page).toContain(`from ${all} to ${alike}.`);
 });

@@ -137,7 +137,7 @@ describe.each([
     expectReproduced(project.paste(commandAfter('Reproduce', shrink)));
     expect(project.cli('report fuzz.json -o report.html').code).toBe(0);
     expect(reportCommand(project.read('report.html'))).toBe(reproduce);
-    expect(project.paste(`${commandAfter('Keep', shrink)} --name ids`).code).toBe(0);
+    expect(project.paste(`${commandAfter('Save', shrink)} --name ids`).code).toBe(0);
     const markdown = project.cli('export corpus/ids.yaml --format markdown').stdout;
     expect(markdown.split('## Reproduce')[1]).toEqual(matchMessage('checkout'));
     expect(markdown.split('## Reproduce')[1]).not.toContain(workshop.folder);
@@ -208,10 +208,10 @@ it('campaign() takes names and exports, and its failure gives commands that work
   expect(stdout).toMatch(/^ok \d - by name/m);
   expect(stdout).toEqual(matchMessage('"default-faults"'));
   expect(stdout).toContain('clients 1 -> 0');
-  expect(stdout).not.toContain('VACUOUS');
+  expect(stdout).not.toContain('NOT EXERCISED');
   project.move('test runner, moved');
-  expect(project.cli('replay last-failed').stdout).toMatch(/^✗ planted(?![^]*VACUOUS)/);
-  const look = project.paste(commandAfter('Look', stdout));
+  expect(project.cli('replay last-failed').stdout).toMatch(/^✗ planted(?![^]*NOT EXERCISED)/);
+  const look = project.paste(commandAfter('Inspect', stdout));
   expect(look.code, look.stderr).toBe(0);
 });
 

@@ -24,7 +24,7 @@ describe('splitbrain run', () => {
     const { code, stdout, stderr } = await shop.cli(['run', 'passes.yaml']);
     expect(code).toBe(0);
     expect(stdout).toMatch(
-      /^✓ passes › all \d+ properties hold {3}seed 1 {3}[\d.]+ m?s virtual {3}\d+ events {3}trace [0-9a-f]{8}\n {4}\d+ of \d+ operations succeeded \(\d+ .*\n(?: {4}(?:reads|writes) took .*\n)*1 passed, 0 failed, 0 inconclusive\n$/,
+      /^✓ passes › all \d+ properties passed {3}seed 1 {3}[\d.]+ m?s virtual {3}\d+ events {3}trace [0-9a-f]{8}\n {4}\d+ of \d+ operations succeeded \(\d+ .*\n(?: {4}(?:read|write) latency .*\n)*1 passed, 0 failed, 0 inconclusive\n$/,
     );
     expect(stderr).toBe('');
   });
@@ -49,7 +49,7 @@ describe('splitbrain run', () => {
   it('exits with 2 when the run is inconclusive', async () => {
     const { code, stdout } = await shop.cli(['run', 'vacuous.yaml', '--no-files']);
     expect(code).toBe(2);
-    expect(stdout).toMatch(/^\? vacuous › faults-bite vacuous /);
+    expect(stdout).toMatch(/^\? vacuous › faults-took-effect not exercised /);
     expect(stdout).toEqual(matchMessage('f1 (kill)'));
   });
 
@@ -81,9 +81,9 @@ describe('splitbrain run', () => {
     expect(stdout).toMatch(/^faulty: for a test\n/);
     expect(stdout).toEqual(matchMessage('planned', 'f1', '300ms', 'kill', 'leader', '100ms'));
     expect(stdout).toMatch(/ is leader term=\d/);
-    expect(stdout).toMatch(/ c1 asks: (read|write) x/);
+    expect(stdout).toMatch(/ c1 invokes: (read|write) x/);
     expect(stdout).toContain('--- all faults are healed ---');
-    expect(stdout).toMatch(/✓ linearizable +holds/);
+    expect(stdout).toMatch(/✓ linearizable +passed/);
   });
 
   it('writes run.json, schedule.json and history.jsonl, and updates last and last-failed', async () => {

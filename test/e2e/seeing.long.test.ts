@@ -25,7 +25,7 @@ describe('splitbrain diff', () => {
   it('exits with 3 for different runs, in text and JSON', async () => {
     const text = await shop.cli(['diff', 'faulty.yaml', '--without', 'f1']);
     expect(text.code).toBe(3);
-    expect(text.stdout).toMatch(/ {2}- only A {2}f1 {2}at 300ms {2}kill of leader/);
+    expect(text.stdout).toMatch(/ {2}- only A {2}f1 {2}at 300ms {2}kill the leader/);
     expect(text.stdout).toEqual(matchMessage(/event \d+/));
     const json = await shop.cli(['diff', 'faulty.yaml', '--without', 'f1', '--json']);
     const { identical, first, schedule } = JSON.parse(json.stdout) as {
@@ -41,7 +41,7 @@ describe('splitbrain diff', () => {
     [['faulty.yaml'], matchMessage('--without', '--set', '--other-seed')],
     [['faulty.yaml', '--without', 'f9'], matchMessage('--without f9', 'f1, f2')],
     [['faulty.yaml', 'passes.yaml', '--set', 'a=1'], matchMessage('--set')],
-    [['last', '--set', 'topology.servers=5'], matchMessage('--set', 'folder')],
+    [['last', '--set', 'topology.servers=5'], matchMessage('--set', 'recorded run')],
   ])('%j is rejected', async (args, said) => {
     const { code, stderr } = await shop.cli(['diff', ...args]);
     expect([code, stderr]).toEqual([64, said]);

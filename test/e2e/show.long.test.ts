@@ -22,8 +22,8 @@ describe('splitbrain show', () => {
     const [title, legend, head, ...rest] = stdout.trimEnd().split('\n');
     const [foot, ...rows] = rest.reverse();
     expect(title).toMatch(/^passes {3}seed 1 {3}trace [0-9a-f]{16} {3}\d+ events {3}/);
-    expect(legend).toContain('x lost');
-    expect(head).toMatch(/^ +event +time {2}n1 n2 n3 c1 c2 {2}what$/);
+    expect(legend).toContain('x dropped');
+    expect(head).toMatch(/^ +event +time {2}n1 n2 n3 c1 c2 {2}description$/);
     expect(rows.length).toBeGreaterThan(10);
     for (const row of rows) expect(row).toMatch(/^ *\d+ +\d\.\d{6} s {2}/);
     expect(foot).toMatch(/^shown: \d+ of [\d,]+ rows, \d+ of \d+ states \(events 0 to 20\)$/);
@@ -51,34 +51,34 @@ describe('splitbrain show', () => {
 
   it('shows a dropped message with the responsible fault', async () => {
     const { stdout } = await show('showcase', '--event', 'cut', '--around', '3');
-    expect(stdout).toMatch(/╥ .* fault begins: cut /);
-    expect(stdout).toMatch(/║.*× .* lost \(partition, cut\): AppendEntries .* from n1 to n2/);
+    expect(stdout).toMatch(/╥ .* fault starts: cut /);
+    expect(stdout).toMatch(/║.*× .* dropped \(partition, cut\): AppendEntries .* from n1 to n2/);
   });
 
   it('--timeline shows faults, roles and client operations, and counts the rest', async () => {
-    const { stdout } = await show('showcase', '--story');
+    const { stdout } = await show('showcase', '--timeline');
     for (const said of [
       'n2 is leader term=2',
       '⇒ n1: follower t2',
-      'c2 learns: read x ok -> 1',
+      'c2 completes: read x ok -> 1',
       'fault ends: cut',
       'all faults are healed',
     ])
       expect(stdout).toContain(said);
-    expect(stdout).not.toContain('gets AppendEntries');
+    expect(stdout).not.toContain('receives AppendEntries');
     expect(stdout).toMatch(/⋮ \d+ send, /);
   });
 
   it('--why leads back to the nearest fault or client operation', async () => {
     const violation = (await show('showcase', '--why', 'violation')).stdout;
     expect(violation).toMatch(
-      /^linearizable: Stale read: .*\n +\d+ +[\d.]+ s {2}c2 learns: read x ok -> 1\n/,
+      /^linearizable: Stale read: .*\n +\d+ +[\d.]+ s {2}c2 completes: read x ok -> 1\n/,
     );
     expect(violation).toContain('[leader t1 log 1..5 commit 3]');
     expect(violation).toEqual(matchMessage(/chain/i, 'client'));
     expect(violation).toMatch(/events \d+ to \d+ {2}cut /);
     const [, election] = / (\d+) .* n2 is candidate/.exec(
-      (await show('showcase', '--story')).stdout,
+      (await show('showcase', '--timeline')).stdout,
     )!;
     const elected = (await show('showcase', '--why', election!)).stdout;
     expect(elected).toEqual(matchMessage('←', 'partition, cut', 'AppendEntries'));
@@ -87,8 +87,8 @@ describe('splitbrain show', () => {
 
   it('--op shows the events of one operation', async () => {
     const { stdout } = await show('showcase', '--op', '3');
-    expect(stdout).toContain('c2 asks: read x');
-    expect(stdout).toContain('c2 learns: read x ok -> 1');
+    expect(stdout).toContain('c2 invokes: read x');
+    expect(stdout).toContain('c2 completes: read x ok -> 1');
     expect(stdout).not.toContain('AppendEntries');
   });
 

@@ -84,7 +84,7 @@ describe('splitbrain explore', () => {
     const json = await explore('--bounds', 'timeouts=1,requests=0', '--order', 'dfs', '--json');
     const explored = EXPLORED.parse(JSON.parse(json.stdout));
     expect(explored).toMatchObject({ end: 'covered', covered: true, frontier: 0, violations: [] });
-    expect(stdout).toContain(`${explored.states} different states`);
+    expect(stdout).toContain(`${explored.states} distinct states`);
   });
 
   it('is inconclusive when the state limit is reached', async () => {
@@ -167,7 +167,7 @@ describe('splitbrain mutants --compare', () => {
       'doc.md',
       'Before.\n\n<!-- strategies: begin -->\nold\n<!-- strategies: end -->\n\nAfter.\n',
     );
-    const args = ['zoo', 'raft', '--bug', 'double-vote', '--compare', '--budget', '4'];
+    const args = ['mutants', 'raft', '--bug', 'double-vote', '--compare', '--budget', '4'];
     const kept = ['--no-black-box', '-j', '1', '--state', 'zoo.jsonl', '--json'];
     const first = await shop.cli([...args, ...kept]);
     const [bug] = HUNTED.parse(JSON.parse(first.stdout)).bugs;

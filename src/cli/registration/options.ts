@@ -12,7 +12,7 @@ class AliasOption extends Option {
   readonly #attribute: string;
 
   constructor(flags: string, currentFlag: string) {
-    super(flags);
+    super(flags, `alias of ${currentFlag}`);
     this.#attribute = new Option(currentFlag).attributeName();
     this.hideHelp();
   }

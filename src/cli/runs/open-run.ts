@@ -97,7 +97,7 @@ export function openRun(
     if (existsSync(join(folder, 'run.json'))) return openFolder(folder, seed);
     if (folder !== arg || existsSync(join(folder, 'schedule.json')))
       throw new CommandError(
-        `${folder} has no run.json, so it is not a complete run folder: run the scenario again`,
+        `${folder} has no run.json, so it is not a complete run folder: create a new one with \`splitbrain run\``,
       );
   } else if (folder !== arg)
     throw new CommandError(
