@@ -56,19 +56,13 @@ function formatKeys(action: FaultAction, options: DescribeOptions): Record<strin
 }
 
 function formatKey(key: FaultKey, value: unknown, { resolved, exact }: DescribeOptions): string {
-  switch (key.type) {
-    case 'target': {
-      const nodes = key.field === 'to' ? resolved?.receivers : resolved?.targets;
-      return describeTarget(value as TargetSelector, nodes);
-    }
-    case 'chance':
-      return exact === true ? tellValue(key, value) : formatProbability(value as number);
-    case 'duration':
-    case 'change':
-      return formatTime(value as number, exact);
-    default:
-      return tellValue(key, value);
+  if (key.type === 'target') {
+    const nodes = key.field === 'to' ? resolved?.receivers : resolved?.targets;
+    return describeTarget(value as TargetSelector, nodes);
   }
+  if (key.type === 'duration' || key.type === 'change') return formatTime(value as number, exact);
+  if (key.type === 'chance' && exact !== true) return formatProbability(value as number);
+  return tellValue(key, value);
 }
 
 /** Names the nodes that were hit if they are known, and otherwise describes the selector. */
