@@ -109,7 +109,7 @@ describe('on an untested release', () => {
 
   test('the service is blamed if the self-test passes', () => {
     const { status, text } = runCli(RUN, "throw new Error('own bug');", imitate({}, 'v99.0.0'));
-    expect(text).toContain('app does not start');
+    expect(text).toContain('app failed to start');
     expect(status).toBe(1);
   });
 
