@@ -47,7 +47,7 @@ export const CHECK_ALIASES = { consistency: 'promises' } as const;
 export const REQUIRE_ALIASES = { metrics: 'figures' } as const;
 
 /** Values of `casFail` and `--cas-fail`. */
-export const CAS_FAIL_ALIASES = { 'compare-if-reported': 'compare-if-said' } as const;
+const CAS_FAIL_ALIASES = { 'compare-if-reported': 'compare-if-said' } as const;
 
 const NAME_ALIASES: Aliases = { ...PROPERTY_ALIASES, ...METRIC_ALIASES, ...FAULT_ALIASES };
 
