@@ -35,7 +35,7 @@ model: none
   );
   const failing = shop.spawned(['run', 'api.yaml']);
   expect(failing.code).toBe(2);
-  expect(failing.stdout).toContain('1 request answered (4xx: 1)');
+  expect(failing.stdout).toContain('1 response (4xx: 1)');
   expect(failing.stdout).toEqual(matchMessage('client1'));
   shop.write('api.yaml', `${scenario}expectedStatuses: [409]\n`);
   const expected = shop.spawned(['run', 'api.yaml', '--json']);
