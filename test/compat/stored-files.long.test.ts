@@ -1,11 +1,9 @@
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Command } from 'commander';
 import { afterAll, describe, expect, it } from 'vitest';
 import { fieldsOf, flagsOf } from '../../tools/compat/surface.mjs';
 import { BIN, cliIn, requireBuild, type CliResult } from '../e2e/cli.ts';
-import { createProgram } from '../../src/cli/program.ts';
 import { packed, readPrograms, RELEASES, workshopOf } from './release.ts';
 
 interface CommandLine {
@@ -102,9 +100,7 @@ describe.each(RELEASES)('files stored by %s', (release) => {
   it('accepts every option of every command', async () => {
     const now = flagsOf((await cli(['completion', 'fish'])).stdout);
     const gone = Object.entries(flags).flatMap(([command, names]) =>
-      names
-        .filter((name) => now[command]?.includes(name) !== true && !isAccepted(command, name))
-        .map((f) => `${command} ${f}`),
+      names.filter((name) => now[command]?.includes(name) !== true).map((f) => `${command} ${f}`),
     );
     expect(gone).toEqual([]);
   });
@@ -128,21 +124,4 @@ function spawnIn(cwd: string, args: readonly string[]): CliResult {
   const options = { cwd, encoding: 'utf8', maxBuffer: Infinity } as const;
   const { status, stdout, stderr } = spawnSync(process.execPath, [BIN, ...args], options);
   return { code: status, stdout, stderr };
-}
-
-/** Checks an old spelling against the parser itself, because shell completion omits aliases. */
-function isAccepted(path: string, name: string): boolean {
-  const findChild = (parent: Command | undefined, child: string): Command | undefined =>
-    parent?.commands.find((one) => one.name() === child || one.aliases().includes(child));
-  const names = path === 'splitbrain' ? [] : path.split(' ');
-  const command = names.reduce(
-    findChild,
-    createProgram(() => undefined),
-  );
-  if (!name.startsWith('-')) return findChild(command, name) !== undefined;
-  const [flag, value] = name.split('=');
-  const option = command?.options.find(({ long, short }) => long === flag || short === flag);
-  // The parser throws for a value that is not one of the choices.
-  if (value !== undefined) option?.parseArg?.(value, undefined);
-  return option !== undefined;
 }
