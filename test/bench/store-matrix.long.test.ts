@@ -52,7 +52,7 @@ describe('the store consistency matrix', () => {
       const told = page.get(id);
       expect(
         told,
-        `docs/protocols/replication.md has no row "${id}": npm run docs:copies`,
+        `docs/protocols/replication.md has no row "${id}": npm run docs:replication`,
       ).toBeDefined();
       for (const [at, name] of SITUATIONS.entries()) {
         const base = parse(read(`scenarios/replication/${name}.yaml`)) as ScenarioDocument;

@@ -140,7 +140,7 @@ describe('a report that cannot be loaded', () => {
       },
     });
     expect(await page.evaluate(() => typeof DecompressionStream)).toBe('undefined');
-    expect(await page.getByTestId('failure').textContent()).toContain('Firefox 113');
+    expect(await page.getByTestId('failure').textContent()).toContain('Firefox 115');
   });
 
   it('shows an error instead of a blank page if the file is truncated', async () => {

@@ -28,7 +28,7 @@ function createDecompressor(): DecompressionStream {
     return new DecompressionStream('deflate-raw');
   } catch {
     throw new Error(
-      'This browser cannot decompress the report. Use Chrome 103, Firefox 113, Safari 16.4 or later.',
+      'This browser cannot decompress the report. Use Chrome or Edge 110, Firefox 115, Safari 16.4 or later.',
     );
   }
 }
