@@ -1,10 +1,10 @@
 import { execFile } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 
 const ROOT = join(import.meta.dirname, '../..');
 const PROCESSES = 20;
@@ -24,6 +24,26 @@ it('services have the same trace hash in twenty processes', async () => {
   const seen = new Set<string>();
   for (let started = 0; started < PROCESSES; started += AT_ONCE)
     for (const one of await Promise.all(Array.from({ length: AT_ONCE }, hashes))) seen.add(one);
+  expect(seen.size).toBe(1);
+});
+
+it('a service that syncs its directory has the same trace hash in any checkout', async () => {
+  const parent = mkdtempSync(join(tmpdir(), 'splitbrain-checkouts-'));
+  onTestFinished(() => rmSync(parent, { recursive: true }));
+  const seen = new Set<string>();
+  for (const cwd of [join(parent, 'a/one'), join(parent, 'b/two')]) {
+    mkdirSync(cwd, { recursive: true });
+    writeFileSync(join(cwd, 'db.yaml'), 'name: db\nservices: { db: { entry: ./db.cjs } }\n');
+    writeFileSync(
+      join(cwd, 'db.cjs'),
+      `const fs = require('fs');
+      for (const path of ['.', '..']) fs.fsyncSync(fs.openSync(path, 'r'));
+      setInterval(() => {}, 1e5);`,
+    );
+    const args = [join(ROOT, 'bin/splitbrain.js'), 'run', 'db.yaml', '--json', '--no-files'];
+    const { stdout } = await run(process.execPath, args, { cwd });
+    seen.add(JSON.parse(stdout).runs[0].hash);
+  }
   expect(seen.size).toBe(1);
 });
 

@@ -1,4 +1,5 @@
 import { constants } from 'node:fs';
+import { posix } from 'node:path';
 
 import type { NodeEnv } from '../../sim/engine/env.ts';
 import { FileError, type FileErrorCode } from '../../sim/files/file-error.ts';
@@ -77,8 +78,7 @@ export class SystemCalls {
 
   /** Reports a change before it is made. A fault may kill the process here. */
   changes(change: string, ...paths: readonly string[]): void {
-    const folder = `${this.user.cwd()}/`;
-    const short = paths.map((path) => (path.startsWith(folder) ? path.slice(folder.length) : path));
+    const short = paths.map((path) => shortenPath(path, this.user.cwd()));
     this.files.changes(this.env, [change, short.join(' -> ')].join(' ').trimEnd());
   }
 
@@ -438,4 +438,14 @@ export class SystemCalls {
 
 export function textOf(path: FilePath): string {
   return typeof path === 'string' ? path : Buffer.from(path).toString();
+}
+
+/**
+ * Makes a path relative if it is inside, at or above the working directory. The names of those
+ * directories differ between checkouts, so they must not enter the trace hash.
+ */
+function shortenPath(path: string, cwd: string): string {
+  if (path.startsWith(`${cwd}/`)) return path.slice(cwd.length + 1);
+  if (path === cwd) return '.';
+  return cwd.startsWith(`${path}/`) ? posix.relative(cwd, path) : path;
 }
