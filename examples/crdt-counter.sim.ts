@@ -113,8 +113,8 @@ export default simulation({
   always: {
     'no visit is counted twice': (sim) => {
       const sent = sum(sim.nodes<Visitor>('v'), 'sent');
-      const most = Math.max(...sim.nodes<Replica>('r').map(({ total }) => total));
-      return most <= sent || `a replica counted ${most} visits, but only ${sent} were made`;
+      const highest = Math.max(...sim.nodes<Replica>('r').map(({ total }) => total));
+      return highest <= sent || `a replica counted ${highest} visits, but only ${sent} were made`;
     },
   },
   eventually: {

@@ -47,13 +47,13 @@ class Queue extends Durable {
   #deliveries = (this.env.disk.read('deliveries')[0] as number | undefined) ?? 0;
 
   onMessage(from: number, message: Job, replyTo: number): void {
-    const lent = message.type === 'take' ? this.#lend() : null;
-    if (message.type === 'enqueue') this.#note('enqueued', message);
+    const lent = message.type === 'take' ? this.#lease() : null;
+    if (message.type === 'enqueue') this.#record('enqueued', message);
     if (message.type === 'acknowledge') this.acknowledge(message);
     this.reply(from, replyTo, lent ?? { type: 'done' });
   }
 
-  #lend(): Job | null {
+  #lease(): Job | null {
     const nowUs = this.clockUs();
     for (const [account, last] of this.enqueued) {
       const job = (this.acknowledged.get(account) ?? 0) + 1;
@@ -73,11 +73,11 @@ class Queue extends Durable {
     const lease = this.leases.get(account);
     if (lease?.delivery !== delivery) return;
     this.leases.delete(account);
-    this.#note('acknowledged', lease);
+    this.#record('acknowledged', lease);
   }
 
   /** Keeps the maximum, because an enqueue request can be duplicated or delayed. */
-  #note(what: 'enqueued' | 'acknowledged', { account, job }: Job): void {
+  #record(what: 'enqueued' | 'acknowledged', { account, job }: Job): void {
     const last = Math.max(job, this[what].get(account) ?? 0);
     this[what].set(account, last);
     this.env.disk.append(what, [account, last]);
@@ -93,7 +93,7 @@ class AnyReceiptQueue extends Queue {
     super.acknowledge({ ...job, delivery: this.leases.get(job.account)?.delivery ?? 0 });
   }
 }
-class HastyQueue extends Queue {
+class UnsyncedQueue extends Queue {
   protected override reply(to: number, replyTo: number, message: Message): void {
     if (message.type === 'deliver') this.env.reply(to, replyTo, message);
     else super.reply(to, replyTo, message);
@@ -167,8 +167,10 @@ export default simulation({
     return {
       'an acknowledged job is in the store': (sim) => {
         store = sim.nodes<Store>('store')[0] ?? store;
-        const over = sim.nodes<Queue>('queue').flatMap(({ acknowledged }) => [...acknowledged]);
-        const lost = over.find(([account, job]) => job > (store!.lastOf(account)?.job ?? 0));
+        const completed = sim
+          .nodes<Queue>('queue')
+          .flatMap(({ acknowledged }) => [...acknowledged]);
+        const lost = completed.find(([account, job]) => job > (store!.lastOf(account)?.job ?? 0));
         return (
           lost === undefined ||
           `job ${lost[1]} of ${lost[0]} was acknowledged but is not in the store`
@@ -199,7 +201,7 @@ export default simulation({
   },
   bugs: {
     'any-receipt': { nodes: { queue: AnyReceiptQueue } },
-    'number-not-synced': { nodes: { queue: HastyQueue } },
+    'number-not-synced': { nodes: { queue: UnsyncedQueue } },
     'lease-by-wall-clock': { nodes: { queue: WallClockQueue } },
   },
 });

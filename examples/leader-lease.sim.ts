@@ -57,23 +57,23 @@ class Candidate {
 
   *#campaign(): Task {
     for (;;) {
-      const askedUs = this.env.monotonicUs();
+      const requestedUs = this.env.monotonicUs();
       const answer = yield* this.env.call<Answer>(0, { type: 'acquire' }, LEASE_US);
       if (answer.ok && answer.message.type === 'granted')
-        this.leadsUntilUs = this.leaseBeganUs(askedUs) + TRUSTED_US;
+        this.leadsUntilUs = this.leaseStartUs(requestedUs) + TRUSTED_US;
       const restUs = Math.max(0, this.leadsUntilUs - this.env.monotonicUs());
       yield* this.env.sleep(restUs + this.env.random('pause').between(5_000, 30_000));
     }
   }
 
   /** The lease starts between the request and the response, so only the request time is safe. */
-  protected leaseBeganUs(askedUs: number): number {
-    return askedUs;
+  protected leaseStartUs(requestedUs: number): number {
+    return requestedUs;
   }
 }
 
 class LateCandidate extends Candidate {
-  protected override leaseBeganUs(): number {
+  protected override leaseStartUs(): number {
     return this.env.monotonicUs();
   }
 }

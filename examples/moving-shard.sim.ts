@@ -35,7 +35,7 @@ class Owner {
     const { epoch, owner, value } = this.shard;
     if (owner !== this.env.id) return;
     const moved = { epoch: epoch + 1, owner: (owner + 1) % OWNERS, value };
-    this.#keep(moved, () => {
+    this.#persist(moved, () => {
       this.env.spawn(this.#handOver(moved));
     });
   }
@@ -48,7 +48,7 @@ class Owner {
   onMessage(from: number, message: Request | Take, replyTo: number): void {
     if (message.type === 'take') {
       const isNew = message.shard.epoch > this.shard.epoch;
-      this.#keep(isNew ? message.shard : this.shard, () => {
+      this.#persist(isNew ? message.shard : this.shard, () => {
         this.env.reply(from, replyTo, { type: 'taken' });
       });
       return;
@@ -56,7 +56,7 @@ class Owner {
     const type = this.serves() ? 'served' : 'moved';
     const added = type === 'served' && message.type === 'add' ? 1 : 0;
     const shard = { ...this.shard, value: this.shard.value + added };
-    this.#keep(shard, () => {
+    this.#persist(shard, () => {
       this.env.reply<Answer>(from, replyTo, { type, shard });
     });
   }
@@ -66,7 +66,7 @@ class Owner {
   }
 
   /** Persists the shard before any message reveals it. */
-  #keep(shard: Shard, then: () => void): void {
+  #persist(shard: Shard, then: () => void): void {
     this.shard = shard;
     this.env.disk.put('shard', shard);
     this.#waiting.push(then);

@@ -5,7 +5,7 @@ import shared from './support/shared-config.ts';
 const ISOLATED = [
   // It interrupts programs at any point. Node.js may then refuse new async hooks until the process
   // ends, and `AsyncLocalStorage` needs them.
-  'test/services/runtime/endless.long.test.ts',
+  'test/services/runtime/watchdog.long.test.ts',
   // Clients of killed servers leave sockets and timers, whose errors would fail a later file.
   'test/conformance/replication/*.long.test.ts',
   'test/conformance/**/*-real.long.test.ts',

@@ -63,14 +63,14 @@ export { RandomStreams } from '../sim/engine/random.ts';
 export { firstDivergence, type Divergence } from '../sim/engine/divergence.ts';
 
 /** @deprecated Use `evaluate(result).outcome`. */
-export { outcomeOf } from '../scenario/run/run-result.ts';
+export { getOutcome as outcomeOf } from '../scenario/run/run-result.ts';
 /** @deprecated Use `evaluate(result)`, which returns the verdicts without the engine's objects. */
 export type { RunResult } from '../scenario/run/run-result.ts';
 
 /** @deprecated Use `check()` on the finished history. */
 export { IncrementalChecker } from '../checker/linearizability/stream/incremental-checker.ts';
 /** @deprecated Use a name from `CONSISTENCIES`. */
-export { consistencyNamed } from '../checker/consistency/lattice/consistency.ts';
+export { findConsistency as consistencyNamed } from '../checker/consistency/lattice/consistency.ts';
 
 /**
  * @deprecated Use `campaign()` from a test runner entry point, or the `splitbrain fuzz` command.
@@ -79,21 +79,31 @@ export { runCampaign } from '../search/campaign/campaign.ts';
 /** @deprecated Use `campaign()`, which shrinks a failure, or the `splitbrain shrink` command. */
 export { shrink } from '../search/shrink/shrink.ts';
 /** @deprecated Use the `splitbrain mutants` command. */
-export { runZoo } from '../search/mutants/zoo.ts';
+export { runMutationTests as runZoo } from '../search/mutants/mutation-testing.ts';
 
 /** @deprecated Use `ProtocolOptions`, which groups the members by purpose. */
 export type { SmallProtocol } from '../protocols/kit/define-protocol.ts';
 /** @deprecated Annotate the whole group with `ProtocolChecks`. */
-export type { NotJudged, WitnessVerdict } from '../protocols/kit/protocol.ts';
+export type { SkippedCheck as NotJudged, WitnessVerdict } from '../protocols/kit/protocol.ts';
 /** @deprecated Annotate the whole group with `ProtocolLiveness`. */
-export type { CommitRule, CoreRule, Surroundings, Wait } from '../protocols/kit/protocol.ts';
+export type {
+  CommitRule,
+  CoreRule,
+  RecoveryContext as Surroundings,
+  Wait,
+} from '../protocols/kit/protocol.ts';
 /** @deprecated Annotate the whole group with `ProtocolMetrics`. */
 export type { FigureDefinition } from '../protocols/kit/protocol.ts';
 /** @deprecated Annotate the whole group with `ProtocolSearch`. */
-export type { StateDoor } from '../protocols/kit/protocol.ts';
+export type { StateSpec as StateDoor } from '../protocols/kit/protocol.ts';
 /** @deprecated Annotate the whole group with `ProtocolWorkload`. */
-export type { Unfit } from '../protocols/kit/protocol.ts';
+export type { OperationProblem as Unfit } from '../protocols/kit/protocol.ts';
 /** @deprecated Use `MonitorContext['report']`. */
 export type { ReportViolation } from '../protocols/kit/protocol.ts';
 /** @deprecated It never existed at run time. Read the members of the `ProtocolDefinition`. */
-export type { ANY_WORD, isWordOf, modelNameOf, modelOf } from '../protocols/kit/protocol.ts';
+export type {
+  ANY_NAME as ANY_WORD,
+  acceptsName as isWordOf,
+  getModelName as modelNameOf,
+  getModel as modelOf,
+} from '../protocols/kit/protocol.ts';

@@ -89,13 +89,13 @@ export type {
   ServerView,
 } from '../protocols/kit/protocol.ts';
 export { ConfigError } from '../protocols/kit/protocol.ts';
-export { simulation } from '../scenario/spec/own-simulation.ts';
+export { simulation } from '../scenario/spec/define-simulation.ts';
 export type {
-  OwnSimulation,
-  OwnSimulation as SimulationModule,
+  SimulationModule as OwnSimulation,
+  SimulationModule,
   PlantedNodes,
   SimulationDefinition,
-} from '../scenario/spec/own-simulation.ts';
+} from '../scenario/spec/define-simulation.ts';
 export type { Rule, Rules, RunningSimulation } from '../scenario/spec/rules.ts';
 export type { Service, ServiceClient, ServiceOptions } from '../scenario/spec/services.ts';
 export type {
@@ -107,8 +107,8 @@ export { configOption } from '../protocols/kit/config/config-option.ts';
 export { defineProtocol } from '../protocols/kit/define-protocol.ts';
 
 // Verdicts.
-export { judge as evaluate, judge } from '../scenario/checks/judged.ts';
-export type { Judged as Evaluation, Judged } from '../scenario/checks/judged.ts';
+export { evaluate, evaluate as judge } from '../scenario/checks/evaluate.ts';
+export type { Evaluation, Evaluation as Judged } from '../scenario/checks/evaluate.ts';
 export { factText } from '../checker/verdict/fact.ts';
 export type { Anomaly, Fact } from '../checker/verdict/fact.ts';
 
@@ -138,8 +138,8 @@ export type {
   FaultPlan,
   Happening,
   NodeSource,
-  RunnerFace as TestRunnerAdapter,
-  RunnerFace,
+  TestRunnerAdapter,
+  TestRunnerAdapter as RunnerFace,
   SimTest,
   SimTestOptions,
   SimWorld,

@@ -1,14 +1,14 @@
 /** `splitbrain/jest`: `simTest` and `campaign` for Jest, in CommonJS and in ES modules. */
 import { expect, test } from '@jest/globals';
 
-import { campaignWith, simTestWith, testLine } from '../testing/runner-adapter.ts';
-import type { CampaignTest, RunnerFace, SimTest } from '../testing/runner-adapter.ts';
+import { campaignWith, simTestWith, formatRerunCommand } from '../testing/runner-adapter.ts';
+import type { CampaignTest, TestRunnerAdapter, SimTest } from '../testing/runner-adapter.ts';
 
-const face: RunnerFace = {
+const adapter: TestRunnerAdapter = {
   register: (name, body, timeoutMs) => {
     test(name, body, timeoutMs);
   },
-  rerun: (name) => testLine(['npx', 'jest', '-t'], name, expect.getState().testPath),
+  rerun: (name) => formatRerunCommand(['npx', 'jest', '-t'], name, expect.getState().testPath),
 };
 
 /**
@@ -20,7 +20,7 @@ const face: RunnerFace = {
  *   await sim.run('5s');
  * });
  */
-export const simTest: SimTest = simTestWith(face);
+export const simTest: SimTest = simTestWith(adapter);
 
 /**
  * Registers a test that runs a scenario file with many seeds. If a seed fails, the test reports the
@@ -29,7 +29,7 @@ export const simTest: SimTest = simTestWith(face);
  * @example
  * campaign('Raft survives faults', 'scenarios/raft.yaml', { seeds: 200 });
  */
-export const campaign: CampaignTest = campaignWith(face);
+export const campaign: CampaignTest = campaignWith(adapter);
 
 export type {
   CampaignTest,
@@ -37,8 +37,8 @@ export type {
   FaultPlan,
   Happening,
   NodeSource,
-  RunnerFace as TestRunnerAdapter,
-  RunnerFace,
+  TestRunnerAdapter,
+  TestRunnerAdapter as RunnerFace,
   SimTest,
   SimTestOptions,
   SimWorld,

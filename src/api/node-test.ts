@@ -1,27 +1,27 @@
 /** `splitbrain/node-test`: `simTest` and `campaign` for `node --test`. */
 import { test } from 'node:test';
 
-import { campaignWith, simTestWith, testLine } from '../testing/runner-adapter.ts';
-import type { CampaignTest, RunnerFace, SimTest } from '../testing/runner-adapter.ts';
+import { campaignWith, simTestWith, formatRerunCommand } from '../testing/runner-adapter.ts';
+import type { CampaignTest, TestRunnerAdapter, SimTest } from '../testing/runner-adapter.ts';
 
 /**
  * Returns the Node.js flags that load the tests, such as `--import tsx`, without the `--test*`
  * flags.
  */
-function readingFlags(): string[] {
-  return process.execArgv.filter((word, at, all) => {
-    const option = word.startsWith('-') ? word : all[at - 1];
+function listLoaderFlags(): string[] {
+  return process.execArgv.filter((arg, index, all) => {
+    const option = arg.startsWith('-') ? arg : all[index - 1];
     return option?.startsWith('--test') !== true;
   });
 }
 
-const face: RunnerFace = {
+const adapter: TestRunnerAdapter = {
   register: (name, body, timeout) => {
     void test(name, { timeout }, body);
   },
   rerun: (name) =>
-    testLine(
-      ['node', ...readingFlags(), '--test', '--test-name-pattern'],
+    formatRerunCommand(
+      ['node', ...listLoaderFlags(), '--test', '--test-name-pattern'],
       name,
       // `node --test` runs each test file in its own process.
       process.argv[1],
@@ -37,7 +37,7 @@ const face: RunnerFace = {
  *   await sim.run('5s');
  * });
  */
-export const simTest: SimTest = simTestWith(face);
+export const simTest: SimTest = simTestWith(adapter);
 
 /**
  * Registers a test that runs a scenario file with many seeds. If a seed fails, the test reports the
@@ -46,7 +46,7 @@ export const simTest: SimTest = simTestWith(face);
  * @example
  * campaign('Raft survives faults', 'scenarios/raft.yaml', { seeds: 200 });
  */
-export const campaign: CampaignTest = campaignWith(face);
+export const campaign: CampaignTest = campaignWith(adapter);
 
 export type {
   CampaignTest,
@@ -54,8 +54,8 @@ export type {
   FaultPlan,
   Happening,
   NodeSource,
-  RunnerFace as TestRunnerAdapter,
-  RunnerFace,
+  TestRunnerAdapter,
+  TestRunnerAdapter as RunnerFace,
   SimTest,
   SimTestOptions,
   SimWorld,

@@ -1,8 +1,8 @@
 /** `splitbrain/services`: databases, brokers and HTTP stubs for the services under test. */
 
-import { machinesOf } from '../services/runtime/machines.ts';
+import { getMachines } from '../services/runtime/machines.ts';
 import type { NodeBuilder } from '../scenario/compile/node-source.ts';
-import { serverNamed } from '../scenario/spec/services.ts';
+import { createServerBuilder } from '../scenario/spec/services.ts';
 import { checkRoutes, checkServerOptions } from '../services/servers/check-options.ts';
 import type { EtcdServerOptions } from '../services/servers/etcd/index.ts';
 import type { GatewayOptions } from '../services/servers/gateway/index.ts';
@@ -48,8 +48,8 @@ export type HttpService = NodeBuilder & {
 };
 
 /** Adapts a simulated server to the `NodeBuilder` interface. */
-function beside(server: Server): NodeBuilder {
-  return (env) => server(machinesOf(env), env);
+function toNodeBuilder(server: Server): NodeBuilder {
+  return (env) => server(getMachines(env), env);
 }
 
 /**
@@ -63,7 +63,7 @@ function beside(server: Server): NodeBuilder {
  */
 export function redis(options: RedisServerOptions = {}): NodeBuilder {
   checkServerOptions('redis', options);
-  return beside(redisServer(options));
+  return toNodeBuilder(redisServer(options));
 }
 
 /**
@@ -74,7 +74,7 @@ export function redis(options: RedisServerOptions = {}): NodeBuilder {
  */
 export function postgres(options: PostgresOptions = {}): NodeBuilder {
   checkServerOptions('postgres', options);
-  return beside(postgresServer(options));
+  return toNodeBuilder(postgresServer(options));
 }
 
 /**
@@ -85,7 +85,7 @@ export function postgres(options: PostgresOptions = {}): NodeBuilder {
  */
 export function mysql(options: MysqlOptions = {}): NodeBuilder {
   checkServerOptions('mysql', options);
-  return serverNamed('mysql', options);
+  return createServerBuilder('mysql', options);
 }
 
 /**
@@ -96,7 +96,7 @@ export function mysql(options: MysqlOptions = {}): NodeBuilder {
  */
 export function mongodb(options: MongodbOptions = {}): NodeBuilder {
   checkServerOptions('mongodb', options);
-  return beside(mongodbServer(options));
+  return toNodeBuilder(mongodbServer(options));
 }
 
 /**
@@ -108,7 +108,7 @@ export function mongodb(options: MongodbOptions = {}): NodeBuilder {
  */
 export function etcd(options: EtcdServerOptions = {}): NodeBuilder {
   checkServerOptions('etcd', options);
-  return serverNamed('etcd', options);
+  return createServerBuilder('etcd', options);
 }
 
 /**
@@ -120,7 +120,7 @@ export function etcd(options: EtcdServerOptions = {}): NodeBuilder {
  */
 export function gateway(options: GatewayOptions): NodeBuilder {
   checkServerOptions('gateway', options);
-  return serverNamed('gateway', toStoredOptions('gateway()', options, SERVER_ALIASES));
+  return createServerBuilder('gateway', toStoredOptions('gateway()', options, SERVER_ALIASES));
 }
 
 /**
@@ -131,7 +131,7 @@ export function gateway(options: GatewayOptions): NodeBuilder {
  */
 export function kafka(options: KafkaServerOptions = {}): NodeBuilder {
   checkServerOptions('kafka', options);
-  return serverNamed('kafka', options);
+  return createServerBuilder('kafka', options);
 }
 
 /**
@@ -142,7 +142,7 @@ export function kafka(options: KafkaServerOptions = {}): NodeBuilder {
  */
 export function rabbitmq(options: RabbitmqServerOptions = {}): NodeBuilder {
   checkServerOptions('rabbitmq', options);
-  return serverNamed('rabbitmq', options);
+  return createServerBuilder('rabbitmq', options);
 }
 
 /**
@@ -154,7 +154,7 @@ export function rabbitmq(options: RabbitmqServerOptions = {}): NodeBuilder {
  */
 export function zookeeper(options: ZookeeperServerOptions = {}): NodeBuilder {
   checkServerOptions('zookeeper', options);
-  return serverNamed('zookeeper', options);
+  return createServerBuilder('zookeeper', options);
 }
 
 /**
@@ -169,5 +169,5 @@ export function http(routes: HttpRoutes, options: HttpOptions = {}): HttpService
   checkRoutes(routes);
   checkServerOptions('http', options);
   const server = httpServer(routes, toStoredOptions('http()', options, SERVER_ALIASES));
-  return Object.assign(beside(server), { requests: server.requests, done: server.done });
+  return Object.assign(toNodeBuilder(server), { requests: server.requests, done: server.done });
 }

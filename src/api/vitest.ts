@@ -5,8 +5,8 @@
 import { expect, test } from 'vitest';
 
 import { historyMatchers, type MatcherOptions } from '../testing/matchers/history-matchers.ts';
-import { campaignWith, simTestWith, testLine } from '../testing/runner-adapter.ts';
-import type { CampaignTest, RunnerFace, SimTest } from '../testing/runner-adapter.ts';
+import { campaignWith, simTestWith, formatRerunCommand } from '../testing/runner-adapter.ts';
+import type { CampaignTest, TestRunnerAdapter, SimTest } from '../testing/runner-adapter.ts';
 
 expect.extend(historyMatchers);
 
@@ -44,11 +44,12 @@ declare module 'vitest' {
   /* eslint-enable @typescript-eslint/no-unused-vars, @typescript-eslint/no-empty-object-type */
 }
 
-const face: RunnerFace = {
+const adapter: TestRunnerAdapter = {
   register: (name, body, timeoutMs) => {
     test(name, body, timeoutMs);
   },
-  rerun: (name) => testLine(['npx', 'vitest', 'run', '-t'], name, expect.getState().testPath),
+  rerun: (name) =>
+    formatRerunCommand(['npx', 'vitest', 'run', '-t'], name, expect.getState().testPath),
 };
 
 /**
@@ -60,7 +61,7 @@ const face: RunnerFace = {
  *   await sim.run('5s');
  * });
  */
-export const simTest: SimTest = simTestWith(face);
+export const simTest: SimTest = simTestWith(adapter);
 
 /**
  * Registers a test that runs a scenario file with many seeds. If a seed fails, the test reports the
@@ -69,7 +70,7 @@ export const simTest: SimTest = simTestWith(face);
  * @example
  * campaign('Raft survives faults', 'scenarios/raft.yaml', { seeds: 200 });
  */
-export const campaign: CampaignTest = campaignWith(face);
+export const campaign: CampaignTest = campaignWith(adapter);
 
 export type {
   CampaignTest,

@@ -18,12 +18,12 @@ import { benchShootout, SCHEMES } from './speed/shootout-bench.ts';
 import { benchShrink, SHRINK_CASES } from './speed/shrink-bench.ts';
 import { benchStores } from './stores/bench-stores.ts';
 import { SITUATIONS } from './stores/store-matrix.ts';
-import { shootoutText } from './text/shootout-text.ts';
-import { SHRINK_BENCH_HEAD, shrinkBenchLine } from './text/shrink-bench-table.ts';
+import { formatShootout } from './text/shootout-text.ts';
+import { SHRINK_BENCH_HEAD, formatShrinkRow } from './text/shrink-bench-table.ts';
 import {
   STORE_MATRIX_HEAD,
   STORE_MATRIX_LEGEND,
-  storeMatrixLine,
+  formatStoreRow,
 } from './text/store-matrix-text.ts';
 
 interface BenchContext {
@@ -52,7 +52,7 @@ export const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
   load: { run: ({ quick }) => benchLoad(quick ? 100_000 : 1_000_000) },
   checker: { run: ({ quick, historyFiles }) => benchChecker(quick, historyFiles) },
   stores: { run: runStores, format: () => STORE_MATRIX_LEGEND },
-  shootout: { run: runShootout, format: shootoutText },
+  shootout: { run: runShootout, format: formatShootout },
 };
 
 function readBundled(name: string): Subject {
@@ -85,7 +85,7 @@ function runShrink({ quick, printRow }: BenchContext): Metrics {
     quick ? cases.slice(0, 3) : cases,
     quick ? 1 : 2,
     (row) => {
-      printRow(shrinkBenchLine(row));
+      printRow(formatShrinkRow(row));
     },
   );
   for (const line of missing) printRow(`not found: ${line}`);
@@ -102,7 +102,7 @@ function runStores({ quick, printRow }: BenchContext): Metrics {
   const situations = SITUATIONS.map((name) => readBundled(`replication/${name}`).document);
   printRow(STORE_MATRIX_HEAD);
   return benchStores(situations, quick ? 10 : 100, (measured) => {
-    printRow(storeMatrixLine(measured));
+    printRow(formatStoreRow(measured));
   });
 }
 

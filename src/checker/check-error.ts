@@ -6,12 +6,12 @@ import { HistoryError } from '../history/history-error.ts';
  */
 export class CheckError extends HistoryError {
   constructor(
-    place: { file?: string | undefined; line?: number | undefined; column?: number | undefined },
+    position: { file?: string | undefined; line?: number | undefined; column?: number | undefined },
     problem: string,
     expected: string,
     fix: string,
   ) {
-    super(place, problem, expected, fix);
+    super(position, problem, expected, fix);
     this.name = 'CheckError';
   }
 }

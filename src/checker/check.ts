@@ -10,18 +10,18 @@ import { CheckError } from './check-error.ts';
 import { checkLinearizable } from './linearizability/check-linearizable.ts';
 import type { CheckOptions } from './check-options.ts';
 import { checkTransactions } from './transactions/check-transactions.ts';
-import { mayBeQueue, MODEL_NAMES, modelEntry } from './model-table.ts';
-import { modelNamed } from './models/catalogue.ts';
+import { mayBeQueue, MODEL_NAMES, findModelEntry } from './model-table.ts';
+import { findModel } from './models/catalogue.ts';
 import type { Model } from './models/model.ts';
 import { Specification } from './models/specification.ts';
 import { chooseModel } from './recognition/choose-model.ts';
-import { readValues, type Reading } from './recognition/read-values.ts';
-import { takenForGranted } from './recognition/silent-reads.ts';
-import { namingTheRightModel, refuseTransactions } from './recognition/right-model.ts';
+import { readValues, type NormalizedHistory } from './recognition/read-values.ts';
+import { listAssumptions } from './recognition/ignored-nil-reads.ts';
+import { withModelSuggestion, requireTransactionSupport } from './recognition/suggest-model.ts';
 import { validateOptionNames, validateOptions, warnOfUnusedOptions } from './validate-options.ts';
 import type { Verdict } from './verdict/verdict.ts';
-import { budgetsFor } from './work-budgets.ts';
-import { dataTypeOf, workloadNamed } from './workloads/catalogue.ts';
+import { scaleBudgets } from './work-budgets.ts';
+import { getDataType, findWorkload } from './workloads/catalogue.ts';
 import { checkWorkload } from './workloads/check-workload.ts';
 
 const OPTION_NAMES: readonly (keyof CheckOptions)[] = [
@@ -48,10 +48,10 @@ export function check(history: History, options: CheckOptions = {}): Verdict {
 
 function checkHistory(history: History, options: CheckOptions): Verdict {
   if (![undefined, 'linearizable'].includes(options.consistency))
-    refuseConsistency(options.consistency);
+    throwUnsupportedConsistency(options.consistency);
   const model = typeof options.model === 'object' ? Specification.of(options.model) : options.model;
-  const entry = typeof model === 'string' ? modelEntry(model) : undefined;
-  if (typeof model === 'string' && entry === undefined) refuseModel(model);
+  const entry = typeof model === 'string' ? findModelEntry(model) : undefined;
+  if (typeof model === 'string' && entry === undefined) throwUnknownModel(model);
   if (history.length === 0)
     throw new CheckError(
       { file: history.columns.file },
@@ -62,28 +62,28 @@ function checkHistory(history: History, options: CheckOptions): Verdict {
   if (typeof model === 'object') validateOptions(history, model, options);
   // A user-defined specification receives the values exactly as they were recorded.
   if (typeof model === 'object' && options.independent === undefined)
-    return checkLinearizable(inDialect(history, options), model, options);
+    return checkLinearizable(applyDialectOptions(history, options), model, options);
   const reading = readValues(history, options.independent, !mayBeQueue(model));
-  const read = inDialect(reading.history, options);
-  const taken = takenForGranted(reading, read);
+  const read = applyDialectOptions(reading.history, options);
+  const assumptions = listAssumptions(reading, read);
   if (typeof model === 'object') return checkLinearizable(read, model, options);
   if (entry !== undefined) {
-    const verdict = judge({ ...reading, history: read }, entry.name, options);
-    const told =
-      KINDS_OF_TRANSACTIONS.includes(model!) && verdict.model !== model
+    const verdict = checkNamedModel({ ...reading, history: read }, entry.name, options);
+    const mismatch =
+      TRANSACTION_MODELS.includes(model!) && verdict.model !== model
         ? [`Checked as ${verdict.model} instead of ${model}, because the values have that shape.`]
         : [];
-    const evidence = [...taken, ...told];
+    const evidence = [...assumptions, ...mismatch];
     return evidence.length > 0 ? { ...verdict, evidence } : verdict;
   }
   const choice = chooseModel(read);
-  if (choice === undefined) refuseToChoose(read);
+  if (choice === undefined) throwUndetectedModel(read);
   const evidence = [
-    ...taken,
+    ...assumptions,
     ...reading.evidence,
     ...(reading.transactions ? [] : [`Checked as ${choice.model}, because ${choice.because}.`]),
   ];
-  return { ...judge({ ...reading, history: read }, choice.model, options), evidence };
+  return { ...checkNamedModel({ ...reading, history: read }, choice.model, options), evidence };
 }
 
 /**
@@ -92,30 +92,38 @@ function checkHistory(history: History, options: CheckOptions): Verdict {
  */
 export function hasDataType(history: History, options: CheckOptions = {}): boolean {
   if (typeof options.model === 'object') return true;
-  const name = modelOf(history, options);
-  return name === undefined || modelNamed(dataTypeOf(name) ?? name) !== undefined;
+  const name = resolveModelName(history, options);
+  return name === undefined || findModel(getDataType(name) ?? name) !== undefined;
 }
 
 /**
  * Whether the history's model is a workload with its own invariants, to which no consistency model
  * applies.
  */
-export function hasOwnRules(history: History, options: CheckOptions = {}): boolean {
-  const name = modelOf(history, options);
-  return name !== undefined && workloadNamed(name) !== undefined && dataTypeOf(name) === undefined;
+export function isWorkloadOnly(history: History, options: CheckOptions = {}): boolean {
+  const name = resolveModelName(history, options);
+  return name !== undefined && findWorkload(name) !== undefined && getDataType(name) === undefined;
 }
 
-function modelOf(history: History, { model, independent }: CheckOptions): string | undefined {
+function resolveModelName(
+  history: History,
+  { model, independent }: CheckOptions,
+): string | undefined {
   if (typeof model === 'object') return undefined;
   const name = model ?? chooseModel(readValues(history, independent).history)?.model;
-  return name === undefined ? undefined : modelEntry(name)?.name;
+  return name === undefined ? undefined : findModelEntry(name)?.name;
 }
 
-function judge(reading: Reading, asked: string, options: CheckOptions): Verdict {
+function checkNamedModel(
+  reading: NormalizedHistory,
+  requested: string,
+  options: CheckOptions,
+): Verdict {
   const { history } = reading;
-  const name = (options.consistency === 'linearizable' ? dataTypeOf(asked) : undefined) ?? asked;
+  const name =
+    (options.consistency === 'linearizable' ? getDataType(requested) : undefined) ?? requested;
   validateOptions(history, name, options);
-  const verdict = namingTheRightModel(history, asked, () => runChecker(reading, name, options));
+  const verdict = withModelSuggestion(history, requested, () => runChecker(reading, name, options));
   // The initial state depends on whether the keys are lists or registers, which is known only after
   // the analysis.
   if (name === 'transactions') validateOptions(history, verdict.model, options);
@@ -123,7 +131,7 @@ function judge(reading: Reading, asked: string, options: CheckOptions): Verdict 
 }
 
 function runChecker(
-  { history, transactions }: Reading,
+  { history, transactions }: NormalizedHistory,
   name: string,
   options: CheckOptions,
 ): Verdict {
@@ -131,22 +139,22 @@ function runChecker(
     const configurations = options.budget?.configurations;
     return checkTransactions(
       history,
-      configurations === undefined ? undefined : budgetsFor(configurations).transactionWork,
+      configurations === undefined ? undefined : scaleBudgets(configurations).transactionWork,
     );
   }
-  const workload = workloadNamed(name);
+  const workload = findWorkload(name);
   if (workload !== undefined) return checkWorkload(history, workload, options);
-  const model: Model = modelNamed(name)!;
-  if (transactions) refuseTransactions(history, model);
+  const model: Model = findModel(name)!;
+  if (transactions) requireTransactionSupport(history, model);
   return checkLinearizable(history, model, options);
 }
 
 /**
  * Aliases of the `transactions` model. The values of a history determine which of the two applies.
  */
-const KINDS_OF_TRANSACTIONS: readonly string[] = ['list-append', 'rw-register'];
+const TRANSACTION_MODELS: readonly string[] = ['list-append', 'rw-register'];
 
-function refuseConsistency(name: unknown): never {
+function throwUnsupportedConsistency(name: unknown): never {
   throw new CheckError(
     {},
     `check() does not support the consistency model ${JSON.stringify(name)}`,
@@ -155,7 +163,7 @@ function refuseConsistency(name: unknown): never {
   );
 }
 
-function refuseModel(name: string): never {
+function throwUnknownModel(name: string): never {
   throw new CheckError(
     {},
     `unknown model ${JSON.stringify(name)}`,
@@ -164,7 +172,7 @@ function refuseModel(name: string): never {
   );
 }
 
-function refuseToChoose({ columns }: History): never {
+function throwUndetectedModel({ columns }: History): never {
   throw new CheckError(
     { file: columns.file },
     `cannot detect the model from the operations (${columns.functions.join(', ')})`,
@@ -173,7 +181,7 @@ function refuseToChoose({ columns }: History): never {
   );
 }
 
-function inDialect(history: History, options: CheckOptions): History {
+function applyDialectOptions(history: History, options: CheckOptions): History {
   return history.withDialect({
     ...('initial' in options ? { initial: options.initial } : {}),
     ...(options.nilRead === undefined ? {} : { nilRead: options.nilRead }),

@@ -226,7 +226,7 @@ export const MODEL_TABLE: readonly ModelEntry[] = [
 ];
 
 /** Finds a model by its name or an alias. */
-export function modelEntry(name: string): ModelEntry | undefined {
+export function findModelEntry(name: string): ModelEntry | undefined {
   const plain = name.toLowerCase().replaceAll(/[\s_]+/g, '-');
   return MODEL_TABLE.find((known) => known.name === plain || known.aliases.includes(plain));
 }
@@ -237,7 +237,7 @@ export function modelEntry(name: string): ModelEntry | undefined {
  */
 export function mayBeQueue(model: unknown): boolean {
   if (model === undefined) return true;
-  return typeof model === 'string' && /enqueue/.test(modelEntry(model)?.operations ?? '');
+  return typeof model === 'string' && /enqueue/.test(findModelEntry(model)?.operations ?? '');
 }
 
 /** The comma-separated model names, for error messages. */

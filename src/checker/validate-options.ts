@@ -4,12 +4,12 @@ import { isNumeric } from '../history/numeric.ts';
 import { toStoredCasFail } from '../util/aliases.ts';
 import { CheckError } from './check-error.ts';
 import type { CheckOptions } from './check-options.ts';
-import { modelEntry } from './model-table.ts';
-import { modelNamed } from './models/catalogue.ts';
+import { findModelEntry } from './model-table.ts';
+import { findModel } from './models/catalogue.ts';
 import type { Model } from './models/model.ts';
 import { Specification } from './models/specification.ts';
 import { READS } from './recognition/independent-keys.ts';
-import { workloadNamed } from './workloads/catalogue.ts';
+import { findWorkload } from './workloads/catalogue.ts';
 import { INITIAL_ELEMENTS } from './workloads/initial-elements.ts';
 import type { InitialState } from './workloads/workload.ts';
 
@@ -87,8 +87,8 @@ export function validateOptions(
       'Remove the option, or choose another model with --model.',
     );
   };
-  const workload = custom === undefined ? workloadNamed(name) : undefined;
-  const dataType = custom ?? modelNamed(name);
+  const workload = custom === undefined ? findWorkload(name) : undefined;
+  const dataType = custom ?? findModel(name);
   if (initial !== undefined && initial !== null) {
     const state = custom === undefined ? (workload?.initial ?? INITIAL_STATES[name]) : ANY_VALUE;
     if (custom?.ignoresInitial(initial) === true)
@@ -106,7 +106,7 @@ export function validateOptions(
     reject(
       `--consistency ${consistency}`,
       'consistency',
-      modelEntry(name)?.kind === 'transactions'
+      findModelEntry(name)?.kind === 'transactions'
         ? 'an isolation level, which checkAll(history, { only: [level] }) checks'
         : 'a data type, such as register or queue',
     );
@@ -122,9 +122,9 @@ export function warnOfUnusedOptions<T extends { readonly notes?: readonly string
   name: string,
   { model, nilRead, casFail, allowNegative, witness }: CheckOptions,
 ): T {
-  const dataType = typeof model === 'object' ? Specification.of(model) : modelNamed(name);
+  const dataType = typeof model === 'object' ? Specification.of(model) : findModel(name);
   const custom = dataType instanceof Specification ? dataType : undefined;
-  const functions = (dataType ?? workloadNamed(name))?.functions ?? [];
+  const functions = (dataType ?? findWorkload(name))?.functions ?? [];
   // A history of a cas-register that happens to contain no cas is recognized as a register.
   const hasCas = custom?.handlesRefusals ?? (functions.includes('cas') || name === 'register');
   const isUnused = {

@@ -24,11 +24,11 @@ export const DEFAULT_MEMORY_BUDGET: MemoryBudget = {
  * Derives every checker's budget from one number. Linearizability gets `configurations`, and the
  * other default budgets are scaled by the same factor.
  */
-export function budgetsFor(
+export function scaleBudgets(
   configurations: number,
 ): Pick<CheckAllOptions, 'linearizableBudget' | 'memoryBudget' | 'transactionWork'> {
-  const share = configurations / DEFAULT_BUDGET.configurations;
-  const scaled = (work: number): number => Math.max(1, Math.round(work * share));
+  const factor = configurations / DEFAULT_BUDGET.configurations;
+  const scaled = (work: number): number => Math.max(1, Math.round(work * factor));
   const { saturationWork, searchStates, pairingWork } = DEFAULT_MEMORY_BUDGET;
   return {
     // A larger budget raises the memory limit, but a smaller one does not lower it.

@@ -6,48 +6,52 @@ export const SHELLS = ['bash', 'zsh', 'fish'] as const;
 export type Shell = (typeof SHELLS)[number];
 
 /** The options and subcommands that can follow a command. */
-interface Node {
+interface CommandNode {
   /** The full command, such as `corpus add`. It is empty for the program itself. */
   readonly path: string;
-  readonly about: string;
+  readonly description: string;
   readonly options: readonly {
     readonly flags: readonly string[];
-    readonly about: string;
+    readonly description: string;
     readonly choices: readonly string[];
   }[];
-  readonly commands: readonly Node[];
+  readonly commands: readonly CommandNode[];
 }
 
 /**
  * Generates a completion script from the registered commands and their aliases, so it cannot be out
  * of date.
  */
-export function completionScript(program: Command, shell: Shell): string {
-  const root = nodeOf(program, '');
-  const nodes = [root, ...below(root)];
-  return shell === 'fish' ? fish(nodes) : shell === 'zsh' ? zsh(nodes) : bash(nodes);
+export function generateCompletionScript(program: Command, shell: Shell): string {
+  const root = describeCommand(program, '');
+  const nodes = [root, ...listDescendants(root)];
+  return shell === 'fish'
+    ? generateFish(nodes)
+    : shell === 'zsh'
+      ? generateZsh(nodes)
+      : generateBash(nodes);
 }
 
-function nodeOf(command: Command, path: string): Node {
+function describeCommand(command: Command, path: string): CommandNode {
   return {
     path,
-    about: command.description(),
+    description: command.description(),
     options: command.options.map((option) => ({
       flags: [option.short, option.long].filter((flag) => flag !== undefined),
-      about: option.description,
+      description: option.description,
       choices: option.argChoices ?? [],
     })),
     commands: command.commands.flatMap((one) =>
-      [one.name(), ...one.aliases()].map((name) => nodeOf(one, `${path} ${name}`.trim())),
+      [one.name(), ...one.aliases()].map((name) => describeCommand(one, `${path} ${name}`.trim())),
     ),
   };
 }
 
-function below({ commands }: Node): Node[] {
-  return commands.flatMap((node) => [node, ...below(node)]);
+function listDescendants({ commands }: CommandNode): CommandNode[] {
+  return commands.flatMap((node) => [node, ...listDescendants(node)]);
 }
 
-function wordsOf({ options, commands }: Node): string[] {
+function listCandidates({ options, commands }: CommandNode): string[] {
   return [
     ...commands.map(({ path }) => path.split(' ').at(-1)!),
     ...options.flatMap(({ flags }) => flags),
@@ -62,9 +66,9 @@ const RUNS = 'last last-failed';
 const NAMES =
   'splitbrain list --json 2>/dev/null | sed -n \'s/.*"name": *"\\([^"]*\\)".*/\\1/p\' | sed \'p;s,.*/,,\' | sort -u';
 
-function bash(nodes: readonly Node[]): string {
+function generateBash(nodes: readonly CommandNode[]): string {
   const cases = nodes.map(
-    (node) => `    ${quote(node.path)}) words=${quote(wordsOf(node).join(' '))} ;;`,
+    (node) => `    ${quote(node.path)}) words=${quote(listCandidates(node).join(' '))} ;;`,
   );
   const choices = nodes.flatMap(({ path, options }) =>
     options
@@ -82,7 +86,7 @@ _splitbrain() {
     case "$path $word" in
 ${nodes
   .filter(({ path }) => path !== '')
-  .map(({ path }) => `      ${quote(pathPattern(path))}) path=${quote(path)} ;;`)
+  .map(({ path }) => `      ${quote(formatPathPattern(path))}) path=${quote(path)} ;;`)
   .join('\n')}
     esac
   done
@@ -104,20 +108,20 @@ complete -o filenames -F _splitbrain splitbrain
 /**
  * Formats a command path as the script's loop sees it: the parent path, a space, and the last word.
  */
-function pathPattern(path: string): string {
+function formatPathPattern(path: string): string {
   const words = path.split(' ');
   return `${words.slice(0, -1).join(' ')} ${words.at(-1)!}`;
 }
 
 /** Reuses the bash script through zsh's `bashcompinit`. */
-function zsh(nodes: readonly Node[]): string {
+function generateZsh(nodes: readonly CommandNode[]): string {
   return `#compdef splitbrain
 # splitbrain completion for zsh: eval "$(splitbrain completion zsh)"
 autoload -Uz bashcompinit && bashcompinit
-${bash(nodes)}`;
+${generateBash(nodes)}`;
 }
 
-function fish(nodes: readonly Node[]): string {
+function generateFish(nodes: readonly CommandNode[]): string {
   const lines = [
     '# splitbrain completion for fish: splitbrain completion fish | source',
     'complete -c splitbrain -f',
@@ -125,16 +129,16 @@ function fish(nodes: readonly Node[]): string {
   for (const node of nodes) {
     const seen = node.path.split(' ').filter((word) => word !== '');
     const children = node.commands.map(({ path }) => path.split(' ').at(-1)!);
-    const here = [
+    const conditions = [
       ...seen.map((word) => `__fish_seen_subcommand_from ${word}`),
       ...(children.length > 0 ? [`not __fish_seen_subcommand_from ${children.join(' ')}`] : []),
     ].join('; and ');
-    const condition = here === '' ? '' : ` -n ${quote(here)}`;
+    const condition = conditions === '' ? '' : ` -n ${quote(conditions)}`;
     for (const child of node.commands)
       lines.push(
-        `complete -c splitbrain${condition} -a ${child.path.split(' ').at(-1)!} -d ${quote(child.about)}`,
+        `complete -c splitbrain${condition} -a ${child.path.split(' ').at(-1)!} -d ${quote(child.description)}`,
       );
-    for (const { flags, about, choices } of node.options) {
+    for (const { flags, description: about, choices } of node.options) {
       const names = flags.map((flag) =>
         flag.startsWith('--') ? `-l ${flag.slice(2)}` : `-s ${flag.slice(1)}`,
       );

@@ -9,7 +9,7 @@ export async function main(args: readonly string[]): Promise<void> {
   process.exitCode = EXIT.internal;
   if (args.length === 1 && (args[0] === '--version' || args[0] === '-V')) {
     const { print } = await import('./io/output.ts');
-    process.exitCode = await guarded(() => {
+    process.exitCode = await runGuarded(() => {
       print(packageVersion());
       return EXIT.ok;
     });
@@ -17,7 +17,7 @@ export async function main(args: readonly string[]): Promise<void> {
   }
   process.on('uncaughtException', (error) => {
     process.exitCode = EXIT.internal;
-    void guarded(() => {
+    void runGuarded(() => {
       throw error;
     }).then((code) => process.exit(code));
   });
@@ -29,7 +29,7 @@ export async function main(args: readonly string[]): Promise<void> {
  * command loads stays loaded.
  */
 export async function runInProcess(args: readonly string[]): Promise<Captured> {
-  const { captured } = await import('./io/output.ts');
+  const { captureOutput: captured } = await import('./io/output.ts');
   return captured(() => run(args));
 }
 
@@ -40,7 +40,7 @@ async function run(args: readonly string[]): Promise<number> {
   return runProgram(args);
 }
 
-async function guarded(action: () => number): Promise<number> {
+async function runGuarded(action: () => number): Promise<number> {
   try {
     return action();
   } catch (error) {

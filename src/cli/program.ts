@@ -7,35 +7,35 @@ import { Argument, Command, Option } from 'commander';
 
 import { CONSISTENCIES } from '../checker/consistency/lattice/consistency.ts';
 import { MODEL_TABLE } from '../checker/model-table.ts';
-import { mayMeanCode } from './inputs/code-word.ts';
+import { mayNeedCode } from './inputs/module-argument.ts';
 import type { Shell } from './completion.ts';
 import type { BenchOptions } from './commands/bench.ts';
 import type { CheckCommandOptions } from './commands/check.ts';
 import type { ListOptions } from './commands/list.ts';
 import type { SweepOptions } from './commands/sweep.ts';
 import type { RunCommandOptions } from './commands/run.ts';
-import { inHostTurn } from '../sim/engine/promise-jobs.ts';
+import { onNextMacrotask } from '../sim/engine/promise-jobs.ts';
 import { groupCommands, HELP_FOOTER, HELP_STYLE } from './help.ts';
 import { exitForError } from './io/exit-for-error.ts';
 import { checkFlagCombinations } from './inputs/flag-combinations.ts';
 import { EXIT } from './io/exit-codes.ts';
-import { print, tell } from './io/output.ts';
+import { print, printStderr } from './io/output.ts';
 import { addCampaignCommands } from './registration/campaign.ts';
 import {
   aliasOption,
   jsonOption,
   seedOption,
   setOption,
-  wholeNumber,
+  parseWholeNumber,
   type SetExit,
 } from './registration/options.ts';
 import { addInit } from './registration/init.ts';
 import { addReplay } from './registration/replay.ts';
 import { addReport } from './registration/report.ts';
-import { addSeeingCommands } from './registration/seeing.ts';
+import { addInspectionCommands } from './registration/inspection.ts';
 import { packageVersion } from '../report/package-version.ts';
 import { formatTable } from '../util/text/table.ts';
-import { needsCode, OWN_SCENARIOS } from './runs/service-files.ts';
+import { needsCode, PROJECT_SCENARIOS } from './runs/service-files.ts';
 
 /** Runs the command line and returns its exit code. */
 export async function runProgram(args: readonly string[]): Promise<number> {
@@ -75,11 +75,11 @@ export function createProgram(setExit: SetExit): Command {
       const { protocol } = program.opts<{ readonly protocol: readonly string[] }>();
       // `check` reads recorded histories, so the user's scenarios are irrelevant to it.
       if (command.name() === 'check' && protocol.length === 0) return;
-      const here = needsCode(OWN_SCENARIOS);
-      if (protocol.length === 0 && !here && !args.some(mayMeanCode)) return;
-      const { loadOwnCode } = await import('./inputs/load-own-code.ts');
+      const hasLocalCode = needsCode(PROJECT_SCENARIOS);
+      if (protocol.length === 0 && !hasLocalCode && !args.some(mayNeedCode)) return;
+      const { loadUserCode: loadOwnCode } = await import('./inputs/load-user-code.ts');
       await loadOwnCode(args, protocol);
-      const { loadChanged } = await import('./inputs/load-changed.ts');
+      const { loadChangedScenarios: loadChanged } = await import('./inputs/load-changed.ts');
       await loadChanged(args, command.opts());
     })
     .exitOverride()
@@ -88,7 +88,7 @@ export function createProgram(setExit: SetExit): Command {
         print(text.trimEnd());
       },
       writeErr: (text) => {
-        tell(text.trimEnd());
+        printStderr(text.trimEnd());
       },
     })
     .showHelpAfterError('(run `splitbrain --help` for usage and examples)');
@@ -96,7 +96,7 @@ export function createProgram(setExit: SetExit): Command {
   addRun(program, setExit);
   addReplay(program, setExit);
   addCheck(program, setExit);
-  addSeeingCommands(program, setExit);
+  addInspectionCommands(program, setExit);
   addReport(program, setExit);
   addList(program);
   addScenario(program, setExit);
@@ -196,7 +196,7 @@ function addCheck(program: Command, setExit: SetExit): void {
     .option(
       '--budget <configurations>',
       'maximum number of search states before the result is inconclusive',
-      wholeNumber,
+      parseWholeNumber,
     )
     .option('--witness', 'print a linearization that explains every response')
     .addOption(jsonOption())
@@ -217,9 +217,9 @@ Consistency levels:
 ${CONSISTENCIES.map((name) => `  ${name}`).join('\n')}`,
     )
     .action(async (files: string[], options: CheckCommandOptions) => {
-      const { checkFiles, filesAmong } = await import('./commands/check.ts');
-      const asked = filesAmong(files, options);
-      setExit(await checkFiles(asked.files, asked.options));
+      const { checkFiles, separateFiles: filesAmong } = await import('./commands/check.ts');
+      const resolved = filesAmong(files, options);
+      setExit(await checkFiles(resolved.files, resolved.options));
     });
 }
 
@@ -285,7 +285,7 @@ Examples:
     .description('Print the JSON Schema of scenario files, for editors.')
     .addHelpText('after', '\nExample:\n  $ splitbrain scenario schema > scenario.schema.json')
     .action(async () => {
-      const { schema } = await import('./commands/scenario.ts');
+      const { printSchema: schema } = await import('./commands/scenario.ts');
       schema();
     });
   for (const command of scenario.commands) command.exitOverride();
@@ -318,7 +318,7 @@ function addSweep(program: Command, setExit: SetExit): void {
     )
     .requiredOption('--metric <name...>', 'metrics to compare (see `splitbrain list --metrics`)')
     .addOption(aliasOption('--figure <name...>', '--metric'))
-    .option('--seeds <n>', 'runs per value; the median is reported', wholeNumber, 5)
+    .option('--seeds <n>', 'runs per value; the median is reported', parseWholeNumber, 5)
     .addOption(setOption())
     .addOption(jsonOption())
     .addHelpText(
@@ -329,7 +329,7 @@ Example:
     )
     .action(async (name: string, options: SweepOptions) => {
       const { sweep } = await import('./commands/sweep.ts');
-      setExit(await inHostTurn(() => sweep(name, options)));
+      setExit(await onNextMacrotask(() => sweep(name, options)));
     });
 }
 
@@ -393,7 +393,7 @@ Examples:
   $ splitbrain completion fish | source`,
     )
     .action(async (shell: Shell) => {
-      const { completionScript } = await import('./completion.ts');
+      const { generateCompletionScript: completionScript } = await import('./completion.ts');
       print(completionScript(program, shell).trimEnd());
     });
 }

@@ -11,18 +11,18 @@ export class Assumptions {
   readonly wentOn = new Set<number | string>();
 
   sentences(): string[] {
-    const sentences: string[] = [];
+    const notes: string[] = [];
     if (this.startless > 0)
-      sentences.push(
+      notes.push(
         "The history has no invocations, so each operation is assumed to start at any time after its process's previous one completed.",
       );
     const [first] = this.wentOn;
     if (first !== undefined) {
       const more = this.wentOn.size > 1 ? ` and ${this.wentOn.size - 1} more` : '';
-      sentences.push(
+      notes.push(
         `Process ${first}${more} continued after an operation with an unknown outcome. That operation may have taken effect at any later time.`,
       );
     }
-    return sentences;
+    return notes;
   }
 }

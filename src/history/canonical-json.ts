@@ -8,7 +8,7 @@ export function canonicalJson(value: unknown): string {
   if (value === null || value === undefined) return 'null';
   if (typeof value === 'bigint') return value.toString();
   if (typeof value === 'number') return Number.isFinite(value) ? String(value) : `"${value}"`;
-  if (typeof value === 'string') return quoted(value);
+  if (typeof value === 'string') return quote(value);
   if (typeof value === 'boolean') return String(value);
   if (Array.isArray(value)) {
     let text = '';
@@ -18,8 +18,8 @@ export function canonicalJson(value: unknown): string {
   }
   if (typeof value === 'object') {
     let text = '';
-    for (const key of sortedKeys(value))
-      text += `${text === '' ? '' : ','}${quoted(key)}:${canonicalJson((value as Record<string, unknown>)[key])}`;
+    for (const key of sortKeys(value))
+      text += `${text === '' ? '' : ','}${quote(key)}:${canonicalJson((value as Record<string, unknown>)[key])}`;
     return `{${text}}`;
   }
   throw new TypeError(`a ${typeof value} cannot be recorded in a history: use plain JSON data`);
@@ -28,8 +28,8 @@ export function canonicalJson(value: unknown): string {
 /**
  * Quotes a string as JSON. Most are short ASCII, for which a scan is faster than `JSON.stringify`.
  */
-function quoted(text: string): string {
-  if (text.length > SHORT) return JSON.stringify(text);
+function quote(text: string): string {
+  if (text.length > MAX_SHORT_STRING) return JSON.stringify(text);
   for (let index = 0; index < text.length; index += 1) {
     const code = text.charCodeAt(index);
     const isPlain = code >= 0x20 && code < 0x7f && code !== QUOTE && code !== BACKSLASH;
@@ -38,24 +38,25 @@ function quoted(text: string): string {
   return `"${text}"`;
 }
 
-const SHORT = 32;
+const MAX_SHORT_STRING = 32;
 const QUOTE = 0x22;
 const BACKSLASH = 0x5c;
 
-const FEW_KEYS = 12;
+const MAX_INSERTION_SORT_KEYS = 12;
 
 /**
  * Sorts the keys of an object. Most objects have few, for which insertion sort is faster than the
  * built-in sort.
  */
-function sortedKeys(value: object): string[] {
+function sortKeys(value: object): string[] {
   const keys = Object.keys(value);
-  if (keys.length > FEW_KEYS) return keys.sort(compareText);
+  if (keys.length > MAX_INSERTION_SORT_KEYS) return keys.sort(compareText);
   for (let index = 1; index < keys.length; index += 1) {
     const key = keys[index]!;
-    let place = index;
-    for (; place > 0 && keys[place - 1]! > key; place -= 1) keys[place] = keys[place - 1]!;
-    keys[place] = key;
+    let position = index;
+    for (; position > 0 && keys[position - 1]! > key; position -= 1)
+      keys[position] = keys[position - 1]!;
+    keys[position] = key;
   }
   return keys;
 }

@@ -1,12 +1,12 @@
 import { ABSENT, ValueTable } from './value-table.ts';
 import { Assumptions } from './assumptions.ts';
-import { timesOfEnds } from './formats/ends-only.ts';
+import { inferTimesFromCompletions } from './formats/completions-only.ts';
 import { HistoryError } from './history-error.ts';
 import { FAIL, History, INFO, NEVER, NO_KEY, OK } from './history.ts';
 import type { Dialect, HistoryColumns, Status } from './history.ts';
 import { KeyTable } from './key-table.ts';
 import { NameTable } from './name-table.ts';
-import { arranged, positionsByTime, type EventTimes } from './formats/positions-by-time.ts';
+import { reorderColumns, orderByTimestamps, type EventTimes } from './formats/positions-by-time.ts';
 
 const NOTHING_OPEN = -1;
 const DEAD = -2;
@@ -31,7 +31,7 @@ export interface BuildOptions {
   readonly isLast?: boolean;
 }
 
-function grown<A extends Column>(array: A, length: number): A {
+function growColumn<A extends Column>(array: A, length: number): A {
   const copy = new (array.constructor as new (length: number) => A)(length);
   copy.set(array);
   return copy;
@@ -59,7 +59,7 @@ export class HistoryBuilder {
   #timeRest: Float64Array | undefined;
   /** The indices of the operations marked as final. */
   readonly #final = new Set<number>();
-  readonly #places: number[] = [];
+  readonly #reportedPositions: number[] = [];
   #capacity = INITIAL_CAPACITY;
   #count = 0;
   #position = 0;
@@ -135,17 +135,18 @@ export class HistoryBuilder {
   /** Returns the index of a process, for {@link invokeIndexed} and {@link completeIndexed}. */
   processIndex(process: number | string): number {
     // Some recorders write a process as a number in one event and as a string in another.
-    return this.#processes.find(process) ?? this.#processes.index(this.#twinOf(process));
+    return this.#processes.find(process) ?? this.#processes.index(this.#findExistingName(process));
   }
 
   /**
    * Returns the existing name of a process if the same number was recorded with the other type (7
    * or "7").
    */
-  #twinOf(process: number | string): number | string {
-    const twin = typeof process === 'number' ? String(process) : Number(process);
-    return String(twin) === String(process) && this.#processes.find(twin) !== undefined
-      ? twin
+  #findExistingName(process: number | string): number | string {
+    const alternative = typeof process === 'number' ? String(process) : Number(process);
+    return String(alternative) === String(process) &&
+      this.#processes.find(alternative) !== undefined
+      ? alternative
       : process;
   }
 
@@ -165,7 +166,8 @@ export class HistoryBuilder {
     column?: number,
   ): number {
     const open = this.#open[p] ?? NOTHING_OPEN;
-    if (open !== NOTHING_OPEN) this.#refuseInvoke(p, open, this.#functions.names[f]!, line, column);
+    if (open !== NOTHING_OPEN)
+      this.#throwInvalidInvoke(p, open, this.#functions.names[f]!, line, column);
     if (this.#count === this.#capacity) this.#grow(Math.max(NEXT_CAPACITY, 2 * this.#capacity));
     const index = this.#count++;
     this.#open[p] = index;
@@ -268,7 +270,8 @@ export class HistoryBuilder {
   refineTime(index: number, isEnd: boolean, restUs: number): void {
     const event = 2 * index + (isEnd ? 1 : 0);
     this.#timeRest ??= new Float64Array(2 * this.#capacity);
-    if (event >= this.#timeRest.length) this.#timeRest = grown(this.#timeRest, 2 * this.#capacity);
+    if (event >= this.#timeRest.length)
+      this.#timeRest = growColumn(this.#timeRest, 2 * this.#capacity);
     this.#timeRest[event] = restUs;
   }
 
@@ -284,7 +287,7 @@ export class HistoryBuilder {
    * index.
    */
   putAt(index: number, place: number): void {
-    this.#places[index] = place;
+    this.#reportedPositions[index] = place;
   }
 
   /** Whether the process can invoke an operation without any error or assumption. */
@@ -377,9 +380,9 @@ export class HistoryBuilder {
           ? undefined
           : Uint8Array.from({ length: n }, (_, index) => (this.#final.has(index) ? 1 : 0)),
       place:
-        this.#places.length === 0
+        this.#reportedPositions.length === 0
           ? undefined
-          : Float64Array.from({ length: n }, (_, index) => this.#places[index] ?? NaN),
+          : Float64Array.from({ length: n }, (_, index) => this.#reportedPositions[index] ?? NaN),
       invokeLine: own(this.#invokeLine),
       completeLine: own(this.#completeLine),
       processes: [...this.#processes.names],
@@ -389,20 +392,23 @@ export class HistoryBuilder {
       values: this.values,
       file: this.#file,
     };
-    return new History(this.#ordered(columns, options), options.dialect);
+    return new History(this.#applyOrder(columns, options), options.dialect);
   }
 
-  #ordered(
+  #applyOrder(
     columns: HistoryColumns,
     { order, times }: { order?: 'line' | 'time'; times?: EventTimes },
   ): HistoryColumns {
     if (this.assumptions.startless > 0)
-      return arranged(columns, timesOfEnds(columns, order === 'time', this.#timeRest));
-    if (times !== undefined) return arranged(columns, times);
-    return order === 'time' ? positionsByTime(columns, this.#timeRest) : columns;
+      return reorderColumns(
+        columns,
+        inferTimesFromCompletions(columns, order === 'time', this.#timeRest),
+      );
+    if (times !== undefined) return reorderColumns(columns, times);
+    return order === 'time' ? orderByTimestamps(columns, this.#timeRest) : columns;
   }
 
-  #refuseInvoke(p: number, open: number, f: string, line: number, column?: number): never {
+  #throwInvalidInvoke(p: number, open: number, f: string, line: number, column?: number): never {
     const process = this.#processes.names[p]!;
     if (open === DEAD)
       throw this.#errorAt(
@@ -447,18 +453,18 @@ export class HistoryBuilder {
 
   #grow(capacity: number): void {
     this.#capacity = capacity;
-    this.#process = grown(this.#process, this.#capacity);
-    this.#f = grown(this.#f, this.#capacity);
-    this.#key = grown(this.#key, this.#capacity);
-    this.#input = grown(this.#input, this.#capacity);
-    this.#output = grown(this.#output, this.#capacity);
-    this.#status = grown(this.#status, this.#capacity);
-    this.#error = grown(this.#error, this.#capacity);
-    this.#invoke = grown(this.#invoke, this.#capacity);
-    this.#complete = grown(this.#complete, this.#capacity);
-    this.#invokeTime = grown(this.#invokeTime, this.#capacity);
-    this.#completeTime = grown(this.#completeTime, this.#capacity);
-    this.#invokeLine = grown(this.#invokeLine, this.#capacity);
-    this.#completeLine = grown(this.#completeLine, this.#capacity);
+    this.#process = growColumn(this.#process, this.#capacity);
+    this.#f = growColumn(this.#f, this.#capacity);
+    this.#key = growColumn(this.#key, this.#capacity);
+    this.#input = growColumn(this.#input, this.#capacity);
+    this.#output = growColumn(this.#output, this.#capacity);
+    this.#status = growColumn(this.#status, this.#capacity);
+    this.#error = growColumn(this.#error, this.#capacity);
+    this.#invoke = growColumn(this.#invoke, this.#capacity);
+    this.#complete = growColumn(this.#complete, this.#capacity);
+    this.#invokeTime = growColumn(this.#invokeTime, this.#capacity);
+    this.#completeTime = growColumn(this.#completeTime, this.#capacity);
+    this.#invokeLine = growColumn(this.#invokeLine, this.#capacity);
+    this.#completeLine = growColumn(this.#completeLine, this.#capacity);
   }
 }

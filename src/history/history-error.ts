@@ -17,26 +17,26 @@ export class HistoryError extends Error {
   readonly expected: string;
   readonly fix: string;
 
-  constructor(place: SourcePlace, problem: string, expected: string, fix: string) {
-    super(`${placeText(place)}${problem}; expected ${expected}. ${fix}`);
+  constructor(position: SourcePlace, problem: string, expected: string, fix: string) {
+    super(`${formatPosition(position)}${problem}; expected ${expected}. ${fix}`);
     this.name = 'HistoryError';
-    this.file = place.file;
-    this.line = place.line;
-    this.column = place.column;
+    this.file = position.file;
+    this.line = position.line;
+    this.column = position.column;
     this.problem = problem;
     this.expected = expected;
     this.fix = fix;
   }
 }
 
-function placeText(place: SourcePlace): string {
+function formatPosition(position: SourcePlace): string {
   const numbers =
-    place.line === undefined
+    position.line === undefined
       ? ''
-      : place.column === undefined
-        ? `${place.line}`
-        : `${place.line}:${place.column}`;
-  if (place.file !== undefined)
-    return numbers === '' ? `${place.file}: ` : `${place.file}:${numbers}: `;
+      : position.column === undefined
+        ? `${position.line}`
+        : `${position.line}:${position.column}`;
+  if (position.file !== undefined)
+    return numbers === '' ? `${position.file}: ` : `${position.file}:${numbers}: `;
   return numbers === '' ? '' : `line ${numbers.replace(':', ', column ')}: `;
 }

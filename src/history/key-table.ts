@@ -1,6 +1,6 @@
 const FIRST_CODES = 1024;
 /** The minimum array size. It is small, because small typed arrays are much cheaper to allocate. */
-const FEW_CODES = 16;
+const MIN_CODES = 16;
 /**
  * Codes are looked up in a plain array while their range is at most this many times the number of
  * keys.
@@ -25,7 +25,7 @@ export class KeyTable {
     const index = this.codes.push(code) - 1;
     if (code >= 0 && code < FIRST_CODES + SPREAD * index) {
       if (code >= this.#indexOf.length) {
-        const longer = new Int32Array(Math.max(FEW_CODES, 2 * code));
+        const longer = new Int32Array(Math.max(MIN_CODES, 2 * code));
         longer.set(this.#indexOf);
         this.#indexOf = longer;
       }

@@ -16,7 +16,7 @@ const PAIRS: readonly (readonly [from: string, to: string])[] = [
  * Parses `{"key":"x"}`, `{"key":"x","value":5}` or `{"key":"x","from":1,"to":2}`. Returns undefined
  * if there are other fields.
  */
-export function keyedMap(value: unknown): KeyedValue | undefined {
+export function parseKeyedMap(value: unknown): KeyedValue | undefined {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return undefined;
   const fields = new Map(
     Object.entries(value).map(([name, held]) => [name.toLowerCase(), held as unknown]),
@@ -27,25 +27,27 @@ export function keyedMap(value: unknown): KeyedValue | undefined {
   if (fields.size === 1) return { key, value: null };
   const held = VALUE.find((one) => fields.has(one));
   if (held !== undefined) return fields.size === 2 ? { key, value: fields.get(held) } : undefined;
-  const pair = swapIn(Object.fromEntries(fields));
+  const pair = readCasPair(Object.fromEntries(fields));
   return pair !== undefined && fields.size === 3 ? { key, value: pair } : undefined;
 }
 
 /** Returns the `[from, to]` of a compare-and-set that is given as two named fields. */
-export function swapIn(fields: Readonly<Record<string, unknown>>): readonly unknown[] | undefined {
-  return swapNames(fields)?.map((name) => fields[name]);
+export function readCasPair(
+  fields: Readonly<Record<string, unknown>>,
+): readonly unknown[] | undefined {
+  return findCasFields(fields)?.map((name) => fields[name]);
 }
 
 /** Returns the names of the two fields that {@link readCasPair} reads. */
-export function swapNames(
+export function findCasFields(
   fields: Readonly<Record<string, unknown>>,
 ): readonly string[] | undefined {
   return PAIRS.find((pair) => pair.every((name) => name in fields));
 }
 
 /** Parses a `[key value]` pair or a keyed map. Use it only if the values are known to be keyed. */
-export function keyedValue(value: unknown): KeyedValue | undefined {
+export function parseKeyedValue(value: unknown): KeyedValue | undefined {
   return Array.isArray(value) && value.length === 2
     ? { key: value[0], value: value[1] }
-    : keyedMap(value);
+    : parseKeyedMap(value);
 }

@@ -4,28 +4,28 @@ import { HistoryError, type SourcePlace } from './history-error.ts';
  * The maximum nesting depth of a value. Real histories stay far below it, and recursive code can
  * handle it.
  */
-const DEEPEST_VALUE = 500;
+const MAX_VALUE_DEPTH = 500;
 /** The maximum bracket depth in a file. It allows for the event and its wrappers around a value. */
-export const DEEPEST = DEEPEST_VALUE + 4;
+export const MAX_DEPTH = MAX_VALUE_DEPTH + 4;
 
 /** Throws the HistoryError for input that is nested too deeply. */
-export function refuseDepth(place: SourcePlace): never {
+export function throwTooDeep(position: SourcePlace): never {
   throw new HistoryError(
-    place,
-    `brackets are nested more than ${DEEPEST} levels deep`,
-    `values nested at most ${DEEPEST_VALUE} levels deep`,
+    position,
+    `brackets are nested more than ${MAX_DEPTH} levels deep`,
+    `values nested at most ${MAX_VALUE_DEPTH} levels deep`,
     'Check for a bracket that is left open on every line, or write the value as a string.',
   );
 }
 
 /** The maximum size of one event, in bytes or characters. Files are streamed and have no limit. */
-const LONGEST_EVENT = 64 << 20;
+const MAX_EVENT_LENGTH = 64 << 20;
 
 /** @throws HistoryError if an event exceeds the maximum size. */
-export function checkLength(length: number, place: SourcePlace): void {
-  if (length > LONGEST_EVENT)
+export function checkLength(length: number, position: SourcePlace): void {
+  if (length > MAX_EVENT_LENGTH)
     throw new HistoryError(
-      place,
+      position,
       'an event is larger than 64 MB',
       'events of up to 64 MB, as JSON Lines, a JSON array or EDN maps',
       'Make sure that this file is a history, and write one event per line.',

@@ -86,13 +86,12 @@ const isSafeInteger = (value: Numeric): value is number => Number.isSafeInteger(
 function isRounded(value: Numeric): boolean {
   if (typeof value !== 'number' || Number.isInteger(value)) return false;
   const { units, scale } = toDecimal(value);
-  return scale > MAX_CURRENCY_DECIMALS && digitsOf(units).length > MAX_EXACT_DIGITS;
+  return scale > MAX_CURRENCY_DECIMALS && getDigits(units).length > MAX_EXACT_DIGITS;
 }
 
-const shiftLeft = (units: bigint, places: number): bigint =>
-  BigInt(`${units}${'0'.repeat(places)}`);
+const shiftLeft = (units: bigint, count: number): bigint => BigInt(`${units}${'0'.repeat(count)}`);
 
-const digitsOf = (units: bigint): string => String(units < 0n ? -units : units);
+const getDigits = (units: bigint): string => String(units < 0n ? -units : units);
 
 function toDecimal(value: Numeric): Decimal {
   const [, sign = '', whole = '', fraction = '', exponent = '0'] = DECIMAL.exec(String(value))!;
@@ -102,7 +101,7 @@ function toDecimal(value: Numeric): Decimal {
 }
 
 function fromDecimal({ units, scale }: Decimal): Numeric {
-  const digits = digitsOf(units).padStart(scale + 1, '0');
+  const digits = getDigits(units).padStart(scale + 1, '0');
   const whole = `${units < 0n ? '-' : ''}${digits.slice(0, digits.length - scale)}`;
   const fraction = digits.slice(digits.length - scale).replace(/0+$/, '');
   if (fraction === '') return Number.isSafeInteger(Number(whole)) ? Number(whole) : BigInt(whole);

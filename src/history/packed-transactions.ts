@@ -9,7 +9,7 @@ export const READ_STEP = 0;
 export const WRITE_STEP = 1;
 export const APPEND_STEP = 2;
 /** A flag that is added to the function code of a step whose value is a list. */
-export const OF_LIST = 8;
+export const LIST_FLAG = 8;
 /**
  * The number of integers in a packed step: the function, the key's code, and the value's code or
  * the list's ID.
@@ -17,7 +17,7 @@ export const OF_LIST = 8;
 export const STEP_LENGTH = 3;
 
 /** Decodes the first integer of a packed step to `READ_STEP`, `WRITE_STEP` or `APPEND_STEP`. */
-export const functionOf = (code: number): number => (code % OF_LIST) % (APPEND_STEP + 1);
+export const decodeFunction = (code: number): number => (code % LIST_FLAG) % (APPEND_STEP + 1);
 
 export type Step = readonly [f: string, key: unknown, value: unknown];
 
@@ -50,7 +50,7 @@ export class PackedTransactions {
       if (Array.isArray(value)) {
         const list: number[] = [];
         for (const element of value as readonly unknown[]) list.push(codeOf(element));
-        packed.push(f + OF_LIST, codeOf(key), this.lists.intern(list, list.length));
+        packed.push(f + LIST_FLAG, codeOf(key), this.lists.intern(list, list.length));
       } else packed.push(f, codeOf(key), codeOf(value));
     }
     return this.steps.intern(packed, packed.length);
@@ -62,8 +62,8 @@ export class PackedTransactions {
     for (let at = 0; at < packed.length; at += STEP_LENGTH) {
       const f = packed[at]!;
       const code = packed[at + 2]!;
-      const value = f < OF_LIST ? valueOf(code) : this.unpackList(code, valueOf);
-      transaction.push([STEP_FUNCTIONS[f % OF_LIST]!, valueOf(packed[at + 1]!), value]);
+      const value = f < LIST_FLAG ? valueOf(code) : this.unpackList(code, valueOf);
+      transaction.push([STEP_FUNCTIONS[f % LIST_FLAG]!, valueOf(packed[at + 1]!), value]);
     }
     return transaction;
   }
@@ -73,9 +73,9 @@ export class PackedTransactions {
     const packed = this.steps.at(id);
     for (let at = 0; at < packed.length; at += STEP_LENGTH) {
       const code = packed[at + 2]!;
-      if (packed[at]! >= OF_LIST) {
+      if (packed[at]! >= LIST_FLAG) {
         const list = this.lists.at(code);
-        for (let place = 0; place < list.length; place++) if (!test(list[place]!)) return false;
+        for (let index = 0; index < list.length; index++) if (!test(list[index]!)) return false;
       } else if (!test(code)) return false;
     }
     return true;

@@ -41,19 +41,19 @@ export class SequenceTable {
   #equals(id: number, items: readonly number[], length: number): boolean {
     const start = this.#starts[id]!;
     if (this.#starts[id + 1]! - start !== length) return false;
-    const own = this.#items;
-    for (let at = 0; at < length; at++) if (own[start + at] !== items[at]) return false;
+    const stored = this.#items;
+    for (let at = 0; at < length; at++) if (stored[start + at] !== items[at]) return false;
     return true;
   }
 
   #add(slot: number, hash: number, items: readonly number[], length: number): number {
     const id = this.#count++;
     const start = this.#starts[id]!;
-    const own = (this.#items = withRoom(this.#items, start + length));
-    for (let at = 0; at < length; at++) own[start + at] = items[at]!;
-    this.#starts = withRoom(this.#starts, id + 2);
+    const stored = (this.#items = ensureCapacity(this.#items, start + length));
+    for (let at = 0; at < length; at++) stored[start + at] = items[at]!;
+    this.#starts = ensureCapacity(this.#starts, id + 2);
     this.#starts[id + 1] = start + length;
-    this.#hashes = withRoom(this.#hashes, id + 1);
+    this.#hashes = ensureCapacity(this.#hashes, id + 1);
     this.#hashes[id] = hash;
     this.#slots[slot] = id + 1;
     // Keep the load factor below one half.
@@ -73,7 +73,7 @@ export class SequenceTable {
   }
 }
 
-function withRoom(array: Int32Array<ArrayBuffer>, length: number): Int32Array<ArrayBuffer> {
+function ensureCapacity(array: Int32Array<ArrayBuffer>, length: number): Int32Array<ArrayBuffer> {
   if (length <= array.length) return array;
   const longer = new Int32Array(Math.max(length, 2 * array.length));
   longer.set(array);

@@ -11,8 +11,8 @@ export const NULL_VALUE = 1;
 /** The code for a missing value: an operation has no argument, or its result is unknown. */
 export const ABSENT = 3;
 
-const SMALLEST_DIRECT = -0x40000000;
-const LARGEST_DIRECT = 0x3fffffff;
+const MIN_DIRECT = -0x40000000;
+const MAX_DIRECT = 0x3fffffff;
 
 /**
  * Interns the values of a history as 32-bit codes, so that equal values have equal codes and large
@@ -63,12 +63,12 @@ export class ValueTable {
   }
 
   internString(value: string): number {
-    return codeAt(this.#strings.placeOf(value));
+    return codeAt(this.#strings.intern(value));
   }
 
   /** Returns the code of the UTF-8 string in `bytes[from, to)`. */
   internBytes(bytes: Buffer, from: number, to: number): number {
-    return codeAt(this.#strings.placeOfBytes(bytes, from, to));
+    return codeAt(this.#strings.internBytes(bytes, from, to));
   }
 
   /** Returns the code of the transaction whose packed steps are the first `length` items. */
@@ -106,7 +106,7 @@ export class ValueTable {
   }
 
   static isDirect(value: number): boolean {
-    return Number.isInteger(value) && value >= SMALLEST_DIRECT && value <= LARGEST_DIRECT;
+    return Number.isInteger(value) && value >= MIN_DIRECT && value <= MAX_DIRECT;
   }
 
   #internByJson(value: unknown): number {
@@ -122,12 +122,12 @@ export class ValueTable {
     // Packing turns `undefined` into null, so a transaction that contains it is also stored in its
     // original form.
     // eslint-disable-next-line snapshots/no-closure-state -- the callback is synchronous
-    let kept: readonly Step[] | undefined;
+    let original: readonly Step[] | undefined;
     const id = this.transactions.pack(transaction, (part) => {
-      if (part === undefined) kept = transaction;
+      if (part === undefined) original = transaction;
       return this.intern(part ?? null);
     });
-    return (this.#byPacked[id] ??= this.#add(kept ?? id));
+    return (this.#byPacked[id] ??= this.#add(original ?? id));
   }
 
   #add(value: unknown): number {
@@ -135,7 +135,7 @@ export class ValueTable {
   }
 }
 
-const codeAt = (place: number): number => (place << 1) | 1;
+const codeAt = (index: number): number => (index << 1) | 1;
 
 const isPackedNumber = (entry: unknown): entry is number =>
   typeof entry === 'number' && ValueTable.isDirect(entry);

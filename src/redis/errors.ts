@@ -16,20 +16,20 @@ export const WRONG_TYPE = error(
   'WRONGTYPE Operation against a key holding the wrong kind of value',
 );
 
-export function wrongArity(verb: string): ErrorReply {
-  return error(`ERR wrong number of arguments for '${verb}' command`);
+export function wrongArity(commandName: string): ErrorReply {
+  return error(`ERR wrong number of arguments for '${commandName}' command`);
 }
 
 /** Error for a TTL that is not positive or whose deadline overflows 64 bits of milliseconds. */
-export function invalidExpireTime(verb: string): ErrorReply {
-  return error(`ERR invalid expire time in '${verb}' command`);
+export function invalidExpireTime(commandName: string): ErrorReply {
+  return error(`ERR invalid expire time in '${commandName}' command`);
 }
 
 /**
  * Error for a feature that real Redis has and the simulation lacks. This text is not from Redis.
  */
-export function notModelled(what: string): ErrorReply {
-  return error(`ERR ${what} is not simulated by splitbrain`);
+export function notModelled(feature: string): ErrorReply {
+  return error(`ERR ${feature} is not simulated by splitbrain`);
 }
 
 /**

@@ -1,6 +1,6 @@
 import type { RandomStream } from '../sim/engine/random.ts';
 import { byteLength } from '../util/utf8.ts';
-import { wordsOf } from './value.ts';
+import { listStrings } from './value.ts';
 import type { StoredValue, Value } from './value.ts';
 
 /** Supported values of `maxmemory-policy`. The two `lfu` policies are not modelled. */
@@ -24,7 +24,7 @@ export interface MemoryOptions {
 }
 
 /** The parts of the store that eviction uses. */
-export interface MemoryPorts {
+export interface EvictorDeps {
   readonly entries: () => readonly (readonly [string, StoredValue])[];
   readonly stored: (key: string) => StoredValue | undefined;
   readonly evict: (key: string) => void;
@@ -53,19 +53,19 @@ interface Candidate {
  * Redis 7.0. Redis samples a few keys into a pool of candidates and evicts the best one. Here the
  * sampling uses the run's seeded RNG.
  */
-export class Memory {
+export class Evictor {
   /** Tracked only if a memory limit is set. */
   #usedBytes = 0;
   readonly #options: MemoryOptions;
-  readonly #ports: MemoryPorts;
+  readonly #deps: EvictorDeps;
   /** Time of each key's last access. Redis' LRU clock has a resolution of one second. */
   readonly #usedS = new Map<string, number>();
   /** Eviction candidates, with the best one last. */
   #pool: Candidate[] = [];
 
-  constructor(options: MemoryOptions, ports: MemoryPorts) {
+  constructor(options: MemoryOptions, deps: EvictorDeps) {
     this.#options = options;
-    this.#ports = ports;
+    this.#deps = deps;
   }
 
   get isBounded(): boolean {
@@ -73,20 +73,20 @@ export class Memory {
   }
 
   /** Recomputes the usage after the data set was loaded from disk or received from a primary. */
-  replaced(): void {
+  onDataReplaced(): void {
     if (!this.isBounded) return;
     this.#usedBytes = 0;
-    for (const [key, { value }] of this.#ports.entries()) {
-      this.#usedBytes += sizeOf(key, value);
+    for (const [key, { value }] of this.#deps.entries()) {
+      this.#usedBytes += estimateEntryBytes(key, value);
       this.used(key);
     }
   }
 
   changed(key: string, before: Value | undefined, after: Value | undefined): void {
     if (!this.isBounded) return;
-    if (before !== undefined) this.#usedBytes -= sizeOf(key, before);
+    if (before !== undefined) this.#usedBytes -= estimateEntryBytes(key, before);
     if (after === undefined) this.#usedS.delete(key);
-    else this.#usedBytes += sizeOf(key, after);
+    else this.#usedBytes += estimateEntryBytes(key, after);
   }
 
   /** Records that a command read or wrote the key. */
@@ -102,7 +102,7 @@ export class Memory {
     while (this.isBounded && this.#usedBytes > this.#options.maxBytes) {
       const key = this.#next();
       if (key === null) return false;
-      this.#ports.evict(key);
+      this.#deps.evict(key);
     }
     return true;
   }
@@ -110,45 +110,45 @@ export class Memory {
   #next(): string | null {
     const { policy } = this.#options;
     if (policy === 'noeviction') return null;
-    const keys = this.#ports
+    const keys = this.#deps
       .entries()
       .filter(([, { deadlineMs }]) => policy.startsWith('allkeys') || deadlineMs !== null);
     if (keys.length === 0) return null;
-    const { random } = this.#ports;
+    const { random } = this.#deps;
     if (policy.endsWith('random')) return random.pick(keys)[0];
     for (;;) {
       this.#fillPool(keys);
       for (let best = this.#pool.pop(); best !== undefined; best = this.#pool.pop())
-        if (this.#ports.stored(best.key) !== undefined) return best.key;
+        if (this.#deps.stored(best.key) !== undefined) return best.key;
     }
   }
 
   #fillPool(keys: readonly (readonly [string, StoredValue])[]): void {
-    const { random } = this.#ports;
+    const { random } = this.#deps;
     const few = keys.length <= SAMPLES;
-    const drawn = few ? keys : Array.from({ length: SAMPLES }, () => random.pick(keys));
-    for (const [key, stored] of drawn)
+    const sampled = few ? keys : Array.from({ length: SAMPLES }, () => random.pick(keys));
+    for (const [key, stored] of sampled)
       if (!this.#pool.some((known) => known.key === key))
-        this.#pool.push({ key, rank: this.#rankOf(key, stored) });
+        this.#pool.push({ key, rank: this.#computeRank(key, stored) });
     this.#pool.sort((a, b) => a.rank - b.rank);
     this.#pool = this.#pool.slice(-POOL_SIZE);
   }
 
-  #rankOf(key: string, { deadlineMs }: StoredValue): number {
+  #computeRank(key: string, { deadlineMs }: StoredValue): number {
     if (this.#options.policy === 'volatile-ttl') return -deadlineMs!;
     return this.#nowS() - (this.#usedS.get(key) ?? 0);
   }
 
   #nowS(): number {
-    return Math.floor(this.#ports.nowMs() / 1_000);
+    return Math.floor(this.#deps.nowMs() / 1_000);
   }
 }
 
-function sizeOf(key: string, value: Value): number {
-  return ENTRY_BYTES + byteLength(key) + bytesOf(value);
+function estimateEntryBytes(key: string, value: Value): number {
+  return ENTRY_BYTES + byteLength(key) + estimateValueBytes(value);
 }
 
-function bytesOf(value: Value): number {
+function estimateValueBytes(value: Value): number {
   if (typeof value === 'string') return byteLength(value);
-  return wordsOf(value).reduce((sum, word) => sum + byteLength(word) + 2, 0);
+  return listStrings(value).reduce((sum, part) => sum + byteLength(part) + 2, 0);
 }

@@ -14,7 +14,10 @@ export function strtod(text: string): number | null {
   if (hexadecimal === null) return null;
   const [, sign, digits, power = '0'] = hexadecimal as unknown as [string, string, string, string?];
   const [whole, fraction = ''] = digits.split('.') as [string, string?];
-  const size = scaled(Number(BigInt(`0x${whole}${fraction}`)), Number(power) - 4 * fraction.length);
+  const size = scaleByPowerOfTwo(
+    Number(BigInt(`0x${whole}${fraction}`)),
+    Number(power) - 4 * fraction.length,
+  );
   return sign === '-' ? -size : size;
 }
 
@@ -22,7 +25,7 @@ export function strtod(text: string): number | null {
  * Parses a score as Redis does. Returns null for NaN and for a finite number that underflows or
  * overflows a double.
  */
-export function floatOf(text: string): number | null {
+export function parseScore(text: string): number | null {
   const value = strtod(text);
   if (value === null || Number.isNaN(value)) return null;
   if (Math.abs(value) === Infinity) return SPECIAL.test(text) ? value : null;
@@ -31,7 +34,7 @@ export function floatOf(text: string): number | null {
 }
 
 /** Returns `size * 2 ** power`. */
-function scaled(size: number, power: number): number {
+function scaleByPowerOfTwo(size: number, power: number): number {
   let value = size;
   // Stop early on underflow or overflow, because the value cannot change any more.
   for (let left = power; left > 0 && value !== 0 && value !== Infinity; left -= 1) value *= 2;
@@ -43,7 +46,7 @@ function scaled(size: number, power: number): number {
  * Formats a number as Redis 7.0 formats scores and Lua formats numbers: C's `%.17g`, with `inf` for
  * infinity.
  */
-export function floatText(score: number): string {
+export function formatFloat(score: number): string {
   if (Number.isNaN(score)) return 'nan';
   if (!Number.isFinite(score)) return score > 0 ? 'inf' : '-inf';
   if (Object.is(score, -0)) return '-0';

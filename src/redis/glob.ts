@@ -2,28 +2,28 @@
  * Tests a text against a Redis glob pattern: `*`, `?`, `[a-c]`, `[^a]`, and `\` to escape a
  * character.
  */
-export function globs(pattern: string, text: string): boolean {
-  return globExpression(pattern).test(text);
+export function matchesGlob(pattern: string, text: string): boolean {
+  return compileGlob(pattern).test(text);
 }
 
-export function globExpression(pattern: string): RegExp {
-  return new RegExp(`^${expressionOf(pattern)}$`, 's');
+export function compileGlob(pattern: string): RegExp {
+  return new RegExp(`^${toRegExpSource(pattern)}$`, 's');
 }
 
-function expressionOf(pattern: string): string {
+function toRegExpSource(pattern: string): string {
   return pattern.replace(
     /\*+|\?|\\([\s\S])|\[(\^?)((?:\\[\s\S]|[^\]\\])*)(?:\]|$)|[\s\S]/g,
     (part, escaped?: string, negated?: string, set?: string) => {
       if (part.startsWith('*')) return '.*';
       if (part === '?') return '.';
-      if (escaped !== undefined) return quoted(escaped);
-      if (set === undefined) return quoted(part);
+      if (escaped !== undefined) return escapeChar(escaped);
+      if (set === undefined) return escapeChar(part);
       if (set === '') return negated === '^' ? '.' : '(?!)';
-      return `[${negated ?? ''}${set.replace(/\\([\s\S])|[\][^\\]/g, (char, own?: string) => quoted(own ?? char))}]`;
+      return `[${negated ?? ''}${set.replace(/\\([\s\S])|[\][^\\]/g, (char, literal?: string) => escapeChar(literal ?? char))}]`;
     },
   );
 }
 
-function quoted(char: string): string {
+function escapeChar(char: string): string {
   return char.replace(/[\\^$.*+?()[\]{}|/-]/, String.raw`\$&`);
 }

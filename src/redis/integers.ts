@@ -8,7 +8,7 @@ export const MIN_INTEGER = -9_223_372_036_854_775_808n;
  * Parses a signed 64-bit integer as Redis does: no plus sign, leading zero or spaces. Returns null
  * if invalid.
  */
-export function integerOf(text: string): bigint | null {
+export function parseInteger(text: string): bigint | null {
   if (!/^(0|-?[1-9]\d{0,18})$/.test(text)) return null;
   const value = BigInt(text);
   return value > MAX_INTEGER || value < MIN_INTEGER ? null : value;
@@ -18,11 +18,11 @@ export function integerOf(text: string): bigint | null {
  * Fast path of {@link parseInteger} that avoids a bigint. Returns null unless the text is unsigned
  * and has at most nine digits.
  */
-export function smallIntegerOf(text: string): number | null {
+export function parseSmallInteger(text: string): number | null {
   if (text.length === 0 || text.length > 9 || (text.length > 1 && text[0] === '0')) return null;
   let value = 0;
-  for (let at = 0; at < text.length; at += 1) {
-    const digit = text.charCodeAt(at) - 0x30;
+  for (let i = 0; i < text.length; i += 1) {
+    const digit = text.charCodeAt(i) - 0x30;
     if (digit < 0 || digit > 9) return null;
     value = 10 * value + digit;
   }
@@ -30,7 +30,7 @@ export function smallIntegerOf(text: string): number | null {
 }
 
 export function isInteger(text: string): boolean {
-  return integerOf(text) !== null;
+  return parseInteger(text) !== null;
 }
 
 /** Creates an integer reply: a number if that is exact, and otherwise a string of digits. */

@@ -8,7 +8,7 @@ export interface KeyAccess {
   /** Returns the length of a string in bytes. */
   readonly lengthOf: (text: string) => number;
   /** Returns a random integer in [0, bound). */
-  readonly below: (bound: number) => number;
+  readonly randomInt: (bound: number) => number;
   /** Returns all keys in insertion order. */
   names(): readonly string[];
   get(key: string): Value | undefined;
@@ -23,13 +23,13 @@ export interface KeyAccess {
 }
 
 /** Definition of a Redis command. `arity` does not count the command name. */
-export interface Verb {
+export interface CommandHandler {
   readonly arity: readonly [least: number, greatest: number];
   /**
    * The command is rejected while persistence is failing. This applies to all writes, and to PING
    * so that health checks notice.
    */
-  readonly needsFile: boolean;
+  readonly needsPersistence: boolean;
   /** The command is rejected when memory is full (Redis' `denyoom` flag). */
   readonly grows?: true;
   /** The command does not update the key's access time (LOOKUP_NOTOUCH). */

@@ -15,7 +15,7 @@ const TIMER = 'neighbour';
 const PREFIX = 'neighbour:';
 
 /** Returns true if the key belongs to the neighbouring application and not to a lock client. */
-export function isNeighbours(key: string): boolean {
+export function isNeighbourKey(key: string): boolean {
   return key.startsWith(PREFIX);
 }
 

@@ -2,11 +2,11 @@ import type { DiskError, Message, NodeEnv, NodeId, NodeProgram } from '../sim/en
 import { AppendOnlyFile } from './persistence/append-only-file.ts';
 import type { AofMode } from './persistence/append-only-file.ts';
 import { FILE_FAILING, SNAPSHOT_FAILING } from './errors.ts';
-import { Memory } from './eviction.ts';
+import { Evictor } from './eviction.ts';
 import type { MemoryOptions } from './eviction.ts';
 import type { Published, RedisReply, RedisRequest, Replicate } from './messages.ts';
-import type { Copy, RedisObserver } from './observer.ts';
-import { Neighbour, isNeighbours } from './neighbour.ts';
+import type { ObservedKey, RedisObserver } from './observer.ts';
+import { Neighbour, isNeighbourKey } from './neighbour.ts';
 import type { NeighbourOptions } from './neighbour.ts';
 import { error } from './reply.ts';
 import { Replication } from './persistence/replication.ts';
@@ -55,7 +55,7 @@ export class RedisNode implements NodeProgram {
   readonly #aof: AppendOnlyFile;
   /** Null if the append-only file is enabled. */
   readonly #snapshots: Snapshots | null;
-  readonly #memory: Memory;
+  readonly #memory: Evictor;
   readonly #neighbour: Neighbour | null;
   #open = false;
   #client: NodeId | null = null;
@@ -74,13 +74,13 @@ export class RedisNode implements NodeProgram {
     this.#aof = new AppendOnlyFile(env, options.aof);
     this.store = new RedisStore(
       (effect, before) => {
-        this.#changed(effect, before);
+        this.#onChange(effect, before);
       },
       (channel, text) => this.#publish(channel, text),
       {
-        refusal: () => {
-          if (this.#aof.refuses) return FILE_FAILING;
-          return this.#snapshots?.refuses === true ? SNAPSHOT_FAILING : null;
+        writeError: () => {
+          if (this.#aof.rejectsWrites) return FILE_FAILING;
+          return this.#snapshots?.rejectsWrites === true ? SNAPSHOT_FAILING : null;
         },
         makeRoom: () => this.#memory.makeRoom(),
         used: (key) => {
@@ -91,11 +91,11 @@ export class RedisNode implements NodeProgram {
     const { store } = this;
     this.#snapshots =
       options.aof === 'off' ? new Snapshots(env, options.snapshots, () => store.entries()) : null;
-    this.#memory = new Memory(options.memory, {
+    this.#memory = new Evictor(options.memory, {
       entries: () => store.entries(),
       stored: (key) => store.stored(key),
       evict: (key) => {
-        if (!isNeighbours(key)) env.mark('evicted', { key });
+        if (!isNeighbourKey(key)) env.mark('evicted', { key });
         store.evict(key);
       },
       nowMs: () => this.#nowMs(),
@@ -108,52 +108,52 @@ export class RedisNode implements NodeProgram {
 
   onStart(): void {
     for (const effect of this.recovered()) this.store.apply(effect);
-    this.#memory.replaced();
+    this.#memory.onDataReplaced();
     this.#neighbour?.start();
     const silenceUs = this.#env.incarnation > 1 ? this.silenceUs() : 0;
     if (silenceUs > 0) this.#env.setTimer(OPEN_TIMER, silenceUs);
-    else this.#begin();
+    else this.#startServing();
     this.#env.setTimer(EXPIRY_TIMER, this.#options.activeExpiryUs);
     this.replication?.start();
   }
 
   onMessage(from: NodeId, message: Message, replyTo: number): void {
-    if (message.type === 'Replicate') this.#takeOver(message as Replicate);
+    if (message.type === 'Replicate') this.#applyReplication(message as Replicate);
     else if (this.#open) {
       const { command } = message as RedisRequest;
-      const reply = this.role === 'replica' ? READ_ONLY : this.#carryOut(command, from);
+      const reply = this.role === 'replica' ? READ_ONLY : this.#executeCommand(command, from);
       this.whenSafe(() => {
-        this.#observer?.answered(this.#env.id, command, reply);
+        this.#observer?.onReply(this.#env.id, command, reply);
         this.#env.reply(from, replyTo, { type: 'RedisReply', reply });
       });
     }
   }
 
-  #takeOver(message: Replicate): void {
+  #applyReplication(message: Replicate): void {
     this.#aof.write(this.replication?.receive(message) ?? []);
-    this.#memory.replaced();
-    for (const { channel, text } of message.published) this.#tell(channel, text);
-    this.#tellListeners();
+    this.#memory.onDataReplaced();
+    for (const { channel, text } of message.published) this.#queueForSubscribers(channel, text);
+    this.#flushPublished();
     // No reply is waiting, but `appendfsync always` must still fsync.
     this.#aof.whenSafe(() => undefined);
-    for (const [key] of this.store.entries()) this.#tellStored(key, null);
+    for (const [key] of this.store.entries()) this.#reportStored(key, null);
   }
 
-  #carryOut(command: readonly string[], from: NodeId): RedisReply['reply'] {
+  #executeCommand(command: readonly string[], from: NodeId): RedisReply['reply'] {
     this.#client = from;
-    this.#observer?.asked(this.#env.id, command, from);
+    this.#observer?.onCommand(this.#env.id, command, from);
     this.#effects = [];
     const reply =
       this.#subscriptions.execute(command, from) ?? this.store.execute(command, this.#nowMs());
     this.#aof.write(this.#effects);
     this.#effects = null;
     this.#client = null;
-    this.#tellListeners();
+    this.#flushPublished();
     return reply;
   }
 
   onTimer(name: string): void {
-    if (name === OPEN_TIMER) this.#begin();
+    if (name === OPEN_TIMER) this.#startServing();
     else if (name === EXPIRY_TIMER) {
       if (this.role !== 'replica') this.expireOverdue();
       this.#snapshots?.onRound();
@@ -189,10 +189,10 @@ export class RedisNode implements NodeProgram {
    * Starts serving requests. Before this point the server cannot grant a lock, even if it has lost
    * data.
    */
-  #begin(): void {
+  #startServing(): void {
     this.#open = true;
-    this.#observer?.started(this.#env.id, (key) => this.#look(key));
-    for (const [key] of this.store.entries()) this.#tellStored(key, null);
+    this.#observer?.started(this.#env.id, (key) => this.#peek(key));
+    for (const [key] of this.store.entries()) this.#reportStored(key, null);
   }
 
   /** Runs the active expiry cycle, which removes expired keys even if no client accesses them. */
@@ -212,8 +212,8 @@ export class RedisNode implements NodeProgram {
   }
 
   /** Sends the reply once the append-only file is as durable as the fsync policy requires. */
-  protected whenSafe(answer: () => void): void {
-    this.#aof.whenSafe(answer);
+  protected whenSafe(sendReply: () => void): void {
+    this.#aof.whenSafe(sendReply);
   }
 
   /** The neighbour's commands bypass the simulated network. */
@@ -230,12 +230,12 @@ export class RedisNode implements NodeProgram {
 
   #publish(channel: string, text: string): number {
     this.replication?.published({ type: 'Published', channel, text });
-    return this.#tell(channel, text);
+    return this.#queueForSubscribers(channel, text);
   }
 
   /** Queues the message for local subscribers and returns their number. */
-  #tell(channel: string, text: string): number {
-    const listeners = this.#subscriptions.listenersOf(channel);
+  #queueForSubscribers(channel: string, text: string): number {
+    const listeners = this.#subscriptions.getSubscribers(channel);
     const message: Published = { type: 'Published', channel, text };
     this.#published.push(...listeners.map((to) => ({ to, message })));
     return listeners.length;
@@ -245,7 +245,7 @@ export class RedisNode implements NodeProgram {
    * Sends queued pub/sub messages no earlier than replies. Redis writes to no client until the
    * append-only file satisfies the fsync policy.
    */
-  #tellListeners(): void {
+  #flushPublished(): void {
     if (this.#published.length === 0) return;
     const published = this.#published;
     this.#published = [];
@@ -266,7 +266,7 @@ export class RedisNode implements NodeProgram {
     return this.#cycleUs === null ? Infinity : (this.#env.monotonicUs() - this.#cycleUs) / 1_000;
   }
 
-  #look(key: string): Copy | null {
+  #peek(key: string): ObservedKey | null {
     const stored = this.store.stored(key);
     if (stored === undefined) return null;
     const { value, deadlineMs } = stored;
@@ -275,7 +275,7 @@ export class RedisNode implements NodeProgram {
     return { value, remainingMs: Math.max(deadlineMs - this.#nowMs(), -this.#sinceCycleMs()) };
   }
 
-  #changed(effect: Effect, before: StoredValue | undefined): void {
+  #onChange(effect: Effect, before: StoredValue | undefined): void {
     const isCommand = effect.op === 'set' || (effect.why !== 'expired' && effect.why !== 'evicted');
     this.#snapshots?.changed(effect, before);
     this.#memory.changed(effect.key, before?.value, effect.op === 'set' ? effect.value : undefined);
@@ -283,9 +283,9 @@ export class RedisNode implements NodeProgram {
     if (this.#effects === null || !isCommand) this.#aof.write([effect]);
     else this.#effects.push(effect);
     this.replication?.changed();
-    if (this.#observer === null || isNeighbours(effect.key)) return;
+    if (this.#observer === null || isNeighbourKey(effect.key)) return;
     const { id } = this.#env;
-    this.#tellQueue(effect);
+    this.#reportQueue(effect);
     if (
       typeof before?.value === 'string' &&
       (effect.op === 'del' || before.value !== effect.value)
@@ -298,16 +298,16 @@ export class RedisNode implements NodeProgram {
       const by = why === 'evicted' ? null : this.#client;
       this.#observer.removed(id, effect.key, before.value, why, by, overdueMs);
     }
-    if (effect.op === 'set') this.#tellStored(effect.key, this.#client);
+    if (effect.op === 'set') this.#reportStored(effect.key, this.#client);
   }
 
-  #tellQueue(effect: Effect): void {
+  #reportQueue(effect: Effect): void {
     const items = effect.op === 'del' ? [] : listItems(effect.value);
     if (items !== null) this.#observer?.queued(this.#env.id, effect.key, items);
   }
 
-  #tellStored(key: string, by: NodeId | null): void {
-    const copy = this.#observer === null || isNeighbours(key) ? null : this.#look(key);
+  #reportStored(key: string, by: NodeId | null): void {
+    const copy = this.#observer === null || isNeighbourKey(key) ? null : this.#peek(key);
     if (copy !== null) this.#observer!.stored(this.#env.id, key, copy, by);
   }
 }

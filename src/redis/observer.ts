@@ -3,7 +3,7 @@ import type { Reply } from './reply.ts';
 import type { Removal } from './store.ts';
 
 /** A string key on one node, as seen by an observer. */
-export interface Copy {
+export interface ObservedKey {
   readonly value: string;
   /**
    * Remaining TTL in ms on the node's wall clock. Negative if expired, and null if the key has no
@@ -17,11 +17,11 @@ export interface Copy {
  */
 export interface RedisObserver {
   /** Called when a new incarnation starts. `peek` reads a key without side effects. */
-  started(node: NodeId, peek: (key: string) => Copy | null): void;
+  started(node: NodeId, peek: (key: string) => ObservedKey | null): void;
   /**
    * `by` is the client that stored the key, or null if the key came from disk or from a primary.
    */
-  stored(node: NodeId, key: string, copy: Copy, by: NodeId | null): void;
+  stored(node: NodeId, key: string, copy: ObservedKey, by: NodeId | null): void;
   /** `overdueMs` is the time between the deadline and the detection of the expiry. */
   removed(
     node: NodeId,
@@ -34,9 +34,9 @@ export interface RedisObserver {
   /** Reports the current items of a list. Any deleted key is reported with no items. */
   queued(node: NodeId, key: string, items: readonly string[]): void;
   /** Called just before a client's command is executed. */
-  asked(node: NodeId, command: readonly string[], by: NodeId): void;
+  onCommand(node: NodeId, command: readonly string[], by: NodeId): void;
   /**
    * Called when the reply is sent. With `aof: always` the command's changes are durable by then.
    */
-  answered(node: NodeId, command: readonly string[], reply: Reply): void;
+  onReply(node: NodeId, command: readonly string[], reply: Reply): void;
 }

@@ -1,16 +1,16 @@
 import { OUT_OF_MEMORY, wrongArity } from './errors.ts';
-import { expiryVerbs } from './commands/expiry.ts';
-import type { KeyAccess, Verb } from './key-access.ts';
-import { hashVerbs } from './commands/hashes.ts';
-import { keyspaceVerbs } from './commands/keyspace.ts';
-import { listVerbs } from './commands/lists.ts';
-import { sortedSetVerbs } from './commands/sorted-sets.ts';
-import { stringVerbs } from './commands/strings.ts';
-import { setVerbs } from './commands/sets.ts';
-import { sortedSetRangeVerbs } from './commands/sorted-set-ranges.ts';
-import { streamGroupVerbs } from './commands/stream-groups.ts';
-import { streamReadingVerbs } from './commands/stream-reading.ts';
-import { streamVerbs } from './commands/streams.ts';
+import { expiryCommands } from './commands/expiry.ts';
+import type { KeyAccess, CommandHandler } from './key-access.ts';
+import { hashCommands } from './commands/hashes.ts';
+import { keyspaceCommands } from './commands/keyspace.ts';
+import { listCommands } from './commands/lists.ts';
+import { sortedSetCommands } from './commands/sorted-sets.ts';
+import { stringCommands } from './commands/strings.ts';
+import { setCommands } from './commands/sets.ts';
+import { sortedSetRangeCommands } from './commands/sorted-set-ranges.ts';
+import { streamGroupCommands } from './commands/stream-groups.ts';
+import { streamReadCommands } from './commands/stream-reading.ts';
+import { streamCommands } from './commands/streams.ts';
 import { NamedScripts, type ScriptCommands } from './scripts/script-commands.ts';
 import type { ErrorReply, Reply } from './reply.ts';
 import { unknownCommand } from './commands/unknown-command.ts';
@@ -52,7 +52,7 @@ export type Publish = (channel: string, text: string) => number;
 /** Hooks through which the server restricts commands. */
 export interface Limits {
   /** Returns the error for write commands while persistence is failing, and null otherwise. */
-  readonly refusal: () => ErrorReply | null;
+  readonly writeError: () => ErrorReply | null;
   /**
    * Called before each client command. Returns false if memory is over the limit and nothing can be
    * evicted.
@@ -63,7 +63,7 @@ export interface Limits {
 }
 
 /** Behaviour that differs between the message-based node and the RESP server. */
-export interface StoreParts {
+export interface StoreOptions {
   readonly scripts: ScriptCommands;
   /** Returns the length in bytes. A string holds either Unicode text or one character per byte. */
   readonly lengthOf: (text: string) => number;
@@ -71,28 +71,28 @@ export interface StoreParts {
   readonly below: (bound: number) => number;
 }
 
-const NO_LIMITS: Limits = { refusal: () => null, makeRoom: () => true, used: () => undefined };
+const NO_LIMITS: Limits = { writeError: () => null, makeRoom: () => true, used: () => undefined };
 
 /**
  * This is a Map because a client could send a name such as `constructor`, which every object has.
  */
-const verbs: ReadonlyMap<string, Verb> = new Map(
+const commandHandlers: ReadonlyMap<string, CommandHandler> = new Map(
   Object.entries({
-    ...keyspaceVerbs,
-    ...expiryVerbs,
-    ...stringVerbs,
-    ...listVerbs,
-    ...sortedSetVerbs,
-    ...hashVerbs,
-    ...setVerbs,
-    ...sortedSetRangeVerbs,
-    ...streamGroupVerbs,
-    ...streamReadingVerbs,
-    ...streamVerbs,
+    ...keyspaceCommands,
+    ...expiryCommands,
+    ...stringCommands,
+    ...listCommands,
+    ...sortedSetCommands,
+    ...hashCommands,
+    ...setCommands,
+    ...sortedSetRangeCommands,
+    ...streamGroupCommands,
+    ...streamReadCommands,
+    ...streamCommands,
   }),
 );
 
-const ON_SERVER: ReadonlyMap<string, Verb['arity']> = new Map([
+const SERVER_COMMANDS: ReadonlyMap<string, CommandHandler['arity']> = new Map([
   ['PUBLISH', [2, 2]],
   ['EVAL', [2, Infinity]],
   ['EVALSHA', [2, Infinity]],
@@ -100,7 +100,10 @@ const ON_SERVER: ReadonlyMap<string, Verb['arity']> = new Map([
 ]);
 
 /** Upper-case names of all commands that the store supports. */
-export const STORE_COMMANDS: readonly string[] = [...verbs.keys(), ...ON_SERVER.keys()];
+export const STORE_COMMANDS: readonly string[] = [
+  ...commandHandlers.keys(),
+  ...SERVER_COMMANDS.keys(),
+];
 
 /**
  * The keyspace of one Redis server. Each key has an optional wall-clock deadline. Commands treat an
@@ -112,7 +115,7 @@ export class RedisStore {
   readonly #onEffect: OnEffect;
   readonly #publish: Publish;
   readonly #limits: Limits;
-  readonly #parts: StoreParts;
+  readonly #options: StoreOptions;
   /**
    * Whether memory was full when the client's command began. A script that has already written may
    * finish.
@@ -123,12 +126,17 @@ export class RedisStore {
     onEffect: OnEffect = () => undefined,
     publish: Publish = () => 0,
     limits: Limits = NO_LIMITS,
-    parts: Partial<StoreParts> = {},
+    options: Partial<StoreOptions> = {},
   ) {
     this.#onEffect = onEffect;
     this.#publish = publish;
     this.#limits = limits;
-    this.#parts = { scripts: new NamedScripts(), lengthOf: byteLength, below: () => 0, ...parts };
+    this.#options = {
+      scripts: new NamedScripts(),
+      lengthOf: byteLength,
+      below: () => 0,
+      ...options,
+    };
   }
 
   /**
@@ -142,44 +150,47 @@ export class RedisStore {
   /**
    * Returns the error for an unknown command or a wrong number of arguments, and null otherwise.
    */
-  static complaintOf([verb = '', ...args]: readonly string[]): ErrorReply | null {
-    const known = verbs.get(verb.toUpperCase());
-    const arity = known?.arity ?? ON_SERVER.get(verb.toUpperCase());
-    if (arity === undefined) return unknownCommand(verb, args);
-    const [least, greatest] = arity;
-    const tooMany = args.length > greatest && least === greatest;
-    return args.length < least || tooMany ? wrongArity(verb.toLowerCase()) : null;
+  static validateCommand([commandName = '', ...args]: readonly string[]): ErrorReply | null {
+    const known = commandHandlers.get(commandName.toUpperCase());
+    const arity = known?.arity ?? SERVER_COMMANDS.get(commandName.toUpperCase());
+    if (arity === undefined) return unknownCommand(commandName, args);
+    const [minArgs, maxArgs] = arity;
+    const tooMany = args.length > maxArgs && minArgs === maxArgs;
+    return args.length < minArgs || tooMany ? wrongArity(commandName.toLowerCase()) : null;
   }
 
   /** Executes a command from a client or a script. */
   #run(command: readonly string[], nowMs: number): Reply {
-    const verb = command[0] ?? '';
+    const commandName = command[0] ?? '';
     const args = command.slice(1);
     const known =
-      verbs.get(verb) ?? (ON_SERVER.has(verb) ? undefined : verbs.get(verb.toUpperCase()));
-    if (known === undefined) return this.#onServer(verb, args, nowMs);
-    const least = known.arity[0];
-    const greatest = known.arity[1];
-    const tooMany = args.length > greatest;
+      commandHandlers.get(commandName) ??
+      (SERVER_COMMANDS.has(commandName)
+        ? undefined
+        : commandHandlers.get(commandName.toUpperCase()));
+    if (known === undefined) return this.#runServerCommand(commandName, args, nowMs);
+    const minArgs = known.arity[0];
+    const maxArgs = known.arity[1];
+    const tooMany = args.length > maxArgs;
     // Redis checks an exact or minimum arity first. Each command checks its own maximum, after the
     // persistence check.
-    if (args.length < least || (tooMany && least === greatest))
-      return wrongArity(verb.toLowerCase());
+    if (args.length < minArgs || (tooMany && minArgs === maxArgs))
+      return wrongArity(commandName.toLowerCase());
     if (known.grows === true && this.#isFull) return OUT_OF_MEMORY;
-    const refusal = known.needsFile ? this.#limits.refusal() : null;
-    if (refusal !== null) return refusal;
-    if (known.needsFile) this.#isFull = false;
-    if (tooMany) return wrongArity(verb.toLowerCase());
+    const writeError = known.needsPersistence ? this.#limits.writeError() : null;
+    if (writeError !== null) return writeError;
+    if (known.needsPersistence) this.#isFull = false;
+    if (tooMany) return wrongArity(commandName.toLowerCase());
     return known.run(
       args,
-      new CommandKeys(this, this.#parts, nowMs, known.peeks === true ? NO_LIMITS : this.#limits),
+      new CommandKeys(this, this.#options, nowMs, known.peeks === true ? NO_LIMITS : this.#limits),
     );
   }
 
   /** Returns the stored value, or removes the key and returns undefined if it has expired. */
   live(key: string, nowMs: number): StoredValue | undefined {
     const stored = this.#keys.get(key);
-    if (stored === undefined || !isOver(stored, nowMs)) return stored;
+    if (stored === undefined || !isExpired(stored, nowMs)) return stored;
     this.remove(key, 'expired');
     return undefined;
   }
@@ -193,9 +204,9 @@ export class RedisStore {
   expire(nowMs: number): void {
     const overdue: string[] = [];
     this.#keys.forEach((stored, key) => {
-      if (isOver(stored, nowMs)) overdue.push(key);
+      if (isExpired(stored, nowMs)) overdue.push(key);
     });
-    for (let at = 0; at < overdue.length; at += 1) this.remove(overdue[at]!, 'expired');
+    for (let i = 0; i < overdue.length; i += 1) this.remove(overdue[i]!, 'expired');
   }
 
   /** Applies a change from the append-only file or the primary without calling `onEffect`. */
@@ -225,22 +236,24 @@ export class RedisStore {
 
   /** Returns the keys that have not expired. */
   namesAt(nowMs: number): readonly string[] {
-    return [...this.#keys].flatMap(([key, stored]) => (isOver(stored, nowMs) ? [] : [key]));
+    return [...this.#keys].flatMap(([key, stored]) => (isExpired(stored, nowMs) ? [] : [key]));
   }
 
   /** Executes the commands that need more than the keyspace: PUBLISH and scripting. */
-  #onServer(verb: string, args: readonly string[], nowMs: number): Reply {
-    const name = ON_SERVER.has(verb) ? verb : verb.toUpperCase();
+  #runServerCommand(commandName: string, args: readonly string[], nowMs: number): Reply {
+    const name = SERVER_COMMANDS.has(commandName) ? commandName : commandName.toUpperCase();
     switch (name) {
       case 'PUBLISH':
         return args.length === 2 ? this.#publish(args[0]!, args[1]!) : wrongArity('publish');
       case 'EVAL':
       case 'EVALSHA':
-        return this.#parts.scripts.evaluate(name, args, (...command) => this.#run(command, nowMs));
+        return this.#options.scripts.evaluate(name, args, (...command) =>
+          this.#run(command, nowMs),
+        );
       case 'SCRIPT':
-        return this.#parts.scripts.manage(args);
+        return this.#options.scripts.manage(args);
       default:
-        return unknownCommand(verb, args);
+        return unknownCommand(commandName, args);
     }
   }
 
@@ -265,16 +278,16 @@ export class RedisStore {
 /** One command's view of the keyspace. */
 class CommandKeys implements KeyAccess {
   readonly nowMs: number;
-  readonly lengthOf: StoreParts['lengthOf'];
-  readonly below: StoreParts['below'];
+  readonly lengthOf: StoreOptions['lengthOf'];
+  readonly randomInt: StoreOptions['below'];
   readonly #store: RedisStore;
   /** Notified of each key that the command accesses. */
   readonly #limits: Limits;
 
-  constructor(store: RedisStore, { lengthOf, below }: StoreParts, nowMs: number, limits: Limits) {
+  constructor(store: RedisStore, { lengthOf, below }: StoreOptions, nowMs: number, limits: Limits) {
     this.nowMs = nowMs;
     this.lengthOf = lengthOf;
-    this.below = below;
+    this.randomInt = below;
     this.#store = store;
     this.#limits = limits;
   }
@@ -307,6 +320,6 @@ class CommandKeys implements KeyAccess {
   }
 }
 
-function isOver({ deadlineMs }: StoredValue, nowMs: number): boolean {
+function isExpired({ deadlineMs }: StoredValue, nowMs: number): boolean {
   return deadlineMs !== null && nowMs >= deadlineMs;
 }

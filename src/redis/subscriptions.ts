@@ -13,21 +13,21 @@ export class Subscriptions {
 
   /** Handles SUBSCRIBE and UNSUBSCRIBE. Returns undefined for any other command. */
   execute(command: readonly string[], client: NodeId): Reply | undefined {
-    const verb = command[0] ?? '';
+    const commandName = command[0] ?? '';
     // Fast path: every command passes through here, and most names are short.
-    if (verb.length < 'subscribe'.length) return undefined;
-    const word = verb.toLowerCase();
-    if (word !== 'subscribe' && word !== 'unsubscribe') return undefined;
+    if (commandName.length < 'subscribe'.length) return undefined;
+    const name = commandName.toLowerCase();
+    if (name !== 'subscribe' && name !== 'unsubscribe') return undefined;
     const [, channel, ...more] = command;
     if (channel === undefined)
-      return word === 'subscribe' ? wrongArity(word) : notModelled('UNSUBSCRIBE from all channels');
-    if (more.length > 0) return notModelled(`${word.toUpperCase()} with more than one channel`);
-    if (word === 'subscribe') this.#add(channel, client);
+      return name === 'subscribe' ? wrongArity(name) : notModelled('UNSUBSCRIBE from all channels');
+    if (more.length > 0) return notModelled(`${name.toUpperCase()} with more than one channel`);
+    if (name === 'subscribe') this.#add(channel, client);
     else this.#remove(channel, client);
-    return [word, channel, this.#channelsOf(client)];
+    return [name, channel, this.#countChannels(client)];
   }
 
-  listenersOf(channel: string): readonly NodeId[] {
+  getSubscribers(channel: string): readonly NodeId[] {
     return [...(this.#listeners.get(channel) ?? [])];
   }
 
@@ -42,7 +42,7 @@ export class Subscriptions {
     if (listeners?.size === 0) this.#listeners.delete(channel);
   }
 
-  #channelsOf(client: NodeId): number {
+  #countChannels(client: NodeId): number {
     return [...this.#listeners.values()].filter((listeners) => listeners.has(client)).length;
   }
 }

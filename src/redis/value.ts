@@ -80,9 +80,9 @@ export function listItems(value: Value): readonly string[] | null {
  * Formats a value for display: a list as `[a b]`, a sorted set as `{a:1 b:2}`. Each string is
  * truncated to `width`.
  */
-export function shown(value: Value, width = Infinity): string {
+export function formatValue(value: Value, width = Infinity): string {
   if (typeof value === 'string') return value.slice(0, width);
-  const cut = (word: string): string => word.slice(0, width);
+  const cut = (element: string): string => element.slice(0, width);
   switch (value.kind) {
     case 'list':
       return `[${value.items.map(cut).join(' ')}]`;
@@ -98,7 +98,7 @@ export function shown(value: Value, width = Infinity): string {
 }
 
 /** Returns all strings that a value contains. */
-export function wordsOf(value: Value): readonly string[] {
+export function listStrings(value: Value): readonly string[] {
   if (typeof value === 'string') return [value];
   switch (value.kind) {
     case 'list':

@@ -3,11 +3,11 @@
 // formats, and `html/` and `page/` build the HTML report. This file builds the command that
 // reproduces a run, and `run-files.ts` saves a run to disk.
 
-import { fileOfProtocol, isSelfContained } from '../scenario/registry.ts';
+import { getProtocolFile, isSelfContained } from '../scenario/registry.ts';
 import type { RunResult } from '../scenario/run/run-result.ts';
 import { isInside, nodePath, realPath } from '../util/text/paths.ts';
 import { packagePath } from '../util/package-paths.ts';
-import { reproduceWords, shellWord } from './reproduce-words.ts';
+import { formatReplayCommand, quoteShellArgument } from './replay-command.ts';
 
 /**
  * Returns the one-line command that reproduces this run from the working directory. `without` lists
@@ -16,13 +16,13 @@ import { reproduceWords, shellWord } from './reproduce-words.ts';
 export function reproduceCommand(
   result: RunResult,
   without: readonly string[] = [],
-  written: PathStyle = projectPath,
+  formatPath: PathFormatter = projectPath,
 ): string {
   const { name, file, protocol } = result.scenario;
-  const word = scenarioWord(name, file, written);
+  const argument = formatScenarioArgument(name, file, formatPath);
   return (
-    reproduceWords(word, result.seed, without, result.hash) +
-    protocolOption(protocol.name, file, written)
+    formatReplayCommand(argument, result.seed, without, result.hash) +
+    formatProtocolOption(protocol.name, file, formatPath)
   );
 }
 
@@ -39,16 +39,16 @@ export function sharedReproduceCommand(result: RunResult): string {
  * built-in protocol, and for a scenario that is defined in the protocol's file or names it under
  * `protocolFile`.
  */
-export function protocolOption(
+export function formatProtocolOption(
   protocol: string,
   file: string | null,
-  written: PathStyle = projectPath,
+  formatPath: PathFormatter = projectPath,
 ): string {
-  const code = fileOfProtocol(protocol);
+  const code = getProtocolFile(protocol);
   if (code === null) return '';
   if (file !== null && (isInFile(code, file) || isSelfContained(nodePath().resolve(file))))
     return '';
-  return ` --protocol ${shellWord(written(code))}`;
+  return ` --protocol ${quoteShellArgument(formatPath(code))}`;
 }
 
 /**
@@ -62,25 +62,25 @@ export function isInFile(code: string, scenarioFile: string): boolean {
 
 /** Returns the command that replays a saved run with the schedule in its directory. */
 export function reproduceFolderCommand(folder: string): string {
-  return `npx splitbrain replay ${shellWord(projectPath(folder))}`;
+  return `npx splitbrain replay ${quoteShellArgument(projectPath(folder))}`;
 }
 
 /**
  * Returns the command-line argument for a scenario: the name of a bundled scenario, or else its
  * path.
  */
-export function scenarioWord(
+export function formatScenarioArgument(
   name: string,
   file: string | null,
-  written: PathStyle = projectPath,
+  formatPath: PathFormatter = projectPath,
 ): string {
   if (file === null) return name;
   const paths = nodePath();
-  const whole = paths.resolve(file);
+  const absolute = paths.resolve(file);
   const bundled = packagePath('scenarios/');
-  if (!whole.startsWith(bundled)) return written(whole);
+  if (!absolute.startsWith(bundled)) return formatPath(absolute);
   return paths
-    .relative(bundled, whole)
+    .relative(bundled, absolute)
     .replace(/\.ya?ml$/i, '')
     .split(paths.sep)
     .join('/');
@@ -90,12 +90,12 @@ export function scenarioWord(
  * Like {@link formatScenarioArgument}, for files that are shared: it reveals no directories of this
  * machine.
  */
-export function sharedScenarioWord(name: string, file: string | null): string {
-  return scenarioWord(name, file, sharedPath);
+export function formatSharedScenarioArgument(name: string, file: string | null): string {
+  return formatScenarioArgument(name, file, sharedPath);
 }
 
 /** Formats an absolute path for display. */
-export type PathStyle = (path: string) => string;
+export type PathFormatter = (path: string) => string;
 
 /**
  * Returns the path relative to the working directory, so that a command works in every checkout of

@@ -5,16 +5,16 @@ import { isAbsolute, join } from 'node:path';
 import { writeAtomically } from '../search/campaign/atomic-write.ts';
 import { makeFolder } from '../search/campaign/make-folder.ts';
 import { writeJsonl } from '../history/formats/write-jsonl.ts';
-import { askersOf } from '../scenario/run/client-names.ts';
-import { outcomeOf, type RunResult } from '../scenario/run/run-result.ts';
+import { listRecordingNodes } from '../scenario/run/client-names.ts';
+import { getOutcome, type RunResult } from '../scenario/run/run-result.ts';
 import { isInside, realPath } from '../util/text/paths.ts';
 import { packageVersion } from './package-version.ts';
-import { pathWord, POINTERS } from './path-word.ts';
+import { toSafeFileName, POINTERS } from './safe-file-name.ts';
 import { projectPath } from './reproduce.ts';
-import { runJson } from './export/run-json.ts';
+import { serializeRun } from './export/run-json.ts';
 
 /** The directory of saved runs, relative to the working directory. */
-export const RUNS = join('.splitbrain', 'runs');
+export const RUNS_FOLDER = join('.splitbrain', 'runs');
 
 /**
  * The contents of `run.json`: enough to replay the run and to detect that its inputs have changed.
@@ -49,38 +49,38 @@ export function writeRunFiles(
   modules: readonly string[],
 ): string {
   const { scenario, seed, hash } = result;
-  const folder = runFolderOf(result);
+  const folder = getRunFolder(result);
   const record: RunRecord = {
     splitbrain: packageVersion(),
     node: process.version,
-    scenarioFile: scenario.file === null ? null : storedPath(scenario.file),
+    scenarioFile: scenario.file === null ? null : toStoredPath(scenario.file),
     scenarioText,
     seed,
     hash,
-    scheduleDigest: digestOf(result.schedule),
-    outcome: outcomeOf(result.properties),
-    modules: modules.map(storedPath),
-    clients: askersOf(scenario),
+    scheduleDigest: hashJson(result.schedule),
+    outcome: getOutcome(result.properties),
+    modules: modules.map(toStoredPath),
+    clients: listRecordingNodes(scenario),
     checkpoints: result.checkpoints,
-    run: runJson(result),
+    run: serializeRun(result),
   };
   freePointers();
   makeFolder(folder);
   writeAtomically(join(folder, 'schedule.json'), `${JSON.stringify(result.schedule, null, 2)}\n`);
   writeAtomically(join(folder, 'history.jsonl'), writeJsonl(result.history));
   writeAtomically(join(folder, 'run.json'), `${JSON.stringify(record, null, 2)}\n`);
-  writeAtomically(join(RUNS, 'last'), `${folder}\n`);
-  if (record.outcome !== 'passed') writeAtomically(join(RUNS, 'last-failed'), `${folder}\n`);
+  writeAtomically(join(RUNS_FOLDER, 'last'), `${folder}\n`);
+  if (record.outcome !== 'passed') writeAtomically(join(RUNS_FOLDER, 'last-failed'), `${folder}\n`);
   return folder;
 }
 
-export function runFolderOf({
+export function getRunFolder({
   scenario,
   seed,
   hash,
 }: Pick<RunResult, 'scenario' | 'seed' | 'hash'>): string {
   const run = `${hash.slice(0, 8)}-${seed.replaceAll(/[^\w.-]/g, '_').slice(0, 40)}`;
-  return join(RUNS, pathWord(scenario.name), run);
+  return join(RUNS_FOLDER, toSafeFileName(scenario.name), run);
 }
 
 /**
@@ -89,12 +89,12 @@ export function runFolderOf({
  */
 function freePointers(): void {
   for (const name of POINTERS)
-    if (statSync(join(RUNS, name), { throwIfNoEntry: false })?.isDirectory() === true)
-      renameSync(join(RUNS, name), join(RUNS, pathWord(name)));
+    if (statSync(join(RUNS_FOLDER, name), { throwIfNoEntry: false })?.isDirectory() === true)
+      renameSync(join(RUNS_FOLDER, name), join(RUNS_FOLDER, toSafeFileName(name)));
 }
 
 /** Hashes parsed JSON, so that whitespace in the file does not matter. */
-export function digestOf(data: unknown): string {
+export function hashJson(data: unknown): string {
   return createHash('sha256').update(JSON.stringify(data)).digest('hex').slice(0, 16);
 }
 
@@ -102,6 +102,6 @@ export function digestOf(data: unknown): string {
  * Files of the project are stored with relative paths, so that the run still opens after the
  * project has moved.
  */
-function storedPath(file: string): string {
+function toStoredPath(file: string): string {
   return isAbsolute(file) && isInside(process.cwd(), realPath(file)) ? projectPath(file) : file;
 }

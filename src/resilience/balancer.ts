@@ -29,7 +29,7 @@ export class Balancer {
   readonly #ejection: OutlierEjection | null;
   readonly #stream: RandomStream;
   readonly #all: readonly number[];
-  #turn = 0;
+  #requestCount = 0;
 
   constructor(
     servers: number,
@@ -68,22 +68,22 @@ export class Balancer {
     if (pool.length === 1) return pool[0]!;
     switch (this.#policy) {
       case 'round-robin':
-        this.#turn += 1;
-        return pool[(this.#turn - 1) % pool.length]!;
+        this.#requestCount += 1;
+        return pool[(this.#requestCount - 1) % pool.length]!;
       case 'random':
         return this.#stream.pick(pool);
       case 'least-requests':
-        return pool.reduce((least, one) => this.#idler(least, one));
+        return pool.reduce((best, one) => this.#lessLoaded(best, one));
       case 'two-choices': {
         const first = this.#stream.below(pool.length);
         // Choose a second server that differs from the first.
         const second = (first + 1 + this.#stream.below(pool.length - 1)) % pool.length;
-        return this.#idler(pool[first]!, pool[second]!);
+        return this.#lessLoaded(pool[first]!, pool[second]!);
       }
     }
   }
 
-  #idler(one: number, other: number): number {
+  #lessLoaded(one: number, other: number): number {
     return this.active[other]! < this.active[one]! ? other : one;
   }
 }

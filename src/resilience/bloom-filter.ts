@@ -1,4 +1,4 @@
-import { keyNumber, otherNumber } from './key-number.ts';
+import { hashKey, rehash } from './key-hash.ts';
 
 /** The size of a `BloomFilter`. */
 export interface BloomFilterOptions {
@@ -16,29 +16,29 @@ export class BloomFilter {
   readonly #bits: Uint8Array;
   readonly #size: number;
   /** The number of bits that each key sets. The optimum leaves half of all bits 0. */
-  readonly #marks: number;
+  readonly #hashCount: number;
 
   constructor({ keys, bitsPerKey }: BloomFilterOptions) {
     this.#size = Math.max(8, keys * bitsPerKey);
     this.#bits = new Uint8Array(Math.ceil(this.#size / 8));
-    this.#marks = Math.max(1, Math.round(bitsPerKey * Math.LN2));
+    this.#hashCount = Math.max(1, Math.round(bitsPerKey * Math.LN2));
   }
 
   add(key: string): void {
-    for (const bit of this.#bitsOf(key)) this.#bits[bit >> 3]! |= 1 << (bit & 7);
+    for (const bit of this.#getBits(key)) this.#bits[bit >> 3]! |= 1 << (bit & 7);
   }
 
   mayHave(key: string): boolean {
-    return this.#bitsOf(key).every((bit) => (this.#bits[bit >> 3]! & (1 << (bit & 7))) !== 0);
+    return this.#getBits(key).every((bit) => (this.#bits[bit >> 3]! & (1 << (bit & 7))) !== 0);
   }
 
   /** Double hashing: two hashes are as good as one for each bit (Kirsch and Mitzenmacher 2006). */
-  #bitsOf(key: string): number[] {
-    const first = keyNumber(key);
-    const second = otherNumber(first) | 1;
+  #getBits(key: string): number[] {
+    const first = hashKey(key);
+    const second = rehash(first) | 1;
     return Array.from(
-      { length: this.#marks },
-      (_, mark) => (first + mark * (second >>> 0)) % this.#size,
+      { length: this.#hashCount },
+      (_, index) => (first + index * (second >>> 0)) % this.#size,
     );
   }
 }

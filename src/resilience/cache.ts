@@ -46,7 +46,7 @@ interface Entry<Value> {
 }
 
 /** The number of entries that a full cache samples to find an expired one, as in Redis. */
-const LOOKED_AT = 20;
+const EXPIRY_SAMPLE_SIZE = 20;
 
 /**
  * A key-value cache with expiry and leases. A lease permits its holder to fill a missing key. A
@@ -61,14 +61,14 @@ export class Cache<Value> {
   /** Ordered from least to most recently used. */
   readonly #entries = new Map<string, Entry<Value>>();
   readonly #leases = new Map<string, { readonly number: number; readonly untilUs: number }>();
-  readonly #wanted: FrequencySketch | null;
+  readonly #frequencies: FrequencySketch | null;
   #lastLease = 0;
 
   constructor(options: CacheOptions, nowUs: () => number) {
     this.#options = options;
     this.#nowUs = nowUs;
     const { evicts, maxEntries } = options;
-    this.#wanted =
+    this.#frequencies =
       evicts === 'tiny-lfu' && maxEntries < Infinity ? new FrequencySketch(maxEntries) : null;
   }
 
@@ -78,7 +78,7 @@ export class Cache<Value> {
 
   /** Returns the value, or undefined if the key is missing or expired. */
   get(key: string): Value | undefined {
-    this.#wanted?.add(key);
+    this.#frequencies?.add(key);
     const entry = this.#entries.get(key);
     if (entry === undefined || this.isOver(entry.expiresUs)) {
       this.misses += 1;
@@ -103,24 +103,28 @@ export class Cache<Value> {
   /** Stores a value. Returns false if the cache is full and the eviction policy rejects it. */
   set(key: string, value: Value, ttlUs: number): boolean {
     this.delete(key);
-    if (this.#entries.size >= this.#options.maxEntries && !this.#makesRoomFor(key)) return false;
+    if (this.#entries.size >= this.#options.maxEntries && !this.#evictFor(key)) return false;
     this.#entries.set(key, { value, expiresUs: this.#nowUs() + ttlUs });
     return true;
   }
 
-  #makesRoomFor(key: string): boolean {
+  #evictFor(key: string): boolean {
     const [oldest] = this.#entries.keys();
-    const goes = this.#options.evicts === 'nothing' ? this.#expired() : oldest!;
-    if (goes === undefined) return false;
-    if (this.#wanted !== null && this.#wanted.of(key) <= this.#wanted.of(goes)) return false;
-    this.#entries.delete(goes);
+    const victim = this.#options.evicts === 'nothing' ? this.#expired() : oldest!;
+    if (victim === undefined) return false;
+    if (
+      this.#frequencies !== null &&
+      this.#frequencies.estimate(key) <= this.#frequencies.estimate(victim)
+    )
+      return false;
+    this.#entries.delete(victim);
     this.evictions += 1;
     return true;
   }
 
   #expired(): string | undefined {
     const nowUs = this.#nowUs();
-    let left = LOOKED_AT;
+    let left = EXPIRY_SAMPLE_SIZE;
     for (const [key, { expiresUs }] of this.#entries) {
       if (expiresUs <= nowUs) return key;
       left -= 1;

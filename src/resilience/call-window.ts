@@ -18,7 +18,7 @@ export interface CallWindow {
   counts(nowUs: number): Readonly<CallCounts>;
 }
 
-export function callWindow(options: WindowOptions): CallWindow {
+export function createCallWindow(options: WindowOptions): CallWindow {
   return options.kind === 'calls'
     ? new LastCalls(options.calls)
     : new LastBuckets(options.us / options.buckets, options.buckets);

@@ -5,7 +5,12 @@
 // their sources. `protocol: tiers` and the gateway for services use these classes.
 
 // Not opossum or cockatiel: they use the real clock, and this class takes a simulated one.
-import { callWindow, type CallCounts, type CallWindow, type WindowOptions } from './call-window.ts';
+import {
+  createCallWindow,
+  type CallCounts,
+  type CallWindow,
+  type WindowOptions,
+} from './call-window.ts';
 
 /** The thresholds at which a `CircuitBreaker` opens, and the way it recovers. */
 export interface CircuitBreakerOptions {
@@ -67,7 +72,7 @@ export class CircuitBreaker {
   constructor(options: CircuitBreakerOptions, nowUs: () => number) {
     this.options = options;
     this.#nowUs = nowUs;
-    this.#window = callWindow(options.window);
+    this.#window = createCallWindow(options.window);
   }
 
   /** Returns a permit for one call, or null if the call must be rejected. */
@@ -87,15 +92,15 @@ export class CircuitBreaker {
    * Records a call's outcome: `well` for a success, `wrong` for a failure, or `ignored` if it says
    * nothing about the dependency, for example because the caller canceled.
    */
-  end(permit: Permit, went: 'well' | 'wrong' | 'ignored'): void {
+  end(permit: Permit, outcome: 'well' | 'wrong' | 'ignored'): void {
     if (!this.isOfNow(permit)) return;
-    if (went === 'ignored') {
+    if (outcome === 'ignored') {
       // Free the slot for another probe.
       if (this.state === 'half-open') this.#probing -= 1;
       return;
     }
     const nowUs = this.#nowUs();
-    this.#window.add(nowUs, went === 'wrong', nowUs - permit.startUs > this.options.slowUs);
+    this.#window.add(nowUs, outcome === 'wrong', nowUs - permit.startUs > this.options.slowUs);
     const counts = this.#window.counts(nowUs);
     if (this.state === 'closed') {
       if (this.isEnough(counts) && this.isBad(counts)) this.#become('open');
@@ -131,6 +136,8 @@ export class CircuitBreaker {
     this.#probing = 0;
     if (state === 'open') this.#openedUs = this.#nowUs();
     const { window, probes } = this.options;
-    this.#window = callWindow(state === 'half-open' ? { kind: 'calls', calls: probes } : window);
+    this.#window = createCallWindow(
+      state === 'half-open' ? { kind: 'calls', calls: probes } : window,
+    );
   }
 }

@@ -1,4 +1,4 @@
-import { callWindow, type CallWindow } from './call-window.ts';
+import { createCallWindow, type CallWindow } from './call-window.ts';
 
 /** The degradation levels in increasing severity. See {@link DegradationLevel}. */
 const LEVELS = ['normal', 'warning', 'error', 'critical'] as const;
@@ -56,22 +56,22 @@ export class Degradation {
   constructor(options: DegradationOptions, nowUs: () => number) {
     this.options = options;
     this.#nowUs = nowUs;
-    this.#window = callWindow({ kind: 'time', us: options.windowUs, buckets: 10 });
+    this.#window = createCallWindow({ kind: 'time', us: options.windowUs, buckets: 10 });
   }
 
   /**
    * Records a completed request. Do not count requests that were shed, because they would distort
    * the success rate.
    */
-  called(wentWell: boolean): void {
-    this.#window.add(this.#nowUs(), !wentWell, false);
-    this.#look();
+  called(succeeded: boolean): void {
+    this.#window.add(this.#nowUs(), !succeeded, false);
+    this.#evaluate();
   }
 
   /** Records a request that was rejected for lack of capacity. */
   overrun(): void {
     this.#overrunUs = this.#nowUs();
-    this.#look();
+    this.#evaluate();
   }
 
   /**
@@ -79,7 +79,7 @@ export class Degradation {
    * that the service can recover.
    */
   leftOut(): void {
-    this.#look();
+    this.#evaluate();
   }
 
   /**
@@ -104,7 +104,7 @@ export class Degradation {
     return betterForUs >= this.options.holdUs;
   }
 
-  #look(): void {
+  #evaluate(): void {
     if (this.level === 'critical') return;
     const nowUs = this.#nowUs();
     const { windowUs } = this.options;

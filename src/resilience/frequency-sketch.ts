@@ -1,12 +1,12 @@
-import { keyNumber, otherNumber } from './key-number.ts';
+import { hashKey, rehash } from './key-hash.ts';
 
 const ROWS = 4;
 /** Counters saturate at this value, because higher counts add no information. */
-const MOST = 15;
+const MAX_COUNT = 15;
 /**
  * All counts are halved after this many accesses per cache entry, so that old popularity decays.
  */
-const MEMORY = 10;
+const ACCESSES_PER_DECAY = 10;
 
 /**
  * Estimates recent access frequencies in little memory. This is the count-min sketch of TinyLFU
@@ -16,33 +16,34 @@ export class FrequencySketch {
   readonly #counts: Uint8Array;
   readonly #width: number;
   #left: number;
-  readonly #memory: number;
+  readonly #decayInterval: number;
 
   constructor(entries: number) {
     this.#width = 2 * entries;
     this.#counts = new Uint8Array(ROWS * this.#width);
-    this.#memory = MEMORY * entries;
-    this.#left = this.#memory;
+    this.#decayInterval = ACCESSES_PER_DECAY * entries;
+    this.#left = this.#decayInterval;
   }
 
   add(key: string): void {
-    for (const at of this.#placesOf(key)) if (this.#counts[at]! < MOST) this.#counts[at]! += 1;
+    for (const index of this.#getIndexes(key))
+      if (this.#counts[index]! < MAX_COUNT) this.#counts[index]! += 1;
     this.#left -= 1;
     if (this.#left > 0) return;
-    this.#counts.forEach((count, at) => {
-      this.#counts[at] = count >> 1;
+    this.#counts.forEach((count, index) => {
+      this.#counts[index] = count >> 1;
     });
-    this.#left = this.#memory;
+    this.#left = this.#decayInterval;
   }
 
   /** Returns the estimated frequency. Apart from decay and saturation, it never underestimates. */
-  of(key: string): number {
-    return Math.min(...this.#placesOf(key).map((at) => this.#counts[at]!));
+  estimate(key: string): number {
+    return Math.min(...this.#getIndexes(key).map((index) => this.#counts[index]!));
   }
 
-  #placesOf(key: string): number[] {
-    const first = keyNumber(key);
-    const second = otherNumber(first);
+  #getIndexes(key: string): number[] {
+    const first = hashKey(key);
+    const second = rehash(first);
     return Array.from(
       { length: ROWS },
       (_, row) => row * this.#width + ((first + row * second) % this.#width),

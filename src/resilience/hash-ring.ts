@@ -1,5 +1,5 @@
 import { firstAtLeast } from '../util/lists.ts';
-import { keyNumber, otherNumber } from './key-number.ts';
+import { hashKey, rehash } from './key-hash.ts';
 
 /** The number of points per server, as in libketama. */
 const POINTS = 160;
@@ -10,16 +10,19 @@ const POINTS = 160;
  */
 export class HashRing {
   /** The ring positions in ascending order. `#servers` holds the owner of each. */
-  readonly #places: readonly number[];
+  readonly #positions: readonly number[];
   readonly #servers: readonly number[];
 
   constructor(servers: readonly string[], points: number = POINTS) {
     const all = servers
       .flatMap((name, server) =>
-        Array.from({ length: points }, (_, point) => ({ at: placeOf(`${name}-${point}`), server })),
+        Array.from({ length: points }, (_, point) => ({
+          at: hashPosition(`${name}-${point}`),
+          server,
+        })),
       )
       .sort((a, b) => a.at - b.at || a.server - b.server);
-    this.#places = all.map(({ at }) => at);
+    this.#positions = all.map(({ at }) => at);
     this.#servers = all.map(({ server }) => server);
   }
 
@@ -28,7 +31,7 @@ export class HashRing {
    */
   serverOf(key: string, isOut: (server: number) => boolean = () => false): number {
     const servers = this.#servers;
-    const first = firstAtLeast(this.#places, placeOf(key));
+    const first = firstAtLeast(this.#positions, hashPosition(key));
     for (let step = 0; step < servers.length; step += 1) {
       const server = servers[(first + step) % servers.length]!;
       if (!isOut(server)) return server;
@@ -37,4 +40,4 @@ export class HashRing {
   }
 }
 
-const placeOf = (name: string): number => otherNumber(keyNumber(name));
+const hashPosition = (name: string): number => rehash(hashKey(name));

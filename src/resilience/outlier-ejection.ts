@@ -61,8 +61,8 @@ export class OutlierEjection {
     return 100 * out <= this.options.maxPercent * servers;
   }
 
-  called(server: number, wentWell: boolean): void {
-    this.#failures[server] = wentWell ? 0 : this.#failures[server]! + 1;
+  called(server: number, succeeded: boolean): void {
+    this.#failures[server] = succeeded ? 0 : this.#failures[server]! + 1;
     const { failures, baseUs, maxUs } = this.options;
     if (this.#failures[server] < failures || this.isOut(server)) return;
     const out = this.#outUntilUs.filter((_, index) => this.isOut(index)).length + 1;

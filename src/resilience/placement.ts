@@ -1,5 +1,5 @@
 import { HashRing } from './hash-ring.ts';
-import { keyNumber } from './key-number.ts';
+import { hashKey } from './key-hash.ts';
 
 /** With `modulo`, nearly all keys move when the number of servers changes. */
 export const PLACEMENTS = ['modulo', 'ring'] as const;
@@ -29,6 +29,6 @@ export class Placement {
     }
     const left = isOut === undefined ? all : all.filter((server) => !isOut(server));
     const pool = left.length === 0 ? all : left;
-    return pool[keyNumber(key) % pool.length]!;
+    return pool[hashKey(key) % pool.length]!;
   }
 }

@@ -35,20 +35,20 @@ export class RateLimiter {
   constructor(options: RateLimiterOptions, nowUs: () => number) {
     this.#options = options;
     this.#nowUs = nowUs;
-    const isAsked = options.policy === 'sliding-window';
-    this.#passedUs = new Float64Array(isAsked ? options.limit : 0).fill(-Infinity);
+    const isSliding = options.policy === 'sliding-window';
+    this.#passedUs = new Float64Array(isSliding ? options.limit : 0).fill(-Infinity);
   }
 
   admit(): boolean {
     switch (this.#options.policy) {
       case 'token-bucket':
-        return this.#keepsDistance(this.#options.burst);
+        return this.#admitByGcra(this.#options.burst);
       case 'paced':
-        return this.#keepsDistance(1);
+        return this.#admitByGcra(1);
       case 'fixed-window':
-        return this.#fitsInWindow();
+        return this.#admitByFixedWindow();
       case 'sliding-window':
-        return this.#fitsInLastWindow();
+        return this.#admitBySlidingWindow();
     }
   }
 
@@ -56,13 +56,13 @@ export class RateLimiter {
    * Each request takes an equal slice of the window, and up to `burst` requests may arrive
    * together.
    */
-  #keepsDistance(burst: number): boolean {
+  #admitByGcra(burst: number): boolean {
     const { limit, windowUs } = this.#options;
     const nowUs = this.#nowUs();
-    const distanceUs = windowUs / limit;
+    const intervalUs = windowUs / limit;
     const dueUs = this.dueUs(this.#dueUs, nowUs);
-    if (dueUs - nowUs > (burst - 1) * distanceUs) return false;
-    this.#dueUs = dueUs + distanceUs;
+    if (dueUs - nowUs > (burst - 1) * intervalUs) return false;
+    this.#dueUs = dueUs + intervalUs;
     return true;
   }
 
@@ -71,7 +71,7 @@ export class RateLimiter {
     return Math.max(dueUs, nowUs);
   }
 
-  #fitsInWindow(): boolean {
+  #admitByFixedWindow(): boolean {
     const { limit, windowUs } = this.#options;
     const beganUs = Math.floor(this.#nowUs() / windowUs) * windowUs;
     if (beganUs !== this.#windowBeganUs) [this.#windowBeganUs, this.#inWindow] = [beganUs, 0];
@@ -80,7 +80,7 @@ export class RateLimiter {
     return true;
   }
 
-  #fitsInLastWindow(): boolean {
+  #admitBySlidingWindow(): boolean {
     const nowUs = this.#nowUs();
     if (this.#passedUs[this.#oldest]! > nowUs - this.#options.windowUs) return false;
     this.#passedUs[this.#oldest] = nowUs;

@@ -44,19 +44,19 @@ export class Retry {
   readonly #options: RetryOptions;
   readonly #stream: RandomStream;
   /** The capacity of the budget, in hundredths of a retry. */
-  readonly #most: number;
+  readonly #capacity: number;
   #saved: number;
 
   constructor(options: RetryOptions, stream: RandomStream) {
     this.#options = options;
     this.#stream = stream;
-    this.#most = options.budgetPercent === Infinity ? Infinity : 100 * BUDGET_SIZE;
-    this.#saved = this.#most;
+    this.#capacity = options.budgetPercent === Infinity ? Infinity : 100 * BUDGET_SIZE;
+    this.#saved = this.#capacity;
   }
 
   /** Records the first attempt of a call, which adds to the retry budget. */
   called(): void {
-    this.#saved = Math.min(this.#most, this.#saved + this.#options.budgetPercent);
+    this.#saved = Math.min(this.#capacity, this.#saved + this.#options.budgetPercent);
   }
 
   /** Returns the delay before the next attempt after `failed` failures, or null to give up. */
@@ -64,8 +64,8 @@ export class Retry {
     const { attempts, pauseUs, doubles, jitter } = this.#options;
     if (failed >= attempts || !this.isInBudget(this.#saved)) return null;
     this.#saved -= 100;
-    const longestUs = doubles ? pauseUs * (1 << (failed - 1)) : pauseUs;
-    return jitter ? this.drawn(longestUs) : longestUs;
+    const maxUs = doubles ? pauseUs * (1 << (failed - 1)) : pauseUs;
+    return jitter ? this.drawn(maxUs) : maxUs;
   }
 
   /** Returns whether the budget allows a retry. `saved` is in hundredths of a retry. */
@@ -73,7 +73,7 @@ export class Retry {
     return saved >= 100;
   }
 
-  protected drawn(longestUs: number): number {
-    return this.#stream.below(longestUs + 1);
+  protected drawn(maxUs: number): number {
+    return this.#stream.below(maxUs + 1);
   }
 }

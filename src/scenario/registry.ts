@@ -48,12 +48,12 @@ export function addProtocol(protocol: ProtocolDefinition, file: string): boolean
 }
 
 /** Returns true for an unmodified built-in protocol. */
-export function isShipped(protocol: ProtocolDefinition): boolean {
+export function isBuiltIn(protocol: ProtocolDefinition): boolean {
   return PROTOCOLS[protocol.name] === protocol && !files.has(protocol.name);
 }
 
 /** Returns the file that a protocol was loaded from, or null for a built-in one. */
-export function fileOfProtocol(name: string): string | null {
+export function getProtocolFile(name: string): string | null {
   return files.get(name) ?? null;
 }
 

@@ -30,7 +30,7 @@ function loadSourceMap(path: string): SourceMap | null {
   if (!sourceMaps.has(path))
     sourceMaps.set(
       path,
-      AmbientGuard.asTool(() => readSourceMap(`${path}.map`)),
+      AmbientGuard.runUnguarded(() => readSourceMap(`${path}.map`)),
     );
   return sourceMaps.get(path) ?? null;
 }

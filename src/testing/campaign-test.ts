@@ -3,7 +3,7 @@ import type { RunResult } from '../scenario/run/run-result.ts';
 import type { WrittenScenario } from '../scenario/spec/schema.ts';
 import type { ServiceFile } from '../scenario/spec/service-schema.ts';
 import { runScenario } from '../scenario/run/run.ts';
-import { inHostTurn } from '../sim/engine/promise-jobs.ts';
+import { onNextMacrotask } from '../sim/engine/promise-jobs.ts';
 import {
   compileDocument,
   withDocument,
@@ -11,21 +11,21 @@ import {
   type Subject,
 } from '../search/documents/document.ts';
 import { runCampaign, type CampaignResult } from '../search/campaign/campaign.ts';
-import { planDocument } from '../search/campaign/one-run.ts';
-import { bucketsOf, type Bucket } from '../search/campaign/tally.ts';
-import { judgeCampaign } from '../search/campaign/verdict.ts';
+import { generateDocument } from '../search/campaign/seed-runner.ts';
+import { listBuckets, type Bucket } from '../search/campaign/tally.ts';
+import { evaluateCampaign } from '../search/campaign/verdict.ts';
 import { shrink, type ShrinkResult } from '../search/shrink/shrink.ts';
 import { loadSubject } from './load-subject.ts';
 import {
   DEFAULT_TIMEOUT_MS,
-  declaredAt,
-  errorAt,
+  captureCallSite,
+  createTestError,
   isCi,
   printNote,
-  SEED_SHARE,
-  SHRINK_SHARE,
-  seedsFor,
-  shortfallOf,
+  SEED_TIME_FRACTION,
+  SHRINK_TIME_FRACTION,
+  selectSeeds,
+  checkSeedCount,
   type Environment,
   type RegisterTest,
   type SeedOptions,
@@ -44,7 +44,7 @@ export interface FailedCampaign {
 }
 
 /** Formats the error message of a failed campaign. */
-export type TellCampaign = (failed: FailedCampaign) => string;
+export type CampaignFormatter = (failed: FailedCampaign) => string;
 
 /**
  * The options of `campaign()`.
@@ -104,21 +104,21 @@ const ADVICE = Object.fromEntries(
  */
 export function createCampaignTest(
   register: RegisterTest,
-  tell: TellCampaign,
+  format: CampaignFormatter,
   env: Environment,
 ): (name: string, scenario: string | URL, options?: CampaignTestOptions) => void {
   return function campaign(name, scenario, options = {}) {
     checkKeys('campaign()', options, OPTION_KEYS, ADVICE);
-    const declared = declaredAt(campaign);
+    const declared = captureCallSite(campaign);
     const timeoutMs = options.timeoutMs ?? DEFAULT_TIMEOUT_MS;
     const body = async (): Promise<void> => {
       const subject = await loadSubject(scenario, options);
       const result = await runTestCampaign(subject, options, env);
       for (const { message } of result.tally.notes ?? []) printNote(name, message);
       const problem =
-        (await inHostTurn(() => failureText(name, result, subject, options, tell))) ??
-        shortfallOf(name, result.tally.runs, seedsFor(options, env).count, timeoutMs, env);
-      if (problem !== null) throw errorAt(problem, declared);
+        (await onNextMacrotask(() => describeFailure(name, result, subject, options, format))) ??
+        checkSeedCount(name, result.tally.runs, selectSeeds(options, env).count, timeoutMs, env);
+      if (problem !== null) throw createTestError(problem, declared);
     };
     register(name, body, timeoutMs);
   };
@@ -132,34 +132,34 @@ export function runTestCampaign(
 ): Promise<CampaignResult> {
   return runCampaign({
     subjects: [subject],
-    seeds: seedsFor(options, env),
+    seeds: selectSeeds(options, env),
     plan: { swarm: options.swarm ?? false, verifyPercent: isCi(env) ? 100 : 1 },
     workers: 0,
-    timeMs: (options.timeoutMs ?? DEFAULT_TIMEOUT_MS) * SEED_SHARE,
+    timeMs: (options.timeoutMs ?? DEFAULT_TIMEOUT_MS) * SEED_TIME_FRACTION,
   });
 }
 
 /** Returns the error message of the test, or null if the campaign passed. */
-function failureText(
+function describeFailure(
   name: string,
   result: CampaignResult,
   subject: Subject,
   options: CampaignTestOptions,
-  tell: TellCampaign,
+  format: CampaignFormatter,
 ): string | null {
-  const { verdict, reasons } = judgeCampaign(result, options.requireCoverage ?? false);
+  const { verdict, reasons } = evaluateCampaign(result, options.requireCoverage ?? false);
   if (verdict === 'passed') return null;
-  const [bucket] = bucketsOf(result.tally);
+  const [bucket] = listBuckets(result.tally);
   if (bucket === undefined || verdict === 'nondeterministic')
     return `${verdict}: ${reasons.join('\n')}`;
   const { seed, signature } = bucket;
-  const drawn = withDocument(subject, planDocument(subject, seed, result.plan));
+  const generated = withDocument(subject, generateDocument(subject, seed, result.plan));
   if (options.shrink === false) {
-    const run = runScenario(compileDocument(drawn), { seed });
-    return tell({ name, subject: drawn, result, bucket, shrunk: null, run });
+    const run = runScenario(compileDocument(generated), { seed });
+    return format({ name, subject: generated, result, bucket, shrunk: null, run });
   }
-  const timeMs = (options.timeoutMs ?? DEFAULT_TIMEOUT_MS) * SHRINK_SHARE;
+  const timeMs = (options.timeoutMs ?? DEFAULT_TIMEOUT_MS) * SHRINK_TIME_FRACTION;
   const limits = { maxMs: timeMs * 0.6, explainMs: timeMs * 0.4 };
-  const shrunk = shrink({ subject: drawn, seed, signature, limits });
-  return tell({ name, subject: drawn, result, bucket, shrunk, run: shrunk.result });
+  const shrunk = shrink({ subject: generated, seed, signature, limits });
+  return format({ name, subject: generated, result, bucket, shrunk, run: shrunk.result });
 }

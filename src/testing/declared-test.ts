@@ -1,12 +1,12 @@
 import type { ParsedSpec } from '../scenario/spec/program-spec.ts';
-import type { NodesOfServices } from '../scenario/spec/services.ts';
+import type { ServiceNodes } from '../scenario/spec/services.ts';
 import type { SimTestOptions } from './sim-test.ts';
 import type { SimWorld } from './sim-world.ts';
 
 /** The arguments of a `simTest` call. */
 export interface DeclaredTest extends Pick<ParsedSpec, 'spec' | 'numeric'> {
   readonly name: string;
-  readonly options: Omit<SimTestOptions, keyof NodesOfServices> & NodesOfServices;
+  readonly options: Omit<SimTestOptions, keyof ServiceNodes> & ServiceNodes;
   readonly body: (sim: SimWorld) => Promise<void>;
 }
 
@@ -28,7 +28,7 @@ export async function collectTests(read: () => Promise<unknown>): Promise<Declar
  * Records the test if {@link collectTests} is active. If this returns true, the test must not be
  * registered with a runner.
  */
-export function isCollected(test: DeclaredTest): boolean {
+export function collectIfActive(test: DeclaredTest): boolean {
   collected?.push(test);
   return collected !== null;
 }

@@ -1,9 +1,9 @@
-import { outcomeOf, type RunResult } from '../scenario/run/run-result.ts';
+import { getOutcome, type RunResult } from '../scenario/run/run-result.ts';
 import { runScenario } from '../scenario/run/run.ts';
 import { compileDocument, type Subject } from '../search/documents/document.ts';
 import { shrink, type ShrinkResult } from '../search/shrink/shrink.ts';
 import type { DeclaredTest } from './declared-test.ts';
-import { testSubject } from './test-run.ts';
+import { createTestSubject } from './test-run.ts';
 import type { SimWorld } from './sim-world.ts';
 
 /** A failing seed of a test, converted to a scenario run. */
@@ -27,9 +27,9 @@ export function explainSeed(
   const { seed, result } = world;
   if (result === null) return 'the test failed before it called sim.run()';
   try {
-    const subject = testSubject(test, world, file);
+    const subject = createTestSubject(test, world, file);
     const run = runScenario(compileDocument(subject), { seed });
-    if (run.hash !== result.hash || outcomeOf(run.properties) !== 'failed')
+    if (run.hash !== result.hash || getOutcome(run.properties) !== 'failed')
       return 'the test body awaits something other than the simulation';
     const limits = { maxMs: maxMs * 0.6, explainMs: maxMs * 0.4 };
     return { subject, run, shrunk: maxMs === 0 ? null : shrink({ subject, seed, limits }) };

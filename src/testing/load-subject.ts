@@ -1,17 +1,17 @@
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
-import { checkedDocument } from '../scenario/compile/compile.ts';
+import { toCheckedDocument } from '../scenario/compile/compile.ts';
 import { hasServices } from '../scenario/compile/has-services.ts';
 import { PROTOCOLS } from '../scenario/registry.ts';
-import { simulationOfFile } from '../scenario/compile/service-file.ts';
-import { servicesReady } from '../scenario/spec/services.ts';
+import { compileServicesFile } from '../scenario/compile/service-file.ts';
+import { waitForServices } from '../scenario/spec/services.ts';
 import { prepareChange } from '../scenario/spec/split-faults.ts';
 import { readTextFile } from '../util/text/decode-text.ts';
 import {
   readSubject,
   withDocument,
-  written,
+  parseUnchecked,
   type Protocols,
   type Subject,
 } from '../search/documents/document.ts';
@@ -22,11 +22,11 @@ import {
   matchPartialName,
 } from '../search/documents/scenario-names.ts';
 import {
-  CODE_WORD,
+  MODULE_ARGUMENT,
   describeUnknownScenario,
   resolveScenarioName,
 } from '../search/pool/loaded-modules.ts';
-import { loadOwnModule } from './modules/own-modules.ts';
+import { loadUserModule } from './modules/user-modules.ts';
 import { loadProtocolFile } from './modules/protocol-file.ts';
 
 interface SubjectOptions {
@@ -49,20 +49,20 @@ export async function loadSubject(
   const changed = (subject: Subject): Subject => {
     if (change === undefined) return subject;
     const text = JSON.stringify(mergeChange(subject.document, change));
-    const document = checkedDocument(text, subject.file, subject.protocols, false);
+    const document = toCheckedDocument(text, subject.file, subject.protocols, false);
     return withDocument(subject, document);
   };
   if (typeof scenario === 'string' && scenario.includes('\n'))
     return changed(readSubject(scenario, options.file ?? 'scenario', protocols));
-  const word = typeof scenario === 'string' ? scenario : fileURLToPath(scenario);
-  const [, program, wanted] = CODE_WORD.exec(word) ?? [];
+  const argument = typeof scenario === 'string' ? scenario : fileURLToPath(scenario);
+  const [, program, wanted] = MODULE_ARGUMENT.exec(argument) ?? [];
   if (program !== undefined) return changed(await loadModuleSubject(program, wanted));
-  const path = existsSync(word) ? word : findNamedScenario(word);
+  const path = existsSync(argument) ? argument : findNamedScenario(argument);
   const text = readTextFile(path);
   if (hasServices(text))
     return change === undefined
       ? loadModuleSubject(path)
-      : loadChangedServices(mergeChange(written(text), change), path);
+      : loadChangedServices(mergeChange(parseUnchecked(text), change), path);
   if (protocols === undefined) await loadProtocolFile(path);
   return changed(readSubject(text, options.file ?? path, protocols));
 }
@@ -84,20 +84,20 @@ function findNamedScenario(name: string): string {
 
 /** The changed services exist in no file, so their protocol is not registered globally. */
 async function loadChangedServices(services: object, file: string): Promise<Subject> {
-  const { scenario, protocol } = simulationOfFile(JSON.stringify(services), file, false);
-  await servicesReady();
+  const { scenario, protocol } = compileServicesFile(JSON.stringify(services), file, false);
+  await waitForServices();
   return { document: scenario, file, protocols: { ...PROTOCOLS, [protocol.name]: protocol } };
 }
 
 /** `wanted` is a scenario name or an export name. It defaults to the first scenario. */
 async function loadModuleSubject(file: string, wanted?: string): Promise<Subject> {
-  const own = await loadOwnModule(file);
+  const module = await loadUserModule(file);
   if (wanted !== undefined) {
-    const name = resolveScenarioName(own, wanted);
-    if (name === undefined) throw new Error(describeUnknownScenario(own, file, wanted));
-    return readSubject(own.scenarios.get(name) ?? own.planted.get(name)!, `${file}:${name}`);
+    const name = resolveScenarioName(module, wanted);
+    if (name === undefined) throw new Error(describeUnknownScenario(module, file, wanted));
+    return readSubject(module.scenarios.get(name) ?? module.planted.get(name)!, `${file}:${name}`);
   }
-  const [text] = own.scenarios.values();
+  const [text] = module.scenarios.values();
   if (text === undefined)
     throw new Error(
       `${file} defines a protocol but no scenario: export \`scenarios\`, or pass a scenario file and set the \`protocols\` option`,

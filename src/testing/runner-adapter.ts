@@ -5,12 +5,12 @@
 
 import { relative } from 'node:path';
 
-import { shellWord } from '../report/reproduce-words.ts';
+import { quoteShellArgument } from '../report/replay-command.ts';
 import { createCampaignTest, type CampaignTestOptions } from './campaign-test.ts';
 import type { RegisterTest } from './runner.ts';
 import { createSimTest, type SimTestOptions } from './sim-test.ts';
 import type { SimWorld } from './sim-world.ts';
-import { campaignFailure, seedFailure, type RerunTest } from './test-failure.ts';
+import { formatCampaignFailure, formatSeedFailure, type RerunTest } from './test-failure.ts';
 import { AmbientGuard } from '../sim/guard/guard.ts';
 
 // Every entry point loads this module before any user file, so references that user code takes to
@@ -18,7 +18,7 @@ import { AmbientGuard } from '../sim/guard/guard.ts';
 AmbientGuard.prepare();
 
 /** Connects splitbrain to a test runner. */
-export interface RunnerFace {
+export interface TestRunnerAdapter {
   /** Registers one test with the runner. */
   readonly register: RegisterTest;
   /** Returns the shell command that runs the named test again. */
@@ -48,15 +48,19 @@ export type CampaignTest = (
  *   rerun: (name) => `npx mocha --grep '${name}'`,
  * });
  */
-export function simTestWith(face: RunnerFace): SimTest {
-  return createSimTest(face.register, (failed) => seedFailure(failed, face.rerun), process.env);
+export function simTestWith(adapter: TestRunnerAdapter): SimTest {
+  return createSimTest(
+    adapter.register,
+    (failed) => formatSeedFailure(failed, adapter.rerun),
+    process.env,
+  );
 }
 
 /** Creates `campaign` for a test runner that has no entry point in splitbrain. */
-export function campaignWith(face: RunnerFace): CampaignTest {
+export function campaignWith(adapter: TestRunnerAdapter): CampaignTest {
   return createCampaignTest(
-    face.register,
-    (failed) => campaignFailure(failed, face.rerun),
+    adapter.register,
+    (failed) => formatCampaignFailure(failed, adapter.rerun),
     process.env,
   );
 }
@@ -65,11 +69,11 @@ export function campaignWith(face: RunnerFace): CampaignTest {
  * Returns the shell command that reruns one test of a file:
  * `npx jest -t 'one holder' lock.test.ts`.
  */
-export function testLine(words: readonly string[], name: string, file = ''): string {
+export function formatRerunCommand(command: readonly string[], name: string, file = ''): string {
   // Runners treat the name as a regular expression, so special characters are escaped.
   const pattern = name.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
   const path = file === '' ? [] : [relative(process.cwd(), file)];
-  return [...words, pattern, ...path].map(shellWord).join(' ');
+  return [...command, pattern, ...path].map(quoteShellArgument).join(' ');
 }
 
 export type { CampaignTestOptions } from './campaign-test.ts';

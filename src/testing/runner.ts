@@ -1,6 +1,6 @@
 import { visible } from '../util/text/visible.ts';
 import { endlessSeeds, listedSeeds, parseSeeds, type SeedList } from '../search/campaign/seeds.ts';
-import { userFrames } from './user-frames.ts';
+import { listUserFrames } from './user-frames.ts';
 import { isError } from '../util/to-error.ts';
 
 /** Registers a test with a test runner. Vitest's `test` has this signature. */
@@ -23,9 +23,9 @@ export interface SeedOptions {
 
 export const DEFAULT_TIMEOUT_MS = 60_000;
 /** The fraction of the test timeout that seeds may use. The rest is for shrinking and reporting. */
-export const SEED_SHARE = 0.6;
+export const SEED_TIME_FRACTION = 0.6;
 /** The fraction of the test timeout that shrinking may use. */
-export const SHRINK_SHARE = 0.25;
+export const SHRINK_TIME_FRACTION = 0.25;
 
 export function isCi(env: Environment): boolean {
   return env['CI'] === 'true' || env['CI'] === '1';
@@ -35,7 +35,7 @@ export function isCi(env: Environment): boolean {
  * Returns the seeds for a test. New seeds are derived from the clock and added only outside CI, so
  * that CI results are repeatable.
  */
-export function seedsFor(
+export function selectSeeds(
   { seeds = '20', freshSeeds = 5 }: SeedOptions,
   env: Environment,
 ): SeedList {
@@ -55,21 +55,21 @@ export function seedsFor(
  * Creates the error that the test runner shows. Its stack and compared values come from the user
  * code that threw. Without such code, the stack points at the test's declaration.
  */
-export function errorAt(
+export function createTestError(
   message: string,
   declared: { readonly stack?: string },
   thrown: Error | null = null,
 ): Error {
   const error = new Error(message);
   const source = isError(thrown?.cause) ? thrown.cause : thrown;
-  const own = source === null ? [] : userFrames(source);
-  const frames = own.length > 0 ? own : (declared.stack ?? '').split('\n').slice(1);
+  const userStack = source === null ? [] : listUserFrames(source);
+  const frames = userStack.length > 0 ? userStack : (declared.stack ?? '').split('\n').slice(1);
   if (frames.length > 0) error.stack = `Error: ${message}\n${frames.join('\n')}`;
-  return Object.assign(error, comparedBy(source));
+  return Object.assign(error, pickDiffFields(source));
 }
 
 /** Copies the fields from which test runners render a diff. */
-function comparedBy(thrown: object | null): object {
+function pickDiffFields(thrown: object | null): object {
   const fields = ['actual', 'expected', 'showDiff', 'operator', 'diff'];
   return Object.fromEntries(Object.entries(thrown ?? {}).filter(([key]) => fields.includes(key)));
 }
@@ -78,18 +78,18 @@ function comparedBy(thrown: object | null): object {
  * Warns if the time budget ran out before all seeds had run. In CI, running fewer than half of them
  * fails the test: the error message is returned. Otherwise returns null.
  */
-export function shortfallOf(
+export function checkSeedCount(
   name: string,
   ran: number,
-  asked: number,
+  requested: number,
   timeoutMs: number,
   env: Environment,
 ): string | null {
-  if (ran >= asked || asked === Infinity) return null;
+  if (ran >= requested || requested === Infinity) return null;
   const text =
-    `${name}: only ${ran} of ${asked} seeds ran within the time budget of ${(timeoutMs * SEED_SHARE) / 1_000} s. ` +
+    `${name}: only ${ran} of ${requested} seeds ran within the time budget of ${(timeoutMs * SEED_TIME_FRACTION) / 1_000} s. ` +
     'Raise timeoutMs, use fewer seeds, or shorten the run.';
-  if (isCi(env) && ran < asked / 2) return `? INCOMPLETE  ${text}`;
+  if (isCi(env) && ran < requested / 2) return `? INCOMPLETE  ${text}`;
   console.warn(text);
   return null;
 }
@@ -100,7 +100,9 @@ export function printNote(testName: string, message: string): void {
 }
 
 /** Captures the stack of the caller of `callee`, which is where the test is declared. */
-export function declaredAt(callee: (...parts: never[]) => unknown): { readonly stack?: string } {
+export function captureCallSite(callee: (...parts: never[]) => unknown): {
+  readonly stack?: string;
+} {
   const at: { stack?: string } = {};
   Error.captureStackTrace(at, callee);
   return at;

@@ -5,36 +5,40 @@ import type { ModelName } from '../checker/model-table.ts';
 import type { Model } from '../checker/models/model.ts';
 import type { KeySet } from '../util/check-keys.ts';
 import { SERVICE_OPTION_KEYS } from '../scenario/compile/check-services.ts';
-import { KeptPackages } from '../scenario/run/kept-packages.ts';
-import type { Watched } from '../scenario/checks/services/service-watch.ts';
+import { PackageCache } from '../scenario/run/package-cache.ts';
+import type { MonitoredNodes } from '../scenario/checks/services/service-monitor.ts';
 import type { OlderSpec } from '../scenario/spec/older-spellings.ts';
 import type { Rules } from '../scenario/spec/rules.ts';
 import { parseSpec, type EntryPoint } from '../scenario/spec/program-spec.ts';
 import type { SimulationSpec } from '../scenario/spec/simulation-spec.ts';
-import { nodesOfServices, servicesReady, type ServiceOptions } from '../scenario/spec/services.ts';
+import {
+  createServiceNodes,
+  waitForServices,
+  type ServiceOptions,
+} from '../scenario/spec/services.ts';
 import { EndlessEventError } from '../sim/engine/limits.ts';
 import { firstDivergence } from '../sim/engine/divergence.ts';
-import { inHostTurn } from '../sim/engine/promise-jobs.ts';
+import { onNextMacrotask } from '../sim/engine/promise-jobs.ts';
 import { visible } from '../util/text/visible.ts';
-import { divergenceText } from '../search/campaign/divergence.ts';
-import { toStoredDefinition } from '../scenario/spec/own-simulation.ts';
-import { isCollected, type DeclaredTest } from './declared-test.ts';
+import { formatDivergence } from '../search/campaign/divergence.ts';
+import { toStoredDefinition } from '../scenario/spec/define-simulation.ts';
+import { collectIfActive, type DeclaredTest } from './declared-test.ts';
 import { explainSeed, type ExplainedSeed } from './explain-seed.ts';
 import type { SimWorld } from './sim-world.ts';
 import { TestCoverage } from './test-coverage.ts';
-import { attempt, type Attempt } from './test-run.ts';
+import { runAttempt, type Attempt } from './test-run.ts';
 import { checkTest } from './test-scenario.ts';
-import { fileOfFrame } from './user-frames.ts';
+import { findUserFile } from './user-frames.ts';
 import {
   DEFAULT_TIMEOUT_MS,
-  declaredAt,
-  errorAt,
+  captureCallSite,
+  createTestError,
   isCi,
   printNote,
-  SEED_SHARE,
-  SHRINK_SHARE,
-  seedsFor,
-  shortfallOf,
+  SEED_TIME_FRACTION,
+  SHRINK_TIME_FRACTION,
+  selectSeeds,
+  checkSeedCount,
   type Environment,
   type RegisterTest,
   type SeedOptions,
@@ -80,7 +84,7 @@ export interface SimTestOptions
   /** Alias of `consistency`. */
   readonly promises?: readonly ConsistencyLevel[];
   /** @deprecated It is derived from `services`. */
-  readonly watched?: Watched;
+  readonly watched?: MonitoredNodes;
   /**
    * The real time limit of the whole test. No new seed starts after 60% of it has passed.
    * @defaultValue 60000
@@ -123,7 +127,13 @@ function declareTest(
 ): DeclaredTest {
   const { spec, numeric, problems } = parseSpec(SIM_TEST, options);
   const stored = toStoredDefinition(options, problems);
-  const test = { name, options: { ...stored, ...nodesOfServices(options) }, spec, numeric, body };
+  const test = {
+    name,
+    options: { ...stored, ...createServiceNodes(options) },
+    spec,
+    numeric,
+    body,
+  };
   checkTest(test);
   return test;
 }
@@ -138,7 +148,7 @@ export interface FailedSeed {
 }
 
 /** Formats the error message of a failing seed. */
-export type TellSeed = (failed: FailedSeed) => string;
+export type SeedFormatter = (failed: FailedSeed) => string;
 
 /**
  * Creates `simTest(name, options, body)` for a test runner. It registers one test that runs the
@@ -147,47 +157,47 @@ export type TellSeed = (failed: FailedSeed) => string;
  */
 export function createSimTest(
   register: RegisterTest,
-  tell: TellSeed,
+  format: SeedFormatter,
   env: Environment,
 ): (name: string, options: SimTestOptions, body: (sim: SimWorld) => Promise<void>) => void {
   return function simTest(name, options, body) {
-    const declared = declaredAt(simTest);
+    const declared = captureCallSite(simTest);
     const declaration = declareTest(name, options, body);
-    if (isCollected(declaration)) return;
-    const file = fileOfFrame(declared) ?? name;
+    if (collectIfActive(declaration)) return;
+    const file = findUserFile(declared) ?? name;
     const timeoutMs = options.timeoutMs ?? DEFAULT_TIMEOUT_MS;
     const test = async (): Promise<void> => {
-      await servicesReady();
-      const untilMs = performance.now() + timeoutMs * SEED_SHARE;
-      const given =
+      await waitForServices();
+      const untilMs = performance.now() + timeoutMs * SEED_TIME_FRACTION;
+      const seedOptions =
         options.seed === undefined ? options : { seeds: [String(options.seed)], freshSeeds: 0 };
-      const seeds = seedsFor(given, env);
+      const seeds = selectSeeds(seedOptions, env);
       const reached = new Map<string, boolean>();
-      const packages = new KeptPackages();
+      const packages = new PackageCache();
       const printedNotes = new Set<string>();
       const coverage = new TestCoverage(declaration);
       let ran = 0;
       for (; ran < seeds.count; ran += 1) {
         if (ran > 0 && performance.now() > untilMs) break;
-        const problem = await runSeed(declaration, seeds.at(ran), file, tell, {
+        const problem = await runSeed(declaration, seeds.at(ran), file, format, {
           always: isCi(env),
           reached,
           packages,
           printedNotes,
           coverage,
         });
-        if (problem !== null) throw errorAt(problem.text, declared, problem.thrown);
+        if (problem !== null) throw createTestError(problem.text, declared, problem.thrown);
       }
       const untested = coverage.describeProblem();
-      if (untested !== null) throw errorAt(visible(untested), declared);
+      if (untested !== null) throw createTestError(visible(untested), declared);
       const missed = [...reached].filter(([, was]) => !was).map(([goal]) => goal);
       if (missed.length > 0)
-        throw errorAt(
+        throw createTestError(
           `? NOT EXERCISED  ${name}: no seed satisfied these sim.sometimes() conditions: ${missed.join(', ')}. Use a longer run, more seeds or different faults.`,
           declared,
         );
-      const shortfall = shortfallOf(name, ran, seeds.count, timeoutMs, env);
-      if (shortfall !== null) throw errorAt(shortfall, declared);
+      const shortfall = checkSeedCount(name, ran, seeds.count, timeoutMs, env);
+      if (shortfall !== null) throw createTestError(shortfall, declared);
     };
     register(name, test, timeoutMs);
   };
@@ -203,39 +213,39 @@ async function runSeed(
   test: DeclaredTest,
   seed: string,
   file: string,
-  tell: TellSeed,
+  format: SeedFormatter,
   verify: {
     readonly always: boolean;
     readonly reached: Map<string, boolean>;
-    readonly packages: KeptPackages;
+    readonly packages: PackageCache;
     readonly printedNotes: Set<string>;
     readonly coverage: TestCoverage;
   },
 ): Promise<Problem | null> {
   const { name, options } = test;
   const { packages } = verify;
-  let told = await attempt(test, seed, packages.prepare);
+  let first = await runAttempt(test, seed, packages.prepare);
   // A rerun would hang for just as long and end in the same way.
-  if (told.error instanceof EndlessEventError) return { text: told.error.message, thrown: null };
-  const { limit } = told.world;
+  if (first.error instanceof EndlessEventError) return { text: first.error.message, thrown: null };
+  const { limit } = first.world;
   if (limit !== null)
     return { text: `? INCONCLUSIVE  ${name}, seed ${seed}: ${limit.message}`, thrown: null };
   let divergence: string | null = null;
-  if (told.error !== null || verify.always || packages.areUnproved) {
-    let again = await attempt(test, seed);
-    divergence = divergenceOf(told, again);
-    if (packages.areUsed) {
-      packages.compared(divergence === null);
-      told = again;
-      if (divergence !== null) again = await attempt(test, seed);
-      divergence = divergenceOf(told, again);
+  if (first.error !== null || verify.always || packages.needsComparison) {
+    let rerun = await runAttempt(test, seed);
+    divergence = describeDivergence(first, rerun);
+    if (packages.isUsed) {
+      packages.recordComparison(divergence === null);
+      first = rerun;
+      if (divergence !== null) rerun = await runAttempt(test, seed);
+      divergence = describeDivergence(first, rerun);
     }
   }
-  for (const { message } of verify.coverage.listNotes(told)) {
+  for (const { message } of verify.coverage.listNotes(first)) {
     if (!verify.printedNotes.has(message)) printNote(name, message);
     verify.printedNotes.add(message);
   }
-  const { world, error } = told;
+  const { world, error } = first;
   const { result } = world;
   for (const [goal, was] of world.goals)
     verify.reached.set(goal, was || (verify.reached.get(goal) ?? false));
@@ -250,23 +260,23 @@ async function runSeed(
       thrown: null,
     };
   if (error === null) {
-    verify.coverage.add(told);
+    verify.coverage.add(first);
     return null;
   }
   const { timeoutMs = DEFAULT_TIMEOUT_MS, shrink = true } = options;
-  const maxMs = shrink ? timeoutMs * SHRINK_SHARE : 0;
+  const maxMs = shrink ? timeoutMs * SHRINK_TIME_FRACTION : 0;
   // Shrinking reruns the async body synchronously, which only works in a fresh macrotask.
-  const text = await inHostTurn(() =>
-    tell({ name, world, error, explained: explainSeed(test, world, file, maxMs) }),
+  const text = await onNextMacrotask(() =>
+    format({ name, world, error, explained: explainSeed(test, world, file, maxMs) }),
   );
   return { text, thrown: error };
 }
 
-function divergenceOf(one: Attempt, other: Attempt): string | null {
+function describeDivergence(one: Attempt, other: Attempt): string | null {
   const [a, b] = [one.world.result, other.world.result];
   if (a === null || b === null || a.hash === b.hash) return null;
   const divergence = firstDivergence(a.trace, b.trace);
   return divergence === null
     ? 'their trace hashes are different'
-    : divergenceText(divergence, a.nodes);
+    : formatDivergence(divergence, a.nodes);
 }

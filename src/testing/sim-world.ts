@@ -1,7 +1,7 @@
 import { checkKeys } from '../util/check-keys.ts';
-import { judgeNodes } from '../scenario/checks/judged.ts';
-import { programsNamed } from '../scenario/compile/node-source.ts';
-import { rulesOfRun } from '../scenario/spec/own-simulation.ts';
+import { checkNodes } from '../scenario/checks/evaluate.ts';
+import { findPrograms } from '../scenario/compile/node-source.ts';
+import { instantiateRules } from '../scenario/spec/define-simulation.ts';
 import type { Rule, Rules, RunningSimulation } from '../scenario/spec/rules.ts';
 import { SIMULATION_DEFAULTS } from '../scenario/spec/program-spec.ts';
 import type { SimulatedRun } from '../scenario/run/simulate.ts';
@@ -66,14 +66,14 @@ export class FaultPlan {
   }
 
   pause(node: string, forTime: string): void {
-    this.#add({ kind: 'pause', target: named(node) }, forTime);
+    this.#add({ kind: 'pause', target: selectNode(node) }, forTime);
   }
 
   /**
    * Kills the process and restarts it after `forTime`. Unsynced writes survive in the page cache.
    */
   kill(node: string, forTime: string): void {
-    this.#add({ kind: 'kill', target: named(node) }, forTime);
+    this.#add({ kind: 'kill', target: selectNode(node) }, forTime);
   }
 
   /**
@@ -81,17 +81,17 @@ export class FaultPlan {
    * `forTime`.
    */
   stop(node: string, forTime: string): void {
-    this.#add({ kind: 'stop', target: named(node) }, forTime);
+    this.#add({ kind: 'stop', target: selectNode(node) }, forTime);
   }
 
   /** Like {@link kill}, but writes that were not fsynced may be lost. */
   powerLoss(node: string, forTime: string): void {
-    this.#add({ kind: 'power-loss', target: named(node) }, forTime);
+    this.#add({ kind: 'power-loss', target: selectNode(node) }, forTime);
   }
 
   /** Cuts the node off from the other nodes in both directions. */
   isolate(node: string, forTime: string): void {
-    this.#add({ kind: 'isolate', target: named(node) }, forTime);
+    this.#add({ kind: 'isolate', target: selectNode(node) }, forTime);
   }
 
   partition(groups: readonly (readonly string[])[], forTime: string): void {
@@ -100,46 +100,47 @@ export class FaultPlan {
 
   /** Moves the node's wall clock forward or back, permanently. */
   clockStep(node: string, by: string): void {
-    this.#add({ kind: 'clock-step', target: named(node), byUs: durationUs(by) }, null);
+    this.#add({ kind: 'clock-step', target: selectNode(node), byUs: durationUs(by) }, null);
   }
 
   clockDrift(node: string, ppm: number, forTime: string): void {
-    this.#add({ kind: 'clock-drift', target: named(node), ppm }, forTime);
+    this.#add({ kind: 'clock-drift', target: selectNode(node), ppm }, forTime);
   }
 }
 
-function named(node: string): { readonly kind: 'nodes'; readonly names: readonly string[] } {
+function selectNode(node: string): { readonly kind: 'nodes'; readonly names: readonly string[] } {
   return { kind: 'nodes', names: [node] };
 }
 
 /** The additional keys and the `on` values that each kind of trigger accepts. */
-const HAPPENINGS: Readonly<Record<string, { readonly keys: string[]; readonly on: string[] }>> = {
-  mark: { keys: ['node', 'where'], on: [] },
-  operation: { keys: ['on'], on: ['invoked', 'completed'] },
-  request: { keys: ['from', 'to', 'on'], on: ['sent', 'delivered', 'answered'] },
-  message: { keys: ['from', 'to', 'on'], on: ['sent', 'delivered'] },
-};
+const TRIGGER_KINDS: Readonly<Record<string, { readonly keys: string[]; readonly on: string[] }>> =
+  {
+    mark: { keys: ['node', 'where'], on: [] },
+    operation: { keys: ['on'], on: ['invoked', 'completed'] },
+    request: { keys: ['from', 'to', 'on'], on: ['sent', 'delivered', 'answered'] },
+    message: { keys: ['from', 'to', 'on'], on: ['sent', 'delivered'] },
+  };
 
-function checkHappening(happening: Happening): void {
-  const kinds = Object.keys(HAPPENINGS);
+function validateTrigger(happening: Happening): void {
+  const kinds = Object.keys(TRIGGER_KINDS);
   const kind = kinds.find((key) => key in happening);
   if (kind === undefined)
     throw new TypeError(`sim.when(): expected one of the keys ${kinds.join(', ')}`);
-  const { keys, on } = HAPPENINGS[kind]!;
+  const { keys, on } = TRIGGER_KINDS[kind]!;
   checkKeys(
     'sim.when()',
     happening,
     Object.fromEntries([kind, 'nth', ...keys].map((key) => [key, true])),
   );
-  const given = (happening as { readonly on?: string }).on;
-  if (given !== undefined && !on.includes(given))
+  const edge = (happening as { readonly on?: string }).on;
+  if (edge !== undefined && !on.includes(edge))
     throw new TypeError(
-      `sim.when(): on: expected one of ${on.join(', ')}, got ${JSON.stringify(given)}`,
+      `sim.when(): on: expected one of ${on.join(', ')}, got ${JSON.stringify(edge)}`,
     );
 }
 
-function triggerOf(happening: Happening): Trigger {
-  checkHappening(happening);
+function toTrigger(happening: Happening): Trigger {
+  validateTrigger(happening);
   const { nth = 1 } = happening;
   if ('mark' in happening) {
     const { mark, node = null, where = {} } = happening;
@@ -196,16 +197,17 @@ export class SimWorld implements RunningSimulation {
   readonly eventualRules: Record<string, Rule> = {};
   readonly #duration: string | undefined;
   readonly #drive: Drive;
-  readonly #watched: [name: string, reached: () => boolean][] = [];
+  readonly #conditions: [name: string, reached: () => boolean][] = [];
   readonly #thrownBy = new Map<string, unknown>();
-  #watch: RunningSimulation | null = null;
+  #simulation: RunningSimulation | null = null;
 
   constructor(seed: string, drive: Drive, { duration, always, eventually }: BodyOptions = {}) {
     this.seed = seed;
     this.#drive = drive;
     this.#duration = duration;
-    for (const [name, rule] of Object.entries(rulesOfRun(always))) this.always(name, rule);
-    for (const [name, rule] of Object.entries(rulesOfRun(eventually))) this.eventually(name, rule);
+    for (const [name, rule] of Object.entries(instantiateRules(always))) this.always(name, rule);
+    for (const [name, rule] of Object.entries(instantiateRules(eventually)))
+      this.eventually(name, rule);
   }
 
   /**
@@ -231,7 +233,7 @@ export class SimWorld implements RunningSimulation {
         return holds(sim);
       } catch (error) {
         this.#thrownBy.set(name, error);
-        return thrownText(error);
+        return describeRuleError(error);
       }
     };
   }
@@ -244,7 +246,7 @@ export class SimWorld implements RunningSimulation {
   sometimes(name: string, reached: () => boolean): void {
     if (this.result === null) {
       this.goals.set(name, false);
-      this.#watched.push([name, reached]);
+      this.#conditions.push([name, reached]);
     } else this.goals.set(name, reached());
   }
 
@@ -257,7 +259,7 @@ export class SimWorld implements RunningSimulation {
    * @example sim.when({ mark: 'leader' }, '5ms').kill('n1', '1s');
    */
   when(happening: Happening, after = '0s'): FaultPlan {
-    return this.#plan({ when: triggerOf(happening), delayUs: durationUs(after) });
+    return this.#plan({ when: toTrigger(happening), delayUs: durationUs(after) });
   }
 
   #plan(start: Moment): FaultPlan {
@@ -276,17 +278,17 @@ export class SimWorld implements RunningSimulation {
    * it returns the process.
    */
   nodes<T extends NodeProgram = NodeProgram>(name: string): T[] {
-    return programsNamed<T>(this.running, name);
+    return findPrograms<T>(this.running, name);
   }
 
   /** The virtual time since the start in microseconds, unaffected by clock faults. */
   get nowUs(): number {
-    return this.#watch?.nowUs ?? 0;
+    return this.#simulation?.nowUs ?? 0;
   }
 
   /** The running programs by node name, in topology order. */
   get running(): RunningSimulation['running'] {
-    return this.#watch?.running ?? new Map();
+    return this.#simulation?.running ?? new Map();
   }
 
   /**
@@ -317,18 +319,18 @@ export class SimWorld implements RunningSimulation {
       throw new RangeError(
         `sim.run('${time}') conflicts with the option duration: '${this.#duration}'. Remove one of them.`,
       );
-    const run = this.#watchHistory(await this.#drive(this));
+    const run = this.#trackHistoryAccess(await this.#drive(this));
     this.result = run;
-    const wrong = judgeNodes(run).find(({ verdict }) => verdict === 'violated');
-    if (wrong === undefined && this.wrongAnswers !== null)
+    const violation = checkNodes(run).find(({ verdict }) => verdict === 'violated');
+    if (violation === undefined && this.wrongAnswers !== null)
       throw new BrokenRule(this.wrongAnswers.rule, this.wrongAnswers.message, run);
-    if (wrong === undefined) return run;
-    this.thrown = this.#thrownBy.get(wrong.name) ?? null;
+    if (violation === undefined) return run;
+    this.thrown = this.#thrownBy.get(violation.name) ?? null;
     const cause = this.thrown ?? run.failures[0]?.error;
-    throw new BrokenRule(wrong.name, wrong.sentence, run, cause);
+    throw new BrokenRule(violation.name, violation.sentence, run, cause);
   }
 
-  #watchHistory(run: SimulatedRun): SimulatedRun {
+  #trackHistoryAccess(run: SimulatedRun): SimulatedRun {
     const get = (): SimulatedRun['history'] => {
       this.hasReadHistory = true;
       return run.history;
@@ -349,14 +351,14 @@ export class SimWorld implements RunningSimulation {
    * checked.
    */
   look(watch: RunningSimulation): void {
-    this.#watch = watch;
-    for (const [name, reached] of this.#watched)
+    this.#simulation = watch;
+    for (const [name, reached] of this.#conditions)
       if (this.goals.get(name) === false && reached()) this.goals.set(name, true);
   }
 }
 
 /** A failed assertion describes the violation. Any other error is a bug in the rule itself. */
-function thrownText(error: unknown): string {
+function describeRuleError(error: unknown): string {
   const isAssertion = isError(error) && ('actual' in error || 'matcherResult' in error);
   return isAssertion ? error.message : `the rule threw ${String(error)}`;
 }

@@ -4,16 +4,16 @@ import type { ShrinkResult } from '../search/shrink/shrink.ts';
 import type { FailedCampaign } from './campaign-test.ts';
 import type { FailedSeed } from './sim-test.ts';
 import { BrokenRule } from './sim-world.ts';
-import { userFrames } from './user-frames.ts';
+import { listUserFrames } from './user-frames.ts';
 import type { RunResult } from '../scenario/run/run-result.ts';
-import { fileOfProtocol, PROTOCOLS } from '../scenario/registry.ts';
+import { getProtocolFile, PROTOCOLS } from '../scenario/registry.ts';
 import { formatDuration } from '../scenario/spec/units.ts';
 import { wrapMessage, PLAIN, wrap, SHORT_HASH_DIGITS } from '../report/text/format.ts';
-import { shellWord } from '../report/reproduce-words.ts';
+import { quoteShellArgument } from '../report/replay-command.ts';
 import { writeRunFiles } from '../report/run-files.ts';
-import { runStory } from '../report/text/run-text.ts';
-import { chainLines } from '../report/show/chain-lines.ts';
-import { shrinkStory } from '../report/campaign/shrink-text.ts';
+import { formatRunParts } from '../report/text/run-text.ts';
+import { formatViolationCauses } from '../report/show/chain-lines.ts';
+import { formatShrunkRun } from '../report/campaign/shrink-text.ts';
 import { formatFailureName } from '../report/text/verdict-text.ts';
 import { isError } from '../util/to-error.ts';
 import { EXPECTATIONS } from './test-protocol.ts';
@@ -27,27 +27,27 @@ export type RerunTest = (name: string) => string;
  * Formats a failed campaign: the violation, its causes, the shrunk run, the nearest passing run,
  * and the command that reproduces it.
  */
-export function campaignFailure(failed: FailedCampaign, rerun: RerunTest): string {
+export function formatCampaignFailure(failed: FailedCampaign, rerun: RerunTest): string {
   const { name, subject, result, bucket, shrunk, run } = failed;
   const count = `${formatFailureName(bucket.signature, bucket.sentence)}: ${bucket.count} of ${result.tally.runs} runs, shortest seed ${bucket.seed}`;
   // A protocol that was passed as an object has no file, so the CLI could not load a saved run.
   const isKnown =
     PROTOCOLS[subject.document.protocol] === subject.protocols[subject.document.protocol];
-  const code = fileOfProtocol(subject.document.protocol);
+  const code = getProtocolFile(subject.document.protocol);
   const modules = code === null ? [] : [code];
-  return failureText(
+  return formatFailure(
     { subject, run, shrunk, modules: isKnown ? modules : null },
     [`  ${count}`],
-    `SPLITBRAIN_SEED=${shellWord(bucket.seed)} ${rerun(name)}`,
+    `SPLITBRAIN_SEED=${quoteShellArgument(bucket.seed)} ${rerun(name)}`,
   );
 }
 
 /** Formats a failing `simTest` seed in the same layout as {@link formatCampaignFailure}. */
-export function seedFailure(failed: FailedSeed, rerun: RerunTest): string {
+export function formatSeedFailure(failed: FailedSeed, rerun: RerunTest): string {
   const { name, world, explained } = failed;
-  const reproduce = `SPLITBRAIN_SEED=${shellWord(world.seed)} ${rerun(name)}`;
-  if (typeof explained === 'string') return plainFailure(failed, explained, reproduce);
-  return failureText({ ...explained, modules: [explained.subject.file] }, [], reproduce);
+  const reproduce = `SPLITBRAIN_SEED=${quoteShellArgument(world.seed)} ${rerun(name)}`;
+  if (typeof explained === 'string') return formatPlainFailure(failed, explained, reproduce);
+  return formatFailure({ ...explained, modules: [explained.subject.file] }, [], reproduce);
 }
 
 interface Failure {
@@ -58,28 +58,28 @@ interface Failure {
   readonly modules: readonly string[] | null;
 }
 
-function failureText(
+function formatFailure(
   { subject, run, shrunk, modules }: Failure,
   counts: readonly string[],
   reproduce: string,
 ): string {
   const smallest = shrunk === null ? subject : withDocument(subject, shrunk.document);
-  const told = shrunk?.result ?? run;
-  const { story, again } = runStory(
-    omitMisleadingVerdicts(told, shrunk !== null),
+  const reported = shrunk?.result ?? run;
+  const { body: story, reproduceLines: again } = formatRunParts(
+    omitMisleadingVerdicts(reported, shrunk !== null),
     PLAIN,
     false,
     reproduce,
   );
-  const chain = chainLines(compileDocument(smallest), told.seed, WIDTH);
+  const chain = formatViolationCauses(compileDocument(smallest), reported.seed, WIDTH);
   return [
     // A test runner would parse `at` lines in the message as the error's own stack frames.
     ...story.map((line) => line.replace(/^( +)at (?=.*:\d+:\d+\)?$)/, '$1in ')),
     ...(chain.length === 0 ? [] : [...chain, '']),
-    ...(shrunk === null || isAsItWas(shrunk) ? [] : [...shrinkStory(shrunk), '']),
+    ...(shrunk === null || isUnchanged(shrunk) ? [] : [...formatShrunkRun(shrunk), '']),
     ...counts,
     ...again,
-    ...(modules === null ? [] : openingLines(told, smallest, modules)),
+    ...(modules === null ? [] : saveRun(reported, smallest, modules)),
   ].join('\n');
 }
 
@@ -97,12 +97,12 @@ function omitMisleadingVerdicts(run: RunResult, isShrunk: boolean): RunResult {
 }
 
 /** Returns whether shrinking changed nothing and there are no faults to explain. */
-function isAsItWas({ before, after }: ShrinkResult): boolean {
+function isUnchanged({ before, after }: ShrinkResult): boolean {
   return before.faults === 0 && before.events === after.events;
 }
 
 /** Saves the run as `splitbrain run` does, and returns the lines that explain how to inspect it. */
-function openingLines(run: RunResult, { document }: Subject, modules: readonly string[]): string[] {
+function saveRun(run: RunResult, { document }: Subject, modules: readonly string[]): string[] {
   try {
     // `scenario.file` is the test file, which must not be recorded as a scenario file.
     const scenario = { ...run.scenario, file: null };
@@ -110,7 +110,7 @@ function openingLines(run: RunResult, { document }: Subject, modules: readonly s
     const copy = { ...run, scenario, figures: run.figures };
     const folder = writeRunFiles(copy, writeScenario(document), modules);
     return [
-      `  Inspect     npx splitbrain report ${shellWord(folder)}`,
+      `  Inspect     npx splitbrain report ${quoteShellArgument(folder)}`,
       '              (replay -v, show, diff and export also accept this path, or last-failed)',
     ];
   } catch (error) {
@@ -119,7 +119,7 @@ function openingLines(run: RunResult, { document }: Subject, modules: readonly s
 }
 
 /** Formats a failure that could not be rerun as a scenario. */
-function plainFailure(
+function formatPlainFailure(
   { name, world, error }: FailedSeed,
   reason: string,
   reproduce: string,
@@ -135,7 +135,7 @@ function plainFailure(
   const rule =
     error instanceof BrokenRule ? ` › ${formatFailureName(error.rule, error.message)}` : '';
   const broken = result?.broken ?? null;
-  const stack = isError(error.cause) ? userFrames(error.cause)[0] : undefined;
+  const stack = isError(error.cause) ? listUserFrames(error.cause)[0] : undefined;
   return [
     [`✗ ${name}${rule}`, `seed ${seed}`, ...facts].join('   '),
     '',

@@ -3,10 +3,10 @@ import type {
   InvariantViolation,
   ProtocolDefinition,
 } from '../protocols/kit/protocol.ts';
-import { nodeNamesOf } from '../scenario/compile/node-source.ts';
-import { nodesProtocol, RuleWatch } from '../scenario/spec/own-simulation.ts';
+import { listNodeNames } from '../scenario/compile/node-source.ts';
+import { createNodesProtocol, RuleMonitor } from '../scenario/spec/define-simulation.ts';
 import type { Rule } from '../scenario/spec/rules.ts';
-import { SERVICE_INVARIANTS } from '../scenario/checks/services/service-watch.ts';
+import { SERVICE_INVARIANTS } from '../scenario/checks/services/service-monitor.ts';
 import type { DeclaredTest } from './declared-test.ts';
 import type { SimWorld } from './sim-world.ts';
 
@@ -28,16 +28,16 @@ export interface TestRun {
  * @param rules The names of the rules.
  * @param begin Called at the start of each run.
  */
-export function testProtocol(
+export function createTestProtocol(
   { name, options }: DeclaredTest,
   rules: readonly string[],
   begin: (seed: string) => TestRun,
-): ProtocolDefinition<unknown, RuleWatch> {
+): ProtocolDefinition<unknown, RuleMonitor> {
   const { nodes, watched, model, promises } = options;
-  const names = nodeNamesOf(nodes);
-  const runs = new WeakMap<RuleWatch, TestRun>();
+  const names = listNodeNames(nodes);
+  const runs = new WeakMap<RuleMonitor, TestRun>();
   return {
-    ...nodesProtocol({
+    ...createNodesProtocol({
       name,
       nodes,
       ...(model === undefined ? {} : { model }),
@@ -75,7 +75,7 @@ export function testProtocol(
         world.look(sim);
         return true;
       };
-      const watch = new RuleWatch(
+      const watch = new RuleMonitor(
         { always: { look, ...world.rules }, eventually: world.eventualRules },
         names,
         report,
@@ -86,8 +86,8 @@ export function testProtocol(
       return watch;
     },
     judgeEnd: (watch, ended) => {
-      const wrong = watch.services?.atEndOf(ended) ?? [];
-      return wrong.length > 0 ? wrong : runs.get(watch)!.end(ended);
+      const violations = watch.services?.checkEndOfTest(ended) ?? [];
+      return violations.length > 0 ? violations : runs.get(watch)!.end(ended);
     },
   };
 }

@@ -2,24 +2,24 @@ import { stripVTControlCharacters } from 'node:util';
 
 import { isConsistencyLevel } from '../checker/consistency/lattice/consistency.ts';
 import type { EndedRun, InvariantViolation } from '../protocols/kit/protocol.ts';
-import { nodeNamesOf } from '../scenario/compile/node-source.ts';
+import { listNodeNames } from '../scenario/compile/node-source.ts';
 import {
-  judgeExitsAfterRestart,
+  checkExitsAfterRestart,
   listExitsAfterRestart,
 } from '../scenario/checks/services/restarted-workers.ts';
 import type { PropertyResult, RunResult } from '../scenario/run/run-result.ts';
-import { runScenarioInTurns, type RunOptions } from '../scenario/run/run.ts';
-import { simulatedRun, type SimulatedRun } from '../scenario/run/simulate.ts';
+import { runScenarioAsync, type RunOptions } from '../scenario/run/run.ts';
+import { toSimulatedRun, type SimulatedRun } from '../scenario/run/simulate.ts';
 import { UnsupportedFeatureError } from '../scenario/run/unsupported-feature-error.ts';
-import type { OwnSimulation } from '../scenario/spec/own-simulation.ts';
+import type { SimulationModule } from '../scenario/spec/define-simulation.ts';
 import type { Subject } from '../search/documents/document.ts';
 import { runPromiseJobs } from '../sim/engine/promise-jobs.ts';
-import { because, fact, tell } from '../checker/verdict/fact.ts';
+import { because, fact, renderViolation } from '../checker/verdict/fact.ts';
 import type { DeclaredTest } from './declared-test.ts';
 import { BrokenRule, SimWorld } from './sim-world.ts';
-import { EXPECTATIONS, testProtocol, type TestRun } from './test-protocol.ts';
+import { EXPECTATIONS, createTestProtocol, type TestRun } from './test-protocol.ts';
 import { compileTest, writeTestDocument } from './test-scenario.ts';
-import { userFrames } from './user-frames.ts';
+import { listUserFrames } from './user-frames.ts';
 import { toError } from '../util/to-error.ts';
 
 /** The result of running a test body with one seed. */
@@ -34,7 +34,7 @@ export interface Attempt {
 type AttemptOptions = Pick<RunOptions, 'prepare' | 'schedule'>;
 
 /** Runs a test body for one seed. The simulation executes when the body calls `sim.run()`. */
-export async function attempt(
+export async function runAttempt(
   test: DeclaredTest,
   seed: string,
   prepare?: RunOptions['prepare'],
@@ -44,7 +44,8 @@ export async function attempt(
   if (error !== null || result === null) return ran;
   // These checks depend on what the body did after the run.
   const late =
-    (world.hasReadHistory ? null : findWrongAnswers(result)) ?? (await judgeRestarts(test, result));
+    (world.hasReadHistory ? null : findConsistencyViolation(result)) ??
+    (await judgeRestarts(test, result));
   if (late === null) return ran;
   return { ...ran, error: new BrokenRule(late.name, late.sentence, world.result!) };
 }
@@ -79,10 +80,10 @@ async function judgeRestarts(test: DeclaredTest, run: RunResult): Promise<Proper
   const exits = listExitsAfterRestart(run);
   if (exits.length === 0) return null;
   const { result } = await runBody(test, run.seed, { schedule: [] });
-  return result === null ? null : judgeExitsAfterRestart(exits, result.world);
+  return result === null ? null : checkExitsAfterRestart(exits, result.world);
 }
 
-function findWrongAnswers({ properties }: RunResult): PropertyResult | null {
+function findConsistencyViolation({ properties }: RunResult): PropertyResult | null {
   return (
     properties.find(({ name, verdict }) => isConsistencyLevel(name) && verdict === 'violated') ??
     null
@@ -92,7 +93,7 @@ function findWrongAnswers({ properties }: RunResult): PropertyResult | null {
 async function simulateFor(
   test: DeclaredTest,
   world: SimWorld,
-  given: AttemptOptions,
+  overrides: AttemptOptions,
 ): Promise<RunResult> {
   const { seed } = world;
   const options: RunOptions = {
@@ -100,16 +101,17 @@ async function simulateFor(
     trace: 'events',
     freeze: true,
     judgeRestarts: false,
-    ...given,
+    ...overrides,
   };
-  return (await runScenarioInTurns(compileTest(test, world), options, () => true))!;
+  return (await runScenarioAsync(compileTest(test, world), options, () => true))!;
 }
 
 function deliverRun(test: DeclaredTest, world: SimWorld, result: RunResult): SimulatedRun {
-  const wrong = test.options.model === undefined ? null : findWrongAnswers(result);
-  if (wrong !== null) world.wrongAnswers = { rule: wrong.name, message: wrong.sentence };
+  const violation = test.options.model === undefined ? null : findConsistencyViolation(result);
+  if (violation !== null)
+    world.wrongAnswers = { rule: violation.name, message: violation.sentence };
   try {
-    return simulatedRun(result);
+    return toSimulatedRun(result);
   } catch (error) {
     if (error instanceof UnsupportedFeatureError) world.limit = error;
     throw error;
@@ -120,20 +122,20 @@ function deliverRun(test: DeclaredTest, world: SimWorld, result: RunResult): Sim
  * Inverts control so that a test can be run like any scenario, for example by the shrinker. The
  * body executes up to `sim.run()` before the run starts, and is resumed when the run ends.
  */
-class CarriedBody implements TestRun {
+class ResumableTestBody implements TestRun {
   readonly world: SimWorld;
   readonly #nodes: readonly string[];
-  #goOn: (run: SimulatedRun) => void = () => undefined;
+  #resume: (run: SimulatedRun) => void = () => undefined;
   #error: unknown = null;
 
   /** @throws Error if the body awaits anything before it calls `sim.run()`. */
   constructor({ name, options, body }: DeclaredTest, seed: string) {
-    this.#nodes = nodeNamesOf(options.nodes);
+    this.#nodes = listNodeNames(options.nodes);
     this.world = new SimWorld(
       seed,
       () =>
         new Promise((resolve) => {
-          this.#goOn = resolve;
+          this.#resume = resolve;
         }),
       options,
     );
@@ -147,9 +149,9 @@ class CarriedBody implements TestRun {
   end(run: EndedRun): readonly InvariantViolation[] {
     // In these cases `sim.run()` would throw, so the rest of the body does not run.
     if (run.failures.length > 0 || run.unsupported.length > 0) return [];
-    this.#goOn({ ...run, nodes: this.#nodes, always: this.world.listRules(), broken: null });
+    this.#resume({ ...run, nodes: this.#nodes, always: this.world.listRules(), broken: null });
     runPromiseJobs();
-    return this.#error === null ? [] : [unmet(this.#error)];
+    return this.#error === null ? [] : [toAssertionViolation(this.#error)];
   }
 }
 
@@ -157,13 +159,13 @@ class CarriedBody implements TestRun {
  * Converts a failed assertion to a violation. Its kind includes the line number, so that different
  * assertions count as different failures.
  */
-function unmet(thrown: unknown): InvariantViolation {
+function toAssertionViolation(thrown: unknown): InvariantViolation {
   const error = toError(thrown);
-  const [frame] = userFrames(error);
+  const [frame] = listUserFrames(error);
   const [, line = ''] = /:(\d+):\d+\)?$/.exec(frame ?? '') ?? [];
   return {
     invariant: EXPECTATIONS,
-    ...tell(
+    ...renderViolation(
       {
         ...fact`${stripVTControlCharacters(error.message).trim()}`,
         kind: `${error.name} at line ${line}`,
@@ -175,14 +177,18 @@ function unmet(thrown: unknown): InvariantViolation {
 }
 
 /** Converts a test to a scenario and its protocol. `file` is the file that declares the test. */
-export function testSubject(test: DeclaredTest, world: SimWorld, file: string): Subject {
-  const protocol = testProtocol(test, world.listRules(), (seed) => new CarriedBody(test, seed));
+export function createTestSubject(test: DeclaredTest, world: SimWorld, file: string): Subject {
+  const protocol = createTestProtocol(
+    test,
+    world.listRules(),
+    (seed) => new ResumableTestBody(test, seed),
+  );
   return { document: writeTestDocument(test, world), file, protocols: { [test.name]: protocol } };
 }
 
 /** Converts a test to a simulation, with the faults that its body plans for seed 1. */
-export function testSimulation(test: DeclaredTest, file: string): OwnSimulation {
-  const { world } = new CarriedBody(test, '1');
-  const { document, protocols } = testSubject(test, world, file);
+export function createTestSimulation(test: DeclaredTest, file: string): SimulationModule {
+  const { world } = new ResumableTestBody(test, '1');
+  const { document, protocols } = createTestSubject(test, world, file);
   return { scenario: document, protocol: protocols[test.name]! };
 }

@@ -1,8 +1,8 @@
 // Combines the options of a `simTest` with what its body planned for one seed.
-import { LONGEST_US } from '../protocols/kit/config/durations.ts';
+import { MAX_DURATION_US } from '../protocols/kit/config/durations.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { writeNumericSpec, type NumericSpec } from '../scenario/spec/older-spellings.ts';
-import { plainName } from '../scenario/spec/plain-name.ts';
+import { slugify } from '../scenario/spec/slugify.ts';
 import { Problems } from '../scenario/spec/problems.ts';
 import {
   compileProgram,
@@ -14,7 +14,7 @@ import { takeFaultId } from '../scenario/spec/split-faults.ts';
 import { parseDurationUs, writeDuration } from '../scenario/spec/units.ts';
 import type { DeclaredTest } from './declared-test.ts';
 import { SimWorld } from './sim-world.ts';
-import { testProtocol } from './test-protocol.ts';
+import { createTestProtocol } from './test-protocol.ts';
 
 /** The name is also used for the directory of the test's saved runs. */
 const MAX_NAME_LENGTH = 60;
@@ -27,21 +27,21 @@ const MAX_NAME_LENGTH = 60;
 export function checkTest(test: DeclaredTest): void {
   const { duration } = test.spec;
   const world = new SimWorld('1', () => Promise.reject(new Error('not run')), test.options);
-  world.durationUs = duration === undefined ? LONGEST_US : parseDurationUs(duration);
+  world.durationUs = duration === undefined ? MAX_DURATION_US : parseDurationUs(duration);
   compileTest(test, world);
 }
 
 /** Compiles the run of a body that has reached `sim.run()`. */
 export function compileTest(test: DeclaredTest, world: SimWorld): Scenario {
   const { document, numeric, problems } = planRun(test, world);
-  const protocol = testProtocol(test, world.listRules(), () => ({ world, end: () => [] }));
+  const protocol = createTestProtocol(test, world.listRules(), () => ({ world, end: () => [] }));
   return compileProgram(document, protocol, problems, numeric);
 }
 
 /** Returns the same run as a document, whose protocol has the name of the test. */
 export function writeTestDocument(test: DeclaredTest, world: SimWorld): ScenarioFile {
   const { document, numeric } = planRun(test, world);
-  const name = plainName(test.name, MAX_NAME_LENGTH) || 'test';
+  const name = slugify(test.name, MAX_NAME_LENGTH) || 'test';
   return { ...writeNumericSpec(document, numeric), name };
 }
 

@@ -6,7 +6,7 @@ import { isInternalFrame } from '../util/package-paths.ts';
  * Returns the stack frames in user code, innermost first, without those of this package and
  * Node.js.
  */
-export function userFrames({ stack = '' }: { readonly stack?: string }): string[] {
+export function listUserFrames({ stack = '' }: { readonly stack?: string }): string[] {
   return stack
     .split('\n')
     .filter((line) => /^\s+at /.test(line))
@@ -14,10 +14,10 @@ export function userFrames({ stack = '' }: { readonly stack?: string }): string[
 }
 
 /** Returns the file of the innermost stack frame in user code. */
-export function fileOfFrame(thrown: { readonly stack?: string }): string | null {
-  const [frame = ''] = userFrames(thrown);
-  const place =
+export function findUserFile(thrown: { readonly stack?: string }): string | null {
+  const [frame = ''] = listUserFrames(thrown);
+  const match =
     /(?:^\s*at |\()(?:async )?(file:\/\/\/[^()]+|(?:\/|[A-Za-z]:)[^()]+?):\d+:\d+\)?$/.exec(frame);
-  if (place === null) return null;
-  return place[1]!.startsWith('file:') ? fileURLToPath(place[1]!) : place[1]!;
+  if (match === null) return null;
+  return match[1]!.startsWith('file:') ? fileURLToPath(match[1]!) : match[1]!;
 }

@@ -12,7 +12,7 @@ export function cpuTimeMs(): number {
  * Returns the CPU time of the whole process in seconds, including garbage collection. Unlike
  * wall-clock time, it does not depend on other load.
  */
-export function processorSeconds(): number {
+export function processCpuSeconds(): number {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1_000_000;
 }

@@ -11,12 +11,12 @@ export function removeItem<T>(list: T[], item: T): boolean {
 }
 
 /** Returns the first index whose number is at least `least`, or the length. Needs sorted input. */
-export function firstAtLeast(rising: ArrayLike<number>, least: number): number {
+export function firstAtLeast(sorted: ArrayLike<number>, min: number): number {
   let low = 0;
-  let high = rising.length;
+  let high = sorted.length;
   while (low < high) {
     const middle = (low + high) >> 1;
-    if (rising[middle]! < least) low = middle + 1;
+    if (sorted[middle]! < min) low = middle + 1;
     else high = middle;
   }
   return low;

@@ -1,5 +1,5 @@
 /** Returns the known word with the smallest edit distance from `word`, or null if none is close. */
-export function nearestWord(word: string, known: Iterable<string>): string | null {
+export function findNearest(word: string, known: Iterable<string>): string | null {
   let best: string | null = null;
   let bestDistance = Math.max(2, Math.floor(word.length / 3)) + 1;
   for (const candidate of known) {
@@ -16,7 +16,7 @@ const MAX_LISTED = 24;
 
 /** Returns `did you mean "x"?` for a misspelled name, or else a list of the valid names. */
 export function suggest(word: string, known: readonly string[]): string {
-  const nearest = nearestWord(word, known);
+  const nearest = findNearest(word, known);
   if (nearest !== null) return `did you mean "${nearest}"?`;
   if (known.length === 0) return 'none is defined here, so remove it';
   const more = known.length - MAX_LISTED;

@@ -9,10 +9,10 @@ export function byteLength(text: string): number {
 }
 
 /** Truncates a string to `maxBytes` of UTF-8. A character that is split becomes U+FFFD. */
-export function firstBytes(text: string, most: number): string {
+export function truncateToBytes(text: string, maxBytes: number): string {
   // Each UTF-16 code unit takes at least one byte, so only the first `maxBytes` units need
   // encoding.
-  return decoder.decode(encoder.encode(text.slice(0, most)).subarray(0, most));
+  return decoder.decode(encoder.encode(text.slice(0, maxBytes)).subarray(0, maxBytes));
 }
 
 /**

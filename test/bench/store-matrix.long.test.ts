@@ -4,16 +4,16 @@ import { describe, expect, it } from 'vitest';
 
 import {
   COLUMNS,
-  divideStore,
-  judgeStore,
+  partitionStore,
+  checkStore,
   SITUATIONS,
   type Column,
 } from '../../src/bench/stores/store-matrix.ts';
-import { hasCopies, STORE_ROWS } from '../../src/bench/stores/store-rows.ts';
+import { hasReplicas, STORE_ROWS } from '../../src/bench/stores/store-rows.ts';
 import type { ScenarioDocument } from '../../src/search/documents/document.ts';
 
 /** These seeds find the documented violations, except the rare ones. */
-const SEEDS = Array.from({ length: 12 }, (_, at) => String(at + 1));
+const SEEDS = Array.from({ length: 12 }, (_, index) => String(index + 1));
 
 const read = (path: string): string =>
   readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
@@ -35,7 +35,7 @@ function pageMatrix(): ReadonlyMap<string, Readonly<Record<Column, string>>> {
   return new Map(
     rows.map(([id, , ...cells]) => [
       id!.replaceAll('`', ''),
-      Object.fromEntries(COLUMNS.map((column, at) => [column, cells[at]!])) as Record<
+      Object.fromEntries(COLUMNS.map((column, index) => [column, cells[index]!])) as Record<
         Column,
         string
       >,
@@ -49,16 +49,16 @@ describe('the store consistency matrix', () => {
   it.each(STORE_ROWS.map((row) => [row.id, row] as const))(
     '%s provides the guarantees that the documentation lists',
     (id, row) => {
-      const told = page.get(id);
+      const documented = page.get(id);
       expect(
-        told,
+        documented,
         `docs/protocols/replication.md has no row "${id}": npm run docs:replication`,
       ).toBeDefined();
-      for (const [at, name] of SITUATIONS.entries()) {
+      for (const [index, name] of SITUATIONS.entries()) {
         const base = parse(read(`scenarios/replication/${name}.yaml`)) as ScenarioDocument;
-        const broken = judgeStore(base, row, SEEDS);
+        const broken = checkStore(base, row, SEEDS);
         const surprises = COLUMNS.filter(
-          (column) => typeof broken[column] === 'string' && told![column][at] === '✓',
+          (column) => typeof broken[column] === 'string' && documented![column][index] === '✓',
         );
         expect(surprises, `${name}, seeds ${JSON.stringify(broken)}`).toEqual([]);
       }
@@ -75,10 +75,10 @@ describe('the store consistency matrix', () => {
 });
 
 describe('the CAP theorem', () => {
-  it.each(STORE_ROWS.filter(hasCopies).map((row) => [row.title, row] as const))(
+  it.each(STORE_ROWS.filter(hasReplicas).map((row) => [row.title, row] as const))(
     '%s is not both linearizable and available on both sides of a long partition',
     (_, row) => {
-      const { isLinearizable, largerSide, smallerSide } = divideStore(row, '1');
+      const { isLinearizable, largerSide, smallerSide } = partitionStore(row, '1');
       expect(largerSide + smallerSide).toBeGreaterThan(0);
       expect(isLinearizable && Math.min(largerSide, smallerSide) > 50).toBe(false);
     },

@@ -106,12 +106,12 @@ export class Browser {
 }
 
 /** Evaluates an expression on the page's test hooks (`window.__r`). */
-export async function ask<T>(page: Page, expression: string): Promise<T> {
+export async function callHook<T>(page: Page, expression: string): Promise<T> {
   return page.evaluate<T>(`window.__r.${expression}`);
 }
 
 /** Waits for the views to redraw, which happens in the frame after a change. */
-export async function drawn(page: Page): Promise<void> {
+export async function waitForRedraw(page: Page): Promise<void> {
   await page.evaluate(
     () =>
       new Promise((resolve) => {

@@ -5,15 +5,15 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { compileScenario } from '../../src/scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../src/scenario/registry.ts';
 import { runScenario } from '../../src/scenario/run/run.ts';
-import { ask, Browser, type OpenPage } from './browser.ts';
-import { own, Reports, textOf } from './reports.ts';
+import { callHook, Browser, type OpenPage } from './browser.ts';
+import { getFixturePath, Reports, readText } from './reports.ts';
 
 const SEEDS = 200;
 const browser = new Browser();
 const reports = new Reports();
 let live: OpenPage;
 beforeAll(async () => {
-  live = await browser.open(await reports.write('live', [own('three-nodes'), '--live']));
+  live = await browser.open(await reports.write('live', [getFixturePath('three-nodes'), '--live']));
 });
 afterAll(async () => {
   await browser.close();
@@ -27,7 +27,11 @@ describe('a live report', () => {
   });
 
   it(`computes the same trace hashes as Node.js for ${SEEDS} seeds`, async () => {
-    const scenario = compileScenario(textOf(own('three-nodes')), 'three-nodes.yaml', PROTOCOLS);
+    const scenario = compileScenario(
+      readText(getFixturePath('three-nodes')),
+      'three-nodes.yaml',
+      PROTOCOLS,
+    );
     const seeds = Array.from({ length: SEEDS }, (_, index) => `seed-${index}`);
     const inPage = await live.page.evaluate<string[]>(
       `${JSON.stringify(seeds)}.map((seed) => window.__live.hash(seed))`,
@@ -38,7 +42,7 @@ describe('a live report', () => {
 
   it('reruns with another seed, and with a fault disabled', async () => {
     const { page } = live;
-    const before = await ask<{ hash: string }>(page, 'facts()');
+    const before = await callHook<{ hash: string }>(page, 'facts()');
     await page.getByLabel('Seed').fill('77');
     await page.getByLabel('Seed').press('Enter');
     await page.waitForFunction(
@@ -46,7 +50,7 @@ describe('a live report', () => {
         (window as unknown as { __r: { facts(): { hash: string } } }).__r.facts().hash !== hash,
       before.hash,
     );
-    const other = await ask<{ hash: string; faults: unknown[] }>(page, 'facts()');
+    const other = await callHook<{ hash: string; faults: unknown[] }>(page, 'facts()');
     expect(await page.getByTestId('live-status').textContent()).toContain(other.hash);
     await page.locator('input[data-fault="crash"]').uncheck();
     await page.locator('#live-run').click();
@@ -55,7 +59,7 @@ describe('a live report', () => {
         (window as unknown as { __r: { facts(): { hash: string } } }).__r.facts().hash !== hash,
       other.hash,
     );
-    const without = await ask<{ hash: string; faults: unknown[] }>(page, 'facts()');
+    const without = await callHook<{ hash: string; faults: unknown[] }>(page, 'facts()');
     expect([other.faults.length, without.faults.length]).toEqual([1, 0]);
     expect(await page.getByTestId('cli-text').textContent()).toContain(without.hash.slice(0, 8));
   });

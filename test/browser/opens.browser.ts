@@ -3,8 +3,8 @@ import { writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
 import { matchMessage } from '../message.ts';
-import { ask, Browser, drawn } from './browser.ts';
-import { own, Reports, textOf } from './reports.ts';
+import { callHook, Browser, waitForRedraw } from './browser.ts';
+import { getFixturePath, Reports, readText } from './reports.ts';
 
 const browser = new Browser();
 const reports = new Reports();
@@ -43,7 +43,7 @@ describe('a report opened from a file', () => {
       },
     });
     expect(errors).toEqual([]);
-    expect((await ask<{ events: number }>(page, 'facts()')).events).toBeGreaterThan(0);
+    expect((await callHook<{ events: number }>(page, 'facts()')).events).toBeGreaterThan(0);
   });
 
   it('shows a clear message in a browser that is too old', async () => {
@@ -56,16 +56,20 @@ describe('a report opened from a file', () => {
   });
 
   it('shows the same text as the command line, but with relative paths', async () => {
-    for (const words of [['showcase'], [own('vacuous')], [own('inconclusive')]]) {
-      const said = (await reports.cli(['run', ...words, '--no-files'])).stdout.split('\n');
+    for (const args of [
+      ['showcase'],
+      [getFixturePath('vacuous')],
+      [getFixturePath('inconclusive')],
+    ]) {
+      const lines = (await reports.cli(['run', ...args, '--no-files'])).stdout.split('\n');
       // Drop the final summary line, which the report does not include.
-      const text = said
+      const text = lines
         .slice(
           0,
-          said.findLastIndex((line) => / passed, /.test(line)),
+          lines.findLastIndex((line) => / passed, /.test(line)),
         )
         .join('\n');
-      const { page } = await browser.open(await reports.write('said', words));
+      const { page } = await browser.open(await reports.write('said', args));
       const shown = (await page.getByTestId('cli-text').textContent())!;
       expect(shown).not.toContain(import.meta.dirname);
       expect(withoutFolder(shown)).toBe(withoutFolder(text));
@@ -74,23 +78,23 @@ describe('a report opened from a file', () => {
 
   it('shows the violation on the first screen without scrolling', async () => {
     const { page } = await browser.open(showcase);
-    const story = (await page.getByTestId('headline').boundingBox())!;
+    const headline = (await page.getByTestId('headline').boundingBox())!;
     expect(await page.getByTestId('headline').textContent()).toEqual(
       matchMessage('Stale read', 'c2', 'x = 1', 'c1', 'x := 2'),
     );
     expect(await page.getByTestId('badge').textContent()).toBe('✗ expected failure');
     const canvas = (await page.locator('#space-time').boundingBox())!;
-    expect(story.y + story.height).toBeLessThan(800);
-    const { violationRow } = await ask<{ violationRow: number }>(page, 'facts()');
-    expect((await ask<{ cursor: number }>(page, 'state()')).cursor).toBe(violationRow);
-    const lanes = await ask<{ lanes: { top: number; height: number }[] }>(page, 'geometry()');
+    expect(headline.y + headline.height).toBeLessThan(800);
+    const { violationRow } = await callHook<{ violationRow: number }>(page, 'facts()');
+    expect((await callHook<{ cursor: number }>(page, 'state()')).cursor).toBe(violationRow);
+    const lanes = await callHook<{ lanes: { top: number; height: number }[] }>(page, 'geometry()');
     const clients = lanes.lanes.slice(0, 2).map(({ top, height }) => canvas.y + top + height);
     expect(Math.max(...clients)).toBeLessThan(800);
   });
 
   it('is byte-identical when generated again', () => {
     expect(reports.workshop.spawned(['report', 'showcase', '-o', 'again.html']).code).toBe(0);
-    expect(textOf(reports.workshop.path('again.html'))).toBe(textOf(showcase));
+    expect(readText(reports.workshop.path('again.html'))).toBe(readText(showcase));
   });
 
   it('restores its view from its URL hash', async () => {
@@ -100,9 +104,9 @@ describe('a report opened from a file', () => {
     await page.keyboard.press('+');
     await page.clock.runFor(1_000);
     const hash = await page.evaluate(() => location.hash);
-    const before = await ask<Record<string, unknown>>(page, 'state()');
+    const before = await callHook<Record<string, unknown>>(page, 'state()');
     const again = await browser.open(showcase, { hash });
-    const after = await ask<Record<string, unknown>>(again.page, 'state()');
+    const after = await callHook<Record<string, unknown>>(again.page, 'state()');
     for (const field of ['cursor', 'operation', 'tab', 'axis', 'run'])
       expect(after[field], field).toEqual(before[field]);
     expect(Math.abs((after['from'] as number) - (before['from'] as number))).toBeLessThan(2);
@@ -112,13 +116,13 @@ describe('a report opened from a file', () => {
     for (const scale of [1, 2]) {
       const { page } = await browser.open(showcase, { scale });
       for (const id of ['space-time', 'overview'])
-        expect(await inkShare(page, id), `${id} at ${scale}`).toBeGreaterThan(0.02);
+        expect(await measureInkFraction(page, id), `${id} at ${scale}`).toBeGreaterThan(0.02);
     }
   });
 });
 
 /** Returns the fraction of a canvas that differs from its background color. */
-async function inkShare(
+async function measureInkFraction(
   page: Awaited<ReturnType<Browser['open']>>['page'],
   id: string,
 ): Promise<number> {
@@ -144,7 +148,7 @@ describe('a report that cannot be loaded', () => {
   });
 
   it('shows an error instead of a blank page if the file is truncated', async () => {
-    const whole = textOf(showcase);
+    const whole = readText(showcase);
     const data = /id="data">([^<]*)</.exec(whole)![1]!;
     const file = reports.workshop.path('cut.html');
     writeFileSync(file, whole.replace(data, data.slice(0, data.length / 2)));
@@ -155,16 +159,16 @@ describe('a report that cannot be loaded', () => {
 
 describe('malicious payloads', () => {
   it('are shown as text and never executed', async () => {
-    const file = await reports.write('hostile', [own('hostile')]);
-    expect(textOf(file)).not.toContain('window.broken');
+    const file = await reports.write('hostile', [getFixturePath('hostile')]);
+    expect(readText(file)).not.toContain('window.broken');
     const { page, errors } = await browser.open(file);
     await page.fill('#filter', 'script');
-    await drawn(page);
+    await waitForRedraw(page);
     expect(await page.locator('table.events tbody').textContent()).toContain(
       '</script><script>window.broken',
     );
     await page.fill('#filter', 'NUL');
-    await drawn(page);
+    await waitForRedraw(page);
     const table = await page.locator('table.events tbody').textContent();
     // Bidirectional overrides and control characters are shown as escapes.
     expect(table).toContain('\\u202e');
@@ -176,12 +180,12 @@ describe('malicious payloads', () => {
   });
 
   it('of one megabyte are truncated, with a button that shows the rest', async () => {
-    const text = textOf(own('hostile')).replace(
+    const text = readText(getFixturePath('hostile')).replace(
       "'</script><script>window.broken = true</script>'",
       `"${'mega'.repeat(262_144)}"`,
     );
     const file = await reports.write('mega', [reports.workshop.write('mega.yaml', text)]);
-    expect(textOf(file).length).toBeLessThan(1_000_000);
+    expect(readText(file).length).toBeLessThan(1_000_000);
     const { page, errors } = await browser.open(file);
     await page.evaluate('window.__r.set({ tab: "events", filter: "kind:invoke" })');
     await page.locator('table.events tbody tr').first().click();

@@ -11,18 +11,18 @@ export class Reports {
   readonly workshop = new Workshop();
 
   /** Runs `splitbrain report` with these arguments and returns the path of the report. */
-  async write(name: string, words: readonly string[], code = 0): Promise<string> {
+  async write(name: string, args: readonly string[], code = 0): Promise<string> {
     const file = this.workshop.path(`${name}.html`);
-    const result = await this.cli(['report', ...words, '-o', file]);
+    const result = await this.cli(['report', ...args, '-o', file]);
     if (result.code !== code)
       throw new Error(
-        `report ${words.join(' ')} ended with ${result.code ?? 'a signal'}: ${result.stderr}`,
+        `report ${args.join(' ')} ended with ${result.code ?? 'a signal'}: ${result.stderr}`,
       );
     return file;
   }
 
-  cli(words: readonly string[]): Promise<CliResult> {
-    return this.workshop.cli(words);
+  cli(args: readonly string[]): Promise<CliResult> {
+    return this.workshop.cli(args);
   }
 
   close(): void {
@@ -31,10 +31,10 @@ export class Reports {
 }
 
 /** Returns the path of a fixture scenario. */
-export function own(name: string): string {
+export function getFixturePath(name: string): string {
   return join(SCENARIOS, `${name}.yaml`);
 }
 
-export function textOf(file: string): string {
+export function readText(file: string): string {
   return readFileSync(file, 'utf8');
 }

@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { afterAll, describe, expect, it } from 'vitest';
 
 import { matchMessage } from '../message.ts';
-import { ask, Browser, drawn } from './browser.ts';
-import { own, Reports } from './reports.ts';
+import { callHook, Browser, waitForRedraw } from './browser.ts';
+import { getFixturePath, Reports } from './reports.ts';
 
 const browser = new Browser();
 const reports = new Reports();
@@ -38,15 +38,21 @@ describe('the manual order editor', () => {
 
 describe('metrics', () => {
   it("align with the diagram's time axis and faults", async () => {
-    const { page } = await browser.open(await reports.write('metrics', [own('seven-nodes')]), {
-      hash: '#v=metrics',
-    });
-    await ask(page, 'set({ from: 500000, to: 1700000 })');
-    await drawn(page);
-    const { faults } = await ask<{ faults: { startUs: number; endUs: number }[] }>(page, 'facts()');
+    const { page } = await browser.open(
+      await reports.write('metrics', [getFixturePath('seven-nodes')]),
+      {
+        hash: '#v=metrics',
+      },
+    );
+    await callHook(page, 'set({ from: 500000, to: 1700000 })');
+    await waitForRedraw(page);
+    const { faults } = await callHook<{ faults: { startUs: number; endUs: number }[] }>(
+      page,
+      'facts()',
+    );
     for (const us of [faults[0]!.startUs, faults[0]!.endUs, 1_500_000]) {
-      const above = await ask<number>(page, `xOfTime(${us})`);
-      const charts = await ask<number[]>(page, `chartPositions(${us})`);
+      const above = await callHook<number>(page, `xOfTime(${us})`);
+      const charts = await callHook<number[]>(page, `chartPositions(${us})`);
       expect(charts.length).toBeGreaterThanOrEqual(4);
       for (const x of charts) expect(Math.abs(x - above)).toBeLessThanOrEqual(2);
     }
@@ -58,11 +64,11 @@ describe('replicated logs', () => {
     const { page } = await browser.open(await reports.write('logs', ['figure8-bug']), {
       hash: '#v=state',
     });
-    const events = (await ask<{ events: number }>(page, 'facts()')).events;
+    const events = (await callHook<{ events: number }>(page, 'facts()')).events;
     let conflict = 0;
     for (let event = 80; event < events && conflict === 0; event += 5) {
       await page.locator('#slider').fill(String(event));
-      await drawn(page);
+      await waitForRedraw(page);
       conflict = await page.getByTestId('conflict').count();
     }
     expect(conflict).toBe(1);
@@ -74,7 +80,7 @@ describe('two runs side by side', () => {
   it('are centered on the first event that differs', async () => {
     const file = await reports.write('pair', ['leader-read-local', 'leader-read-quorum']);
     const { page, errors } = await browser.open(file);
-    expect((await ask<{ tab: string }>(page, 'state()')).tab).toBe('compare');
+    expect((await callHook<{ tab: string }>(page, 'state()')).tab).toBe('compare');
     expect(await page.locator('#panel-compare h3').textContent()).toEqual(matchMessage(/\d+/));
     expect(await page.locator('tr.first').count()).toBeGreaterThan(0);
     const shared = await page.locator('table.compare tr.same').count();
@@ -193,9 +199,12 @@ describe('a run that is not reproducible', () => {
 
 describe('the schedule', () => {
   it('is shown as YAML, with the effect of each fault', async () => {
-    const { page } = await browser.open(await reports.write('schedule', [own('vacuous')]), {
-      hash: '#v=schedule',
-    });
+    const { page } = await browser.open(
+      await reports.write('schedule', [getFixturePath('vacuous')]),
+      {
+        hash: '#v=schedule',
+      },
+    );
     expect(await page.getByTestId('schedule-text').textContent()).toContain('kind: isolate');
     expect(await page.locator('table.faults tr.idle').textContent()).toContain('no effect');
   });

@@ -20,7 +20,7 @@ afterAll(async () => {
 });
 
 /** Returns the brightness (0 to 255) of each pixel of a screenshot. */
-async function seen(png: Buffer): Promise<number[]> {
+async function readBrightness(png: Buffer): Promise<number[]> {
   return page.evaluate(
     async (source) => {
       const image = new Image();
@@ -41,12 +41,12 @@ async function seen(png: Buffer): Promise<number[]> {
 }
 
 /** Subtracts the mean brightness, which leaves only the pattern. */
-function patternOf(pixels: readonly number[]): number[] {
+function extractPattern(pixels: readonly number[]): number[] {
   const mean = pixels.reduce((sum, one) => sum + one, 0) / pixels.length;
   return pixels.map((one) => one - mean);
 }
 
-function apart(a: readonly number[], b: readonly number[]): number {
+function meanDifference(a: readonly number[], b: readonly number[]): number {
   return a.reduce((sum, one, at) => sum + Math.abs(one - b[at]!), 0) / a.length;
 }
 
@@ -56,26 +56,29 @@ describe('roles are distinguishable', () => {
       await session.send('Emulation.setEmulatedVisionDeficiency', { type });
       const swatches: [string, number[]][] = [];
       for (const item of await page.locator('#legend .legend-item').all()) {
-        const words = (await item.textContent())!;
-        if (!/leader|candidate|follower|down/.test(words)) continue;
-        swatches.push([words, await seen(await item.locator('canvas').screenshot())]);
+        const label = (await item.textContent())!;
+        if (!/leader|candidate|follower|down/.test(label)) continue;
+        swatches.push([label, await readBrightness(await item.locator('canvas').screenshot())]);
       }
-      expect(swatches.map(([words]) => words)).toHaveLength(4);
+      expect(swatches.map(([label]) => label)).toHaveLength(4);
       for (const [at, [first, a]] of swatches.entries())
         for (const [second, b] of swatches.slice(at + 1))
-          expect(apart(a, b), `${first} and ${second}`).toBeGreaterThan(12);
+          expect(meanDifference(a, b), `${first} and ${second}`).toBeGreaterThan(12);
     });
 
   it('by pattern alone when they are equally bright', async () => {
     await session.send('Emulation.setEmulatedVisionDeficiency', { type: 'achromatopsia' });
     const patterns = new Map<string, number[]>();
-    for (const word of ['candidate', 'down', 'follower']) {
-      const item = page.locator('#legend .legend-item', { hasText: word });
-      patterns.set(word, patternOf(await seen(await item.locator('canvas').screenshot())));
+    for (const role of ['candidate', 'down', 'follower']) {
+      const item = page.locator('#legend .legend-item', { hasText: role });
+      patterns.set(
+        role,
+        extractPattern(await readBrightness(await item.locator('canvas').screenshot())),
+      );
     }
     const [candidate, down, follower] = [...patterns.values()] as [number[], number[], number[]];
-    expect(apart(candidate, down)).toBeGreaterThan(4);
-    expect(apart(candidate, follower)).toBeGreaterThan(4);
-    expect(apart(down, follower)).toBeGreaterThan(4);
+    expect(meanDifference(candidate, down)).toBeGreaterThan(4);
+    expect(meanDifference(candidate, follower)).toBeGreaterThan(4);
+    expect(meanDifference(down, follower)).toBeGreaterThan(4);
   });
 });

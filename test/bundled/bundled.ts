@@ -18,20 +18,20 @@ export const BUNDLED: readonly string[] = readdirSync(FOLDER, { recursive: true 
   .sort((a, b) => (a < b ? -1 : 1));
 
 /** Returns seeds 1 to N. `BUNDLED_SEEDS=2000 npm run test:long bundled` overrides N. */
-export const seedsOr = (usual: number): string[] =>
-  Array.from({ length: Number(process.env['BUNDLED_SEEDS'] ?? usual) }, (_, index) =>
+export const listSeeds = (defaultCount: number): string[] =>
+  Array.from({ length: Number(process.env['BUNDLED_SEEDS'] ?? defaultCount) }, (_, index) =>
     String(index + 1),
   );
 
-export const textOf = (name: string): string =>
+export const readScenarioText = (name: string): string =>
   readFileSync(new URL(`${name}.yaml`, FOLDER), 'utf8');
 
 export function bundled(name: string, change = (text: string) => text): Scenario {
-  return compileScenario(change(textOf(name)), `${name}.yaml`, PROTOCOLS);
+  return compileScenario(change(readScenarioText(name)), `${name}.yaml`, PROTOCOLS);
 }
 
 /** Lists the verdicts that differ from what the scenario declares. */
-export function complaints(
+export function listUnexpectedVerdicts(
   scenario: Scenario,
   seeds: readonly string[],
   options: Omit<RunOptions, 'seed'> = {},
@@ -53,5 +53,5 @@ export const isLong = (name: string): boolean => LONG.includes(name.split('/')[0
 export function expectDeclared(name: string): void {
   const scenario = bundled(name);
   expect(scenario.name).toBe(basename(name));
-  expect(complaints(scenario, [scenario.defaultSeed], { freeze: true })).toEqual([]);
+  expect(listUnexpectedVerdicts(scenario, [scenario.defaultSeed], { freeze: true })).toEqual([]);
 }

@@ -1,7 +1,13 @@
 import { describe, expect, it } from 'vitest';
 
 import { runScenario } from '../../src/scenario/run/run.ts';
-import { BUNDLED, bundled, complaints, seedsOr, textOf } from './bundled.ts';
+import {
+  BUNDLED,
+  bundled,
+  listUnexpectedVerdicts,
+  listSeeds,
+  readScenarioText,
+} from './bundled.ts';
 
 /** The scenarios with random faults, and the number of seeds on which each must pass. */
 const PROFILES: Readonly<Record<string, number>> = {
@@ -16,22 +22,25 @@ const PROFILES: Readonly<Record<string, number>> = {
 };
 
 /** A scenario that sets its own seed makes a claim only about that seed. */
-const isOfAnySeed = (name: string): boolean => !/^seed:/m.test(textOf(name));
+const holdsForAnySeed = (name: string): boolean => !/^seed:/m.test(readScenarioText(name));
 
-it.each(BUNDLED.filter(isOfAnySeed))('%s has its expected verdicts with other seeds', (name) => {
-  // The `declared` tests run seed 1, the default.
-  expect(complaints(bundled(name), seedsOr(3).slice(1))).toEqual([]);
-});
+it.each(BUNDLED.filter(holdsForAnySeed))(
+  '%s has its expected verdicts with other seeds',
+  (name) => {
+    // The `declared` tests run seed 1, the default.
+    expect(listUnexpectedVerdicts(bundled(name), listSeeds(3).slice(1))).toEqual([]);
+  },
+);
 
 it.each(Object.entries(PROFILES))('%s has no false positive in %i runs', (name, runs) => {
-  expect(complaints(bundled(name), seedsOr(runs))).toEqual([]);
+  expect(listUnexpectedVerdicts(bundled(name), listSeeds(runs))).toEqual([]);
 });
 
 it.each(['raft/default-faults', 'redlock/redlock-faults', 'zookeeper/zk-faults'])(
   '%s has the same trace hash with and without invariant checks',
   (name) => {
-    const judged = runScenario(bundled(name), { seed: '1' });
-    expect(runScenario(bundled(name), { seed: '1', invariants: false }).hash).toBe(judged.hash);
+    const checked = runScenario(bundled(name), { seed: '1' });
+    expect(runScenario(bundled(name), { seed: '1', invariants: false }).hash).toBe(checked.hash);
   },
 );
 
@@ -43,6 +52,6 @@ describe('regression seeds', () => {
     // queued.
     ['etcd/etcd-faults', '45'],
   ])('%s, seed %s', (name, seed) => {
-    expect(complaints(bundled(name), [seed])).toEqual([]);
+    expect(listUnexpectedVerdicts(bundled(name), [seed])).toEqual([]);
   });
 });

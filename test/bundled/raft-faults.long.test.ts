@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 
 import { runScenario } from '../../src/scenario/run/run.ts';
-import { bundled, complaints } from './bundled.ts';
+import { bundled, listUnexpectedVerdicts } from './bundled.ts';
 
 it('the default faults find the stale read of unchecked leader-local reads within 200 seeds', () => {
   const reckless = bundled('raft/default-faults', (text) =>
@@ -17,18 +17,18 @@ it('the default faults find the stale read of unchecked leader-local reads withi
 
 it('every fault kind of the default profile has an effect in some run', () => {
   const scenario = bundled('raft/default-faults');
-  const drawn = new Set<string>();
-  const bitten = new Set<string>();
+  const generated = new Set<string>();
+  const effective = new Set<string>();
   for (let seed = 1; seed <= 60; seed += 1)
     for (const { kind, effect } of runScenario(scenario, { seed: `bite-${seed}` }).faults) {
-      drawn.add(kind);
-      if (effect > 0) bitten.add(kind);
+      generated.add(kind);
+      if (effect > 0) effective.add(kind);
     }
-  expect([...drawn].filter((kind) => !bitten.has(kind))).toEqual([]);
-  expect(drawn.size).toBeGreaterThan(10);
+  expect([...generated].filter((kind) => !effective.has(kind))).toEqual([]);
+  expect(generated.size).toBeGreaterThan(10);
 });
 
 it('Figure 8 loses a committed entry with the bug, under every seed', () => {
   const seeds = Array.from({ length: 30 }, (_, index) => `f8-${index + 1}`);
-  expect(complaints(bundled('raft/figure8-bug'), seeds)).toEqual([]);
+  expect(listUnexpectedVerdicts(bundled('raft/figure8-bug'), seeds)).toEqual([]);
 });

@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { check } from '../../src/checker/check.ts';
 import { compileRegisters } from '../../src/checker/linearizability/compile/compile-registers.ts';
 import {
-  modelTasks,
-  registerTasks,
+  compileModelTasks,
+  compileRegisterTasks,
 } from '../../src/checker/linearizability/compile/search-tasks.ts';
-import { modelNamed, variantFor } from '../../src/checker/models/catalogue.ts';
+import { findModel, selectVariant } from '../../src/checker/models/catalogue.ts';
 import { isRegisterModel } from '../../src/checker/models/register.ts';
 import { DEFAULT_BUDGET } from '../../src/checker/linearizability/search/budget.ts';
 import { depthFirstSearch } from '../../src/checker/linearizability/search/depth-first-search.ts';
@@ -69,19 +69,19 @@ describe.each(ORACLE_TYPES.map((type) => [type.name, type] as const))('%s', (_, 
   });
 
   it('the depth-first search and the frontier search agree', () => {
-    const model = variantFor(
-      modelNamed(type.model)!,
+    const model = selectVariant(
+      findModel(type.model)!,
       ['append'].filter(() => type.name === 'appending stores'),
     );
     for (const history of histories(type, 300)) {
       const { dialect } = history;
       const tasks = isRegisterModel(model)
-        ? registerTasks(
+        ? compileRegisterTasks(
             history,
             compileRegisters(history, model, dialect),
             new Set(Array.from({ length: history.columns.keys.length + 1 }, (__, i) => i)),
           )
-        : modelTasks(history, model, dialect);
+        : compileModelTasks(history, model, dialect);
       for (const { task } of tasks) {
         const a = frontierSearch(task, DEFAULT_BUDGET);
         const b = depthFirstSearch(task, DEFAULT_BUDGET);

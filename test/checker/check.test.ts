@@ -2,7 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { check } from '../../src/checker/check.ts';
 import { generateHistory } from '../../src/bench/checker/generate-history.ts';
 import type { GeneratedHistory } from '../../src/bench/checker/generate-history.ts';
-import { checkerBenchCases, runCheckerBench } from '../../src/bench/checker/run-checker-bench.ts';
+import {
+  listCheckerBenchCases,
+  runCheckerBench,
+} from '../../src/bench/checker/run-checker-bench.ts';
 import type { Model } from '../../src/checker/models/model.ts';
 import { matchMessage } from '../message.ts';
 import { verifiedRegister, verifyVerdict } from './oracle/verify-verdict.ts';
@@ -82,13 +85,13 @@ describe('an independent verifier checks certificates', () => {
       op(2, 'read', 2, 3, { output: 1 }),
     ]);
     const verdict = check(history, { model: 'register', witness: true });
-    const judge = (certificate: typeof verdict.certificate) =>
+    const verify = (certificate: typeof verdict.certificate) =>
       verifyVerdict(history, { ...verdict, certificate }, verifiedRegister(history.dialect)).reason;
-    expect(judge({ kind: 'order', orders: [[1, 0]] })).toEqual(matchMessage('#1', 'null'));
-    expect(judge({ kind: 'order', orders: [[0]] })).toEqual(matchMessage('#1'));
-    expect(judge({ kind: 'order', orders: [[0, 1, 1]] })).toEqual(matchMessage('#1'));
-    expect(judge({ kind: 'core', core: [0, 1], anyStart: false })).toEqual(matchMessage('order'));
-    expect(judge(undefined)).toMatch(/no certificate/);
+    expect(verify({ kind: 'order', orders: [[1, 0]] })).toEqual(matchMessage('#1', 'null'));
+    expect(verify({ kind: 'order', orders: [[0]] })).toEqual(matchMessage('#1'));
+    expect(verify({ kind: 'order', orders: [[0, 1, 1]] })).toEqual(matchMessage('#1'));
+    expect(verify({ kind: 'core', core: [0, 1], anyStart: false })).toEqual(matchMessage('order'));
+    expect(verify(undefined)).toMatch(/no certificate/);
   });
 });
 
@@ -199,7 +202,7 @@ describe('a history that does not fit the model is an error', () => {
 
 describe('the checker benchmark', () => {
   it('finds exactly the violations that its generator planted', () => {
-    const small = checkerBenchCases().map(({ name, generated: options }) => ({
+    const small = listCheckerBenchCases().map(({ name, generated: options }) => ({
       name,
       generated: { ...options, operations: 2_000 },
     }));

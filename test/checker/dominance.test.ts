@@ -4,7 +4,7 @@ import { CrashTable } from '../../src/checker/linearizability/search/crash-table
 import { keepUndominated } from '../../src/checker/linearizability/search/dominance.ts';
 
 /** Counts the undominated configurations. Each is [state, crash vector, used bits, spared bits]. */
-function kept(configs: readonly number[][], crash = new CrashTable()): number {
+function countUndominated(configs: readonly number[][], crash = new CrashTable()): number {
   const from = new ConfigTable(4);
   for (const config of configs) from.add(Int32Array.from(config), 0);
   const to = new ConfigTable(4);
@@ -15,13 +15,13 @@ function kept(configs: readonly number[][], crash = new CrashTable()): number {
 describe('one configuration dominates another', () => {
   it('when an operation is spared in it and used or free in the other', () => {
     expect(
-      kept([
+      countUndominated([
         [1, 0, 0b0, 0b1],
         [1, 0, 0b1, 0b0],
       ]),
     ).toBe(1);
     expect(
-      kept([
+      countUndominated([
         [1, 0, 0b0, 0b1],
         [1, 0, 0b0, 0b0],
       ]),
@@ -30,13 +30,13 @@ describe('one configuration dominates another', () => {
 
   it('but not when an operation is used in one and free in the other', () => {
     expect(
-      kept([
+      countUndominated([
         [1, 0, 0b001, 0b110],
         [1, 0, 0b000, 0b000],
       ]),
     ).toBe(2);
     expect(
-      kept([
+      countUndominated([
         [1, 0, 0b000, 0b110],
         [1, 0, 0b001, 0b000],
       ]),
@@ -45,7 +45,7 @@ describe('one configuration dominates another', () => {
 
   it('but not when their states differ', () => {
     expect(
-      kept([
+      countUndominated([
         [1, 0, 0, 0b1],
         [2, 0, 0, 0b0],
       ]),
@@ -57,7 +57,7 @@ describe('one configuration dominates another', () => {
     const one = crash.plus(0, 0);
     const other = crash.plus(0, 1);
     expect(
-      kept(
+      countUndominated(
         [
           [1, one, 0, 0],
           [1, 0, 0, 0],
@@ -66,7 +66,7 @@ describe('one configuration dominates another', () => {
       ),
     ).toBe(1);
     expect(
-      kept(
+      countUndominated(
         [
           [1, one, 0, 0],
           [1, other, 0, 0],
@@ -75,7 +75,7 @@ describe('one configuration dominates another', () => {
       ),
     ).toBe(2);
     expect(
-      kept(
+      countUndominated(
         [
           [1, one, 0, 0b11],
           [1, 0, 0, 0],
@@ -84,7 +84,7 @@ describe('one configuration dominates another', () => {
       ),
     ).toBe(2);
     expect(
-      kept(
+      countUndominated(
         [
           [1, crash.plus(one, 1), 0, 0],
           [1, other, 0, 0],

@@ -17,7 +17,7 @@ interface Event {
  * Lists the events of a history in order. An operation with an unknown outcome has no completion
  * event.
  */
-function eventsOf(history: History): Event[] {
+function listEvents(history: History): Event[] {
   const events = history
     .operations()
     .flatMap((op) => [
@@ -49,7 +49,7 @@ describe('the incremental checker', () => {
       for (let seed = 1; seed <= 150; seed++) {
         const draw = drawFrom(seed + 400_000);
         const history = randomHistory(draw, 8, 4, type.requests(), type.dialect, 8);
-        const events = eventsOf(history);
+        const events = listEvents(history);
         const checker = new IncrementalChecker(type.model, history.dialect);
         let stopped = -1;
         events.forEach(({ op, ends }, at) => {
@@ -76,13 +76,13 @@ describe('the incremental checker', () => {
       seed: 3,
     });
     const checker = new IncrementalChecker('register');
-    let most = 0;
-    for (const { op, ends } of eventsOf(history)) {
+    let maxRetained = 0;
+    for (const { op, ends } of listEvents(history)) {
       if (!ends) checker.invoke(op.process, op.f, op.key, op.input);
       else expect(checker.complete(op.process, op.status, op.output)).toBeUndefined();
-      most = Math.max(most, checker.retained);
+      maxRetained = Math.max(maxRetained, checker.retained);
     }
-    expect(most).toBeLessThan(200);
+    expect(maxRetained).toBeLessThan(200);
   });
 
   it('rejects an unknown operation, a second open operation and a completion without an invocation', () => {
@@ -102,13 +102,13 @@ describe('the incremental checker', () => {
 /**
  * Starts `clients` concurrent increments and completes `completed` of them, highest count first.
  */
-function increments(clients: number, answered: number): IncrementalChecker {
+function increments(clients: number, completed: number): IncrementalChecker {
   const checker = new IncrementalChecker('counter');
   for (let process = 0; process < clients; process++)
     checker.invoke(process, 'increment', undefined, null);
-  for (let value = answered; value >= 1; value--)
+  for (let value = completed; value >= 1; value--)
     expect(checker.complete(value, 'ok', value)).toBeUndefined();
-  for (let process = answered + 1; process < clients; process++)
+  for (let process = completed + 1; process < clients; process++)
     checker.complete(process, 'info', null);
   return checker;
 }
@@ -117,8 +117,8 @@ describe('the incremental checker at its limits', () => {
   it.each([
     ['configurations', 80, 60],
     ['concurrent operations', 200, 150],
-  ])('reports undecided and no violation when there are too many %s', (_, clients, answered) => {
-    const checker = increments(clients, answered);
+  ])('reports undecided and no violation when there are too many %s', (_, clients, completed) => {
+    const checker = increments(clients, completed);
     expect(checker.undecided).toBe(true);
     expect(checker.violation).toBeUndefined();
   });

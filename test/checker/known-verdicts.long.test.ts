@@ -17,7 +17,7 @@ function optionsFor(model: string): CheckOptions {
   return { model: 'register' };
 }
 
-async function judge(folder: string, known: KnownVerdict): Promise<string> {
+async function checkFile(folder: string, known: KnownVerdict): Promise<string> {
   const { history } = await readHistory(join(folder, known.file));
   return check(history, optionsFor(known.model)).verdict;
 }
@@ -36,7 +36,7 @@ describe('recorded histories get their known verdicts', () => {
     async () => {
       const wrong: string[] = [];
       for (const row of rows) {
-        const verdict = await judge(EXTERNAL_HISTORIES!, row);
+        const verdict = await checkFile(EXTERNAL_HISTORIES!, row);
         if (verdict !== expected[row.expected]) wrong.push(`${row.file}: ${verdict}`);
       }
       expect(wrong).toEqual([]);

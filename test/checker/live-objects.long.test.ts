@@ -4,7 +4,7 @@ import { check } from '../../src/checker/check.ts';
 import { checkAll } from '../../src/checker/consistency/lattice/check-all.ts';
 import { writeJsonl } from '../../src/history/formats/write-jsonl.ts';
 import { bruteForce, inClientOrder } from './oracle/brute-force.ts';
-import { LIVE_OBJECTS, liveHistory, roleOf, stepOf } from './oracle/live-objects.ts';
+import { LIVE_OBJECTS, liveHistory, createRole, createStep } from './oracle/live-objects.ts';
 import { drawFrom } from './oracle/random-histories.ts';
 
 /** The total number of histories. Set `SPLITBRAIN_ORACLE=200000` for a thorough run. */
@@ -13,7 +13,7 @@ const each = Math.ceil(total / LIVE_OBJECTS.length);
 
 describe(`the checker agrees with brute force on slightly corrupted histories (${each} per data type)`, () => {
   it.each(LIVE_OBJECTS.map((object) => [object.name, object] as const))('%s', (_, object) => {
-    const [step, role] = [stepOf(object), roleOf(object)];
+    const [step, role] = [createStep(object), createRole(object)];
     let holding = 0;
     for (let seed = 1; seed <= each; seed++) {
       const draw = drawFrom(seed * 7 + 1);

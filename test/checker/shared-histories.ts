@@ -14,11 +14,11 @@ export const NEEDS_EXTERNAL_HISTORIES = skipUnless(
 );
 
 /** The folder of the histories that this project recorded. */
-export const OWN_HISTORIES = join(dirname(fileURLToPath(import.meta.url)), '..', 'histories');
+export const RECORDED_HISTORIES = join(dirname(fileURLToPath(import.meta.url)), '..', 'histories');
 
 /** Lists the recorded fixtures. A name with `-ok.` comes from a correct system. */
-export const ownHistories = (): { file: string; isCorrect: boolean }[] =>
-  readdirSync(OWN_HISTORIES)
+export const listRecordedHistories = (): { file: string; isCorrect: boolean }[] =>
+  readdirSync(RECORDED_HISTORIES)
     .filter((file) => file !== 'README.md')
     .map((file) => ({ file, isCorrect: file.includes('-ok.') }));
 

@@ -7,7 +7,7 @@ import type { Model } from '../../src/checker/models/model.ts';
 import { NO_READ_NOTE } from '../../src/checker/verdict/untested.ts';
 import { History } from '../../src/history/history.ts';
 import { parseHistory } from '../../src/history/formats/read-history.ts';
-import { judge } from '../../src/scenario/checks/judged.ts';
+import { evaluate } from '../../src/scenario/checks/evaluate.ts';
 import { matchMessage } from '../message.ts';
 import { sequence } from './workloads/sequence.ts';
 
@@ -121,8 +121,8 @@ it('a custom model is not exercised when all its reads or all its writes failed'
     step: (state, { f, output }) =>
       f === 'turn' ? state + 1 : output === state ? state : undefined,
   };
-  const findCause = (turn: 'ok' | 'fail', look: 'ok' | 'fail', seen: string): unknown =>
-    check(sequence([0, 'turn', 'nil', 'nil', turn], [0, 'look', 'nil', seen, look]), { model })
+  const findCause = (turn: 'ok' | 'fail', query: 'ok' | 'fail', seen: string): unknown =>
+    check(sequence([0, 'turn', 'nil', 'nil', turn], [0, 'look', 'nil', seen, query]), { model })
       .vacuousCause;
   expect(findCause('ok', 'fail', 'nil')).toBe('reads-failed');
   expect(findCause('fail', 'ok', '0')).toBe('writes-failed');
@@ -131,13 +131,13 @@ it('a custom model is not exercised when all its reads or all its writes failed'
 
 it.each(Object.entries(CASES))(
   '%s is not exercised unless an operation observes the state',
-  (model, [changes, look]) => {
+  (model, [changes, query]) => {
     const blind = check(historyOf(changes), { model });
     expect(blind.verdict).toBe('holds');
     expect(blind.vacuous).toEqual(matchMessage());
-    const told = check(historyOf([...changes, look]), { model });
-    expect(told.verdict).toBe('holds');
-    expect(told.vacuous).toBeUndefined();
+    const observed = check(historyOf([...changes, query]), { model });
+    expect(observed.verdict).toBe('holds');
+    expect(observed.vacuous).toBeUndefined();
   },
 );
 
@@ -151,15 +151,17 @@ it('lock operations observe the state, and so do those of a custom model by defa
       { model: 'lock' },
     ).vacuous,
   ).toBeUndefined();
-  const own: Model<number> = {
+  const custom: Model<number> = {
     name: 'meter',
     functions: ['turn'],
     init: () => 0,
     step: (state) => state + 1,
   };
   const turned = historyOf([['turn', null]]);
-  expect(check(turned, { model: own }).vacuous).toBeUndefined();
-  expect(check(turned, { model: { ...own, observes: () => false } }).vacuous).toMatch(/^only turn/);
+  expect(check(turned, { model: custom }).vacuous).toBeUndefined();
+  expect(check(turned, { model: { ...custom, observes: () => false } }).vacuous).toMatch(
+    /^only turn/,
+  );
 });
 
 it('a history of only adds is not exercised at any level or in a run, but passes the matcher', () => {
@@ -171,7 +173,7 @@ it('a history of only adds is not exercised at any level or in a run, but passes
   const held = levels.filter(({ verdict }) => verdict === 'holds');
   expect(held.length).toBeGreaterThan(1);
   expect(held.filter(({ vacuous }) => vacuous === undefined)).toEqual([]);
-  expect(judge(blind, { model: 'set' })).toMatchObject({
+  expect(evaluate(blind, { model: 'set' })).toMatchObject({
     outcome: 'passed',
     properties: [
       {
@@ -186,7 +188,9 @@ it('a history of only adds is not exercised at any level or in a run, but passes
 it('a workload without reads is inconclusive, and a run reports it as not exercised', () => {
   const blind = historyOf([['add', 1]]);
   expect(check(blind, { model: 'set-full' }).verdict).toBe('inconclusive');
-  expect(judge(blind, { model: 'set-full' }).properties[0]).toMatchObject({ verdict: 'vacuous' });
+  expect(evaluate(blind, { model: 'set-full' }).properties[0]).toMatchObject({
+    verdict: 'vacuous',
+  });
   const paid = historyOf([['transfer', { from: 'a', to: 'b', amount: 1 }]]);
   expect(check(paid, { model: 'bank', initial: 10 }).verdict).toBe('inconclusive');
 });

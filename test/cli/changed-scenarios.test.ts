@@ -3,10 +3,10 @@ import { expect, it } from 'vitest';
 import { withChanges } from '../../src/cli/inputs/changed-scenarios.ts';
 import { sweep } from '../../src/cli/commands/sweep.ts';
 import { loadScenario, selectScenarios } from '../../src/cli/inputs/find-scenarios.ts';
-import { loadChanged } from '../../src/cli/inputs/load-changed.ts';
-import { loadOwnCode } from '../../src/cli/inputs/load-own-code.ts';
-import { captured } from '../../src/cli/io/output.ts';
-import { inHostTurn } from '../../src/sim/engine/promise-jobs.ts';
+import { loadChangedScenarios } from '../../src/cli/inputs/load-changed.ts';
+import { loadUserCode } from '../../src/cli/inputs/load-user-code.ts';
+import { captureOutput } from '../../src/cli/io/output.ts';
+import { onNextMacrotask } from '../../src/sim/engine/promise-jobs.ts';
 import { matchMessage } from '../message.ts';
 
 const entries = selectScenarios(['inconsistency-window']);
@@ -25,8 +25,8 @@ it('overrides existing keys and adds missing ones', () => {
 
 it.each(['faults.cut.for=2s', 'faults[0].for=2s'])(
   'overrides one fault in a list: %s',
-  (written) => {
-    const [changed] = withChanges(selectScenarios(['showcase']), [written]);
+  (override) => {
+    const [changed] = withChanges(selectScenarios(['showcase']), [override]);
     const [cut, moves] = loadScenario(changed!.file).faults;
     expect(cut).toMatchObject({ id: 'cut', end: { forUs: 2_000_000 } });
     expect(moves!.id).toBe('c1-moves-on');
@@ -43,8 +43,8 @@ it.each([
   ['ttl', matchMessage('--set ttl')],
   ['config..ttl=1', matchMessage('config..ttl')],
   ['config.ttl={', matchMessage('YAML')],
-])('rejects --set %s', (written, said) => {
-  expect(() => withChanges(entries, [written])).toThrow(said);
+])('rejects --set %s', (override, message) => {
+  expect(() => withChanges(entries, [override])).toThrow(message);
 });
 
 it('reports an unknown key with a suggestion', () => {
@@ -54,7 +54,7 @@ it('reports an unknown key with a suggestion', () => {
 
 it('sweeps a key and finds where a metric changes most', async () => {
   const options = { over: 'config.shipEvery=0s,10ms,100ms', metric: ['window-max'], seeds: 1 };
-  const { code, stdout } = await captured(() => sweep('inconsistency-window', options));
+  const { code, stdout } = await captureOutput(() => sweep('inconsistency-window', options));
   expect(code).toBe(0);
   expect(stdout).toMatch(/^config\.shipEvery +window-max\n0s +\S+ ms\n10ms +\S+ ms\n100ms /);
   expect(stdout).toEqual(matchMessage('config.shipEvery', '10ms', '100ms'));
@@ -67,8 +67,8 @@ const ORDERS = 'examples/orders.yaml';
 
 /** Loads the changed services first, as a command does. */
 async function ordersWith(...set: readonly string[]): Promise<ReturnType<typeof loadScenario>> {
-  await loadOwnCode([ORDERS], []);
-  await loadChanged([ORDERS], { set });
+  await loadUserCode([ORDERS], []);
+  await loadChangedScenarios([ORDERS], { set });
   const [changed] = withChanges(selectScenarios([ORDERS]), set);
   return loadScenario(changed!.file);
 }
@@ -96,15 +96,15 @@ it.each([
   ['services.cache=redsi', matchMessage('services.cache', '"redis"')],
   ['disk.snyc=5ms', matchMessage('disk.snyc', '"snyc"')],
   ['faults=defualt', matchMessage('faults', '"default"')],
-])('names the invalid key of a services file for --set %s', async (written, said) => {
-  await expect(ordersWith(written)).rejects.toThrow(said);
+])('names the invalid key of a services file for --set %s', async (override, message) => {
+  await expect(ordersWith(override)).rejects.toThrow(message);
 });
 
 it('sweeps a key of a services file', async () => {
   const options = { over: 'clients.count=1,2', metric: ['requests-answered'], seeds: 1 };
-  await loadOwnCode([ORDERS], []);
-  await loadChanged([ORDERS], options);
-  const { code, stdout } = await captured(() => inHostTurn(() => sweep(ORDERS, options)));
+  await loadUserCode([ORDERS], []);
+  await loadChangedScenarios([ORDERS], options);
+  const { code, stdout } = await captureOutput(() => onNextMacrotask(() => sweep(ORDERS, options)));
   expect(code).toBe(0);
   expect(stdout).toMatch(/^clients\.count +requests-answered\n1 +\d+\n2 +\d+\n/);
 });

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 
-import { checkFiles, filesAmong } from '../../src/cli/commands/check.ts';
-import { captured, type Captured } from '../../src/cli/io/output.ts';
+import { checkFiles, separateFiles } from '../../src/cli/commands/check.ts';
+import { captureOutput, type Captured } from '../../src/cli/io/output.ts';
 import { matchMessage } from '../message.ts';
 
 let folder = '';
@@ -29,7 +29,7 @@ afterAll(() => {
 });
 
 function check(files: readonly string[], consistency?: readonly string[]): Promise<Captured> {
-  return captured(() =>
+  return captureOutput(() =>
     checkFiles(files.map(path), {
       format: 'auto',
       order: 'line',
@@ -63,9 +63,9 @@ it('treats a file name after -c as a history file', () => {
     order: 'line',
     consistency: ['causal', path('good.jsonl')],
   } as const;
-  expect(filesAmong([], options)).toMatchObject({
+  expect(separateFiles([], options)).toMatchObject({
     files: [path('good.jsonl')],
     options: { consistency: ['causal'] },
   });
-  expect(() => filesAmong([], { ...options, consistency: ['causal'] })).toThrow(matchMessage());
+  expect(() => separateFiles([], { ...options, consistency: ['causal'] })).toThrow(matchMessage());
 });

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { Argument, Command, Option } from 'commander';
 import { describe, expect, it } from 'vitest';
-import { completionScript, SHELLS } from '../../src/cli/completion.ts';
+import { generateCompletionScript, SHELLS } from '../../src/cli/completion.ts';
 
 const program = new Command('splitbrain');
 program
@@ -15,7 +15,7 @@ corpus.command('add').description('pin one').option('--name <name>', 'under this
 
 /** Returns the completions that bash offers after these words. */
 function offered(...words: readonly string[]): string[] {
-  const script = `${completionScript(program, 'bash')}
+  const script = `${generateCompletionScript(program, 'bash')}
 splitbrain() { printf '      "name": "raft/showcase",\\n'; }
 COMP_WORDS=(${words.map((word) => `'${word}'`).join(' ')}); COMP_CWORD=$((\${#COMP_WORDS[@]}-1))
 cd /; _splitbrain; printf '%s\\n' "\${COMPREPLY[@]}"`;
@@ -39,13 +39,13 @@ describe('completion', () => {
   });
 
   it.each(SHELLS)('%s names every command and every long option', (shell) => {
-    const script = completionScript(program, shell);
+    const script = generateCompletionScript(program, shell);
     for (const word of ['export', 'corpus', 'add', 'format', 'max', 'name', 'edn dot'])
       expect(script).toContain(word);
   });
 
   it('fish escapes single quotes', () => {
-    expect(completionScript(program, 'fish')).toContain(
+    expect(generateCompletionScript(program, 'fish')).toContain(
       "-d 'write it for users'\\''' tools'".replace("'\\'''", "'\\''"),
     );
   });

@@ -14,12 +14,12 @@ vi.mock('node:fs', async (importOriginal) => {
 });
 
 /** The output of the current test. */
-let told = '';
+let output = '';
 
 beforeEach(() => {
-  told = '';
+  output = '';
   vi.mocked(fs.writeSync).mockImplementation((_fd: number, bytes: unknown) => {
-    told += String(bytes);
+    output += String(bytes);
     return (bytes as Uint8Array).byteLength;
   });
 });
@@ -57,24 +57,24 @@ describe('exit codes', () => {
     ],
   ])('are set for %s', (_, error, code, text) => {
     expect(exitForError(error)).toBe(code);
-    expect(told).toBe(text);
+    expect(output).toBe(text);
   });
 
   it('are 3 for access to the host, with a stack trace', () => {
     expect(exitForError(new AmbientAccessError('Date.now'))).toBe(3);
-    expect(told).toEqual(matchMessage(/^! NON-DETERMINISTIC/, 'AmbientAccessError', 'Date.now'));
-    expect(told).toMatch(/\n +at .*exit-codes\.test\.ts:\d+/);
+    expect(output).toEqual(matchMessage(/^! NON-DETERMINISTIC/, 'AmbientAccessError', 'Date.now'));
+    expect(output).toMatch(/\n +at .*exit-codes\.test\.ts:\d+/);
   });
 
   it('are 70 for an unexpected error, with a stack trace', () => {
     expect(exitForError(new RangeError('index 5 of 3'))).toBe(70);
-    expect(told).toEqual(matchMessage('RangeError: index 5 of 3'));
-    expect(told).toMatch(STACK_FRAME);
+    expect(output).toEqual(matchMessage('RangeError: index 5 of 3'));
+    expect(output).toMatch(STACK_FRAME);
   });
 
   it('are 70 for a thrown value that is not an Error', () => {
     expect(exitForError('a string')).toBe(70);
-    expect(told).toEqual(matchMessage('a string'));
+    expect(output).toEqual(matchMessage('a string'));
   });
 
   it('do not change if stderr is closed', () => {

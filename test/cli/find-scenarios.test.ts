@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import {
-  allScenarios,
+  listAllScenarios,
   loadScenario,
   selectScenarios,
 } from '../../src/cli/inputs/find-scenarios.ts';
@@ -29,7 +29,7 @@ const names = (...args: readonly string[]): string[] =>
 
 describe('selecting scenarios', () => {
   it('lists project and bundled scenarios in name order', () => {
-    const all = allScenarios().map(({ qualifiedName }) => qualifiedName);
+    const all = listAllScenarios().map(({ qualifiedName }) => qualifiedName);
     expect(all).toContain('mine/one');
     expect(all).toContain('raft/default-faults');
     expect(all).toEqual([...all].sort((a, b) => (a < b ? -1 : 1)));
@@ -53,13 +53,13 @@ describe('selecting scenarios', () => {
   });
 
   it('exits with code 4 for an ambiguous part, and lists the shortest match first', () => {
-    const error = refused(() => names('herd'));
+    const error = catchCommandError(() => names('herd'));
     expect(error.exitCode).toBe(4);
     expect(error.message.split('\n').slice(0, 2)).toEqual([
       matchMessage('"herd"'),
       '  zookeeper/zk-herd',
     ]);
-    expect(refused(() => names('raft')).message).toEqual(
+    expect(catchCommandError(() => names('raft')).message).toEqual(
       matchMessage(/\d+/, 'splitbrain list "raft"'),
     );
   });
@@ -69,20 +69,20 @@ describe('selecting scenarios', () => {
   });
 
   it('exits with code 4 for an unknown name, and suggests the closest one', () => {
-    const error = refused(() => names('defualt-faults'));
+    const error = catchCommandError(() => names('defualt-faults'));
     expect(error.exitCode).toBe(4);
     expect(error.message).toEqual(matchMessage('"defualt-faults"', '"default-faults"'));
-    expect(refused(() => names('zzzzzzzzzzzz')).message).toContain('`splitbrain list`');
+    expect(catchCommandError(() => names('zzzzzzzzzzzz')).message).toContain('`splitbrain list`');
   });
 
   it('names an unreadable file and the reason', () => {
-    const error = refused(() => loadScenario('nowhere.yaml'));
+    const error = catchCommandError(() => loadScenario('nowhere.yaml'));
     expect(error.exitCode).toBe(64);
     expect(error.message).toEqual(matchMessage('nowhere.yaml'));
   });
 });
 
-function refused(action: () => unknown): CommandError {
+function catchCommandError(action: () => unknown): CommandError {
   try {
     action();
   } catch (error) {

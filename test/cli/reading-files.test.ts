@@ -3,7 +3,11 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { Ledger, readTally, type CampaignHeader } from '../../src/search/campaign/ledger.ts';
+import {
+  CampaignState,
+  readTally,
+  type CampaignHeader,
+} from '../../src/search/campaign/campaign-state.ts';
 import { emptyTally } from '../../src/search/campaign/tally.ts';
 import { loadScenario, readText } from '../../src/cli/inputs/find-scenarios.ts';
 import { matchMessage } from '../message.ts';
@@ -16,7 +20,7 @@ describe('an input file', () => {
   afterAll(() => {
     rmSync(folder, { recursive: true });
   });
-  const written = (name: string, content: string | Buffer): string => {
+  const writeTemporary = (name: string, content: string | Buffer): string => {
     const file = join(folder, name);
     writeFileSync(file, content);
     return file;
@@ -29,13 +33,14 @@ describe('an input file', () => {
     ['carriage returns alone', (text: string) => text.replaceAll('\n', '\r')],
   ])('gives the same scenario with %s', (_, save) => {
     const plain = 'scenarios/raft/default-faults.yaml';
-    const saved = written('saved.yaml', save(readFileSync(plain, 'utf8')));
-    const textOf = (file: string): string => JSON.stringify({ ...loadScenario(file), file: '' });
-    expect(textOf(saved)).toBe(textOf(plain));
+    const saved = writeTemporary('saved.yaml', save(readFileSync(plain, 'utf8')));
+    const serializeScenario = (file: string): string =>
+      JSON.stringify({ ...loadScenario(file), file: '' });
+    expect(serializeScenario(saved)).toBe(serializeScenario(plain));
   });
 
   it('is rejected with a line number if it is not UTF-8', () => {
-    const file = written('latin1.yaml', Buffer.from('name: a\ntitle: caf\xe9\n', 'latin1'));
+    const file = writeTemporary('latin1.yaml', Buffer.from('name: a\ntitle: caf\xe9\n', 'latin1'));
     expect(() => readText(file)).toThrow(matchMessage('latin1.yaml:2', '0xe9', '"title: caf"'));
   });
 
@@ -49,12 +54,12 @@ describe('an input file', () => {
       shard: null,
     };
     const file = join(folder, 'state');
-    const ledger = new Ledger(file, header, false);
+    const ledger = new CampaignState(file, header, false);
     ledger.open();
     ledger.add(0, 3, { ...emptyTally(), runs: 3 });
     ledger.flush();
     writeFileSync(file, Buffer.from(`\ufeff${readFileSync(file, 'utf8')}`, 'utf16le'));
-    expect(new Ledger(file, header, true).tally.runs).toBe(3);
+    expect(new CampaignState(file, header, true).tally.runs).toBe(3);
     expect(readTally(file)?.runs).toBe(3);
   });
 });

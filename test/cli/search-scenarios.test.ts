@@ -5,8 +5,8 @@ import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 
 import { CHINESE_TERMS } from '../../src/cli/search/chinese-terms.ts';
-import { FAMILY_WORDS } from '../../src/cli/search/family-words.ts';
-import { screenful } from '../../src/cli/search/list-scenarios.ts';
+import { FAMILY_KEYWORDS } from '../../src/cli/search/family-keywords.ts';
+import { formatScreenful } from '../../src/cli/search/list-scenarios.ts';
 import { ScenarioSearch, type Searchable } from '../../src/cli/search/search-scenarios.ts';
 import { matchMessage } from '../message.ts';
 
@@ -25,7 +25,7 @@ const bundled = FAMILIES.flatMap((family) =>
   }),
 );
 const search = new ScenarioSearch(bundled);
-const found = (question: string): string[] => search.find(question).map(({ name }) => name);
+const found = (query: string): string[] => search.find(query).map(({ name }) => name);
 
 describe('scenario search', () => {
   it('ranks the most relevant scenario first', () => {
@@ -45,8 +45,8 @@ describe('scenario search', () => {
     ['缓存雪崩', 'load/avalanche-equal-expiry'],
     ['熔断', 'load/cascade-with-breaker'],
     ['Redis重启后的锁', 'redlock/redis-planned-restart'],
-  ])('%s finds %s', (question, name) => {
-    expect(found(question).slice(0, 3)).toContain(name);
+  ])('%s finds %s', (query, name) => {
+    expect(found(query).slice(0, 3)).toContain(name);
   });
 
   it('分布式锁 finds all three lock services and nothing else', () => {
@@ -56,7 +56,7 @@ describe('scenario search', () => {
 
   it('has matching scenarios for every Chinese term and every family', () => {
     expect(Object.keys(CHINESE_TERMS).filter((term) => found(term).length === 0)).toEqual([]);
-    expect(new Set(Object.keys(FAMILY_WORDS))).toEqual(new Set(FAMILIES));
+    expect(new Set(Object.keys(FAMILY_KEYWORDS))).toEqual(new Set(FAMILIES));
   });
 
   it("suggests similar terms in the query's language if nothing matches", () => {
@@ -79,7 +79,7 @@ describe('a list of search results', () => {
   }));
 
   it('fits the terminal, wraps between words and counts the omitted results', () => {
-    const lines = screenful(listed, 80, 24);
+    const lines = formatScreenful(listed, 80, 24);
     expect(lines.length).toBeLessThan(24);
     expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(80);
     expect(lines.join(' ').replaceAll(/ +/g, ' ')).toContain('as many are [violates linearizable');
@@ -88,6 +88,6 @@ describe('a list of search results', () => {
   });
 
   it('omits the count if all results fit', () => {
-    expect(screenful(listed.slice(0, 1), Infinity, 24)).toHaveLength(1);
+    expect(formatScreenful(listed.slice(0, 1), Infinity, 24)).toHaveLength(1);
   });
 });

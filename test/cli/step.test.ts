@@ -1,18 +1,18 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { runLine } from '../../src/cli/step/commands.ts';
-import { stateDiff } from '../../src/cli/step/state-diff.ts';
+import { diffStates } from '../../src/cli/step/state-diff.ts';
 import { StepError, Stepper } from '../../src/cli/step/stepper.ts';
 import { PLAIN } from '../../src/report/text/format.ts';
-import { spansOf } from '../../src/report/trace/fault-spans.ts';
-import { operationRows } from '../../src/report/trace/operation-rows.ts';
+import { collectSpans } from '../../src/report/trace/fault-spans.ts';
+import { findOperationRows } from '../../src/report/trace/operation-rows.ts';
 import { type Detail, matchMessage } from '../message.ts';
 import { recorded } from '../report/trace/recorded.ts';
 
 const run = recorded('raft/showcase');
 const { events, trace } = run.result;
-const [cut, movesOn] = spansOf(run).faults;
+const [cut, movesOn] = collectSpans(run).faults;
 /** Operation #3 is the stale read. */
-const staleRead = operationRows(trace)[3]!;
+const staleRead = findOperationRows(trace)[3]!;
 const invoked = trace.row(staleRead.invokeRow).event;
 const completed = trace.row(staleRead.completeRow).event;
 let stepper: Stepper;
@@ -22,89 +22,95 @@ beforeEach(() => {
 });
 
 /** Runs commands and returns the output of the last one. */
-function says(...commands: readonly string[]): string {
+function runCommands(...commands: readonly string[]): string {
   return commands.map((line) => [...runLine(stepper, line)].join('\n')).at(-1)!;
 }
 
 /** Runs commands and returns the event at which they leave the stepper. */
 function eventAfter(...commands: readonly string[]): number {
-  says(...commands);
+  runCommands(...commands);
   return stepper.event;
 }
 
 /** Expects that a command throws a StepError with these details, and stays at its event. */
-function expectRefusal(line: string, ...details: readonly Detail[]): void {
+function expectRejection(line: string, ...details: readonly Detail[]): void {
   const { event } = stepper;
-  expect(() => says(line)).toThrow(StepError);
-  expect(() => says(line)).toThrow(matchMessage(...details));
+  expect(() => runCommands(line)).toThrow(StepError);
+  expect(() => runCommands(line)).toThrow(matchMessage(...details));
   expect(stepper.event).toBe(event);
 }
 
 describe('replay --step', () => {
   it('steps forwards and backwards by one or many events', () => {
-    expect(says('step')).toEqual(matchMessage(1, 'n1'));
-    expect(says('s 9', 'back 3')).toContain(' 7 ');
+    expect(runCommands('step')).toEqual(matchMessage(1, 'n1'));
+    expect(runCommands('s 9', 'back 3')).toContain(' 7 ');
     expect(stepper.event).toBe(7);
     expect(eventAfter('b 100')).toBe(0);
-    expectRefusal('back');
-    says(`goto ${events}`);
-    expectRefusal('step', events);
+    expectRejection('back');
+    runCommands(`goto ${events}`);
+    expectRejection('step', events);
   });
 
   it('shows the same event from either direction', () => {
-    const there = says('goto 300');
-    expect(says('step', 'back')).toBe(there);
-    expect(says('goto 500', 'goto 300')).toBe(there);
+    const there = runCommands('goto 300');
+    expect(runCommands('step', 'back')).toBe(there);
+    expect(runCommands('goto 500', 'goto 300')).toBe(there);
   });
 
   it('stops at the next fault, role change, node event, operation event or violation', () => {
     expect(eventAfter('fault')).toBe(cut!.startEvent);
     expect(eventAfter('fault')).toBe(movesOn!.startEvent);
-    expect(says('state')).toContain('⇒ n2: candidate t2');
-    expect(says('state n1')).toContain('⇒ n1: follower t2');
-    expect(says('goto cut', 'node n3')).toMatch(/n3 /);
+    expect(runCommands('state')).toContain('⇒ n2: candidate t2');
+    expect(runCommands('state n1')).toContain('⇒ n1: follower t2');
+    expect(runCommands('goto cut', 'node n3')).toMatch(/n3 /);
     expect(eventAfter('op #3')).toBe(invoked);
-    expect(says('op 3')).toEqual(matchMessage('n1', 'ClientRequest'));
+    expect(runCommands('op 3')).toEqual(matchMessage('n1', 'ClientRequest'));
     expect(eventAfter('violation')).toBe(completed);
-    expect(says(`goto ${events}`, 'v').split('\n')[0]).toEqual(matchMessage(completed));
+    expect(runCommands(`goto ${events}`, 'v').split('\n')[0]).toEqual(matchMessage(completed));
     expect(stepper.event).toBe(completed);
   });
 
   it("shows what an event changed in a node, or the node's full state", () => {
-    const changed = says('goto cut', 'state', 'inspect');
+    const changed = runCommands('goto cut', 'state', 'inspect');
     expect(changed).toContain('n2 (up): candidate t2 log 1..3 commit 3');
     expect(changed).toContain('  - raft.currentTerm: 1\n  + raft.currentTerm: 2');
     expect(changed).not.toContain('raft.commitIndex');
-    expect(says('inspect n2 full')).toContain('  raft.commitIndex: 3');
-    expect(says('inspect n3')).toEqual(matchMessage('n3', 'inspect NODE full'));
-    says('goto 0');
-    expectRefusal('inspect', 'step');
+    expect(runCommands('inspect n2 full')).toContain('  raft.commitIndex: 3');
+    expect(runCommands('inspect n3')).toEqual(matchMessage('n3', 'inspect NODE full'));
+    runCommands('goto 0');
+    expectRejection('inspect', 'step');
   });
 
   it('shows the causes, nearby events, faults and operations', () => {
-    expect(says('goto cut', 'state', 'why').split('\n').at(-1)).toEqual(matchMessage('fault'));
-    expect(says('goto 100', 'list 2').match(/^ +(98|99|100|101|102) /gm)!.length).toBeGreaterThan(
-      4,
+    expect(runCommands('goto cut', 'state', 'why').split('\n').at(-1)).toEqual(
+      matchMessage('fault'),
     );
-    expect(says('faults')).toEqual(matchMessage('cut', cut!.startEvent, cut!.endEvent!, '[n1]'));
-    expect(says('ops')).toEqual(matchMessage('#3', invoked, completed, 'c2', 'read x ok -> 1'));
+    expect(
+      runCommands('goto 100', 'list 2').match(/^ +(98|99|100|101|102) /gm)!.length,
+    ).toBeGreaterThan(4);
+    expect(runCommands('faults')).toEqual(
+      matchMessage('cut', cut!.startEvent, cut!.endEvent!, '[n1]'),
+    );
+    expect(runCommands('ops')).toEqual(
+      matchMessage('#3', invoked, completed, 'c2', 'read x ok -> 1'),
+    );
   });
 
   it('keeps the position after what-if until the runs diverge, and supports undo', () => {
-    const before = says('goto 100', 'what-if cut');
+    const before = runCommands('goto 100', 'what-if cut');
     expect(before).toEqual(matchMessage('cut', cut!.startEvent - 1));
     expect(before).toEqual(matchMessage(/linearizable.*violated.*passed/));
     expect(before).toEqual(matchMessage('undo'));
     expect(stepper.event).toBe(100);
-    says('undo', 'violation');
-    const original = stepper.where();
-    expect(says('what-if cut')).toEqual(matchMessage('undo'));
+    runCommands('undo', 'violation');
+    const original = stepper.formatPosition();
+    expect(runCommands('what-if cut')).toEqual(matchMessage('undo'));
     expect(stepper.event).toBe(cut!.startEvent);
-    expect(stepper.where()).toEqual(matchMessage(cut!.startEvent, 1));
-    expectRefusal('violation');
-    says('undo');
-    expect([stepper.event, stepper.where()]).toEqual([completed, original]);
-    expectRefusal('undo', 'what-if');
+    expect(stepper.formatPosition()).toEqual(matchMessage(cut!.startEvent, 1));
+    expectRejection('violation');
+    runCommands('undo');
+    expect([stepper.event, stepper.formatPosition()]).toEqual([completed, original]);
+    expectRejection('undo', 'what-if');
   });
 
   it.each<[string, Detail[]]>([
@@ -117,8 +123,8 @@ describe('replay --step', () => {
     ['what-if', ['cut, c1-moves-on']],
     ['what-if f9', ['f9', 'cut, c1-moves-on']],
   ])('rejects %s without moving', (line, details) => {
-    says('goto 50');
-    expect(() => says(line)).toThrow(matchMessage(...details));
+    runCommands('goto 50');
+    expect(() => runCommands(line)).toThrow(matchMessage(...details));
     expect(stepper.event).toBe(50);
   });
 
@@ -135,18 +141,18 @@ describe('replay --step', () => {
       'what-if',
       'quit',
     ])
-      expect(says('help')).toContain(name);
+      expect(runCommands('help')).toContain(name);
   });
 });
 
 it('diffs two states leaf by leaf', () => {
   const before = { term: 1, log: { last: 3, entries: ['a'] }, gone: true };
   const after = { term: 2, log: { last: 3, entries: ['a'] }, come: null };
-  expect(stateDiff(before, after)).toEqual([
+  expect(diffStates(before, after)).toEqual([
     '- term: 1',
     '+ term: 2',
     '- gone: true',
     '+ come: null',
   ]);
-  expect(stateDiff(after, after)).toEqual([]);
+  expect(diffStates(after, after)).toEqual([]);
 });

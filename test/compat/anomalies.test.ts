@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { check } from '../../src/checker/check.ts';
 import { parseHistory } from '../../src/history/formats/read-history.ts';
-import { recorded, RELEASES } from './release.ts';
+import { readRecorded, RELEASES } from './release.ts';
 
 interface Recorded {
   readonly model: string;
@@ -17,7 +17,7 @@ const NAMED = RELEASES.filter((release) =>
 
 /** Failure buckets and corpus entries store these names, so a renamed anomaly needs an alias. */
 describe.each(NAMED)('anomaly names are unchanged since %s', (release) => {
-  it.each(recorded<Recorded[]>(release, 'anomalies.json'))('$model: $kind', (was) => {
+  it.each(readRecorded<Recorded[]>(release, 'anomalies.json'))('$model: $kind', (was) => {
     const { history } = parseHistory(was.history.join('\n'));
     expect(check(history, { model: was.model }).anomaly?.kind).toBe(was.kind);
   });

@@ -5,7 +5,7 @@ import ts from 'typescript';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { listExports } from '../../tools/compat/surface.mjs';
 import { TypeComparison } from './compare-types.ts';
-import { packed, readPrograms, RELEASES, writeFiles } from './release.ts';
+import { readPacked, readPrograms, RELEASES, writeFiles } from './release.ts';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 
@@ -42,7 +42,7 @@ const SAMPLES: readonly (readonly [old: string, now: string, problem?: string])[
 
 // Inside the project, so that the declarations find the types of vitest and Node.js.
 const folder = mkdtempSync(join(ROOT, 'node_modules', '.compat-'));
-const libraries = new Map(RELEASES.map((name) => [name, packed<Library>(name, 'library')]));
+const libraries = new Map(RELEASES.map((name) => [name, readPacked<Library>(name, 'library')]));
 const current = (entry: string): string => join(ROOT, 'dist', `${entry}.d.ts`);
 const sources = new Map<string, string[]>();
 let program: ts.Program;

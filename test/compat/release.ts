@@ -12,13 +12,13 @@ export const RELEASES = readdirSync(HERE, { withFileTypes: true })
   .filter((entry) => entry.isDirectory())
   .map(({ name }) => name);
 
-export function packed<T>(release: string, name: string): T {
+export function readPacked<T>(release: string, name: string): T {
   return JSON.parse(
     gunzipSync(readFileSync(join(HERE, release, `${name}.json.gz`))).toString(),
   ) as T;
 }
 
-export function recorded<T>(release: string, file: string): T {
+export function readRecorded<T>(release: string, file: string): T {
   return JSON.parse(readFileSync(join(HERE, release, file), 'utf8')) as T;
 }
 
@@ -32,7 +32,7 @@ interface Programs {
 /** Returns the user programs that were recorded for a release. The first release has none. */
 export function readPrograms(release: string): Programs {
   return existsSync(join(HERE, release, 'programs.json.gz'))
-    ? packed<Programs>(release, 'programs')
+    ? readPacked<Programs>(release, 'programs')
     : { files: {}, scenarios: {} };
 }
 
@@ -50,7 +50,7 @@ export function writeFiles(folder: string, files: Readonly<Record<string, string
  * Creates a temporary project with the files that a release stored: scenarios, runs, campaigns,
  * shards and a corpus.
  */
-export function workshopOf(release: string): string {
+export function createProject(release: string): string {
   const folder = mkdtempSync(join(tmpdir(), `splitbrain-${release}-`));
   cpSync(join(HERE, release, 'files'), folder, { recursive: true });
   renameSync(join(folder, 'dot-splitbrain'), join(folder, '.splitbrain'));

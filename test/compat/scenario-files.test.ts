@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { compileScenario, PROTOCOLS } from '../../src/api/index.ts';
-import { scenarioJsonSchema } from '../../src/scenario/spec/json-schema.ts';
-import { packed, RELEASES } from './release.ts';
+import { createScenarioJsonSchema } from '../../src/scenario/spec/json-schema.ts';
+import { readPacked, RELEASES } from './release.ts';
 
 interface Stored {
   readonly schema: object;
@@ -21,10 +21,10 @@ interface Stored {
 const compiled = new Set<string>();
 
 describe.each(RELEASES)('scenario files written for %s', (release) => {
-  const stored = packed<Stored>(release, 'scenarios');
+  const stored = readPacked<Stored>(release, 'scenarios');
 
   it('all bundled scenarios still compile', () => {
-    const refused = Object.entries(stored.files).flatMap(([file, text]) => {
+    const rejected = Object.entries(stored.files).flatMap(([file, text]) => {
       if (compiled.has(text)) return [];
       try {
         compileScenario(text, file, PROTOCOLS);
@@ -34,12 +34,12 @@ describe.each(RELEASES)('scenario files written for %s', (release) => {
         return [String(error)];
       }
     });
-    expect(refused).toEqual([]);
+    expect(rejected).toEqual([]);
   });
 
   it('every schema key and enum value still exists', () => {
-    const now = wordsOf(JSON.parse(JSON.stringify(scenarioJsonSchema())) as object);
-    expect([...wordsOf(stored.schema)].filter((word) => !now.has(word))).toEqual([]);
+    const now = listSchemaTerms(JSON.parse(JSON.stringify(createScenarioJsonSchema())) as object);
+    expect([...listSchemaTerms(stored.schema)].filter((term) => !now.has(term))).toEqual([]);
   });
 
   it.each(stored.protocols)(
@@ -72,19 +72,19 @@ describe.each(RELEASES)('scenario files written for %s', (release) => {
  * Lists a schema's key paths and enum values, across all alternatives: `faults[].kind`,
  * `ties = fifo`.
  */
-function wordsOf(schema: object): Set<string> {
-  const words = new Set<string>();
+function listSchemaTerms(schema: object): Set<string> {
+  const terms = new Set<string>();
   const visit = (part: unknown, path: string): void => {
     if (typeof part !== 'object' || part === null) return;
     for (const [key, value] of Object.entries(part)) {
       if (key === 'properties')
         for (const [name, inner] of Object.entries(value as object)) {
-          words.add(`${path}.${name}`);
+          terms.add(`${path}.${name}`);
           visit(inner, `${path}.${name}`);
         }
       else if (key === 'enum')
-        for (const word of value as unknown[]) words.add(`${path} = ${String(word)}`);
-      else if (key === 'const') words.add(`${path} = ${String(value)}`);
+        for (const term of value as unknown[]) terms.add(`${path} = ${String(term)}`);
+      else if (key === 'const') terms.add(`${path} = ${String(value)}`);
       else if (key === 'items') visit(value, `${path}[]`);
       else if (key === 'then' || key === 'else') visit(value, path);
       else if (key === 'additionalProperties') visit(value, `${path}.*`);
@@ -93,5 +93,5 @@ function wordsOf(schema: object): Set<string> {
     }
   };
   visit(schema, '');
-  return words;
+  return terms;
 }

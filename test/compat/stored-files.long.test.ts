@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { fieldsOf, flagsOf } from '../../tools/compat/surface.mjs';
 import { BIN, cliIn, requireBuild, type CliResult } from '../e2e/cli.ts';
-import { packed, readPrograms, RELEASES, workshopOf } from './release.ts';
+import { readPacked, readPrograms, RELEASES, createProject } from './release.ts';
 
 interface CommandLine {
   readonly flags: Readonly<Record<string, readonly string[]>>;
@@ -15,7 +15,7 @@ interface CommandLine {
 }
 
 /** Exit codes from this one up mean invalid input or an internal error. */
-const REFUSED = 64;
+const MIN_ERROR_EXIT_CODE = 64;
 
 /** These commands read the stored files, so they run for each release. */
 const STORED = /^(?:replay|check|merge|corpus|shrink)$/;
@@ -26,7 +26,7 @@ const printedFields = new Map<string, Record<string, string>>();
 requireBuild();
 
 describe.each(RELEASES)('files stored by %s', (release) => {
-  const folder = workshopOf(release);
+  const folder = createProject(release);
   afterAll(() => {
     rmSync(folder, { recursive: true });
   });
@@ -34,7 +34,7 @@ describe.each(RELEASES)('files stored by %s', (release) => {
     const { code, stdout, stderr } = /with-servers|\.sim\.|^examples/.test(args[1] ?? '')
       ? spawnIn(folder, args)
       : await cliIn(folder, args);
-    if (code === null || code >= REFUSED)
+    if (code === null || code >= MIN_ERROR_EXIT_CODE)
       throw new Error(`splitbrain ${args.join(' ')} ended with ${code}: ${stderr}`);
     return { code, stdout, stderr };
   };
@@ -95,7 +95,7 @@ describe.each(RELEASES)('files stored by %s', (release) => {
     expect(checked.map(({ scenario }) => scenario)).toEqual(names);
   });
 
-  const { flags, json } = packed<CommandLine>(release, 'command-line');
+  const { flags, json } = readPacked<CommandLine>(release, 'command-line');
 
   it('accepts every option of every command', async () => {
     const now = flagsOf((await cli(['completion', 'fish'])).stdout);

@@ -17,9 +17,9 @@ for (const test of tests) await test().then(() => console.log('passed'), ({ mess
 it('campaign runs a file that exports a simulation, also with its planted bug', () => {
   const args = ['--input-type=module', '--eval', PROGRAM];
   const env = { ...process.env, CI: 'true' };
-  const [first, ...told] = execFileSync(process.execPath, args, { encoding: 'utf8', env }).split(
+  const [first, ...failure] = execFileSync(process.execPath, args, { encoding: 'utf8', env }).split(
     '\n',
   );
   expect(first).toBe('passed');
-  expect(told.join('\n')).toContain('› seats are not sold twice');
+  expect(failure.join('\n')).toContain('› seats are not sold twice');
 });

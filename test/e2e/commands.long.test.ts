@@ -209,11 +209,11 @@ describe('other commands', () => {
     ],
     ['a bench that does not exist', ['bench', 'engin'], 64, matchMessage('"engin"', 'engine')],
     ['an event that is no number', ['show', 'passes.yaml', '--to', 'x'], 64, matchMessage()],
-  ])('reports %s on stderr', async (_, args, expected, said) => {
+  ])('reports %s on stderr', async (_, args, expected, message) => {
     const { code, stdout, stderr } = await shop.cli(args);
     expect(code).toBe(expected);
     expect(stdout).toBe('');
-    expect(stderr).toEqual(said);
+    expect(stderr).toEqual(message);
   });
 
   it.each([
@@ -249,12 +249,12 @@ describe('an invalid history exits with 64 and reports the position and the fix'
       matchMessage('h:2', 0, 'write', 'line 1'),
     ],
     ['no history at all', 'hello', matchMessage('h:1:1', '"hello"', 'JSON')],
-  ])('%s', async (_, text, said) => {
+  ])('%s', async (_, text, message) => {
     shop.write('h', text);
     const { code, stdout, stderr } = await shop.cli(['check', 'h']);
     expect(code).toBe(64);
     expect(stdout).toBe('');
-    expect(stderr).toEqual(said);
+    expect(stderr).toEqual(message);
   });
 });
 

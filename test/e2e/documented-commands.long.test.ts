@@ -11,9 +11,10 @@ const PAGES = pagesOf(ROOT);
 /** Commands that run quickly and need no user files. */
 const SHORT =
   /^(?:run|show|diff|report|list|replay|fuzz|export|sweep|shrink|likelihood|explore|doctor|scenario schema)\b/;
-const OF_THE_READER = /[|<>\\;]|\.(?:jsonl|edn)|my-scenario|--open|--step|--resume|--known/;
+const NEEDS_USER_INPUT = /[|<>\\;]|\.(?:jsonl|edn)|my-scenario|--open|--step|--resume|--known/;
 /** The accepted exit codes. An outdated command exits with 64, and an outdated hash with 3. */
-const answers = (command: string): number[] => (command.startsWith('diff') ? [0, 3] : [0, 1, 2]);
+const acceptedCodes = (command: string): number[] =>
+  command.startsWith('diff') ? [0, 3] : [0, 1, 2];
 
 /** The commands in the code blocks of the docs, without their comments. */
 const commands = new Set(
@@ -25,7 +26,7 @@ const commands = new Set(
         line!.replace(/\s{2,}.*|\s#.*/, '').trim(),
       ),
     ),
-  ).filter((line) => SHORT.test(line) && !OF_THE_READER.test(line)),
+  ).filter((line) => SHORT.test(line) && !NEEDS_USER_INPUT.test(line)),
 );
 
 const workshop = new Workshop();
@@ -53,5 +54,5 @@ it.each([...commands])('the documented command works: splitbrain %s', async (com
   const split = workshop.shell(`printf '%s\\0' ${few}`);
   expect([split.code, split.stderr]).toEqual([0, '']);
   const { code, stderr } = await workshop.cli(split.stdout.split('\0').slice(0, -1));
-  expect(answers(command), stderr).toContain(code);
+  expect(acceptedCodes(command), stderr).toContain(code);
 });

@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 
 const COMMAND = join(import.meta.dirname, '..', '..', 'bin', 'splitbrain.js');
-const TELL = `data:text/javascript,process.on('exit', () => console.log(process.moduleLoadList.join()))`;
+const PRINT_MODULES = `data:text/javascript,process.on('exit', () => console.log(process.moduleLoadList.join()))`;
 
 const loadedBy = (...args: string[]) =>
-  execFileSync(process.execPath, ['--import', TELL, COMMAND, ...args, '--no-files'], {
+  execFileSync(process.execPath, ['--import', PRINT_MODULES, COMMAND, ...args, '--no-files'], {
     cwd: tmpdir(),
     encoding: 'utf8',
   });

@@ -13,6 +13,6 @@ it('the output and code blocks of the docs are current', () => {
 });
 
 it('the shortest protocol test has fewer than 40 lines', () => {
-  const example = readFileSync(new URL('test/examples/own-protocol.test.ts', root), 'utf8');
+  const example = readFileSync(new URL('test/examples/custom-protocol.test.ts', root), 'utf8');
   expect(example.trimEnd().split('\n').length).toBeLessThan(40);
 });

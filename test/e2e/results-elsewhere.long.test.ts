@@ -48,7 +48,7 @@ afterAll(() => {
 
 const LINE = 'npx splitbrain replay scenarios/shop.yaml --seed 7 --expect ';
 
-function refused({ code, stderr }: CliResult): string {
+function expectRejected({ code, stderr }: CliResult): string {
   expect(code).toBe(64);
   expect(stderr.split('\n').length).toBeLessThan(6);
   return stderr;
@@ -75,7 +75,7 @@ describe('CI artifacts without the project', () => {
     ['replay', 'the folder'],
   ])('%s %s reports the missing code, and accepts --protocol', (command, what) => {
     const args = [command, what === 'the folder' ? folder : what];
-    expect(refused(elsewhere.spawned(args))).toEqual(
+    expect(expectRejected(elsewhere.spawned(args))).toEqual(
       matchMessage('scenarios/shop.yaml', '--protocol'),
     );
     const named = elsewhere.spawned(['--protocol', project.path('scenarios/shop.yaml'), ...args]);
@@ -108,9 +108,9 @@ describe('JSON output as input', () => {
     const failure =
       /fuzz --json.*seeds 6\.\.7.*\n {2}npx splitbrain replay scenarios\/shop\.yaml --seed 7/;
     for (const command of ['replay', 'run', 'shrink'])
-      expect(refused(project.spawned([command, 'shard-1.json']))).toMatch(failure);
-    expect(refused(project.spawned(['replay', 'run7.json']))).toContain(`\n  ${LINE}`);
-    expect(refused(project.spawned(['report', 'run7.json']))).toContain(
+      expect(expectRejected(project.spawned([command, 'shard-1.json']))).toMatch(failure);
+    expect(expectRejected(project.spawned(['replay', 'run7.json']))).toContain(`\n  ${LINE}`);
+    expect(expectRejected(project.spawned(['report', 'run7.json']))).toContain(
       '\n  npx splitbrain report scenarios/shop.yaml --seed 7\n',
     );
   });

@@ -228,13 +228,13 @@ describe('splitbrain replay', () => {
     ['no run was recorded', ['replay', 'last'], matchMessage()],
     ['none has failed', ['replay', 'last-failed'], matchMessage('last')],
     ['a folder is no run', ['replay', 'elsewhere'], matchMessage('"elsewhere"')],
-  ])('%s', async (_, args, said) => {
+  ])('%s', async (_, args, message) => {
     const other = new Workshop();
     mkdirSync(other.path('elsewhere'));
     if (args.includes('last-failed')) await other.cli(['run', 'showcase']);
     const { code, stderr } = await other.cli(args);
     expect([4, 64]).toContain(code);
-    expect(stderr).toEqual(said);
+    expect(stderr).toEqual(message);
     other.remove();
   });
 });

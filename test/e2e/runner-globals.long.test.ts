@@ -50,7 +50,7 @@ tests[0]().then(() => console.log('passed'), (error) => console.log(String(error
 `;
 
 /** Runs the program with a client that expects `greeting`, and returns the output. */
-function told(greeting: string): string {
+function runProgram(greeting: string): string {
   const folder = mkdtempSync(join(tmpdir(), 'splitbrain-globals-'));
   try {
     const desk = `require('node:http').createServer((_, answer) => answer.end('hello')).listen(3000);`;
@@ -67,6 +67,6 @@ function told(greeting: string): string {
 }
 
 it('runs services where a test runner gives modules another global object', () => {
-  expect(told('hello')).toBe('passed\n');
-  expect(told('good day')).toContain('it says hello');
+  expect(runProgram('hello')).toBe('passed\n');
+  expect(runProgram('good day')).toContain('it says hello');
 });

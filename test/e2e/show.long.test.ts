@@ -57,14 +57,14 @@ describe('splitbrain show', () => {
 
   it('--timeline shows faults, roles and client operations, and counts the rest', async () => {
     const { stdout } = await show('showcase', '--timeline');
-    for (const said of [
+    for (const expected of [
       'n2 is leader term=2',
       '⇒ n1: follower t2',
       'c2 completes: read x ok -> 1',
       'fault ends: cut',
       'all faults are healed',
     ])
-      expect(stdout).toContain(said);
+      expect(stdout).toContain(expected);
     expect(stdout).not.toContain('receives AppendEntries');
     expect(stdout).toMatch(/⋮ \d+ send, /);
   });
@@ -100,10 +100,10 @@ describe('splitbrain show', () => {
     [['--event', 'f9'], matchMessage('"f9"', 'violation', '#3')],
     [['--why', 'violation'], matchMessage(/violat/)],
     [['--around', '3'], matchMessage('--around', '--event')],
-  ])('%j is rejected with the valid values', async (args, said) => {
+  ])('%j is rejected with the valid values', async (args, expected) => {
     const { code, stdout, stderr } = await show('passes.yaml', ...args);
     expect([code, stdout]).toEqual([64, '']);
-    expect(stderr).toEqual(said);
+    expect(stderr).toEqual(expected);
   });
 
   it('truncates lines only with --width, and notes it', async () => {

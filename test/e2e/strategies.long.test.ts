@@ -15,7 +15,7 @@ const EXPLORED = z.looseObject({
   stepsPerSecond: z.number(),
   violations: z.array(z.looseObject({ property: z.string(), steps: z.number(), file: z.string() })),
 });
-const HUNTED = z.looseObject({
+const MUTANTS = z.looseObject({
   bugs: z.array(
     z.looseObject({
       id: z.string(),
@@ -102,9 +102,9 @@ describe('splitbrain explore', () => {
     let { code, stdout } = after(3);
     for (let seconds = 6; seconds < 60 && !/"states": [1-9]/.test(stdout); seconds *= 2)
       ({ code, stdout } = after(seconds));
-    const told = EXPLORED.parse(JSON.parse(stdout));
-    expect(told).toMatchObject({ end: 'interrupted', covered: false });
-    expect(told.states).toBeGreaterThan(0);
+    const result = EXPLORED.parse(JSON.parse(stdout));
+    expect(result).toMatchObject({ end: 'interrupted', covered: false });
+    expect(result.states).toBeGreaterThan(0);
     expect(code).toBe(0);
   });
 
@@ -170,7 +170,7 @@ describe('splitbrain mutants --compare', () => {
     const args = ['mutants', 'raft', '--bug', 'double-vote', '--compare', '--budget', '4'];
     const kept = ['--no-black-box', '-j', '1', '--state', 'zoo.jsonl', '--json'];
     const first = await shop.cli([...args, ...kept]);
-    const [bug] = HUNTED.parse(JSON.parse(first.stdout)).bugs;
+    const [bug] = MUTANTS.parse(JSON.parse(first.stdout)).bugs;
     expect(bug!.strategies.map(({ strategy }) => strategy)).toEqual([
       'random',
       'pct',
@@ -181,7 +181,7 @@ describe('splitbrain mutants --compare', () => {
     const searches = readFileSync(shop.path('zoo.jsonl'), 'utf8').trimEnd().split('\n').length;
     expect(searches).toBe(8);
     const again = await shop.cli([...args, ...kept, '--docs', 'doc.md']);
-    expect(HUNTED.parse(JSON.parse(again.stdout)).bugs[0]!.strategies).toEqual(bug!.strategies);
+    expect(MUTANTS.parse(JSON.parse(again.stdout)).bugs[0]!.strategies).toEqual(bug!.strategies);
     expect(readFileSync(shop.path('zoo.jsonl'), 'utf8').trimEnd().split('\n')).toHaveLength(8);
     const doc = readFileSync(shop.path('doc.md'), 'utf8');
     expect(doc).toMatch(/^Before\.[\s\S]*\| double-vote +\| \d+[\s\S]*After\.\n$/);

@@ -72,17 +72,17 @@ it('services have the same trace hash in both vitest pools', async () => {
     });`;
   try {
     writeFileSync(join(folder, 'orders.test.js'), test);
-    const told: string[] = [];
+    const results: string[] = [];
     for (const pool of ['forks', 'threads']) {
       const file = join(folder, pool);
       const vitest = join(ROOT, 'node_modules/vitest/vitest.mjs');
       const args = [vitest, 'run', '--pool', pool, '--root', folder];
       const env = { ...process.env, HASHES: file, CI: '' };
       await run(process.execPath, args, { cwd: folder, env });
-      told.push([...new Set(readFileSync(file, 'utf8').split('\n'))].join('\n'));
+      results.push([...new Set(readFileSync(file, 'utf8').split('\n'))].join('\n'));
     }
-    expect(told[0]!.trim().split('\n')).toHaveLength(3);
-    expect(told[1]).toBe(told[0]);
+    expect(results[0]!.trim().split('\n')).toHaveLength(3);
+    expect(results[1]).toBe(results[0]);
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }

@@ -17,7 +17,7 @@ afterEach(() => {
   rmSync(folder, { recursive: true });
 });
 
-function complaints(file: string, text: string): string {
+function lint(file: string, text: string): string {
   writeFileSync(join(folder, file), text);
   const { status, stderr } = spawnSync(process.execPath, [SCRIPT, folder], { encoding: 'utf8' });
   expect(status).toBe(stderr === '' ? 0 : 1);
@@ -37,12 +37,12 @@ it.each([
   ['the end of a path that is gone', 'a.md', 'See `ghost/witness.ts`.', 'ghost/witness.ts'],
   ['a link that leads nowhere', 'a.md', 'See [there](docs/gone.html#top).', 'docs/gone.html'],
 ])('finds %s', (_, file, text, words) => {
-  expect(complaints(file, `first line\n${text}\n`)).toContain(`${file}:2: "${words}`);
+  expect(lint(file, `first line\n${text}\n`)).toContain(`${file}:2: "${words}`);
 });
 
 it('accepts papers, specifications, public issues and existing pages', () => {
   const text = `Raft §5.4.2, Figure 8; RFC 1123 §4.2.3.1; etcd-io/etcd#11456; CURATOR-604; UTF-8; S3; AC1.
 [Here](docs/here.md#top), https://example.org/docs, docs/here.md; \`../shared/histories\` may be missing.
 `;
-  expect(complaints('a.md', text)).toBe('');
+  expect(lint('a.md', text)).toBe('');
 });

@@ -1,6 +1,6 @@
 import { findMissingMethods } from '../../src/node-internals/library/handle-methods.ts';
 import { NodeLibrary, readLibraryFile } from '../../src/node-internals/library/node-library.ts';
-import { inHostTurn } from '../../src/sim/engine/promise-jobs.ts';
+import { onNextMacrotask } from '../../src/sim/engine/promise-jobs.ts';
 import { serviceWorld } from '../services/runtime/service-world.ts';
 import { findLibraryUses } from './library-uses.ts';
 
@@ -33,7 +33,7 @@ export async function findGaps(): Promise<Map<string, Set<string>>> {
     return origin;
   };
   try {
-    await inHostTurn(loadModulesInService);
+    await onNextMacrotask(loadModulesInService);
     // `loaded` grows during the loop.
     for (const [library, id] of loaded) {
       const add = (part: string): void => {

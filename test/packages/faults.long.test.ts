@@ -11,9 +11,9 @@ test.each([
     'is not listed, but publishing it is rejected: this package is already present',
   ],
   ['bullmq.sim.js:bullmq', '1', '"ann" got the mail twice'],
-])('%s fails with seed %s', (scenario, seed, sentence) => {
+])('%s fails with seed %s', (scenario, seed, message) => {
   const text = splitbrain('run', `test/packages/${scenario}`, '--seed', seed, '--no-files');
-  expect(text).toContain(sentence);
+  expect(text).toContain(message);
 });
 
 test.each([

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 
 import { mongodb } from '../../src/services/servers/mongodb/index.ts';
 import { SEND } from '../../src/sim/engine/event-kind.ts';
-import { requestIn } from '../../src/sim/tcp/spoken.ts';
+import { describeRequest } from '../../src/sim/tcp/protocol-sniffer.ts';
 import { matchMessage } from '../message.ts';
 import { serviceWorld, type ServiceWorld } from '../services/runtime/service-world.ts';
 
@@ -49,7 +49,7 @@ test('a fault can be triggered by a MongoDB command', async () => {
   const { trace } = simulation;
   const rows = Array.from({ length: trace.rows }, (_, index) => trace.row(index));
   const requests = new Set(
-    rows.filter(({ kind }) => kind === SEND).map(({ payload }) => requestIn(payload)),
+    rows.filter(({ kind }) => kind === SEND).map(({ payload }) => describeRequest(payload)),
   );
   for (const request of ['createIndexes agendaJobs', 'findAndModify agendaJobs'])
     expect(requests).toContain(request);
@@ -79,7 +79,7 @@ interface Tally {
  * Increments a counter while the server is killed and later loses power. Also checks that the run
  * is deterministic.
  */
-async function counted(concern: object): Promise<Tally> {
+async function runCounter(concern: object): Promise<Tally> {
   const runs: (readonly [hash: string, last: string])[] = [];
   for (let run = 0; run < 2; run += 1) {
     const world = worldWith('mongodb-counter.cjs', concern);
@@ -100,12 +100,12 @@ async function counted(concern: object): Promise<Tally> {
 }
 
 test('majority-acknowledged writes survive, and retried writes are applied once', async () => {
-  const { done, unknown, counted: count } = await counted({});
+  const { done, unknown, counted: count } = await runCounter({});
   expect(count).toBeGreaterThanOrEqual(done);
   expect(count).toBeLessThanOrEqual(done + unknown);
 });
 
 test('with `w: 1` and no journaling, the most recent writes are lost', async () => {
-  const { done, counted: count } = await counted({ w: 1 });
+  const { done, counted: count } = await runCounter({ w: 1 });
   expect(count).toBeLessThan(done);
 });

@@ -4,18 +4,25 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 
 import { compileDocument } from '../../src/search/documents/document.ts';
-import { simulation } from '../../src/scenario/spec/own-simulation.ts';
+import { simulation } from '../../src/scenario/spec/define-simulation.ts';
 import { runScenario } from '../../src/scenario/run/run.ts';
-import { servicesReady } from '../../src/scenario/spec/services.ts';
-import { inHostTurn } from '../../src/sim/engine/promise-jobs.ts';
+import { waitForServices } from '../../src/scenario/spec/services.ts';
+import { onNextMacrotask } from '../../src/sim/engine/promise-jobs.ts';
 import { expectUnchangedAfterTest } from '../services/runtime/project-files.ts';
-import { ofNode, rows, type Row } from './rows.ts';
+import { builtInRows, rows, type Row } from './rows.ts';
 
 const folder = import.meta.dirname;
 
 /** Sends a request, kills the service, and sends another request after its restart. */
-async function askTwice({ entry, argv = [], env = {}, beside = {}, path = '/', body }: Row) {
-  const answers: unknown[] = [];
+async function requestAroundKill({
+  entry,
+  argv = [],
+  env = {},
+  servers: beside = {},
+  path = '/',
+  body,
+}: Row) {
+  const responses: unknown[] = [];
   const { scenario, protocol } = simulation({
     name: 'packages',
     duration: '8s',
@@ -23,28 +30,28 @@ async function askTwice({ entry, argv = [], env = {}, beside = {}, path = '/', b
     client: async ({ http, wait }) => {
       for (const until of ['3s', '2s']) {
         await wait('1s');
-        const answer = await (body === undefined
+        const response = await (body === undefined
           ? http.get('api:3000', path)
           : http.post('api:3000', path, body));
-        answers.push(answer.body);
+        responses.push(response.body);
         await wait(until);
       }
     },
   });
-  await servicesReady();
+  await waitForServices();
   const document = {
     ...scenario,
     liveness: 'none',
     faults: [{ id: 'f1', at: '3s', kind: 'kill', target: 'api', for: '500ms' }],
   };
   const subject = { document, file: 'packages', protocols: { packages: protocol } };
-  const { hash, failures } = await inHostTurn(() =>
+  const { hash, failures } = await onNextMacrotask(() =>
     runScenario(compileDocument(subject as never), { seed: '1' }),
   );
-  return { answers, hash, failures: failures.map(({ error }) => error.message) };
+  return { answers: responses, hash, failures: failures.map(({ error }) => error.message) };
 }
 
-it.each(Object.entries({ ...rows, ...ofNode }))(
+it.each(Object.entries({ ...rows, ...builtInRows }))(
   '%s responds before and after a kill, deterministically',
   async (_, row) => {
     const home = process.cwd();
@@ -53,13 +60,13 @@ it.each(Object.entries({ ...rows, ...ofNode }))(
       process.chdir(home);
     });
     expectUnchangedAfterTest(folder);
-    const first = await askTwice(row);
+    const first = await requestAroundKill(row);
     expect(first).toEqual({
-      answers: [row.answer, row.answer],
+      answers: [row.response, row.response],
       hash: expect.any(String) as string,
       failures: [],
     });
-    expect((await askTwice(row)).hash).toBe(first.hash);
+    expect((await requestAroundKill(row)).hash).toBe(first.hash);
   },
 );
 
@@ -68,9 +75,9 @@ it('the docs list exactly the tested packages and versions', () => {
     dependencies: Record<string, string>;
   };
   const docs = readFileSync(join(folder, '../../docs/guides/services.md'), 'utf8');
-  const promised = [...docs.matchAll(/`(@?[\w./-]+) (\d+\.\d+\.\d+)`/g)].map(
+  const documented = [...docs.matchAll(/`(@?[\w./-]+) (\d+\.\d+\.\d+)`/g)].map(
     ([, name, version]) => `${name} ${version}`,
   );
   const run = Object.keys(rows).map((name) => `${name} ${dependencies[name]?.replace('^', '')}`);
-  expect(new Set(promised)).toEqual(new Set(run));
+  expect(new Set(documented)).toEqual(new Set(run));
 });

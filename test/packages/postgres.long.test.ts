@@ -17,7 +17,7 @@ test.each([
   ['sequelize', ['max']],
   ['typeorm', ['max 2']],
   ['postgres', ['ann bob cid']],
-])('%s works with PostgreSQL, deterministically', async (name, said) => {
+])('%s works with PostgreSQL, deterministically', async (name, expected) => {
   const hashes = new Set<string>();
   for (let run = 0; run < 2; run += 1) {
     const { simulation, log } = serviceWorld({
@@ -33,7 +33,9 @@ test.each([
     });
     await simulation.runAsync({ untilUs: 20_000_000 });
     expect(simulation.failures).toEqual([]);
-    expect(new Set(log.map((line) => line.split(' ').slice(2).join(' ')))).toEqual(new Set(said));
+    expect(new Set(log.map((line) => line.split(' ').slice(2).join(' ')))).toEqual(
+      new Set(expected),
+    );
     hashes.add(simulation.trace.hash());
   }
   expect(hashes.size).toBe(1);

@@ -2,21 +2,21 @@ import { join } from 'node:path';
 
 import { describe, expect, test } from 'vitest';
 
-import { outcomeOf } from '../../src/scenario/run/run-result.ts';
-import { serverNamed } from '../../src/scenario/spec/services.ts';
+import { getOutcome } from '../../src/scenario/run/run-result.ts';
+import { createServerBuilder } from '../../src/scenario/spec/services.ts';
 import { matchMessage } from '../message.ts';
 import { runServices } from '../scenario/run-services.ts';
 
 const entry = join(import.meta.dirname, 'programs', 'unsupported.cjs');
 
 async function run(use: string, onError: 'crash' | 'swallow') {
-  const db = serverNamed(use.split('-')[0]!, {});
+  const db = createServerBuilder(use.split('-')[0]!, {});
   const result = await runServices({
     services: { db, api: { entry, argv: [use, onError] } },
     duration: '7s',
   });
   return {
-    outcome: outcomeOf(result.properties),
+    outcome: getOutcome(result.properties),
     features: result.unsupported.map(({ feature }) => feature),
     notes: result.notes.filter(({ kind }) => kind === 'serialized-transactions'),
     failures: result.failures.map(({ error }) => error.message),

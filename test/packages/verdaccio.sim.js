@@ -55,7 +55,9 @@ const registryWith = (name, entry) =>
           if (version in (listed.body.versions ?? {})) break;
           refusals += 1;
           if (refusals === 3)
-            throw new Error(`${version} is not listed, but publishing it is rejected: ${answer.body.error}`);
+            throw new Error(
+              `${version} is not listed, but publishing it is rejected: ${answer.body.error}`,
+            );
         }
         await wait('100ms');
       }

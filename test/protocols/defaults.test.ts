@@ -8,7 +8,7 @@ import { shippedProtocols } from './shipped.ts';
  * By default Redis loses everything since its last snapshot, so a majority power loss always loses
  * locks.
  */
-const BY_NATURE = { protocol: 'redlock', fault: 'power-loss-majority' };
+const EXPECTED_FAILURE = { protocol: 'redlock', fault: 'power-loss-majority' };
 
 const SERVERS: Readonly<Record<string, number>> = {
   'paxos-commit': 5,
@@ -30,7 +30,9 @@ describe('correct code with its default configuration passes all checks', () => 
         'clock-step-client',
       ]
         .map((fault) => ({ protocol, fault }))
-        .filter(({ fault }) => protocol !== BY_NATURE.protocol || fault !== BY_NATURE.fault),
+        .filter(
+          ({ fault }) => protocol !== EXPECTED_FAILURE.protocol || fault !== EXPECTED_FAILURE.fault,
+        ),
     ),
   )('$protocol under $fault', ({ protocol, fault }) => {
     const mix = PROTOCOLS[protocol]!.operations.map((f) => `${f}: 1`).join(', ');
@@ -39,7 +41,7 @@ topology: { servers: ${SERVERS[protocol] ?? 4}, clients: 3 }
 duration: 3s
 workload: { mix: { ${mix} } }
 nemesis: { weights: { ${fault}: 1 } }`);
-    const accused = properties.filter(({ verdict }) => verdict !== 'holds');
-    expect(accused.map(({ name, sentence }) => `${name}: ${sentence}`)).toEqual([]);
+    const failed = properties.filter(({ verdict }) => verdict !== 'holds');
+    expect(failed.map(({ name, sentence }) => `${name}: ${sentence}`)).toEqual([]);
   });
 });

@@ -6,15 +6,15 @@ import { LOG_FIELD, type LaneValue } from '../../src/protocols/kit/lane.ts';
 import type { ProtocolDefinition } from '../../src/protocols/kit/protocol.ts';
 import { zookeeper } from '../../src/protocols/locks/zookeeper/index.ts';
 import type { NodeProgram } from '../../src/sim/engine/env.ts';
-import { watchRun } from './watch.ts';
+import { runWithMonitor } from './monitored-run.ts';
 
 /** Returns the first server's log as the report shows it at the end of a bundled scenario. */
-function logOf<Config, Monitor>(
+function readLog<Config, Monitor>(
   protocol: ProtocolDefinition<Config, Monitor>,
   scenario: string,
 ): readonly LaneValue[] {
   const programs: NodeProgram[] = [];
-  const watched: typeof protocol = {
+  const instrumented: typeof protocol = {
     ...protocol,
     createServer: (context) => {
       const program = protocol.createServer(context);
@@ -23,14 +23,14 @@ function logOf<Config, Monitor>(
     },
   };
   const file = new URL(`../../scenarios/${scenario}.yaml`, import.meta.url);
-  watchRun(watched, readFileSync(file, 'utf8'));
+  runWithMonitor(instrumented, readFileSync(file, 'utf8'));
   const { length, at } = protocol.lane!()(programs[0]!, String)!.lists![LOG_FIELD]!;
   return Array.from({ length }, (_, index) => at(index));
 }
 
 describe('the log of a replicated service describes its entries', () => {
   it('ZooKeeper shows transactions and their paths', () => {
-    const log = logOf(zookeeper, 'zookeeper/zk-happy');
+    const log = readLog(zookeeper, 'zookeeper/zk-happy');
     expect(log).toContainEqual(expect.stringMatching(/^\d+ no-op$/));
     expect(log).toContainEqual(expect.stringMatching(/^\d+ createSession$/));
     expect(log).toContainEqual(expect.stringMatching(/^\d+ create \/lock\/.+/));
@@ -38,7 +38,7 @@ describe('the log of a replicated service describes its entries', () => {
   });
 
   it('etcd shows lease grants and transactions', () => {
-    const log = logOf(etcd, 'etcd/etcd-happy');
+    const log = readLog(etcd, 'etcd/etcd-happy');
     expect(log).toContainEqual(expect.stringMatching(/^\d+ grant$/));
     expect(log).toContainEqual(expect.stringMatching(/^\d+ txn$/));
   });

@@ -1,10 +1,10 @@
 import type { ProtocolDefinition } from '../../src/protocols/kit/protocol.ts';
-import { fileOfProtocol, PROTOCOLS } from '../../src/scenario/registry.ts';
+import { getProtocolFile, PROTOCOLS } from '../../src/scenario/registry.ts';
 
 /**
  * Returns the built-in protocols. Other tests load user-defined ones, which stay registered for the
  * rest of the process.
  */
 export function shippedProtocols(): readonly ProtocolDefinition[] {
-  return Object.values(PROTOCOLS).filter(({ name }) => fileOfProtocol(name) === null);
+  return Object.values(PROTOCOLS).filter(({ name }) => getProtocolFile(name) === null);
 }

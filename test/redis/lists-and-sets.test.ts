@@ -108,10 +108,10 @@ describe('ZADD with options', () => {
     ['INCR 2 a', '3', '3'],
     ['LT INCR 2 a', null, '1'],
     ['NX INCR 2 a', null, '1'],
-  ])('if a has score 1, ZADD s %s returns %s and leaves a at %s', (words, reply, score) => {
+  ])('if a has score 1, ZADD s %s returns %s and leaves a at %s', (args, reply, score) => {
     const { run } = server();
     run('ZADD s 1 a');
-    expect([run(`ZADD s ${words}`), run('ZSCORE s a')]).toEqual([reply, score]);
+    expect([run(`ZADD s ${args}`), run('ZSCORE s a')]).toEqual([reply, score]);
   });
 
   it.each([
@@ -119,8 +119,8 @@ describe('ZADD with options', () => {
     ['GT NX 1 a', 'ERR GT, LT, and/or NX options at the same time are not compatible'],
     ['INCR 1 a 2 b', 'ERR INCR option supports a single increment-element pair'],
     ['NX CH', 'ERR syntax error'],
-  ])('%s is rejected', (words, error) => {
-    expect(server().run(`ZADD s ${words}`)).toEqual({ error });
+  ])('%s is rejected', (args, error) => {
+    expect(server().run(`ZADD s ${args}`)).toEqual({ error });
   });
 
   it('stores -0 as 0, although ZINCRBY returns -0', () => {

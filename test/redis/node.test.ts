@@ -35,7 +35,11 @@ describe('with everysec, while an fsync is in progress', () => {
    * Returns which keys survive: one that the fsync covers, and one that was written just after it
    * started.
    */
-  function keptOf(syncMs: number, waitMs: number, how: 'kill' | 'powerLoss'): readonly unknown[] {
+  function findSurvivingKeys(
+    syncMs: number,
+    waitMs: number,
+    how: 'kill' | 'powerLoss',
+  ): readonly unknown[] {
     const redis = new OneRedis({ aof: 'everysec' }, 'none', syncMs);
     redis.wait(1_000);
     redis.send('SET synced v');
@@ -47,26 +51,26 @@ describe('with everysec, while an fsync is in progress', () => {
   }
 
   it('an acknowledged write is buffered in memory and lost in a kill', () => {
-    expect(keptOf(500, 0, 'kill')).toEqual(['synced']);
+    expect(findSurvivingKeys(500, 0, 'kill')).toEqual(['synced']);
   });
 
   it('a buffered write reaches the page cache at the first flush after the fsync', () => {
-    expect(keptOf(500, 700, 'kill')).toEqual(['synced', 'meanwhile']);
+    expect(findSurvivingKeys(500, 700, 'kill')).toEqual(['synced', 'meanwhile']);
   });
 
   it('a write is buffered for at most two seconds', () => {
-    expect(keptOf(60_000, 1_500, 'kill')).toEqual(['synced']);
-    expect(keptOf(60_000, 2_100, 'kill')).toEqual(['synced', 'meanwhile']);
+    expect(findSurvivingKeys(60_000, 1_500, 'kill')).toEqual(['synced']);
+    expect(findSurvivingKeys(60_000, 2_100, 'kill')).toEqual(['synced', 'meanwhile']);
   });
 
   it('the first write in a second is fsynced immediately, and the next one a second later', () => {
-    expect(keptOf(2, 150, 'powerLoss')).toEqual(['synced']);
-    expect(keptOf(2, 1_100, 'powerLoss')).toEqual(['synced', 'meanwhile']);
+    expect(findSurvivingKeys(2, 150, 'powerLoss')).toEqual(['synced']);
+    expect(findSurvivingKeys(2, 1_100, 'powerLoss')).toEqual(['synced', 'meanwhile']);
   });
 
   it('buffered writes are fsynced as soon as a slow fsync ends, if a second has passed', () => {
-    expect(keptOf(3_200, 6_300, 'powerLoss')).toEqual(['synced']);
-    expect(keptOf(3_200, 6_700, 'powerLoss')).toEqual(['synced', 'meanwhile']);
+    expect(findSurvivingKeys(3_200, 6_300, 'powerLoss')).toEqual(['synced']);
+    expect(findSurvivingKeys(3_200, 6_700, 'powerLoss')).toEqual(['synced', 'meanwhile']);
   });
 });
 
@@ -77,7 +81,7 @@ describe('with everysec, after a failed fsync', () => {
    * Returns a server with two keys. The fsync for the second has failed, and the disk has since
    * recovered.
    */
-  function refusing(): OneRedis {
+  function createFailingServer(): OneRedis {
     const redis = new OneRedis({ aof: 'everysec' });
     redis.send('SET lasting v');
     redis.wait(2_000);
@@ -89,7 +93,7 @@ describe('with everysec, after a failed fsync', () => {
   }
 
   it('writes and PING are rejected, and reads succeed', () => {
-    const redis = refusing();
+    const redis = createFailingServer();
     expect(redis.send('SET other v')).toEqual(REFUSED);
     expect(redis.send('EVAL release 1 lock v')).toEqual(REFUSED);
     expect(redis.send('PING')).toEqual(REFUSED);
@@ -97,7 +101,7 @@ describe('with everysec, after a failed fsync', () => {
   });
 
   it('a key expiry triggers a new fsync, after which writes are accepted', () => {
-    const redis = refusing();
+    const redis = createFailingServer();
     redis.wait(1_900);
     expect(redis.send('SET other v')).toEqual(REFUSED);
     redis.wait(300);
@@ -105,7 +109,7 @@ describe('with everysec, after a failed fsync', () => {
   });
 
   it('a later power loss loses the data of the failed fsync, but not earlier data', () => {
-    const redis = refusing();
+    const redis = createFailingServer();
     redis.wait(1_000);
     redis.powerLoss();
     redis.restart();
@@ -114,7 +118,7 @@ describe('with everysec, after a failed fsync', () => {
   });
 
   it('a restarted server accepts writes', () => {
-    const redis = refusing();
+    const redis = createFailingServer();
     redis.kill();
     redis.restart();
     expect(redis.send('SET other v')).toEqual(OK);
@@ -124,9 +128,9 @@ describe('with everysec, after a failed fsync', () => {
 it('with always, a failed fsync terminates the process without a reply', () => {
   const redis = new OneRedis({ aof: 'always' });
   redis.failSyncs();
-  const answers = redis.start('SET k v');
+  const replies = redis.start('SET k v');
   redis.wait(10);
-  expect(answers).toEqual([]);
+  expect(replies).toEqual([]);
   expect(redis.world.hosts[0]!.status).toBe('down');
 });
 

@@ -2,7 +2,7 @@ import type { NodeEnv } from '../../src/sim/engine/env.ts';
 import { RedisNode } from '../../src/redis/node.ts';
 import type { RedisOptions } from '../../src/redis/node.ts';
 import type { Published, RedisReply } from '../../src/redis/messages.ts';
-import { buildWorld, handingOut, type BuiltWorld } from '../sim/support/build-world.ts';
+import { buildWorld, exposeEnv, type BuiltWorld } from '../sim/support/build-world.ts';
 
 const SILENT_US = 20_000_000;
 
@@ -13,7 +13,7 @@ const SILENT_US = 20_000_000;
 export class OneRedis {
   readonly world: BuiltWorld;
   /** The pub/sub messages that the client has received. */
-  readonly heard: Published[] = [];
+  readonly received: Published[] = [];
   #client!: NodeEnv;
 
   constructor(
@@ -39,11 +39,11 @@ export class OneRedis {
             },
             null,
           ),
-        client: handingOut(
+        client: exposeEnv(
           (env) => {
             this.#client = env;
           },
-          { onMessage: (_from, message) => this.heard.push(message as Published) },
+          { onMessage: (_from, message) => this.received.push(message as Published) },
         ),
       },
       // Tests advance a millisecond at a time, and each step would install the guard again.
@@ -66,16 +66,16 @@ export class OneRedis {
 
   /** Returns the reply, or undefined if the server does not respond. */
   send(line: string | readonly string[]): unknown {
-    const answers = this.start(line);
-    while (answers.length === 0) this.wait(1);
-    return answers[0];
+    const replies = this.start(line);
+    while (replies.length === 0) this.wait(1);
+    return replies[0];
   }
 
   /** Sends a command without waiting. The reply is appended to the returned array. */
   start(line: string | readonly string[]): readonly unknown[] {
     const command = typeof line === 'string' ? line.split(' ') : line;
     const { simulation } = this.world;
-    const answers: unknown[] = [];
+    const replies: unknown[] = [];
     simulation.control(simulation.nowUs, 'send', () => {
       const env = this.#client;
       env.spawn(
@@ -85,11 +85,11 @@ export class OneRedis {
             { type: 'Set', command } as never,
             SILENT_US,
           );
-          answers.push(result.ok ? result.message.reply : undefined);
+          replies.push(result.ok ? result.message.reply : undefined);
         })(),
       );
     });
-    return answers;
+    return replies;
   }
 
   kill(): void {

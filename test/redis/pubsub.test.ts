@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 
 import { OneRedis } from './one-redis.ts';
 
-const texts = (redis: OneRedis): readonly string[] => redis.heard.map(({ text }) => text);
+const texts = (redis: OneRedis): readonly string[] => redis.received.map(({ text }) => text);
 
 describe('Redis pub/sub', () => {
   it('counts subscribers and delivers each message once', () => {

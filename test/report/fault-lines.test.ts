@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
 import { describeFault, describeFaultExactly } from '../../src/report/text/describe-fault.ts';
-import { faultLines } from '../../src/report/text/fault-lines.ts';
+import { formatFaults } from '../../src/report/text/fault-lines.ts';
 import { PLAIN } from '../../src/report/text/format.ts';
 import { runToy, toyScenario, WORKLOAD } from '../scenario/run-toy.ts';
 
@@ -10,7 +10,7 @@ const IDLE = '{ id: idle, kind: isolate, target: n2, at: 10ms, for: 10ms, mayMis
 
 function listFaults(faults: readonly string[], verbose = false, cutoff = NO_CUTOFF): string {
   const result = runToy([WORKLOAD, `faults: [${faults.join(', ')}]`]);
-  return faultLines(result, cutoff, PLAIN, verbose).join('\n');
+  return formatFaults(result, cutoff, PLAIN, verbose).join('\n');
 }
 
 describe('the list of injected faults', () => {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 
-import { lockPicture } from '../../src/report/text/lock-picture.ts';
+import { drawLockTimeline } from '../../src/report/text/lock-picture.ts';
 import { compileScenario } from '../../src/scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../src/scenario/registry.ts';
 import { runScenario } from '../../src/scenario/run/run.ts';
@@ -14,7 +14,7 @@ function picture(family: string, name: string): string[] {
 function pictureOf(text: string): string[] {
   const scenario = compileScenario(text, 's.yaml', PROTOCOLS);
   const result = runScenario(scenario, { seed: '1', trace: 'full' });
-  return lockPicture(result, { color: false, ascii: false });
+  return drawLockTimeline(result, { color: false, ascii: false });
 }
 
 const rowOf = (lines: readonly string[], client: string): string =>

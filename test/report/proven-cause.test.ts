@@ -2,14 +2,17 @@ import { describe, expect, it } from 'vitest';
 
 import type { RerunLimits } from '../../src/search/shrink/prove-cause.ts';
 import { classifyRerun } from '../../src/search/shrink/rerun-outcome.ts';
-import { faultRow } from '../../src/report/page/app/moves.ts';
+import { findFaultRow } from '../../src/report/page/app/cursor-moves.ts';
 import { OpenRun } from '../../src/report/page/app/open-run.ts';
 import { getCause } from '../../src/report/page/model/stated-cause.ts';
 import { addCause } from '../../src/report/html/cause-data.ts';
 import { collectRun } from '../../src/report/html/collect-run.ts';
 import { RunProbe } from '../../src/report/html/run-probe.ts';
 import { compileScenario } from '../../src/scenario/compile/compile.ts';
-import { simulation, type SimulationDefinition } from '../../src/scenario/spec/own-simulation.ts';
+import {
+  simulation,
+  type SimulationDefinition,
+} from '../../src/scenario/spec/define-simulation.ts';
 import { runScenario } from '../../src/scenario/run/run.ts';
 import type { NodeEnv } from '../../src/sim/engine/env.ts';
 import { defineProtocol } from '../../src/protocols/kit/define-protocol.ts';
@@ -69,7 +72,7 @@ describe('the cause that a report states', () => {
       faults: ['fa'],
       sentence: matchMessage('fa'),
     });
-    expect(faultRow(run, head.violationRow)).toBe(head.faults[0]!.startRow);
+    expect(findFaultRow(run, head.violationRow)).toBe(head.faults[0]!.startRow);
   });
 
   it('lists all faults that are required together', () => {

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { PLAIN } from '../../src/report/text/format.ts';
-import { runJson } from '../../src/report/export/run-json.ts';
-import { runText } from '../../src/report/text/run-text.ts';
+import { serializeRun } from '../../src/report/export/run-json.ts';
+import { formatRun } from '../../src/report/text/run-text.ts';
 import type { PropertyResult, RunResult } from '../../src/scenario/run/run-result.ts';
 import { runToy, WORKLOAD } from '../scenario/run-toy.ts';
 
@@ -23,7 +23,7 @@ const TWO_FAULTS = `faults:
  * numbers.
  */
 function text(result: RunResult, verbose = false): string {
-  return runText(result, PLAIN, verbose)
+  return formatRun(result, PLAIN, verbose)
     .map((line) => line.replaceAll(result.hash.slice(0, 8), 'TRACE'))
     .map((line) => line.replace(`${process.cwd()}/`, '').replace(/:\d+:\d+\)$/, ':LINE)'))
     .join('\n')
@@ -54,7 +54,7 @@ describe('the text of a run', () => {
   it.each(Object.keys(RUNS))(
     '%s: has at most 40 lines of 100 columns, except for the Reproduce line',
     (name) => {
-      const lines = runText(RUNS[name]!(), PLAIN, false);
+      const lines = formatRun(RUNS[name]!(), PLAIN, false);
       expect(lines.length).toBeLessThanOrEqual(40);
       for (const line of lines.filter((one) => !one.startsWith('  Reproduce   ')))
         expect(line.length).toBeLessThanOrEqual(100);
@@ -63,13 +63,13 @@ describe('the text of a run', () => {
 
   it('starts with one line that has the scenario, property, seed, virtual time and trace hash', () => {
     const result = RUNS['linearizable']!();
-    expect(runText(result, PLAIN, false)[0]).toBe(
+    expect(formatRun(result, PLAIN, false)[0]).toBe(
       `✗ toy-run › linearizable   seed 1   ${(result.virtualUs / 1000).toFixed(3).replace(/\.?0+$/, '')} ms virtual   ${result.events} events   trace ${result.hash.slice(0, 8)}`,
     );
   });
 
   it('contains only ASCII in ASCII mode', () => {
-    const lines = runText(RUNS['linearizable']!(), { color: false, ascii: true }, true);
+    const lines = formatRun(RUNS['linearizable']!(), { color: false, ascii: true }, true);
     expect(lines.join('\n')).toMatch(/^[\n\x20-\x7e]*$/);
   });
 
@@ -89,7 +89,7 @@ describe('the text of a run', () => {
     const all = result.history.operations().map(({ index }) => index);
     const fault = result.schedule[0]!;
     const schedule = Array.from({ length: 30 }, (_, index) => ({ ...fault, id: `fault-${index}` }));
-    const lines = runText(
+    const lines = formatRun(
       {
         ...result,
         schedule,
@@ -108,7 +108,7 @@ describe('the text of a run', () => {
   });
 
   it('lists every property with --verbose', () => {
-    const lines = runText(RUNS['invariant']!(), PLAIN, true).join('\n');
+    const lines = formatRun(RUNS['invariant']!(), PLAIN, true).join('\n');
     expect(lines).toContain('✗ at-most-five-writes  violated');
     expect(lines).toContain('✓ linearizable         passed');
   });
@@ -117,7 +117,7 @@ describe('the text of a run', () => {
 describe('the JSON of a run', () => {
   it('has seeds and hashes as strings, and the stack of an exception', () => {
     const result = runToy(['bug: throws', WORKLOAD], { seed: '9007199254740993' });
-    expect(runJson(result)).toMatchObject({
+    expect(serializeRun(result)).toMatchObject({
       scenario: 'toy-run',
       seed: '9007199254740993',
       hash: expect.stringMatching(/^[0-9a-f]{16}$/) as string,
@@ -132,7 +132,7 @@ describe('the JSON of a run', () => {
   });
 
   it('round-trips through JSON unchanged', () => {
-    const data = runJson(RUNS['linearizable']!());
+    const data = serializeRun(RUNS['linearizable']!());
     expect(JSON.parse(JSON.stringify(data))).toEqual(data);
   });
 });

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 
-import { metricsOf } from '../../src/report/page/model/metrics.ts';
+import { computeMetrics } from '../../src/report/page/model/metrics.ts';
 import { TimeSeries } from '../../src/protocols/tiers/time-series.ts';
-import { chartLines } from '../../src/report/text/chart-lines.ts';
+import { formatCharts } from '../../src/report/text/chart-lines.ts';
 import { PLAIN } from '../../src/report/text/format.ts';
 import { findPeaks } from '../../src/report/text/series-peaks.ts';
-import { collectedOf } from './page/collected-run.ts';
+import { collectScenarioText } from './page/collected-run.ts';
 
 const scenario = (more: string): string => `
 name: bursts
@@ -26,7 +26,7 @@ function findBusySeconds(lines: readonly string[], name: string): number[] {
 }
 
 describe('charts of two short bursts', () => {
-  const { result, open } = collectedOf(
+  const { result, open } = collectScenarioText(
     scenario('workload: { mix: { read: 1 }, arrivals: { at: [2s, 2s, 2s, 21s] } }'),
   );
 
@@ -34,7 +34,7 @@ describe('charts of two short bursts', () => {
   it.each(['database reads per second', 'requests in progress'])(
     'show no "%s" between or after them in the terminal',
     (name) => {
-      expect(findBusySeconds(chartLines(result, PLAIN), name)).toEqual([2, 21]);
+      expect(findBusySeconds(formatCharts(result, PLAIN), name)).toEqual([2, 21]);
     },
   );
 
@@ -47,7 +47,7 @@ describe('charts of two short bursts', () => {
   });
 
   it('show both bursts and nothing else in the report', () => {
-    const { series, binUs } = metricsOf(open.model);
+    const { series, binUs } = computeMetrics(open.model);
     const overlaps = (bin: number, startUs: number): boolean =>
       (bin + 1) * binUs > startUs && bin * binUs < startUs + 1_000_000;
     expect(series).toHaveLength(2);
@@ -60,13 +60,13 @@ describe('charts of two short bursts', () => {
 });
 
 it('a service that crashes has no requests in flight', () => {
-  const { result } = collectedOf(
+  const { result } = collectScenarioText(
     scenario(`workload: { mix: { read: 1 }, arrivals: { at: [2s] } }
 faults:
   - { id: stall, at: 1s, kind: pause, target: db }
   - { id: crash, at: 2200ms, kind: kill, target: shop }`),
   );
-  expect(findBusySeconds(chartLines(result, PLAIN), 'requests in progress')).toEqual([2]);
+  expect(findBusySeconds(formatCharts(result, PLAIN), 'requests in progress')).toEqual([2]);
 });
 
 it('a gauge keeps its last value, not its peak, while nothing changes', () => {

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
-import { lockPicture } from '../../src/report/text/lock-picture.ts';
-import { runText } from '../../src/report/text/run-text.ts';
-import { showLines } from '../../src/report/show/show-lines.ts';
-import { story } from '../../src/report/text/story.ts';
+import { drawLockTimeline } from '../../src/report/text/lock-picture.ts';
+import { formatRun } from '../../src/report/text/run-text.ts';
+import { formatListing } from '../../src/report/show/show-lines.ts';
+import { formatTimeline } from '../../src/report/text/timeline.ts';
 import { recordRun } from '../../src/report/trace/recorded-run.ts';
 import { compileScenario } from '../../src/scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../src/scenario/registry.ts';
@@ -22,9 +22,9 @@ function runOf(name: string): RunResult {
 
 const pause = runOf('redlock/kleppmann-gc-pause');
 const everything = (result: RunResult, width: number): string[] => [
-  ...story(result, terminal(width)),
-  ...lockPicture(result, terminal(width)),
-  ...runText(result, terminal(width), true),
+  ...formatTimeline(result, terminal(width)),
+  ...drawLockTimeline(result, terminal(width)),
+  ...formatRun(result, terminal(width), true),
 ];
 
 describe('run -v on a terminal', () => {
@@ -36,7 +36,7 @@ describe('run -v on a terminal', () => {
 
   it('breaks text between words', () => {
     const words = (width: number): string =>
-      runText(pause, terminal(width), false)
+      formatRun(pause, terminal(width), false)
         .join(' ')
         .replaceAll(/\s+/g, ' ')
         .replace(/^.*?As expected, /, '');
@@ -44,7 +44,7 @@ describe('run -v on a terminal', () => {
   });
 
   it('prints the violation and its evidence before the properties that passed', () => {
-    const lines = runText(pause, terminal(80), true);
+    const lines = formatRun(pause, terminal(80), true);
     const violation = lines.findIndex((line) => /◆ mutual-exclusion/.test(line));
     const held = lines.findIndex((line) => line.includes('✓ token-monotone'));
     expect(violation).toBeGreaterThan(0);
@@ -56,7 +56,7 @@ describe('the timeline of a service under load', () => {
   const load = runOf('load/avalanche-jitter');
 
   it('folds long sequences of client operations, and shows the first and last ones', () => {
-    const lines = [...story(load, terminal(80))];
+    const lines = [...formatTimeline(load, terminal(80))];
     expect(lines.length).toBeLessThan(100);
     expect(lines.join('\n')).toEqual(matchMessage(/\.\.\. .*[\d,]+.*[\d,]+/));
     expect(lines.filter((line) => line.includes('c1 invokes')).length).toBeGreaterThan(0);
@@ -78,10 +78,10 @@ describe('show --timeline on a terminal', () => {
       nodes: null,
       kinds: null,
       operation: null,
-      story: true,
+      timeline: true,
     };
     const options = { style: terminal(80), width: 80, whole: false };
-    const lines = [...showLines(recordRun(scenario, { seed: '1' }), filter, options)];
+    const lines = [...formatListing(recordRun(scenario, { seed: '1' }), filter, options)];
     expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(80);
     expect(lines.join('\n')).toContain('c1 has acquired key="x" token=null');
     expect(lines.join('\n')).not.toContain('…');

@@ -15,12 +15,12 @@ function balancer(servers: number, options: Partial<BalancerOptions>) {
     () => clock.nowUs,
   );
   /** Sends requests and returns how many each server got. The servers in `failing` fail. */
-  const spread = (requests: number, ill: readonly number[] = []): number[] => {
+  const spread = (requests: number, failing: readonly number[] = []): number[] => {
     const got = new Array<number>(servers).fill(0);
     for (let count = 0; count < requests; count += 1) {
       const server = one.begin();
       got[server]! += 1;
-      one.end(server, !ill.includes(server));
+      one.end(server, !failing.includes(server));
     }
     return got;
   };
@@ -56,10 +56,10 @@ describe('a balancer', () => {
   });
 
   it('limits ejections when all servers fail, or falls back to using all of them', () => {
-    const ill = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9];
+    const failing = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9];
     const capped = balancer(10, { ejection: EJECTION_PRESETS.envoy });
-    expect(capped.spread(1_000, ill).filter((got) => got > 100)).toHaveLength(9);
+    expect(capped.spread(1_000, failing).filter((got) => got > 100)).toHaveLength(9);
     const free = balancer(10, { ejection: EJECTION_PRESETS.nginx });
-    expect(free.spread(1_000, ill).every((got) => got > 90)).toBe(true);
+    expect(free.spread(1_000, failing).every((got) => got > 90)).toBe(true);
   });
 });

@@ -12,11 +12,11 @@ const SECOND_US = 1_000_000;
 function breaker(options: CircuitBreakerOptions) {
   const clock = { nowUs: 0 };
   const one = new CircuitBreaker(options, () => clock.nowUs);
-  const call = (went: 'well' | 'wrong' | 'ignored', tookUs = 0): boolean => {
+  const call = (outcome: 'well' | 'wrong' | 'ignored', tookUs = 0): boolean => {
     const permit = one.begin();
     if (permit === null) return false;
     clock.nowUs += tookUs;
-    one.end(permit, went);
+    one.end(permit, outcome);
     return true;
   };
   return { one, clock, call };

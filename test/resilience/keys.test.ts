@@ -34,10 +34,10 @@ describe('keys on a hash ring', () => {
   });
 
   it('return to their usual server if all servers are ejected', () => {
-    const everybody = (): boolean => true;
+    const allEjected = (): boolean => true;
     for (const policy of ['ring', 'modulo'] as const) {
       const placement = new Placement(servers, policy);
-      expect(placement.serverOf('x', everybody)).toBe(placement.serverOf('x'));
+      expect(placement.serverOf('x', allEjected)).toBe(placement.serverOf('x'));
     }
   });
 });
@@ -60,10 +60,10 @@ describe('a full cache', () => {
     const cache = new Cache<number>({ maxEntries: 100, evicts, leaseUs: 1 }, () => clock.nowUs);
     const popularity = new Popularity(1_000, 1);
     const stream = new RandomStream('1', 'keys');
-    for (let asked = 0; asked < 50_000; asked += 1) {
+    for (let request = 0; request < 50_000; request += 1) {
       clock.nowUs += 1;
       const key = `k${popularity.draw(stream)}`;
-      if (cache.get(key) === undefined) cache.set(key, asked, 1_000_000);
+      if (cache.get(key) === undefined) cache.set(key, request, 1_000_000);
     }
     return cache.hits / 50_000;
   };

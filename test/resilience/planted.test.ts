@@ -41,7 +41,7 @@ function callsOver(Breaker: typeof CircuitBreaker, stream: RandomStream) {
   const clock = { nowUs: 0 };
   const breaker = new Breaker(BREAKER_PRESETS.hystrix, () => clock.nowUs);
   const probes: number[] = [];
-  let underWay = 0;
+  let inProgress = 0;
   const open: { readonly endUs: number; readonly end: () => void }[] = [];
   for (; clock.nowUs < 60 * SECOND_US; clock.nowUs += 10_000) {
     for (const call of open.filter(({ endUs }) => endUs <= clock.nowUs)) {
@@ -51,20 +51,20 @@ function callsOver(Breaker: typeof CircuitBreaker, stream: RandomStream) {
     const permit = breaker.begin();
     if (permit === null) continue;
     const isProbe = breaker.state === 'half-open';
-    if (isProbe) probes.push((underWay += 1));
-    const isIll = clock.nowUs > 10 * SECOND_US && clock.nowUs < 30 * SECOND_US;
-    const went = stream.chance(100_000) ? 'ignored' : isIll ? 'wrong' : 'well';
+    if (isProbe) probes.push((inProgress += 1));
+    const isFailing = clock.nowUs > 10 * SECOND_US && clock.nowUs < 30 * SECOND_US;
+    const outcome = stream.chance(100_000) ? 'ignored' : isFailing ? 'wrong' : 'well';
     const end = (): void => {
-      if (isProbe) underWay -= 1;
-      breaker.end(permit, went);
+      if (isProbe) inProgress -= 1;
+      breaker.end(permit, outcome);
     };
-    open.push({ endUs: clock.nowUs + stream.below(isIll ? 8 * SECOND_US : 50_000), end });
+    open.push({ endUs: clock.nowUs + stream.below(isFailing ? 8 * SECOND_US : 50_000), end });
   }
   return { breaker, probes };
 }
 
 /** Returns whether a late failure from before the breaker opened leaves it half-open. */
-function hearsOnlyOfNow(Breaker: typeof CircuitBreaker): boolean {
+function ignoresOldResults(Breaker: typeof CircuitBreaker): boolean {
   const clock = { nowUs: 0 };
   const breaker = new Breaker(BREAKER_PRESETS.hystrix, () => clock.nowUs);
   const early = breaker.begin()!;
@@ -82,13 +82,13 @@ function hearsOnlyOfNow(Breaker: typeof CircuitBreaker): boolean {
  * Returns whether a limit of 100 per second with a burst of 10 admits at most 110 requests in the
  * second after an idle period.
  */
-function passesAfterQuiet(Limiter: typeof RateLimiter, stream: RandomStream): boolean {
+function limitsBurstAfterIdle(Limiter: typeof RateLimiter, stream: RandomStream): boolean {
   const clock = { nowUs: 0 };
   const options = { policy: 'token-bucket', limit: 100, windowUs: SECOND_US, burst: 10 } as const;
   const limiter = new Limiter(options, () => clock.nowUs);
   clock.nowUs = (1 + stream.below(100)) * SECOND_US;
   let passed = 0;
-  for (let asked = 0; asked < 1_000; asked += 1) {
+  for (let request = 0; request < 1_000; request += 1) {
     clock.nowUs += 1_000;
     if (limiter.admit()) passed += 1;
   }
@@ -96,7 +96,7 @@ function passesAfterQuiet(Limiter: typeof RateLimiter, stream: RandomStream): bo
 }
 
 /** Compares the cache with a simple reference model. */
-function cacheTellsNoLies(OneCache: typeof Cache, stream: RandomStream): boolean {
+function matchesReference(OneCache: typeof Cache, stream: RandomStream): boolean {
   const clock = { nowUs: 0 };
   const cache = new OneCache<number>({ maxEntries: 5, leaseUs: SECOND_US }, () => clock.nowUs);
   const truth = new Map<string, { readonly value: number; readonly untilUs: number }>();
@@ -153,7 +153,7 @@ function levelsOf(
   return levels;
 }
 
-function someoneWorks(Ejection: typeof OutlierEjection, stream: RandomStream): boolean {
+function limitsEjections(Ejection: typeof OutlierEjection, stream: RandomStream): boolean {
   const ejection = new Ejection(20, EJECTION_PRESETS.envoy, () => 0);
   for (let call = 0; call < 2_000; call += 1)
     ejection.called(stream.below(20), stream.chance(100_000));
@@ -190,8 +190,8 @@ const bugs = [
     bug: 'a breaker leaks the slot of a canceled probe and never closes',
     correct: CircuitBreaker,
     broken: class extends CircuitBreaker {
-      override end(...[permit, went]: Parameters<CircuitBreaker['end']>): void {
-        if (went !== 'ignored') super.end(permit, went);
+      override end(...[permit, outcome]: Parameters<CircuitBreaker['end']>): void {
+        if (outcome !== 'ignored') super.end(permit, outcome);
       }
     },
     holds: (part, stream) => callsOver(part, stream).breaker.state === 'closed',
@@ -214,7 +214,7 @@ const bugs = [
         return true;
       }
     },
-    holds: (part) => hearsOnlyOfNow(part),
+    holds: (part) => ignoresOldResults(part),
   }),
   plant({
     bug: 'a breaker ignores its minimum number of calls',
@@ -238,7 +238,7 @@ const bugs = [
         return dueUs;
       }
     },
-    holds: passesAfterQuiet,
+    holds: limitsBurstAfterIdle,
   }),
   plant({
     bug: 'a cache serves expired entries',
@@ -248,7 +248,7 @@ const bugs = [
         return false;
       }
     },
-    holds: cacheTellsNoLies,
+    holds: matchesReference,
   }),
   plant({
     bug: 'a cache evicts in insertion order instead of by recent use',
@@ -258,7 +258,7 @@ const bugs = [
         // The entry keeps its position.
       }
     },
-    holds: cacheTellsNoLies,
+    holds: matchesReference,
   }),
   plant({
     bug: 'a lease survives the deletion of its key',
@@ -310,7 +310,7 @@ const bugs = [
         return true;
       }
     },
-    holds: someoneWorks,
+    holds: limitsEjections,
   }),
   plant({
     bug: 'retries have no budget',

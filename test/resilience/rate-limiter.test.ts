@@ -21,14 +21,14 @@ function passed(policy: RatePolicy, timesUs: readonly number[]): number[] {
 }
 
 /** Returns the maximum number of requests in any interval of `stretchUs`. */
-function mostIn(timesUs: readonly number[], stretchUs: number): number {
+function maxInWindow(timesUs: readonly number[], stretchUs: number): number {
   return Math.max(
     0,
     ...timesUs.map((from) => timesUs.filter((us) => us >= from && us < from + stretchUs).length),
   );
 }
 
-const MOST: Readonly<Record<RatePolicy, number>> = {
+const MAX_PER_WINDOW: Readonly<Record<RatePolicy, number>> = {
   'token-bucket': BURST + LIMIT,
   'sliding-window': LIMIT,
   'fixed-window': 2 * LIMIT,
@@ -44,7 +44,7 @@ describe('a rate limiter', () => {
           policy,
           all.toSorted((a, b) => a - b),
         );
-        expect(mostIn(through, WINDOW_US)).toBeLessThanOrEqual(MOST[policy]);
+        expect(maxInWindow(through, WINDOW_US)).toBeLessThanOrEqual(MAX_PER_WINDOW[policy]);
       }),
       { seed: 7, numRuns: 300 },
     );

@@ -69,7 +69,7 @@ const PROJECTS: Readonly<Record<string, [line: string, files: Readonly<Record<st
 
 const traces = new Set<string>();
 
-const MENDED = 'const number = `${this.env.incarnation}-${this.orders}`;';
+const FIXED_LINE = 'const number = `${this.env.incarnation}-${this.orders}`;';
 
 describe.each(Object.entries(PROJECTS))('splitbrain init: %s', (name, [line, files]) => {
   let project: string;
@@ -114,10 +114,10 @@ describe.each(Object.entries(PROJECTS))('splitbrain init: %s', (name, [line, fil
     const [simulation] = readdirSync(join(project, 'simulation'));
     const file = join(project, 'simulation', simulation!);
     const text = readFileSync(file, 'utf8');
-    expect(text).toContain(`// ${MENDED}`);
+    expect(text).toContain(`// ${FIXED_LINE}`);
     writeFileSync(
       file,
-      text.replace(/(?<=^ +)const number = .*$/m, () => MENDED),
+      text.replace(/(?<=^ +)const number = .*$/m, () => FIXED_LINE),
     );
     expect(run(project, line)).toMatchObject({ code: 0 });
   });

@@ -4,18 +4,19 @@ import type { Operation } from '../../src/history/history.ts';
 import { matchMessage } from '../message.ts';
 import { runToy } from './run-toy.ts';
 
-const ASKED = 'workload: { mix: { read: 1, write: 1 }, keys: 3, arrivals: { perSecond: 500 } }';
+const OPEN_WORKLOAD =
+  'workload: { mix: { read: 1, write: 1 }, keys: 3, arrivals: { perSecond: 500 } }';
 
-const askedOf = (operations: readonly Operation[]): unknown[] =>
+const listInvocations = (operations: readonly Operation[]): unknown[] =>
   operations.map(({ invokeTimeUs, f, key, input }) => [invokeTimeUs, f, key, input]);
 
 describe('an open-loop workload', () => {
   it('sends the same requests to a slow and a fast system', () => {
-    const lines = [ASKED, 'liveness: none'];
+    const lines = [OPEN_WORKLOAD, 'liveness: none'];
     const quick = runToy(lines).history.operations();
     const slow = runToy([...lines, 'capacity: { service: 9ms }']).history.operations();
     expect(quick.length).toBeGreaterThan(70);
-    expect(askedOf(slow)).toEqual(askedOf(quick));
+    expect(listInvocations(slow)).toEqual(listInvocations(quick));
     const answered = (all: readonly Operation[]): number =>
       all.filter(({ status }) => status === 'ok').length;
     expect(answered(slow)).toBeLessThan(answered(quick) / 2);

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 
-import { capacityEntry } from '../../src/scenario/spec/write-values.ts';
+import { toCapacityEntry } from '../../src/scenario/spec/write-values.ts';
 import { simulate } from '../../src/scenario/run/simulate.ts';
 import { runToy, toyScenario } from './run-toy.ts';
 
@@ -24,7 +24,7 @@ it('a capacity survives a round trip through the scenario notation', () => {
   const written = toyScenario(
     `capacity: { slots: 2, queue: 9, discipline: lifo, maxWait: 20ms, ${TIMES} }`,
   ).capacity!;
-  const again = toyScenario(`capacity: ${JSON.stringify(capacityEntry(written))}`);
+  const again = toyScenario(`capacity: ${JSON.stringify(toCapacityEntry(written))}`);
   expect(again.capacity).toEqual(written);
 });
 

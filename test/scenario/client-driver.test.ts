@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Operation } from '../../src/history/history.ts';
-import { clientOf, namedByClient } from '../../src/scenario/run/client-names.ts';
+import { getClientName, withClientNames } from '../../src/scenario/run/client-names.ts';
 import { runToy, WORKLOAD } from './run-toy.ts';
 
 const CLIENTS = ['c1', 'c2'];
@@ -8,7 +8,7 @@ const CLIENTS = ['c1', 'c2'];
 function operationsOf(client: string, ...lines: readonly string[]): Operation[] {
   return runToy(lines)
     .history.operations()
-    .filter(({ process }) => clientOf(process, CLIENTS) === client);
+    .filter(({ process }) => getClientName(process, CLIENTS) === client);
 }
 
 describe('a client', () => {
@@ -71,7 +71,7 @@ describe('a client', () => {
 
 describe('client names', () => {
   it('every process number maps to its client', () => {
-    expect([0, 1, 2, 3, 7].map((process) => clientOf(process, ['a', 'b', 'c']))).toEqual([
+    expect([0, 1, 2, 3, 7].map((process) => getClientName(process, ['a', 'b', 'c']))).toEqual([
       'a',
       'b',
       'c',
@@ -81,17 +81,17 @@ describe('client names', () => {
   });
 
   it('a process that is not a client keeps its name', () => {
-    expect(clientOf('nemesis', CLIENTS)).toBe('nemesis');
-    expect(clientOf(3, [])).toBe('3');
+    expect(getClientName('nemesis', CLIENTS)).toBe('nemesis');
+    expect(getClientName(3, [])).toBe('3');
   });
 
   it('renaming processes keeps the operations and their order', () => {
     const { history } = runToy(['bug: mute', WORKLOAD]);
-    const named = namedByClient(history, CLIENTS);
+    const named = withClientNames(history, CLIENTS);
     expect(named.operations()).toEqual(
       history.operations().map((operation) => ({
         ...operation,
-        process: clientOf(operation.process, CLIENTS),
+        process: getClientName(operation.process, CLIENTS),
       })),
     );
   });

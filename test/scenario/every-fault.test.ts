@@ -8,8 +8,8 @@ import { PROTOCOLS } from '../../src/scenario/registry.ts';
 import { runScenario } from '../../src/scenario/run/run.ts';
 import type { Scenario } from '../../src/scenario/scenario.ts';
 import { parseSchedule } from '../../src/scenario/spec/schedule-file.ts';
-import { scenarioJsonSchema } from '../../src/scenario/spec/json-schema.ts';
-import { faultEntry } from '../../src/scenario/spec/write-fault.ts';
+import { createScenarioJsonSchema } from '../../src/scenario/spec/json-schema.ts';
+import { toFaultEntry } from '../../src/scenario/spec/write-fault.ts';
 import type { FaultKeys, KeyValues } from '../../src/sim/faults/fault-keys.ts';
 import { FAULT_DEFINITIONS } from '../../src/sim/faults/fault-kinds.ts';
 import { skipUnless } from '../support/skip.ts';
@@ -76,7 +76,7 @@ describe.each(FAULT_DEFINITIONS)('a %s fault', (kind, definition) => {
   });
 
   it('is written to a scenario file and to schedule.json, and read back', () => {
-    expect(withFault(faultEntry(fault)).faults[1]).toEqual(fault);
+    expect(withFault(toFaultEntry(fault)).faults[1]).toEqual(fault);
     const schedule = JSON.stringify(scenario.faults, null, 2);
     expect(parseSchedule(schedule, 'schedule.json', scenario)).toEqual(scenario.faults);
   });
@@ -85,7 +85,7 @@ describe.each(FAULT_DEFINITIONS)('a %s fault', (kind, definition) => {
     const text = describeAction(fault.action);
     expect(text).toMatch(/^[a-zA-Z-]+ /);
     expect(text).not.toMatch(/undefined|null|NaN|\[object| {2}/);
-    const schema = JSON.stringify(scenarioJsonSchema());
+    const schema = JSON.stringify(createScenarioJsonSchema());
     for (const { says } of [definition, ...Object.values(definition.keys)])
       expect(schema).toContain(says);
   });

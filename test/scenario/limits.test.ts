@@ -4,9 +4,9 @@ import { describe, expect, test } from 'vitest';
 
 import { addLimits, mergeLimits, type LimitTally } from '../../src/search/campaign/limit-tally.ts';
 import { PLAIN } from '../../src/report/text/format.ts';
-import { runJson } from '../../src/report/export/run-json.ts';
-import { runText } from '../../src/report/text/run-text.ts';
-import { outcomeOf, type RunResult } from '../../src/scenario/run/run-result.ts';
+import { serializeRun } from '../../src/report/export/run-json.ts';
+import { formatRun } from '../../src/report/text/run-text.ts';
+import { getOutcome, type RunResult } from '../../src/scenario/run/run-result.ts';
 import type { Service } from '../../src/scenario/spec/services.ts';
 import { simulate } from '../../src/scenario/run/simulate.ts';
 import { UnsupportedFeatureError } from '../../src/scenario/run/unsupported-feature-error.ts';
@@ -21,7 +21,7 @@ const service = (mode: string): Service => ({ entry, argv: [mode] });
 const run = (mode: string): Promise<RunResult> =>
   runServices({ services: { api: service(mode) }, duration: '1s' });
 const summarize = (result: RunResult): string =>
-  runText(result, PLAIN, false, '').join(' ').replaceAll(/\s+/g, ' ');
+  formatRun(result, PLAIN, false, '').join(' ').replaceAll(/\s+/g, ' ');
 
 function rejectIn(env: NodeEnv): void {
   const use = { node: env.name, feature: 'UDP', message: 'UDP is not simulated.' };
@@ -37,10 +37,13 @@ describe('an unsupported feature', () => {
     ['exec-then-crash', 'child_process.execSync (git)'],
   ])('makes the run inconclusive and is not blamed on the service: %s', async (mode, text) => {
     const result = await run(mode);
-    expect(outcomeOf(result.properties)).toBe('inconclusive');
+    expect(getOutcome(result.properties)).toBe('inconclusive');
     expect(summarize(result)).toContain(`api uses ${text}`);
     expect(result.properties.filter(({ verdict }) => verdict === 'violated')).toEqual([]);
-    expect(runJson(result, '')).toMatchObject({ exceptions: [], unsupported: [{ node: 'api' }] });
+    expect(serializeRun(result, '')).toMatchObject({
+      exceptions: [],
+      unsupported: [{ node: 'api' }],
+    });
   });
 
   test('does not hide a crash that came before it', async () => {
@@ -48,7 +51,7 @@ describe('an unsupported feature', () => {
       services: { api: service('worker-caught'), other: service('crash-early') },
       duration: '1s',
     });
-    expect(outcomeOf(result.properties)).toBe('failed');
+    expect(getOutcome(result.properties)).toBe('failed');
     expect(summarize(result)).toEqual(matchMessage('other', 'Error: a bug'));
     expect(summarize(result)).toContain('api uses worker_threads.Worker');
   });
@@ -75,7 +78,7 @@ describe('an unsupported feature', () => {
         clients: ['client'],
         model: 'register',
       });
-      expect(outcomeOf(result.properties)).toBe(outcome);
+      expect(getOutcome(result.properties)).toBe(outcome);
     },
   );
 
@@ -94,12 +97,12 @@ describe('an unsupported feature', () => {
 describe('a program that the service probes for at startup', () => {
   test('leaves a note in a run that passes', async () => {
     const result = await run('probe');
-    expect(outcomeOf(result.properties)).toBe('passed');
+    expect(getOutcome(result.properties)).toBe('passed');
     expect(summarize(result)).toContain('Note: api uses child_process.execSync (git)');
   });
 
   test('does not hide a later bug', async () => {
-    expect(outcomeOf((await run('probe-then-crash')).properties)).toBe('failed');
+    expect(getOutcome((await run('probe-then-crash')).properties)).toBe('failed');
   });
 });
 
@@ -109,7 +112,7 @@ test('flags without an effect on behaviour leave a note', async () => {
     services: { api: { ...service('idle'), env } },
     duration: '1s',
   });
-  expect(outcomeOf(result.properties)).toBe('passed');
+  expect(getOutcome(result.properties)).toBe('passed');
   expect(summarize(result)).toContain('--max-old-space-size in NODE_OPTIONS, --enable-source-maps');
 });
 

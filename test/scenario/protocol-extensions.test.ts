@@ -41,15 +41,15 @@ class Worker implements NodeProgram {
   }
 }
 
-class Asker implements ClientProgram {
+class JobClient implements ClientProgram {
   readonly #context: ClientContext<number>;
   constructor(context: ClientContext<number>) {
     this.#context = context;
   }
   perform(operation: { readonly value: unknown }, token: number): void {
-    this.#context.env.spawn(this.#ask(operation.value, token));
+    this.#context.env.spawn(this.#submit(operation.value, token));
   }
-  *#ask(value: unknown, token: number) {
+  *#submit(value: unknown, token: number) {
     const job: Job = { type: 'job', value };
     const result = yield* this.#context.env.call<Job>(0, job, 1_000_000);
     this.#context.complete(
@@ -73,7 +73,7 @@ const protocol: ProtocolDefinition<number, Tally> = {
       ? []
       : [{ invariant: 'all-done', sentence: 'a job is left', because: [], nodes: [0] }],
   createServer: ({ env, config, monitor }) => new Worker(env, config, monitor),
-  createClient: (context) => new Asker(context),
+  createClient: (context) => new JobClient(context),
   view: { role: () => 'worker', rank: () => 0, describe: () => 'worker' },
   invariants: [{ name: 'all-done', statement: 'Every job is done.', source: 'test' }],
   bugs: [],

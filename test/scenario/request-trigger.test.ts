@@ -2,16 +2,16 @@ import { stringify } from 'yaml';
 import { expect, it } from 'vitest';
 
 import { compileScenario } from '../../src/scenario/compile/compile.ts';
-import { simulation } from '../../src/scenario/spec/own-simulation.ts';
+import { simulation } from '../../src/scenario/spec/define-simulation.ts';
 import { runScenario } from '../../src/scenario/run/run.ts';
-import { servicesReady } from '../../src/scenario/spec/services.ts';
+import { waitForServices } from '../../src/scenario/spec/services.ts';
 import { http, redis } from '../../src/api/services.ts';
-import { inHostTurn } from '../../src/sim/engine/promise-jobs.ts';
+import { onNextMacrotask } from '../../src/sim/engine/promise-jobs.ts';
 
 type On = 'sent' | 'delivered' | 'answered';
 
 /** Returns how many of three orders the shop handled if it loses power at the second. */
-async function doneAt(request: string, on: On): Promise<number> {
+async function countHandledOrders(request: string, on: On): Promise<number> {
   const shop = http({ 'POST /orders/:id': { status: 201 } }, { latencyMs: 10 });
   const { protocol, scenario } = simulation({
     name: 'shop',
@@ -27,14 +27,14 @@ async function doneAt(request: string, on: On): Promise<number> {
     liveness: 'none',
     faults: [{ id: 'f1', when: { request, on, nth: 2 }, kind: 'power-loss', target: 'shop' }],
   });
-  await servicesReady();
+  await waitForServices();
   const compiled = compileScenario(stringify(scenario), 'shop.yaml', { shop: protocol });
-  await inHostTurn(() => runScenario(compiled, { seed: '1' }));
+  await onNextMacrotask(() => runScenario(compiled, { seed: '1' }));
   return shop.requests.length;
 }
 
 it('a fault starts when the n-th matching request is sent, delivered or answered', async () => {
-  expect(await doneAt('POST /orders/*', 'delivered')).toBe(1);
-  expect(await doneAt('POST /orders/*', 'answered')).toBe(2);
-  expect(await doneAt('GET *', 'delivered')).toBe(3);
+  expect(await countHandledOrders('POST /orders/*', 'delivered')).toBe(1);
+  expect(await countHandledOrders('POST /orders/*', 'answered')).toBe(2);
+  expect(await countHandledOrders('GET *', 'delivered')).toBe(3);
 });

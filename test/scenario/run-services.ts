@@ -1,19 +1,22 @@
 import { compileDocument } from '../../src/search/documents/document.ts';
-import { simulation, type SimulationDefinition } from '../../src/scenario/spec/own-simulation.ts';
+import {
+  simulation,
+  type SimulationDefinition,
+} from '../../src/scenario/spec/define-simulation.ts';
 import type { RunResult } from '../../src/scenario/run/run-result.ts';
-import { runScenarioInTurns } from '../../src/scenario/run/run.ts';
-import { servicesReady } from '../../src/scenario/spec/services.ts';
+import { runScenarioAsync } from '../../src/scenario/run/run.ts';
+import { waitForServices } from '../../src/scenario/spec/services.ts';
 
 /** Runs seed 1 of a simulation in this process. */
 export async function runServices(
   definition: Omit<SimulationDefinition, 'name'>,
 ): Promise<RunResult> {
   const { scenario, protocol } = simulation({ name: 'test', ...definition });
-  await servicesReady();
+  await waitForServices();
   const compiled = compileDocument({
     document: scenario,
     file: 'test',
     protocols: { test: protocol },
   });
-  return (await runScenarioInTurns(compiled, { seed: '1' }, () => true))!;
+  return (await runScenarioAsync(compiled, { seed: '1' }, () => true))!;
 }

@@ -18,10 +18,10 @@ const HEAD: Readonly<Record<string, string>> = {
  * Compiles a scenario of the toy protocol. Each line replaces the default line with the same key.
  */
 export function toyScenario(...lines: readonly string[]): Scenario {
-  const kept = Object.entries(HEAD).filter(
+  const defaults = Object.entries(HEAD).filter(
     ([key]) => !lines.some((line) => line.startsWith(`${key}:`)),
   );
-  const text = [...kept.map(([, line]) => line), ...lines].join('\n');
+  const text = [...defaults.map(([, line]) => line), ...lines].join('\n');
   return compileScenario(text, 'toy-run.yaml', { toy });
 }
 

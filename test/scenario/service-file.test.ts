@@ -1,21 +1,21 @@
 import { afterAll, expect, it } from 'vitest';
 
-import { loadOwnModule } from '../../src/testing/modules/own-modules.ts';
+import { loadUserModule } from '../../src/testing/modules/user-modules.ts';
 import { compileScenario } from '../../src/scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../src/scenario/registry.ts';
 import { runScenario } from '../../src/scenario/run/run.ts';
-import { simulationOfFile } from '../../src/scenario/compile/service-file.ts';
-import { servicesReady } from '../../src/scenario/spec/services.ts';
-import { inHostTurn } from '../../src/sim/engine/promise-jobs.ts';
+import { compileServicesFile } from '../../src/scenario/compile/service-file.ts';
+import { waitForServices } from '../../src/scenario/spec/services.ts';
+import { onNextMacrotask } from '../../src/sim/engine/promise-jobs.ts';
 import { matchMessage } from '../message.ts';
 
-afterAll(servicesReady);
+afterAll(waitForServices);
 
 const SERVER = './orders/server.js';
 const file = 'examples/mine.yaml';
 const problemsOf = (lines: string): string => {
   try {
-    simulationOfFile(`name: mine\n${lines}`, file);
+    compileServicesFile(`name: mine\n${lines}`, file);
     return '';
   } catch (error) {
     return (error as Error).message;
@@ -24,9 +24,9 @@ const problemsOf = (lines: string): string => {
 
 it('runs like the same simulation defined in a program', async () => {
   const example = 'examples/orders.yaml';
-  const { scenarios } = await loadOwnModule(example);
+  const { scenarios } = await loadUserModule(example);
   const scenario = compileScenario(scenarios.get('orders-file')!, example, PROTOCOLS);
-  const { properties } = await inHostTurn(() => runScenario(scenario, { seed: '7' }));
+  const { properties } = await onNextMacrotask(() => runScenario(scenario, { seed: '7' }));
   const failed = properties.find(({ verdict }) => verdict === 'violated');
   expect(failed?.sentence).toBe('shop crashed: SyntaxError: Unexpected end of JSON input');
 });
@@ -76,12 +76,14 @@ clients: { entry: ./replica-client.js, count: 2 }
 model: register
 `;
   const verdictsOf = async (promises: string): Promise<Record<string, string>> => {
-    const own = simulationOfFile(text + promises, 'test/scenario/services/old-reads.yaml');
-    await servicesReady();
+    const own = compileServicesFile(text + promises, 'test/scenario/services/old-reads.yaml');
+    await waitForServices();
     const scenario = compileScenario(JSON.stringify(own.scenario), 'old-reads', {
       'old-reads': own.protocol,
     });
-    const { properties, figures } = await inHostTurn(() => runScenario(scenario, { seed: '1' }));
+    const { properties, figures } = await onNextMacrotask(() =>
+      runScenario(scenario, { seed: '1' }),
+    );
     // The store's requests to its replica also get responses, but only client requests count.
     expect(figures).toContainEqual({ name: 'requests-answered', unit: 'count', value: 8 });
     return Object.fromEntries(properties.map(({ name, verdict }) => [name, verdict]));

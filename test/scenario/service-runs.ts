@@ -1,16 +1,19 @@
 import { stringify } from 'yaml';
 
 import { compileScenario } from '../../src/scenario/compile/compile.ts';
-import { simulation, type SimulationDefinition } from '../../src/scenario/spec/own-simulation.ts';
-import { outcomeOf } from '../../src/scenario/run/run-result.ts';
+import {
+  simulation,
+  type SimulationDefinition,
+} from '../../src/scenario/spec/define-simulation.ts';
+import { getOutcome } from '../../src/scenario/run/run-result.ts';
 import { runScenario } from '../../src/scenario/run/run.ts';
 import { summarizeServices } from '../../src/scenario/checks/services/service-summary.ts';
 import {
-  servicesReady,
+  waitForServices,
   type Service,
   type ServiceClient,
 } from '../../src/scenario/spec/services.ts';
-import { inHostTurn } from '../../src/sim/engine/promise-jobs.ts';
+import { onNextMacrotask } from '../../src/sim/engine/promise-jobs.ts';
 
 export type Client = (client: ServiceClient) => Promise<void>;
 export type Definition = Omit<SimulationDefinition, 'name'>;
@@ -55,11 +58,11 @@ export function recordIds(name: string): Client {
 /** Runs seed 1. `problems` has every property that does not hold, with its advice. */
 export async function runServices(definition: Definition) {
   const { protocol, scenario } = simulation({ name: 'test', duration: '2s', ...definition });
-  await servicesReady();
+  await waitForServices();
   const compiled = compileScenario(stringify(scenario), 'test.yaml', { test: protocol });
-  const result = await inHostTurn(() => runScenario(compiled, { seed: '1' }));
+  const result = await onNextMacrotask(() => runScenario(compiled, { seed: '1' }));
   return {
-    outcome: outcomeOf(result.properties),
+    outcome: getOutcome(result.properties),
     problems: result.properties
       .filter(({ verdict }) => verdict !== 'holds')
       .map(({ name, verdict, sentence, because }) =>

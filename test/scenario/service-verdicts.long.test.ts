@@ -34,7 +34,7 @@ const overHttp2 = (env: Record<string, number>): Definition => ({
   clients: { entry: locate('http2-client.mjs') },
 });
 
-const besideRedis = (env: Record<string, number>): Definition => ({
+const withRedis = (env: Record<string, number>): Definition => ({
   services: { cache: redis(), worker: createService('worker.mjs', env) },
   clients: { entry: locate('redis-client.mjs') },
 });
@@ -139,7 +139,7 @@ describe('a run is inconclusive, with the reason and the fix, when', () => {
     ],
     [
       'the worker fails while clients use Redis',
-      besideRedis({ STEPS: 0, CODE: 1 }),
+      withRedis({ STEPS: 0, CODE: 1 }),
       matchMessage('worker', 1),
     ],
     [
@@ -156,7 +156,7 @@ describe('a run is inconclusive, with the reason and the fix, when', () => {
 
 describe('a run passes when', () => {
   it.each<[string, Definition]>([
-    ['the client speaks only Redis', besideRedis({})],
+    ['the client speaks only Redis', withRedis({})],
     ['the client speaks gRPC', overHttp2({ GRPC_STATUS: 0 })],
     ['the client only checks health', { ...withApi(), client: sendAll('GET /health') }],
     ['there is only a worker', { services: { worker: createService('worker.mjs') } }],
@@ -329,9 +329,9 @@ it.each<[string, unknown[], string]>([
   ['get', ['api', '/', { timeout: 5 }], 'third'],
   ['get', ['http://api/items'], 'path'],
   ['put', ['api', '/', new URLSearchParams('a=1')], 'URLSearchParams'],
-])('http.%s rejects %j by name, even if the client catches errors', async (method, given, name) => {
+])('http.%s rejects %j by name, even if the client catches errors', async (method, args, name) => {
   const client: Client = async ({ http }) => {
-    await (http[method as 'get'] as (...all: unknown[]) => Promise<unknown>)(...given).catch(
+    await (http[method as 'get'] as (...all: unknown[]) => Promise<unknown>)(...args).catch(
       () => null,
     );
   };

@@ -19,63 +19,63 @@ const PLAN: WorkloadPlan = {
   fromUs: 0,
 };
 
-function draw(plan: Partial<WorkloadPlan>, name = 'a', lastSeen = new Map<string, unknown>()) {
+function generate(plan: Partial<WorkloadPlan>, name = 'a', lastSeen = new Map<string, unknown>()) {
   const state = { nextValue: 0, lastSeen };
   const source = new OperationSource({ ...PLAN, ...plan }, state, new RandomStream('1', name));
-  const drawn = [];
-  for (let next = source.next(); next !== null; next = source.next()) drawn.push(next);
-  return { drawn, source };
+  const operations = [];
+  for (let next = source.next(); next !== null; next = source.next()) operations.push(next);
+  return { drawn: operations, source };
 }
 
 describe('a workload', () => {
   it('ends after the configured number of operations', () => {
-    const { drawn, source } = draw({});
-    expect(drawn).toHaveLength(50);
+    const { drawn: operations, source } = generate({});
+    expect(operations).toHaveLength(50);
     expect(source.next()).toBeNull();
   });
 
   it('picks operations by weight, and never one with weight 0', () => {
-    const { drawn } = draw({ operations: 400 });
-    const reads = drawn.filter(({ f }) => f === 'read').length;
+    const { drawn: operations } = generate({ operations: 400 });
+    const reads = operations.filter(({ f }) => f === 'read').length;
     expect(reads).toBeGreaterThan(250);
     expect(reads).toBeLessThan(350);
-    expect(drawn.some(({ f }) => f === 'cas')).toBe(false);
+    expect(operations.some(({ f }) => f === 'cas')).toBe(false);
   });
 
   it('writes unique values across all keys', () => {
-    const { drawn } = draw({});
-    const values = drawn.filter(({ f }) => f === 'write').map(({ value }) => value);
+    const { drawn: operations } = generate({});
+    const values = operations.filter(({ f }) => f === 'write').map(({ value }) => value);
     expect(new Set(values).size).toBe(values.length);
-    expect(new Set(drawn.map(({ key }) => key))).toEqual(new Set(['x', 'y']));
+    expect(new Set(operations.map(({ key }) => key))).toEqual(new Set(['x', 'y']));
   });
 
   it('picks values from 1 to N if `values` is N', () => {
-    const { drawn } = draw({ mix: [{ f: 'write', weight: 1 }], values: 2 });
-    expect(new Set(drawn.map(({ value }) => value))).toEqual(new Set([1, 2]));
+    const { drawn: operations } = generate({ mix: [{ f: 'write', weight: 1 }], values: 2 });
+    expect(new Set(operations.map(({ value }) => value))).toEqual(new Set([1, 2]));
   });
 
   it('makes a compare-and-set expect the last value seen', () => {
-    const { drawn } = draw(
+    const { drawn: operations } = generate(
       { mix: [{ f: 'cas', weight: 1 }], keys: 1, operations: 2 },
       'a',
       new Map([['x', 7]]),
     );
-    expect(drawn.map(({ value }) => value)).toEqual([
+    expect(operations.map(({ value }) => value)).toEqual([
       [7, 1],
       [7, 2],
     ]);
   });
 
   it('keeps think times within their range', () => {
-    const { source } = draw({});
+    const { source } = generate({});
     const times = Array.from({ length: 100 }, () => source.thinkUs());
     expect(Math.min(...times)).toBeGreaterThanOrEqual(10);
     expect(Math.max(...times)).toBeLessThanOrEqual(20);
   });
 
   it('depends only on its random stream', () => {
-    expect(draw({}).drawn).toEqual(draw({}).drawn);
-    expect(draw({}).drawn).not.toEqual(draw({}, 'b').drawn);
+    expect(generate({}).drawn).toEqual(generate({}).drawn);
+    expect(generate({}).drawn).not.toEqual(generate({}, 'b').drawn);
   });
 
   it('starts at `from`', () => {

@@ -14,10 +14,10 @@ const HEAD: Readonly<Record<string, string>> = {
 
 /** Builds a subject for the toy protocol. Each line replaces the default line with the same key. */
 export function toySubject(lines: readonly string[] = [], protocols: Protocols = { toy }): Subject {
-  const kept = Object.entries(HEAD).filter(
+  const defaults = Object.entries(HEAD).filter(
     ([key]) => !lines.some((line) => line.startsWith(`${key}:`)),
   );
-  const text = [...kept.map(([, line]) => line), ...lines].join('\n');
+  const text = [...defaults.map(([, line]) => line), ...lines].join('\n');
   return readSubject(text, 'toy-run.yaml', protocols);
 }
 

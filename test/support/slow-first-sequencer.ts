@@ -18,7 +18,7 @@ const SLOW_FILES = [
   'redis-restarts',
   'servers/kafka',
   'checker/mutation',
-  'raft/zoo.long',
+  'raft/mutants.long',
   'notification/sweep',
   'selfcheck-load',
 ];

@@ -6,7 +6,7 @@ import {
   runTestCampaign,
   type CampaignTestOptions,
 } from '../../src/testing/campaign-test.ts';
-import { campaignFailure } from '../../src/testing/test-failure.ts';
+import { formatCampaignFailure } from '../../src/testing/test-failure.ts';
 import { PROTOCOLS } from '../../src/scenario/registry.ts';
 import { matchMessage } from '../message.ts';
 import { toy } from '../scenario/toy-protocol.ts';
@@ -29,7 +29,7 @@ function register(
   let registered: Registered | null = null;
   const campaign = createCampaignTest(
     (name, body, timeoutMs) => (registered = { name, body, timeoutMs }),
-    (failed) => campaignFailure(failed, (name) => `run ${JSON.stringify(name)}`),
+    (failed) => formatCampaignFailure(failed, (name) => `run ${JSON.stringify(name)}`),
     env,
   );
   campaign('a test', scenario, { ...OPTIONS, ...options });

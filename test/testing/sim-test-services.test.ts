@@ -10,7 +10,7 @@ import { matchMessage } from '../message.ts';
 const programs = join(import.meta.dirname, '../scenario/programs');
 
 /** Runs a test of a shop service and returns its failure, or null if it passed. */
-async function failureOf(
+async function runShopTest(
   program: string,
   payments: Parameters<typeof http>[1],
   body: (sim: SimWorld) => Promise<void>,
@@ -46,15 +46,15 @@ it('checks services even if the test has no rules', async () => {
   const short = async (sim: SimWorld): Promise<void> => {
     await sim.run('2s');
   };
-  expect(await failureOf('asks-again.mjs', {}, short)).toBeNull();
-  expect(await failureOf('asks-again.mjs', { lostAnswerRate: 0.8 }, short)).toEqual(
+  expect(await runShopTest('asks-again.mjs', {}, short)).toBeNull();
+  expect(await runShopTest('asks-again.mjs', { lostAnswerRate: 0.8 }, short)).toEqual(
     matchMessage('payments', 'POST /charges "/"', 'client1'),
   );
   const killed = async (sim: SimWorld): Promise<void> => {
     sim.at('300ms').kill('shop', '200ms');
     await sim.run('12s');
   };
-  expect(await failureOf('starts-once.mjs', {}, killed)).toEqual(matchMessage(/^shop /));
+  expect(await runShopTest('starts-once.mjs', {}, killed)).toEqual(matchMessage(/^shop /));
 });
 
 it("checks the clients' responses against a model", async () => {

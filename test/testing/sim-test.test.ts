@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from 'vitest';
 
 import { createSimTest, type SimTestOptions } from '../../src/testing/sim-test.ts';
 import type { SimWorld } from '../../src/testing/sim-world.ts';
-import { seedFailure } from '../../src/testing/test-failure.ts';
+import { formatSeedFailure } from '../../src/testing/test-failure.ts';
 import type { OpenOperation, Recorder } from '../../src/protocols/kit/protocol.ts';
 import type { NodeEnv, NodeProgram } from '../../src/sim/engine/env.ts';
 import { matchMessage } from '../message.ts';
@@ -41,7 +41,7 @@ async function outcome(
   let test: (() => Promise<void>) | null = null;
   const simTest = createSimTest(
     (_name, run) => (test = run),
-    (failed) => seedFailure(failed, (name) => `run ${JSON.stringify(name)}`),
+    (failed) => formatSeedFailure(failed, (name) => `run ${JSON.stringify(name)}`),
     env,
   );
   simTest('counting', { ...NODES, ...options }, body);

@@ -20,7 +20,7 @@ const CHUNKS = [
   ['protocols', /src[\\/]protocols[\\/]/],
   ['scenarios', /src[\\/](?:scenario[\\/](?:compile|run)|report[\\/]text)[\\/]/],
   ['campaigns', /src[\\/]search[\\/](?:campaign|shrink)[\\/]/],
-  ['services', /src[\\/]services[\\/]runtime[\\/]inside\.ts$/],
+  ['services', /src[\\/]services[\\/]runtime[\\/]index\.ts$/],
 ];
 
 /** Returns the ids of the bundled modules. */

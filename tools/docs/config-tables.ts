@@ -1,4 +1,4 @@
 // The source that `config.mjs` bundles and imports.
-export { meaningOf as describeRow } from '../../src/protocols/kit/config/config-table.ts';
+export { describeRow } from '../../src/protocols/kit/config/config-table.ts';
 export { PROTOCOLS } from '../../src/scenario/registry.ts';
 export { displayConfigKeys } from '../../src/util/aliases.ts';

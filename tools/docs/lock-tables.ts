@@ -1,12 +1,12 @@
 import { formatDuration } from '../../src/scenario/spec/units.ts';
-import { boundsOf, type LockBound } from '../../src/bench/locks/bounds.ts';
-import { lockCost, type LockCost } from '../../src/bench/locks/cost.ts';
-import { judgeFault, NOTIONS, type Cell } from '../../src/bench/locks/judge-fault.ts';
+import { measureBounds, type LockBound } from '../../src/bench/locks/bounds.ts';
+import { measureLockCost, type LockCost } from '../../src/bench/locks/cost.ts';
+import { checkFault, NOTIONS, type Cell } from '../../src/bench/locks/check-fault.ts';
 import { LOCK_FAULTS, type LockFault } from '../../src/bench/locks/lock-fault.ts';
 import { LOCK_SCHEMES } from '../../src/bench/locks/scheme.ts';
 import { markdown, type Table } from './table.ts';
 
-export { lockPicture } from '../../src/report/text/lock-picture.ts';
+export { drawLockTimeline } from '../../src/report/text/lock-picture.ts';
 export { compileScenario } from '../../src/scenario/compile/compile.ts';
 export { PROTOCOLS } from '../../src/scenario/registry.ts';
 export { runScenario } from '../../src/scenario/run/run.ts';
@@ -16,7 +16,7 @@ function formatFault(fault: LockFault): string {
   const { title, unit, reportedSeverity, maxSeverity } = fault;
   const heading =
     unit === null ? title : title.replace('…', formatSeverity(unit, reportedSeverity));
-  const cells = LOCK_SCHEMES.map((scheme) => judgeFault(scheme, fault)).filter(({ smallest }) =>
+  const cells = LOCK_SCHEMES.map((scheme) => checkFault(scheme, fault)).filter(({ smallest }) =>
     NOTIONS.some((notion) => smallest[notion] !== null),
   );
   const thresholds = unit === null ? [] : NOTIONS.map((notion) => `${notion} from`);
@@ -54,7 +54,7 @@ function createCostTable(): Table {
     'fairness',
     'max overtakes',
   ];
-  return [head, ...LOCK_SCHEMES.map((scheme) => formatCostRow(lockCost(scheme)))];
+  return [head, ...LOCK_SCHEMES.map((scheme) => formatCostRow(measureLockCost(scheme)))];
 }
 
 function formatCostRow(cost: LockCost): string[] {
@@ -72,7 +72,7 @@ function formatCostRow(cost: LockCost): string[] {
 
 /** Returns one section for each kind of bound, with the derived and the measured values. */
 function formatBounds(): string {
-  const bounds = LOCK_SCHEMES.flatMap(boundsOf);
+  const bounds = LOCK_SCHEMES.flatMap(measureBounds);
   const head = ['lock', 'formula', 'bound', 'measured'];
   return [...new Set(bounds.map(({ what }) => what))]
     .map((kind) => {

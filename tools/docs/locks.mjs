@@ -8,16 +8,14 @@ import { importSource } from '../build/bundle.mjs';
 import { fillBlocks } from './blocks.mjs';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
-const { compileScenario, lockPicture, lockTables, PROTOCOLS, runScenario } = await importSource(
-  root,
-  join(root, 'tools', 'docs', 'lock-tables.ts'),
-);
+const { compileScenario, drawLockTimeline, lockTables, PROTOCOLS, runScenario } =
+  await importSource(root, join(root, 'tools', 'docs', 'lock-tables.ts'));
 
 function picture(name) {
   const file = join(root, 'scenarios', `${name}.yaml`);
   const scenario = compileScenario(readFileSync(file, 'utf8'), file, PROTOCOLS);
   const result = runScenario(scenario, { seed: scenario.defaultSeed, trace: 'full' });
-  const lines = lockPicture(result, { color: false, ascii: false }).slice(0, -2);
+  const lines = drawLockTimeline(result, { color: false, ascii: false }).slice(0, -2);
   return `\`\`\`\n${lines.join('\n').trimEnd()}\n\`\`\``;
 }
 

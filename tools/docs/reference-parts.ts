@@ -1,10 +1,10 @@
 // The source that `reference.mjs` bundles and imports.
-export { scenarioJsonSchema as createSchema } from '../../src/scenario/spec/json-schema.ts';
+export { createScenarioJsonSchema as createSchema } from '../../src/scenario/spec/json-schema.ts';
 export { createProgram } from '../../src/cli/program.ts';
-export { BUILT_IN_MEANINGS as BUILT_IN_STATEMENTS } from '../../src/scenario/checks/property-names.ts';
+export { BUILT_IN_DESCRIPTIONS as BUILT_IN_STATEMENTS } from '../../src/scenario/checks/property-names.ts';
 export { PROTOCOLS } from '../../src/scenario/registry.ts';
 export { PRESET_GROUPS } from '../../src/cli/search/presets.ts';
 export { REDIS_COMMANDS } from '../../src/services/servers/redis/redis-server.ts';
 export { MONGODB_COMMANDS } from '../../src/services/servers/mongodb/mongodb-server.ts';
-export { SERVICE_INVARIANTS } from '../../src/scenario/checks/services/service-watch.ts';
+export { SERVICE_INVARIANTS } from '../../src/scenario/checks/services/service-monitor.ts';
 export { displayConfigKeys, displayName, omitOldNames } from '../../src/util/aliases.ts';

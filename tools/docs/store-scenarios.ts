@@ -5,12 +5,12 @@ import { parse } from 'yaml';
 import { compileDocument, type ScenarioDocument } from '../../src/search/documents/document.ts';
 import { omit } from '../../src/search/documents/omit.ts';
 import { writeScenario } from '../../src/search/documents/write-scenario.ts';
-import { failuresFirst } from '../../src/search/campaign/signature.ts';
+import { listViolationsByPriority } from '../../src/search/campaign/signature.ts';
 import { shrink } from '../../src/search/shrink/shrink.ts';
 import {
-  brokenFirst,
-  judgeStore,
-  propertyOf,
+  listWeakestViolations,
+  checkStore,
+  getColumnProperty,
   SITUATIONS,
 } from '../../src/bench/stores/store-matrix.ts';
 import { STORE_ROWS } from '../../src/bench/stores/store-rows.ts';
@@ -18,8 +18,8 @@ import { PROTOCOLS } from '../../src/scenario/registry.ts';
 import { runScenario } from '../../src/scenario/run/run.ts';
 import type { RunResult } from '../../src/scenario/run/run-result.ts';
 
-const SEEDS = Array.from({ length: 100 }, (_, at) => String(at + 1));
-const MOST_MS = 10_000;
+const SEEDS = Array.from({ length: 100 }, (_, i) => String(i + 1));
+const MAX_SHRINK_MS = 10_000;
 
 /**
  * Finds, shrinks and writes a failing scenario for each level that a store violates. This is slow.
@@ -28,15 +28,15 @@ export function writeStoreScenarios(root: string, only: RegExp): void {
   const folder = join(root, 'scenarios', 'stores');
   mkdirSync(folder, { recursive: true });
   for (const row of STORE_ROWS.filter(({ id }) => only.test(id))) {
-    const told = new Set<string>();
+    const written = new Set<string>();
     for (const situation of SITUATIONS) {
       const file = join(root, 'scenarios', 'replication', `${situation}.yaml`);
       const base = parse(readFileSync(file, 'utf8')) as ScenarioDocument;
-      for (const [column, seed] of brokenFirst(judgeStore(base, row, SEEDS))) {
+      for (const [column, seed] of listWeakestViolations(checkStore(base, row, SEEDS))) {
         const name = `${row.id}-${column.replaceAll(' ', '-')}`;
-        if (told.has(column)) continue;
-        told.add(column);
-        const level = propertyOf(
+        if (written.has(column)) continue;
+        written.add(column);
+        const level = getColumnProperty(
           column,
           (row.set['protocol'] as string | undefined) ?? 'replication',
         )!;
@@ -52,16 +52,21 @@ export function writeStoreScenarios(root: string, only: RegExp): void {
         try {
           const subject = { document, file: `${name}.yaml`, protocols: PROTOCOLS };
           const first = runScenario(compileDocument(subject), { seed });
-          const failure = failuresFirst(first).find(({ property }) => property === level)!;
+          const failure = listViolationsByPriority(first).find(
+            ({ property }) => property === level,
+          )!;
           const shrunk = shrink({
             subject,
             seed,
             signature: failure.signature,
             explain: false,
-            limits: { maxMs: MOST_MS },
+            limits: { maxMs: MAX_SHRINK_MS },
           });
           const small: ScenarioDocument = {
-            ...declared(omit(shrunk.document, 'claim', 'source', 'tags'), shrunk.result),
+            ...withExpectedViolations(
+              omit(shrunk.document, 'claim', 'source', 'tags'),
+              shrunk.result,
+            ),
             name,
             title: `Minimal violation of ${level}: ${row.title}`,
           };
@@ -84,7 +89,7 @@ export function writeStoreScenarios(root: string, only: RegExp): void {
  * Declares every violated property as expected, because violating a level also violates the
  * stronger ones.
  */
-function declared(
+function withExpectedViolations(
   document: Omit<ScenarioDocument, 'claim' | 'source' | 'tags'>,
   { properties }: RunResult,
 ): ScenarioDocument {

@@ -5,8 +5,8 @@ import { join } from 'node:path';
 
 import { workerPath } from '../../util/package-paths.ts';
 import type { Growth } from './object-growth.ts';
-import { checkerBenchCases } from './run-checker-bench.ts';
-import { transactionBenchCases } from './transaction-bench.ts';
+import { listCheckerBenchCases } from './run-checker-bench.ts';
+import { listTransactionBenchCases } from './transaction-bench.ts';
 import type { CheckerCaseResult, EtcdResult } from './checker-case.ts';
 import { median, type Metrics } from '../speed/engine-bench.ts';
 
@@ -21,7 +21,7 @@ const CLIENTS = 10;
  */
 export function benchChecker(quick: boolean, logs: readonly string[]): Metrics {
   const metrics: Metrics = {};
-  const note = (name: string, result: CheckerCaseResult): void => {
+  const record = (name: string, result: CheckerCaseResult): void => {
     if (result.parseSeconds > 0) metrics[`${name}.parseSeconds`] = result.parseSeconds;
     metrics[`${name}.seconds`] = result.seconds;
     metrics[`${name}.residentMib`] = result.maxResidentMib;
@@ -31,15 +31,15 @@ export function benchChecker(quick: boolean, logs: readonly string[]): Metrics {
   try {
     const file = join(folder, 'register.jsonl');
     writeRegisterFile(file, quick ? MILLION / 10 : MILLION);
-    note(quick ? 'file-register-100k' : 'file-register-1m', runCase('file', file));
+    record(quick ? 'file-register-100k' : 'file-register-1m', runCase('file', file));
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
-  for (const { name, generated } of checkerBenchCases())
-    if (!quick || generated.operations < MILLION) note(name, runCase(name));
-  for (const { name, transactions } of transactionBenchCases())
-    if (!quick || transactions < MILLION / 10) note(name, runCase(name));
-  for (const name of ['cc-ccv-100k-p20', 'all-models-100k-p10']) note(name, runCase(name));
+  for (const { name, generated } of listCheckerBenchCases())
+    if (!quick || generated.operations < MILLION) record(name, runCase(name));
+  for (const { name, transactions } of listTransactionBenchCases())
+    if (!quick || transactions < MILLION / 10) record(name, runCase(name));
+  for (const name of ['cc-ccv-100k-p20', 'all-models-100k-p10']) record(name, runCase(name));
   const sizes = quick ? ['1000', '10000'] : ['1000', '10000', '100000'];
   for (const one of run<Growth[]>(['objects', ...sizes])) {
     metrics[`${one.name}-${one.operations}.seconds`] = one.seconds;

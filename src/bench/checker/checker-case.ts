@@ -1,9 +1,9 @@
 import { performance } from 'node:perf_hooks';
 
-import { checkerBenchCases, runCheckerBench } from './run-checker-bench.ts';
-import { transactionBenchCases } from './transaction-bench.ts';
+import { listCheckerBenchCases, runCheckerBench } from './run-checker-bench.ts';
+import { listTransactionBenchCases } from './transaction-bench.ts';
 import { generateHistory } from './generate-history.ts';
-import { objectGrowth } from './object-growth.ts';
+import { measureObjectGrowth } from './object-growth.ts';
 import { check } from '../../checker/check.ts';
 import { checkAll } from '../../checker/consistency/lattice/check-all.ts';
 import { readHistory } from '../../history/formats/read-history.ts';
@@ -41,7 +41,7 @@ async function measureEtcd(files: readonly string[]): Promise<EtcdResult> {
 const seconds = (): number => performance.now() / 1000;
 
 async function measure(name: string, file: string | undefined): Promise<CheckerCaseResult> {
-  const transactions = transactionBenchCases().find((candidate) => candidate.name === name);
+  const transactions = listTransactionBenchCases().find((candidate) => candidate.name === name);
   if (transactions !== undefined)
     return { parseSeconds: 0, ...transactions.run(seconds), maxResidentMib: maxResidentMib() };
   let verdict: string;
@@ -67,7 +67,7 @@ async function measure(name: string, file: string | undefined): Promise<CheckerC
     const report = checkAll(history, all ? {} : { only: ['weak-causal', 'causal-convergence'] });
     verdict = report.verdicts.find((one) => one.verdict !== 'not judged')?.verdict ?? 'not judged';
   } else {
-    const [found] = checkerBenchCases().filter((candidate) => candidate.name === name);
+    const [found] = listCheckerBenchCases().filter((candidate) => candidate.name === name);
     if (found === undefined) throw new RangeError(`unknown checker case ${name}`);
     const [result] = runCheckerBench([found], seconds);
     return {
@@ -87,6 +87,6 @@ function maxResidentMib(): number {
 // Entry point of the child process. The arguments are the case's name and its input files.
 const [, , name, ...files] = process.argv;
 if (name === 'objects')
-  process.stdout.write(JSON.stringify([...objectGrowth(seconds, files.map(Number))]));
+  process.stdout.write(JSON.stringify([...measureObjectGrowth(seconds, files.map(Number))]));
 else if (name === 'etcd') process.stdout.write(JSON.stringify(await measureEtcd(files)));
 else if (name !== undefined) process.stdout.write(JSON.stringify(await measure(name, files[0])));

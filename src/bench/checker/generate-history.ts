@@ -22,7 +22,7 @@ export interface GeneratedHistory {
 }
 
 /** A local xorshift generator, which keeps this benchmark independent of the simulator. */
-function generator(seed: number): (below: number) => number {
+function createRandom(seed: number): (below: number) => number {
   let state = (Math.imul(seed, 0x9e3779b1) ^ 0x5bd1e995) >>> 0 || 1;
   return (below) => {
     state ^= state << 13;
@@ -35,7 +35,7 @@ function generator(seed: number): (below: number) => number {
 const VALUES = 5;
 const STALE_AT = 0.98;
 
-interface Busy {
+interface PendingOperation {
   readonly process: number;
   readonly kind: 'read' | 'write' | 'cas';
   readonly key: number;
@@ -45,8 +45,8 @@ interface Busy {
   readonly overwritten: number | null | undefined;
   /** The value of the latest write that was acknowledged before the operation began. */
   readonly acknowledged: number | undefined;
-  took: boolean;
-  answer: number | null;
+  tookEffect: boolean;
+  result: number | null;
   failed: boolean;
 }
 
@@ -55,47 +55,49 @@ interface Busy {
  * its invocation and its response. The result depends only on the options.
  */
 export function generateHistory(options: GeneratedHistory): History {
-  const draw = generator(options.seed);
+  const randomBelow = createRandom(options.seed);
   const builder = new HistoryBuilder();
   const states: (number | null)[] = new Array<number | null>(options.keys).fill(null);
   const overwritten = new Array<number | null | undefined>(options.keys).fill(undefined);
   const acknowledged = new Array<number | undefined>(options.keys).fill(undefined);
-  const busy: (Busy | undefined)[] = new Array<Busy | undefined>(options.clients).fill(undefined);
+  const pending: (PendingOperation | undefined)[] = new Array<PendingOperation | undefined>(
+    options.clients,
+  ).fill(undefined);
   const processes = Array.from({ length: options.clients }, (_, client) => client);
   let nextProcess = options.clients;
   let nextValue = 0;
   let time = 0;
   let stale = options.staleRead ? Math.floor(options.operations * STALE_AT) : -1;
   for (let done = 0; done < options.operations;) {
-    const client = draw(options.clients);
-    const op = busy[client];
+    const client = randomBelow(options.clients);
+    const op = pending[client];
     time++;
     if (op === undefined) {
       if (builder.length === options.operations) {
-        if (busy.every((other) => other === undefined)) break;
+        if (pending.every((other) => other === undefined)) break;
         continue;
       }
-      busy[client] = begin(processes[client]!);
+      pending[client] = begin(processes[client]!);
       continue;
     }
-    if (!op.took) {
+    if (!op.tookEffect) {
       takeEffect(op);
-      if (draw(2) === 0) continue;
+      if (randomBelow(2) === 0) continue;
     }
-    busy[client] = undefined;
+    pending[client] = undefined;
     done++;
-    if (op.kind !== 'read' && draw(1000) < options.crashedPerMille) {
+    if (op.kind !== 'read' && randomBelow(1000) < options.crashedPerMille) {
       builder.complete(op.process, 'info', undefined, time);
       processes[client] = nextProcess++;
       continue;
     }
-    let answer = op.answer;
+    let result = op.result;
     if (stale >= 0 && done >= stale && op.kind === 'read' && op.overwritten !== undefined) {
-      answer = op.overwritten;
+      result = op.overwritten;
       stale = -1;
     }
     if (op.failed) builder.complete(op.process, 'fail', undefined, time, 'compare');
-    else builder.complete(op.process, 'ok', op.kind === 'read' ? answer : undefined, time);
+    else builder.complete(op.process, 'ok', op.kind === 'read' ? result : undefined, time);
     if (op.kind !== 'read' && !op.failed) {
       // This write is now acknowledged, so any value acknowledged before it began can no longer be
       // read.
@@ -105,14 +107,14 @@ export function generateHistory(options: GeneratedHistory): History {
   }
   return builder.build();
 
-  function begin(process: number): Busy {
-    const key = draw(options.keys);
+  function begin(process: number): PendingOperation {
+    const key = randomBelow(options.keys);
     const named = options.keys === 1 ? undefined : key;
     const cas = options.kind === 'cas';
-    const choice = draw(cas ? 3 : 2);
+    const choice = randomBelow(cas ? 3 : 2);
     const kind = choice === 0 ? 'read' : choice === 1 ? 'write' : 'cas';
-    const value = cas ? draw(VALUES) : kind === 'read' ? -1 : ++nextValue;
-    const from = draw(VALUES);
+    const value = cas ? randomBelow(VALUES) : kind === 'read' ? -1 : ++nextValue;
+    const from = randomBelow(VALUES);
     const input = kind === 'read' ? null : kind === 'cas' ? [from, value] : value;
     builder.invoke(process, kind, named, input, time);
     return {
@@ -123,15 +125,15 @@ export function generateHistory(options: GeneratedHistory): History {
       from,
       overwritten: overwritten[key],
       acknowledged: acknowledged[key],
-      took: false,
-      answer: null,
+      tookEffect: false,
+      result: null,
       failed: false,
     };
   }
 
-  function takeEffect(op: Busy): void {
-    op.took = true;
-    op.answer = states[op.key]!;
+  function takeEffect(op: PendingOperation): void {
+    op.tookEffect = true;
+    op.result = states[op.key]!;
     if (op.kind === 'read') return;
     op.failed = op.kind === 'cas' && states[op.key] !== op.from;
     if (op.failed) return;

@@ -27,12 +27,12 @@ export interface GeneratedTransactions {
 
 type Step = [f: string, key: number, value: unknown];
 
-interface Busy {
+interface PendingTransaction {
   readonly process: number;
   readonly steps: Step[];
   /** For each key that it reads, the contents before the latest acknowledged write. */
   readonly overwritten: ReadonlyMap<number, readonly number[]>;
-  took: boolean;
+  tookEffect: boolean;
   /** The number of versions that each written key had in the snapshot. */
   readonly versions: Map<number, number>;
 }
@@ -45,7 +45,7 @@ const PLANTED_AT = 0.98;
  * depends only on the options.
  */
 export function generateTransactions(options: GeneratedTransactions): History {
-  const draw = generator(options.seed);
+  const randomBelow = createRandom(options.seed);
   const serial = options.store === 'serial';
   const lists = options.kind === 'list-append';
   const builder = new HistoryBuilder();
@@ -53,26 +53,26 @@ export function generateTransactions(options: GeneratedTransactions): History {
   const state = new Map<number, number[]>();
   const acknowledged = new Map<number, number>();
   const slots = Array.from({ length: options.keys }, (_, key) => key);
-  const busy = new Array<Busy | undefined>(options.clients).fill(undefined);
+  const pending = new Array<PendingTransaction | undefined>(options.clients).fill(undefined);
   let nextKey = options.keys;
   let nextValue = 1;
   let begun = 0;
   let done = 0;
   let planted = !options.staleRead;
   for (let time = 0; done < options.transactions; time += 1) {
-    const client = draw(options.clients);
-    const running = busy[client];
+    const client = randomBelow(options.clients);
+    const running = pending[client];
     if (running === undefined) {
       if (begun === options.transactions) continue;
       begun += 1;
-      busy[client] = begin(client, time);
+      pending[client] = begin(client, time);
       continue;
     }
-    if (!running.took) {
+    if (!running.tookEffect) {
       takeEffect(running);
-      if (draw(2) === 0) continue;
+      if (randomBelow(2) === 0) continue;
     }
-    busy[client] = undefined;
+    pending[client] = undefined;
     done += 1;
     const commits = serial || install(running);
     builder.complete(running.process, commits ? 'ok' : 'fail', running.steps, time);
@@ -82,11 +82,11 @@ export function generateTransactions(options: GeneratedTransactions): History {
   }
   return builder.build();
 
-  function begin(process: number, time: number): Busy {
-    const steps = Array.from({ length: 1 + draw(4) }, (): Step => {
-      const slot = draw(options.keys);
+  function begin(process: number, time: number): PendingTransaction {
+    const steps = Array.from({ length: 1 + randomBelow(4) }, (): Step => {
+      const slot = randomBelow(options.keys);
       const key = slots[slot]!;
-      if (draw(2) === 0) return ['r', key, null];
+      if (randomBelow(2) === 0) return ['r', key, null];
       if ((state.get(key)?.length ?? 0) + 1 >= options.writesPerKey) slots[slot] = nextKey++;
       return [lists ? 'append' : 'w', key, nextValue++];
     });
@@ -102,19 +102,19 @@ export function generateTransactions(options: GeneratedTransactions): History {
       steps.map(([f, key, value]) => [f, key, value]),
       time,
     );
-    return { process, steps, overwritten, took: false, versions: new Map() };
+    return { process, steps, overwritten, tookEffect: false, versions: new Map() };
   }
 
-  function takeEffect(running: Busy): void {
-    running.took = true;
+  function takeEffect(running: PendingTransaction): void {
+    running.tookEffect = true;
     const due = !planted && done >= options.transactions * PLANTED_AT;
-    const own = new Map<number, number[]>();
+    const localWrites = new Map<number, number[]>();
     for (const step of running.steps) {
       const [f, key, value] = step;
       const now = state.get(key) ?? [];
-      const written = own.get(key) ?? [];
+      const written = localWrites.get(key) ?? [];
       if (f !== 'r') {
-        own.set(key, [...written, value as number]);
+        localWrites.set(key, [...written, value as number]);
         running.versions.set(key, now.length);
         continue;
       }
@@ -130,7 +130,7 @@ export function generateTransactions(options: GeneratedTransactions): History {
    * Commits the writes. Returns false if another transaction wrote one of the keys after the
    * snapshot.
    */
-  function install(running: Busy): boolean {
+  function install(running: PendingTransaction): boolean {
     for (const [key, count] of running.versions)
       if ((state.get(key)?.length ?? 0) > count) return false;
     for (const [f, key, value] of running.steps) {
@@ -144,7 +144,7 @@ export function generateTransactions(options: GeneratedTransactions): History {
 }
 
 /** A local xorshift generator, which keeps this benchmark independent of the simulator. */
-function generator(seed: number): (below: number) => number {
+function createRandom(seed: number): (below: number) => number {
   let state = (Math.imul(seed, 0x9e3779b1) ^ 0x5bd1e995) >>> 0 || 1;
   return (below) => {
     state ^= state << 13;

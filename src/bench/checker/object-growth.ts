@@ -18,37 +18,37 @@ const READS = 20;
  * Generates the requests and responses of one data type. A response of `undefined` means that the
  * request must wait.
  */
-interface Worker {
-  readonly ask: (turn: number, reads: boolean) => readonly [f: string, input: unknown];
-  readonly answer: (
+interface DataType {
+  readonly nextRequest: (index: number, reads: boolean) => readonly [f: string, input: unknown];
+  readonly respond: (
     f: string,
     input: unknown,
     process: number,
   ) => { readonly output?: unknown } | undefined;
 }
 
-const WORKERS: Readonly<Record<string, () => Worker>> = {
-  queue: () => container('enqueue', 'dequeue', (held) => held.shift()),
-  stack: () => container('push', 'pop', (held) => held.pop()),
+const DATA_TYPES: Readonly<Record<string, () => DataType>> = {
+  queue: () => createContainer('enqueue', 'dequeue', (held) => held.shift()),
+  stack: () => createContainer('push', 'pop', (held) => held.pop()),
   counter: () => {
     let count = 0;
     return {
-      ask: (turn) => (turn % 3 === 0 ? ['read', null] : ['add', 1 + (turn % 4)]),
-      answer(f, input) {
+      nextRequest: (index) => (index % 3 === 0 ? ['read', null] : ['add', 1 + (index % 4)]),
+      respond(f, input) {
         if (f === 'read') return { output: count };
         count += input as number;
         return {};
       },
     };
   },
-  set: () => collection('add'),
-  log: () => collection('append'),
+  set: () => createCollection('add'),
+  log: () => createCollection('append'),
   lock: () => {
     let holder = -1;
     const next = new Map<number, string>();
     return {
-      ask: (turn) => [next.get(turn % CLIENTS) ?? 'acquire', null],
-      answer(f, _, process) {
+      nextRequest: (index) => [next.get(index % CLIENTS) ?? 'acquire', null],
+      respond(f, _, process) {
         if (f === 'acquire' && holder >= 0) return undefined;
         holder = f === 'acquire' ? process : -1;
         next.set(process, f === 'acquire' ? 'release' : 'acquire');
@@ -58,15 +58,15 @@ const WORKERS: Readonly<Record<string, () => Worker>> = {
   },
 };
 
-function container(
+function createContainer(
   put: string,
   take: string,
   next: (held: number[]) => number | undefined,
-): Worker {
+): DataType {
   const held: number[] = [];
   return {
-    ask: (turn) => ((turn * 7) % 13 < 7 ? [put, turn] : [take, null]),
-    answer(f, input) {
+    nextRequest: (index) => ((index * 7) % 13 < 7 ? [put, index] : [take, null]),
+    respond(f, input) {
       if (f === take) return { output: next(held) ?? null };
       held.push(input as number);
       return {};
@@ -74,11 +74,11 @@ function container(
   };
 }
 
-function collection(put: string): Worker {
+function createCollection(put: string): DataType {
   const held: number[] = [];
   return {
-    ask: (turn, reads) => (reads ? ['read', null] : [put, turn]),
-    answer(f, input) {
+    nextRequest: (index, reads) => (reads ? ['read', null] : [put, index]),
+    respond(f, input) {
       if (f === 'read') return { output: [...held] };
       held.push(input as number);
       return {};
@@ -90,29 +90,32 @@ function collection(put: string): Worker {
  * Generates a history in which every client is always busy and each request takes effect before its
  * response.
  */
-function busyHistory(model: string, operations: number): History {
-  const { ask, answer } = WORKERS[model]!();
+function generateBusyHistory(model: string, operations: number): History {
+  const { nextRequest, respond } = DATA_TYPES[model]!();
   const builder = new HistoryBuilder();
-  const open = new Array<{ f: string; input: unknown; told?: { output?: unknown } } | undefined>(
-    CLIENTS,
-  ).fill(undefined);
+  const open = new Array<
+    { f: string; input: unknown; response?: { output?: unknown } } | undefined
+  >(CLIENTS).fill(undefined);
   const every = Math.ceil(operations / READS);
   for (let step = 0; builder.length < operations || open.some((one) => one !== undefined); step++) {
     const process = (step * 3 + (step >> 3)) % CLIENTS;
     const one = open[process];
     if (one === undefined) {
       if (builder.length >= operations) continue;
-      const turn = builder.length;
-      const [f, input] = ask(model === 'lock' ? process : turn, turn % every === every - 1);
+      const index = builder.length;
+      const [f, input] = nextRequest(
+        model === 'lock' ? process : index,
+        index % every === every - 1,
+      );
       open[process] = { f, input };
       builder.invoke(process, f, undefined, input);
-    } else if (one.told === undefined) {
-      const told = answer(one.f, one.input, process);
-      if (told !== undefined) one.told = told;
+    } else if (one.response === undefined) {
+      const response = respond(one.f, one.input, process);
+      if (response !== undefined) one.response = response;
       // The last requests may wait for a lock that is never released.
       else if (builder.length >= operations) open[process] = undefined;
     } else {
-      builder.complete(process, 'ok', one.told.output);
+      builder.complete(process, 'ok', one.response.output);
       open[process] = undefined;
     }
   }
@@ -143,18 +146,18 @@ export interface Growth {
  * Measures how the checking time grows with the history's length, for each data type and each
  * consistency level.
  */
-export function* objectGrowth(
+export function* measureObjectGrowth(
   nowSeconds: () => number,
   sizes: readonly number[] = SIZES,
 ): Generator<Growth, void, undefined> {
-  const timed = (name: string, operations: number, judge: () => string): Growth => {
+  const timed = (name: string, operations: number, runCheck: () => string): Growth => {
     const begin = nowSeconds();
-    const definite = judge() !== 'inconclusive';
+    const definite = runCheck() !== 'inconclusive';
     return { name, operations, seconds: nowSeconds() - begin, definite };
   };
-  for (const model of Object.keys(WORKERS))
+  for (const model of Object.keys(DATA_TYPES))
     for (const operations of sizes) {
-      const history = busyHistory(model, operations);
+      const history = generateBusyHistory(model, operations);
       yield timed(model, operations, () => check(history, { model }).verdict);
     }
   for (const consistency of MEMORY_MODELS)

@@ -22,7 +22,7 @@ export interface BenchResult {
 const MILLION = 1_000_000;
 const CLIENTS = [5, 10, 20, 50];
 
-function caseOf(name: string, more: Partial<GeneratedHistory>): BenchCase[] {
+function createCases(name: string, more: Partial<GeneratedHistory>): BenchCase[] {
   const common: GeneratedHistory = {
     kind: 'register',
     operations: MILLION,
@@ -40,16 +40,16 @@ function caseOf(name: string, more: Partial<GeneratedHistory>): BenchCase[] {
 }
 
 /** The cases with documented performance, each with and without a stale read near the end. */
-export function checkerBenchCases(): BenchCase[] {
+export function listCheckerBenchCases(): BenchCase[] {
   return [
-    ...CLIENTS.flatMap((clients) => caseOf(`register-1m-c${clients}`, { clients })),
-    ...CLIENTS.flatMap((clients) => caseOf(`kv20-1m-c${clients}`, { clients, keys: 20 })),
-    ...caseOf('register-100k-c20', { operations: 100_000, clients: 20 }),
-    ...caseOf('cas5-100k-c10', { kind: 'cas', operations: 100_000 }),
-    ...caseOf('cas5-100k-c20', { kind: 'cas', operations: 100_000, clients: 20 }),
-    ...caseOf('register-10k-crashed1pct', { operations: 10_000, crashedPerMille: 10 }),
+    ...CLIENTS.flatMap((clients) => createCases(`register-1m-c${clients}`, { clients })),
+    ...CLIENTS.flatMap((clients) => createCases(`kv20-1m-c${clients}`, { clients, keys: 20 })),
+    ...createCases('register-100k-c20', { operations: 100_000, clients: 20 }),
+    ...createCases('cas5-100k-c10', { kind: 'cas', operations: 100_000 }),
+    ...createCases('cas5-100k-c20', { kind: 'cas', operations: 100_000, clients: 20 }),
+    ...createCases('register-10k-crashed1pct', { operations: 10_000, crashedPerMille: 10 }),
     ...[1_000, 10_000, 100_000, MILLION].flatMap((operations) =>
-      caseOf(`growth-${operations}`, { operations, clients: 20 }),
+      createCases(`growth-${operations}`, { operations, clients: 20 }),
     ),
   ];
 }

@@ -19,7 +19,7 @@ export interface TransactionBenchCase {
  * Covers every isolation level, on lists with a stale read near the end and on registers whose
  * version order is unknown.
  */
-export function transactionBenchCases(): TransactionBenchCase[] {
+export function listTransactionBenchCases(): TransactionBenchCase[] {
   return (['list-append', 'rw-register'] as const).flatMap((kind) =>
     ISOLATION_LEVELS.flatMap((level) =>
       SIZES.map((transactions) => ({

@@ -1,14 +1,14 @@
 import type { Metrics } from '../speed/engine-bench.ts';
-import { calmCost, type CalmCost } from './calm-cost.ts';
+import { measureFaultFreeCost, type FaultFreeCost } from './fault-free-cost.ts';
 import { leaderless, survives, type Leaderless } from './failures.ts';
 
 /** The measurements of one protocol at one cluster size. */
-export interface ConsensusFigures {
+export interface ConsensusMetrics {
   readonly protocol: string;
   readonly servers: number;
   /** Number of server failures that the cluster tolerates. */
   readonly survives: number;
-  readonly cost: CalmCost;
+  readonly cost: FaultFreeCost;
   readonly leaderless: Leaderless;
 }
 
@@ -19,13 +19,13 @@ const CLUSTER_SIZES = [3, 4, 5, 6, 7] as const;
  * Measures each protocol with the same network, operations and seeds. All results are counts or
  * simulated times, so they are the same on every machine.
  */
-export function compareConsensus(): readonly ConsensusFigures[] {
+export function compareConsensus(): readonly ConsensusMetrics[] {
   return CLUSTER_SIZES.flatMap((servers) =>
     CONSENSUS_PROTOCOLS.map((protocol) => ({
       protocol,
       servers,
       survives: survives(protocol, servers),
-      cost: calmCost(protocol, servers),
+      cost: measureFaultFreeCost(protocol, servers),
       leaderless: leaderless(protocol, servers),
     })),
   );

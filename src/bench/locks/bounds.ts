@@ -2,7 +2,7 @@ import { PROTOCOLS } from '../../scenario/registry.ts';
 import { runScenario } from '../../scenario/run/run.ts';
 import type { RunResult } from '../../scenario/run/run-result.ts';
 import { compileDocument, type ScenarioDocument } from '../../search/documents/document.ts';
-import { figureOf } from './judge-fault.ts';
+import { getMetric } from './check-fault.ts';
 import type { LockScheme } from './scheme.ts';
 
 /** A time bound derived from a scheme's parameters, and the measured value. */
@@ -28,10 +28,10 @@ function crashMs(scheme: LockScheme, run: number): number {
 }
 
 /** Measures the time from a holder's crash to the next grant. */
-export function nextGrantBound(scheme: LockScheme): LockBound {
+export function measureNextGrantBound(scheme: LockScheme): LockBound {
   let measuredUs = 0;
   for (let run = 0; run < RUNS; run += 1) {
-    const result = runOf(crashDocument(scheme, crashMs(scheme, run)), run);
+    const result = runDocument(crashDocument(scheme, crashMs(scheme, run)), run);
     const [held, next] = result.world.lockTimeline()!.holds;
     const crashUs = result.faults.find(({ id }) => id === 'dies')!.startUs!;
     if (held === undefined || next === undefined || next.fromUs < crashUs)
@@ -51,30 +51,30 @@ export function nextGrantBound(scheme: LockScheme): LockBound {
  * Measures how long a crashed client's keys stay in Redis, and how late Redis removes an expired
  * key.
  */
-function redisBounds(scheme: LockScheme): LockBound[] {
+function measureRedisBounds(scheme: LockScheme): LockBound[] {
   const runs = Array.from({ length: RUNS }, (_, run) =>
-    runOf(crashDocument(scheme, crashMs(scheme, run)), run),
+    runDocument(crashDocument(scheme, crashMs(scheme, run)), run),
   );
-  const greatest = (name: string): number => Math.max(...runs.map((run) => figureOf(run, name)));
+  const maxMetric = (name: string): number => Math.max(...runs.map((run) => getMetric(run, name)));
   return [
     {
       scheme,
       what: 'lifetime of an orphaned lock key',
       rule: 'ttl + active expiry',
       boundUs: 10_100_000,
-      measuredUs: greatest('orphan-life-max'),
+      measuredUs: maxMetric('orphan-life-max'),
     },
     {
       scheme,
       what: 'delay in removing an expired key',
       rule: 'active expiry',
       boundUs: 100_000,
-      measuredUs: greatest('late-expiry-max'),
+      measuredUs: maxMetric('late-expiry-max'),
     },
   ];
 }
 
-function runOf(document: ScenarioDocument, run: number): RunResult {
+function runDocument(document: ScenarioDocument, run: number): RunResult {
   const scenario = compileDocument({ document, file: 'bound.yaml', protocols: PROTOCOLS });
   return runScenario(scenario, { seed: String(run + 1) });
 }
@@ -107,10 +107,10 @@ function crashDocument(scheme: LockScheme, afterMs: number): ScenarioDocument {
 }
 
 /** Measures every known bound of a scheme. */
-export function boundsOf(scheme: LockScheme): LockBound[] {
+export function measureBounds(scheme: LockScheme): LockBound[] {
   // Subscribed waiters retry as soon as the lock expires, so Redis removes the key before its
   // active expiry cycle does.
   const expires = scheme.protocol === 'redlock' && scheme.config['wait'] !== 'notify';
-  const own = expires ? redisBounds(scheme) : [];
-  return [nextGrantBound(scheme), ...own];
+  const expiryBounds = expires ? measureRedisBounds(scheme) : [];
+  return [measureNextGrantBound(scheme), ...expiryBounds];
 }

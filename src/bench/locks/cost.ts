@@ -30,7 +30,7 @@ const SEED = '1';
 
 interface Wait {
   readonly key: string;
-  readonly askedUs: number;
+  readonly requestedUs: number;
   readonly grantedUs: number;
 }
 
@@ -38,7 +38,7 @@ interface Wait {
  * Runs 50 clients on 10 locks without faults. The protected resource's messages and fsyncs are not
  * counted.
  */
-export function lockCost(scheme: LockScheme): LockCost {
+export function measureLockCost(scheme: LockScheme): LockCost {
   const document = costDocument(scheme);
   const scenario = compileDocument({ document, file: 'cost.yaml', protocols: PROTOCOLS });
   const used = { messages: 0, syncs: 0 };
@@ -48,8 +48,10 @@ export function lockCost(scheme: LockScheme): LockCost {
       countUse(world, used);
     },
   });
-  const waits = waitsOf(result);
-  const times = waits.map(({ askedUs, grantedUs }) => grantedUs - askedUs).sort((a, b) => a - b);
+  const waits = listWaits(result);
+  const times = waits
+    .map(({ requestedUs, grantedUs }) => grantedUs - requestedUs)
+    .sort((a, b) => a - b);
   return {
     scheme,
     grants: waits.length,
@@ -58,7 +60,7 @@ export function lockCost(scheme: LockScheme): LockCost {
     waitMedianUs: times[Math.floor(waits.length / 2)]!,
     wait99Us: times[Math.floor(waits.length * 0.99)]!,
     evenness: jainIndex(times),
-    overtakes: Math.max(...waits.map((wait) => overtakesOf(wait, waits))),
+    overtakes: Math.max(...waits.map((wait) => countOvertakes(wait, waits))),
   };
 }
 
@@ -95,19 +97,19 @@ function countUse({ simulation, servers }: World, used: { messages: number; sync
 }
 
 /** Lists each grant with the time at which it was requested. */
-function waitsOf({ world, history, scenario }: RunResult): readonly Wait[] {
-  const asked = new Map<number, number[]>();
+function listWaits({ world, history, scenario }: RunResult): readonly Wait[] {
+  const requestTimes = new Map<number, number[]>();
   for (let index = 0; index < history.length; index += 1) {
     const { process, invokeTimeUs } = history.operation(index);
     const client = scenario.servers.length + (Number(process) % CLIENTS);
-    asked.set(client, [...(asked.get(client) ?? []), invokeTimeUs]);
+    requestTimes.set(client, [...(requestTimes.get(client) ?? []), invokeTimeUs]);
   }
   return world.lockTimeline()!.holds.map(({ client, key, fromUs }) => {
-    const askedUs = asked
+    const requestedUs = requestTimes
       .get(client)!
       .filter((us) => us <= fromUs)
       .at(-1)!;
-    return { key, askedUs, grantedUs: fromUs };
+    return { key, requestedUs, grantedUs: fromUs };
   });
 }
 
@@ -118,8 +120,8 @@ export function jainIndex(values: readonly number[]): number {
   return squares === 0 ? 1 : (sum * sum) / (values.length * squares);
 }
 
-function overtakesOf({ key, askedUs, grantedUs }: Wait, waits: readonly Wait[]): number {
+function countOvertakes({ key, requestedUs, grantedUs }: Wait, waits: readonly Wait[]): number {
   return waits.filter(
-    (other) => other.key === key && other.askedUs > askedUs && other.grantedUs < grantedUs,
+    (other) => other.key === key && other.requestedUs > requestedUs && other.grantedUs < grantedUs,
   ).length;
 }

@@ -31,14 +31,14 @@ export const SCRIPT: readonly StepEntry[] = [
 /**
  * Redis fsyncs the first write in each second immediately, so this script takes another lock first.
  */
-const SECOND_OF_ITS_SECOND: readonly StepEntry[] = [
+const SCRIPT_WITH_EARLIER_WRITE: readonly StepEntry[] = [
   { id: 'first', at: '2s', client: 'c2', do: 'increment', key: 'y' },
   ...SCRIPT.map((step) => (step.id === 'a' ? { ...step, at: '2200ms' } : step)),
 ];
 const hold = (): Readonly<Record<string, unknown>> => HOLD;
 const acquired = { mark: 'acquired', node: 'c1' } as const;
-const LONGEST_US = 60_000_000;
-const SHOWN_US = 15_000_000;
+const MAX_SEVERITY_US = 60_000_000;
+const REPORTED_SEVERITY_US = 15_000_000;
 const DRIFT_PPM = 900_000;
 
 /** Targets all lock servers. */
@@ -60,8 +60,8 @@ export const LOCK_FAULTS: readonly LockFault[] = [
     id: 'pause',
     title: 'the holder is paused for …',
     unit: 'us',
-    maxSeverity: LONGEST_US,
-    reportedSeverity: SHOWN_US,
+    maxSeverity: MAX_SEVERITY_US,
+    reportedSeverity: REPORTED_SEVERITY_US,
     faults: (_, us) => [
       {
         id: 'gc',
@@ -78,8 +78,8 @@ export const LOCK_FAULTS: readonly LockFault[] = [
     id: 'pause-after-check',
     title: 'the holder is paused for … between checking its lease and writing',
     unit: 'us',
-    maxSeverity: LONGEST_US,
-    reportedSeverity: SHOWN_US,
+    maxSeverity: MAX_SEVERITY_US,
+    reportedSeverity: REPORTED_SEVERITY_US,
     faults: (_, us) => [
       {
         id: 'gc',
@@ -96,8 +96,8 @@ export const LOCK_FAULTS: readonly LockFault[] = [
     id: 'delayed-write',
     title: 'the network delays the write by …',
     unit: 'us',
-    maxSeverity: LONGEST_US,
-    reportedSeverity: SHOWN_US,
+    maxSeverity: MAX_SEVERITY_US,
+    reportedSeverity: REPORTED_SEVERITY_US,
     faults: (_, us) => [slowWrite(us)],
     config: hold,
   },
@@ -105,8 +105,8 @@ export const LOCK_FAULTS: readonly LockFault[] = [
     id: 'delayed-write-of-the-dead',
     title: 'the holder crashes after sending its write, which the network delays by …',
     unit: 'us',
-    maxSeverity: LONGEST_US,
-    reportedSeverity: SHOWN_US,
+    maxSeverity: MAX_SEVERITY_US,
+    reportedSeverity: REPORTED_SEVERITY_US,
     faults: (_, us) => [
       slowWrite(us),
       {
@@ -123,8 +123,8 @@ export const LOCK_FAULTS: readonly LockFault[] = [
     id: 'holder-cut-off',
     title: 'the holder cannot reach the lock servers for …',
     unit: 'us',
-    maxSeverity: LONGEST_US,
-    reportedSeverity: SHOWN_US,
+    maxSeverity: MAX_SEVERITY_US,
+    reportedSeverity: REPORTED_SEVERITY_US,
     faults: (scheme, us) => [
       {
         id: 'cut',
@@ -153,8 +153,8 @@ export const LOCK_FAULTS: readonly LockFault[] = [
     id: 'server-clock-jump',
     title: "one lock server's clock jumps ahead by …",
     unit: 'us',
-    maxSeverity: LONGEST_US,
-    reportedSeverity: SHOWN_US,
+    maxSeverity: MAX_SEVERITY_US,
+    reportedSeverity: REPORTED_SEVERITY_US,
     faults: ({ worst }, us) => [
       {
         id: 'step',
@@ -171,8 +171,8 @@ export const LOCK_FAULTS: readonly LockFault[] = [
     id: 'holder-clock-set-back',
     title: "the holder's wall clock is set back by …",
     unit: 'us',
-    maxSeverity: LONGEST_US,
-    reportedSeverity: SHOWN_US,
+    maxSeverity: MAX_SEVERITY_US,
+    reportedSeverity: REPORTED_SEVERITY_US,
     faults: (_, us) => [
       {
         id: 'back',
@@ -223,7 +223,7 @@ export const LOCK_FAULTS: readonly LockFault[] = [
       },
     ],
     config: ({ lazyDisk }) => ({ ...HOLD, holds: { c1: '5s' }, ...lazyDisk }),
-    script: SECOND_OF_ITS_SECOND,
+    script: SCRIPT_WITH_EARLIER_WRITE,
   },
   {
     id: 'disk-loss',

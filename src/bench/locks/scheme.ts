@@ -83,7 +83,7 @@ const notifiedRule = {
   nextGrantUs: LEASE_US + ROUND_TRIP_US,
   nextGrantRule: 'ttl + round trip',
 };
-const patience = { ttl: LEASE, retryCount: -1, aof: 'always' };
+const durableRedisConfig = { ttl: LEASE, retryCount: -1, aof: 'always' };
 const bareMajority: LockScheme['setupFaults'] = [
   {
     id: 'bare-majority',
@@ -109,7 +109,7 @@ export const LOCK_SCHEMES: readonly LockScheme[] = [
     ...oneRedis,
     id: 'single-redis',
     title: 'one Redis server',
-    config: { ...patience, allowEven: true },
+    config: { ...durableRedisConfig, allowEven: true },
   },
   {
     ...oneRedis,
@@ -123,14 +123,14 @@ export const LOCK_SCHEMES: readonly LockScheme[] = [
     ...notifiedRule,
     id: 'notified-redis',
     title: 'one Redis server with release notifications',
-    config: { ...patience, allowEven: true, wait: 'notify' },
+    config: { ...durableRedisConfig, allowEven: true, wait: 'notify' },
   },
   {
     ...oneRedis,
     ...notifiedRule,
     id: 'fair-redis',
     title: 'fair lock on one Redis server',
-    config: { ...patience, allowEven: true, fair: true, wait: 'notify' },
+    config: { ...durableRedisConfig, allowEven: true, fair: true, wait: 'notify' },
   },
   {
     ...redis,
@@ -138,16 +138,21 @@ export const LOCK_SCHEMES: readonly LockScheme[] = [
     id: 'redis-failover',
     title: 'Redis with an asynchronous replica',
     servers: ['primary', 'replica'],
-    config: { ...patience, replication: 'async', replicationDelay: '10ms', failoverAfter: '500ms' },
+    config: {
+      ...durableRedisConfig,
+      replication: 'async',
+      replicationDelay: '10ms',
+      failoverAfter: '500ms',
+    },
     worst: 'primary',
     setupFaults: [],
   },
-  { ...redlock, id: 'redlock', title: 'RedLock, 5 servers', config: patience },
+  { ...redlock, id: 'redlock', title: 'RedLock, 5 servers', config: durableRedisConfig },
   {
     ...redlock,
     id: 'redlock-fenced',
     title: 'RedLock with fencing',
-    config: { ...patience, fence: 'quorum-max-writeback' },
+    config: { ...durableRedisConfig, fence: 'quorum-max-writeback' },
   },
   {
     ...zookeeper,

@@ -96,16 +96,16 @@ export function runBareLoop(run: PingRun): PingResult {
     push({ timeUs, order: order++, from, to, message, channel: 0, sequence: 0 });
   };
   const ping = (node: number, channel: number): void => {
-    const at = node * run.channels + channel;
-    const sequence = sequences[at]!;
-    send(node, targets[at]!, { type: 'ping', channel, sequence });
+    const index = node * run.channels + channel;
+    const sequence = sequences[index]!;
+    send(node, targets[index]!, { type: 'ping', channel, sequence });
     const timeUs = nowUs + RESEND_US;
     push({ timeUs, order: order++, from: node, to: node, message: null, channel, sequence });
   };
   const begin = (node: number, channel: number): void => {
-    const at = node * run.channels + channel;
-    sequences[at]! += 1;
-    targets[at] = (node + 1 + peers.below(PING_NODES - 1)) % PING_NODES;
+    const index = node * run.channels + channel;
+    sequences[index]! += 1;
+    targets[index] = (node + 1 + peers.below(PING_NODES - 1)) % PING_NODES;
     ping(node, channel);
   };
 

@@ -5,7 +5,7 @@ import {
   type CampaignResult,
 } from '../../search/campaign/campaign.ts';
 import { parseSeeds } from '../../search/campaign/seeds.ts';
-import { processorSeconds } from '../../util/cpu-time.ts';
+import { processCpuSeconds } from '../../util/cpu-time.ts';
 import type { Metrics } from './engine-bench.ts';
 
 export interface CampaignBenchSizes {
@@ -18,7 +18,7 @@ export interface CampaignBenchSizes {
 }
 
 /** The fraction of a campaign during which workers start and the JIT warms up. */
-const WARM_UP_SHARE = 0.2;
+const WARM_UP_FRACTION = 0.2;
 
 /**
  * Measures seeds per second with one and two workers. They alternate so that noise affects both
@@ -33,7 +33,7 @@ export async function benchCampaign(
   small: Subject,
   { seeds, rounds, memorySeeds }: CampaignBenchSizes,
 ): Promise<Metrics> {
-  const best = [new Best(), new Best()] as const;
+  const best = [new BestTiming(), new BestTiming()] as const;
   for (let round = 0; round < rounds; round += 1)
     for (const [index, of] of best.entries()) of.add(await timeCampaign(timed, seeds, index + 1));
   const [one, two] = best;
@@ -56,7 +56,7 @@ interface CampaignTiming {
   readonly cpuSeconds: number;
 }
 
-class Best implements CampaignTiming {
+class BestTiming implements CampaignTiming {
   rate = 0;
   warmRate = 0;
   cpuSeconds = Infinity;
@@ -73,15 +73,15 @@ async function timeCampaign(
   seeds: number,
   workers: number,
 ): Promise<CampaignTiming> {
-  const begin = processorSeconds();
+  const begin = processCpuSeconds();
   let warm = { done: 0, elapsedMs: 0 };
-  const { elapsedMs } = await campaign(subject, seeds, workers, (progress) => {
-    if (warm.done === 0 && progress.done >= seeds * WARM_UP_SHARE) warm = progress;
+  const { elapsedMs } = await startCampaign(subject, seeds, workers, (progress) => {
+    if (warm.done === 0 && progress.done >= seeds * WARM_UP_FRACTION) warm = progress;
   });
   return {
     rate: (1_000 * seeds) / elapsedMs,
     warmRate: (1_000 * (seeds - warm.done)) / (elapsedMs - warm.elapsedMs),
-    cpuSeconds: processorSeconds() - begin,
+    cpuSeconds: processCpuSeconds() - begin,
   };
 }
 
@@ -92,7 +92,7 @@ const MIB = 1 << 20;
  */
 async function benchMemory(small: Subject, seeds: number): Promise<Metrics> {
   let [firstHalf, secondHalf] = [0, 0];
-  const result = await campaign(small, seeds, 1, ({ done }) => {
+  const result = await startCampaign(small, seeds, 1, ({ done }) => {
     const bytes = process.memoryUsage.rss();
     if (done > seeds / 2) secondHalf = Math.max(secondHalf, bytes);
     else if (done > seeds / 10) firstHalf = Math.max(firstHalf, bytes);
@@ -106,7 +106,7 @@ async function benchMemory(small: Subject, seeds: number): Promise<Metrics> {
   };
 }
 
-function campaign(
+function startCampaign(
   subject: Subject,
   seeds: number,
   workers: number,

@@ -1,7 +1,7 @@
 import { runBareLoop } from './bare-loop.ts';
 import { runPingNodes, type NodeStyle } from './ping-nodes.ts';
 import type { PingRun } from './ping-workload.ts';
-import { processorSeconds } from '../../util/cpu-time.ts';
+import { processCpuSeconds } from '../../util/cpu-time.ts';
 
 /**
  * The named results of a benchmark. A ratio compares two drivers that alternated in one process.
@@ -25,15 +25,15 @@ const traceOff = (run: PingRun): unknown => runPingNodes(run, 'callbacks', 'off'
  * once it has seen several.
  */
 export async function benchEngine(messages: number): Promise<Metrics> {
-  const engine = await ratesOf(messages, {
+  const engine = await measureRates(messages, {
     bare: runBareLoop,
     traceOff,
     traceOn: (run) => runPingNodes(run, 'callbacks', 'events'),
   });
-  const styles = await ratesOf(messages, {
+  const styles = await measureRates(messages, {
     traceOff,
-    tasks: style('tasks'),
-    async: style('async'),
+    tasks: createStyleDriver('tasks'),
+    async: createStyleDriver('async'),
   });
   return {
     bareMessagesPerSecond: median(engine['bare']!),
@@ -47,13 +47,13 @@ export async function benchEngine(messages: number): Promise<Metrics> {
 }
 
 /** Returns each driver's messages per second in each round. */
-async function ratesOf(messages: number, drivers: Drivers): Promise<Record<string, number[]>> {
+async function measureRates(messages: number, drivers: Drivers): Promise<Record<string, number[]>> {
   const rates: Record<string, number[]> = {};
   for (let round = -WARM_UP_ROUNDS; round < ROUNDS; round += 1)
     for (const [name, driver] of Object.entries(drivers)) {
-      const begin = processorSeconds();
+      const begin = processCpuSeconds();
       await driver({ seed: `bench-${round}`, channels: CHANNELS, messages });
-      const perSecond = messages / (processorSeconds() - begin);
+      const perSecond = messages / (processCpuSeconds() - begin);
       if (round >= 0) (rates[name] ??= []).push(perSecond);
     }
   return rates;
@@ -63,7 +63,7 @@ function ratio(rates: Readonly<Record<string, number[]>>, name: string, base: st
   return median(rates[name]!.map((rate, round) => rate / rates[base]![round]!));
 }
 
-function style(name: NodeStyle): (run: PingRun) => unknown {
+function createStyleDriver(name: NodeStyle): (run: PingRun) => unknown {
   return (run) => runPingNodes(run, name, 'off');
 }
 

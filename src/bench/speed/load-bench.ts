@@ -45,7 +45,7 @@ export function benchLoad(requests: number): Metrics {
   const seconds: number[] = [];
   const ratios: number[] = [];
   let delivered = 0;
-  let asked = 0;
+  let requestCount = 0;
   // Round 0 warms up the JIT and is not counted.
   for (let round = 0; round <= ROUNDS; round += 1) {
     const seed = `bench-${round}`;
@@ -55,15 +55,15 @@ export function benchLoad(requests: number): Metrics {
     const bareMs = performance.now() - startMs;
     if (round === 0) continue;
     delivered = messages.delivered;
-    asked = history.length;
+    requestCount = history.length;
     seconds.push(timings.simulateMs / 1_000);
     ratios.push(bareMs / timings.simulateMs);
   }
   return {
-    requests: asked,
+    requests: requestCount,
     messages: delivered,
     seconds: median(seconds),
-    requestsPerSecond: asked / median(seconds),
+    requestsPerSecond: requestCount / median(seconds),
     messagesPerSecond: delivered / median(seconds),
     ratioToBareLoop: median(ratios),
   };

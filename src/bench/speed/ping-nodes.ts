@@ -69,7 +69,7 @@ class CallbackNode implements NodeProgram {
 
   #begin(channel: number): void {
     this.#sequences[channel]! += 1;
-    this.#targets[channel] = anotherNode(this.#env.id, this.#peers);
+    this.#targets[channel] = pickPeer(this.#env.id, this.#peers);
     this.#ping(channel);
   }
 
@@ -81,7 +81,7 @@ class CallbackNode implements NodeProgram {
 }
 
 /** The base class of the generator and async styles. It replies to every call with a pong. */
-class AnsweringNode implements NodeProgram {
+class ReplyingNode implements NodeProgram {
   readonly env: NodeEnv;
   readonly tally: Tally;
   readonly channels: number;
@@ -104,12 +104,12 @@ class AnsweringNode implements NodeProgram {
     } as Message);
   }
 
-  pingOf(channel: number, sequence: number): Message {
+  createPing(channel: number, sequence: number): Message {
     return { type: 'ping', channel, sequence } as Message;
   }
 }
 
-class TaskNode extends AnsweringNode {
+class TaskNode extends ReplyingNode {
   onStart(): void {
     for (let channel = 0; channel < this.channels; channel += 1)
       this.env.spawn(this.#flow(channel));
@@ -117,18 +117,18 @@ class TaskNode extends AnsweringNode {
 
   *#flow(channel: number): Task {
     for (let sequence = 1; ; sequence += 1) {
-      const target = anotherNode(this.env.id, this.peers);
+      const target = pickPeer(this.env.id, this.peers);
       for (;;) {
-        const answer = yield* this.env.call(target, this.pingOf(channel, sequence), RESEND_US);
-        if (!answer.ok) continue;
-        count(this.tally, answer.message as Ping);
+        const reply = yield* this.env.call(target, this.createPing(channel, sequence), RESEND_US);
+        if (!reply.ok) continue;
+        count(this.tally, reply.message as Ping);
         break;
       }
     }
   }
 }
 
-class AsyncNode extends AnsweringNode {
+class AsyncNode extends ReplyingNode {
   onStart(): void {
     for (let channel = 0; channel < this.channels; channel += 1)
       this.env.spawnAsync(() => this.#flow(channel));
@@ -136,18 +136,22 @@ class AsyncNode extends AnsweringNode {
 
   async #flow(channel: number): Promise<void> {
     for (let sequence = 1; ; sequence += 1) {
-      const target = anotherNode(this.env.id, this.peers);
+      const target = pickPeer(this.env.id, this.peers);
       for (;;) {
-        const answer = await this.env.callAsync(target, this.pingOf(channel, sequence), RESEND_US);
-        if (!answer.ok) continue;
-        count(this.tally, answer.message as Ping);
+        const reply = await this.env.callAsync(
+          target,
+          this.createPing(channel, sequence),
+          RESEND_US,
+        );
+        if (!reply.ok) continue;
+        count(this.tally, reply.message as Ping);
         break;
       }
     }
   }
 }
 
-function anotherNode(self: NodeId, stream: RandomStream): NodeId {
+function pickPeer(self: NodeId, stream: RandomStream): NodeId {
   return (self + 1 + stream.below(PING_NODES - 1)) % PING_NODES;
 }
 

@@ -4,7 +4,7 @@ import type { RunResult } from '../../scenario/run/run-result.ts';
 import { runScenario } from '../../scenario/run/run.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { median, type Metrics } from './engine-bench.ts';
-import { processorSeconds } from '../../util/cpu-time.ts';
+import { processCpuSeconds } from '../../util/cpu-time.ts';
 import { packagePath } from '../../util/package-paths.ts';
 
 const WARM_UP_SEEDS = 100;
@@ -29,9 +29,9 @@ export function benchRaft(scenario: Scenario, scenarioFile: string, seeds: numbe
   let messages = 0;
   let virtualUs = 0;
   for (let seed = 0; seed < seeds; seed += 1) {
-    const begin = processorSeconds();
+    const begin = processCpuSeconds();
     const full = runOne(seed, true);
-    totalSeconds += processorSeconds() - begin;
+    totalSeconds += processCpuSeconds() - begin;
     const bare = runOne(seed, false);
     simulateMs += full.timings.simulateMs;
     checkMs += full.timings.checkMs;
@@ -50,7 +50,7 @@ export function benchRaft(scenario: Scenario, scenarioFile: string, seeds: numbe
     invariantShare: Math.max(0, median(shares)),
     checkerShare: checkMs / (simulateMs + checkMs),
     ...benchCluster(scenario),
-    ...memoryOfOneRun(scenarioFile),
+    ...measureRunMemory(scenarioFile),
   };
 }
 
@@ -70,22 +70,22 @@ function benchCluster(base: Scenario): Metrics {
     livenessUs: null,
     maxEvents: Infinity,
   };
-  const rateOf = (seed: number, invariants: boolean): number => {
-    const begin = processorSeconds();
+  const measureRate = (seed: number, invariants: boolean): number => {
+    const begin = processCpuSeconds();
     const { messages } = runScenario(scenario, { seed: `cluster-${seed}`, invariants });
-    return messages.delivered / (processorSeconds() - begin);
+    return messages.delivered / (processCpuSeconds() - begin);
   };
   let bare = 0;
-  let judged = 0;
+  let checked = 0;
   for (let seed = 0; seed < CLUSTER_RUNS; seed += 1) {
-    bare = Math.max(bare, rateOf(seed, false));
-    judged = Math.max(judged, rateOf(seed, true));
+    bare = Math.max(bare, measureRate(seed, false));
+    checked = Math.max(checked, measureRate(seed, true));
   }
-  return { messagesPerSecondBare: bare, messagesPerSecondInvariants: judged };
+  return { messagesPerSecondBare: bare, messagesPerSecondInvariants: checked };
 }
 
 /** Measures the resident memory of a fresh process after one run, and of an idle process. */
-function memoryOfOneRun(scenarioFile: string): Metrics {
+function measureRunMemory(scenarioFile: string): Metrics {
   const cli = packagePath('bin/splitbrain.js');
   const rss = (script: string): number =>
     Number(

@@ -44,7 +44,7 @@ const CONTENDED_KEYS = 2;
  * The metrics under which schemes report how long they lock or reserve rows. A scheme with neither
  * holds no rows.
  */
-const LOCK_FIGURES = ['lock-time-mean', 'reserved-mean'];
+const LOCK_METRICS = ['lock-time-mean', 'reserved-mean'];
 const BUSINESS = ['transfer', 'order'];
 
 /**
@@ -58,36 +58,38 @@ export function benchShootout(subjects: ReadonlyMap<string, Subject>): Metrics {
     const subject = subjects.get(name);
     if (subject === undefined)
       throw new RangeError(`the scenario cost-shootout-${name} is missing`);
-    const row = { ...measured(subject), handlers: handlers.length };
+    const row = { ...measureScheme(subject), handlers: handlers.length };
     for (const column of COLUMNS) metrics[`${name}.${column}`] = row[column];
   }
   return metrics;
 }
 
-function measured(subject: Subject): Record<Exclude<Column, 'handlers'>, number> {
-  const cost = runs(subject, { audits: false, keys: null });
-  const read = runs(subject, { audits: true, keys: null });
-  const contended = runs(subject, { audits: false, keys: CONTENDED_KEYS });
+function measureScheme(subject: Subject): Record<Exclude<Column, 'handlers'>, number> {
+  const cost = runSeeds(subject, { audits: false, keys: null });
+  const read = runSeeds(subject, { audits: true, keys: null });
+  const contended = runSeeds(subject, { audits: false, keys: CONTENDED_KEYS });
   const latencies = cost.flatMap(latenciesUs).sort((a, b) => a - b);
-  const audits = sum(read, (result) => figure(result, 'audits'));
-  const torn = sum(read, (result) => figure(result, 'torn-audits'));
-  const done = sum(cost, okOf);
-  const doneContended = sum(contended, okOf);
-  const refused = sum(contended, (result) => countOf(result, 'fail'));
+  const audits = sum(read, (result) => getMetric(result, 'audits'));
+  const torn = sum(read, (result) => getMetric(result, 'torn-audits'));
+  const done = sum(cost, countOk);
+  const doneContended = sum(contended, countOk);
+  const aborted = sum(contended, (result) => countOutcomes(result, 'fail'));
   return {
     latencyP50Us: quantile(latencies, 0.5),
     latencyP99Us: quantile(latencies, 0.99),
     lockTimeMeanUs: Math.round(sum(cost, lockTimeUs) / cost.length),
     messagesPerOperation: round(sum(cost, ({ messages }) => messages.sent) / done),
-    forcedWritesPerOperation: round(sum(cost, (result) => figure(result, 'forced-writes')) / done),
+    forcedWritesPerOperation: round(
+      sum(cost, (result) => getMetric(result, 'forced-writes')) / done,
+    ),
     operationsPerSecond: round(done / seconds(cost)),
     operationsPerSecondContended: round(doneContended / seconds(contended)),
-    abortedPercentContended: round((100 * refused) / (refused + doneContended)),
+    abortedPercentContended: round((100 * aborted) / (aborted + doneContended)),
     tornAuditsPercent: round((100 * torn) / Math.max(1, audits)),
   };
 }
 
-function runs(
+function runSeeds(
   subject: Subject,
   { audits, keys }: { readonly audits: boolean; readonly keys: number | null },
 ): readonly RunResult[] {
@@ -110,20 +112,20 @@ function latenciesUs({ history }: RunResult): number[] {
     .map(({ invokeTimeUs, completeTimeUs }) => completeTimeUs - invokeTimeUs);
 }
 
-function countOf({ operations }: RunResult, outcome: 'ok' | 'fail'): number {
+function countOutcomes({ operations }: RunResult, outcome: 'ok' | 'fail'): number {
   return BUSINESS.reduce((total, f) => total + (operations.get(f)?.[outcome] ?? 0), 0);
 }
 
-function okOf(result: RunResult): number {
-  return countOf(result, 'ok');
+function countOk(result: RunResult): number {
+  return countOutcomes(result, 'ok');
 }
 
-function figure({ figures }: RunResult, name: string): number {
+function getMetric({ figures }: RunResult, name: string): number {
   return figures.find((one) => one.name === name)?.value ?? 0;
 }
 
 function lockTimeUs(result: RunResult): number {
-  return LOCK_FIGURES.reduce((total, name) => total + figure(result, name), 0);
+  return LOCK_METRICS.reduce((total, name) => total + getMetric(result, name), 0);
 }
 
 function seconds(results: readonly RunResult[]): number {
@@ -134,8 +136,8 @@ function sum(results: readonly RunResult[], of: (result: RunResult) => number): 
   return results.reduce((total, result) => total + of(result), 0);
 }
 
-function quantile(sorted: readonly number[], share: number): number {
-  return sorted[Math.min(sorted.length - 1, Math.floor(share * sorted.length))] ?? 0;
+function quantile(sorted: readonly number[], fraction: number): number {
+  return sorted[Math.min(sorted.length - 1, Math.floor(fraction * sorted.length))] ?? 0;
 }
 
 function round(value: number): number {

@@ -10,8 +10,8 @@ import {
   type Subject,
 } from '../../search/documents/document.ts';
 import { writeScenario } from '../../search/documents/write-scenario.ts';
-import { DEFAULT_PLAN, planDocument } from '../../search/campaign/one-run.ts';
-import { violationsOf, type Failure } from '../../search/campaign/signature.ts';
+import { DEFAULT_PLAN, generateDocument } from '../../search/campaign/seed-runner.ts';
+import { listViolations, type Failure } from '../../search/campaign/signature.ts';
 import { shrink } from '../../search/shrink/shrink.ts';
 import type { Metrics } from './engine-bench.ts';
 
@@ -98,21 +98,21 @@ export function benchShrink(
   const rows: ShrinkRow[] = [];
   const missing: string[] = [];
   for (const one of cases) {
-    const failing = failingRuns(base, one, seedsPerCase);
+    const failing = findFailingRuns(base, one, seedsPerCase);
     if (failing.length < seedsPerCase)
       missing.push(`${one.bug}: ${failing.length} failing seeds of ${SEEDS_TRIED}`);
     const measured = failing.map((run) => measure(one, run));
     for (const row of measured) {
-      const alike = measured.filter(({ property }) => property === row.property);
+      const sameProperty = measured.filter(({ property }) => property === row.property);
       const best = Math.min(
-        shrunkByHand(one, row.property),
-        ...alike.flatMap(({ after, handMade }) => [after, handMade]),
+        shrinkScripted(one, row.property),
+        ...sameProperty.flatMap(({ after, handMade }) => [after, handMade]),
       );
       rows.push({ ...row, best });
       onRow({ ...row, best });
     }
   }
-  return { rows, missing, metrics: metricsOf(rows) };
+  return { rows, missing, metrics: summarize(rows) };
 }
 
 interface FailingRun {
@@ -121,7 +121,11 @@ interface FailingRun {
   readonly failure: Failure;
 }
 
-function failingRuns(base: Subject, { bug, handMade }: ShrinkCase, count: number): FailingRun[] {
+function findFailingRuns(
+  base: Subject,
+  { bug, handMade }: ShrinkCase,
+  count: number,
+): FailingRun[] {
   const wanted = Object.entries(handMade.document.properties ?? {}).flatMap(([name, declared]) =>
     declared === 'violated' ? [name] : [],
   );
@@ -129,9 +133,9 @@ function failingRuns(base: Subject, { bug, handMade }: ShrinkCase, count: number
   const planted = withDocument(base, { ...base.document, bug });
   for (let index = 1; index <= SEEDS_TRIED && found.length < count; index += 1) {
     const seed = `m${index}`;
-    const document = planDocument(planted, seed, { ...DEFAULT_PLAN, swarm: true });
+    const document = generateDocument(planted, seed, { ...DEFAULT_PLAN, swarm: true });
     const subject = withDocument(base, document);
-    const [failure] = violationsOf(runScenario(compileDocument(subject), { seed }));
+    const [failure] = listViolations(runScenario(compileDocument(subject), { seed }));
     if (failure !== undefined && wanted.includes(failure.property))
       found.push({ subject, seed, failure });
   }
@@ -139,10 +143,10 @@ function failingRuns(base: Subject, { bug, handMade }: ShrinkCase, count: number
 }
 
 /** Returns the size of the scripted scenario after shrinking it for one property. */
-function shrunkByHand({ handMade }: ShrinkCase, property: string): number {
+function shrinkScripted({ handMade }: ShrinkCase, property: string): number {
   const seed = handMade.document.seed ?? '1';
   const limits = { maxRuns: 20_000, maxMs: LIMIT_MS };
-  const seen = violationsOf(runScenario(compileDocument(handMade), { seed }));
+  const seen = listViolations(runScenario(compileDocument(handMade), { seed }));
   const failure = seen.find((one) => one.property === property);
   if (failure === undefined) return Infinity;
   const { signature } = failure;
@@ -161,14 +165,14 @@ function measure(
   const seconds = (performance.now() - startMs) / 1_000;
   const { before } = shrunk;
   const after = scheduleSize(shrunk.document);
-  const byHand = scheduleSize(handMade.document);
+  const scriptedSize = scheduleSize(handMade.document);
   const again = readSubject(writeScenario(shrunk.document), 'shrunk.yaml');
   const replayed = Array.from({ length: REPLAYS }, () =>
     runScenario(compileDocument(again), { seed: again.document.seed! }),
   ).every(
     (result) =>
       result.hash === shrunk.result.hash &&
-      violationsOf(result).some(({ property }) => property === failure.property),
+      listViolations(result).some(({ property }) => property === failure.property),
   );
   return {
     bug,
@@ -176,8 +180,8 @@ function measure(
     property: failure.property,
     before: before.faults + before.operations + before.servers + before.clients,
     after,
-    handMade: byHand,
-    ratio: after / byHand,
+    handMade: scriptedSize,
+    ratio: after / scriptedSize,
     seconds,
     runs: shrunk.runs,
     minimal: shrunk.minimal,
@@ -185,7 +189,7 @@ function measure(
   };
 }
 
-function metricsOf(rows: readonly ShrinkRow[]): Metrics {
+function summarize(rows: readonly ShrinkRow[]): Metrics {
   const ratios = rows.map(({ ratio }) => ratio).sort((a, b) => a - b);
   return {
     seeds: rows.length,

@@ -5,7 +5,7 @@ import {
   nodeNames,
   type ScenarioDocument,
 } from '../../search/documents/document.ts';
-import { hasCopies, type StoreRow } from './store-rows.ts';
+import { hasReplicas, type StoreRow } from './store-rows.ts';
 
 /**
  * The guarantees that each store is checked for. The last two are invariants, whose names differ by
@@ -32,7 +32,7 @@ const INVARIANTS: Readonly<Record<string, Partial<Record<Column, string>>>> = {
 };
 
 /** Returns the property that checks a column in this protocol, or null if there is none. */
-export function propertyOf(column: Column, protocol: string): string | null {
+export function getColumnProperty(column: Column, protocol: string): string | null {
   if (column === 'converges' || column === 'keeps writes')
     return INVARIANTS[protocol]?.[column] ?? null;
   return column === 'causal' ? 'weak-causal' : column;
@@ -47,7 +47,7 @@ function storeDocument(base: ScenarioDocument, row: StoreRow): ScenarioDocument 
   // A property that is expected to fail is checked without exemptions, and does not stop the run.
   const names = [
     ...PROTOCOLS[document.protocol]!.invariants.map(({ name }) => name),
-    ...COLUMNS.flatMap((column) => propertyOf(column, document.protocol) ?? []),
+    ...COLUMNS.flatMap((column) => getColumnProperty(column, document.protocol) ?? []),
   ];
   const properties = Object.fromEntries(names.map((name) => [name, 'violated' as const]));
   return { ...document, properties };
@@ -60,21 +60,21 @@ function storeDocument(base: ScenarioDocument, row: StoreRow): ScenarioDocument 
 export type Broken = Readonly<Partial<Record<Column, string | null>>>;
 
 /** Runs one store in one situation, until every column is violated or the seeds run out. */
-export function judgeStore(base: ScenarioDocument, row: StoreRow, seeds: Iterable<string>): Broken {
+export function checkStore(base: ScenarioDocument, row: StoreRow, seeds: Iterable<string>): Broken {
   const document = storeDocument(base, row);
   const scenario = compileDocument({ document, file: `${row.id}.yaml`, protocols: PROTOCOLS });
-  const judged = COLUMNS.flatMap((column) => {
-    const name = propertyOf(column, document.protocol);
+  const checked = COLUMNS.flatMap((column) => {
+    const name = getColumnProperty(column, document.protocol);
     return name === null ? [] : [{ column, name }];
   });
   const broken: Partial<Record<Column, string | null>> = {};
-  for (const { column } of judged) broken[column] = null;
+  for (const { column } of checked) broken[column] = null;
   for (const seed of seeds) {
     const { properties } = runScenario(scenario, { seed });
-    for (const { column, name } of judged)
+    for (const { column, name } of checked)
       if (properties.some((one) => one.name === name && one.verdict === 'violated'))
         broken[column] ??= seed;
-    if (judged.every(({ column }) => broken[column] !== null)) break;
+    if (checked.every(({ column }) => broken[column] !== null)) break;
   }
   return broken;
 }
@@ -84,7 +84,7 @@ export interface MeasuredStore {
   readonly row: StoreRow;
   readonly broken: readonly Broken[];
   /** Null if the store has no replicas to partition. */
-  readonly divided: Divided | null;
+  readonly divided: PartitionResult | null;
   /** Null for a tiered store, whose servers are all in one location. */
   readonly cost: StoreCost | null;
 }
@@ -97,9 +97,9 @@ export function measureStore(
 ): MeasuredStore {
   return {
     row,
-    broken: situations.map((base) => judgeStore(base, row, seeds)),
-    divided: hasCopies(row) ? divideStore(row, '1') : null,
-    cost: row.set['protocol'] === 'tiers' ? null : costOfStore(row, '1'),
+    broken: situations.map((base) => checkStore(base, row, seeds)),
+    divided: hasReplicas(row) ? partitionStore(row, '1') : null,
+    cost: row.set['protocol'] === 'tiers' ? null : measureStoreCost(row, '1'),
   };
 }
 
@@ -115,7 +115,7 @@ const WEAKER: Partial<Record<Column, readonly Column[]>> = {
 };
 
 /** Returns the weakest violated levels, each with its seed. */
-export function brokenFirst(broken: Broken): readonly (readonly [Column, string])[] {
+export function listWeakestViolations(broken: Broken): readonly (readonly [Column, string])[] {
   return COLUMNS.flatMap((column) => {
     const seed = broken[column];
     if (typeof seed !== 'string') return [];
@@ -125,19 +125,19 @@ export function brokenFirst(broken: Broken): readonly (readonly [Column, string]
 }
 
 /** The availability on each side of a long partition, and whether the history was linearizable. */
-export interface Divided {
+export interface PartitionResult {
   readonly isLinearizable: boolean;
   readonly largerSide: number;
   readonly smallerSide: number;
 }
 
-const PATIENCE_MS = 100;
+const TIMEOUT_MS = 100;
 
 /**
  * Partitions the store. The first server, which is the leader if there is one, is on the minority
  * side with half of the clients.
  */
-export function divideStore(row: StoreRow, seed: string): Divided {
+export function partitionStore(row: StoreRow, seed: string): PartitionResult {
   const topology = (row.set['topology'] ?? { servers: 3 }) as ScenarioDocument['topology'];
   const servers = nodeNames(topology.servers, 'n');
   const smaller = servers.slice(0, Math.max(1, (servers.length - 1) >> 1));
@@ -151,8 +151,8 @@ export function divideStore(row: StoreRow, seed: string): Divided {
     topology: { servers, clients: 4 },
     config: {
       ...config,
-      operationTimeout: `${PATIENCE_MS}ms`,
-      attemptTimeout: `${PATIENCE_MS / 2}ms`,
+      operationTimeout: `${TIMEOUT_MS}ms`,
+      attemptTimeout: `${TIMEOUT_MS / 2}ms`,
     },
     network: { latency: ['1ms', '10ms'] },
     duration: '6s',
@@ -174,11 +174,11 @@ export function divideStore(row: StoreRow, seed: string): Divided {
   };
   const scenario = compileDocument({ document, file: `${row.id}.yaml`, protocols: PROTOCOLS });
   const { properties, figures } = runScenario(scenario, { seed });
-  const share = (name: string): number => figures.find((one) => one.name === name)?.value ?? 0;
+  const getMetric = (name: string): number => figures.find((one) => one.name === name)?.value ?? 0;
   return {
     isLinearizable: properties.find(({ name }) => name === 'linearizable')?.verdict === 'holds',
-    largerSide: share('larger-side-availability'),
-    smallerSide: share('smaller-side-availability'),
+    largerSide: getMetric('larger-side-availability'),
+    smallerSide: getMetric('smaller-side-availability'),
   };
 }
 
@@ -191,10 +191,10 @@ interface StoreCost {
 const [NEAR, FAR] = ['500us', '40ms'];
 
 /** Measures latency with each server in its own data centre, next to one client. */
-function costOfStore(row: StoreRow, seed: string): StoreCost {
+function measureStoreCost(row: StoreRow, seed: string): StoreCost {
   const topology = (row.set['topology'] ?? { servers: 3 }) as ScenarioDocument['topology'];
   const servers = nodeNames(topology.servers, 'n');
-  const clients = servers.map((_, at) => `c${at + 1}`);
+  const clients = servers.map((_, index) => `c${index + 1}`);
   const document: ScenarioDocument = {
     name: 'apart',
     title: 'apart',
@@ -203,9 +203,9 @@ function costOfStore(row: StoreRow, seed: string): StoreCost {
     topology: { servers, clients },
     network: {
       latency: FAR,
-      links: servers.flatMap((server, at) => [
-        { from: clients[at]!, to: server, latency: NEAR },
-        { from: server, to: clients[at]!, latency: NEAR },
+      links: servers.flatMap((server, index) => [
+        { from: clients[index]!, to: server, latency: NEAR },
+        { from: server, to: clients[index]!, latency: NEAR },
       ]),
     },
     disk: { sync: '1ms' },
@@ -216,6 +216,6 @@ function costOfStore(row: StoreRow, seed: string): StoreCost {
   };
   const scenario = compileDocument({ document, file: `${row.id}.yaml`, protocols: PROTOCOLS });
   const { figures } = runScenario(scenario, { seed });
-  const valueOf = (name: string): number => figures.find((one) => one.name === name)?.value ?? 0;
-  return { readUs: valueOf('read-latency-median'), writeUs: valueOf('write-latency-median') };
+  const getMetric = (name: string): number => figures.find((one) => one.name === name)?.value ?? 0;
+  return { readUs: getMetric('read-latency-median'), writeUs: getMetric('write-latency-median') };
 }

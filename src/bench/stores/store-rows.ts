@@ -32,7 +32,7 @@ const tiers = (
 });
 
 /** Replicas lag by up to this interval. */
-const BEHIND = { shipEvery: '50ms' };
+const REPLICA_LAG = { shipEvery: '50ms' };
 /** Some messages take much longer than others. */
 const UNEVEN = { network: { latency: { exponential: { mean: '20ms' } } } };
 const MAJORITY = { acknowledge: 'majority', primaryShows: 'acknowledged' };
@@ -50,20 +50,20 @@ export const STORE_ROWS: readonly StoreRow[] = [
     fenced: false,
   }),
   replication('async-random', 'asynchronous; reads from any replica', {
-    ...BEHIND,
+    ...REPLICA_LAG,
     reads: 'random',
   }),
   replication('async-pinned', 'asynchronous; each client reads from one replica', {
-    ...BEHIND,
+    ...REPLICA_LAG,
     reads: 'pinned',
   }),
   replication('async-own-writes', 'asynchronous; reads from the primary for 200 ms after a write', {
-    ...BEHIND,
+    ...REPLICA_LAG,
     reads: 'pinned',
     primaryAfterWrite: '200ms',
   }),
   replication('async-token', 'asynchronous; reads carry a session token', {
-    ...BEHIND,
+    ...REPLICA_LAG,
     reads: 'session',
   }),
   replication('semi-sync', 'semi-synchronous; visible after one replica acknowledges', {
@@ -141,7 +141,7 @@ export const STORE_ROWS: readonly StoreRow[] = [
   }),
   replication('majority-token', 'majority writes; reads carry a session token (ZooKeeper)', {
     ...MAJORITY,
-    ...BEHIND,
+    ...REPLICA_LAG,
     copiesShow: 'acknowledged',
     reads: 'session',
   }),
@@ -187,6 +187,6 @@ export const STORE_ROWS: readonly StoreRow[] = [
 ];
 
 /** A single server and a cached database have no replicas to partition. */
-export function hasCopies({ id, set }: StoreRow): boolean {
+export function hasReplicas({ id, set }: StoreRow): boolean {
   return set['protocol'] !== 'tiers' && !id.startsWith('single');
 }

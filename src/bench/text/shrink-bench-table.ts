@@ -7,7 +7,7 @@ export const SHRINK_BENCH_HEAD: readonly string[] = [
 ];
 
 /** Formats one row. A size is the sum of faults, operations, servers and clients. */
-export function shrinkBenchLine(row: ShrinkRow): string {
+export function formatShrinkRow(row: ShrinkRow): string {
   const cells = [
     row.bug,
     row.seed,

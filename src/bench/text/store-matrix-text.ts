@@ -2,7 +2,7 @@ import { COLUMNS, type Column, type MeasuredStore } from '../stores/store-matrix
 import { alignLeft } from '../../util/text/table.ts';
 
 /** Abbreviated to fit a terminal of 80 columns. */
-const HEADS: Readonly<Record<Column, string>> = {
+const HEADINGS: Readonly<Record<Column, string>> = {
   linearizable: 'lin',
   sequential: 'seq',
   causal: 'caus',
@@ -27,12 +27,12 @@ export const STORE_MATRIX_LEGEND: readonly string[] = [
 
 export const STORE_MATRIX_HEAD = [
   alignLeft('store', STORE_WIDTH),
-  ...COLUMNS.map((column) => alignLeft(HEADS[column], COLUMN_WIDTH)),
+  ...COLUMNS.map((column) => alignLeft(HEADINGS[column], COLUMN_WIDTH)),
   alignLeft('sides', SIDES_WIDTH),
   'r/w ms',
 ].join('');
 
-export function storeMatrixLine({ row, broken, divided, cost }: MeasuredStore): string {
+export function formatStoreRow({ row, broken, divided, cost }: MeasuredStore): string {
   const sides =
     divided === null ? '-' : `${Math.round(divided.largerSide)}/${Math.round(divided.smallerSide)}`;
   const times =

@@ -1,39 +1,47 @@
-import type { HuntSummary, ZooBug, ZooResult } from '../../search/mutants/zoo.ts';
+import type {
+  SearchSummary,
+  MutantResult,
+  MutationTestResult,
+} from '../../search/mutants/mutation-testing.ts';
 import { displayName } from '../../util/aliases.ts';
 
-interface Facts {
+interface SearchSettings {
   readonly budget: number;
   readonly repeats: number;
 }
 
 /** Compares the strategies in Markdown: a summary, then each bug's median seeds or states. */
-export function strategiesTable(result: ZooResult, { budget, repeats }: Facts): string[] {
+export function formatStrategiesTable(
+  result: MutationTestResult,
+  { budget, repeats }: SearchSettings,
+): string[] {
   const names = (result.bugs[0]?.hunts ?? []).map(({ strategy }) => strategy);
-  const of = (index: number): HuntSummary[] => result.bugs.map(({ hunts }) => hunts[index]!);
+  const getSummaries = (index: number): SearchSummary[] =>
+    result.bugs.map(({ hunts }) => hunts[index]!);
   return [
     `Each strategy ran ${repeats} searches of at most ${budget} seeds for each of ${result.bugs.length} bugs. The exhaustive strategy is not random, so it ran once. ` +
       `On the same seeds, the correct code raised ${result.correct.falseAlarms} false alarms in ${result.correct.seeds} seeds and states.`,
     '',
     '| strategy | bugs found | successful searches | found by no other | CPU s (sum of medians) |',
     '| --- | --- | --- | --- | --- |',
-    ...names.map((name, index) => summaryRow(name, of(index), result.bugs, index)),
+    ...names.map((name, index) => formatSummaryRow(name, getSummaries(index), result.bugs, index)),
     '',
     'Each cell is the median number of seeds to detection, or of states for exhaustive. `-` means not found, and `(1/3)` means found by one of three searches.',
     '',
     `| bug | ${names.join(' | ')} | caught by |`,
     `| --- | ${names.map(() => '---').join(' | ')} | --- |`,
-    ...result.bugs.map(bugRow),
+    ...result.bugs.map(formatBugRow),
   ];
 }
 
-function summaryRow(
+function formatSummaryRow(
   name: string,
-  hunts: readonly HuntSummary[],
-  bugs: readonly ZooBug[],
+  hunts: readonly SearchSummary[],
+  bugs: readonly MutantResult[],
   index: number,
 ): string {
   const found = hunts.filter(({ foundIn }) => foundIn > 0).length;
-  const searches = hunts.reduce((sum, hunt) => sum + hunt.repeats, 0);
+  const searches = hunts.reduce((sum, summary) => sum + summary.repeats, 0);
   const finding = hunts.reduce((sum, { foundIn }) => sum + foundIn, 0);
   const alone = bugs.filter(
     (bug) =>
@@ -44,8 +52,8 @@ function summaryRow(
   return `| ${name} | ${found} of ${hunts.length} | ${finding} of ${searches} | ${alone} | ${seconds.toFixed(0)} |`;
 }
 
-function bugRow({ definition, hunts }: ZooBug): string {
-  const by = hunts.find((hunt) => hunt.by !== null)?.by ?? '';
+function formatBugRow({ definition, hunts }: MutantResult): string {
+  const by = hunts.find((summary) => summary.by !== null)?.by ?? '';
   const cells = hunts.map(({ foundIn, repeats, seeds }) => {
     if (foundIn === 0) return '-';
     const share = foundIn === repeats ? '' : ` (${foundIn}/${repeats})`;

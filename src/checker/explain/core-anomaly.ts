@@ -1,9 +1,9 @@
 import { canonicalJson } from '../../history/canonical-json.ts';
 import type { Operation } from '../../history/history.ts';
 import { anomaly, fact, type Anomaly, type Fact } from '../verdict/fact.ts';
-import { keyText } from '../../history/formats/operation-text.ts';
+import { formatKey } from '../../history/formats/operation-text.ts';
 import type { Misplaced } from './misplaced.ts';
-import { clientName } from './operation-text.ts';
+import { formatClient } from './operation-text.ts';
 
 export const PUTS: readonly string[] = ['enqueue', 'push', 'add', 'insert'];
 export const TAKES: readonly string[] = ['dequeue', 'pop', 'poll'];
@@ -19,7 +19,7 @@ const before = (a: Operation, b: Operation): boolean => a.complete < b.invoke;
 const isOneOf = (names: readonly string[]) => (op: Operation) => names.includes(op.f);
 
 /** Information about the rest of the history that is needed to classify a counterexample. */
-export interface CoreFacts {
+export interface CoreContext {
   readonly model: string;
   /**
    * Whether the value that `op` observed is the initial one, or was written by an operation invoked
@@ -27,32 +27,32 @@ export interface CoreFacts {
    */
   readonly hasSource: (op: Operation) => boolean;
   /** Returns the operations that wrote the value that `op` observed. */
-  readonly sourcesOf: (op: Operation) => readonly Operation[];
+  readonly findWriters: (op: Operation) => readonly Operation[];
   /** Returns the failed operations that tried to write this value. */
-  readonly failedSources: (value: unknown) => readonly Operation[];
+  readonly findFailedWriters: (value: unknown) => readonly Operation[];
   /** Finds an element that a read of a list returned out of order or too many times. */
-  readonly misplacedIn: (read: Operation) => Misplaced | undefined;
+  readonly findMisplaced: (read: Operation) => Misplaced | undefined;
   /** Whether the history builds strings by appending to them. */
   readonly appends: boolean;
   /**
    * Finds an element of the read's result that had not been written, and the failed write of it, if
    * any.
    */
-  readonly strangeIn: (
+  readonly findUnwrittenElement: (
     read: Operation,
   ) => { readonly element: unknown; readonly failed: Operation | undefined } | undefined;
 }
 
 /** Classifies a counterexample and describes it in one sentence. `core` is in invocation order. */
-export function anomalyOf(core: readonly Operation[], facts: CoreFacts): Anomaly {
+export function classifyViolation(core: readonly Operation[], facts: CoreContext): Anomaly {
   return (
     (facts.model === 'mutex' || facts.model === 'lock'
-      ? lockAnomaly(core)
-      : (storeAnomaly(core, facts) ?? containerAnomaly(core, facts))) ??
+      ? classifyLockViolation(core)
+      : (classifyStoreViolation(core, facts) ?? classifyContainerViolation(core, facts))) ??
     (core.length === 1
       ? anomaly(
           'impossible answer',
-          fact`${told(core[0]!)}, but no order of the other operations allows that result.`,
+          fact`${describeOperation(core[0]!)}, but no order of the other operations allows that result.`,
         )
       : {
           kind: 'no valid order',
@@ -70,15 +70,15 @@ export function isNamed(wrong: Anomaly): boolean {
 const notInOrder = (order: string): Anomaly =>
   anomaly('order broken', fact`no ${order} order explains these operations.`);
 
-function told(op: Operation, wasTold = 'found'): Fact {
-  const client = clientName(op);
-  const where = op.key === undefined ? '' : ` ${keyText(op.key)}`;
+function describeOperation(op: Operation, verb = 'found'): Fact {
+  const client = formatClient(op);
+  const where = op.key === undefined ? '' : ` ${formatKey(op.key)}`;
   if (READS.includes(op.f))
     return fact`${client} read${where === '' ? '' : `${where} =`} ${text(op.output)}`;
   if (op.f === 'cas' && Array.isArray(op.input))
     return op.status === 'ok'
       ? fact`${client} changed${where} from ${text(op.input[0])} to ${text(op.input[1])}`
-      : fact`${client} ${wasTold} that${where === '' ? ' the value' : where} is not ${text(op.input[0])}`;
+      : fact`${client} ${verb} that${where === '' ? ' the value' : where} is not ${text(op.input[0])}`;
   if (TAKES.includes(op.f)) return fact`${client} removed ${text(op.output)}`;
   if (op.f === 'peek') return fact`${client} peeked at ${text(op.output)}`;
   if (op.f === 'length') return fact`${client} read a length of ${text(op.output)}`;
@@ -89,19 +89,23 @@ function told(op: Operation, wasTold = 'found'): Fact {
 }
 
 /** Formats a clause such as `after c1's write x := 2 had already been acknowledged`. */
-function afterwards(op: Operation): Fact {
-  const where = op.key === undefined ? '' : ` ${keyText(op.key)}`;
-  if (op.f === 'cas' && op.status === 'fail') return fact`after ${told(op, 'had found')}`;
+function describeEarlierWrite(op: Operation): Fact {
+  const where = op.key === undefined ? '' : ` ${formatKey(op.key)}`;
+  if (op.f === 'cas' && op.status === 'fail')
+    return fact`after ${describeOperation(op, 'had found')}`;
   const what =
     op.f === 'cas' && Array.isArray(op.input)
       ? fact`cas${where} ${text(op.input[0])} -> ${text(op.input[1])}`
       : op.f === 'delete'
         ? fact`delete${where}`
         : fact`${op.f}${where === '' ? ' of' : `${where} :=`} ${text(op.input)}`;
-  return fact`after ${clientName(op)}'s ${what} had already been acknowledged`;
+  return fact`after ${formatClient(op)}'s ${what} had already been acknowledged`;
 }
 
-function storeAnomaly(core: readonly Operation[], facts: CoreFacts): Anomaly | undefined {
+function classifyStoreViolation(
+  core: readonly Operation[],
+  facts: CoreContext,
+): Anomaly | undefined {
   const reads = core.filter(isOneOf(READS));
   const changes = core.filter((op) => WRITES.includes(op.f) || op.f === 'cas');
   if (reads.length + changes.length < core.length || core.length === 0) return undefined;
@@ -109,43 +113,48 @@ function storeAnomaly(core: readonly Operation[], facts: CoreFacts): Anomaly | u
   if (!STORES.includes(facts.model)) return undefined;
   if (core.length === 1 && facts.appends && typeof a.output === 'string')
     return (
-      strangeElement(a, facts) ??
+      findUnexpectedElement(a, facts) ??
       anomaly(
         'impossible text',
-        fact`${told(a)}, but no order of the writes and appends produces that string.`,
+        fact`${describeOperation(a)}, but no order of the writes and appends produces that string.`,
       )
     );
   if (core.length === 1) {
     const holds: unknown = a.f === 'cas' && Array.isArray(a.input) ? a.input[0] : a.output;
-    const failed = facts.hasSource(a) ? undefined : facts.failedSources(holds)[0];
-    if (failed !== undefined) return failedWasSeen(a, holds, failed);
+    const failed = facts.hasSource(a) ? undefined : facts.findFailedWriters(holds)[0];
+    if (failed !== undefined) return describeDirtyRead(a, holds, failed);
     if (!facts.hasSource(a))
       return a.f === 'cas'
         ? anomaly(
             'cas from a value that was never there',
-            fact`${told(a)}, but ${text(holds)} had not been written by then.`,
+            fact`${describeOperation(a)}, but ${text(holds)} had not been written by then.`,
           )
         : anomaly(
             'read of a value that was never written',
-            fact`${told(a)}, but ${text(holds)} had not been written by then.`,
+            fact`${describeOperation(a)}, but ${text(holds)} had not been written by then.`,
           );
     return anomaly(
       'stale value',
-      fact`${told(a)}, but the value cannot have been ${text(holds)} at any point during that operation.`,
+      fact`${describeOperation(a)}, but the value cannot have been ${text(holds)} at any point during that operation.`,
     );
   }
   if (core.length === 2 && reads.length === 1 && changes.length === 1) {
     const [read, change] = [reads[0]!, changes[0]!];
     if (before(change, read))
-      return anomaly('stale read', fact`${told(read)} ${afterwards(change)}.`);
+      return anomaly(
+        'stale read',
+        fact`${describeOperation(read)} ${describeEarlierWrite(change)}.`,
+      );
     if (before(read, change) && !facts.hasSource(read))
       return anomaly(
         'read from the future',
-        fact`${told(read)} before ${clientName(change)} started to write that value.`,
+        fact`${describeOperation(read)} before ${formatClient(change)} started to write that value.`,
       );
   }
   if (core.length === 2 && reads.length === 2)
-    return before(a, b) ? readsBackwards(a, b, facts) : readsOfTwo(a, b, facts);
+    return before(a, b)
+      ? describeConsecutiveReads(a, b, facts)
+      : describeConcurrentReads(a, b, facts);
   if (
     core.length === 3 &&
     reads.length === 2 &&
@@ -156,7 +165,7 @@ function storeAnomaly(core: readonly Operation[], facts: CoreFacts): Anomaly | u
   )
     return anomaly(
       'stale read',
-      fact`${told(c)} ${afterwards(b)}; ${text(c.output)} had been read before that.`,
+      fact`${describeOperation(c)} ${describeEarlierWrite(b)}; ${text(c.output)} had been read before that.`,
     );
   if (
     core.length === 3 &&
@@ -170,7 +179,7 @@ function storeAnomaly(core: readonly Operation[], facts: CoreFacts): Anomaly | u
       fact`reads returned ${text(a.output)}, then ${text(b.output)}, then ${text(a.output)} again, although that value was written only once.`,
     );
   if (core.length === 3 && reads.length === 3) {
-    const cameBack = valueThatCameBack(reads, facts);
+    const cameBack = findFlipFlop(reads, facts);
     if (cameBack !== undefined) return cameBack;
   }
   const swaps = core.filter(
@@ -181,23 +190,23 @@ function storeAnomaly(core: readonly Operation[], facts: CoreFacts): Anomaly | u
     if (same(x, y))
       return anomaly(
         'lost update',
-        fact`${told(swaps[0]!)} and ${told(swaps[1]!)}, but only one of them can have seen ${text(x)}.`,
+        fact`${describeOperation(swaps[0]!)} and ${describeOperation(swaps[1]!)}, but only one of them can have seen ${text(x)}.`,
       );
   }
   if (core.length === 2 && b.f === 'cas' && before(a, b) && (WRITES.includes(a.f) || a.f === 'cas'))
     return anomaly(
       b.status === 'fail' ? 'wrong refusal' : 'stale compare',
-      fact`${told(b)} ${afterwards(a)}.`,
+      fact`${describeOperation(b)} ${describeEarlierWrite(a)}.`,
     );
   return undefined;
 }
 
 /** Describes a dirty read: `op` observed the value of an operation that was reported as failed. */
-function failedWasSeen(op: Operation, value: unknown, failed: Operation): Anomaly {
+function describeDirtyRead(op: Operation, value: unknown, failed: Operation): Anomaly {
   const what = WRITES.includes(failed.f) || failed.f === 'cas' ? 'write' : failed.f;
   return anomaly(
     `read of a failed ${what}`,
-    fact`${told(op)}, but ${clientName(failed)}'s ${failed.f} of ${text(value)} had failed.`,
+    fact`${describeOperation(op)}, but ${formatClient(failed)}'s ${failed.f} of ${text(value)} had failed.`,
   );
 }
 
@@ -205,16 +214,16 @@ function failedWasSeen(op: Operation, value: unknown, failed: Operation): Anomal
  * Describes two incompatible reads, where `a` completed before `b` started. A value is called newer
  * only if real-time order shows it.
  */
-function readsBackwards(a: Operation, b: Operation, facts: CoreFacts): Anomaly {
-  const seen = fact`${told(b)} after ${clientName(a) === clientName(b) ? 'having' : `${clientName(a)} had`} read`;
-  const [newer, older] = [facts.sourcesOf(a), facts.sourcesOf(b)];
+function describeConsecutiveReads(a: Operation, b: Operation, facts: CoreContext): Anomaly {
+  const seen = fact`${describeOperation(b)} after ${formatClient(a) === formatClient(b) ? 'having' : `${formatClient(a)} had`} read`;
+  const [newer, older] = [facts.findWriters(a), facts.findWriters(b)];
   const follows = older.every((early) => newer.every((late) => before(early, late)));
   if (newer.length > 0 && follows && (older.length > 0 || facts.hasSource(b)))
     return anomaly('non-monotonic read', fact`${seen} the newer value ${text(a.output)}.`);
   if (older.length > 0 && older.every((op) => before(op, a)))
     return anomaly(
       'disagreeing reads',
-      fact`${seen} ${text(a.output)}, but the last write of ${text(b.output)} completed before ${clientName(a)}'s read started.`,
+      fact`${seen} ${text(a.output)}, but the last write of ${text(b.output)} completed before ${formatClient(a)}'s read started.`,
     );
   return anomaly(
     'disagreeing reads',
@@ -226,49 +235,56 @@ function readsBackwards(a: Operation, b: Operation, facts: CoreFacts): Anomaly {
  * Detects a flip-flop among three reads that may overlap: a value that was written once is read
  * again after another one replaced it.
  */
-function valueThatCameBack(reads: readonly Operation[], facts: CoreFacts): Anomaly | undefined {
+function findFlipFlop(reads: readonly Operation[], facts: CoreContext): Anomaly | undefined {
   const other = reads.find(
     (read) => reads.filter(({ output }) => same(output, read.output)).length === 1,
   );
   const [first, again] = reads.filter((read) => read !== other);
   if (other === undefined || first === undefined || again === undefined) return undefined;
-  if (!before(first, again) || facts.sourcesOf(again).length > 1) return undefined;
+  if (!before(first, again) || facts.findWriters(again).length > 1) return undefined;
   return anomaly(
     'flip-flop',
-    fact`${told(again)} again after ${text(other.output)}, which ${clientName(other)} read, had overwritten it.`,
+    fact`${describeOperation(again)} again after ${text(other.output)}, which ${formatClient(other)} read, had overwritten it.`,
   );
 }
 
 /**
  * Describes two concurrent reads of different values, of which only one can be the latest write.
  */
-function readsOfTwo(a: Operation, b: Operation, facts: CoreFacts): Anomaly | undefined {
+function describeConcurrentReads(
+  a: Operation,
+  b: Operation,
+  facts: CoreContext,
+): Anomaly | undefined {
   const wereThere = [a, b].every((read) => {
-    const sources = facts.sourcesOf(read);
+    const sources = facts.findWriters(read);
     return sources.length > 0 && sources.every((op) => before(op, a) && before(op, b));
   });
   if (same(a.output, b.output)) return undefined;
-  const [ofA, ofB] = [facts.sourcesOf(a), facts.sourcesOf(b)];
+  const [ofA, ofB] = [facts.findWriters(a), facts.findWriters(b)];
   const wereReplaced =
     ofA.length === 1 && ofB.length === 1 && before(ofA[0]!, b) && before(ofB[0]!, a);
   if (!wereThere && wereReplaced)
     return anomaly(
       'disagreeing reads',
-      fact`${told(a)} and ${told(b)}, but each write completed before the other value was read, and only one of them can be the latest.`,
+      fact`${describeOperation(a)} and ${describeOperation(b)}, but each write completed before the other value was read, and only one of them can be the latest.`,
     );
   if (!wereThere) return undefined;
   return anomaly(
     'disagreeing reads',
-    fact`${told(a)} and ${told(b)} after both writes had completed, but only one of them can be the latest.`,
+    fact`${describeOperation(a)} and ${describeOperation(b)} after both writes had completed, but only one of them can be the latest.`,
   );
 }
 
 /** Detects a value that was removed from a container more times than it was added. */
-function tooMany(takes: readonly Operation[], facts: CoreFacts): Anomaly | undefined {
+function findExcessDeliveries(
+  takes: readonly Operation[],
+  facts: CoreContext,
+): Anomaly | undefined {
   const [first] = takes;
   if (first === undefined || takes.length < 3 || first.output === null) return undefined;
   const last = Math.max(...takes.map(({ complete }) => complete));
-  const puts = facts.sourcesOf(first).filter(({ invoke }) => invoke < last).length;
+  const puts = facts.findWriters(first).filter(({ invoke }) => invoke < last).length;
   if (puts >= takes.length || !takes.every((op) => same(op.output, first.output))) return undefined;
   return anomaly(
     'duplicate delivery',
@@ -276,53 +292,56 @@ function tooMany(takes: readonly Operation[], facts: CoreFacts): Anomaly | undef
   );
 }
 
-function containerAnomaly(core: readonly Operation[], facts: CoreFacts): Anomaly | undefined {
+function classifyContainerViolation(
+  core: readonly Operation[],
+  facts: CoreContext,
+): Anomaly | undefined {
   const takes = core.filter(isOneOf(TAKES));
   const puts = core.filter(isOneOf(PUTS));
   const [a, b] = core as [Operation, Operation];
   const order = facts.model === 'stack' ? 'last-in-first-out' : 'first-in-first-out';
-  const looks = takes.length === 1 || a.f === 'peek';
+  const isQuery = takes.length === 1 || a.f === 'peek';
   const failed =
-    core.length === 1 && looks && !facts.hasSource(a)
-      ? facts.failedSources(a.output)[0]
+    core.length === 1 && isQuery && !facts.hasSource(a)
+      ? facts.findFailedWriters(a.output)[0]
       : undefined;
-  if (failed !== undefined) return failedWasSeen(a, a.output, failed);
+  if (failed !== undefined) return describeDirtyRead(a, a.output, failed);
   if (core.length === 1 && takes.length === 1 && a.output !== null)
     return facts.hasSource(a)
       ? anomaly(
           'wrong element',
-          fact`${told(a)}, but that cannot have been the next element at any point during the operation.`,
+          fact`${describeOperation(a)}, but that cannot have been the next element at any point during the operation.`,
         )
       : anomaly(
           'element out of nowhere',
-          fact`${told(a)}, but ${text(a.output)} had not been added by then.`,
+          fact`${describeOperation(a)}, but ${text(a.output)} had not been added by then.`,
         );
-  const many = takes.length === core.length ? tooMany(takes, facts) : undefined;
+  const many = takes.length === core.length ? findExcessDeliveries(takes, facts) : undefined;
   if (many !== undefined) return many;
   if (core.length === 2 && takes.length === 2 && same(a.output, b.output) && a.output !== null)
     return anomaly(
       'duplicate delivery',
-      fact`${clientName(a)} and ${clientName(b)} both removed ${text(a.output)}, which was added only once.`,
+      fact`${formatClient(a)} and ${formatClient(b)} both removed ${text(a.output)}, which was added only once.`,
     );
   if (core.length === 2 && takes.length === 2 && facts.model === 'queue' && before(a, b))
     return anomaly(
       'order broken',
-      fact`${told(a)} before ${text(b.output)}, which had been enqueued first.`,
+      fact`${describeOperation(a)} before ${text(b.output)}, which had been enqueued first.`,
     );
   const isPair = core.length === 2 && takes.length === 2 && before(a, b);
   if (isPair && facts.model === 'stack' && wasOnTop(a, b, facts))
     return anomaly(
       'order broken',
-      fact`${told(a)} while ${text(b.output)}, which was pushed later, was still on top of it.`,
+      fact`${describeOperation(a)} while ${text(b.output)}, which was pushed later, was still on top of it.`,
     );
   const empty = takes.find((op) => op.output === null);
   if (empty !== undefined && puts.length > 0)
     return anomaly(
       'lost element',
-      fact`${clientName(empty)} got an empty result while ${text(puts[0]!.input)} was still in the ${facts.model}.`,
+      fact`${formatClient(empty)} got an empty result while ${text(puts[0]!.input)} was still in the ${facts.model}.`,
     );
   if (core.length === 2 && puts.length === 1 && wasFirst(puts[0]!, takes[0], facts)) {
-    const [put, take] = [text(puts[0]!.input), told(takes[0]!)];
+    const [put, take] = [text(puts[0]!.input), describeOperation(takes[0]!)];
     return facts.model === 'stack'
       ? anomaly(
           'order broken',
@@ -334,10 +353,10 @@ function containerAnomaly(core: readonly Operation[], facts: CoreFacts): Anomaly
         );
   }
   if (takes.length > 0 && puts.length + takes.length === core.length) return notInOrder(order);
-  const asked = core.find(({ f }) => f === 'contains');
-  if (asked !== undefined && core.length === 2) return containsAnomaly(core, asked);
+  const query = core.find(({ f }) => f === 'contains');
+  if (query !== undefined && core.length === 2) return classifyContains(core, query);
   if (core.length === 2) {
-    const seen = lookAnomaly(a, b, facts.model);
+    const seen = classifyPeekOrLength(a, b, facts.model);
     if (seen !== undefined) return seen;
   }
   const reads = core.filter(isOneOf(READS));
@@ -345,56 +364,59 @@ function containerAnomaly(core: readonly Operation[], facts: CoreFacts): Anomaly
     if (!Array.isArray(a.output) && typeof a.input !== 'number')
       return anomaly(
         'answer of the wrong shape',
-        fact`${told(a)}, but a read of a log must return the list of its entries, or [] if it is empty.`,
+        fact`${describeOperation(a)}, but a read of a log must return the list of its entries, or [] if it is empty.`,
       );
   if (core.length === 1 && reads.length === 1)
-    return strangeElement(a, facts) ?? (facts.model === 'log' ? wrongPlace(a, facts) : undefined);
-  if (core.length === 2 && reads.length === 2) return listsPart(a, b);
-  return reads.length === 1 ? collectionAnomaly(core, reads[0]!, facts) : undefined;
+    return (
+      findUnexpectedElement(a, facts) ??
+      (facts.model === 'log' ? findMisplacedEntry(a, facts) : undefined)
+    );
+  if (core.length === 2 && reads.length === 2) return findDivergingReads(a, b);
+  return reads.length === 1 ? classifyCollectionRead(core, reads[0]!, facts) : undefined;
 }
 
 /**
  * Whether `put` completed before `take` started or, in a queue, before the element that `take`
  * returned was enqueued.
  */
-function wasFirst(put: Operation, take: Operation | undefined, facts: CoreFacts): boolean {
+function wasFirst(put: Operation, take: Operation | undefined, facts: CoreContext): boolean {
   if (take === undefined || before(put, take)) return take !== undefined;
-  const sources = facts.model === 'queue' ? facts.sourcesOf(take) : [];
+  const sources = facts.model === 'queue' ? facts.findWriters(take) : [];
   return sources.length > 0 && sources.every((source) => before(put, source));
 }
 
 /** Whether the element that `later` popped was on top of the one that `take` popped earlier. */
-function wasOnTop(take: Operation, later: Operation, facts: CoreFacts): boolean {
-  const [below, ...others] = facts.sourcesOf(take);
-  const [top, ...more] = facts.sourcesOf(later);
+function wasOnTop(take: Operation, later: Operation, facts: CoreContext): boolean {
+  const [below, ...others] = facts.findWriters(take);
+  const [top, ...more] = facts.findWriters(later);
   if (below === undefined || top === undefined || others.length + more.length > 0) return false;
   return before(below, top) && before(top, take);
 }
 
 /** Describes a `contains` that contradicts an add or a remove that completed before it started. */
-function containsAnomaly(core: readonly Operation[], asked: Operation): Anomaly | undefined {
-  const other = core.find((op) => op !== asked)!;
-  if (!before(other, asked) || !isOneOf([...PUTS, 'remove', 'delete'])(other)) return undefined;
+function classifyContains(core: readonly Operation[], query: Operation): Anomaly | undefined {
+  const other = core.find((op) => op !== query)!;
+  if (!before(other, query) || !isOneOf([...PUTS, 'remove', 'delete'])(other)) return undefined;
   const element = text(other.input);
   return anomaly(
-    asked.output === true ? 'resurrected element' : 'lost element',
-    fact`${clientName(asked)} found ${element} ${asked.output === true ? 'present' : 'absent'} after ${clientName(other)}'s ${other.f} of it had been acknowledged.`,
+    query.output === true ? 'resurrected element' : 'lost element',
+    fact`${formatClient(query)} found ${element} ${query.output === true ? 'present' : 'absent'} after ${formatClient(other)}'s ${other.f} of it had been acknowledged.`,
   );
 }
 
 /** Describes a read of a collection that contains an element that had not been added. */
-function strangeElement(read: Operation, facts: CoreFacts): Anomaly | undefined {
-  const strange = facts.strangeIn(read);
-  if (strange === undefined) return undefined;
-  const { element, failed } = strange;
+function findUnexpectedElement(read: Operation, facts: CoreContext): Anomaly | undefined {
+  const unwritten = facts.findUnwrittenElement(read);
+  if (unwritten === undefined) return undefined;
+  const { element, failed } = unwritten;
   return failed === undefined
     ? anomaly(
         'element out of nowhere',
-        fact`${clientName(read)} read ${text(element)}, but it had not been added by then.`,
+        fact`${formatClient(read)} read ${text(element)}, but it had not been added by then.`,
       )
     : anomaly(
         `read of a failed ${failed.f}`,
-        fact`${clientName(read)} read ${text(element)}, but ${clientName(failed)}'s ${failed.f} of it had failed.`,
+        fact`${formatClient(read)} read ${text(element)}, but ${formatClient(failed)}'s ${failed.f} of it had failed.`,
       );
 }
 
@@ -402,44 +424,48 @@ function strangeElement(read: Operation, facts: CoreFacts): Anomaly | undefined 
  * Describes a read of a log that returns entries out of order, or an entry more times than it was
  * appended.
  */
-function wrongPlace(read: Operation, facts: CoreFacts): Anomaly | undefined {
-  const misplaced = facts.misplacedIn(read);
+function findMisplacedEntry(read: Operation, facts: CoreContext): Anomaly | undefined {
+  const misplaced = facts.findMisplaced(read);
   if (misplaced === undefined) return undefined;
   if (misplaced.wrong === 'number') {
     const { element, times, puts } = misplaced;
     const often = (count: number): string => ['', 'once', 'twice'][count] ?? `${count} times`;
     return anomaly(
       'duplicated element',
-      fact`${clientName(read)} read ${text(element)} ${often(times)}, but it was appended only ${often(puts.length)}.`,
+      fact`${formatClient(read)} read ${text(element)} ${often(times)}, but it was appended only ${often(puts.length)}.`,
     );
   }
   const { shownFirst, endedFirst } = misplaced;
   return anomaly(
     'order broken',
-    fact`${clientName(read)} read ${text(shownFirst.input)} before ${text(endedFirst.input)}, whose ${endedFirst.f} completed before that of ${text(shownFirst.input)} started.`,
+    fact`${formatClient(read)} read ${text(shownFirst.input)} before ${text(endedFirst.input)}, whose ${endedFirst.f} completed before that of ${text(shownFirst.input)} started.`,
   );
 }
 
 /** Describes a `peek` or `length` that contradicts an update that completed before it started. */
-function lookAnomaly(change: Operation, look: Operation, model: string): Anomaly | undefined {
-  if (!before(change, look)) return undefined;
+function classifyPeekOrLength(
+  change: Operation,
+  query: Operation,
+  model: string,
+): Anomaly | undefined {
+  if (!before(change, query)) return undefined;
   const put = text(change.input);
-  if (look.f === 'length')
+  if (query.f === 'length')
     return anomaly(
       'lost element',
-      fact`${clientName(look)} read a length of ${text(look.output)} after ${clientName(change)}'s ${change.f} of ${put} had been acknowledged.`,
+      fact`${formatClient(query)} read a length of ${text(query.output)} after ${formatClient(change)}'s ${change.f} of ${put} had been acknowledged.`,
     );
-  if (look.f !== 'peek' || !PUTS.includes(change.f)) return undefined;
-  if (look.output === null)
+  if (query.f !== 'peek' || !PUTS.includes(change.f)) return undefined;
+  if (query.output === null)
     return anomaly(
       'lost element',
-      fact`${clientName(look)} got an empty result while ${put} was still in the ${model}.`,
+      fact`${formatClient(query)} got an empty result while ${put} was still in the ${model}.`,
     );
   return anomaly(
     'order broken',
     model === 'stack'
-      ? fact`${told(look)} while ${put}, which was pushed later, was still on top of it.`
-      : fact`${told(look)} while ${put}, which was enqueued first, was still in the queue.`,
+      ? fact`${describeOperation(query)} while ${put}, which was pushed later, was still on top of it.`
+      : fact`${describeOperation(query)} while ${put}, which was enqueued first, was still in the queue.`,
   );
 }
 
@@ -447,19 +473,19 @@ function lookAnomaly(change: Operation, look: Operation, model: string): Anomaly
  * Describes two reads of a log where neither is a prefix of the other, or where the later read is
  * shorter.
  */
-function listsPart(a: Operation, b: Operation): Anomaly | undefined {
+function findDivergingReads(a: Operation, b: Operation): Anomaly | undefined {
   if (!Array.isArray(a.output) || !Array.isArray(b.output)) return undefined;
   const [x, y] = [a.output as unknown[], b.output as unknown[]];
   const part = x.findIndex((entry, at) => at < y.length && !same(entry, y[at]));
   if (part >= 0)
     return anomaly(
       'disagreeing reads',
-      fact`at offset ${part}, ${clientName(a)} read ${text(x[part])} and ${clientName(b)} read ${text(y[part])}.`,
+      fact`at offset ${part}, ${formatClient(a)} read ${text(x[part])} and ${formatClient(b)} read ${text(y[part])}.`,
     );
   return before(a, b) && y.length < x.length
     ? anomaly(
         'lost element',
-        fact`${clientName(b)} read ${y.length} entries after ${clientName(a)} had read ${x.length}.`,
+        fact`${formatClient(b)} read ${y.length} entries after ${formatClient(a)} had read ${x.length}.`,
       )
     : undefined;
 }
@@ -468,17 +494,21 @@ function listsPart(a: Operation, b: Operation): Anomaly | undefined {
  * Describes a read that contains one element but lacks another whose add had completed before the
  * first was added.
  */
-function withoutTheEarlier(add: Operation, read: Operation, facts: CoreFacts): Anomaly | undefined {
+function findMissingPredecessor(
+  add: Operation,
+  read: Operation,
+  facts: CoreContext,
+): Anomaly | undefined {
   if (!Array.isArray(read.output) || !(PUTS.includes(add.f) || add.f === 'append'))
     return undefined;
   const later = (read.output as unknown[]).find((output) => {
-    const sources = facts.sourcesOf({ ...read, output });
+    const sources = facts.findWriters({ ...read, output });
     return sources.length > 0 && sources.every((op) => before(add, op));
   });
   if (later === undefined) return undefined;
   return anomaly(
     'lost element',
-    fact`${clientName(read)} read ${text(later)} but not ${text(add.input)}, which had been added first.`,
+    fact`${formatClient(read)} read ${text(later)} but not ${text(add.input)}, which had been added first.`,
   );
 }
 
@@ -486,41 +516,41 @@ function withoutTheEarlier(add: Operation, read: Operation, facts: CoreFacts): A
  * Describes a read of a collection or a counter that contradicts updates acknowledged before it
  * started.
  */
-function collectionAnomaly(
+function classifyCollectionRead(
   core: readonly Operation[],
   read: Operation,
-  facts: CoreFacts,
+  facts: CoreContext,
 ): Anomaly | undefined {
   const changes = core.filter((op) => op !== read);
   const change = changes[0];
   if (change === undefined) return undefined;
   if (!changes.every((op) => before(op, read)))
-    return changes.length === 1 ? withoutTheEarlier(change, read, facts) : undefined;
+    return changes.length === 1 ? findMissingPredecessor(change, read, facts) : undefined;
   if (facts.model === 'counter' && typeof read.output === 'number') {
-    const sum = changes.reduce((total, op) => total + amountOf(op), 0);
-    return read.output < sum && changes.every((op) => amountOf(op) > 0)
+    const sum = changes.reduce((total, op) => total + getDelta(op), 0);
+    return read.output < sum && changes.every((op) => getDelta(op) > 0)
       ? anomaly(
           'lost increment',
-          fact`${clientName(read)} read ${read.output}, but ${changes.length === 1 ? `an increment of ${sum}` : `${changes.length} increments that add up to ${sum}`} had already been acknowledged.`,
+          fact`${formatClient(read)} read ${read.output}, but ${changes.length === 1 ? `an increment of ${sum}` : `${changes.length} increments that add up to ${sum}`} had already been acknowledged.`,
         )
       : undefined;
   }
   if (changes.length > 1) return undefined;
   const elements = Array.isArray(read.output) ? read.output.map(text) : [];
   const element = text(change.input);
-  const was = fact`after ${clientName(change)}'s ${change.f} of it had been acknowledged`;
+  const was = fact`after ${formatClient(change)}'s ${change.f} of it had been acknowledged`;
   const adds = PUTS.includes(change.f) || change.f === 'append';
   if (adds && !elements.includes(element))
     return anomaly(
       'lost element',
-      fact`${clientName(read)}'s read did not include ${element} ${was}.`,
+      fact`${formatClient(read)}'s read did not include ${element} ${was}.`,
     );
   if (!adds && elements.includes(element))
-    return anomaly('resurrected element', fact`${clientName(read)} read ${element} ${was}.`);
+    return anomaly('resurrected element', fact`${formatClient(read)} read ${element} ${was}.`);
   return undefined;
 }
 
-function lockAnomaly(core: readonly Operation[]): Anomaly | undefined {
+function classifyLockViolation(core: readonly Operation[]): Anomaly | undefined {
   const acquires = core.filter(isOneOf(ACQUIRES));
   const releases = core.filter(isOneOf(RELEASES));
   if (acquires.length === 2 && releases.length === 0) {
@@ -533,32 +563,32 @@ function lockAnomaly(core: readonly Operation[]): Anomaly | undefined {
     )
       return anomaly(
         'fencing token went back',
-        fact`${clientName(b)} received token ${b.output} after ${clientName(a)} had received ${a.output}.`,
+        fact`${formatClient(b)} received token ${b.output} after ${formatClient(a)} had received ${a.output}.`,
       );
     if (typeof a.output === 'number' && a.output === b.output)
       return anomaly(
         'fencing token given twice',
-        fact`${clientName(a)} and ${clientName(b)} both received token ${a.output}.`,
+        fact`${formatClient(a)} and ${formatClient(b)} both received token ${a.output}.`,
       );
-    if (clientName(a) === clientName(b))
+    if (formatClient(a) === formatClient(b))
       return anomaly(
         'lock taken twice',
-        fact`${clientName(a)} acquired the lock twice, with no release in between.`,
+        fact`${formatClient(a)} acquired the lock twice, with no release in between.`,
       );
     return anomaly(
       'lock held twice',
-      fact`${clientName(a)} and ${clientName(b)} both acquired the lock, and neither can have released it in between.`,
+      fact`${formatClient(a)} and ${formatClient(b)} both acquired the lock, and neither can have released it in between.`,
     );
   }
   if (acquires.length === 0 && releases.length > 0)
     return anomaly(
       'release of a lock that was not held',
-      fact`${clientName(releases[0]!)} released the lock, but cannot have been its holder.`,
+      fact`${formatClient(releases[0]!)} released the lock, but cannot have been its holder.`,
     );
   return undefined;
 }
 
-function amountOf(op: Operation): number {
+function getDelta(op: Operation): number {
   const by = typeof op.input === 'number' ? op.input : 1;
   return op.f === 'decrement' || op.f === 'dec' ? -by : by;
 }

@@ -6,14 +6,14 @@
 import { canonicalJson } from '../../history/canonical-json.ts';
 import type { History, Operation } from '../../history/history.ts';
 import { anomaly, because, fact, type Anomaly, type Fact } from '../verdict/fact.ts';
-import { explanationText } from '../verdict/explanation-text.ts';
+import { formatExplanation } from '../verdict/explanation-text.ts';
 import type { Specification } from '../models/specification.ts';
-import { anomalyOf } from './core-anomaly.ts';
-import type { FoundStates } from './found-states.ts';
-import { foundReason, specificationAnomaly } from './specification-words.ts';
-import { keyText } from '../../history/formats/operation-text.ts';
-import { clientName, operationLines } from './operation-text.ts';
-import { MOST_MEANWHILE, type Possible } from './possible-counts.ts';
+import { classifyViolation } from './core-anomaly.ts';
+import type { PossibleStates } from './possible-states.ts';
+import { describePossibleStates, describeSpecificationViolation } from './explain-specification.ts';
+import { formatKey } from '../../history/formats/operation-text.ts';
+import { formatClient, formatOperations } from './operation-text.ts';
+import { MAX_CONCURRENT_UPDATES, type PossibleCounts } from './possible-counts.ts';
 import { Reasons } from './reasons.ts';
 import { ValueSources } from './value-sources.ts';
 
@@ -27,15 +27,15 @@ export interface Explanation {
 }
 
 /** The prefix of the history that a counterexample assumes to have happened as recorded. */
-export interface Settled {
+export interface AssumedPrefix {
   readonly operations: number;
   /** The possible states of the object at the end of the prefix. */
   readonly states: readonly unknown[];
 }
 
-const MOST_STATES = 3;
-const MOST_LISTED = 12;
-const MOST_BEFORE = 3;
+const MAX_STATES = 3;
+const MAX_LISTED = 12;
+const MAX_EARLIER_UPDATES = 3;
 
 /**
  * Explains a counterexample: the anomaly, the operations involved, and why no order works.
@@ -49,58 +49,63 @@ export function explainViolation(
   core: readonly number[],
   model: string | Specification,
   minimal: boolean,
-  settled?: Settled,
-  possible?: Possible,
-  found?: FoundStates,
+  settled?: AssumedPrefix,
+  possible?: PossibleCounts,
+  found?: PossibleStates,
 ): Explanation {
   const operations = core.map((index) => history.operation(index));
   const sources = new ValueSources(history, core[0]!);
   const reasons = new Reasons(
     history,
-    operations.slice(0, MOST_LISTED),
+    operations.slice(0, MAX_LISTED),
     sources,
     typeof model === 'string' ? model : undefined,
   );
-  const counted = possible === undefined ? [] : [...fewMeanwhile(possible), ...fewBefore(possible)];
-  const led = found === undefined ? [] : fewBefore(found);
+  const counted =
+    possible === undefined
+      ? []
+      : [...listConcurrentUpdates(possible), ...listEarlierUpdates(possible)];
+  const led = found === undefined ? [] : listEarlierUpdates(found);
   const context = [...new Set([...reasons.named, ...counted, ...led])]
     .filter((index) => !core.includes(index))
     .sort((a, b) => a - b);
   const wrong =
     typeof model !== 'string'
-      ? specificationAnomaly(operations, model, found)
+      ? describeSpecificationViolation(operations, model, found)
       : possible === undefined
-        ? anomalyOf(operations, {
+        ? classifyViolation(operations, {
             model,
             hasSource: (op) =>
               sources.of(op).some((index) => history.columns.invoke[index]! < op.complete) ||
-              sources.isInitial(sources.seenBy(op)),
-            sourcesOf: (op) => sources.of(op).map((index) => history.operation(index)),
-            failedSources: (value) =>
+              sources.isInitial(sources.getObservedValue(op)),
+            findWriters: (op) => sources.of(op).map((index) => history.operation(index)),
+            findFailedWriters: (value) =>
               sources.failed(value).map((index) => history.operation(index)),
             appends: model === 'kv' && history.columns.functions.includes('append'),
-            misplacedIn: (read) => sources.misplacedIn(read),
-            strangeIn(read) {
-              const strange = sources.strangeIn(read);
-              if (strange === undefined) return undefined;
-              const [failed] = sources.failed(strange.element);
+            findMisplaced: (read) => sources.findMisplaced(read),
+            findUnwrittenElement(read) {
+              const unwritten = sources.findUnwrittenElement(read);
+              if (unwritten === undefined) return undefined;
+              const [failed] = sources.failed(unwritten.element);
               return {
-                ...strange,
+                ...unwritten,
                 failed: failed === undefined ? undefined : history.operation(failed),
               };
             },
           })
-        : countAnomaly(history.operation(possible.read), possible);
-  const listed = [...core.slice(0, MOST_LISTED), ...context].sort((a, b) => a - b);
-  const lines = operationLines(history, listed);
-  if (core.length > MOST_LISTED) lines.push(`    ... and ${core.length - MOST_LISTED} more`);
-  const told = [
+        : describeWrongCount(history.operation(possible.read), possible);
+  const listed = [...core.slice(0, MAX_LISTED), ...context].sort((a, b) => a - b);
+  const lines = formatOperations(history, listed);
+  if (core.length > MAX_LISTED) lines.push(`    ... and ${core.length - MAX_LISTED} more`);
+  const facts = [
     ...reasons.facts,
-    ...(possible === undefined ? [] : countReasons(possible, listed)),
-    ...(typeof model === 'string' || found === undefined ? [] : [foundReason(model, found)]),
+    ...(possible === undefined ? [] : explainCount(possible, listed)),
+    ...(typeof model === 'string' || found === undefined
+      ? []
+      : [describePossibleStates(model, found)]),
   ];
-  if (told.length === 0)
-    told.push(
+  if (facts.length === 0)
+    facts.push(
       core.length === 1
         ? because(
             'impossible alone',
@@ -111,18 +116,22 @@ export function explainViolation(
             fact`Every order of these operations was tried, with and without the other operations.`,
           ),
     );
-  if (settled !== undefined && settled.operations > 0) told.push(settledFact(settled));
-  told.push(...minimality(core, context, minimal));
+  if (settled !== undefined && settled.operations > 0) facts.push(describePrefix(settled));
+  facts.push(...describeMinimality(core, context, minimal));
   return {
     anomaly: wrong,
-    reasons: told,
-    text: explanationText(wrong, lines, 'Why no order works', told),
+    reasons: facts,
+    text: formatExplanation(wrong, lines, 'Why no order works', facts),
     context,
   };
 }
 
 /** Returns the closing remark that says whether the counterexample is minimal. */
-function minimality(core: readonly number[], context: readonly number[], minimal: boolean): Fact[] {
+function describeMinimality(
+  core: readonly number[],
+  context: readonly number[],
+  minimal: boolean,
+): Fact[] {
   if (!minimal)
     return [
       because(
@@ -139,51 +148,53 @@ function minimality(core: readonly number[], context: readonly number[], minimal
         )
       : because(
           'minimal',
-          fact`The counterexample is minimal: without ${eitherOf(core.map((index) => `#${index}`))}, a valid order exists.`,
+          fact`The counterexample is minimal: without ${joinNames(core.map((index) => `#${index}`))}, a valid order exists.`,
         ),
   ];
 }
 
 /** Formats the possible counter values as `1, 2 or 3` or `between 1 and 90`. */
-const countText = ({ counts, between }: Possible): string =>
+const formatCounts = ({ counts, between }: PossibleCounts): string =>
   between === undefined
-    ? eitherOf(counts.map(String))
+    ? joinNames(counts.map(String))
     : between[0] === between[1]
       ? String(between[0])
       : `between ${between[0]} and ${between[1]}`;
 
-function countAnomaly(read: Operation, possible: Possible): Anomaly {
-  const where = read.key === undefined ? '' : ` ${keyText(read.key)}`;
-  const could = countText(possible);
+function describeWrongCount(read: Operation, possible: PossibleCounts): Anomaly {
+  const where = read.key === undefined ? '' : ` ${formatKey(read.key)}`;
+  const could = formatCounts(possible);
   return anomaly(
     possible.lost ? 'lost increment' : 'impossible count',
-    fact`${clientName(read)} read${where === '' ? '' : `${where} =`} ${canonicalJson(read.output)}, but the counter can only have been ${could}.`,
+    fact`${formatClient(read)} read${where === '' ? '' : `${where} =`} ${canonicalJson(read.output)}, but the counter can only have been ${could}.`,
   );
 }
 
 /** Returns the earlier updates if there are few enough to list, and otherwise none. */
-function fewBefore({ before }: Pick<Possible, 'before'>): readonly number[] {
-  return before.length <= MOST_BEFORE ? before : [];
+function listEarlierUpdates({ before }: Pick<PossibleCounts, 'before'>): readonly number[] {
+  return before.length <= MAX_EARLIER_UPDATES ? before : [];
 }
 
-const fewMeanwhile = ({ concurrent }: Possible): readonly number[] =>
-  concurrent.length <= MOST_MEANWHILE ? concurrent : [];
+const listConcurrentUpdates = ({ concurrent }: PossibleCounts): readonly number[] =>
+  concurrent.length <= MAX_CONCURRENT_UPDATES ? concurrent : [];
 
 /**
  * Returns a remark such as ` (4 of them listed)` if the operation table shows only some of
  * `changes`.
  */
-function someListed(changes: readonly number[], listed: readonly number[]): string {
+function formatListedCount(changes: readonly number[], listed: readonly number[]): string {
   const shown = changes.filter((index) => listed.includes(index)).length;
   return shown > 0 && shown < changes.length ? ` (${shown} of them listed)` : '';
 }
 
-function countReasons(possible: Possible, listed: readonly number[]): Fact[] {
+function explainCount(possible: PossibleCounts, listed: readonly number[]): Fact[] {
   const { read, concurrent, before, left } = possible;
   const others = concurrent.map((index) => `#${index}`).join(', ');
-  const few = fewBefore(possible).map((index) => `#${index}`);
+  const few = listEarlierUpdates(possible).map((index) => `#${index}`);
   const changes =
-    few.length > 0 ? eitherOf(few, 'and') : `${before.length} updates${someListed(before, listed)}`;
+    few.length > 0
+      ? joinNames(few, 'and')
+      : `${before.length} updates${formatListedCount(before, listed)}`;
   return [
     ...(before.length === 0
       ? []
@@ -195,30 +206,30 @@ function countReasons(possible: Possible, listed: readonly number[]): Fact[] {
         ]),
     concurrent.length === 0
       ? because('nothing meanwhile', fact`No update was concurrent with #${read}.`)
-      : concurrent.length > MOST_MEANWHILE
+      : concurrent.length > MAX_CONCURRENT_UPDATES
         ? because(
             'meanwhile',
-            fact`#${read} was concurrent with ${concurrent.length} updates${someListed(concurrent, listed)}.`,
+            fact`#${read} was concurrent with ${concurrent.length} updates${formatListedCount(concurrent, listed)}.`,
           )
         : because('meanwhile', fact`#${read} was concurrent only with ${others}.`),
     because(
       'could only find',
-      fact`In every order, the result of #${read} must be ${countText(possible)}.`,
+      fact`In every order, the result of #${read} must be ${formatCounts(possible)}.`,
     ),
   ];
 }
 
 /** Joins names as `a`, `a or b` or `a, b or c`. */
-function eitherOf(names: readonly string[], word: 'or' | 'and' = 'or'): string {
+function joinNames(names: readonly string[], conjunction: 'or' | 'and' = 'or'): string {
   return names.length < 2
     ? names.join('')
-    : `${names.slice(0, -1).join(', ')} ${word} ${names.at(-1)!}`;
+    : `${names.slice(0, -1).join(', ')} ${conjunction} ${names.at(-1)!}`;
 }
 
-function settledFact({ operations, states }: Settled): Fact {
+function describePrefix({ operations, states }: AssumedPrefix): Fact {
   const taken = fact`The ${operations} earlier operations are assumed to have happened as recorded`;
   const plain = states.filter((state) => state === null || typeof state !== 'object');
-  if (states.length === 0 || states.length > MOST_STATES || plain.length < states.length)
+  if (states.length === 0 || states.length > MAX_STATES || plain.length < states.length)
     return because('settled', fact`${taken}.`);
   return because(
     'settled',

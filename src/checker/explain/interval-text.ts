@@ -3,20 +3,22 @@ import type { History, Operation } from '../../history/history.ts';
 const US_PER_SECOND = 1e6;
 
 /** Formats an operation's interval as line numbers, recorded times or event numbers. */
-export function intervalText(history: History, op: Operation): string {
+export function formatInterval(history: History, op: Operation): string {
   if (op.line > 0 && sharesLines(history)) {
-    const place = isOneLine(history) ? '' : `line ${op.line}: `;
+    const prefix = isOneLine(history) ? '' : `line ${op.line}: `;
     const { writtenTimes } = history.columns;
     if (writtenTimes !== undefined) {
       const [from, to] = [writtenTimes[2 * op.index], writtenTimes[2 * op.index + 1]];
-      return `${place}${String(from)} - ${op.complete === Infinity ? '...' : String(to)}`;
+      return `${prefix}${String(from)} - ${op.complete === Infinity ? '...' : String(to)}`;
     }
     const end = op.complete === Infinity ? '...' : `event ${op.complete}`;
-    return `${place}event ${op.invoke} - ${end}`;
+    return `${prefix}event ${op.invoke} - ${end}`;
   }
-  const begin = momentText(op.invokeTimeUs, op.line, op.invoke);
+  const begin = formatEventTime(op.invokeTimeUs, op.line, op.invoke);
   const end =
-    op.complete === Infinity ? '...' : momentText(op.completeTimeUs, op.completeLine, op.complete);
+    op.complete === Infinity
+      ? '...'
+      : formatEventTime(op.completeTimeUs, op.completeLine, op.complete);
   return `${begin} - ${end}`;
 }
 
@@ -32,7 +34,7 @@ function isOneLine({ columns: { invokeLine } }: History): boolean {
   return invokeLine.every((line) => line === invokeLine[0]);
 }
 
-function momentText(timeUs: number, line: number, position: number): string {
+function formatEventTime(timeUs: number, line: number, position: number): string {
   if (line > 0) return `line ${line}`;
   if (!Number.isNaN(timeUs)) return `${timeUs / US_PER_SECOND} s`;
   return `event ${position}`;

@@ -39,7 +39,7 @@ const CUT_WINDOW: CutWindow = { quiescentWithin: 200, busy: 48 };
  * trial's cost does not depend on the length of the history. Returns undefined if the budget runs
  * out before the cut.
  */
-export function lateCore(
+export function findLateCore(
   task: SearchTask,
   failed: number,
   budget: CoreBudget,
@@ -49,7 +49,7 @@ export function lateCore(
   const timeline = new Timeline({ ...task, optional });
   let last = 0;
   while (timeline.operationAt(last) !== failed) last++;
-  const { first, quiescent } = cutBefore(timeline, last, window);
+  const { first, quiescent } = chooseCut(timeline, last, window);
   const start = new ConfigTable(timeline.engine.stride);
   timeline.start(start);
   const atCut = advance(timeline, start, 0, first - 1, budget);
@@ -57,32 +57,32 @@ export function lateCore(
   const settledBefore = first === 0 ? 0 : task.complete[timeline.operationAt(first - 1)]!;
   // Operations that are open across the cut stay required, because the configurations at the cut
   // already depend on them.
-  const behind: number[] = [failed];
+  const afterCut: number[] = [failed];
   for (let r = first; r < last; r++)
     if (task.invoke[timeline.operationAt(r)]! >= settledBefore)
-      behind.push(timeline.operationAt(r));
+      afterCut.push(timeline.operationAt(r));
   const trials = { undecided: false };
   const fails = (required: ReadonlySet<number>): boolean => {
     // The history was linearizable up to the failing operation, so every counterexample includes
     // it.
     if (!required.has(failed)) return false;
-    for (const i of behind) optional[i] = required.has(i) ? 0 : 1;
+    for (const i of afterCut) optional[i] = required.has(i) ? 0 : 1;
     timeline.optionalChanged();
     const after = advance(timeline, atCut, first, last, budget);
     if (after === 'spent') trials.undecided = true;
     return after !== 'spent' && after.count === 0;
   };
-  const operations = shrink(behind, fails, () => budget.left > 0);
+  const operations = shrink(afterCut, fails, () => budget.left > 0);
   return {
     operations,
     minimal: !trials.undecided && budget.left > 0,
     settledBefore,
-    states: quiescent ? statesOf(atCut) : [],
+    states: quiescent ? listStates(atCut) : [],
   };
 }
 
 /** Chooses the cut, and returns the first completion after it. */
-function cutBefore(
+function chooseCut(
   timeline: Timeline,
   last: number,
   window: CutWindow,
@@ -133,14 +133,14 @@ export function advance(
     }
     budget.spend(engine.work - before + 1);
     if (found.count === 0) return found;
-    const kept = new ConfigTable(engine.stride);
-    keepUndominated(found, kept, engine.words, engine.crash);
-    current = kept;
+    const undominated = new ConfigTable(engine.stride);
+    keepUndominated(found, undominated, engine.words, engine.crash);
+    current = undominated;
   }
   return current;
 }
 
-export function statesOf(table: ConfigTable): number[] {
+export function listStates(table: ConfigTable): number[] {
   const states = new Set<number>();
   for (let id = 0; id < table.count; id++) states.add(table.data[id * table.stride + STATE]!);
   return [...states];

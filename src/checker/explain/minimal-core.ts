@@ -1,7 +1,7 @@
 import { NEVER } from '../../history/history.ts';
 import type { SearchTask } from '../linearizability/search/search-task.ts';
 import { CoreBudget } from './core-budget.ts';
-import { lateCore } from './late-core.ts';
+import { findLateCore } from './late-core.ts';
 import { shrink } from './shrink.ts';
 import { Trials } from './trials.ts';
 
@@ -49,7 +49,7 @@ const CUT_BUDGET = 400_000;
  * The largest non-minimal counterexample that is still readable. For a larger one, the history is
  * cut.
  */
-export const READABLE = 12;
+export const MAX_READABLE_CORE = 12;
 
 /**
  * Finds a 1-minimal counterexample for a task that fails at the completion of `failed`. It grows a
@@ -57,7 +57,7 @@ export const READABLE = 12;
  * that is too expensive, it cuts the history and assumes that the prefix happened as recorded.
  * `leaveOutFirst` selects the less informative operations.
  */
-export function minimalCore(
+export function findMinimalCore(
   task: SearchTask,
   failed: number,
   candidates?: readonly number[],
@@ -65,18 +65,18 @@ export function minimalCore(
 ): Core {
   const budget = new CoreBudget(CORE_BUDGET);
   const trials = new Trials(task, budget, CUT_BUDGET);
-  const whole = wholeCore(task, failed, trials, candidates, leaveOutFirst);
+  const whole = findWholeCore(task, failed, trials, candidates, leaveOutFirst);
   const late =
-    whole.minimal || whole.operations.length <= READABLE
+    whole.minimal || whole.operations.length <= MAX_READABLE_CORE
       ? undefined
-      : lateCore(task, failed, budget);
+      : findLateCore(task, failed, budget);
   const work = CORE_BUDGET - budget.left;
   if (late === undefined || late.operations.length >= whole.operations.length)
     return { ...whole, settledBefore: undefined, states: [], work };
   return { ...late, anyStart: false, work };
 }
 
-function wholeCore(
+function findWholeCore(
   task: SearchTask,
   failed: number,
   trials: Trials,
@@ -100,11 +100,11 @@ function wholeCore(
     const window = new Set(upToEnd.slice(0, size));
     if (anyState ? trials.failsFromAnyState(window) : trials.fails(window)) required = [...window];
   }
-  return minimised(trials, required ?? upToEnd, leaveOutFirst);
+  return minimize(trials, required ?? upToEnd, leaveOutFirst);
 }
 
 /** Shrinks a failing set of operations as far as the budget allows. */
-function minimised(
+function minimize(
   trials: Trials,
   start: readonly number[],
   leaveOutFirst: (operation: number) => boolean,

@@ -18,9 +18,9 @@ export type Misplaced =
  * Finds two elements of a list read that are out of order, or one that occurs too often.
  * `findWriters` returns the operations that may have added an element.
  */
-export function misplacedIn(
+export function findMisplaced(
   { output }: Operation,
-  putting: (element: unknown) => readonly Operation[],
+  findWriters: (element: unknown) => readonly Operation[],
 ): Misplaced | undefined {
   if (!Array.isArray(output)) return undefined;
   const times = new Map<string, number>();
@@ -31,7 +31,7 @@ export function misplacedIn(
   // The most recently invoked append among the elements scanned so far.
   let latest: Operation | undefined;
   for (const element of output as unknown[]) {
-    const puts = putting(element);
+    const puts = findWriters(element);
     const shown = times.get(canonicalJson(element))!;
     if (shown > puts.length) return { wrong: 'number', element, times: shown, puts };
     const [put] = puts;

@@ -1,15 +1,15 @@
 import type { History, Operation } from '../../history/history.ts';
-import { operationTable } from '../../history/formats/operation-text.ts';
+import { formatOperationTable } from '../../history/formats/operation-text.ts';
 import { visible } from '../../util/text/visible.ts';
-import { intervalText } from './interval-text.ts';
+import { formatInterval } from './interval-text.ts';
 
 /** Returns a client's name. A numeric process is shown as `c1`. */
-export function clientName(op: Operation): string {
+export function formatClient(op: Operation): string {
   return /^\d+$/.test(String(op.process)) ? `c${op.process}` : visible(String(op.process));
 }
 
 /** Formats operations of a history as table rows with the client, request, interval and outcome. */
-export function operationLines(history: History, indices: readonly number[]): string[] {
+export function formatOperations(history: History, indices: readonly number[]): string[] {
   const operations = indices.map((index) => history.operation(index));
-  return operationTable(operations, clientName, (op) => intervalText(history, op));
+  return formatOperationTable(operations, formatClient, (op) => formatInterval(history, op));
 }

@@ -6,7 +6,7 @@ import { ModelMachine } from '../linearizability/search/model-machine.ts';
 import type { SearchTask } from '../linearizability/search/search-task.ts';
 
 /** The values that a read of a counter could have returned in some valid order. */
-export interface Possible {
+export interface PossibleCounts {
   readonly read: number;
   readonly counts: readonly number[];
   /**
@@ -29,22 +29,22 @@ export interface Possible {
 }
 
 /** With more concurrent updates than this, only the bounds of the count are reported. */
-export const MOST_MEANWHILE = 6;
-const MOST_COUNTS = 32;
+export const MAX_CONCURRENT_UPDATES = 6;
+const MAX_COUNTS = 32;
 const BUDGET = { configurations: 20_000, bytes: 64 * 1024 * 1024 };
 /** The maximum number of operations to scan, summed over all candidate counts. */
-const MOST_WORK = 400_000;
+const MAX_WORK = 400_000;
 
 /**
  * Computes the values that `read` could have returned, given all operations that started before it
  * completed. Returns undefined if it is not a read, or if there are too many values and its result
  * lies within their bounds.
  */
-export function possibleCounts(task: SearchTask, read: number): Possible | undefined {
+export function findPossibleCounts(task: SearchTask, read: number): PossibleCounts | undefined {
   const { machine } = task;
   if (!(machine instanceof ModelMachine)) return undefined;
   const [begin, end] = [task.invoke[read]!, task.complete[read]!];
-  const asked = machine.call(task.action[read]!);
+  const readCall = machine.call(task.action[read]!);
   if (!machine.isPure(task.action[read]!)) return undefined;
   const start = machine.stateValue(task.starts[0]!) as number;
   const concurrent: number[] = [];
@@ -66,11 +66,11 @@ export function possibleCounts(task: SearchTask, read: number): Possible | undef
       concurrent.push(i);
       lowest += Math.min(0, by);
       highest += Math.max(0, by);
-      if (concurrent.length <= MOST_MEANWHILE)
+      if (concurrent.length <= MAX_CONCURRENT_UPDATES)
         sums = new Set([...sums].flatMap((sum) => [sum, sum + by]));
     }
   }
-  const told = asked.output as number;
+  const replacement = readCall.output as number;
   const common = {
     read: task.op[read]!,
     concurrent: concurrent.map((i) => task.op[i]!),
@@ -78,38 +78,43 @@ export function possibleCounts(task: SearchTask, read: number): Possible | undef
     left,
   };
   if (
-    concurrent.length > MOST_MEANWHILE ||
-    sums.size > MOST_COUNTS ||
-    sums.size * task.op.length > MOST_WORK
+    concurrent.length > MAX_CONCURRENT_UPDATES ||
+    sums.size > MAX_COUNTS ||
+    sums.size * task.op.length > MAX_WORK
   ) {
     const between = [left + lowest, left + highest] as const;
-    if (told >= between[0] && told <= between[1]) return undefined;
-    return { ...common, counts: [], between, lost: onlyUp && told < between[0] };
+    if (replacement >= between[0] && replacement <= between[1]) return undefined;
+    return { ...common, counts: [], between, lost: onlyUp && replacement < between[0] };
   }
   const counts = [...sums]
     .sort((a, b) => a - b)
-    .filter((count) => holds(task, machine, read, { ...asked, output: count }));
+    .filter((count) => isLinearizableWith(task, machine, read, { ...readCall, output: count }));
   if (counts.length === 0) return undefined;
-  return { ...common, counts, lost: onlyUp && told < counts[0]! };
+  return { ...common, counts, lost: onlyUp && replacement < counts[0]! };
 }
 
 /**
  * Whether the history up to the completion of `read` is linearizable if that read is replaced by
  * `replacement`.
  */
-function holds(task: SearchTask, machine: ModelMachine, read: number, told: Call): boolean {
+function isLinearizableWith(
+  task: SearchTask,
+  machine: ModelMachine,
+  read: number,
+  replacement: Call,
+): boolean {
   const end = task.complete[read]!;
-  const kept = [...task.op.keys()].filter((i) => task.invoke[i]! < end);
-  const other = new ModelMachine(counter, kept.length + 1);
+  const prefix = [...task.op.keys()].filter((i) => task.invoke[i]! < end);
+  const other = new ModelMachine(counter, prefix.length + 1);
   const search: SearchTask = {
     machine: other,
     starts: [other.state(machine.stateValue(task.starts[0]!))],
-    op: Int32Array.from(kept, (i) => task.op[i]!),
-    action: Int32Array.from(kept, (i) =>
-      other.action(i === read ? told : machine.call(task.action[i]!)),
+    op: Int32Array.from(prefix, (i) => task.op[i]!),
+    action: Int32Array.from(prefix, (i) =>
+      other.action(i === read ? replacement : machine.call(task.action[i]!)),
     ),
-    invoke: Int32Array.from(kept, (i) => task.invoke[i]!),
-    complete: Int32Array.from(kept, (i) => (task.complete[i]! > end ? NEVER : task.complete[i]!)),
+    invoke: Int32Array.from(prefix, (i) => task.invoke[i]!),
+    complete: Int32Array.from(prefix, (i) => (task.complete[i]! > end ? NEVER : task.complete[i]!)),
     optional: undefined,
   };
   return frontierSearch(search, BUDGET).outcome === 'linearizable';

@@ -1,14 +1,14 @@
 import { canonicalJson } from '../../history/canonical-json.ts';
 import type { History, Operation } from '../../history/history.ts';
 import { because, fact, type Fact } from '../verdict/fact.ts';
-import { answers } from '../../history/formats/operation-text.ts';
+import { isQuery } from '../../history/formats/operation-text.ts';
 import type { ValueSources } from './value-sources.ts';
 
-const MOST_SOURCES = 3;
+const MAX_SOURCES = 3;
 /**
  * Real-time order is listed for at most this many operations, because a longer list is unreadable.
  */
-const MOST_ORDERED = 8;
+const MAX_ORDERED = 8;
 const COLLECTIONS: readonly string[] = ['set', 'log'];
 
 /** Collects the facts about the history that show why a counterexample has no valid order. */
@@ -40,25 +40,25 @@ export class Reasons {
     const texts = model === 'kv' && history.columns.functions.includes('append');
     const found: Fact[] = [];
     if (model !== undefined && (texts || COLLECTIONS.includes(model)))
-      found.push(...this.#shown(model));
+      found.push(...this.#describeCollectionReads(model));
     else if (model !== undefined && model !== 'counter') {
       // A compare-and-set that wrote the observed value also read one, so its source is explained
       // too.
-      const told = new Set<number>();
-      const ask = core.slice();
-      for (const op of ask) {
-        if (told.has(op.index) || told.size > MOST_ORDERED) continue;
-        told.add(op.index);
-        const reason = this.#found(op, model);
+      const explained = new Set<number>();
+      const queue = core.slice();
+      for (const op of queue) {
+        if (explained.has(op.index) || explained.size > MAX_ORDERED) continue;
+        explained.add(op.index);
+        const reason = this.#describeObservedValue(op, model);
         if (reason === undefined) continue;
         found.push(reason);
-        const writers = this.#possible(op);
+        const writers = this.#findWriters(op);
         for (const index of writers.length === 1 ? writers : [])
           if (history.columns.functions[history.columns.f[index]!] === 'cas')
-            ask.push(history.operation(index));
+            queue.push(history.operation(index));
       }
     }
-    this.facts.push(...this.#inTime(), ...found);
+    this.facts.push(...this.#describeRealTimeOrder(), ...found);
   }
 
   /** The operations outside the counterexample that a fact mentions. */
@@ -76,9 +76,9 @@ export class Reasons {
    * Lists the real-time order of the mentioned operations, omitting pairs that follow by
    * transitivity.
    */
-  #inTime(): Fact[] {
+  #describeRealTimeOrder(): Fact[] {
     const named = this.named.map((index) => this.#history.operation(index));
-    const all = [...this.#core, ...(this.#core.length + named.length > MOST_ORDERED ? [] : named)]
+    const all = [...this.#core, ...(this.#core.length + named.length > MAX_ORDERED ? [] : named)]
       .filter(({ status }) => status !== 'fail' || this.#core.length > 1)
       .sort((a, b) => a.index - b.index);
     const facts: Fact[] = [];
@@ -103,14 +103,14 @@ export class Reasons {
    * Returns the operations that may have written the value that `op` observed, or none if there are
    * too many to list.
    */
-  #possible(op: Operation): readonly number[] {
+  #findWriters(op: Operation): readonly number[] {
     const writers = this.#sources.of(op);
     const possible = writers.filter((index) => this.#history.columns.invoke[index]! < op.complete);
-    return possible.length <= MOST_SOURCES ? possible : [];
+    return possible.length <= MAX_SOURCES ? possible : [];
   }
 
-  #found(op: Operation, model: string): Fact | undefined {
-    const seen = this.#sources.seenBy(op);
+  #describeObservedValue(op: Operation, model: string): Fact | undefined {
+    const seen = this.#sources.getObservedValue(op);
     if (seen === undefined) return undefined;
     const id = `#${op.index}`;
     const wrote = model === 'queue' || model === 'stack' ? 'added' : 'wrote';
@@ -120,15 +120,15 @@ export class Reasons {
     const writers = this.#sources.of(op);
     const count = writers.filter((i) => this.#history.columns.invoke[i]! < op.complete).length;
     const initial = model !== 'queue' && model !== 'stack' && this.#sources.isInitial(seen);
-    if (count > MOST_SOURCES)
+    if (count > MAX_SOURCES)
       return because(
         'found too late',
         fact`${id} saw ${text}, but none of the ${count} operations that ${wrote} it fits into the order at that point.`,
       );
     if (count > 0) {
-      const ids = this.#possible(op).map((index) => this.#id(index));
+      const ids = this.#findWriters(op).map((index) => this.#id(index));
       const start = initial ? ' (it is also the initial value)' : '';
-      if (ids.length === 1 && !initial) this.#known.add(`${this.#possible(op)[0]!} ${op.index}`);
+      if (ids.length === 1 && !initial) this.#known.add(`${this.#findWriters(op)[0]!} ${op.index}`);
       return because(
         'found what was put',
         fact`${id} saw ${text}, which only ${ids.join(', ')} ${wrote}${start}.`,
@@ -157,12 +157,12 @@ export class Reasons {
    * Lists which updates each read of a whole collection reflects, and where two reads contradict
    * each other.
    */
-  #shown(model: string): Fact[] {
+  #describeCollectionReads(model: string): Fact[] {
     const facts: Fact[] = [];
     const reads = this.#core.filter(
-      (op) => answers(op) && (Array.isArray(op.output) || typeof op.output === 'string'),
+      (op) => isQuery(op) && (Array.isArray(op.output) || typeof op.output === 'string'),
     );
-    const changes = this.#core.filter((op) => !answers(op) && op.f !== 'cas');
+    const changes = this.#core.filter((op) => !isQuery(op) && op.f !== 'cas');
     for (const read of reads) {
       const alike = new Map<string, Operation[]>();
       for (const change of changes) {
@@ -170,7 +170,7 @@ export class Reasons {
         alike.set(name, [...(alike.get(name) ?? []), change]);
       }
       for (const [name, same] of alike) {
-        const times = timesIn(read.output, same[0]!.input);
+        const times = countOccurrences(read.output, same[0]!.input);
         const took = same.every(({ f }) => f === 'remove' || f === 'delete');
         const ids = same.map(({ index }) => `#${index}`).join(' and ');
         if (same.length === 1)
@@ -184,20 +184,21 @@ export class Reasons {
           facts.push(
             because(
               'shows so often',
-              fact`#${read.index} contains ${name} ${timesText(times)}, but ${ids} each added it.`,
+              fact`#${read.index} contains ${name} ${formatTimes(times)}, but ${ids} each added it.`,
             ),
           );
       }
-      if (model !== 'set') facts.push(...turnedRound(read, changes));
+      if (model !== 'set') facts.push(...findReversedPair(read, changes));
     }
-    if (changes.length === 0) for (const read of reads) facts.push(...this.#strange(read));
+    if (changes.length === 0)
+      for (const read of reads) facts.push(...this.#describeUnwritten(read));
     if (changes.length === 0 && facts.length === 0 && model === 'log')
-      for (const read of reads) facts.push(...this.#misplaced(read));
+      for (const read of reads) facts.push(...this.#describeMisplaced(read));
     const [a, b] = reads;
     if (a !== undefined && b !== undefined && changes.length === 0)
       for (const [one, other] of [[a, b] as const, [b, a] as const]) {
-        const missing = elementsOf(one.output).find(
-          (element) => timesIn(other.output, element) === 0,
+        const missing = listElements(one.output).find(
+          (element) => countOccurrences(other.output, element) === 0,
         );
         if (missing !== undefined)
           facts.push(
@@ -214,11 +215,11 @@ export class Reasons {
    * Reports entries that a read of a log returned out of order or too many times, with the appends
    * behind them.
    */
-  #misplaced(read: Operation): Fact[] {
-    const misplaced = this.#sources.misplacedIn(read);
+  #describeMisplaced(read: Operation): Fact[] {
+    const misplaced = this.#sources.findMisplaced(read);
     if (misplaced === undefined) return [];
     if (misplaced.wrong === 'number') {
-      if (misplaced.puts.length > MOST_SOURCES) return [];
+      if (misplaced.puts.length > MAX_SOURCES) return [];
       const ids = misplaced.puts.map(({ index }) => this.#id(index));
       const element = canonicalJson(misplaced.element);
       return [
@@ -241,11 +242,11 @@ export class Reasons {
    * Reports an element of the read's result that was never added, was added too late, or whose add
    * failed.
    */
-  #strange(read: Operation): Fact[] {
-    const strange = this.#sources.strangeIn(read);
-    if (strange !== undefined) {
-      const { element } = strange;
-      const puts = this.#sources.putting(element);
+  #describeUnwritten(read: Operation): Fact[] {
+    const unwritten = this.#sources.findUnwrittenElement(read);
+    if (unwritten !== undefined) {
+      const { element } = unwritten;
+      const puts = this.#sources.findWriters(element);
       const text = canonicalJson(element);
       const failed = this.#sources.failed(element)[0];
       if (failed !== undefined)
@@ -272,33 +273,37 @@ export class Reasons {
 }
 
 /** Returns the elements of a list. A string has no identifiable elements, so it yields none. */
-function elementsOf(output: unknown): readonly unknown[] {
+function listElements(output: unknown): readonly unknown[] {
   return Array.isArray(output) ? (output as unknown[]) : [];
 }
 
 /** Counts the occurrences of a substring or a list element in the result of a read. */
-function timesIn(output: unknown, element: unknown): number {
+function countOccurrences(output: unknown, element: unknown): number {
   if (typeof output === 'string')
     return typeof element === 'string' && element !== '' ? output.split(element).length - 1 : 0;
   const name = canonicalJson(element);
-  return elementsOf(output).filter((other) => canonicalJson(other) === name).length;
+  return listElements(output).filter((other) => canonicalJson(other) === name).length;
 }
 
-function timesText(times: number): string {
+function formatTimes(times: number): string {
   return times === 0 ? '0 times' : times === 1 ? 'once' : `${times} times`;
 }
 
 /** Finds two appends that the read returns in the opposite of their real-time order. */
-function turnedRound(read: Operation, changes: readonly Operation[]): Fact[] {
-  const placeOf = (op: Operation): number => {
-    if (timesIn(read.output, op.input) !== 1) return -1;
+function findReversedPair(read: Operation, changes: readonly Operation[]): Fact[] {
+  const findPosition = (op: Operation): number => {
+    if (countOccurrences(read.output, op.input) !== 1) return -1;
     if (typeof read.output === 'string') return read.output.indexOf(op.input as string);
     const name = canonicalJson(op.input);
-    return elementsOf(read.output).findIndex((element) => canonicalJson(element) === name);
+    return listElements(read.output).findIndex((element) => canonicalJson(element) === name);
   };
   for (const first of changes)
     for (const second of changes)
-      if (second.complete < first.invoke && placeOf(first) >= 0 && placeOf(first) < placeOf(second))
+      if (
+        second.complete < first.invoke &&
+        findPosition(first) >= 0 &&
+        findPosition(first) < findPosition(second)
+      )
         return [
           because(
             'shows turned round',

@@ -7,7 +7,7 @@ import type { SearchTask } from '../linearizability/search/search-task.ts';
  * so a violation of the result is a violation of the history. With `anyStart`, operations before
  * the first required one are dropped and the object may start in any of the given states.
  */
-export function relaxedTask(
+export function relaxTask(
   task: SearchTask,
   required: ReadonlySet<number>,
   anyStart?: readonly number[],
@@ -18,16 +18,16 @@ export function relaxedTask(
     from = Math.min(from, task.invoke[i]!);
     until = Math.max(until, task.complete[i]!);
   }
-  const kept: number[] = [];
+  const included: number[] = [];
   for (let i = 0; i < task.op.length; i++) {
     if (!required.has(i)) {
       if (task.machine.isPure(task.action[i]!)) continue;
       if (task.invoke[i]! > until) continue;
       if (anyStart !== undefined && task.complete[i]! < from) continue;
     }
-    kept.push(i);
+    included.push(i);
   }
-  const take = (column: Int32Array): Int32Array => Int32Array.from(kept, (i) => column[i]!);
+  const take = (column: Int32Array): Int32Array => Int32Array.from(included, (i) => column[i]!);
   return {
     machine: task.machine,
     starts: anyStart ?? task.starts,
@@ -35,6 +35,6 @@ export function relaxedTask(
     action: take(task.action),
     invoke: take(task.invoke),
     complete: take(task.complete),
-    optional: Uint8Array.from(kept, (i) => (required.has(i) ? 0 : 1)),
+    optional: Uint8Array.from(included, (i) => (required.has(i) ? 0 : 1)),
   };
 }

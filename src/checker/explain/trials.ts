@@ -1,10 +1,10 @@
 import { frontierSearch } from '../linearizability/search/frontier-search.ts';
 import type { SearchTask } from '../linearizability/search/search-task.ts';
 import type { CoreBudget } from './core-budget.ts';
-import { relaxedTask } from './relaxed-task.ts';
+import { relaxTask } from './relaxed-task.ts';
 
 /** A task with more operations than this is too long to search from its start in every trial. */
-const LONG = 2_000;
+const MAX_SHORT_TASK = 2_000;
 /** The maximum number of configurations that one trial may generate. */
 const TRIAL_BUDGET = 200_000;
 const TRIAL_BYTES = 128 * 1024 * 1024;
@@ -28,8 +28,8 @@ export class Trials {
     this.#task = task;
     this.#budget = budget;
     this.#reserve = reserve;
-    this.#states = everyState(task);
-    this.isLong = task.op.length > LONG;
+    this.#states = listAllStates(task);
+    this.isLong = task.op.length > MAX_SHORT_TASK;
   }
 
   /** Whether a trial ran out of budget, so that the counterexample may not be minimal. */
@@ -73,7 +73,7 @@ export class Trials {
       this.#undecided = true;
       return false;
     }
-    const relaxed = relaxedTask(this.#task, required, starts);
+    const relaxed = relaxTask(this.#task, required, starts);
     const result = frontierSearch(relaxed, { configurations, bytes: TRIAL_BYTES });
     this.#budget.spend(
       result.work + WORK_PER_OPERATION * relaxed.op.length + this.#task.op.length + required.size,
@@ -87,7 +87,7 @@ export class Trials {
  * Lists every value that a register can hold. Returns undefined for other data types, whose states
  * cannot be enumerated.
  */
-function everyState(task: SearchTask): number[] | undefined {
+function listAllStates(task: SearchTask): number[] | undefined {
   const { register } = task.machine;
   if (register === undefined) return undefined;
   const states = new Set(task.starts);

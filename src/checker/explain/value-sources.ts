@@ -1,8 +1,8 @@
 import { canonicalJson } from '../../history/canonical-json.ts';
 import type { History, Operation } from '../../history/history.ts';
 import { FAIL } from '../../history/history.ts';
-import { answers } from '../../history/formats/operation-text.ts';
-import { misplacedIn, type Misplaced } from './misplaced.ts';
+import { isQuery } from '../../history/formats/operation-text.ts';
+import { findMisplaced, type Misplaced } from './misplaced.ts';
 
 /** Finds the operations on one object that wrote a value which another operation observed. */
 export class ValueSources {
@@ -17,10 +17,10 @@ export class ValueSources {
   }
 
   /** Returns the value that the operation observed, or undefined if it observed none. */
-  seenBy(op: Operation): unknown {
+  getObservedValue(op: Operation): unknown {
     if (op.f === 'cas')
-      return Array.isArray(op.input) && !isRefused(op) ? (op.input as unknown[])[0] : undefined;
-    return answers(op) && op.status === 'ok' ? op.output : undefined;
+      return Array.isArray(op.input) && !didNotSwap(op) ? (op.input as unknown[])[0] : undefined;
+    return isQuery(op) && op.status === 'ok' ? op.output : undefined;
   }
 
   isInitial(value: unknown): boolean {
@@ -29,27 +29,27 @@ export class ValueSources {
 
   /** Returns the operations that wrote the value that `op` observed, in invocation order. */
   of(op: Operation): readonly number[] {
-    const seen = this.seenBy(op);
-    return seen === undefined ? [] : this.#leaving(seen, op.index, false);
+    const seen = this.getObservedValue(op);
+    return seen === undefined ? [] : this.#scanWriters(seen, op.index, false);
   }
 
   /** Returns the failed operations that tried to write the value. */
   failed(value: unknown): readonly number[] {
-    return this.#leaving(value, -1, true);
+    return this.#scanWriters(value, -1, true);
   }
 
   /** Returns the operations that wrote the value or may have. */
-  putting(value: unknown): readonly number[] {
-    return this.#leaving(value, -1, false);
+  findWriters(value: unknown): readonly number[] {
+    return this.#scanWriters(value, -1, false);
   }
 
   /**
    * Finds an element that a list read returned out of order or too many times. See
    * {@link Misplaced}.
    */
-  misplacedIn(read: Operation): Misplaced | undefined {
-    return misplacedIn(read, (element) =>
-      this.putting(element).map((index) => this.#history.operation(index)),
+  findMisplaced(read: Operation): Misplaced | undefined {
+    return findMisplaced(read, (element) =>
+      this.findWriters(element).map((index) => this.#history.operation(index)),
     );
   }
 
@@ -57,18 +57,18 @@ export class ValueSources {
    * Finds the first element of a read's result that no operation had started to write. Returns
    * undefined if there is none.
    */
-  strangeIn(read: Operation): { readonly element: unknown } | undefined {
-    if (typeof read.output === 'string') return this.#failedPiece(read.output);
+  findUnwrittenElement(read: Operation): { readonly element: unknown } | undefined {
+    if (typeof read.output === 'string') return this.#findFailedSubstring(read.output);
     if (!Array.isArray(read.output)) return undefined;
     const { invoke } = this.#history.columns;
     for (const element of read.output as unknown[])
-      if (!this.putting(element).some((index) => invoke[index]! < read.complete))
+      if (!this.findWriters(element).some((index) => invoke[index]! < read.complete))
         return { element };
     return undefined;
   }
 
   /** Finds a substring that only a failed operation tried to append. */
-  #failedPiece(text: string): { readonly element: unknown } | undefined {
+  #findFailedSubstring(text: string): { readonly element: unknown } | undefined {
     const { input, status, key } = this.#history.columns;
     const pieces = { failed: new Set<string>(), put: new Set<string>() };
     for (let index = 0; index < input.length; index++) {
@@ -82,7 +82,7 @@ export class ValueSources {
     return element === undefined ? undefined : { element };
   }
 
-  #leaving(value: unknown, except: number, failed: boolean): readonly number[] {
+  #scanWriters(value: unknown, except: number, failed: boolean): readonly number[] {
     const { values, columns } = this.#history;
     const { input, f, functions, status, key } = columns;
     const removes = functions.some((name) => name === 'add' || name === 'insert');
@@ -95,10 +95,10 @@ export class ValueSources {
       if (name === 'cas') {
         const pair = values.decode(input[index]!);
         const sets = Array.isArray(pair) && values.intern(pair[1]) === code;
-        if (sets && (failed || !isRefused(this.#history.operation(index)))) found.push(index);
+        if (sets && (failed || !didNotSwap(this.#history.operation(index)))) found.push(index);
       } else if (name === 'delete' || name === 'remove') {
         if (value === null && !removes) found.push(index);
-      } else if (input[index] === code && !answers(this.#history.operation(index)))
+      } else if (input[index] === code && !isQuery(this.#history.operation(index)))
         found.push(index);
     }
     return found;
@@ -106,6 +106,6 @@ export class ValueSources {
 }
 
 /** Whether a compare-and-set reported that it did not swap. */
-function isRefused(op: Operation): boolean {
+function didNotSwap(op: Operation): boolean {
   return op.status === 'fail' || op.output === false;
 }

@@ -7,31 +7,31 @@
 import type { History } from '../../history/history.ts';
 import type { CheckOptions } from '../check-options.ts';
 import { compileRegisters } from './compile/compile-registers.ts';
-import { refuseUnknownFunctions } from './compile/complain.ts';
-import { modelTasks, registerTasks } from './compile/search-tasks.ts';
+import { validateFunctions } from './compile/validate-operations.ts';
+import { compileModelTasks, compileRegisterTasks } from './compile/search-tasks.ts';
 import type { ObjectTask } from './compile/search-tasks.ts';
 import type { Model } from '../models/model.ts';
 import { counter, queue, stack } from '../models/containers.ts';
 import { lock, mutex } from '../models/locks.ts';
 import { prepareModel } from '../models/prepare-model.ts';
 import { isRegisterModel } from '../models/register.ts';
-import { containerMonitor } from './monitors/container-monitor.ts';
-import type { Discipline } from './monitors/container-monitor.ts';
-import { counterMonitor } from './monitors/counter-monitor.ts';
-import { outOfTurn } from './monitors/queue-monitor.ts';
-import { outOfNest } from './monitors/nesting.ts';
-import { shownOrder } from './monitors/shown-order.ts';
+import { checkContainer } from './monitors/container-monitor.ts';
+import type { OrderCheck } from './monitors/container-monitor.ts';
+import { checkCounter } from './monitors/counter-monitor.ts';
+import { findFifoViolation } from './monitors/queue-monitor.ts';
+import { findLifoViolation } from './monitors/nesting.ts';
+import { checkAppendOnly } from './monitors/append-only-monitor.ts';
 import { subTask } from './search/search-task.ts';
 import { DEFAULT_BUDGET } from './search/budget.ts';
 import type { Budget } from './search/budget.ts';
 import { portfolioSearch } from './search/portfolio.ts';
 import { findUntested } from '../verdict/untested.ts';
 import type { Verdict } from '../verdict/verdict.ts';
-import { VerdictMaker } from '../verdict/verdict-maker.ts';
+import { VerdictBuilder } from '../verdict/verdict-builder.ts';
 import { frontierSearch } from './search/frontier-search.ts';
-import { zoneCheck } from './zones/zone-check.ts';
-import { zoneTask } from './zones/zone-task.ts';
-import { zoneOrder } from './zones/zone-order.ts';
+import { checkZones } from './zones/zone-check.ts';
+import { createZoneTask } from './zones/zone-task.ts';
+import { recordZoneOrders } from './zones/zone-order.ts';
 
 /**
  * The budget for finding the earliest failure among the operations on the two conflicting values.
@@ -40,14 +40,19 @@ import { zoneOrder } from './zones/zone-order.ts';
 const FIRST_FAILURE_BUDGET: Budget = { configurations: 200_000, bytes: 64 * 1024 * 1024 };
 
 /** Checks each object with the cheapest exact algorithm that applies, and combines the results. */
-export function checkLinearizable(recorded: History, asked: Model, options: CheckOptions): Verdict {
-  const { history, model, searched } = prepareModel(recorded, asked);
-  const verdict = judged(history, searched, options);
+export function checkLinearizable(
+  recorded: History,
+  requested: Model,
+  options: CheckOptions,
+): Verdict {
+  const { history, model, searched } = prepareModel(recorded, requested);
+  const verdict = checkWithModel(history, searched, options);
   if (verdict.verdict === 'holds') return { ...verdict, ...findUntested(history, model) };
-  if (asked !== mutex || verdict.verdict !== 'violated' || verdict.core.length <= 2) return verdict;
+  if (requested !== mutex || verdict.verdict !== 'violated' || verdict.core.length <= 2)
+    return verdict;
   // A mutex counterexample only shows that releases are missing. The `lock` model often gives a
   // smaller one with two simultaneous holders.
-  const owned = judged(history, lock, options);
+  const owned = checkWithModel(history, lock, options);
   if (owned.verdict !== 'violated' || owned.core.length >= verdict.core.length) return verdict;
   const { core, coreIsMinimal, context, anomaly, reasons, explanation, summary } = owned;
   return {
@@ -62,57 +67,57 @@ export function checkLinearizable(recorded: History, asked: Model, options: Chec
   };
 }
 
-function judged(history: History, model: Model, options: CheckOptions): Verdict {
-  refuseUnknownFunctions(history, model);
+function checkWithModel(history: History, model: Model, options: CheckOptions): Verdict {
+  validateFunctions(history, model);
   const budget: Budget = { ...DEFAULT_BUDGET, ...options.budget };
-  const maker = new VerdictMaker(history, model, budget);
+  const builder = new VerdictBuilder(history, model, budget);
   if (!isRegisterModel(model))
-    return judgeObjects(
+    return checkObjects(
       history,
       model,
-      modelTasks(history, model, history.dialect),
+      compileModelTasks(history, model, history.dialect),
       budget,
       options,
-      maker,
+      builder,
     );
   const registers = compileRegisters(history, model, history.dialect);
-  const zones = zoneCheck(history.columns, registers);
-  maker.zonesJudged(registers, zones);
+  const zones = checkZones(history.columns, registers);
+  builder.recordZones(registers, zones);
   if (zones.violation !== undefined) {
-    const { task, candidates, failed } = zoneTask(history, registers, zones.violation);
+    const { task, candidates, failed } = createZoneTask(history, registers, zones.violation);
     // Report the first result that no order explains. Later ones only repeat the violation.
     const searched = frontierSearch(task.task, FIRST_FAILURE_BUDGET);
     return searched.outcome === 'violated'
-      ? maker.violated(task, searched.failedOperation, undefined, zones.violation)
-      : maker.violated(task, failed, candidates, zones.violation);
+      ? builder.violated(task, searched.failedOperation, undefined, zones.violation)
+      : builder.violated(task, failed, candidates, zones.violation);
   }
-  if (options.witness === true) zoneOrder(history, registers, zones, maker);
-  const tasks = registerTasks(history, registers, new Set(zones.undecided.keys()));
-  return searchAll(tasks, budget, options, maker);
+  if (options.witness === true) recordZoneOrders(history, registers, zones, builder);
+  const tasks = compileRegisterTasks(history, registers, new Set(zones.undecided.keys()));
+  return searchAll(tasks, budget, options, builder);
 }
 
 /**
  * A monitor's counterexample is minimized further only if the object has at most this many
  * operations.
  */
-const MOST_SEARCHED = 2_000;
+const MAX_OPERATIONS_TO_MINIMIZE = 2_000;
 
-const DISCIPLINES = new Map<Model, { kind: 'queue' | 'stack'; discipline: Discipline }>([
-  [queue, { kind: 'queue', discipline: outOfTurn }],
-  [stack, { kind: 'stack', discipline: outOfNest }],
+const DISCIPLINES = new Map<Model, { kind: 'queue' | 'stack'; discipline: OrderCheck }>([
+  [queue, { kind: 'queue', discipline: findFifoViolation }],
+  [stack, { kind: 'stack', discipline: findLifoViolation }],
 ]);
 
 /**
  * Checks each object with its data type's monitor, and searches those that the monitor cannot
  * decide.
  */
-function judgeObjects(
+function checkObjects(
   history: History,
   model: Model,
   tasks: readonly ObjectTask[],
   budget: Budget,
   options: CheckOptions,
-  maker: VerdictMaker,
+  builder: VerdictBuilder,
 ): Verdict {
   const container = DISCIPLINES.get(model);
   const left: ObjectTask[] = [];
@@ -123,33 +128,33 @@ function judgeObjects(
         ? undefined
         : container === undefined
           ? model === counter
-            ? counterMonitor(history, op, history.dialect.initial)
-            : shownOrder(model, history, op)
-          : containerMonitor(history, op, container.kind, container.discipline);
+            ? checkCounter(history, op, history.dialect.initial)
+            : checkAppendOnly(model, history, op)
+          : checkContainer(history, op, container.kind, container.discipline);
     if (finding === undefined || finding.outcome === 'not-judged') {
-      if (finding !== undefined) maker.fallsBack(finding.because);
+      if (finding !== undefined) builder.recordFallback(finding.because);
       left.push(object);
       continue;
     }
-    maker.judgedBy(`${model.name} monitor`);
+    builder.recordProcedure(`${model.name} monitor`);
     if (finding.outcome === 'linearizable') continue;
-    if (finding.minimal === false && op.length <= MOST_SEARCHED)
-      return maker.violatedAmong(object, finding.operations);
+    if (finding.minimal === false && op.length <= MAX_OPERATIONS_TO_MINIMIZE)
+      return builder.violatedAmong(object, finding.operations);
     if (finding.minimal !== undefined)
-      return maker.violatedBy(object, finding.operations, finding.minimal);
+      return builder.violatedBy(object, finding.operations, finding.minimal);
     // Removing all operations on the other values preserves linearizability, so this subset is a
     // valid counterexample.
     const task = subTask(object.task, finding.operations);
-    return maker.violatedFor({ name: object.name, op: task.op, task });
+    return builder.violatedFor({ name: object.name, op: task.op, task });
   }
-  return searchAll(left, budget, options, maker);
+  return searchAll(left, budget, options, builder);
 }
 
 function searchAll(
   tasks: readonly ObjectTask[],
   budget: Budget,
   options: CheckOptions,
-  maker: VerdictMaker,
+  builder: VerdictBuilder,
 ): Verdict {
   let left = budget.configurations;
   for (const object of tasks) {
@@ -159,8 +164,8 @@ function searchAll(
       options.witness,
     );
     left -= result.work;
-    maker.searched(object, result);
-    if (result.outcome === 'violated') return maker.violated(object, result.failedOperation);
+    builder.recordSearch(object, result);
+    if (result.outcome === 'violated') return builder.violated(object, result.failedOperation);
   }
-  return maker.finish();
+  return builder.finish();
 }

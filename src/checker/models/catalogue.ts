@@ -1,4 +1,4 @@
-import { modelEntry } from '../model-table.ts';
+import { findModelEntry } from '../model-table.ts';
 import { counter, queue, set, setByElement, stack } from './containers.ts';
 import { appendStore, multiRegister } from './kv-store.ts';
 import { lock, mutex } from './locks.ts';
@@ -25,13 +25,13 @@ export const MODELS: readonly Model[] = [
  * Finds a built-in data type by its name or an alias. For `kv`, `selectVariant` may replace the
  * result with {@link appendStore}.
  */
-export function modelNamed(name: string): Model | undefined {
-  const known = modelEntry(name)?.name;
+export function findModel(name: string): Model | undefined {
+  const known = findModelEntry(name)?.name;
   return MODELS.find((model) => model.name === known);
 }
 
 /** Selects the variant of a model that supports all operations of the history. */
-export function variantFor(model: Model, functions: readonly string[]): Model {
+export function selectVariant(model: Model, functions: readonly string[]): Model {
   if (model === plainStoreDefinition && functions.some((f) => f === 'append' || f === 'add'))
     return appendStore;
   if (model === set && !functions.includes('read') && !functions.includes('get'))

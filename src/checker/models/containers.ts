@@ -17,7 +17,7 @@ const sortedTexts = (values: readonly unknown[]): string[] =>
  * Returns the counter value that an update reported. An update that echoes its argument, as in
  * Jepsen, reports none.
  */
-const reportedCount = ({ input, output }: Call): Numeric | undefined =>
+const getReportedCount = ({ input, output }: Call): Numeric | undefined =>
   toNumeric(output) === toNumeric(input) ? undefined : toNumeric(output);
 
 /**
@@ -31,7 +31,7 @@ export const counter: Model<Numeric> = {
   init: (initial) => toNumeric(initial) ?? 0,
   identity: String,
   isPure: (call) => call.f === 'read' || call.f === 'get',
-  commutes: (call) => call.f !== 'read' && call.f !== 'get' && reportedCount(call) === undefined,
+  commutes: (call) => call.f !== 'read' && call.f !== 'get' && getReportedCount(call) === undefined,
   step(state, call) {
     if (call.f === 'read' || call.f === 'get') {
       const count = call.output === undefined ? state : toNumeric(call.output);
@@ -39,7 +39,7 @@ export const counter: Model<Numeric> = {
     }
     const by = toNumeric(call.input) ?? 1;
     const after = addNumerics(state, call.f === 'decrement' || call.f === 'dec' ? negate(by) : by);
-    return numericsMatch(reportedCount(call) ?? after, after) ? after : undefined;
+    return numericsMatch(getReportedCount(call) ?? after, after) ? after : undefined;
   },
   complaint(call) {
     if (call.f === 'read' || call.f === 'get')
@@ -109,7 +109,7 @@ const isPut = (f: string): boolean => PUTS.includes(f);
  * Creates a queue or stack model. A take returns the element, or null if the container is empty. An
  * undefined result matches anything.
  */
-function container(
+function createContainerModel(
   name: string,
   puts: string[],
   takes: string[],
@@ -141,6 +141,6 @@ function container(
 }
 
 /** A FIFO queue with `enqueue`, `dequeue` (returns null when empty) and `peek`. */
-export const queue = container('queue', ['enqueue', 'add'], ['dequeue', 'poll'], 'head');
+export const queue = createContainerModel('queue', ['enqueue', 'add'], ['dequeue', 'poll'], 'head');
 /** A LIFO stack with `push`, `pop` (returns null when empty) and `peek`. */
-export const stack = container('stack', ['push'], ['pop'], 'tail');
+export const stack = createContainerModel('stack', ['push'], ['pop'], 'tail');

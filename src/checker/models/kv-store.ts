@@ -7,8 +7,8 @@ import {
   type Numeric,
 } from '../../history/numeric.ts';
 import type { Call, Model } from './model.ts';
-import { tellingTexts } from './shown-text.ts';
-import { casWasRefused, isPair, plainStoreDefinition } from './register.ts';
+import { specializeAppendStore } from './specialize-append-store.ts';
+import { isFailedComparison, isPair, plainStoreDefinition } from './register.ts';
 
 const same = (a: unknown, b: unknown): boolean => a === b || canonicalJson(a) === canonicalJson(b);
 
@@ -41,12 +41,12 @@ export const appendStore: Model = {
   functions: [...plainStoreDefinition.functions, 'append', 'add'],
   usesInitial: true,
   init: (initial) => initial,
-  telling: (calls) => tellingTexts(appendStore, calls),
+  telling: (calls) => specializeAppendStore(appendStore, calls),
   isPure: (call) =>
     call.f === 'get' || call.f === 'read' || call.f === 'r' || call.outcome === 'refused',
   isTotal: (call) => call.f === 'append' || call.f === 'add' || BLIND.includes(call.f),
   isBlind: (call) => BLIND.includes(call.f),
-  refuses: (call, error, dialect) => call.f === 'cas' && casWasRefused(error, dialect),
+  refuses: (call, error, dialect) => call.f === 'cas' && isFailedComparison(error, dialect),
   step(state, call) {
     switch (call.f) {
       case 'get':

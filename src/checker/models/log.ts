@@ -1,6 +1,6 @@
 import { canonicalJson } from '../../history/canonical-json.ts';
 import type { Model } from './model.ts';
-import { tellingLogs } from './shown-log.ts';
+import { specializeLog } from './specialize-log.ts';
 
 /** A log as a persistent linked list, so that an append takes constant time. */
 export interface LogState {
@@ -28,7 +28,7 @@ export const log: Model<LogState> = {
     longer: new Map(),
     numbers: { last: 0 },
   }),
-  telling: (calls) => tellingLogs(log, calls),
+  telling: (calls) => specializeLog(log, calls),
   identity: (state) => String(state.number),
   isPure: (call) => call.f !== 'append',
   step(state, call) {
@@ -37,18 +37,18 @@ export const log: Model<LogState> = {
         call.output !== call.input &&
         call.output !== state.length
         ? undefined
-        : appended(state, call.input);
+        : appendEntry(state, call.input);
     if (call.output === undefined) return state;
     if (call.f === 'length') return call.output === state.length ? state : undefined;
     const holds =
       typeof call.input === 'number'
         ? canonicalJson(entryAt(state, call.input)) === canonicalJson(call.output)
-        : readsAs(state, call.output);
+        : matchesRead(state, call.output);
     return holds ? state : undefined;
   },
 };
 
-function appended(state: LogState, entry: unknown): LogState {
+function appendEntry(state: LogState, entry: unknown): LogState {
   const name = canonicalJson(entry);
   let after = state.longer.get(name);
   if (after === undefined) {
@@ -74,7 +74,7 @@ function entryAt(state: LogState, offset: number): unknown {
   return at.entry;
 }
 
-function readsAs(state: LogState, seen: unknown): boolean {
+function matchesRead(state: LogState, seen: unknown): boolean {
   if (!Array.isArray(seen) || seen.length !== state.length) return false;
   for (let at = state; at.before !== undefined; at = at.before)
     if (canonicalJson(at.entry) !== canonicalJson(seen[at.length - 1])) return false;

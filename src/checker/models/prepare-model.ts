@@ -2,7 +2,7 @@ import { canonicalJson } from '../../history/canonical-json.ts';
 import { OK, type History } from '../../history/history.ts';
 import { isNumeric } from '../../history/numeric.ts';
 import { parseNumberFields } from '../recognition/number-fields.ts';
-import { variantFor } from './catalogue.ts';
+import { selectVariant } from './catalogue.ts';
 import { counter } from './containers.ts';
 import { appendStore } from './kv-store.ts';
 import { listEntries, log, type LogState } from './log.ts';
@@ -32,10 +32,11 @@ const INSERTS: Readonly<Record<string, string>> = {
  * Picks the variant of a data type that fits the history, parses its numbers and applies its
  * initial state.
  */
-export function prepareModel(recorded: History, asked: Model): PreparedModel {
-  if (asked instanceof Specification) return { history: recorded, model: asked, searched: asked };
-  const variant = variantFor(asked, recorded.columns.functions);
-  const base = variant === appendStore && onlyCounts(recorded) ? counter : variant;
+export function prepareModel(recorded: History, requested: Model): PreparedModel {
+  if (requested instanceof Specification)
+    return { history: recorded, model: requested, searched: requested };
+  const variant = selectVariant(requested, recorded.columns.functions);
+  const base = variant === appendStore && isCounterHistory(recorded) ? counter : variant;
   const history = parseNumberFields(recorded, base);
   const { initial } = history.dialect;
   if (base.name in INSERTS && Array.isArray(initial) && initial.length > 0) {
@@ -82,7 +83,7 @@ function hasSmallIntegers({ columns, values, dialect, length }: History): boolea
  * Whether a key-value history can be checked as counters. A read of 0 rules that out without a
  * numeric initial value, because an unwritten key reads as null.
  */
-function onlyCounts({ columns, dialect, values }: History): boolean {
+function isCounterHistory({ columns, dialect, values }: History): boolean {
   const { functions, f, status, output } = columns;
   if (!functions.every((name) => counter.functions.includes(name))) return false;
   const startsAtNumber = typeof dialect.initial === 'number';

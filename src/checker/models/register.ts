@@ -7,7 +7,7 @@ const WRITES: readonly string[] = ['write', 'put', 'w', 'set'];
 /**
  * Whether a failed compare-and-set ran and found a different value. See {@link Dialect.casFail}.
  */
-export function casWasRefused(error: string | null, dialect: Dialect): boolean {
+export function isFailedComparison(error: string | null, dialect: Dialect): boolean {
   if (dialect.casFail === 'compare-failed') return true;
   return dialect.casFail === 'compare-if-said' && error !== null && /compare/i.test(error);
 }
@@ -31,7 +31,7 @@ export function isRegisterModel(model: Model): model is RegisterModel {
   return 'registerFunction' in model;
 }
 
-function registerModel(name: string, functions: readonly string[]): RegisterModel {
+function createRegisterModel(name: string, functions: readonly string[]): RegisterModel {
   const kindOf = (f: string): RegisterFunction | undefined =>
     !functions.includes(f)
       ? undefined
@@ -58,11 +58,20 @@ function registerModel(name: string, functions: readonly string[]): RegisterMode
 }
 
 /** A register with `read` and `write`. If operations have keys, each key is a separate register. */
-export const registerDefinition = registerModel('register', [...READS, ...WRITES]);
+export const registerDefinition = createRegisterModel('register', [...READS, ...WRITES]);
 /** A register that also supports `cas` with `[from, to]`. */
-export const casRegisterDefinition = registerModel('cas-register', [...READS, ...WRITES, 'cas']);
+export const casRegisterDefinition = createRegisterModel('cas-register', [
+  ...READS,
+  ...WRITES,
+  'cas',
+]);
 /**
  * A key-value store of registers, with `get`, `put`, `cas` and `delete` (stores null).
  * `kv-store.ts` adds `append`.
  */
-export const plainStoreDefinition = registerModel('kv', [...READS, ...WRITES, 'cas', 'delete']);
+export const plainStoreDefinition = createRegisterModel('kv', [
+  ...READS,
+  ...WRITES,
+  'cas',
+  'delete',
+]);

@@ -1,6 +1,6 @@
 import { canonicalJson } from '../../history/canonical-json.ts';
 import type { Dialect } from '../../history/history.ts';
-import { requestText } from '../../history/formats/operation-text.ts';
+import { formatRequest } from '../../history/formats/operation-text.ts';
 import { visible } from '../../util/text/visible.ts';
 import { CheckError } from '../check-error.ts';
 import { MODELS } from './catalogue.ts';
@@ -9,7 +9,7 @@ import { setByElement } from './containers.ts';
 import type { Call, Model } from './model.ts';
 
 /** The maximum length of a state in a message. Longer ones are truncated. */
-const LONGEST_STATE = 160;
+const MAX_STATE_LENGTH = 160;
 
 /** The required members of a specification, for error messages. */
 export const SPECIFICATION_SHAPE = '{ name, functions: [...], init(initial), step(state, call) }';
@@ -34,9 +34,9 @@ export class Specification implements Model {
     this.byProcess = model.byProcess ?? false;
     this.usesInitial = model.usesInitial ?? false;
     const { partition } = model;
-    const asked = (call: Call): unknown =>
-      this.#ask('partition', () => model.partition!(call), call);
-    if (partition !== undefined) this.partition = partition === null ? null : asked;
+    const partitionOf = (call: Call): unknown =>
+      this.#invoke('partition', () => model.partition!(call), call);
+    if (partition !== undefined) this.partition = partition === null ? null : partitionOf;
   }
 
   /**
@@ -44,41 +44,46 @@ export class Specification implements Model {
    * @throws CheckError if a required member is missing.
    */
   static of(model: Model): Model {
-    if (model instanceof Specification || OURS.includes(model)) return model;
-    const problem = shapeProblem(model);
-    if (problem !== undefined) refuse(nameOf(model), problem, SPECIFICATION_SHAPE);
+    if (model instanceof Specification || BUILT_IN_MODELS.includes(model)) return model;
+    const problem = findShapeProblem(model);
+    if (problem !== undefined)
+      throwInvalidSpecification(getName(model), problem, SPECIFICATION_SHAPE);
     return new Specification(model);
   }
 
   init(initial: unknown): unknown {
-    const state = this.#ask('init', () => this.#model.init(initial));
+    const state = this.#invoke('init', () => this.#model.init(initial));
     if (state === undefined)
-      refuse(this.name, 'init() returned undefined', 'the state before the first operation');
+      throwInvalidSpecification(
+        this.name,
+        'init() returned undefined',
+        'the state before the first operation',
+      );
     this.identity(state);
     return state;
   }
 
   step(state: unknown, call: Call): unknown {
-    const before = this.#given(state, call);
-    const after = this.#ask('step', () => this.#model.step(state, call), call, state);
+    const before = this.#serializeArguments(state, call);
+    const after = this.#invoke('step', () => this.#model.step(state, call), call, state);
     const name = after === undefined ? undefined : this.identity(after, call);
-    if (this.#given(state, call) !== before)
-      refuse(
+    if (this.#serializeArguments(state, call) !== before)
+      throwInvalidSpecification(
         this.name,
-        `step() mutated its arguments at ${this.#place(call)}`,
+        `step() mutated its arguments at ${this.#formatCall(call)}`,
         'a new state: `{ ...state, left: state.left - 1 }` or `[...state, value]`',
       );
     if (after === false && typeof state !== 'boolean' && state !== null)
-      refuse(
+      throwInvalidSpecification(
         this.name,
-        `step() returned false at ${this.#place(call)} in the state ${this.stateText(state)}`,
+        `step() returned false at ${this.#formatCall(call)} in the state ${this.formatState(state)}`,
         'the next state, or undefined if the call cannot have this result',
       );
-    const again = this.#ask('step', () => this.#model.step(state, call), call, state);
+    const again = this.#invoke('step', () => this.#model.step(state, call), call, state);
     if ((again === undefined ? undefined : this.identity(again, call)) !== name)
-      refuse(
+      throwInvalidSpecification(
         this.name,
-        `step() returned two different results for ${this.#place(call)} in the state ${this.stateText(state)}`,
+        `step() returned two different results for ${this.#formatCall(call)} in the state ${this.formatState(state)}`,
         'a deterministic function: no clock, no randomness and no data outside the state',
       );
     return after;
@@ -86,12 +91,12 @@ export class Specification implements Model {
 
   identity(state: unknown, call?: Call): string {
     if (this.#model.identity !== undefined)
-      return this.#ask('identity', () => this.#model.identity!(state), call);
-    const strange = strangePart(state, []);
-    if (strange !== undefined)
-      refuse(
+      return this.#invoke('identity', () => this.#model.identity!(state), call);
+    const unserializable = findUnserializablePart(state, []);
+    if (unserializable !== undefined)
+      throwInvalidSpecification(
         this.name,
-        `${call === undefined ? 'init()' : `step() at ${this.#place(call)}`} returned a state that cannot be compared: ${strange}`,
+        `${call === undefined ? 'init()' : `step() at ${this.#formatCall(call)}`} returned a state that cannot be compared: ${unserializable}`,
         'plain data (numbers, strings, arrays, objects), or a function identity(state) that returns equal strings for equal states',
       );
     return canonicalJson(state);
@@ -103,7 +108,7 @@ export class Specification implements Model {
     const state = this.init(initial);
     return (
       this.identity(state) === this.identity(this.init(null)) &&
-      plainText(state) !== plainText(initial)
+      stringifyState(state) !== stringifyState(initial)
     );
   }
 
@@ -127,80 +132,84 @@ export class Specification implements Model {
   }
 
   isPure(call: Call): boolean {
-    return this.#ask('isPure', () => this.#model.isPure?.(call) ?? false, call);
+    return this.#invoke('isPure', () => this.#model.isPure?.(call) ?? false, call);
   }
 
   isTotal(call: Call): boolean {
-    return this.#ask('isTotal', () => this.#model.isTotal?.(call) ?? false, call);
+    return this.#invoke('isTotal', () => this.#model.isTotal?.(call) ?? false, call);
   }
 
   isBlind(call: Call): boolean {
-    return this.#ask('isBlind', () => this.#model.isBlind?.(call) ?? false, call);
+    return this.#invoke('isBlind', () => this.#model.isBlind?.(call) ?? false, call);
   }
 
   commutes(call: Call): boolean {
-    return this.#ask('commutes', () => this.#model.commutes?.(call) ?? false, call);
+    return this.#invoke('commutes', () => this.#model.commutes?.(call) ?? false, call);
   }
 
   observes(call: Call): boolean {
-    return this.#ask('observes', () => this.#model.observes?.(call) ?? true, call);
+    return this.#invoke('observes', () => this.#model.observes?.(call) ?? true, call);
   }
 
   refuses(call: Call, error: string | null, dialect: Dialect): boolean {
-    return this.#ask('refuses', () => this.#model.refuses?.(call, error, dialect) ?? false, call);
+    return this.#invoke(
+      'refuses',
+      () => this.#model.refuses?.(call, error, dialect) ?? false,
+      call,
+    );
   }
 
   complaint(call: Call): string | undefined {
-    return this.#ask('complaint', () => this.#model.complaint?.(call), call);
+    return this.#invoke('complaint', () => this.#model.complaint?.(call), call);
   }
 
   telling(calls: readonly Call[]): Model | undefined {
-    const telling = this.#ask('telling', () => this.#model.telling?.(calls));
+    const telling = this.#invoke('telling', () => this.#model.telling?.(calls));
     return telling === undefined ? undefined : Specification.of(telling);
   }
 
   /** Describes a client's call and its result, using `describeCall` if the specification has it. */
-  subjectText(client: string, call: Call): string {
-    const words = this.#ask('describeCall', () => this.#model.describeCall?.(call), call);
-    if (words !== undefined) return `${client} ${visible(words)}`;
-    const answer =
-      call.output === undefined ? '' : ` -> ${visible(shortened(canonicalJson(call.output)))}`;
-    return `${client}'s ${this.#place(call)}${call.outcome === 'refused' ? ', rejected' : answer}`;
+  formatClientCall(client: string, call: Call): string {
+    const description = this.#invoke('describeCall', () => this.#model.describeCall?.(call), call);
+    if (description !== undefined) return `${client} ${visible(description)}`;
+    const result =
+      call.output === undefined ? '' : ` -> ${visible(truncate(canonicalJson(call.output)))}`;
+    return `${client}'s ${this.#formatCall(call)}${call.outcome === 'refused' ? ', rejected' : result}`;
   }
 
-  stateText(state: unknown): string {
-    const words = this.#ask('describeState', () => this.#model.describeState?.(state));
-    return visible(words ?? shortened(plainText(state)));
+  formatState(state: unknown): string {
+    const description = this.#invoke('describeState', () => this.#model.describeState?.(state));
+    return visible(description ?? truncate(stringifyState(state)));
   }
 
   /** Serializes the arguments of `step`, so that a mutation can be detected. */
-  #given(state: unknown, { key, input, output }: Call): string {
+  #serializeArguments(state: unknown, { key, input, output }: Call): string {
     return `${this.identity(state)} ${canonicalJson([key, input, output])}`;
   }
 
-  #place({ f, key, input }: Call): string {
-    return requestText({ f, key, input }, LONGEST_STATE);
+  #formatCall({ f, key, input }: Call): string {
+    return formatRequest({ f, key, input }, MAX_STATE_LENGTH);
   }
 
-  #ask<Answer>(name: string, ask: () => Answer, call?: Call, state?: unknown): Answer {
+  #invoke<Result>(name: string, run: () => Result, call?: Call, state?: unknown): Result {
     try {
-      return ask();
+      return run();
     } catch (error) {
       if (error instanceof CheckError) throw error;
-      const where = call === undefined ? '' : ` at ${this.#place(call)}`;
-      const when = state === undefined ? '' : ` in the state ${shortened(plainText(state))}`;
-      return refuse(
+      const where = call === undefined ? '' : ` at ${this.#formatCall(call)}`;
+      const when = state === undefined ? '' : ` in the state ${truncate(stringifyState(state))}`;
+      return throwInvalidSpecification(
         this.name,
-        `${name}() threw${where}${when}: ${String(error)}${thrownAt(error)}`,
+        `${name}() threw${where}${when}: ${String(error)}${formatThrowSite(error)}`,
         'a return value for every operation in the history',
       );
     }
   }
 }
 
-const OURS: readonly Model[] = [...MODELS, appendStore, setByElement];
+const BUILT_IN_MODELS: readonly Model[] = [...MODELS, appendStore, setByElement];
 
-function refuse(name: string, problem: string, expected: string): never {
+function throwInvalidSpecification(name: string, problem: string, expected: string): never {
   throw new CheckError(
     {},
     `the specification "${name}" is invalid: ${problem}`,
@@ -209,14 +218,14 @@ function refuse(name: string, problem: string, expected: string): never {
   );
 }
 
-const nameOf = (model: { readonly name?: unknown }): string =>
+const getName = (model: { readonly name?: unknown }): string =>
   typeof model.name === 'string' ? model.name : '(unnamed)';
 
 /**
  * Describes the first required member that `model` lacks. Returns undefined if it is a valid
  * specification.
  */
-export function shapeProblem(model: object): string | undefined {
+export function findShapeProblem(model: object): string | undefined {
   const { name, functions, init, step } = model as Readonly<Record<string, unknown>>;
   if (typeof name !== 'string' || name === '') return 'it has no name';
   if (!Array.isArray(functions) || !functions.every((f) => typeof f === 'string'))
@@ -226,7 +235,7 @@ export function shapeProblem(model: object): string | undefined {
 }
 
 /** Describes the first part of a state that canonical JSON cannot represent, with its path. */
-function strangePart(value: unknown, path: readonly string[]): string | undefined {
+function findUnserializablePart(value: unknown, path: readonly string[]): string | undefined {
   const at = path.length === 0 ? '' : ` at ${path.join('.')}`;
   if (path.length > 1_000) return 'it contains a circular reference';
   if (typeof value === 'function' || typeof value === 'symbol') return `a ${typeof value}${at}`;
@@ -239,13 +248,13 @@ function strangePart(value: unknown, path: readonly string[]): string | undefine
     if (Object.keys(value).length === 0 && name !== 'Object') return `a ${name}${at}`;
   }
   for (const [key, part] of Object.entries(value)) {
-    const strange = strangePart(part, [...path, key]);
-    if (strange !== undefined) return strange;
+    const unserializable = findUnserializablePart(part, [...path, key]);
+    if (unserializable !== undefined) return unserializable;
   }
   return undefined;
 }
 
-function plainText(state: unknown): string {
+function stringifyState(state: unknown): string {
   try {
     return canonicalJson(state);
   } catch {
@@ -253,12 +262,12 @@ function plainText(state: unknown): string {
   }
 }
 
-function shortened(text: string): string {
-  return text.length <= LONGEST_STATE ? text : `${text.slice(0, LONGEST_STATE - 3)}...`;
+function truncate(text: string): string {
+  return text.length <= MAX_STATE_LENGTH ? text : `${text.slice(0, MAX_STATE_LENGTH - 3)}...`;
 }
 
 /** Returns the top stack frame of the error, which is the line of the specification that threw. */
-function thrownAt(error: unknown): string {
+function formatThrowSite(error: unknown): string {
   const stack = error instanceof Error ? (error.stack ?? '') : '';
   const line = /^\s+at .*$/m.exec(stack)?.[0].trim();
   return line === undefined ? '' : ` (${line})`;

@@ -15,82 +15,84 @@ export interface Choice {
 }
 
 /** The shape of a read's result. */
-type Answer = 'number' | 'list' | 'rows' | 'map' | 'other';
+type ResultShape = 'number' | 'list' | 'rows' | 'map' | 'other';
 
-const MOST_LOOKED_AT = 2000;
+const MAX_SAMPLED_READS = 2000;
 
 /**
  * Detects the model of a history that `readValues` has normalized. Returns undefined unless exactly
  * one model fits.
  */
 export function chooseModel(history: History): Choice | undefined {
-  const names = usedFunctions(history);
-  const has = (...words: readonly string[]): boolean => words.some((word) => names.has(word));
-  const only = (...words: readonly string[]): boolean =>
-    [...names].every((name) => words.includes(name));
-  const told = (model: string, ...words: readonly string[]): Choice => ({
+  const names = listUsedFunctions(history);
+  const has = (...candidates: readonly string[]): boolean =>
+    candidates.some((candidate) => names.has(candidate));
+  const only = (...candidates: readonly string[]): boolean =>
+    [...names].every((name) => candidates.includes(name));
+  const byNames = (model: string, ...candidates: readonly string[]): Choice => ({
     model,
-    because: `its operations are ${[...(words.length > 0 ? words : names)].join(', ')}`,
+    because: `its operations are ${[...(candidates.length > 0 ? candidates : names)].join(', ')}`,
   });
-  if (has('txn') && !has('enqueue') && (has('poll') || sendsOrPolls(history))) return told('kafka');
+  if (has('txn') && !has('enqueue') && (has('poll') || sendsOrPolls(history)))
+    return byNames('kafka');
   if (has('txn') && !has('send', 'poll')) {
-    if (writesSomething(history)) return told('transactions');
+    if (writesSomething(history)) return byNames('transactions');
     return {
       model: 'long-fork',
       because: 'it reads groups of keys and records no writes',
     };
   }
-  if (has('transfer')) return told('bank');
-  if (has('broadcast')) return told('broadcast');
-  if (has('generate')) return told('unique-ids');
-  if (has('strong-read')) return told('strong-reads');
-  if (has('send') || has('assign', 'subscribe')) return told('kafka');
-  if (has('drain')) return told('total-queue');
-  if (has('read-init')) return told('causal-register');
-  if (has('inspect', 'elect', 'leader')) return told('leader');
-  if (only('insert')) return told('predicate-inserts');
-  if (has('enqueue', 'dequeue')) return told('queue');
-  if (has('push', 'pop')) return told('stack');
-  if (has('acquire', 'release', 'lock', 'unlock')) return told('lock');
-  const read = firstAnswer(history);
-  const byAnswer = (model: string): Choice => ({
+  if (has('transfer')) return byNames('bank');
+  if (has('broadcast')) return byNames('broadcast');
+  if (has('generate')) return byNames('unique-ids');
+  if (has('strong-read')) return byNames('strong-reads');
+  if (has('send') || has('assign', 'subscribe')) return byNames('kafka');
+  if (has('drain')) return byNames('total-queue');
+  if (has('read-init')) return byNames('causal-register');
+  if (has('inspect', 'elect', 'leader')) return byNames('leader');
+  if (only('insert')) return byNames('predicate-inserts');
+  if (has('enqueue', 'dequeue')) return byNames('queue');
+  if (has('push', 'pop')) return byNames('stack');
+  if (has('acquire', 'release', 'lock', 'unlock')) return byNames('lock');
+  const read = sampleReads(history);
+  const byResult = (model: string): Choice => ({
     model,
     because: `its operations are ${[...names].join(', ')}, and ${read!.text}`,
   });
-  if (only('read') && read?.answer === 'map') return byAnswer('bank');
-  if (only('inc', 'read') && read?.answer === 'map') return byAnswer('monotonic');
+  if (only('read') && read?.shape === 'map') return byResult('bank');
+  if (only('inc', 'read') && read?.shape === 'map') return byResult('monotonic');
   if (only('add')) return undefined;
   if (only('add', 'read')) {
-    if (read === undefined) return told('set-full');
-    if (read.answer === 'rows') return byAnswer('monotonic-rows');
-    if (read.answer === 'list') return byAnswer('set-full');
-    if (read.answer === 'number' && history.columns.final !== undefined)
-      return { ...byAnswer('eventual-counter'), because: 'some of its reads are marked final' };
-    return read.answer === 'number' ? byAnswer('counter') : undefined;
+    if (read === undefined) return byNames('set-full');
+    if (read.shape === 'rows') return byResult('monotonic-rows');
+    if (read.shape === 'list') return byResult('set-full');
+    if (read.shape === 'number' && history.columns.final !== undefined)
+      return { ...byResult('eventual-counter'), because: 'some of its reads are marked final' };
+    return read.shape === 'number' ? byResult('counter') : undefined;
   }
-  if (has('increment', 'inc', 'decrement', 'dec')) return told('counter');
-  if (has('add', 'remove', 'contains', 'insert')) return told('set');
+  if (has('increment', 'inc', 'decrement', 'dec')) return byNames('counter');
+  if (has('add', 'remove', 'contains', 'insert')) return byNames('set');
   if (has('append') && history.columns.keys.length === 0 && !has('put', 'write', 'cas'))
-    return read?.answer === 'list' || has('length') || !appendsText(history)
-      ? told('log')
-      : told('kv');
-  if (only('write', 'read') && read?.answer === 'list' && !writesLists(history))
-    return { ...byAnswer(read.kind), because: `single values are written, and ${read.text}` };
-  if (has('get', 'put', 'append', 'delete')) return told('kv');
+    return read?.shape === 'list' || has('length') || !appendsText(history)
+      ? byNames('log')
+      : byNames('kv');
+  if (only('write', 'read') && read?.shape === 'list' && !writesLists(history))
+    return { ...byResult(read.kind), because: `single values are written, and ${read.text}` };
+  if (has('get', 'put', 'append', 'delete')) return byNames('kv');
   if (has('read', 'write', 'w', 'r', 'cas', 'set') && history.columns.keys.length > 0)
-    return told('kv');
-  if (has('cas')) return told('cas-register');
-  return has('write', 'w', 'set') ? told('register') : undefined;
+    return byNames('kv');
+  if (has('cas')) return byNames('cas-register');
+  return has('write', 'w', 'set') ? byNames('register') : undefined;
 }
 
-function usedFunctions({ columns }: History): Set<string> {
+function listUsedFunctions({ columns }: History): Set<string> {
   const uses = columns.functions.map((name, f) => ({ name, first: columns.f.indexOf(f) }));
   const used = uses.filter(({ first }) => first >= 0).sort((a, b) => a.first - b.first);
   return new Set(used.map(({ name }) => name));
 }
 
-interface AnswerSeen {
-  readonly answer: Answer;
+interface ReadSample {
+  readonly shape: ResultShape;
   /** A clause such as `reads return a list (#3)`. */
   readonly text: string;
   /** The workload whose reads return such lists, assuming that writes have single values. */
@@ -101,31 +103,31 @@ interface AnswerSeen {
  * Classifies the first non-null read result. Among lists, it prefers one that identifies a
  * workload.
  */
-function firstAnswer(history: History): AnswerSeen | undefined {
+function sampleReads(history: History): ReadSample | undefined {
   const { columns, values } = history;
-  let found: AnswerSeen | undefined;
-  let looked = 0;
-  for (let index = 0; index < history.length && looked < MOST_LOOKED_AT; index++) {
+  let found: ReadSample | undefined;
+  let sampled = 0;
+  for (let index = 0; index < history.length && sampled < MAX_SAMPLED_READS; index++) {
     const f = columns.functions[columns.f[index]!];
     if ((f !== 'read' && f !== 'get') || columns.status[index] !== OK) continue;
     const value = values.decode(columns.output[index]!);
     if (value === null || value === undefined) continue;
-    looked++;
-    const answer = answerOf(value);
+    sampled++;
+    const shape = classifyResult(value);
     const kind =
-      answer === 'list'
-        ? kindOfList(value as readonly unknown[], history, index)
+      shape === 'list'
+        ? classifyList(value as readonly unknown[], history, index)
         : 'causal-reverse';
-    const text = `reads return ${TOLD[answer]} (#${index})`;
-    if (answer !== 'list') return { answer, text, kind };
+    const text = `reads return ${SHAPE_LABELS[shape]} (#${index})`;
+    if (shape !== 'list') return { shape, text, kind };
     // A list of distinct values fits several workloads, so keep looking for a more specific one.
-    found ??= { answer, text, kind };
-    if (kind !== 'causal-reverse') return { answer, text, kind };
+    found ??= { shape, text, kind };
+    if (kind !== 'causal-reverse') return { shape, text, kind };
   }
   return found;
 }
 
-const TOLD: Readonly<Record<Answer, string>> = {
+const SHAPE_LABELS: Readonly<Record<ResultShape, string>> = {
   number: 'a number',
   list: 'a list',
   rows: 'rows',
@@ -133,7 +135,7 @@ const TOLD: Readonly<Record<Answer, string>> = {
   other: 'a value',
 };
 
-function answerOf(value: unknown): Answer {
+function classifyResult(value: unknown): ResultShape {
   // Text such as "1,5" is meant as a number: the counter then rejects it and names the operation.
   if (isNumeric(value) || (typeof value === 'string' && /^-?\d[\d., ]*$/.test(value)))
     return 'number';
@@ -145,13 +147,13 @@ function answerOf(value: unknown): Answer {
   return typeof value === 'object' ? 'map' : 'other';
 }
 
-function kindOfList(
+function classifyList(
   value: readonly unknown[],
   history: History,
   index: number,
-): AnswerSeen['kind'] {
-  const asked = history.values.decode(history.columns.input[index]!);
-  if (asked !== null && asked !== undefined && value.length === 2 && Array.isArray(value[1]))
+): ReadSample['kind'] {
+  const input = history.values.decode(history.columns.input[index]!);
+  if (input !== null && input !== undefined && value.length === 2 && Array.isArray(value[1]))
     return 'sequential';
   return new Set(value.map(canonicalJson)).size < value.length ? 'dirty-reads' : 'causal-reverse';
 }

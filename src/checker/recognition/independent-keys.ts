@@ -1,6 +1,6 @@
 import { canonicalJson } from '../../history/canonical-json.ts';
 import { FAIL, History, NO_KEY, OK } from '../../history/history.ts';
-import { keyedValue } from '../../history/keyed-value.ts';
+import { parseKeyedValue } from '../../history/keyed-value.ts';
 import { NameTable } from '../../history/name-table.ts';
 import { ABSENT, NULL_VALUE } from '../../history/value-table.ts';
 import { CheckError } from '../check-error.ts';
@@ -36,7 +36,7 @@ type Sign = 'keyed' | 'hint' | 'plain' | 'either';
 /**
  * Whether values are `[key value]` pairs of independent objects, with the operations that show it.
  */
-export type PairReading =
+export type PairDetection =
   | { readonly kind: 'plain' }
   | { readonly kind: 'keyed'; readonly shownBy: number }
   | { readonly kind: 'ambiguous'; readonly operations: readonly number[] };
@@ -46,17 +46,17 @@ export type PairReading =
  * is invoked with nil if there is one object, and with `[key nil]` if there are many. A
  * compare-and-set with `[key [from to]]` also indicates keys.
  */
-export function readPairs(history: History): PairReading {
+export function detectPairs(history: History): PairDetection {
   const first: Partial<Record<Sign, number | undefined>> = {};
-  let asked = -1;
+  let request = -1;
   let index = 0;
   for (; index < history.length && first.plain === undefined; index++) {
-    const sign = signOf(history, index);
+    const sign = classifyValue(history, index);
     first[sign] ??= index;
-    if (asked < 0 && sign === 'either' && asks(history, index)) asked = index;
+    if (request < 0 && sign === 'either' && isEffectiveQuery(history, index)) request = index;
   }
   // After one plain value, only a keyed value can change the outcome, by making it ambiguous.
-  first.keyed ??= firstKeyed(history, index);
+  first.keyed ??= findFirstKeyed(history, index);
   const { keyed, hint, plain } = first;
   if (keyed !== undefined)
     return plain === undefined
@@ -65,24 +65,24 @@ export function readPairs(history: History): PairReading {
   if (plain !== undefined) return { kind: 'plain' };
   if (hint !== undefined) return { kind: 'keyed', shownBy: hint };
   // Without any query, both interpretations give the same verdict.
-  return asked < 0 ? { kind: 'plain' } : { kind: 'ambiguous', operations: [asked] };
+  return request < 0 ? { kind: 'plain' } : { kind: 'ambiguous', operations: [request] };
 }
 
 /**
  * Finds the first keyed query at or after `from`. It skips writes, integers and nulls without
  * decoding them.
  */
-function firstKeyed(history: History, from: number): number | undefined {
+function findFirstKeyed(history: History, from: number): number | undefined {
   const { functions, f, input } = history.columns;
   const mayShow = functions.map((name) => !WITH_ARGUMENT.includes(name));
   for (let index = from; index < input.length; index++)
-    if (input[index]! > ABSENT && mayShow[f[index]!]! && signOf(history, index) === 'keyed')
+    if (input[index]! > ABSENT && mayShow[f[index]!]! && classifyValue(history, index) === 'keyed')
       return index;
   return undefined;
 }
 
 /** Whether the operation is a query whose result can affect the verdict. */
-function asks(history: History, index: number): boolean {
+function isEffectiveQuery(history: History, index: number): boolean {
   const { columns } = history;
   const isRead = READS.includes(columns.functions[columns.f[index]!]!);
   const status = columns.status[index];
@@ -94,21 +94,21 @@ function takesArgument({ columns }: History, index: number): boolean {
   return WITH_ARGUMENT.includes(columns.functions[columns.f[index]!]!);
 }
 
-function signOf(history: History, index: number): Sign {
+function classifyValue(history: History, index: number): Sign {
   const { columns, values } = history;
   const code = columns.input[index]!;
   if ((code & 1) === 0 || code === NULL_VALUE || code === ABSENT) return 'plain';
   const pair = values.decode(code);
   if (!isPair(pair) || isKafkaList(columns.functions[columns.f[index]!]!, pair)) return 'plain';
-  const answer = values.decode(columns.output[index]!);
+  const result = values.decode(columns.output[index]!);
   const [key, value] = pair;
-  if (columns.status[index] === OK && isPair(answer) && !same(answer[0], key)) return 'plain';
+  if (columns.status[index] === OK && isPair(result) && !same(result[0], key)) return 'plain';
   if (!takesArgument(history, index)) {
     if (value === null) return 'keyed';
     // With independent keys the result repeats the key. A result of another shape, such as a map,
     // indicates plain values.
-    const isOther = columns.status[index] === OK && answer !== undefined && !isPair(answer);
-    return isOther && answer !== null ? 'plain' : 'either';
+    const isOther = columns.status[index] === OK && result !== undefined && !isPair(result);
+    return isOther && result !== null ? 'plain' : 'either';
   }
   if (columns.functions[columns.f[index]!] !== 'cas') return 'either';
   if (!isPair(value)) return 'plain';
@@ -132,13 +132,13 @@ export function splitPairs(history: History): History {
   const output = Int32Array.from(columns.output);
   const keys = new NameTable<number>();
   for (let index = 0; index < history.length; index++) {
-    const asked = keyedValue(values.decode(columns.input[index]!));
-    if (asked === undefined) continue;
-    key[index] = keys.index(values.intern(asked.key));
-    input[index] = values.intern(asked.value);
-    const answer = keyedValue(values.decode(columns.output[index]!));
-    if (answer !== undefined && same(answer.key, asked.key))
-      output[index] = values.intern(answer.value);
+    const request = parseKeyedValue(values.decode(columns.input[index]!));
+    if (request === undefined) continue;
+    key[index] = keys.index(values.intern(request.key));
+    input[index] = values.intern(request.value);
+    const result = parseKeyedValue(values.decode(columns.output[index]!));
+    if (result !== undefined && same(result.key, request.key))
+      output[index] = values.intern(result.value);
   }
   return new History(
     { ...columns, key, input, output, keys: keys.names.map((code) => values.decode(code)) },
@@ -147,8 +147,8 @@ export function splitPairs(history: History): History {
 }
 
 /** Throws a CheckError that names the option with which the user can resolve the ambiguity. */
-export function refuseAmbiguousPairs(history: History, operations: readonly number[]): never {
-  const told = operations.map((index) => {
+export function throwAmbiguousPairs(history: History, operations: readonly number[]): never {
+  const labels = operations.map((index) => {
     const { f, input, status } = history.operation(index);
     return `#${index} (${f} ${canonicalJson(input ?? null)}${status === 'fail' ? ', failed' : ''})`;
   });
@@ -156,8 +156,8 @@ export function refuseAmbiguousPairs(history: History, operations: readonly numb
   throw new CheckError(
     { file: history.columns.file, line: line > 0 ? line : undefined },
     operations.length > 1
-      ? `the value of ${told[0]!} is a [key value] pair, but that of ${told[1]!} is not`
-      : `the value of ${told[0]!} is ambiguous: it may be a [key value] pair or a single value`,
+      ? `the value of ${labels[0]!} is a [key value] pair, but that of ${labels[1]!} is not`
+      : `the value of ${labels[0]!} is ambiguous: it may be a [key value] pair or a single value`,
     'an option that says how to interpret pairs',
     'Pass --independent if values are [key value] pairs of independent objects, or --no-independent if a pair is a single value ' +
       '(in the library: independent: true or false).',

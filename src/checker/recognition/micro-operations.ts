@@ -14,13 +14,14 @@ export type TransactionShape = 'plain' | 'keyed' | undefined;
  * reliable, because Jepsen workloads call single-key transactions `read` and `write`. Empty lists
  * alone are not evidence of transactions.
  */
-export function transactionShape(history: History): TransactionShape {
+export function detectTransactionShape(history: History): TransactionShape {
   const { columns, values } = history;
   const named = isNamed(history);
   let shape: TransactionShape;
   for (let index = 0; index < history.length; index++) {
     const code = columns.input[index]!;
-    const found = values.packedNumber(code) === undefined ? shapeOf(values.decode(code)) : 'plain';
+    const found =
+      values.packedNumber(code) === undefined ? classifyValue(values.decode(code)) : 'plain';
     // An operation named `txn` with another shape is rejected later by the parser, which knows its
     // line.
     if (found === undefined || (shape !== undefined && found !== 'empty' && found !== shape))
@@ -34,26 +35,26 @@ export function transactionShape(history: History): TransactionShape {
  * Renames all operations to `txn`. If objects are independent, the object's key becomes part of
  * each micro-operation's key.
  */
-export function namedTransactions(history: History, shape: 'plain' | 'keyed'): History {
+export function normalizeTransactions(history: History, shape: 'plain' | 'keyed'): History {
   const { columns, dialect, values } = history;
   const keyed = shape === 'keyed' || columns.keys.length > 0;
   if (!keyed && isNamed(history)) return history;
   const functions = columns.functions.map(() => 'txn');
   if (!keyed) return new History({ ...columns, functions }, dialect);
-  const joined = (code: number, index: number): number => {
+  const mergeKey = (code: number, index: number): number => {
     const value = values.decode(code);
-    const own = columns.key[index]!;
-    const found = shapeOf(value);
+    const keyIndex = columns.key[index]!;
+    const found = classifyValue(value);
     if (found === 'keyed') return values.intern(withKey(...(value as [unknown, Steps])));
-    if (found !== 'plain' || own === NO_KEY) return code;
-    return values.intern(withKey(columns.keys[own], value as Steps));
+    if (found !== 'plain' || keyIndex === NO_KEY) return code;
+    return values.intern(withKey(columns.keys[keyIndex], value as Steps));
   };
   return new History(
     {
       ...columns,
       functions,
-      input: columns.input.map(joined),
-      output: columns.output.map(joined),
+      input: columns.input.map(mergeKey),
+      output: columns.output.map(mergeKey),
       key: new Int32Array(history.length).fill(NO_KEY),
       keys: [],
     },
@@ -69,7 +70,7 @@ const withKey = (outer: unknown, steps: Steps): unknown =>
 const isNamed = ({ columns }: History): boolean =>
   columns.functions.every((f) => f === 'txn' || f === '');
 
-function shapeOf(value: unknown): 'plain' | 'keyed' | 'empty' | undefined {
+function classifyValue(value: unknown): 'plain' | 'keyed' | 'empty' | undefined {
   if (!Array.isArray(value)) return undefined;
   if (value.length === 0) return 'empty';
   if (value.every(isMicroOperation)) return 'plain';

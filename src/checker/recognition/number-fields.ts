@@ -1,6 +1,6 @@
 import { History, OK } from '../../history/history.ts';
 import { toNumeric } from '../../history/numeric.ts';
-import { complain } from '../linearizability/compile/complain.ts';
+import { throwInvalidValue } from '../linearizability/compile/validate-operations.ts';
 import type { Model } from '../models/model.ts';
 
 interface NumberFields {
@@ -45,7 +45,7 @@ export function parseNumberFields(history: History, model: Model): History {
     if (!fields.outputs.includes(nameOf(index))) return code;
     const isLength = nameOf(index) === 'length' && columns.status[index] === OK;
     if (isLength && toNumeric(values.decode(code) ?? 0) === undefined)
-      complain(history, index, 'a number as the result of length');
+      throwInvalidValue(history, index, 'a number as the result of length');
     // A result that echoes the argument is converted only if the argument was.
     return code === columns.input[index] ? input[index]! : parse(code);
   });

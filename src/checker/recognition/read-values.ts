@@ -1,13 +1,13 @@
 import { canonicalJson } from '../../history/canonical-json.ts';
 import type { History } from '../../history/history.ts';
-import { readPairs, refuseAmbiguousPairs, splitPairs } from './independent-keys.ts';
-import { readKeyedMaps } from './keyed-maps.ts';
-import { namedTransactions, transactionShape } from './micro-operations.ts';
-import { withQueueNames } from './queue-names.ts';
-import { withOneSpelling, withPlainNames } from './spelling.ts';
+import { detectPairs, throwAmbiguousPairs, splitPairs } from './independent-keys.ts';
+import { detectKeyedMaps } from './keyed-maps.ts';
+import { normalizeTransactions, detectTransactionShape } from './micro-operations.ts';
+import { normalizeQueueNames } from './queue-names.ts';
+import { normalizeNumberTypes, lowerCaseNames } from './normalize-types.ts';
 
 /** A history after normalization, with a record of what was inferred. */
-export interface Reading {
+export interface NormalizedHistory {
   /**
    * The normalized history: every transaction is named `txn`, and independent keys are separated
    * from their values.
@@ -23,7 +23,7 @@ export interface Reading {
   readonly assumptions: readonly string[];
 }
 
-type Shape = Omit<Reading, 'assumptions'>;
+type Shape = Omit<NormalizedHistory, 'assumptions'>;
 
 /**
  * Detects transactions and `[key value]` pairs of independent objects, and normalizes the history.
@@ -31,53 +31,57 @@ type Shape = Omit<Reading, 'assumptions'>;
  * @param keepNames Prevents the renaming of operations to `enqueue` and `dequeue`.
  * @throws CheckError if pairs are ambiguous and the interpretation affects the verdict.
  */
-export function readValues(history: History, independent?: boolean, ownNames = false): Reading {
-  const shape = readShape(withPlainNames(history), independent);
-  const spelled = withOneSpelling(shape.history);
-  const named = ownNames ? { history: spelled.history } : withQueueNames(spelled.history);
+export function readValues(
+  history: History,
+  independent?: boolean,
+  keepNames = false,
+): NormalizedHistory {
+  const shape = readShape(lowerCaseNames(history), independent);
+  const spelled = normalizeNumberTypes(shape.history);
+  const named = keepNames ? { history: spelled.history } : normalizeQueueNames(spelled.history);
   const assumptions = [spelled.assumption, named.assumption].filter(
-    (sentence) => sentence !== undefined,
+    (assumption) => assumption !== undefined,
   );
   return { ...shape, history: named.history, assumptions };
 }
 
 function readShape(history: History, independent: boolean | undefined): Shape {
-  const shape = transactionShape(history);
+  const shape = detectTransactionShape(history);
   if (shape !== undefined) {
-    const read = namedTransactions(history, shape);
-    const first = `the value of #0 is ${short(history.operation(0).input)}`;
+    const read = normalizeTransactions(history, shape);
+    const first = `the value of #0 is ${formatShort(history.operation(0).input)}`;
     const evidence = read === history ? [] : [`Interpreted as transactions, because ${first}.`];
     return { history: read, transactions: true, evidence };
   }
   const plain = { history, transactions: false, evidence: [] };
   if (history.columns.keys.length > 0 || independent === false) return plain;
   if (independent === true) return { ...plain, history: splitPairs(history) };
-  const map = readKeyedMaps(history);
+  const map = detectKeyedMaps(history);
   if (map !== undefined)
-    return { ...plain, history: splitPairs(history), evidence: [mapsText(history, map)] };
-  const pairs = readPairs(history);
-  if (pairs.kind === 'ambiguous') refuseAmbiguousPairs(history, pairs.operations);
+    return { ...plain, history: splitPairs(history), evidence: [describeMaps(history, map)] };
+  const pairs = detectPairs(history);
+  if (pairs.kind === 'ambiguous') throwAmbiguousPairs(history, pairs.operations);
   if (pairs.kind === 'plain') return plain;
   return {
     ...plain,
     history: splitPairs(history),
-    evidence: [pairsText(history, pairs.shownBy)],
+    evidence: [describePairs(history, pairs.shownBy)],
   };
 }
 
-function pairsText(history: History, index: number): string {
+function describePairs(history: History, index: number): string {
   const { f, input } = history.operation(index);
-  return `Interpreted as independent keys, because #${index} is a ${f} of ${short(input)}, whose first element is the key.`;
+  return `Interpreted as independent keys, because #${index} is a ${f} of ${formatShort(input)}, whose first element is the key.`;
 }
 
-function mapsText(history: History, index: number): string {
+function describeMaps(history: History, index: number): string {
   const { f, input } = history.operation(index);
-  return `Interpreted as independent keys, because every value contains its key: #${index} is a ${f} of ${short(input)}.`;
+  return `Interpreted as independent keys, because every value contains its key: #${index} is a ${f} of ${formatShort(input)}.`;
 }
 
-const MOST_SHOWN = 60;
+const MAX_VALUE_LENGTH = 60;
 
-function short(value: unknown): string {
+function formatShort(value: unknown): string {
   const text = canonicalJson(value ?? null);
-  return text.length > MOST_SHOWN ? `${text.slice(0, MOST_SHOWN)}...` : text;
+  return text.length > MAX_VALUE_LENGTH ? `${text.slice(0, MAX_VALUE_LENGTH)}...` : text;
 }

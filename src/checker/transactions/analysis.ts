@@ -3,8 +3,8 @@ import type { Dependencies } from './dependency.ts';
 import { analyseLists, WHOLE_HISTORY } from './list-append.ts';
 import { collectLists } from './list-reads.ts';
 import { analyseRegisters } from './rw-register.ts';
-import { transactionsOf, type Transaction } from './transaction.ts';
-import { TransactionWords } from './transaction-words.ts';
+import { parseTransactions, type Transaction } from './transaction.ts';
+import { TransactionFormatter } from './transaction-formatter.ts';
 
 export type TransactionAnalysis =
   | {
@@ -12,7 +12,7 @@ export type TransactionAnalysis =
       readonly all: readonly Transaction[];
       readonly dependencies: Dependencies;
       /** Formats the transactions of `dependencies`, using the same indices as its edges. */
-      readonly words: TransactionWords;
+      readonly formatter: TransactionFormatter;
     }
   | { readonly kind: 'not judged'; readonly reason: string };
 
@@ -22,7 +22,7 @@ export type TransactionAnalysis =
  * @throws HistoryError if a transaction has the wrong shape.
  */
 export function analyseTransactions(history: History): TransactionAnalysis {
-  const reading = transactionsOf(history);
+  const reading = parseTransactions(history);
   if (reading.kind === 'not transactions') return { kind: 'not judged', reason: reading.reason };
   return analyse(history, reading.kind, reading.transactions);
 }
@@ -34,50 +34,55 @@ export function analyse(
   history: History,
   kind: 'list-append' | 'rw-register',
   all: readonly Transaction[],
-  surroundings = WHOLE_HISTORY,
+  context = WHOLE_HISTORY,
 ): TransactionAnalysis {
-  const words = new TransactionWords(history, all);
+  const formatter = new TransactionFormatter(history, all);
   if (kind === 'list-append') {
     const collected = collectLists(all);
     if ('keys' in collected) {
-      const around = { ...surroundings, initialList: initialList(history) };
-      return found(kind, history, all, analyseLists(all, collected.keys, words, around));
+      const listContext = { ...context, initialList: getInitialList(history) };
+      return createAnalysis(
+        kind,
+        history,
+        all,
+        analyseLists(all, collected.keys, formatter, listContext),
+      );
     }
     const [a, b] = collected.transactions;
     return {
       kind: 'not judged',
       reason:
-        `${words.value(collected.element)} was appended to ${words.key(collected.key)} twice ` +
-        `(${words.name(a)}, ${words.name(b)}), so the version order cannot be inferred; ` +
+        `${formatter.value(collected.element)} was appended to ${formatter.key(collected.key)} twice ` +
+        `(${formatter.name(a)}, ${formatter.name(b)}), so the version order cannot be inferred; ` +
         'append each element to a key only once',
     };
   }
   const initial = history.values.intern(history.dialect.initial);
-  const registers = analyseRegisters(all, initial, words, surroundings);
-  if ('edges' in registers) return found(kind, history, all, registers);
+  const registers = analyseRegisters(all, initial, formatter, context);
+  if ('edges' in registers) return createAnalysis(kind, history, all, registers);
   const [a, b] = registers.transactions;
-  const written = `${words.value(registers.value)} was written to ${words.key(registers.key)}`;
+  const written = `${formatter.value(registers.value)} was written to ${formatter.key(registers.key)}`;
   return {
     kind: 'not judged',
     reason:
       (b === undefined
-        ? `${written} (${words.name(a)}) although it is the initial value`
-        : `${written} twice (${words.name(b)}, ${words.name(a)})`) +
+        ? `${written} (${formatter.name(a)}) although it is the initial value`
+        : `${written} twice (${formatter.name(b)}, ${formatter.name(a)})`) +
       ', so the writer of a read is ambiguous; write each value to a key only once, and never write the initial value',
   };
 }
 
-function initialList({ dialect, values }: History): number[] {
+function getInitialList({ dialect, values }: History): number[] {
   const { initial } = dialect;
   return Array.isArray(initial) ? initial.map((element) => values.intern(element)) : [];
 }
 
-function found(
+function createAnalysis(
   kind: 'list-append' | 'rw-register',
   history: History,
   all: readonly Transaction[],
   dependencies: Dependencies,
 ): TransactionAnalysis {
-  const words = new TransactionWords(history, dependencies.transactions);
-  return { kind, all, dependencies, words };
+  const formatter = new TransactionFormatter(history, dependencies.transactions);
+  return { kind, all, dependencies, formatter };
 }

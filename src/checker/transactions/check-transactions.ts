@@ -40,9 +40,9 @@ export function checkTransactions(history: History, work?: number): Verdict {
       summary,
     };
   }
-  const judged = new TransactionVerdicts(history, analysis, work).judge('serializable');
-  const { verdict, model, procedure, core, coreIsMinimal, explanation, summary } = judged;
-  const { anomaly, reasons } = judged;
+  const checked = new TransactionVerdicts(history, analysis, work).check('serializable');
+  const { verdict, model, procedure, core, coreIsMinimal, explanation, summary } = checked;
+  const { anomaly, reasons } = checked;
   return {
     ...blank,
     verdict: verdict === 'not judged' ? 'inconclusive' : verdict,

@@ -13,7 +13,7 @@ export interface Adjacency {
   readonly edges: Int32Array;
 }
 
-export function digraph(
+export function createDigraph(
   nodes: number,
   edges: readonly { readonly from: number; readonly to: number }[],
 ): Digraph {
@@ -29,7 +29,7 @@ export function digraph(
 /**
  * Groups edges by an endpoint. Pass `from` as `ends` for outgoing edges, or `to` for incoming ones.
  */
-export function adjacency(nodes: number, ends: Int32Array): Adjacency {
+export function buildAdjacency(nodes: number, ends: Int32Array): Adjacency {
   const start = new Int32Array(nodes + 1);
   for (let edge = 0; edge < ends.length; edge += 1) start[ends[edge]! + 1]! += 1;
   for (let v = 0; v < nodes; v += 1) start[v + 1]! += start[v]!;
@@ -43,8 +43,8 @@ export function adjacency(nodes: number, ends: Int32Array): Adjacency {
  * Finds the strongly connected components with an iterative version of Tarjan's algorithm (1972).
  * They are numbered in reverse topological order. `cyclic` is true if any has more than one node.
  */
-export function components(graph: Digraph): { component: Int32Array; cyclic: boolean } {
-  const { start, edges } = adjacency(graph.nodes, graph.from);
+export function findComponents(graph: Digraph): { component: Int32Array; cyclic: boolean } {
+  const { start, edges } = buildAdjacency(graph.nodes, graph.from);
   const component = new Int32Array(graph.nodes).fill(-1);
   const index = new Int32Array(graph.nodes).fill(-1);
   const low = new Int32Array(graph.nodes);

@@ -1,8 +1,14 @@
 import type { AnomalyAlias, AnomalyName } from './anomaly.ts';
-import { adjacency, components, digraph, type Adjacency, type Digraph } from './components.ts';
+import {
+  buildAdjacency,
+  findComponents,
+  createDigraph,
+  type Adjacency,
+  type Digraph,
+} from './components.ts';
 import { NOTHING, type Dependency, type DependencyGraph } from './dependency.ts';
-import { eventsOf } from './event-graph.ts';
-import { endedBefore, orderEdges, type SessionOrder } from './session-order.ts';
+import { buildEventGraph } from './event-graph.ts';
+import { endedBefore, emitOrderEdges, type SessionOrder } from './session-order.ts';
 
 /** A dependency cycle and its anomaly names. */
 export interface Cycle {
@@ -29,14 +35,14 @@ const SEARCH_WORK = 3_000_000;
 export function findCycles(graph: DependencyGraph): Cycle[] {
   const found = new Map<Shape, Cycle>();
   // If the graph with all edges is acyclic, so is every subgraph.
-  if (!components(eventsOf(graph, 'realtime', false).graph).cyclic) return [];
+  if (!findComponents(buildEventGraph(graph, 'realtime', false).graph).cyclic) return [];
   const search = new CycleSearch(graph);
   for (const shape of SHAPES) {
     const cycle = search.find(shape);
     if (cycle !== undefined) found.set(shape, cycle);
   }
   for (const type of ['process', 'realtime'] as const) {
-    for (const cycle of againstOrder(graph, type)) {
+    for (const cycle of findOrderConflicts(graph, type)) {
       const shape = cycle.name.replace(/-(process|realtime)$/, '') as Shape;
       if (!found.has(shape)) found.set(shape, cycle);
     }
@@ -67,38 +73,43 @@ export function findCycle(graph: DependencyGraph, shapes: readonly Shape[]): Cyc
  * order.
  */
 export function withOrder(graph: DependencyGraph, order: SessionOrder): DependencyGraph {
-  const { transactions, joints } = graph;
+  const { transactions, auxiliaryNodes: joints } = graph;
   const edges = [...graph.edges];
-  const more = orderEdges(transactions, order, transactions.length + joints, (from, to, type) => {
-    edges.push({ from, to, type, key: NOTHING, earlier: NOTHING, later: NOTHING });
-  });
-  return { transactions, joints: joints + more, edges };
+  const more = emitOrderEdges(
+    transactions,
+    order,
+    transactions.length + joints,
+    (from, to, type) => {
+      edges.push({ from, to, type, key: NOTHING, earlier: NOTHING, later: NOTHING });
+    },
+  );
+  return { transactions, auxiliaryNodes: joints + more, edges };
 }
 
 /**
  * Finds two-transaction cycles, in which a data dependency points against process or real-time
  * order.
  */
-function againstOrder({ transactions, edges }: DependencyGraph, type: SessionOrder): Cycle[] {
+function findOrderConflicts({ transactions, edges }: DependencyGraph, type: SessionOrder): Cycle[] {
   const found = new Map<AnomalyName, Cycle>();
   for (const edge of edges) {
     const [later, earlier] = [transactions[edge.from], transactions[edge.to]];
     if (later === undefined || earlier === undefined || !endedBefore(earlier, later)) continue;
     if (type === 'process' && earlier.process !== later.process) continue;
     const order = { from: edge.to, to: edge.from, type, key: NOTHING };
-    const cycle = named([edge, { ...order, earlier: NOTHING, later: NOTHING }]);
+    const cycle = classifyCycle([edge, { ...order, earlier: NOTHING, later: NOTHING }]);
     if (!found.has(cycle.name)) found.set(cycle.name, cycle);
   }
   return [...found.values()];
 }
 
 /** Classifies a cycle by the types of its edges. */
-export function named(found: readonly Dependency[]): Cycle {
+export function classifyCycle(found: readonly Dependency[]): Cycle {
   // Rotate the cycle to start at the transaction that was invoked first.
   const from = found.map((edge) => edge.from);
   const first = from.indexOf(Math.min(...from));
   const edges = [...found.slice(first), ...found.slice(0, first)];
-  const shape = shapeOf(edges);
+  const shape = getShape(edges);
   const suffix = edges.some((edge) => edge.type === 'realtime')
     ? '-realtime'
     : edges.some((edge) => edge.type === 'process')
@@ -125,7 +136,7 @@ export function named(found: readonly Dependency[]): Cycle {
   return { name: `${shape}${suffix}`, aliases, edges };
 }
 
-function shapeOf(edges: readonly Dependency[]): Shape {
+function getShape(edges: readonly Dependency[]): Shape {
   const rw = edges.filter((edge) => edge.type === 'rw').length;
   if (rw === 0) return edges.some((edge) => edge.type === 'wr') ? 'G1c' : 'G0';
   if (rw === 1) return 'G-single';
@@ -156,12 +167,12 @@ class CycleSearch {
 
   constructor(graph: DependencyGraph) {
     this.#graph = graph;
-    this.#size = graph.transactions.length + graph.joints;
-    this.#all = digraph(this.#size, graph.edges);
-    const { component, cyclic } = components(this.#all);
+    this.#size = graph.transactions.length + graph.auxiliaryNodes;
+    this.#all = createDigraph(this.#size, graph.edges);
+    const { component, cyclic } = findComponents(this.#all);
     this.#component = component;
     this.#cyclic = cyclic;
-    this.#out = adjacency(this.#size, this.#all.from);
+    this.#out = buildAdjacency(this.#size, this.#all.from);
   }
 
   /**
@@ -173,14 +184,14 @@ class CycleSearch {
     this.#work = 0;
     switch (shape) {
       case 'G0':
-        return this.#within(shape, 'ww', (edge) => edge.type !== 'wr' && edge.type !== 'rw');
+        return this.#findCycleWith(shape, 'ww', (edge) => edge.type !== 'wr' && edge.type !== 'rw');
       case 'G1c':
-        return this.#within(shape, 'wr', (edge) => edge.type !== 'rw');
+        return this.#findCycleWith(shape, 'wr', (edge) => edge.type !== 'rw');
       case 'G-single':
-        return this.#within(shape, 'rw', (edge) => edge.type !== 'rw');
+        return this.#findCycleWith(shape, 'rw', (edge) => edge.type !== 'rw');
       case 'G-nonadjacent':
       case 'G2-item':
-        return this.#within(shape, 'rw', () => true);
+        return this.#findCycleWith(shape, 'rw', () => true);
     }
   }
 
@@ -188,9 +199,9 @@ class CycleSearch {
    * Tries each edge of type `needed` as the start of a cycle that returns over `allowed` edges.
    * Short return paths are tried first.
    */
-  #within(shape: Shape, needed: Dependency['type'], allowed: Allowed): Cycle | undefined {
+  #findCycleWith(shape: Shape, needed: Dependency['type'], allowed: Allowed): Cycle | undefined {
     const { edges } = this.#graph;
-    const component = this.#componentsOf(shape, allowed);
+    const component = this.#findComponents(shape, allowed);
     const { length } = this.#graph.transactions;
     const tried: number[] = [];
     for (const [index, { from, to, type }] of edges.entries()) {
@@ -204,21 +215,21 @@ class CycleSearch {
     for (const steps of [1, 2, Infinity])
       for (const index of tried) {
         if (this.#work > SEARCH_WORK) return best;
-        const most = Math.min(steps, best === undefined ? Infinity : best.edges.length - 2);
-        const cycle = this.#through(edges[index]!, shape, allowed, component, most);
-        if (cycle === undefined || shapeOf(cycle) !== shape) continue;
-        best = named(cycle);
+        const maxLength = Math.min(steps, best === undefined ? Infinity : best.edges.length - 2);
+        const cycle = this.#findReturnPath(edges[index]!, shape, allowed, component, maxLength);
+        if (cycle === undefined || getShape(cycle) !== shape) continue;
+        best = classifyCycle(cycle);
         // Earlier rounds already looked for shorter cycles.
         if (best.edges.length <= Math.min(steps, 3) + 1) return best;
       }
     return best;
   }
 
-  #componentsOf(shape: Shape, allowed: Allowed): Int32Array {
+  #findComponents(shape: Shape, allowed: Allowed): Int32Array {
     if (shape === 'G-nonadjacent' || shape === 'G2-item') return this.#component;
     const { length } = this.#graph.transactions;
     const edges = this.#graph.edges.filter((edge) => allowed(edge) || isSecondHalf(edge, length));
-    return components(digraph(this.#size, edges)).component;
+    return findComponents(createDigraph(this.#size, edges)).component;
   }
 
   /**
@@ -227,12 +238,12 @@ class CycleSearch {
    * no two rw edges are adjacent, even around the end of the cycle. For G2-item, the second edge
    * must also be rw.
    */
-  #through(
+  #findReturnPath(
     first: Dependency,
     shape: Shape,
     allowed: Allowed,
     component: Int32Array,
-    most: number,
+    maxLength: number,
   ): Dependency[] | undefined {
     const { transactions, edges } = this.#graph;
     const { length } = transactions;
@@ -240,10 +251,10 @@ class CycleSearch {
     const arrival = new Map<number, { previous: number; edge: Dependency }>();
     const start = first.to * twice + (twice - 1);
     let level = [start];
-    for (let depth = 0; level.length > 0 && depth < most; depth += 1) {
+    for (let depth = 0; level.length > 0 && depth < maxLength; depth += 1) {
       const next: number[] = [];
-      for (const place of level) {
-        const node = Math.floor(place / twice);
+      for (const vertex of level) {
+        const node = Math.floor(vertex / twice);
         for (let at = this.#out.start[node]!; at < this.#out.start[node + 1]!; at += 1) {
           this.#work += 1;
           const edge = edges[this.#out.edges[at]!]!;
@@ -252,12 +263,12 @@ class CycleSearch {
           if (!half && !allowed(edge)) continue;
           if (component[edge.to]! < component[first.from]!) continue;
           const isRw = edge.type === 'rw';
-          if (shape === 'G2-item' && place === start && !isRw) continue;
-          if (twice === 2 && isRw && !half && place % 2 === 1) continue;
+          if (shape === 'G2-item' && vertex === start && !isRw) continue;
+          if (twice === 2 && isRw && !half && vertex % 2 === 1) continue;
           if (twice === 2 && isRw && edge.to === first.from) continue;
           const target = edge.to * twice + (twice === 2 && isRw ? 1 : 0);
           if (arrival.has(target)) continue;
-          arrival.set(target, { previous: place, edge });
+          arrival.set(target, { previous: vertex, edge });
           if (edge.to === first.from) return this.#unwind(first, arrival, target, start);
           // An auxiliary node adds no length, so it stays on the current level.
           (edge.to >= length ? level : next).push(target);
@@ -275,12 +286,12 @@ class CycleSearch {
     start: number,
   ): Dependency[] {
     const path: Dependency[] = [];
-    for (let place = end; place !== start;) {
-      const { previous, edge } = arrival.get(place)!;
+    for (let vertex = end; vertex !== start;) {
+      const { previous, edge } = arrival.get(vertex)!;
       path.push(edge);
-      place = previous;
+      vertex = previous;
     }
-    return withoutJoints([first, ...path.reverse()], this.#graph.transactions.length);
+    return mergeAuxiliaryEdges([first, ...path.reverse()], this.#graph.transactions.length);
   }
 }
 
@@ -288,7 +299,10 @@ class CycleSearch {
  * Merges each path through auxiliary nodes into one edge. The first edge must start at a
  * transaction.
  */
-export function withoutJoints(edges: readonly Dependency[], transactions: number): Dependency[] {
+export function mergeAuxiliaryEdges(
+  edges: readonly Dependency[],
+  transactions: number,
+): Dependency[] {
   const whole: Dependency[] = [];
   let open: Dependency | undefined;
   for (const edge of edges) {

@@ -42,7 +42,7 @@ export const NOTHING = -1;
 /** A dependency graph. Its nodes are the transactions, followed by auxiliary nodes. */
 export interface DependencyGraph {
   readonly transactions: readonly Transaction[];
-  readonly joints: number;
+  readonly auxiliaryNodes: number;
   readonly edges: readonly Dependency[];
 }
 
@@ -60,7 +60,7 @@ export interface Dependencies {
    * The number of auxiliary nodes, which are numbered after the transactions. A path through one
    * stands for an edge between two transactions, and replaces a quadratic number of direct edges.
    */
-  readonly joints: number;
+  readonly auxiliaryNodes: number;
   readonly edges: readonly Dependency[];
   /** The keys whose version order is not fully known. */
   readonly open: readonly OpenVersions[];

@@ -1,6 +1,6 @@
 import type { Digraph } from './components.ts';
 import type { DependencyGraph } from './dependency.ts';
-import { MOST_ORDER_EDGES, orderEdges, type SessionOrder } from './session-order.ts';
+import { MAX_ORDER_EDGES, emitOrderEdges, type SessionOrder } from './session-order.ts';
 
 /**
  * Maps transactions to graph nodes. Under snapshot isolation a transaction has a start node and a
@@ -17,17 +17,17 @@ export interface TransactionNodes {
  * Builds the graph of start and commit events for an isolation level. Its first edges correspond to
  * the dependencies by index. The edges for `order` follow, without allocating `Dependency` objects.
  */
-export function eventsOf(
-  { transactions, joints, edges }: DependencyGraph,
+export function buildEventGraph(
+  { transactions, auxiliaryNodes: joints, edges }: DependencyGraph,
   order: SessionOrder | undefined,
   snapshots: boolean,
 ): { readonly graph: Digraph; readonly nodes: TransactionNodes } {
   const { length } = transactions;
   const nodes = snapshots ? twoNodesEach(length) : oneNodeEach(length);
   const { start, commit } = nodes;
-  const most = edges.length + length * (order === undefined ? 1 : 1 + MOST_ORDER_EDGES);
-  const from = new Int32Array(most);
-  const to = new Int32Array(most);
+  const capacity = edges.length + length * (order === undefined ? 1 : 1 + MAX_ORDER_EDGES);
+  const from = new Int32Array(capacity);
+  const to = new Int32Array(capacity);
   let count = 0;
   const add = (before: number, after: number): void => {
     from[count] = before;
@@ -39,7 +39,8 @@ export function eventsOf(
   const follows = (before: number, after: number): void => {
     add(commit(before), start(after));
   };
-  const more = order === undefined ? 0 : orderEdges(transactions, order, length + joints, follows);
+  const more =
+    order === undefined ? 0 : emitOrderEdges(transactions, order, length + joints, follows);
   if (snapshots) for (let id = 0; id < length; id += 1) add(start(id), commit(id));
   const size = (snapshots ? 2 * length : length) + joints + more;
   return {

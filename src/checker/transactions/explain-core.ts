@@ -1,8 +1,8 @@
 import type { Anomaly } from './anomaly.ts';
-import { anomalyOf, fracturedRead, titled } from './anomaly-words.ts';
-import { findCycle, named, SHAPES, withOrder, type Cycle } from './cycles.ts';
-import { forcedCycle } from './forced-order.ts';
-import { orderOf, rulesOut, type IsolationLevel } from './isolation.ts';
+import { describeCycleAnomaly, describeFracturedRead, addTitle } from './describe-anomaly.ts';
+import { findCycle, classifyCycle, SHAPES, withOrder, type Cycle } from './cycles.ts';
+import { findForcedCycle } from './forced-order.ts';
+import { getRequiredOrder, rulesOut, type IsolationLevel } from './isolation.ts';
 import type { Analysed } from './transaction-core.ts';
 
 /**
@@ -17,34 +17,34 @@ const WEAK: readonly IsolationLevel[] = ['read-uncommitted', 'read-committed', '
  * finally a cycle of forced version orders. Returns undefined if the proof needs case analysis.
  */
 export function explainCore(
-  { kind, dependencies, words }: Analysed,
+  { kind, dependencies, formatter }: Analysed,
   level: IsolationLevel,
   isRead: (key: number, element: number) => boolean,
 ): Anomaly | undefined {
   const direct = dependencies.anomalies.find(({ name }) => rulesOut(name, level));
-  if (direct !== undefined) return titled(direct);
+  if (direct !== undefined) return addTitle(direct);
   const lists = kind === 'list-append';
-  const told = (cycle: Cycle): Anomaly => anomalyOf(cycle, words, lists, isRead);
+  const describe = (cycle: Cycle): Anomaly => describeCycleAnomaly(cycle, formatter, lists, isRead);
   const snapshots = level.includes('snapshot');
   const weak = WEAK.indexOf(level) + 1;
   const shapes = SHAPES.slice(0, weak > 0 ? Math.min(weak, 2) : snapshots ? 4 : 5);
   const plain = findCycle(dependencies, shapes);
-  if (plain !== undefined) return told(plain);
+  if (plain !== undefined) return describe(plain);
   if (weak === 0 || level === 'read-atomic') {
     const edges = dependencies.edges.filter(({ type }) => type !== 'rw');
     const atomic = { ...dependencies, edges: [...edges, ...dependencies.atomicEdges] };
     const cycle = findCycle(atomic, ['G0', 'G1c']);
-    if (cycle !== undefined) return fracturedRead(cycle, words, lists);
+    if (cycle !== undefined) return describeFracturedRead(cycle, formatter, lists);
   }
   if (weak > 0) return undefined;
-  const order = orderOf(level);
+  const order = getRequiredOrder(level);
   const orders = order === 'realtime' ? (['process', 'realtime'] as const) : [order];
   for (const one of orders) {
     const cycle = one === undefined ? undefined : findCycle(withOrder(dependencies, one), shapes);
-    if (cycle !== undefined) return told(cycle);
+    if (cycle !== undefined) return describe(cycle);
   }
   const forced =
-    forcedCycle(dependencies, undefined, snapshots) ??
-    (order === undefined ? undefined : forcedCycle(dependencies, order, snapshots));
-  return forced === undefined ? undefined : told(named(forced));
+    findForcedCycle(dependencies, undefined, snapshots) ??
+    (order === undefined ? undefined : findForcedCycle(dependencies, order, snapshots));
+  return forced === undefined ? undefined : describe(classifyCycle(forced));
 }

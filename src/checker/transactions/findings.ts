@@ -1,4 +1,4 @@
-import { because, fact, tell } from '../verdict/fact.ts';
+import { because, fact, renderViolation } from '../verdict/fact.ts';
 import {
   BROKEN_RULE,
   type Anomaly,
@@ -8,13 +8,13 @@ import {
 } from './anomaly.ts';
 import { NOTHING, type Dependency, type DependencyType } from './dependency.ts';
 import type { Transaction } from './transaction.ts';
-import type { TransactionWords } from './transaction-words.ts';
+import type { TransactionFormatter } from './transaction-formatter.ts';
 
 /**
  * The maximum number of anomalies of one kind that are described, because a faulty store repeats
  * the same anomaly many times.
  */
-const MOST_OF_A_KIND = 100;
+const MAX_PER_KIND = 100;
 
 /**
  * The maximum average number of direct rw edges per transaction for one version. Above it, they go
@@ -26,19 +26,23 @@ export const DIRECT_EDGES = 16;
 export class Findings {
   readonly edges: Dependency[] = [];
   readonly anomalies: Anomaly[] = [];
-  joints = 0;
+  auxiliaryNodes = 0;
   /**
    * The number of transactions in the graph, which is also the number of the first auxiliary node.
    */
-  takingPart = 0;
+  transactionCount = 0;
   readonly #all: readonly Transaction[];
-  readonly #words: TransactionWords;
+  readonly #formatter: TransactionFormatter;
   readonly #directEdges: number;
   readonly #reported = new Map<AnomalyName, number>();
 
-  constructor(all: readonly Transaction[], words: TransactionWords, directEdges = DIRECT_EDGES) {
+  constructor(
+    all: readonly Transaction[],
+    formatter: TransactionFormatter,
+    directEdges = DIRECT_EDGES,
+  ) {
     this.#all = all;
-    this.#words = words;
+    this.#formatter = formatter;
     this.#directEdges = directEdges;
   }
 
@@ -46,7 +50,7 @@ export class Findings {
    * Adds an edge. It ignores self-loops, and edges with an endpoint of -1, which marks a
    * transaction outside the graph.
    */
-  edge(
+  addEdge(
     from: number,
     to: number,
     type: DependencyType,
@@ -63,7 +67,7 @@ export class Findings {
    * the pure readers share an auxiliary node. Readers that also wrote are pairwise lost updates, so
    * the first one represents them all.
    */
-  missed(
+  addAntiDependencies(
     readers: readonly number[],
     writers: ReadonlyMap<number, number>,
     key: number,
@@ -71,19 +75,22 @@ export class Findings {
   ): void {
     if (readers.length * writers.size <= this.#directEdges * (readers.length + writers.size)) {
       for (const reader of readers)
-        for (const [writer, later] of writers) this.edge(reader, writer, 'rw', key, earlier, later);
+        for (const [writer, later] of writers)
+          this.addEdge(reader, writer, 'rw', key, earlier, later);
       return;
     }
-    const joint = this.takingPart + this.joints;
-    this.joints += 1;
-    for (const [writer, later] of writers) this.edge(joint, writer, 'rw', key, earlier, later);
+    const auxiliary = this.transactionCount + this.auxiliaryNodes;
+    this.auxiliaryNodes += 1;
+    for (const [writer, later] of writers)
+      this.addEdge(auxiliary, writer, 'rw', key, earlier, later);
     let first: number | undefined;
     for (const reader of readers) {
-      if (!writers.has(reader)) this.edge(reader, joint, 'rw', key, earlier, NOTHING);
+      if (!writers.has(reader)) this.addEdge(reader, auxiliary, 'rw', key, earlier, NOTHING);
       else if (first === undefined) {
         first = reader;
-        for (const [writer, later] of writers) this.edge(reader, writer, 'rw', key, earlier, later);
-      } else this.edge(reader, first, 'rw', key, earlier, writers.get(first)!);
+        for (const [writer, later] of writers)
+          this.addEdge(reader, writer, 'rw', key, earlier, later);
+      } else this.addEdge(reader, first, 'rw', key, earlier, writers.get(first)!);
     }
   }
 
@@ -94,19 +101,22 @@ export class Findings {
   report(
     name: DirectAnomaly,
     indices: readonly number[],
-    sentence: (...names: string[]) => string,
+    describe: (...names: string[]) => string,
     aliases: readonly AnomalyAlias[] = [],
   ): void {
     const before = this.#reported.get(name) ?? 0;
     this.#reported.set(name, before + 1);
-    if (before >= MOST_OF_A_KIND) return;
+    if (before >= MAX_PER_KIND) return;
     const distinct = [...new Set(indices)];
     this.anomalies.push({
       name,
       aliases,
       operations: distinct.map((index) => this.#all[index]!.operation),
-      ...tell(
-        { ...fact`${sentence(...indices.map((index) => this.#words.name(index)))}`, kind: name },
+      ...renderViolation(
+        {
+          ...fact`${describe(...indices.map((index) => this.#formatter.name(index)))}`,
+          kind: name,
+        },
         [because('rule', fact`${BROKEN_RULE[name]}`)],
       ),
     });

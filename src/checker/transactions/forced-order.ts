@@ -1,6 +1,6 @@
-import { withOrder, withoutJoints } from './cycles.ts';
+import { withOrder, mergeAuxiliaryEdges } from './cycles.ts';
 import type { Dependencies, Dependency } from './dependency.ts';
-import { eventsOf } from './event-graph.ts';
+import { buildEventGraph } from './event-graph.ts';
 
 /**
  * An edge between two events. The edge from a transaction's start to its commit has no dependency.
@@ -16,14 +16,14 @@ interface EventEdge {
  * of two alternatives would close a cycle, the other is forced, until a forced edge closes one too.
  * Each forced edge carries its justification. Returns undefined if the proof needs case analysis.
  */
-export function forcedCycle(
+export function findForcedCycle(
   dependencies: Dependencies,
   order: 'process' | 'realtime' | undefined,
   snapshots: boolean,
 ): Dependency[] | undefined {
   const known = order === undefined ? dependencies : withOrder(dependencies, order);
   const { length } = known.transactions;
-  const { graph, nodes } = eventsOf(known, undefined, snapshots);
+  const { graph, nodes } = buildEventGraph(known, undefined, snapshots);
   const edges: EventEdge[] = Array.from(graph.from, (from, at) => ({
     from,
     to: graph.to[at]!,
@@ -33,17 +33,19 @@ export function forcedCycle(
     dependency.type === 'rw'
       ? { from: nodes.start(dependency.from), to: nodes.commit(dependency.to), dependency }
       : { from: nodes.commit(dependency.from), to: nodes.start(dependency.to), dependency };
-  const choices = choicesOf(dependencies, snapshots).map(([a, b]) => [event(a), event(b)] as const);
+  const choices = listChoices(dependencies, snapshots).map(
+    ([a, b]) => [event(a), event(b)] as const,
+  );
   for (let changed = true; changed;) {
     changed = false;
     for (const choice of choices) {
-      if (choice.some(({ from, to }) => path(edges, from, to) !== undefined)) continue;
+      if (choice.some(({ from, to }) => findPath(edges, from, to) !== undefined)) continue;
       for (const [impossible, left] of [choice, [choice[1], choice[0]] as const]) {
-        const because = path(edges, impossible.to, impossible.from);
+        const because = findPath(edges, impossible.to, impossible.from);
         if (because === undefined) continue;
-        const forced = { ...left.dependency!, because: withoutJoints(because, length) };
-        const back = path(edges, left.to, left.from);
-        if (back !== undefined) return withoutJoints([forced, ...back], length);
+        const forced = { ...left.dependency!, because: mergeAuxiliaryEdges(because, length) };
+        const back = findPath(edges, left.to, left.from);
+        if (back !== undefined) return mergeAuxiliaryEdges([forced, ...back], length);
         edges.push({ ...left, dependency: forced });
         changed = true;
         break;
@@ -54,7 +56,7 @@ export function forcedCycle(
 }
 
 /** Lists the pairs of alternative edges of which at least one must hold. See `VersionRules`. */
-function choicesOf(
+function listChoices(
   { open }: Dependencies,
   snapshots: boolean,
 ): (readonly [Dependency, Dependency])[] {
@@ -86,7 +88,7 @@ function choicesOf(
 }
 
 /** Returns the dependencies along a shortest path, or undefined if there is no path. */
-function path(edges: readonly EventEdge[], from: number, to: number): Dependency[] | undefined {
+function findPath(edges: readonly EventEdge[], from: number, to: number): Dependency[] | undefined {
   const arrival = new Map<number, EventEdge>();
   const queue = [from];
   for (const node of queue) {

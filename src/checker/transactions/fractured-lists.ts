@@ -18,7 +18,7 @@ export interface Fracture {
  * A constraint from a transaction that appended to two lists. A read of the first list that
  * includes index `from` requires a read of the second that includes index `until`.
  */
-interface Demand {
+interface Constraint {
   readonly from: number;
   writer: number;
   /** The writer's element in the first list. `missed` is its element in the second. */
@@ -50,10 +50,10 @@ const UNREAD = 0x3fffffff;
  * running maximum. A read then needs one binary search per pair of keys.
  */
 export class FracturedLists {
-  readonly #demands = new Map<number, Map<number, Demand[]>>();
+  readonly #constraints = new Map<number, Map<number, Constraint[]>>();
 
   constructor(all: readonly Transaction[], orders: readonly ListOrder[]) {
-    const position = new Map(orders.map(({ key, position: places }) => [key.key, places]));
+    const position = new Map(orders.map(({ key, position: positions }) => [key.key, positions]));
     for (let writer = 0; writer < all.length; writer += 1) {
       const { steps, outcome } = all[writer]!;
       if (outcome === 'aborted' || steps.length < 2) continue;
@@ -74,38 +74,38 @@ export class FracturedLists {
           if (x !== y && first !== UNREAD)
             this.#add(x, y, { from: first, writer, seen, missed, until: last });
     }
-    for (const pairs of this.#demands.values())
-      for (const demands of pairs.values()) {
-        demands.sort((a, b) => a.from - b.from);
-        for (let at = 1; at < demands.length; at += 1) {
-          const { writer, seen, missed, until } = demands[at - 1]!;
-          const demand = demands[at]!;
-          if (until < demand.until) continue;
-          demand.writer = writer;
-          demand.seen = seen;
-          demand.missed = missed;
-          demand.until = until;
+    for (const pairs of this.#constraints.values())
+      for (const constraints of pairs.values()) {
+        constraints.sort((a, b) => a.from - b.from);
+        for (let at = 1; at < constraints.length; at += 1) {
+          const { writer, seen, missed, until } = constraints[at - 1]!;
+          const constraint = constraints[at]!;
+          if (until < constraint.until) continue;
+          constraint.writer = writer;
+          constraint.seen = seen;
+          constraint.missed = missed;
+          constraint.until = until;
         }
       }
   }
 
-  #add(x: number, y: number, demand: Demand): void {
-    let pairs = this.#demands.get(x);
-    if (pairs === undefined) this.#demands.set(x, (pairs = new Map<number, Demand[]>()));
-    const demands = pairs.get(y);
-    if (demands === undefined) pairs.set(y, [demand]);
-    else demands.push(demand);
+  #add(x: number, y: number, constraint: Constraint): void {
+    let pairs = this.#constraints.get(x);
+    if (pairs === undefined) this.#constraints.set(x, (pairs = new Map<number, Constraint[]>()));
+    const constraints = pairs.get(y);
+    if (constraints === undefined) pairs.set(y, [constraint]);
+    else constraints.push(constraint);
   }
 
   /** Finds a fractured read in `reads`, which holds one transaction's first read of each key. */
   find(reads: ReadonlyMap<number, ListRead>): Fracture | undefined {
     for (const [x, { base }] of reads) {
-      const pairs = this.#demands.get(x);
+      const pairs = this.#constraints.get(x);
       if (pairs === undefined) continue;
       for (const [y, other] of reads) {
-        const demand = y === x ? undefined : lastBefore(pairs.get(y) ?? [], base);
-        if (demand === undefined || demand.until < other.base) continue;
-        const { writer, seen, missed } = demand;
+        const constraint = y === x ? undefined : findLastApplicable(pairs.get(y) ?? [], base);
+        if (constraint === undefined || constraint.until < other.base) continue;
+        const { writer, seen, missed } = constraint;
         return { writer, seen: { key: x, element: seen }, missed: { key: y, element: missed } };
       }
     }
@@ -114,12 +114,15 @@ export class FracturedLists {
 }
 
 /** Returns the last constraint that applies to a list of this length. */
-function lastBefore(demands: readonly Demand[], length: number): Demand | undefined {
-  let [low, high] = [0, demands.length];
+function findLastApplicable(
+  constraints: readonly Constraint[],
+  length: number,
+): Constraint | undefined {
+  let [low, high] = [0, constraints.length];
   while (low < high) {
     const middle = (low + high) >> 1;
-    if (demands[middle]!.from < length) low = middle + 1;
+    if (constraints[middle]!.from < length) low = middle + 1;
     else high = middle;
   }
-  return demands[low - 1];
+  return constraints[low - 1];
 }

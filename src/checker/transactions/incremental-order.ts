@@ -1,4 +1,4 @@
-import { adjacency, type Adjacency, type Digraph } from './components.ts';
+import { buildAdjacency, type Adjacency, type Digraph } from './components.ts';
 
 /**
  * The path that a rejected edge would close into a cycle: its nodes, and the dynamically added
@@ -15,7 +15,7 @@ const CLOSES = -1;
  * The maximum length for insertion sort, which beats the overhead of the built-in sort on short
  * arrays.
  */
-const FEW = 24;
+const MAX_INSERTION_SORT = 24;
 
 /**
  * Maintains a topological order of a DAG while edges are added and removed (Pearce and Kelly, JEA
@@ -58,8 +58,8 @@ export class IncrementalOrder {
   constructor(graph: Digraph, rank: Int32Array) {
     this.rank = rank;
     this.#graph = graph;
-    this.#out = adjacency(graph.nodes, graph.from);
-    this.#in = adjacency(graph.nodes, graph.to);
+    this.#out = buildAdjacency(graph.nodes, graph.from);
+    this.#in = buildAdjacency(graph.nodes, graph.to);
     this.#firstOut = new Int32Array(graph.nodes).fill(FIXED);
     this.#firstIn = new Int32Array(graph.nodes).fill(FIXED);
     this.#seen = new Int32Array(graph.nodes);
@@ -178,27 +178,28 @@ export class IncrementalOrder {
   #reorder(afterCount: number, beforeCount: number): void {
     const { moved } = this;
     const first = moved.length;
-    const before = this.#toPlaces(this.#before, beforeCount);
-    const after = this.#toPlaces(this.#after, afterCount);
+    const before = this.#toRanks(this.#before, beforeCount);
+    const after = this.#toRanks(this.#after, afterCount);
     for (let at = 0; at < beforeCount; at += 1) moved.push(this.#nodeAt[before[at]!]!);
     for (let at = 0; at < afterCount; at += 1) moved.push(this.#nodeAt[after[at]!]!);
     for (let at = first, b = 0, a = 0; at < moved.length; at += 1) {
       const isBefore = a === afterCount || (b < beforeCount && before[b]! < after[a]!);
-      const place = isBefore ? before[b++]! : after[a++]!;
-      this.rank[moved[at]!] = place;
-      this.#nodeAt[place] = moved[at]!;
+      const position = isBefore ? before[b++]! : after[a++]!;
+      this.rank[moved[at]!] = position;
+      this.#nodeAt[position] = moved[at]!;
     }
   }
 
   /** Replaces the first `count` nodes with their ranks, in ascending order. */
-  #toPlaces(nodes: Int32Array, count: number): Int32Array {
+  #toRanks(nodes: Int32Array, count: number): Int32Array {
     for (let next = 0; next < count; next += 1) {
-      const place = this.rank[nodes[next]!]!;
+      const position = this.rank[nodes[next]!]!;
       let at = next;
-      for (; count <= FEW && at > 0 && nodes[at - 1]! > place; at -= 1) nodes[at] = nodes[at - 1]!;
-      nodes[at] = place;
+      for (; count <= MAX_INSERTION_SORT && at > 0 && nodes[at - 1]! > position; at -= 1)
+        nodes[at] = nodes[at - 1]!;
+      nodes[at] = position;
     }
-    if (count > FEW) nodes.subarray(0, count).sort((a, b) => a - b);
+    if (count > MAX_INSERTION_SORT) nodes.subarray(0, count).sort((a, b) => a - b);
     return nodes;
   }
 

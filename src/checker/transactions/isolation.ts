@@ -1,11 +1,11 @@
 import { NEVER } from '../../history/history.ts';
 import type { AnomalyName } from './anomaly.ts';
-import { adjacency, components, digraph, type Digraph } from './components.ts';
+import { buildAdjacency, findComponents, createDigraph, type Digraph } from './components.ts';
 import { findCycles, type Cycle } from './cycles.ts';
 import type { Dependencies, Dependency, DependencyType } from './dependency.ts';
-import { eventsOf } from './event-graph.ts';
+import { buildEventGraph } from './event-graph.ts';
 import { searchOrder } from './order-search.ts';
-import { topologicalOrder } from './topological-order.ts';
+import { sortTopologically } from './topological-order.ts';
 import { VersionRules } from './version-rules.ts';
 
 /** The isolation levels, weakest first. `IMPLICATIONS` lists which level implies which. */
@@ -76,7 +76,7 @@ export function rulesOut(name: AnomalyName, level: IsolationLevel): boolean {
 }
 
 /** Returns the order that a level requires in addition to the data dependencies, if any. */
-export function orderOf(level: IsolationLevel): 'process' | 'realtime' | undefined {
+export function getRequiredOrder(level: IsolationLevel): 'process' | 'realtime' | undefined {
   if (level === 'strict-serializable' || level === 'strong-snapshot-isolation') return 'realtime';
   return level.startsWith('strong-session') ? 'process' : undefined;
 }
@@ -85,7 +85,7 @@ export function orderOf(level: IsolationLevel): 'process' | 'realtime' | undefin
  * Checks the dependency graph of one history against isolation levels, and caches the work that
  * levels share. For read uncommitted, pass the dependencies of `keepCommitted()`.
  */
-export class IsolationJudge {
+export class IsolationChecker {
   readonly #dependencies: Dependencies;
   readonly #work: number;
   #cycles: readonly Cycle[] | undefined;
@@ -107,7 +107,7 @@ export class IsolationJudge {
     return this.#cycles;
   }
 
-  judge(level: IsolationLevel): IsolationOutcome {
+  check(level: IsolationLevel): IsolationOutcome {
     const direct = this.#dependencies.anomalies
       .filter(({ name }) => rulesOut(name, level))
       .reduce<readonly number[] | undefined>(
@@ -121,9 +121,10 @@ export class IsolationJudge {
         procedure: 'a scan for non-cycle anomalies',
         operations: direct,
       };
-    if (level === 'read-uncommitted') return this.#acyclic(['ww']);
-    if (level === 'read-committed') return this.#acyclic(['ww', 'wr']);
-    if (level === 'read-atomic') return this.#acyclic(['ww', 'wr'], this.#dependencies.atomicEdges);
+    if (level === 'read-uncommitted') return this.#checkAcyclic(['ww']);
+    if (level === 'read-committed') return this.#checkAcyclic(['ww', 'wr']);
+    if (level === 'read-atomic')
+      return this.#checkAcyclic(['ww', 'wr'], this.#dependencies.atomicEdges);
     // Without predicate reads, repeatable read and serializability forbid the same anomalies.
     if (level === 'repeatable-read') return this.#search('serializable', this.#work);
     const stronger = SERIAL[level];
@@ -140,12 +141,15 @@ export class IsolationJudge {
    * Checks a level that only forbids cycles of the given edge types. `more` adds the edges that
    * atomic visibility forces.
    */
-  #acyclic(types: readonly DependencyType[], more: readonly Dependency[] = []): IsolationOutcome {
-    const { transactions, joints, edges } = this.#dependencies;
+  #checkAcyclic(
+    types: readonly DependencyType[],
+    more: readonly Dependency[] = [],
+  ): IsolationOutcome {
+    const { transactions, auxiliaryNodes: joints, edges } = this.#dependencies;
     const known = [...edges.filter(({ type }) => types.includes(type)), ...more];
-    const graph = digraph(transactions.length + joints, known);
+    const graph = createDigraph(transactions.length + joints, known);
     const procedure = 'cycle search';
-    const cycle = shortCycle(graph);
+    const cycle = findShortCycle(graph);
     if (cycle === undefined) return { verdict: 'holds', procedure };
     const readers = cycle.edges.flatMap((edge) => known[edge]!.seen?.reader ?? []);
     return this.#violated(procedure, [...cycle.nodes, ...readers]);
@@ -160,17 +164,21 @@ export class IsolationJudge {
     const known = this.#searched.get(level);
     if (known !== undefined && (known.verdict !== 'inconclusive' || work < this.#work))
       return known;
-    const outcome = this.#searchAnew(level, work);
+    const outcome = this.#searchUncached(level, work);
     this.#searched.set(level, outcome);
     return outcome;
   }
 
-  #searchAnew(level: IsolationLevel, work: number): IsolationOutcome {
+  #searchUncached(level: IsolationLevel, work: number): IsolationOutcome {
     const snapshots = level.includes('snapshot');
     const { transactions } = this.#dependencies;
-    const { graph, nodes } = eventsOf(this.#dependencies, orderOf(level), snapshots);
+    const { graph, nodes } = buildEventGraph(
+      this.#dependencies,
+      getRequiredOrder(level),
+      snapshots,
+    );
     const procedure = 'cycle search';
-    const cycle = shortCycle(graph);
+    const cycle = findShortCycle(graph);
     if (cycle !== undefined) return this.#violated(procedure, cycle.nodes.map(nodes.owner));
     const rules = new VersionRules(this.#dependencies.open, transactions.length, nodes, snapshots);
     if (rules.size === 0) return { verdict: 'holds', procedure };
@@ -183,7 +191,7 @@ export class IsolationJudge {
       preference[nodes.start(id)] = serial?.[id] ?? happened;
       preference[nodes.commit(id)] = serial?.[id] ?? happened;
     }
-    const rank = topologicalOrder(graph, preference);
+    const rank = sortTopologically(graph, preference);
     if (!snapshots) this.#orders.set(level, rank);
     const result = searchOrder(graph, rank, rules, work);
     switch (result.kind) {
@@ -210,8 +218,8 @@ export class IsolationJudge {
   /** `ids` may include auxiliary graph nodes, which are filtered out. */
   #violated(procedure: string, ids: readonly number[]): IsolationOutcome {
     const { transactions } = this.#dependencies;
-    const own = new Set(ids.filter((id) => id >= 0 && id < transactions.length));
-    const operations = [...own].map((id) => transactions[id]!.operation);
+    const involved = new Set(ids.filter((id) => id >= 0 && id < transactions.length));
+    const operations = [...involved].map((id) => transactions[id]!.operation);
     return { verdict: 'violated', procedure, operations };
   }
 }
@@ -220,10 +228,10 @@ export class IsolationJudge {
  * Finds a short cycle: the shortest one through a node of the smallest non-trivial strongly
  * connected component.
  */
-function shortCycle(
+function findShortCycle(
   graph: Digraph,
 ): { readonly nodes: readonly number[]; readonly edges: readonly number[] } | undefined {
-  const { component, cyclic } = components(graph);
+  const { component, cyclic } = findComponents(graph);
   if (!cyclic) return undefined;
   const sizes = new Int32Array(graph.nodes);
   for (const one of component) sizes[one]! += 1;
@@ -232,7 +240,7 @@ function shortCycle(
     const size = sizes[component[node]!]!;
     if (size > 1 && (start < 0 || size < sizes[component[start]!]!)) start = node;
   }
-  const out = adjacency(graph.nodes, graph.from);
+  const out = buildAdjacency(graph.nodes, graph.from);
   const over = new Int32Array(graph.nodes).fill(-1);
   const queue = [start];
   for (const node of queue) {

@@ -1,13 +1,13 @@
 import { NOTHING, type Dependencies, type OpenVersions } from './dependency.ts';
 import { Findings } from './findings.ts';
-import { readsOfSeveralKeys } from './first-reads.ts';
+import { iterateMultiKeyReads } from './first-reads.ts';
 import { FracturedLists } from './fractured-lists.ts';
 import type { ListKey, ListRead } from './list-reads.ts';
 import type { Transaction } from './transaction.ts';
-import type { TransactionWords } from './transaction-words.ts';
+import type { TransactionFormatter } from './transaction-formatter.ts';
 
 /** Information about the rest of a history, for analysing a subset of its transactions. */
-export interface Surroundings {
+export interface AnalysisContext {
   /** Whether a transaction outside the subset wrote the value. */
   readonly writtenElsewhere: (key: number, value: number) => boolean;
   /** Overrides `DIRECT_EDGES`, the threshold above which rw edges go through an auxiliary node. */
@@ -16,7 +16,7 @@ export interface Surroundings {
   readonly initialList?: readonly number[];
 }
 
-export const WHOLE_HISTORY: Surroundings = { writtenElsewhere: () => false };
+export const WHOLE_HISTORY: AnalysisContext = { writtenElsewhere: () => false };
 
 /**
  * Infers the dependencies of a list-append history. A list contains its own history, so the longest
@@ -26,12 +26,12 @@ export const WHOLE_HISTORY: Surroundings = { writtenElsewhere: () => false };
 export function analyseLists(
   all: readonly Transaction[],
   keys: ReadonlyMap<number, ListKey>,
-  words: TransactionWords,
-  surroundings = WHOLE_HISTORY,
+  formatter: TransactionFormatter,
+  context = WHOLE_HISTORY,
 ): Dependencies {
-  const analyser = new ListAnalyser(all, words, surroundings);
+  const analyser = new ListAnalyser(all, formatter, context);
   const orders = [...keys.values()].map((key) => analyser.order(key));
-  analyser.choose();
+  analyser.selectTransactions();
   for (const order of orders) analyser.link(order);
   analyser.findFracturedReads(orders);
   return analyser.result();
@@ -53,8 +53,8 @@ function isPrefix(list: Int32Array, elements: readonly number[]): boolean {
 
 class ListAnalyser {
   readonly #all: readonly Transaction[];
-  readonly #words: TransactionWords;
-  readonly #elsewhere: Surroundings['writtenElsewhere'];
+  readonly #formatter: TransactionFormatter;
+  readonly #elsewhere: AnalysisContext['writtenElsewhere'];
   readonly #initial: readonly number[];
   readonly #observed = new Set<number>();
   /** Each transaction's index in the dependency graph, or -1 if it is not in the graph. */
@@ -63,19 +63,23 @@ class ListAnalyser {
   readonly #found: Findings;
   readonly #open: OpenVersions[] = [];
 
-  constructor(all: readonly Transaction[], words: TransactionWords, surroundings: Surroundings) {
+  constructor(
+    all: readonly Transaction[],
+    formatter: TransactionFormatter,
+    context: AnalysisContext,
+  ) {
     this.#all = all;
-    this.#words = words;
-    this.#elsewhere = surroundings.writtenElsewhere;
-    this.#initial = surroundings.initialList ?? [];
-    this.#found = new Findings(all, words, surroundings.directEdges);
+    this.#formatter = formatter;
+    this.#elsewhere = context.writtenElsewhere;
+    this.#initial = context.initialList ?? [];
+    this.#found = new Findings(all, formatter, context.directEdges);
     this.#id = new Int32Array(all.length).fill(-1);
   }
 
   result(): Dependencies {
     return {
       transactions: this.#transactions,
-      joints: this.#found.joints,
+      auxiliaryNodes: this.#found.auxiliaryNodes,
       edges: this.#found.edges,
       open: this.#open,
       atomicEdges: [],
@@ -87,13 +91,13 @@ class ListAnalyser {
    * Selects the transactions of the graph: the committed ones, and any other one whose append was
    * read.
    */
-  choose(): void {
+  selectTransactions(): void {
     for (const [index, transaction] of this.#all.entries()) {
       if (transaction.outcome !== 'committed' && !this.#observed.has(index)) continue;
       this.#id[index] = this.#transactions.length;
       this.#transactions.push(transaction);
     }
-    this.#found.takingPart = this.#transactions.length;
+    this.#found.transactionCount = this.#transactions.length;
   }
 
   /**
@@ -116,14 +120,14 @@ class ListAnalyser {
         'duplicate-elements',
         [order.reader],
         (r) =>
-          `${r} read ${this.#words.key(key.key)} with a duplicate ${this.#words.value(repeated)}: ${this.#words.list(elements)}`,
+          `${r} read ${this.#formatter.key(key.key)} with a duplicate ${this.#formatter.value(repeated)}: ${this.#formatter.list(elements)}`,
       );
     const dirty = new Set<number>();
     if (longest !== undefined) this.#checkElements(longest, key, dirty);
     for (const read of key.reads)
       // If the list is a prefix of the longest one, its elements have already been checked.
       if (!this.#checkRead(read, order)) this.#checkElements(read, key, dirty);
-    this.#checkOwnOrder(order);
+    this.#checkProgramOrder(order);
     return order;
   }
 
@@ -138,7 +142,7 @@ class ListAnalyser {
         'G1c',
         [transaction],
         (t) =>
-          `${t} read ${this.#words.key(key)} containing ${this.#words.value(future)}, which the same transaction appended only later`,
+          `${t} read ${this.#formatter.key(key)} containing ${this.#formatter.value(future)}, which the same transaction appended only later`,
         ['future-read', 'circular-information-flow'],
       );
     else if (!read.internal)
@@ -146,14 +150,14 @@ class ListAnalyser {
         'internal',
         [transaction],
         (t) =>
-          `${t} read ${this.#words.key(key)} as ${this.#words.list(list)}, which contradicts what the same transaction had read and appended before`,
+          `${t} read ${this.#formatter.key(key)} as ${this.#formatter.list(list)}, which contradicts what the same transaction had read and appended before`,
       );
     if (this.#initial.some((element, at) => element !== list[at]))
       this.#found.report(
         'incompatible-order',
         [transaction],
         (t) =>
-          `${t} read ${this.#words.key(key)} as ${this.#words.list(list)}, which does not start with the initial list ${this.#words.list(this.#initial)}`,
+          `${t} read ${this.#formatter.key(key)} as ${this.#formatter.list(list)}, which does not start with the initial list ${this.#formatter.list(this.#initial)}`,
       );
     const fits = isPrefix(list, order.elements);
     if (!fits)
@@ -161,7 +165,7 @@ class ListAnalyser {
         'incompatible-order',
         [transaction, order.reader],
         (a, b) =>
-          `${a} read ${this.#words.key(key)} as ${this.#words.list(list)} and ${b} read it as ${this.#words.list(order.elements)}, but no order of appends produces both`,
+          `${a} read ${this.#formatter.key(key)} as ${this.#formatter.list(list)} and ${b} read it as ${this.#formatter.list(order.elements)}, but no order of appends produces both`,
       );
     const top = list[read.base - 1];
     const append = top === undefined ? undefined : order.key.appends.get(top);
@@ -170,7 +174,7 @@ class ListAnalyser {
         'G1b',
         [append.transaction, transaction],
         (a, b) =>
-          `${b} read ${this.#words.key(key)} up to ${this.#words.value(top!)}, an intermediate state of ${a}, which then appended more to it`,
+          `${b} read ${this.#formatter.key(key)} up to ${this.#formatter.value(top!)}, an intermediate state of ${a}, which then appended more to it`,
       );
     return fits;
   }
@@ -192,7 +196,7 @@ class ListAnalyser {
       const outcome = append === undefined ? 'nowhere' : this.#all[append.transaction]!.outcome;
       if ((outcome !== 'nowhere' && outcome !== 'aborted') || dirty.has(element)) return;
       dirty.add(element);
-      const what = `${this.#words.value(element)} in ${this.#words.key(key)}`;
+      const what = `${this.#formatter.value(element)} in ${this.#formatter.key(key)}`;
       if (append === undefined) {
         this.#found.report(
           'garbage-read',
@@ -215,13 +219,13 @@ class ListAnalyser {
           'dirty-update',
           [append.transaction, updater, transaction],
           (a, u) =>
-            `${u} appended to ${this.#words.key(key)} on top of ${what}, which ${a} had appended, but ${a} aborted`,
+            `${u} appended to ${this.#formatter.key(key)} on top of ${what}, which ${a} had appended, but ${a} aborted`,
         );
     });
   }
 
   /** Checks that each transaction's appends to a key appear in program order and without gaps. */
-  #checkOwnOrder({ key, position, reader }: ListOrder): void {
+  #checkProgramOrder({ key, position, reader }: ListOrder): void {
     const last = new Map<number, number>();
     for (const [element, { transaction }] of key.appends) {
       if (this.#all[transaction]!.outcome === 'aborted') continue;
@@ -232,7 +236,7 @@ class ListAnalyser {
           'incompatible-order',
           [transaction, reader],
           (t, r) =>
-            `${t}'s append to ${this.#words.key(key.key)} before ${this.#words.value(element)} is out of order or missing in the list that ${r} read`,
+            `${t}'s append to ${this.#formatter.key(key.key)} before ${this.#formatter.value(element)} is out of order or missing in the list that ${r} read`,
         );
       last.set(transaction, Math.max(before, at));
     }
@@ -256,7 +260,14 @@ class ListAnalyser {
     for (let at = 0; at < elements.length; at += 1) {
       const last = before[at]!;
       if (last >= 0)
-        this.#found.edge(owners[last]!, owners[at]!, 'ww', key.key, elements[last]!, elements[at]!);
+        this.#found.addEdge(
+          owners[last]!,
+          owners[at]!,
+          'ww',
+          key.key,
+          elements[last]!,
+          elements[at]!,
+        );
     }
     const unread = new Map<number, number>();
     for (const element of key.appends.keys())
@@ -265,7 +276,7 @@ class ListAnalyser {
     const top = before[elements.length]!;
     if (top >= 0)
       for (const [writer, element] of unread)
-        this.#found.edge(owners[top]!, writer, 'ww', key.key, elements[top]!, element);
+        this.#found.addEdge(owners[top]!, writer, 'ww', key.key, elements[top]!, element);
     if (unread.size > 1)
       this.#open.push({
         key: key.key,
@@ -283,12 +294,12 @@ class ListAnalyser {
       const length = Math.min(read.base, elements.length);
       const seen = before[length]!;
       if (seen >= 0)
-        this.#found.edge(owners[seen]!, reader, 'wr', key.key, elements[seen]!, elements[seen]!);
+        this.#found.addEdge(owners[seen]!, reader, 'wr', key.key, elements[seen]!, elements[seen]!);
       const missed = next[length]!;
       // If the reader itself appended the next element, no edge is added: its ww edges already lead
       // to the later versions.
       if (missed >= 0)
-        this.#found.edge(
+        this.#found.addEdge(
           reader,
           owners[missed]!,
           'rw',
@@ -299,7 +310,7 @@ class ListAnalyser {
       else if (ofTop.at(-1) !== reader) ofTop.push(reader);
       if (read.updates && read.internal) this.#findLostUpdate(read, updates);
     }
-    this.#found.missed(ofTop, unread, key.key, elements.at(-1) ?? NOTHING);
+    this.#found.addAntiDependencies(ofTop, unread, key.key, elements.at(-1) ?? NOTHING);
   }
 
   /**
@@ -314,7 +325,7 @@ class ListAnalyser {
         'lost-update',
         [other, transaction],
         (a, b) =>
-          `${a} and ${b} both read ${this.#words.key(key)} as ${this.#words.list(list.slice(0, base))} and appended to it, so neither saw the other's append`,
+          `${a} and ${b} both read ${this.#formatter.key(key)} as ${this.#formatter.list(list.slice(0, base))} and appended to it, so neither saw the other's append`,
       );
   }
 
@@ -322,15 +333,15 @@ class ListAnalyser {
   findFracturedReads(orders: readonly ListOrder[]): void {
     const fractured = new FracturedLists(this.#all, orders);
     const reads = orders.flatMap(({ key }) => key.reads);
-    for (const [transaction, own] of readsOfSeveralKeys(reads, this.#all.length)) {
-      const found = fractured.find(own);
+    for (const [transaction, firstReads] of iterateMultiKeyReads(reads, this.#all.length)) {
+      const found = fractured.find(firstReads);
       if (found === undefined || found.writer === transaction) continue;
       const { writer, seen, missed } = found;
       this.#found.report(
         'fractured-read',
         [writer, transaction],
         (a, b) =>
-          `${b} read ${this.#words.value(seen.element)} in ${this.#words.key(seen.key)}, which ${a} appended, but not ${this.#words.value(missed.element)} in ${this.#words.key(missed.key)}, which ${a} also appended`,
+          `${b} read ${this.#formatter.value(seen.element)} in ${this.#formatter.key(seen.key)}, which ${a} appended, but not ${this.#formatter.value(missed.element)} in ${this.#formatter.key(missed.key)}, which ${a} also appended`,
       );
     }
   }

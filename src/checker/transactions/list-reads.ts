@@ -87,9 +87,9 @@ function collectReads(
   const appended = new Map<number, number[]>();
   for (const { f, key, value } of steps) {
     if (f === 'read') continue;
-    const own = appended.get(key);
-    if (own === undefined) appended.set(key, [value]);
-    else own.push(value);
+    const appends = appended.get(key);
+    if (appends === undefined) appended.set(key, [value]);
+    else appends.push(value);
   }
   /**
    * The number of appends that the transaction has made to each key so far. `found` holds its first
@@ -103,9 +103,9 @@ function collectReads(
       continue;
     }
     const list = value as Int32Array;
-    const own = appended.get(key) ?? [];
+    const appends = appended.get(key) ?? [];
     const count = done.get(key) ?? 0;
-    const ownSeen = endsWith(list, own, count);
+    const ownSeen = endsWith(list, appends, count);
     const base = ownSeen ? list.length - count : list.length;
     const before = found.get(key);
     const read = {
@@ -113,25 +113,26 @@ function collectReads(
       key,
       list,
       base,
-      updates: own.length > 0,
-      internal: ownSeen && (before === undefined || sameStart(before, list, base)),
-      future: own.length > count ? own.slice(count).find((e) => list.includes(e)) : undefined,
+      updates: appends.length > 0,
+      internal: ownSeen && (before === undefined || hasSamePrefix(before, list, base)),
+      future:
+        appends.length > count ? appends.slice(count).find((e) => list.includes(e)) : undefined,
     };
     if (before === undefined) found.set(key, read);
     at(key).reads.push(read);
   }
 }
 
-const sameStart = (before: ListRead, list: Int32Array, base: number): boolean => {
+const hasSamePrefix = (before: ListRead, list: Int32Array, base: number): boolean => {
   if (before.base !== base) return false;
   for (let at = 0; at < base; at += 1) if (before.list[at] !== list[at]) return false;
   return true;
 };
 
 /** Whether the list ends with the first `count` elements of `appends`. */
-const endsWith = (list: Int32Array, own: readonly number[], count: number): boolean => {
+const endsWith = (list: Int32Array, appends: readonly number[], count: number): boolean => {
   const start = list.length - count;
   if (start < 0) return false;
-  for (let at = 0; at < count; at += 1) if (list[start + at] !== own[at]) return false;
+  for (let at = 0; at < count; at += 1) if (list[start + at] !== appends[at]) return false;
   return true;
 };

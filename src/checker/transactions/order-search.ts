@@ -14,7 +14,7 @@ export interface OrderRules {
    * Reports violated constraints that involve the `moved` nodes, or any nodes if that is undefined.
    * `rank` is the current order. Returns the amount of work done.
    */
-  readonly broken: (
+  readonly reportViolations: (
     rank: Int32Array,
     moved: readonly number[] | undefined,
     report: ReportRule,
@@ -100,13 +100,13 @@ class OrderSearch {
     const report: ReportRule = (a, b, c, d) => {
       pending.push(a, b, c, d);
     };
-    this.#work += this.#rules.broken(rank, undefined, report);
+    this.#work += this.#rules.reportViolations(rank, undefined, report);
     for (;;) {
       const work = this.#work + this.#order.work;
       if (pending.length === 0) {
         if (moved.length === 0) return { kind: 'order', work, decisions: this.#decisions };
         const since = moved.splice(0);
-        this.#work += since.length + this.#rules.broken(rank, since, report);
+        this.#work += since.length + this.#rules.reportViolations(rank, since, report);
         continue;
       }
       if (work > budget) return { kind: 'budget', work, open: pending.length / 4 };
@@ -118,14 +118,14 @@ class OrderSearch {
       // Keep the constraint on the stack until the order satisfies it, because backtracking may
       // undo the repair.
       pending.push(a, b, c, d);
-      let conflict = this.#mend(a, b, c, d) ?? this.#propagate();
+      let conflict = this.#repair(a, b, c, d) ?? this.#propagate();
       while (conflict !== undefined) {
         const learnt = this.#learn(conflict);
         if (learnt === undefined)
           return {
             kind: 'contradiction',
             work: this.#work + this.#order.work,
-            nodes: this.#involved(conflict),
+            nodes: this.#collectNodes(conflict),
           };
         conflict = this.#assign(learnt.literals[0]!, learnt) ?? this.#propagate();
       }
@@ -136,7 +136,7 @@ class OrderSearch {
    * Satisfies a violated constraint. It first tries the alternative whose nodes are closer in the
    * current order.
    */
-  #mend(a: number, b: number, c: number, d: number): Clause | undefined {
+  #repair(a: number, b: number, c: number, d: number): Clause | undefined {
     const one = this.#literal(a, b);
     const other = this.#literal(c, d);
     const rule: Clause = { literals: [one, other], nodes: [a, b, c, d], parents: NO_PARENTS };
@@ -223,7 +223,7 @@ class OrderSearch {
       this.#propagated += 1;
       const watching = this.#watches[wrong];
       if (watching === undefined) continue;
-      let kept = 0;
+      let retained = 0;
       for (let at = 0; at < watching.length; at += 1) {
         const clause = watching[at]!;
         const { literals } = clause;
@@ -231,23 +231,23 @@ class OrderSearch {
         if (literals[0] === wrong) [literals[0], literals[1]] = [literals[1]!, wrong];
         const first = literals[0]!;
         if (this.#valueOf(first) <= 0) {
-          const other = literals.findIndex((one, place) => place > 1 && this.#valueOf(one) >= 0);
+          const other = literals.findIndex((one, index) => index > 1 && this.#valueOf(one) >= 0);
           if (other > 0) {
             [literals[1], literals[other]] = [literals[other]!, wrong];
             this.#watchBy(literals[1], clause);
             continue;
           }
         }
-        watching[kept++] = clause;
+        watching[retained++] = clause;
         const value = this.#valueOf(first);
         if (value > 0) continue;
         const conflict = value < 0 ? clause : this.#assign(first, clause);
         if (conflict === undefined) continue;
-        while ((at += 1) < watching.length) watching[kept++] = watching[at]!;
-        watching.length = kept;
+        while ((at += 1) < watching.length) watching[retained++] = watching[at]!;
+        watching.length = retained;
         return conflict;
       }
-      if (kept < watching.length) watching.length = kept;
+      if (retained < watching.length) watching.length = retained;
     }
     return undefined;
   }
@@ -316,7 +316,7 @@ class OrderSearch {
   }
 
   /** Collects the nodes of all clauses from which a top-level conflict was derived. */
-  #involved(conflict: Clause): number[] {
+  #collectNodes(conflict: Clause): number[] {
     const clauses = new Set([conflict]);
     const nodes = new Set<number>();
     for (const clause of clauses) {

@@ -1,9 +1,9 @@
 import { NOTHING, type Dependencies, type Dependency, type OpenVersions } from './dependency.ts';
 import { Findings } from './findings.ts';
-import { readsOfSeveralKeys } from './first-reads.ts';
-import { WHOLE_HISTORY, type Surroundings } from './list-append.ts';
+import { iterateMultiKeyReads } from './first-reads.ts';
+import { WHOLE_HISTORY, type AnalysisContext } from './list-append.ts';
 import type { Transaction } from './transaction.ts';
-import type { TransactionWords } from './transaction-words.ts';
+import type { TransactionFormatter } from './transaction-formatter.ts';
 
 interface Write {
   readonly transaction: number;
@@ -42,17 +42,17 @@ export interface WrittenTwice {
 export function analyseRegisters(
   all: readonly Transaction[],
   initial: number,
-  words: TransactionWords,
-  surroundings = WHOLE_HISTORY,
+  formatter: TransactionFormatter,
+  context = WHOLE_HISTORY,
 ): Dependencies | WrittenTwice {
-  const analyser = new RegisterAnalyser(all, initial, words, surroundings);
+  const analyser = new RegisterAnalyser(all, initial, formatter, context);
   return analyser.collect() ?? analyser.run();
 }
 
 class RegisterAnalyser {
   readonly #all: readonly Transaction[];
   readonly #initial: number;
-  readonly #words: TransactionWords;
+  readonly #formatter: TransactionFormatter;
   readonly #registers = new Map<number, Register>();
   /**
    * `#id` maps a transaction to its index in the dependency graph, or -1. `#index` is the inverse.
@@ -66,13 +66,13 @@ class RegisterAnalyser {
   constructor(
     all: readonly Transaction[],
     initial: number,
-    words: TransactionWords,
-    surroundings: Surroundings,
+    formatter: TransactionFormatter,
+    context: AnalysisContext,
   ) {
     this.#all = all;
     this.#initial = initial;
-    this.#words = words;
-    this.#found = new Findings(all, words, surroundings.directEdges);
+    this.#formatter = formatter;
+    this.#found = new Findings(all, formatter, context.directEdges);
     this.#id = new Int32Array(all.length).fill(-1);
   }
 
@@ -116,7 +116,7 @@ class RegisterAnalyser {
       this.#index.push(index);
       transactions.push(transaction);
     }
-    this.#found.takingPart = transactions.length;
+    this.#found.transactionCount = transactions.length;
     for (const register of this.#registers.values()) {
       this.#checkReads(register);
       this.#link(register);
@@ -124,7 +124,7 @@ class RegisterAnalyser {
     this.#linkAtomically();
     return {
       transactions,
-      joints: this.#found.joints,
+      auxiliaryNodes: this.#found.auxiliaryNodes,
       edges: this.#found.edges,
       open: this.#open,
       atomicEdges: this.#atomicEdges,
@@ -151,16 +151,16 @@ class RegisterAnalyser {
     for (const { f, key, value } of transaction.steps) {
       if (f !== 'read') {
         last.set(key, { value, written: true });
-        const own = written.get(key);
-        if (own === undefined) written.set(key, new Set([value]));
-        else own.add(value);
+        const local = written.get(key);
+        if (local === undefined) written.set(key, new Set([value]));
+        else local.add(value);
         continue;
       }
       const register = this.#register(key);
       const seen = value as number;
       const before = last.get(key);
-      const own = written.get(key)?.has(seen) ?? false;
-      if (!own && register.writes.get(seen)?.transaction === index) {
+      const local = written.get(key)?.has(seen) ?? false;
+      if (!local && register.writes.get(seen)?.transaction === index) {
         this.#found.report(
           'G1c',
           [index],
@@ -177,7 +177,7 @@ class RegisterAnalyser {
           (t) =>
             `${t} read ${this.#version(key, seen)} although the same transaction had ${before.written ? 'written' : 'read'} ${this.#version(key, before.value)} before`,
         );
-      if (own) continue;
+      if (local) continue;
       if (before === undefined) last.set(key, { value: seen, written: false });
       else if (before.value === seen) continue;
       register.reads.push({ transaction: index, key, value: seen, first: before === undefined });
@@ -185,7 +185,7 @@ class RegisterAnalyser {
   }
 
   #version(key: number, value: number): string {
-    return `${this.#words.key(key)} = ${this.#words.value(value)}`;
+    return `${this.#formatter.key(key)} = ${this.#formatter.value(value)}`;
   }
 
   #checkReads({ key, writes, reads }: Register): void {
@@ -231,7 +231,7 @@ class RegisterAnalyser {
     for (const [value, list] of readers) {
       const write = writes.get(value);
       const writer = write === undefined ? -1 : this.#id[write.transaction]!;
-      for (const reader of list) this.#found.edge(writer, reader, 'wr', key, value, value);
+      for (const reader of list) this.#found.addEdge(writer, reader, 'wr', key, value, value);
       // Every write follows the initial version, and a read-modify-write follows the version that
       // it read.
       const updaters = new Map<number, number>();
@@ -239,12 +239,12 @@ class RegisterAnalyser {
         const later = left.get(reader);
         if (later !== undefined && reader !== writer) updaters.set(reader, later);
       }
-      if (value === this.#initial) this.#found.missed(list, left, key, NOTHING);
+      if (value === this.#initial) this.#found.addAntiDependencies(list, left, key, NOTHING);
       else if (writer >= 0 && left.get(writer) === value && updaters.size > 0)
-        this.#found.missed(list, updaters, key, value);
+        this.#found.addAntiDependencies(list, updaters, key, value);
       if (updaters.size > 1) this.#reportLostUpdate(key, value, updaters);
     }
-    if (left.size > 1) this.#open.push(openVersions(key, left, readers));
+    if (left.size > 1) this.#open.push(toOpenVersions(key, left, readers));
   }
 
   #reportLostUpdate(key: number, value: number, updaters: ReadonlyMap<number, number>): void {
@@ -253,7 +253,7 @@ class RegisterAnalyser {
       'lost-update',
       [this.#index[a]!, this.#index[b]!],
       (first, second) =>
-        `${first} and ${second} both read ${this.#version(key, value)} and both wrote ${this.#words.key(key)}, so one overwrote the other's update without seeing it`,
+        `${first} and ${second} both read ${this.#version(key, value)} and both wrote ${this.#formatter.key(key)}, so one overwrote the other's update without seeing it`,
     );
   }
 
@@ -265,13 +265,13 @@ class RegisterAnalyser {
     const first = [...this.#registers.values()].flatMap(({ reads }) =>
       reads.filter((read) => read.first),
     );
-    for (const [reader, values] of readsOfSeveralKeys(first, this.#all.length)) {
+    for (const [reader, values] of iterateMultiKeyReads(first, this.#all.length)) {
       const sources = new Set<number>();
       for (const { key, value } of values.values()) {
         const source = this.#registers.get(key)!.writes.get(value)?.transaction;
         if (source === undefined || source === reader || sources.has(source)) continue;
         sources.add(source);
-        this.#seeWhole(reader, values, source, { key, value });
+        this.#requireAtomicVisibility(reader, values, source, { key, value });
       }
     }
   }
@@ -280,7 +280,7 @@ class RegisterAnalyser {
    * Adds the constraints for a `reader` that saw one write of `source`, and so must see its other
    * writes or newer versions.
    */
-  #seeWhole(
+  #requireAtomicVisibility(
     reader: number,
     values: ReadonlyMap<number, RegisterRead>,
     source: number,
@@ -297,7 +297,7 @@ class RegisterAnalyser {
           'fractured-read',
           [source, reader],
           (a, t) =>
-            `${t} read ${this.#version(seen.key, seen.value)} from ${a}, but read the initial value of ${this.#words.key(key)}, although ${a} had also written ${this.#version(key, written)}`,
+            `${t} read ${this.#version(seen.key, seen.value)} from ${a}, but read the initial value of ${this.#formatter.key(key)}, although ${a} had also written ${this.#version(key, written)}`,
         );
         continue;
       }
@@ -318,7 +318,7 @@ class RegisterAnalyser {
   }
 }
 
-function openVersions(
+function toOpenVersions(
   key: number,
   left: ReadonlyMap<number, number>,
   readersOf: ReadonlyMap<number, readonly number[]>,
@@ -327,10 +327,10 @@ function openVersions(
   const values = [...left.values()];
   const readers: number[] = [];
   const read: number[] = [];
-  for (const [place, value] of values.entries())
+  for (const [index, value] of values.entries())
     for (const reader of readersOf.get(value) ?? []) {
       readers.push(reader);
-      read.push(place);
+      read.push(index);
     }
   return { key, writers, values, readers, read };
 }

@@ -11,7 +11,7 @@ export type Follows = (from: number, to: number, type: SessionOrder) => void;
  * The maximum number of order edges per transaction: one for its process, one at its start and two
  * at its completion.
  */
-export const MOST_ORDER_EDGES = 4;
+export const MAX_ORDER_EDGES = 4;
 
 /**
  * Whether `a` completed before `b` started. A transaction with an unknown outcome never completes.
@@ -23,21 +23,21 @@ export const endedBefore = (a: Transaction, b: Transaction): boolean =>
  * Emits the edges of process order, or of real-time order, which includes it. Returns the number of
  * auxiliary nodes used.
  */
-export function orderEdges(
+export function emitOrderEdges(
   transactions: readonly Transaction[],
   order: SessionOrder,
-  firstJoint: number,
+  firstAuxiliary: number,
   follows: Follows,
 ): number {
-  processEdges(transactions, follows);
-  return order === 'process' ? 0 : realtimeEdges(transactions, firstJoint, follows);
+  emitProcessEdges(transactions, follows);
+  return order === 'process' ? 0 : emitRealTimeEdges(transactions, firstAuxiliary, follows);
 }
 
 /**
  * Links consecutive transactions of each process. One with an unknown outcome has no successor,
  * because it may take effect later.
  */
-function processEdges(transactions: readonly Transaction[], follows: Follows): void {
+function emitProcessEdges(transactions: readonly Transaction[], follows: Follows): void {
   const last = new Map<number, number>();
   for (let to = 0; to < transactions.length; to += 1) {
     const { process, complete } = transactions[to]!;
@@ -52,41 +52,42 @@ function processEdges(transactions: readonly Transaction[], follows: Follows): v
  * completing transaction links to the current node, which links to those that start later. This
  * needs a linear number of edges.
  */
-function realtimeEdges(
+function emitRealTimeEdges(
   transactions: readonly Transaction[],
-  firstJoint: number,
+  firstAuxiliary: number,
   follows: Follows,
 ): number {
-  const places = 2 * transactions.length;
-  const events = new Float64Array(places);
+  const eventCount = 2 * transactions.length;
+  const events = new Float64Array(eventCount);
   let count = 0;
   for (let id = 0; id < transactions.length; id += 1) {
     const { invoke, complete } = transactions[id]!;
-    if (invoke >= 0) events[count++] = invoke * places + 2 * id;
-    if (complete !== NEVER) events[count++] = complete * places + 2 * id + 1;
+    if (invoke >= 0) events[count++] = invoke * eventCount + 2 * id;
+    if (complete !== NEVER) events[count++] = complete * eventCount + 2 * id + 1;
   }
   events.subarray(0, count).sort((a, b) => a - b);
-  let joints = 0;
+  let timeNodes = 0;
   /**
    * Whether a transaction has started since the current time node was created, so that the next
    * completion needs a new node.
    */
   let left = true;
   for (let at = 0; at < count; at += 1) {
-    const place = events[at]! % places;
-    const id = place >> 1;
-    if ((place & 1) === 0) {
-      if (joints === 0) continue;
-      follows(firstJoint + joints - 1, id, 'realtime');
+    const event = events[at]! % eventCount;
+    const id = event >> 1;
+    if ((event & 1) === 0) {
+      if (timeNodes === 0) continue;
+      follows(firstAuxiliary + timeNodes - 1, id, 'realtime');
       left = true;
     } else {
       if (left) {
-        joints += 1;
-        if (joints > 1) follows(firstJoint + joints - 2, firstJoint + joints - 1, 'realtime');
+        timeNodes += 1;
+        if (timeNodes > 1)
+          follows(firstAuxiliary + timeNodes - 2, firstAuxiliary + timeNodes - 1, 'realtime');
         left = false;
       }
-      follows(id, firstJoint + joints - 1, 'realtime');
+      follows(id, firstAuxiliary + timeNodes - 1, 'realtime');
     }
   }
-  return joints;
+  return timeNodes;
 }

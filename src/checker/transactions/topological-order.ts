@@ -1,28 +1,28 @@
-import { adjacency, type Digraph } from './components.ts';
+import { buildAdjacency, type Digraph } from './components.ts';
 
 /**
  * Returns each node's rank in a topological order that always picks the available node with the
  * lowest preference. Nodes on or after a cycle get -1.
  */
-export function topologicalOrder(graph: Digraph, preference: Float64Array): Int32Array {
-  const out = adjacency(graph.nodes, graph.from);
+export function sortTopologically(graph: Digraph, preference: Float64Array): Int32Array {
+  const out = buildAdjacency(graph.nodes, graph.from);
   const indegree = new Int32Array(graph.nodes);
   for (const to of graph.to) indegree[to]! += 1;
   // A plain array is used because its sort is adaptive, and the input is nearly sorted.
   const byPreference = Array.from({ length: graph.nodes }, (_, node) => node);
   byPreference.sort((a, b) => preference[a]! - preference[b]! || a - b);
-  const place = new Int32Array(graph.nodes);
-  byPreference.forEach((node, index) => (place[node] = index));
+  const position = new Int32Array(graph.nodes);
+  byPreference.forEach((node, index) => (position[node] = index));
   const ready = new MinHeap();
   for (let node = 0; node < graph.nodes; node += 1)
-    if (indegree[node] === 0) ready.push(place[node]!);
+    if (indegree[node] === 0) ready.push(position[node]!);
   const rank = new Int32Array(graph.nodes).fill(-1);
   for (let next = 0; ready.size > 0; next += 1) {
     const node = byPreference[ready.pop()]!;
     rank[node] = next;
     for (let at = out.start[node]!; at < out.start[node + 1]!; at += 1) {
       const to = graph.to[out.edges[at]!]!;
-      if ((indegree[to]! -= 1) === 0) ready.push(place[to]!);
+      if ((indegree[to]! -= 1) === 0) ready.push(position[to]!);
     }
   }
   return rank;

@@ -1,7 +1,7 @@
 import type { History } from '../../history/history.ts';
 import { NEVER } from '../../history/history.ts';
 import { analyse, type TransactionAnalysis } from './analysis.ts';
-import { IsolationJudge, type IsolationLevel } from './isolation.ts';
+import { IsolationChecker, type IsolationLevel } from './isolation.ts';
 import type { Transaction } from './transaction.ts';
 
 export type Analysed = Extract<TransactionAnalysis, { kind: 'list-append' | 'rw-register' }>;
@@ -15,9 +15,9 @@ export interface TransactionCore {
 /** The search budget for one shrinking trial, in steps. */
 const TRIAL_WORK = 2_000_000;
 /** The maximum number of shrinking trials per counterexample. */
-const MOST_TRIALS = 400;
+const MAX_TRIALS = 400;
 /** The largest set of transactions from which shrinking may start. */
-const MOST_TRANSACTIONS = 2_000;
+const MAX_TRANSACTIONS = 2_000;
 
 /**
  * Finds a small set of transactions that violates an isolation level whatever the others did. A
@@ -71,7 +71,7 @@ export class TransactionCores {
     const { all } = this.#whole;
     const named = all.filter(({ operation }) => wanted.has(operation));
     for (const candidates of [named, this.#withReaders(named), all])
-      if (candidates.length <= MOST_TRANSACTIONS && this.#violates(level, candidates))
+      if (candidates.length <= MAX_TRANSACTIONS && this.#violates(level, candidates))
         return this.#reduce(level, candidates);
     return undefined;
   }
@@ -95,7 +95,7 @@ export class TransactionCores {
     let trials = 0;
     for (let size = current.length >> 1; size > 0;) {
       let changed = false;
-      for (let at = current.length; at > 0 && trials < MOST_TRIALS;) {
+      for (let at = current.length; at > 0 && trials < MAX_TRIALS;) {
         const from = Math.max(0, at - size);
         const rest = [...current.slice(0, from), ...current.slice(at)];
         at = from;
@@ -105,19 +105,19 @@ export class TransactionCores {
         changed = true;
       }
       if (size > 1) size >>= 1;
-      else if (!changed || trials >= MOST_TRIALS) break;
+      else if (!changed || trials >= MAX_TRIALS) break;
     }
-    const analysis = this.#analysed(current) as Analysed;
-    return { transactions: current, analysis, minimal: trials < MOST_TRIALS };
+    const analysis = this.#analyseSubset(current) as Analysed;
+    return { transactions: current, analysis, minimal: trials < MAX_TRIALS };
   }
 
   #violates(level: IsolationLevel, some: readonly Transaction[]): boolean {
-    const part = this.#analysed(some);
+    const part = this.#analyseSubset(some);
     if (part.kind === 'not judged') return false;
-    return new IsolationJudge(part.dependencies, TRIAL_WORK).judge(level).verdict === 'violated';
+    return new IsolationChecker(part.dependencies, TRIAL_WORK).check(level).verdict === 'violated';
   }
 
-  #analysed(some: readonly Transaction[]): TransactionAnalysis {
+  #analyseSubset(some: readonly Transaction[]): TransactionAnalysis {
     const { kind } = this.#whole;
     return analyse(this.#history, kind, kind === 'list-append' ? some : this.#withSources(some), {
       writtenElsewhere: (key, value) => this.#writers.get(key)?.has(value) ?? false,

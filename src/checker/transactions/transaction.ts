@@ -2,8 +2,8 @@ import { HistoryError } from '../../history/history-error.ts';
 import { FAIL, INFO, NEVER, OK, type History } from '../../history/history.ts';
 import {
   APPEND_STEP,
-  functionOf,
-  OF_LIST,
+  decodeFunction,
+  LIST_FLAG,
   READ_STEP,
   STEP_LENGTH,
   WRITE_STEP,
@@ -35,7 +35,7 @@ export interface Transaction {
   readonly complete: number;
 }
 
-export type TransactionReading =
+export type ParsedTransactions =
   | {
       readonly kind: 'list-append' | 'rw-register';
       readonly transactions: readonly Transaction[];
@@ -58,26 +58,26 @@ const EMPTY_LIST = new Int32Array(0);
  * means the empty list.
  * @throws HistoryError if a micro-operation has another shape.
  */
-export function transactionsOf(history: History): TransactionReading {
+export function parseTransactions(history: History): ParsedTransactions {
   const { columns } = history;
-  const stranger = columns.f.findIndex((f) => !isTransaction(columns.functions[f]!));
-  if (stranger >= 0)
+  const unsupported = columns.f.findIndex((f) => !isTransaction(columns.functions[f]!));
+  if (unsupported >= 0)
     return {
       kind: 'not transactions',
-      reason: `operation "${columns.functions[columns.f[stranger]!]!}" (#${stranger}) is not a txn`,
+      reason: `operation "${columns.functions[columns.f[unsupported]!]!}" (#${unsupported}) is not a txn`,
     };
   const packed = new Int32Array(history.length);
   let appends = -1;
   let writes = -1;
   let readsList = false;
   for (let index = 0; index < history.length; index += 1) {
-    packed[index] = stepsOf(history, index);
+    packed[index] = findPackedSteps(history, index);
     const steps = history.values.transactions.steps.at(packed[index]!);
     for (let at = 0; at < steps.length; at += STEP_LENGTH) {
-      const f = functionOf(steps[at]!);
+      const f = decodeFunction(steps[at]!);
       if (f === APPEND_STEP) appends = index;
       else if (f === WRITE_STEP) writes = index;
-      else if (steps[at]! >= OF_LIST) readsList = true;
+      else if (steps[at]! >= LIST_FLAG) readsList = true;
     }
   }
   if (appends >= 0 && writes >= 0)
@@ -95,7 +95,7 @@ export function transactionsOf(history: History): TransactionReading {
       operation: index,
       process: columns.process[index]!,
       outcome,
-      steps: microOperations(history, index, id, lists, outcome),
+      steps: unpackMicroOperations(history, index, id, lists, outcome),
       invoke: columns.invoke[index]!,
       complete: status === INFO ? NEVER : columns.complete[index]!,
     };
@@ -110,26 +110,26 @@ const isTransaction = (name: string): boolean => name === 'txn' || name === '';
  * Returns the ID of an operation's packed micro-operations, from its result or, if it has none,
  * from its argument.
  */
-function stepsOf(history: History, index: number): number {
+function findPackedSteps(history: History, index: number): number {
   const { columns, values } = history;
   const ok = columns.status[index] === OK;
-  const answer = ok ? columns.output[index]! : ABSENT;
-  if (answer !== ABSENT && answer !== NULL_VALUE) return packedOf(history, index, answer);
-  const asked = packedOf(history, index, columns.input[index]!);
+  const result = ok ? columns.output[index]! : ABSENT;
+  if (result !== ABSENT && result !== NULL_VALUE) return packTransaction(history, index, result);
+  const request = packTransaction(history, index, columns.input[index]!);
   const isRead = (f: number, at: number): boolean =>
-    at % STEP_LENGTH === 0 && functionOf(f) === READ_STEP;
+    at % STEP_LENGTH === 0 && decodeFunction(f) === READ_STEP;
   // A write-only transaction needs no result. A successful read without one is an error, which
   // packTransaction() throws.
-  return ok && values.transactions.steps.at(asked).some(isRead)
-    ? packedOf(history, index, answer)
-    : asked;
+  return ok && values.transactions.steps.at(request).some(isRead)
+    ? packTransaction(history, index, result)
+    : request;
 }
 
 /**
  * Returns the packed ID of a transaction. The common spelling was packed during recording, and any
  * other is packed here.
  */
-function packedOf(history: History, index: number, code: number): number {
+function packTransaction(history: History, index: number, code: number): number {
   const { values } = history;
   const known = values.packedNumber(code);
   if (known !== undefined) return known;
@@ -152,7 +152,7 @@ function packedOf(history: History, index: number, code: number): number {
 }
 
 /** Unpacks the micro-operations of a transaction, omitting the reads unless it committed. */
-function microOperations(
+function unpackMicroOperations(
   history: History,
   index: number,
   id: number,
@@ -164,8 +164,8 @@ function microOperations(
   const packed = transactions.steps.at(id);
   const steps: MicroOperation[] = [];
   for (let at = 0; at < packed.length; at += STEP_LENGTH) {
-    const f = functionOf(packed[at]!);
-    const isList = packed[at]! >= OF_LIST;
+    const f = decodeFunction(packed[at]!);
+    const isList = packed[at]! >= LIST_FLAG;
     const key = packed[at + 1]!;
     const code = packed[at + 2]!;
     if (f === READ_STEP && outcome !== 'committed') continue;

@@ -4,11 +4,11 @@ import type { MicroOperation, Transaction } from './transaction.ts';
  * Reduces a history to the part that read uncommitted constrains. Dirty reads are allowed at that
  * level, so it drops the uncommitted transactions and all reads of their values.
  */
-export function committedAlone(all: readonly Transaction[]): readonly Transaction[] {
+export function keepCommitted(all: readonly Transaction[]): readonly Transaction[] {
   const committed = all.filter(({ outcome }) => outcome === 'committed');
   if (committed.length === all.length) return all;
-  const dirty = writtenBy(all.filter(({ outcome }) => outcome !== 'committed'));
-  for (const [key, values] of writtenBy(committed))
+  const dirty = collectWrites(all.filter(({ outcome }) => outcome !== 'committed'));
+  for (const [key, values] of collectWrites(committed))
     for (const value of values) dirty.get(key)?.delete(value);
   if ([...dirty.values()].every(({ size }) => size === 0)) return committed;
   // Few transactions have dirty reads, so only those are copied.
@@ -21,7 +21,7 @@ export function committedAlone(all: readonly Transaction[]): readonly Transactio
 
 type Written = ReadonlyMap<number, Set<number>>;
 
-function writtenBy(transactions: readonly Transaction[]): Written {
+function collectWrites(transactions: readonly Transaction[]): Written {
   const written = new Map<number, Set<number>>();
   for (const { steps } of transactions)
     for (const { f, key, value } of steps) {

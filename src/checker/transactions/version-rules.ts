@@ -1,4 +1,4 @@
-import { adjacency, type Adjacency } from './components.ts';
+import { buildAdjacency, type Adjacency } from './components.ts';
 import type { OpenVersions } from './dependency.ts';
 import type { TransactionNodes } from './event-graph.ts';
 import type { OrderRules, ReportRule } from './order-search.ts';
@@ -51,14 +51,18 @@ export class VersionRules implements OrderRules {
       for (const [index, reader] of readers.entries()) note(reader, key, read[index]!);
     }
     this.#touchedIn = new Int32Array(this.#firstVersion[relevant.length]!);
-    this.#of = adjacency(transactions, owner);
+    this.#of = buildAdjacency(transactions, owner);
   }
 
   get size(): number {
     return this.#keys.length;
   }
 
-  broken(rank: Int32Array, moved: readonly number[] | undefined, report: ReportRule): number {
+  reportViolations(
+    rank: Int32Array,
+    moved: readonly number[] | undefined,
+    report: ReportRule,
+  ): number {
     let work = 0;
     if (moved === undefined) {
       for (const key of this.#keys) work += key.checkAll(rank, report);
@@ -97,7 +101,7 @@ class KeyVersions {
   readonly #snapshots: boolean;
   /** The version at each position in commit order. `#position` is the inverse. */
   readonly #sorted: Int32Array;
-  readonly #place: Int32Array;
+  readonly #position: Int32Array;
 
   constructor(
     { writers, readers, read }: OpenVersions,
@@ -106,20 +110,20 @@ class KeyVersions {
   ) {
     this.#writers = writers;
     this.#readers = readers;
-    this.#reads = adjacency(writers.length, new Int32Array(read));
+    this.#reads = buildAdjacency(writers.length, new Int32Array(read));
     this.#nodes = nodes;
     this.#snapshots = snapshots;
     this.#sorted = Int32Array.from(writers.keys());
-    this.#place = new Int32Array(writers.length);
+    this.#position = new Int32Array(writers.length);
   }
 
   checkAll(rank: Int32Array, report: ReportRule): number {
-    const committed = (version: number): number => this.#committed(rank, version);
+    const committed = (version: number): number => this.#getCommitRank(rank, version);
     this.#sorted.sort((a, b) => committed(a) - committed(b));
     let work = 0;
-    for (let place = 0; place < this.#sorted.length; place += 1) {
-      this.#place[this.#sorted[place]!] = place;
-      work += this.#check(rank, place, report);
+    for (let position = 0; position < this.#sorted.length; position += 1) {
+      this.#position[this.#sorted[position]!] = position;
+      work += this.#check(rank, position, report);
     }
     return work;
   }
@@ -128,24 +132,24 @@ class KeyVersions {
   checkSome(rank: Int32Array, versions: readonly number[], report: ReportRule): number {
     let first = this.#sorted.length;
     let last = 0;
-    const places: number[] = [];
+    const positions: number[] = [];
     for (const version of versions) {
-      const place = this.#place[version]!;
-      places.push(place);
-      first = Math.min(first, place);
-      last = Math.max(last, place);
+      const position = this.#position[version]!;
+      positions.push(position);
+      first = Math.min(first, position);
+      last = Math.max(last, position);
     }
     const [from, to] = this.#sort(rank, first, last);
-    for (let place = from; place <= to; place += 1) places.push(place);
+    for (let position = from; position <= to; position += 1) positions.push(position);
     let work = 0;
-    for (const place of places) {
-      if (place > 0) work += this.#check(rank, place - 1, report);
-      work += this.#check(rank, place, report);
+    for (const position of positions) {
+      if (position > 0) work += this.#check(rank, position - 1, report);
+      work += this.#check(rank, position, report);
     }
     return work;
   }
 
-  #committed(rank: Int32Array, version: number): number {
+  #getCommitRank(rank: Int32Array, version: number): number {
     return rank[this.#nodes.commit(this.#writers[version]!)]!;
   }
 
@@ -159,17 +163,17 @@ class KeyVersions {
     let to = -1;
     for (let next = Math.max(1, first); next < sorted.length; next += 1) {
       const version = sorted[next]!;
-      const committed = this.#committed(rank, version);
-      let place = next;
-      while (place > 0 && this.#committed(rank, sorted[place - 1]!) > committed) {
-        sorted[place] = sorted[place - 1]!;
-        this.#place[sorted[place]!] = place;
-        place -= 1;
+      const committed = this.#getCommitRank(rank, version);
+      let position = next;
+      while (position > 0 && this.#getCommitRank(rank, sorted[position - 1]!) > committed) {
+        sorted[position] = sorted[position - 1]!;
+        this.#position[sorted[position]!] = position;
+        position -= 1;
       }
-      if (place < next) {
-        sorted[place] = version;
-        this.#place[version] = place;
-        from = Math.min(from, place);
+      if (position < next) {
+        sorted[position] = version;
+        this.#position[version] = position;
+        from = Math.min(from, position);
         to = next;
       } else if (next > last) break;
     }
@@ -180,12 +184,12 @@ class KeyVersions {
    * Checks the writer at one position, and the readers of its version, against the next writer.
    * Returns the work done.
    */
-  #check(rank: Int32Array, place: number, report: ReportRule): number {
+  #check(rank: Int32Array, position: number, report: ReportRule): number {
     const { start, commit } = this.#nodes;
-    const version = this.#sorted[place]!;
+    const version = this.#sorted[position]!;
     const writer = this.#writers[version]!;
-    if (place + 1 === this.#sorted.length) return 1;
-    const next = this.#writers[this.#sorted[place + 1]!]!;
+    if (position + 1 === this.#sorted.length) return 1;
+    const next = this.#writers[this.#sorted[position + 1]!]!;
     if (this.#snapshots && rank[start(next)]! < rank[commit(writer)]!)
       report(commit(writer), start(next), commit(next), start(writer));
     // Only the latest of the readers that come too late is reported. The others are found after
@@ -196,7 +200,7 @@ class KeyVersions {
     const to = this.#reads.start[version + 1]!;
     for (let at = from; at < to; at += 1) {
       const reader = this.#readers[this.#reads.edges[at]!]!;
-      const follower = reader === next ? (this.#writers[this.#sorted[place + 2]!] ?? -1) : next;
+      const follower = reader === next ? (this.#writers[this.#sorted[position + 2]!] ?? -1) : next;
       if (follower < 0 || rank[start(reader)]! < rank[commit(follower)]!) continue;
       if (late >= 0 && rank[start(reader)]! < rank[start(late)]!) continue;
       late = reader;

@@ -1,10 +1,10 @@
-import { factText, reasonLine, type Anomaly, type Fact } from './fact.ts';
+import { factText, formatReason, type Anomaly, type Fact } from './fact.ts';
 
 /**
  * Formats a violation for display: the anomaly, one line per operation, and the reasons. A null
  * `heading` is omitted.
  */
-export function explanationText(
+export function formatExplanation(
   anomaly: Anomaly,
   operations: readonly string[],
   heading: string | null,
@@ -16,6 +16,6 @@ export function explanationText(
     ...operations,
     ...(reasons.length === 0 ? [] : ['']),
     ...(heading === null ? [] : [`  ${heading}:`]),
-    ...reasons.map((reason) => `    ${reasonLine(reason)}`),
+    ...reasons.map((reason) => `    ${formatReason(reason)}`),
   ].join('\n');
 }

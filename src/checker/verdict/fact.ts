@@ -23,9 +23,10 @@ export interface Anomaly extends Fact {
 }
 
 /** A structured message or a plain string. */
-export type Sentence = Fact | string;
+export type FactOrText = Fact | string;
 
-export const factOf = (said: Sentence): Fact => (typeof said === 'string' ? fact`${said}` : said);
+export const toFact = (message: FactOrText): Fact =>
+  typeof message === 'string' ? fact`${message}` : message;
 
 /** Caches the template string of each call site. */
 // eslint-disable-next-line determinism/no-module-state -- caches a pure function
@@ -35,7 +36,7 @@ const templates = new WeakMap<TemplateStringsArray, string>();
 export function fact(pieces: TemplateStringsArray, ...parameters: readonly Parameter[]): Fact {
   let template = templates.get(pieces);
   if (template === undefined) {
-    template = pieces.reduce((text, piece, place) => `${text}{${place - 1}}${piece}`);
+    template = pieces.reduce((text, piece, index) => `${text}{${index - 1}}${piece}`);
     templates.set(pieces, template);
   }
   return { template, parameters };
@@ -44,8 +45,8 @@ export function fact(pieces: TemplateStringsArray, ...parameters: readonly Param
 /**
  * Tags a message as a reason of the given kind: because('ended first', fact`#${a} precedes #${b}.`)
  */
-export function because(kind: string, told: Fact): Fact {
-  return { ...told, kind };
+export function because(kind: string, message: Fact): Fact {
+  return { ...message, kind };
 }
 
 /**
@@ -77,7 +78,7 @@ export function anomaly(kind: string, { template, parameters }: Fact): Anomaly {
 
 /** Formats a `Fact` as a sentence. */
 export function factText({ template, parameters }: Fact): string {
-  return template.replace(/\{(\d+)\}/g, (_place, number: string) =>
+  return template.replace(/\{(\d+)\}/g, (_match, number: string) =>
     parameterText(parameters[Number(number)]!),
   );
 }
@@ -90,7 +91,7 @@ function parameterText(parameter: Parameter): string {
 }
 
 /** An anomaly and its reasons, both as structured data and as text. */
-export interface Told {
+export interface RenderedViolation {
   readonly anomaly: Anomaly;
   readonly reasons: readonly Fact[];
   readonly sentence: string;
@@ -98,7 +99,7 @@ export interface Told {
   readonly because: readonly string[];
 }
 
-export function tell(wrong: Anomaly, reasons: readonly Fact[] = []): Told {
+export function renderViolation(wrong: Anomaly, reasons: readonly Fact[] = []): RenderedViolation {
   return {
     anomaly: wrong,
     reasons,
@@ -116,6 +117,6 @@ const REMARKS: ReadonlySet<string | undefined> = new Set([
 ]);
 
 /** Formats a reason as a list item. */
-export function reasonLine(reason: Fact): string {
+export function formatReason(reason: Fact): string {
   return `${REMARKS.has(reason.kind) ? '' : '- '}${factText(reason)}`;
 }

@@ -111,21 +111,21 @@ function classifyCall(op: Operation, model: Model, dialect: Dialect): Contributi
   const { f, process, key, input, status } = op;
   const output = status === 'ok' ? op.output : undefined;
   const call: Call = { f, process, key, input, output, outcome: 'ok' };
-  const isRefused =
+  const isRejected =
     status === 'fail'
       ? (model.refuses?.(call, op.error, dialect) ?? false)
       : f === 'cas' && output === false;
   if (model instanceof Specification)
-    return classifyCustomCall(op, call, model, dialect, isRefused);
+    return classifyCustomCall(op, call, model, dialect, isRejected);
   const isRead = QUERIES.includes(f);
   const isUnknown =
     output === undefined || (output === null && READS.includes(f) && dialect.nilRead === 'unknown');
   const observed =
-    isRefused ||
+    isRejected ||
     (status === 'ok' && (isRead ? !isUnknown : (model.observes?.(call) ?? reportsState(call))));
   const provesWrite = isRead
     ? observed && !fitsInitialState(call, model, dialect)
-    : status === 'ok' && !isRefused;
+    : status === 'ok' && !isRejected;
   return { isRead, isWrite: !isRead, observed, provesWrite };
 }
 
@@ -152,12 +152,12 @@ function classifyCustomCall(
   call: Call,
   model: Specification,
   dialect: Dialect,
-  isRefused: boolean,
+  isRejected: boolean,
 ): Contribution {
   const isQuery = READS.includes(call.f);
   if (status !== 'ok') {
     const isRead = isQuery || model.isPure({ ...call, outcome: 'unknown' });
-    return { isRead, isWrite: !isRead, observed: isRefused, provesWrite: false };
+    return { isRead, isWrite: !isRead, observed: isRejected, provesWrite: false };
   }
   const isUnknown =
     isQuery &&

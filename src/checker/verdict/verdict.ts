@@ -1,5 +1,5 @@
 // Overview: The result types of the checker, and the code that builds them. Messages are structured
-// data (fact.ts), so programs can compare a `kind` while the text changes. verdict-maker.ts
+// data (fact.ts), so programs can compare a `kind` while the text changes. verdict-builder.ts
 // assembles linearizability verdicts, and untested.ts detects histories that pass only because no
 // result could have been wrong.
 

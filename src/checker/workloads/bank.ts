@@ -11,15 +11,15 @@ import {
 } from '../../history/numeric.ts';
 import { fact } from '../verdict/fact.ts';
 import { noWriteSucceeded, vacuous, type Untested } from '../verdict/untested.ts';
-import { finding, indicesOf } from './finding.ts';
-import { groupByValue, groupOf, isMap } from './identity.ts';
-import { counted, idOf, listed, text, toParameter } from './words.ts';
+import { createFinding, listIndices } from './finding.ts';
+import { groupByValue, toGroupId, isMap } from './identity.ts';
+import { formatCount, formatId, formatList, formatValue, toParameter } from './format.ts';
 import {
   isFailed,
   isOk,
   precedes,
   type Finding,
-  type Judgement,
+  type WorkloadResult,
   type Workload,
 } from './workload.ts';
 
@@ -27,7 +27,7 @@ import {
  * The maximum number of wrong totals that are traced to a transfer, because each trace scans all
  * transfers.
  */
-const MOST_EXPLAINED = 100;
+const MAX_EXPLAINED = 100;
 
 const ACCOUNT_COLUMN = /^(?:_?id|account|account_?id|name|key)$/i;
 const BALANCE_COLUMNS = [/^balance$/i, /^(?:amount|value|val)$/i];
@@ -53,7 +53,7 @@ export const bank: Workload = {
     expected: 'the total, or the balance of each account',
     accepts: (value) => parseTotal(value) !== undefined,
   },
-  complaint(op) {
+  validate(op) {
     if (op.f === 'transfer')
       return isMap(op.input) &&
         'amount' in op.input &&
@@ -64,11 +64,11 @@ export const bank: Workload = {
       ? undefined
       : 'a number for each account as the result of a read: {account: balance} or [{id, balance}, ...]';
   },
-  judge(operations, options): Judgement {
+  check(operations, options): WorkloadResult {
     const reads = operations.filter((op) => op.f === 'read' && isOk(op)).map(parseRead);
     const attempts = operations.filter((op) => op.f === 'transfer');
     const transfers = attempts.filter((op) => !isFailed(op));
-    const procedure = `comparing the totals of ${counted(reads.length, 'read')}`;
+    const procedure = `comparing the totals of ${formatCount(reads.length, 'read')}`;
     if (reads.length === 0)
       return { procedure, findings: [], notes: [], undecided: 'no read of the balances succeeded' };
     const known = parseTotal(options.initial);
@@ -80,43 +80,43 @@ export const bank: Workload = {
       const negative = read.balances.filter(([, balance]) => isBelow(balance ?? 0, 0));
       if (missing.length > 0)
         findings.push(
-          finding(
+          createFinding(
             'missing balance',
             [read.op.index],
-            fact`${idOf(read.op)} found no balance for account ${listed(missing, accountName)}.`,
+            fact`${formatId(read.op)} found no balance for account ${formatList(missing, accountName)}.`,
           ),
         );
       else if (!numericsMatch(read.total, total))
         findings.push(
-          findings.length < MOST_EXPLAINED
-            ? wrongTotal(read, total, known === undefined ? right : [], transfers)
-            : wrongTotal(read, total, [], []),
+          findings.length < MAX_EXPLAINED
+            ? reportWrongTotal(read, total, known === undefined ? right : [], transfers)
+            : reportWrongTotal(read, total, [], []),
         );
       else if (negative.length > 0 && options.allowNegative !== true)
         findings.push(
-          finding(
+          createFinding(
             'negative balance',
             [read.op.index],
-            fact`${idOf(read.op)} read a negative balance: account ${listed(negative, balanceOf)}.`,
+            fact`${formatId(read.op)} read a negative balance: account ${formatList(negative, formatBalance)}.`,
             [
               fact`A transfer must not overdraw an account. If overdrafts are allowed, pass --allow-negative (allowNegative: true).`,
             ],
           ),
         );
     }
-    const share =
-      known === undefined ? ` (as in ${right.length} of ${counted(reads.length, 'read')})` : '';
+    const agreement =
+      known === undefined ? ` (as in ${right.length} of ${formatCount(reads.length, 'read')})` : '';
     return {
       procedure,
       findings,
-      notes: [`The total is ${total}${share}.`],
+      notes: [`The total is ${total}${agreement}.`],
       untested: findUntested(reads, attempts, known !== undefined),
     };
   },
 };
 
 const accountName = ([account]: Balance): string => account;
-const balanceOf = ([account, balance]: Balance): string => `${account} at ${String(balance)}`;
+const formatBalance = ([account, balance]: Balance): string => `${account} at ${String(balance)}`;
 
 function findUntested(
   reads: readonly Read[],
@@ -130,7 +130,7 @@ function findUntested(
       'nothing-to-compare',
       'only one read succeeded, so its total cannot be compared. Pass the total with --initial',
     );
-  const states = new Set(reads.map(({ balances }) => groupOf(balances.map(balanceOf))));
+  const states = new Set(reads.map(({ balances }) => toGroupId(balances.map(formatBalance))));
   if (states.size > 1) return undefined;
   const first = attempts.find(isOk);
   if (first === undefined) return noWriteSucceeded(attempts.length, 'transfer');
@@ -146,22 +146,22 @@ function findUntested(
 function parseBalances(value: unknown): Balance[] | undefined {
   if (typeof value !== 'object' || value === null) return undefined;
   const balances: Balance[] = [];
-  for (const [place, item] of Object.entries(value)) {
-    const [account, written] = splitRow(place, item);
+  for (const [fallbackName, item] of Object.entries(value)) {
+    const [account, written] = splitRow(fallbackName, item);
     const balance = written === null ? null : toNumeric(written);
     if (balance === undefined) return undefined;
-    balances.push([typeof account === 'string' ? account : text(account), balance]);
+    balances.push([typeof account === 'string' ? account : formatValue(account), balance]);
   }
   return balances;
 }
 
-function splitRow(place: string, row: unknown): readonly unknown[] {
+function splitRow(fallbackName: string, row: unknown): readonly unknown[] {
   if (Array.isArray(row) && row.length === 2) return row as readonly unknown[];
-  if (!isMap(row)) return [place, row];
+  if (!isMap(row)) return [fallbackName, row];
   const cell = (pattern: RegExp): unknown =>
     Object.entries(row).find(([column]) => pattern.test(column))?.[1];
   return [
-    cell(ACCOUNT_COLUMN) ?? place,
+    cell(ACCOUNT_COLUMN) ?? fallbackName,
     BALANCE_COLUMNS.map(cell).find((one) => one !== undefined),
   ];
 }
@@ -185,7 +185,7 @@ function findCommonTotal(reads: readonly Read[]): Numeric {
   return groups.reduce((a, b) => (b.length > a.length ? b : a))[0]!.total;
 }
 
-function wrongTotal(
+function reportWrongTotal(
   read: Read,
   total: Numeric,
   right: readonly Read[],
@@ -194,21 +194,22 @@ function wrongTotal(
   const difference = addNumerics(read.total, negate(total));
   const isShort = isBelow(difference, 0);
   const amount = isShort ? negate(difference) : difference;
-  const half = halfSeen(read.op, amount, transfers);
+  const half = findPartialTransfer(read.op, amount, transfers);
   const other = right.findLast((one) => one.op.invoke < read.op.invoke) ?? right[0];
-  const than = other === undefined ? `, not ${total}` : `; ${idOf(other.op)} adds up to ${total}`;
+  const than =
+    other === undefined ? `, not ${total}` : `; ${formatId(other.op)} adds up to ${total}`;
   const because =
     half === undefined
       ? []
       : [
-          `The difference of ${amount} is the amount of ${idOf(half)}, ` +
+          `The difference of ${amount} is the amount of ${formatId(half)}, ` +
             `${precedes(half, read.op) ? 'an earlier' : 'a concurrent'} transfer, so the read probably saw only its ` +
             `${isShort ? 'withdrawal' : 'deposit'}.`,
         ];
-  return finding(
+  return createFinding(
     'wrong total',
-    indicesOf([half, other?.op, read.op]),
-    fact`The balances that ${idOf(read.op)} read add up to ${toParameter(read.total)}${than}.`,
+    listIndices([half, other?.op, read.op]),
+    fact`The balances that ${formatId(read.op)} read add up to ${toParameter(read.total)}${than}.`,
     because,
   );
 }
@@ -217,7 +218,7 @@ function wrongTotal(
  * Finds a transfer of this amount that the read may have seen partially. It prefers a concurrent
  * one, then the latest.
  */
-function halfSeen(
+function findPartialTransfer(
   read: Operation,
   amount: Numeric,
   transfers: readonly Operation[],

@@ -1,4 +1,4 @@
-import { modelEntry } from '../model-table.ts';
+import { findModelEntry } from '../model-table.ts';
 import { bank } from './bank.ts';
 import { causalRegister } from './causal-register.ts';
 import { causalReverse } from './causal-reverse.ts';
@@ -40,8 +40,8 @@ export const WORKLOADS: readonly Workload[] = [
 ];
 
 /** Finds a workload by its name or an alias. */
-export function workloadNamed(name: string): Workload | undefined {
-  const known = modelEntry(name)?.name;
+export function findWorkload(name: string): Workload | undefined {
+  const known = findModelEntry(name)?.name;
   return WORKLOADS.find((workload) => workload.name === known);
 }
 
@@ -55,4 +55,4 @@ const DATA_TYPES: Readonly<Record<string, string>> = {
   'eventual-counter': 'counter',
 };
 
-export const dataTypeOf = (workload: string): string | undefined => DATA_TYPES[workload];
+export const getDataType = (workload: string): string | undefined => DATA_TYPES[workload];

@@ -1,21 +1,21 @@
 import type { Operation } from '../../history/history.ts';
 import { fact } from '../verdict/fact.ts';
 import { noWriteSucceeded } from '../verdict/untested.ts';
-import { describeCycle, finding, indicesOf } from './finding.ts';
-import { groupByValue, identityOf } from './identity.ts';
+import { describeCycle, createFinding, listIndices } from './finding.ts';
+import { groupByValue, toIdentity } from './identity.ts';
 import { OrderGraph } from './order-graph.ts';
-import { counted, idOf, listed, text } from './words.ts';
+import { formatCount, formatId, formatList, formatValue } from './format.ts';
 import {
   isFailed,
   isOk,
   precedes,
   type Finding,
-  type Judgement,
+  type WorkloadResult,
   type Workload,
 } from './workload.ts';
 
 /** The version that an operation wrote or read. `write` is undefined for the initial value. */
-interface Sight {
+interface Observation {
   readonly op: Operation;
   readonly write: Operation | undefined;
 }
@@ -31,25 +31,25 @@ export const causalRegister: Workload = {
   name: 'causal-register',
   functions: ['read-init', 'read', 'write'],
   initial: { expected: 'the value before the first write', accepts: () => true },
-  judge(operations, options): Judgement {
+  check(operations, options): WorkloadResult {
     const attempts = operations.filter(({ f }) => f === 'write');
     const writes = attempts.filter((op) => !isFailed(op));
     const writers = groupByValue(writes, valueOf);
-    const isSilent = ({ output }: Operation): boolean =>
+    const hasNoResult = ({ output }: Operation): boolean =>
       output === undefined || (output === null && options.nilRead === 'unknown');
-    const reads = operations.filter((op) => op.f !== 'write' && isOk(op) && !isSilent(op));
-    const initial = identityOf(
+    const reads = operations.filter((op) => op.f !== 'write' && isOk(op) && !hasNoResult(op));
+    const initial = toIdentity(
       options.initial ?? (reads[0]?.f === 'read-init' ? reads[0].output : 0),
     );
     const graph = new OrderGraph<readonly [Operation, Operation]>(writes);
     graph.requireRealTime();
-    const known = new Map<number | string, Sight>();
+    const known = new Map<number | string, Observation>();
     const findings: Finding[] = [];
     let ambiguous: Operation | undefined;
     let isWriteSeen = false;
     for (const op of operations) {
-      if (!isOk(op) || (op.f !== 'write' && isSilent(op))) continue;
-      const id = identityOf(valueOf(op));
+      if (!isOk(op) || (op.f !== 'write' && hasNoResult(op))) continue;
+      const id = toIdentity(valueOf(op));
       const sources =
         op.f === 'write' ? [op] : (writers.get(id) ?? []).filter((write) => !precedes(op, write));
       const isInitial = op.f !== 'write' && (id === initial || op.output === null);
@@ -57,14 +57,14 @@ export const causalRegister: Workload = {
       // --initial was given.
       const mayBeBoth = isInitial && options.initial !== undefined;
       if (sources.length + (mayBeBoth ? 1 : 0) > 1) ambiguous ??= op;
-      else if (sources.length === 0 && !isInitial) findings.push(unexpected(op));
+      else if (sources.length === 0 && !isInitial) findings.push(reportUnexpected(op));
       else {
         const [write] = sources;
         const before = known.get(op.process);
         isWriteSeen ||= write !== undefined;
         if (before?.write !== undefined && before.write !== write) {
           if (write === undefined || precedes(write, before.write)) {
-            findings.push(wentBack(before.op, op));
+            findings.push(reportNonMonotonicRead(before.op, op));
             continue;
           }
           graph.require(before.write, write, [before.op, op]);
@@ -78,25 +78,25 @@ export const causalRegister: Workload = {
       );
       const values = cycle.map(({ from }) => from.input);
       findings.push(
-        finding(
+        createFinding(
           'went back',
-          indicesOf(shown),
-          fact`No order of the writes of ${listed(values)} lets every client see them monotonically.`,
+          listIndices(shown),
+          fact`No order of the writes of ${formatList(values)} lets every client see them monotonically.`,
           describeCycle(
             cycle,
             (a, b, [first, second]) =>
-              fact`One client saw ${text(a.input)} in ${idOf(first)} and then ${text(b.input)} in ${idOf(second)}.`,
+              fact`One client saw ${formatValue(a.input)} in ${formatId(first)} and then ${formatValue(b.input)} in ${formatId(second)}.`,
           ),
         ),
       );
     }
     return {
-      procedure: `tracking each client's version over ${counted(reads.length, 'read')}`,
+      procedure: `tracking each client's version over ${formatCount(reads.length, 'read')}`,
       findings,
       notes: [],
       undecided:
         ambiguous !== undefined
-          ? `${idOf(ambiguous)} read ${text(ambiguous.output)}, which the register held more than once; this workload needs a distinct value for every write`
+          ? `${formatId(ambiguous)} read ${formatValue(ambiguous.output)}, which the register held more than once; this workload needs a distinct value for every write`
           : reads.length === 0
             ? 'no read succeeded'
             : undefined,
@@ -105,18 +105,18 @@ export const causalRegister: Workload = {
   },
 };
 
-function unexpected(read: Operation): Finding {
-  return finding(
+function reportUnexpected(read: Operation): Finding {
+  return createFinding(
     'unexpected',
     [read.index],
-    fact`${idOf(read)} read ${text(read.output)}, but no operation had written that value by then.`,
+    fact`${formatId(read)} read ${formatValue(read.output)}, but no operation had written that value by then.`,
   );
 }
 
-function wentBack(before: Operation, read: Operation): Finding {
-  return finding(
+function reportNonMonotonicRead(before: Operation, read: Operation): Finding {
+  return createFinding(
     'went back',
     [before.index, read.index],
-    fact`${idOf(read)} read ${text(valueOf(read))}, although the same client had ${before.f === 'write' ? 'written' : 'read'} the newer ${text(valueOf(before))} in ${idOf(before)}.`,
+    fact`${formatId(read)} read ${formatValue(valueOf(read))}, although the same client had ${before.f === 'write' ? 'written' : 'read'} the newer ${formatValue(valueOf(before))} in ${formatId(before)}.`,
   );
 }

@@ -1,14 +1,18 @@
 import type { Operation } from '../../history/history.ts';
 import { fact } from '../verdict/fact.ts';
 import { noWriteSucceeded, vacuous } from '../verdict/untested.ts';
-import { finding } from './finding.ts';
-import { identityOf } from './identity.ts';
-import { INITIAL_ELEMENTS, initialElementLost, listInitialElements } from './initial-elements.ts';
-import { counted, idOf, text } from './words.ts';
-import { isFailed, isOk, type Finding, type Judgement, type Workload } from './workload.ts';
+import { createFinding } from './finding.ts';
+import { toIdentity } from './identity.ts';
+import {
+  INITIAL_ELEMENTS,
+  reportLostInitialElement,
+  listInitialElements,
+} from './initial-elements.ts';
+import { formatCount, formatId, formatValue } from './format.ts';
+import { isFailed, isOk, type Finding, type WorkloadResult, type Workload } from './workload.ts';
 import { WriteIndex } from './write-index.ts';
 
-const listOf = (op: Operation): readonly unknown[] => (op.output ?? []) as readonly unknown[];
+const listResult = (op: Operation): readonly unknown[] => (op.output ?? []) as readonly unknown[];
 
 /**
  * Jepsen's causal-reverse workload. Each write adds a value and each read returns all values. A
@@ -18,40 +22,40 @@ export const causalReverse: Workload = {
   name: 'causal-reverse',
   functions: ['write', 'read'],
   initial: INITIAL_ELEMENTS,
-  complaint: (op) =>
+  validate: (op) =>
     op.f === 'read' && isOk(op) && op.output !== null && !Array.isArray(op.output)
       ? 'a list of all values as the result of a read'
       : undefined,
-  judge(operations, options): Judgement {
+  check(operations, options): WorkloadResult {
     const reads = operations.filter((op) => op.f === 'read' && isOk(op));
     const attempts = operations.filter(({ f }) => f === 'write');
     const writes = new WriteIndex(attempts);
     const acknowledged = attempts.filter(isOk).sort((a, b) => a.complete - b.complete);
     const initial = listInitialElements(options);
-    const initialIds = new Set(initial.map(identityOf));
+    const initialIds = new Set(initial.map(toIdentity));
     const listWritten = (read: Operation): readonly unknown[] =>
-      listOf(read).filter((value) => !initialIds.has(identityOf(value)));
+      listResult(read).filter((value) => !initialIds.has(toIdentity(value)));
     const findings = reads.flatMap((read): Finding[] => {
-      const seen = new Set(listOf(read).map(identityOf));
-      const gone = initial.filter((value) => !seen.has(identityOf(value)));
-      if (gone.length > 0) return [initialElementLost(gone[0], read)];
+      const seen = new Set(listResult(read).map(toIdentity));
+      const gone = initial.filter((value) => !seen.has(toIdentity(value)));
+      if (gone.length > 0) return [reportLostInitialElement(gone[0], read)];
       let latest: Operation | undefined;
       for (const value of listWritten(read)) {
         // If a value was written several times, its first write has the fewest predecessors, so it
         // is the safe choice.
         const write = writes.find(value, read);
-        if (write === undefined || isFailed(write)) return [fromNowhere(read, value, write)];
+        if (write === undefined || isFailed(write)) return [reportUnexpected(read, value, write)];
         if (latest === undefined || write.invoke > latest.invoke) latest = write;
       }
       if (latest === undefined) return [];
       for (const write of acknowledged) {
         if (write.complete >= latest.invoke) break;
-        if (!seen.has(identityOf(write.input))) return [reversed(read, write, latest)];
+        if (!seen.has(toIdentity(write.input))) return [reportReversal(read, write, latest)];
       }
       return [];
     });
     return {
-      procedure: `comparing ${counted(reads.length, 'read')} with the real-time order of the writes`,
+      procedure: `comparing ${formatCount(reads.length, 'read')} with the real-time order of the writes`,
       findings,
       notes: [],
       undecided: reads.length === 0 ? 'no read succeeded' : undefined,
@@ -64,24 +68,24 @@ export const causalReverse: Workload = {
   },
 };
 
-function fromNowhere(read: Operation, value: unknown, write: Operation | undefined): Finding {
-  return finding(
+function reportUnexpected(read: Operation, value: unknown, write: Operation | undefined): Finding {
+  return createFinding(
     write === undefined ? 'unexpected' : 'failed, yet there',
     [...(write === undefined ? [] : [write.index]), read.index].sort((a, b) => a - b),
     write === undefined
-      ? fact`${idOf(read)} contains ${text(value)}, but no operation had written that value by then.`
-      : fact`${idOf(read)} contains ${text(value)}, but its write (${idOf(write)}) had failed.`,
+      ? fact`${formatId(read)} contains ${formatValue(value)}, but no operation had written that value by then.`
+      : fact`${formatId(read)} contains ${formatValue(value)}, but its write (${formatId(write)}) had failed.`,
   );
 }
 
-function reversed(read: Operation, missing: Operation, seen: Operation): Finding {
-  const [early, late] = [text(missing.input), text(seen.input)];
-  return finding(
+function reportReversal(read: Operation, missing: Operation, seen: Operation): Finding {
+  const [early, late] = [formatValue(missing.input), formatValue(seen.input)];
+  return createFinding(
     'causal reversal',
     [missing.index, seen.index, read.index].sort((a, b) => a - b),
-    fact`${idOf(read)} contains ${late} but not ${early}, which was written before ${late}.`,
+    fact`${formatId(read)} contains ${late} but not ${early}, which was written before ${late}.`,
     [
-      fact`${idOf(missing)} wrote ${early} and was acknowledged before ${idOf(seen)} started to write ${late}.`,
+      fact`${formatId(missing)} wrote ${early} and was acknowledged before ${formatId(seen)} started to write ${late}.`,
     ],
   );
 }

@@ -7,19 +7,22 @@
 import { NO_KEY, type History, type Operation } from '../../history/history.ts';
 import { fact } from '../verdict/fact.ts';
 import type { CheckOptions } from '../check-options.ts';
-import { complain, refuseUnknownFunctions } from '../linearizability/compile/complain.ts';
-import { keyText } from '../../history/formats/operation-text.ts';
-import { operationLines } from '../explain/operation-text.ts';
-import { explanationText } from '../verdict/explanation-text.ts';
+import {
+  throwInvalidValue,
+  validateFunctions,
+} from '../linearizability/compile/validate-operations.ts';
+import { formatKey } from '../../history/formats/operation-text.ts';
+import { formatOperations } from '../explain/operation-text.ts';
+import { formatExplanation } from '../verdict/explanation-text.ts';
 import { READS } from '../recognition/independent-keys.ts';
 import type { Verdict } from '../verdict/verdict.ts';
-import { finding } from './finding.ts';
+import { createFinding } from './finding.ts';
 import { addToGroup } from './identity.ts';
-import { listed } from './words.ts';
-import type { Finding, Judgement, Workload } from './workload.ts';
+import { formatList } from './format.ts';
+import type { Finding, WorkloadResult, Workload } from './workload.ts';
 
 /** The maximum number of findings that a verdict lists. All findings are counted. */
-const MOST_FINDINGS = 100;
+const MAX_FINDINGS = 100;
 
 /**
  * Checks a history against the invariants of a workload, separately for each key.
@@ -30,37 +33,37 @@ export function checkWorkload(
   workload: Workload,
   options: CheckOptions,
 ): Verdict {
-  refuseUnknownFunctions(history, workload);
+  validateFunctions(history, workload);
   const { initial, nilRead } = history.dialect;
   // The empty string is only the default initial value of the `kv` file format, so it does not
   // apply to workloads.
   const known = options.initial ?? (initial === null || initial === '' ? undefined : initial);
   const settings = { initial: known, allowNegative: options.allowNegative, nilRead };
-  const objects = objectsOf(history, workload, options.nilRead === 'unknown');
-  const judged = [...objects].map(([key, operations]) => ({
-    object: key === NO_KEY ? undefined : keyText(history.columns.keys[key]),
-    result: workload.judge(operations, settings),
+  const objects = groupByKey(history, workload, options.nilRead === 'unknown');
+  const checked = [...objects].map(([key, operations]) => ({
+    object: key === NO_KEY ? undefined : formatKey(history.columns.keys[key]),
+    result: workload.check(operations, settings),
   }));
-  const findings = judged.flatMap(({ object, result }) =>
+  const findings = checked.flatMap(({ object, result }) =>
     result.findings.map((one) =>
       object === undefined
         ? one
-        : finding(one.kind, one.operations, fact`${object}: ${one.anomaly}`, one.reasons),
+        : createFinding(one.kind, one.operations, fact`${object}: ${one.anomaly}`, one.reasons),
     ),
   );
-  const notes = judged.flatMap(({ object, result }) =>
-    result.notes.map((note) => about(object, note)),
+  const notes = checked.flatMap(({ object, result }) =>
+    result.notes.map((note) => prefixWithKey(object, note)),
   );
-  const decided = judged.filter(({ result }) => result.undecided === undefined);
-  const undecided = decided.length === 0 ? judged[0]!.result.undecided : undefined;
-  const skipped = judged.filter(
+  const decided = checked.filter(({ result }) => result.undecided === undefined);
+  const undecided = decided.length === 0 ? checked[0]!.result.undecided : undefined;
+  const skipped = checked.filter(
     ({ result }) => (result.undecided ?? result.untested) !== undefined,
   );
-  const isVacuous = findings.length === 0 && skipped.length === judged.length;
+  const isVacuous = findings.length === 0 && skipped.length === checked.length;
   const [example] = skipped.filter(({ result }) => result.findings.length === 0);
-  if (example !== undefined && skipped.length < judged.length)
+  if (example !== undefined && skipped.length < checked.length)
     notes.push(
-      `${skipped.length} of ${judged.length} keys were not fully checked. For ${example.object ?? 'operations without a key'}, ` +
+      `${skipped.length} of ${checked.length} keys were not fully checked. For ${example.object ?? 'operations without a key'}, ` +
         `${example.result.undecided ?? example.result.untested!.vacuous!}.`,
     );
   const counts: Record<string, number> = {};
@@ -73,30 +76,30 @@ export function checkWorkload(
     verdict: first !== undefined ? 'violated' : undecided === undefined ? 'holds' : 'inconclusive',
     consistency: 'invariant',
     model: workload.name,
-    procedure: procedureOf(judged),
+    procedure: describeProcedure(checked),
     operations: history.length,
     core: first?.operations ?? [],
     coreIsMinimal: true,
     context: [],
-    object: judged.find(({ result }) => result.findings.length > 0)?.object,
+    object: checked.find(({ result }) => result.findings.length > 0)?.object,
     ...(first === undefined ? {} : { anomaly: first.anomaly, reasons: first.reasons }),
-    explanation: first === undefined ? summary : explained(history, first, counts),
+    explanation: first === undefined ? summary : explainFinding(history, first, counts),
     summary,
     certificate: undefined,
     inconclusive: undefined,
     work: history.length,
     zone: undefined,
     ...(isVacuous ? decided[0]?.result.untested : {}),
-    findings: findings.slice(0, MOST_FINDINGS),
+    findings: findings.slice(0, MAX_FINDINGS),
     counts,
     notes,
   };
 }
 
-const about = (object: string | undefined, sentence: string): string =>
-  object === undefined ? sentence : `${object}: ${sentence}`;
+const prefixWithKey = (object: string | undefined, message: string): string =>
+  object === undefined ? message : `${object}: ${message}`;
 
-function objectsOf(
+function groupByKey(
   history: History,
   workload: Workload,
   skipsNullReads: boolean,
@@ -106,21 +109,21 @@ function objectsOf(
     const recorded = history.operation(index);
     const isSkipped = skipsNullReads && READS.includes(recorded.f) && recorded.output === null;
     const op: Operation = isSkipped ? { ...recorded, status: 'fail' } : recorded;
-    const complaint = workload.complaint?.(op);
-    if (complaint !== undefined) complain(history, index, complaint);
+    const expected = workload.validate?.(op);
+    if (expected !== undefined) throwInvalidValue(history, index, expected);
     addToGroup(objects, history.columns.key[index]!, op);
   }
   return objects;
 }
 
-function procedureOf(judged: readonly { readonly result: Judgement }[]): string {
-  const { procedure } = judged[0]!.result;
-  return judged.length === 1
+function describeProcedure(checked: readonly { readonly result: WorkloadResult }[]): string {
+  const { procedure } = checked[0]!.result;
+  return checked.length === 1
     ? procedure
-    : `${procedure} (first of ${judged.length} keys, each checked separately)`;
+    : `${procedure} (first of ${checked.length} keys, each checked separately)`;
 }
 
-function explained(
+function explainFinding(
   history: History,
   { kind, anomaly, reasons, operations }: Finding,
   counts: Readonly<Record<string, number>>,
@@ -129,11 +132,11 @@ function explained(
     .map(([name, count]) => [name, name === kind ? count - 1 : count] as const)
     .filter(([, count]) => count > 0);
   return [
-    explanationText(anomaly, operationLines(history, operations), null, reasons),
+    formatExplanation(anomaly, formatOperations(history, operations), null, reasons),
     ...(more.length > 0
       ? [
           '',
-          `  Other violations: ${listed(more, ([name, count]: [string, number]) => `${name} (${count})`)}.`,
+          `  Other violations: ${formatList(more, ([name, count]: [string, number]) => `${name} (${count})`)}.`,
         ]
       : []),
   ].join('\n');

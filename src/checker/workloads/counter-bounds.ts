@@ -13,15 +13,15 @@ import {
 import { fact } from '../verdict/fact.ts';
 import { noWriteSucceeded, type Untested } from '../verdict/untested.ts';
 import { countLeading } from '../../util/lists.ts';
-import { finding, indicesOf } from './finding.ts';
-import { groupByValue, identityOf } from './identity.ts';
-import { counted, idOf, listed, toParameter } from './words.ts';
+import { createFinding, listIndices } from './finding.ts';
+import { groupByValue, toIdentity } from './identity.ts';
+import { formatCount, formatId, formatList, toParameter } from './format.ts';
 import {
   isFailed,
   isOk,
   precedes,
   type Finding,
-  type Judgement,
+  type WorkloadResult,
   type Workload,
   type WorkloadOptions,
 } from './workload.ts';
@@ -32,22 +32,22 @@ const READS: readonly string[] = ['read', 'get'];
  * The maximum number of subset sums to enumerate for updates with unknown outcomes. Above it, only
  * the bounds are checked.
  */
-const MOST_SUMS = 100_000;
-const MOST_SHOWN = 8;
+const MAX_SUMS = 100_000;
+const MAX_SHOWN = 8;
 
-function amountOf({ f, input }: Operation): Numeric {
+function getDelta({ f, input }: Operation): Numeric {
   const amount = toNumeric(input ?? 1)!;
   return DOWN.includes(f) ? negate(amount) : amount;
 }
 
-const countOf = (read: Operation): Numeric => toNumeric(read.output)!;
-const increaseOf = (op: Operation): Numeric => (isBelow(0, amountOf(op)) ? amountOf(op) : 0);
-const decreaseOf = (op: Operation): Numeric => (isBelow(amountOf(op), 0) ? amountOf(op) : 0);
+const getCount = (read: Operation): Numeric => toNumeric(read.output)!;
+const getIncrease = (op: Operation): Numeric => (isBelow(0, getDelta(op)) ? getDelta(op) : 0);
+const getDecrease = (op: Operation): Numeric => (isBelow(getDelta(op), 0) ? getDelta(op) : 0);
 
 const COUNTER = {
   functions: ['add', 'increment', 'inc', ...DOWN, ...READS],
   initial: { expected: 'a number', accepts: isNumeric },
-  complaint(op: Operation): string | undefined {
+  validate(op: Operation): string | undefined {
     if (READS.includes(op.f))
       return isOk(op) && !isNumeric(op.output)
         ? 'a number as the result of a counter read'
@@ -70,7 +70,7 @@ function parseCounter(operations: readonly Operation[], { initial }: WorkloadOpt
   const start = toNumeric(initial) ?? 0;
   const reads = operations.filter((op) => READS.includes(op.f) && isOk(op));
   const attempts = operations.filter((op) => !READS.includes(op.f));
-  const hasChanged = attempts.some(isOk) || reads.some((op) => !numericsMatch(countOf(op), start));
+  const hasChanged = attempts.some(isOk) || reads.some((op) => !numericsMatch(getCount(op), start));
   return {
     start,
     reads,
@@ -87,21 +87,21 @@ function parseCounter(operations: readonly Operation[], { initial }: WorkloadOpt
 export const counterBounds: Workload = {
   name: 'counter-bounds',
   ...COUNTER,
-  judge(operations, options): Judgement {
+  check(operations, options): WorkloadResult {
     const { start, reads, changes, untested } = parseCounter(operations, options);
     const acknowledged = changes.filter(isOk);
-    const upsBegun = runningSum(changes.map((op) => [op.invoke, increaseOf(op)]));
-    const downsBegun = runningSum(changes.map((op) => [op.invoke, decreaseOf(op)]));
-    const upsEnded = runningSum(acknowledged.map((op) => [op.complete, increaseOf(op)]));
-    const downsEnded = runningSum(acknowledged.map((op) => [op.complete, decreaseOf(op)]));
+    const upsBegun = createPrefixSum(changes.map((op) => [op.invoke, getIncrease(op)]));
+    const downsBegun = createPrefixSum(changes.map((op) => [op.invoke, getDecrease(op)]));
+    const upsEnded = createPrefixSum(acknowledged.map((op) => [op.complete, getIncrease(op)]));
+    const downsEnded = createPrefixSum(acknowledged.map((op) => [op.complete, getDecrease(op)]));
     const findings = reads.flatMap((read): Finding[] => {
       const lowest = sumNumerics([start, upsEnded(read.invoke), downsBegun(read.complete)]);
       const highest = sumNumerics([start, upsBegun(read.complete), downsEnded(read.invoke)]);
-      if (isBelow(countOf(read), lowest)) return [outside(read, lowest, changes)];
-      return isBelow(highest, countOf(read)) ? [outside(read, highest, changes)] : [];
+      if (isBelow(getCount(read), lowest)) return [reportOutOfBounds(read, lowest, changes)];
+      return isBelow(highest, getCount(read)) ? [reportOutOfBounds(read, highest, changes)] : [];
     });
     return {
-      procedure: `computing bounds for ${counted(reads.length, 'read')}`,
+      procedure: `computing bounds for ${formatCount(reads.length, 'read')}`,
       findings,
       notes: describeStart(start),
       undecided: reads.length === 0 ? 'no read of the counter succeeded' : undefined,
@@ -114,7 +114,7 @@ const describeStart = (start: Numeric): string[] =>
   start === 0 ? [] : [`All counts include the initial value ${start}.`];
 
 /** Returns a function that sums the amounts before a given event position. */
-function runningSum(
+function createPrefixSum(
   entries: (readonly [position: number, amount: Numeric])[],
 ): (at: number) => Numeric {
   const sorted = entries.toSorted(([a], [b]) => a - b);
@@ -123,21 +123,25 @@ function runningSum(
   return (at) => sums[countLeading(sorted, ([position]) => position < at)]!;
 }
 
-function outside(read: Operation, bound: Numeric, changes: readonly Operation[]): Finding {
-  const tooLow = isBelow(countOf(read), bound);
+function reportOutOfBounds(
+  read: Operation,
+  bound: Numeric,
+  changes: readonly Operation[],
+): Finding {
+  const tooLow = isBelow(getCount(read), bound);
   const counts = changes.filter((op) =>
-    tooLow ? isOk(op) && precedes(op, read) && increaseOf(op) !== 0 : op.invoke < read.complete,
+    tooLow ? isOk(op) && precedes(op, read) && getIncrease(op) !== 0 : op.invoke < read.complete,
   );
-  const [value, limit] = [toParameter(countOf(read)), toParameter(bound)];
-  return finding(
+  const [value, limit] = [toParameter(getCount(read)), toParameter(bound)];
+  return createFinding(
     tooLow ? 'too low' : 'too high',
-    indicesOf([...counts.slice(-MOST_SHOWN), read]),
+    listIndices([...counts.slice(-MAX_SHOWN), read]),
     tooLow
-      ? fact`${idOf(read)} read ${value}, but the counter must be at least ${limit}, given the updates acknowledged before the read started.`
-      : fact`${idOf(read)} read ${value}, but the counter can be at most ${limit}, given the updates attempted before the read completed.`,
+      ? fact`${formatId(read)} read ${value}, but the counter must be at least ${limit}, given the updates acknowledged before the read started.`
+      : fact`${formatId(read)} read ${value}, but the counter can be at most ${limit}, given the updates attempted before the read completed.`,
     counts.length === 0
       ? [fact`Nothing had been added by then.`]
-      : [fact`${tooLow ? 'Acknowledged' : 'Attempted'} by then: ${listed(counts, idOf)}.`],
+      : [fact`${tooLow ? 'Acknowledged' : 'Attempted'} by then: ${formatList(counts, formatId)}.`],
   );
 }
 
@@ -149,13 +153,13 @@ function outside(read: Operation, bound: Numeric, changes: readonly Operation[])
 export const eventualCounter: Workload = {
   name: 'eventual-counter',
   ...COUNTER,
-  judge(operations, options): Judgement {
+  check(operations, options): WorkloadResult {
     const { start, reads, changes, untested } = parseCounter(operations, options);
     const ended = changes.filter(isOk).reduce((last, op) => Math.max(last, op.complete), -1);
     const marked = operations.some((op) => op.final === true);
     const lastReads = marked
       ? reads.filter((op) => op.final === true)
-      : lastOfEach(reads.filter((op) => op.invoke > ended));
+      : listLastReads(reads.filter((op) => op.invoke > ended));
     const findings: Finding[] = [];
     const notes = new Set(describeStart(start));
     // Final reads usually follow the same updates, so the possible sums are computed once per
@@ -169,56 +173,60 @@ export const eventualCounter: Workload = {
       const first = group[0]!;
       const acknowledged = changes.filter((op) => precedes(op, first));
       const open = changes.filter((op) => !precedes(op, first) && !precedes(first, op));
-      const sure = addNumerics(start, sumNumerics(acknowledged.map(amountOf)));
-      const sums = listSums(sure, open);
+      const acknowledgedTotal = addNumerics(start, sumNumerics(acknowledged.map(getDelta)));
+      const sums = listSums(acknowledgedTotal, open);
       if (sums === undefined)
         notes.add(
-          `${counted(open.length, 'update')} with an unknown outcome allow too many sums to list, so only the lowest and the highest were checked.`,
+          `${formatCount(open.length, 'update')} with an unknown outcome allow too many sums to list, so only the lowest and the highest were checked.`,
         );
       for (const read of group)
-        if (!(sums === undefined ? isWithinBounds(read, sure, open) : isAmong(read, sums)))
-          findings.push(wrongInTheEnd(read, sure, acknowledged, open));
+        if (
+          !(sums === undefined
+            ? isWithinBounds(read, acknowledgedTotal, open)
+            : isAmong(read, sums))
+        )
+          findings.push(reportWrongFinalValue(read, acknowledgedTotal, acknowledged, open));
     }
     return {
       procedure: marked
-        ? `comparing ${counted(lastReads.length, 'final read')}`
-        : `comparing the last reads of ${counted(lastReads.length, 'client')}`,
+        ? `comparing ${formatCount(lastReads.length, 'final read')}`
+        : `comparing the last reads of ${formatCount(lastReads.length, 'client')}`,
       findings,
       notes: [...notes],
-      undecided: lastReads.length === 0 ? unread(marked) : undefined,
+      undecided: lastReads.length === 0 ? describeMissingRead(marked) : undefined,
       untested,
     };
   },
 };
 
-function wrongInTheEnd(
+function reportWrongFinalValue(
   read: Operation,
-  sure: Numeric,
+  acknowledgedTotal: Numeric,
   acknowledged: readonly Operation[],
   open: readonly Operation[],
 ): Finding {
-  return finding(
+  return createFinding(
     'wrong in the end',
-    indicesOf([...acknowledged.slice(-MOST_SHOWN), ...open.slice(-MOST_SHOWN), read]),
-    fact`${idOf(read)} read ${toParameter(countOf(read))} after all updates had ended, but the acknowledged total is ${toParameter(sure)}.`,
+    listIndices([...acknowledged.slice(-MAX_SHOWN), ...open.slice(-MAX_SHOWN), read]),
+    fact`${formatId(read)} read ${toParameter(getCount(read))} after all updates had ended, but the acknowledged total is ${toParameter(acknowledgedTotal)}.`,
     [
       acknowledged.length === 0
         ? fact`No update was acknowledged.`
-        : fact`Acknowledged: ${listed(acknowledged, idOf)}.`,
+        : fact`Acknowledged: ${formatList(acknowledged, formatId)}.`,
       ...(open.length === 0
         ? []
         : [
-            fact`No subset of the updates with an unknown outcome (${listed(open, idOf)}) explains the difference.`,
+            fact`No subset of the updates with an unknown outcome (${formatList(open, formatId)}) explains the difference.`,
           ]),
     ],
   );
 }
 
-function lastOfEach(reads: readonly Operation[]): Operation[] {
+function listLastReads(reads: readonly Operation[]): Operation[] {
   return [...new Map(reads.map((op) => [op.process, op])).values()];
 }
 
-const unread = (marked: boolean): string =>
+const describeMissingRead = (marked: boolean): string =>
   marked ? 'no final read succeeded' : 'no read started after the last update had completed';
 
 /**
@@ -226,28 +234,28 @@ const unread = (marked: boolean): string =>
  * if there are too many sums.
  */
 function listSums(start: Numeric, changes: readonly Operation[]): Numeric[] | undefined {
-  const sums = new Map([[identityOf(start), start]]);
-  for (const equal of groupByValue(changes, amountOf).values()) {
+  const sums = new Map([[toIdentity(start), start]]);
+  for (const equal of groupByValue(changes, getDelta).values()) {
     // Adding the same amount again can only extend the sums that the previous round found.
     let fresh = [...sums.values()];
     for (const change of equal) {
       fresh = fresh
-        .map((sum) => addNumerics(sum, amountOf(change)))
-        .filter((sum) => !sums.has(identityOf(sum)));
-      for (const sum of fresh) sums.set(identityOf(sum), sum);
-      if (sums.size > MOST_SUMS) return undefined;
+        .map((sum) => addNumerics(sum, getDelta(change)))
+        .filter((sum) => !sums.has(toIdentity(sum)));
+      for (const sum of fresh) sums.set(toIdentity(sum), sum);
+      if (sums.size > MAX_SUMS) return undefined;
     }
   }
   return [...sums.values()].sort(compareNumerics);
 }
 
 function isAmong(read: Operation, sums: readonly Numeric[]): boolean {
-  const nearest = sums[countLeading(sums, (sum) => isBelow(sum, countOf(read)))];
-  return nearest !== undefined && numericsMatch(nearest, countOf(read));
+  const nearest = sums[countLeading(sums, (sum) => isBelow(sum, getCount(read)))];
+  return nearest !== undefined && numericsMatch(nearest, getCount(read));
 }
 
 function isWithinBounds(read: Operation, start: Numeric, changes: readonly Operation[]): boolean {
-  const lowest = addNumerics(start, sumNumerics(changes.map(decreaseOf)));
-  const highest = addNumerics(start, sumNumerics(changes.map(increaseOf)));
-  return !isBelow(countOf(read), lowest) && !isBelow(highest, countOf(read));
+  const lowest = addNumerics(start, sumNumerics(changes.map(getDecrease)));
+  const highest = addNumerics(start, sumNumerics(changes.map(getIncrease)));
+  return !isBelow(getCount(read), lowest) && !isBelow(highest, getCount(read));
 }

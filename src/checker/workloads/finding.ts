@@ -1,23 +1,27 @@
 import type { Operation } from '../../history/history.ts';
-import { fact, factOf, tell, type Fact, type Sentence } from '../verdict/fact.ts';
+import { fact, toFact, renderViolation, type Fact, type FactOrText } from '../verdict/fact.ts';
 import { REAL_TIME, type Step } from './order-graph.ts';
-import { idOf } from './words.ts';
+import { formatId } from './format.ts';
 import type { Finding } from './workload.ts';
 
 /**
  * Creates a finding. `operations` are the indices of the few operations that show the violation.
  */
-export function finding(
+export function createFinding(
   kind: string,
   operations: readonly number[],
-  sentence: Sentence,
-  because: readonly Sentence[] = [],
+  message: FactOrText,
+  because: readonly FactOrText[] = [],
 ): Finding {
-  return { kind, operations, ...tell({ ...factOf(sentence), kind }, because.map(factOf)) };
+  return {
+    kind,
+    operations,
+    ...renderViolation({ ...toFact(message), kind }, because.map(toFact)),
+  };
 }
 
 /** The distinct indices of the operations, in ascending order. */
-export const indicesOf = (operations: readonly (Operation | undefined)[]): number[] =>
+export const listIndices = (operations: readonly (Operation | undefined)[]): number[] =>
   [...new Set(operations.flatMap((op) => op?.index ?? []))].sort((a, b) => a - b);
 
 /** Describes each edge of a cycle in one sentence. */
@@ -27,7 +31,7 @@ export function describeCycle<Reason>(
 ): Fact[] {
   return cycle.map(({ from, to, reason }) =>
     reason === REAL_TIME
-      ? fact`${idOf(from)} completed before ${idOf(to)} started.`
+      ? fact`${formatId(from)} completed before ${formatId(to)} started.`
       : describe(from, to, reason),
   );
 }

@@ -10,7 +10,7 @@ const PLAIN_NUMBER = /^-?(?:0|[1-9]\d*)(?:\.\d*[1-9])?$/;
  * The key of a value in a Map or a Set. A number and its text, such as 7 and "7", have the same
  * key.
  */
-export function identityOf(value: unknown): string | number {
+export function toIdentity(value: unknown): string | number {
   if (typeof value === 'number') return value;
   if (typeof value === 'bigint' || (typeof value === 'string' && PLAIN_NUMBER.test(value))) {
     const isDouble = String(Number(value)) === String(value);
@@ -26,7 +26,7 @@ export const isMap = (value: unknown): value is Readonly<Record<string, unknown>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** Returns an identifier for a set of keys that does not depend on their order. */
-export const groupOf = (keys: Iterable<string | number>): string =>
+export const toGroupId = (keys: Iterable<string | number>): string =>
   [...keys]
     .map(String)
     .sort((a, b) => (a < b ? -1 : a > b ? 1 : 0))
@@ -45,6 +45,6 @@ export function groupByValue<Item>(
   valueOf: (item: Item) => unknown,
 ): Map<string | number, Item[]> {
   const groups = new Map<string | number, Item[]>();
-  for (const item of items) addToGroup(groups, identityOf(valueOf(item)), item);
+  for (const item of items) addToGroup(groups, toIdentity(valueOf(item)), item);
   return groups;
 }

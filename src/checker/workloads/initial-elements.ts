@@ -1,7 +1,7 @@
 import type { Operation } from '../../history/history.ts';
 import { fact } from '../verdict/fact.ts';
-import { finding } from './finding.ts';
-import { idOf, text } from './words.ts';
+import { createFinding } from './finding.ts';
+import { formatId, formatValue } from './format.ts';
 import type { Finding, InitialState, WorkloadOptions } from './workload.ts';
 
 /** The initial state of a collection. */
@@ -13,10 +13,10 @@ export const INITIAL_ELEMENTS: InitialState = {
 export const listInitialElements = ({ initial }: WorkloadOptions): readonly unknown[] =>
   Array.isArray(initial) ? (initial as readonly unknown[]) : [];
 
-export function initialElementLost(value: unknown, read: Operation): Finding {
-  return finding(
+export function reportLostInitialElement(value: unknown, read: Operation): Finding {
+  return createFinding(
     'lost',
     [read.index],
-    fact`${text(value)} is in the initial state, but is missing from ${idOf(read)}.`,
+    fact`${formatValue(value)} is in the initial state, but is missing from ${formatId(read)}.`,
   );
 }

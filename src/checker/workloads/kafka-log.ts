@@ -1,10 +1,10 @@
 import type { Operation } from '../../history/history.ts';
 import { compareNumerics } from '../../history/numeric.ts';
 import { fact } from '../verdict/fact.ts';
-import { finding, indicesOf } from './finding.ts';
-import { groupByValue, identityOf } from './identity.ts';
+import { createFinding, listIndices } from './finding.ts';
+import { groupByValue, toIdentity } from './identity.ts';
 import type { Message, Offset } from './kafka-messages.ts';
-import { idOf, text, toParameter } from './words.ts';
+import { formatId, formatValue, toParameter } from './format.ts';
 import { isFailed, isOk, precedes, type Finding } from './workload.ts';
 
 /** The log of one key, rebuilt from the sends and polls of all clients. */
@@ -54,8 +54,8 @@ export class KafkaLog {
   findClashes(committed: ReadonlySet<Operation>): Finding[] {
     return [...groupByValue(this.#listPlaced(committed), offsetOf).values()].flatMap((messages) => {
       const a = messages[0]!;
-      const b = messages.find(({ value }) => identityOf(value) !== identityOf(a.value));
-      return b === undefined ? [] : [twoAtOffset(a, b)];
+      const b = messages.find(({ value }) => toIdentity(value) !== toIdentity(a.value));
+      return b === undefined ? [] : [reportOffsetConflict(a, b)];
     });
   }
 
@@ -75,13 +75,13 @@ export class KafkaLog {
     const isPassed = ({ offset }: Message): boolean =>
       offset !== undefined && top !== undefined && offset < top.offset!;
     return {
-      lost: unpolled.filter(isPassed).map((send) => lost(send, top!)),
+      lost: unpolled.filter(isPassed).map((send) => reportLost(send, top!)),
       unseen: unpolled.filter((send) => !isPassed(send)),
     };
   }
 
   #wasDelivered({ value, offset }: Message): boolean {
-    const offsets = this.#delivered.get(identityOf(value));
+    const offsets = this.#delivered.get(toIdentity(value));
     if (offsets === undefined) return false;
     return offset === undefined || offsets.has(offset) || offsets.has(undefined);
   }
@@ -95,22 +95,23 @@ export class KafkaLog {
   #trace(polls: readonly Message[], sends: readonly Message[]): void {
     const possible = sends.filter(({ op }) => !isFailed(op));
     const byOffset = groupByValue(possible, offsetOf);
-    const unplaced = byOffset.get(identityOf(undefined)) ?? [];
+    const unplaced = byOffset.get(toIdentity(undefined)) ?? [];
     /** One poll for each offset that only a send without an offset can explain. */
     const claims: Message[] = [];
     for (const group of groupByValue(polls, offsetOf).values()) {
       const poll = group.reduce((a, b) => (b.op.complete < a.op.complete ? b : a));
       const exact =
-        poll.offset === undefined ? possible : (byOffset.get(identityOf(poll.offset)) ?? []);
+        poll.offset === undefined ? possible : (byOffset.get(toIdentity(poll.offset)) ?? []);
       const isBegun = (send: Message): boolean => !precedes(poll.op, send.op);
-      const own = exact.filter(isBegun);
-      const candidates = poll.offset === undefined ? own : [...own, ...unplaced.filter(isBegun)];
-      if (own.length === 0 && candidates.length > 0) claims.push(poll);
+      const exactSends = exact.filter(isBegun);
+      const candidates =
+        poll.offset === undefined ? exactSends : [...exactSends, ...unplaced.filter(isBegun)];
+      if (exactSends.length === 0 && candidates.length > 0) claims.push(poll);
       if (candidates.length === 0) {
         const other = possible.find(isBegun);
         const failed = possible.length === 0 ? sends[0] : undefined;
         this.findings.push(
-          other === undefined ? fromNowhere(poll, failed) : twoOffsets(other, poll),
+          other === undefined ? reportUnexpected(poll, failed) : reportDuplicate(other, poll),
         );
         if (other !== undefined) this.sources.set(poll, other);
       } else if (candidates.length > 1) this.isAmbiguous = true;
@@ -119,7 +120,8 @@ export class KafkaLog {
         if (poll.offset !== undefined) this.#polledOffsets.set(candidates[0]!, poll.offset);
       }
     }
-    if (claims.length > unplaced.length) this.findings.push(twoOffsets(claims[0]!, claims.at(-1)!));
+    if (claims.length > unplaced.length)
+      this.findings.push(reportDuplicate(claims[0]!, claims.at(-1)!));
   }
 }
 
@@ -127,44 +129,44 @@ const valueOf = ({ value }: Message): unknown => value;
 const offsetOf = ({ offset }: Message): Offset | undefined => offset;
 const showOffset = ({ offset }: Message): number | string => toParameter(offset!);
 
-function twoAtOffset(a: Message, b: Message): Finding {
-  return finding(
+function reportOffsetConflict(a: Message, b: Message): Finding {
+  return createFinding(
     'two messages at one offset',
-    indicesOf([a.op, b.op]),
-    fact`Offset ${showOffset(a)} of key ${a.key} holds ${text(a.value)} for ${idOf(a.op)} and ${text(b.value)} for ${idOf(b.op)}.`,
+    listIndices([a.op, b.op]),
+    fact`Offset ${showOffset(a)} of key ${a.key} holds ${formatValue(a.value)} for ${formatId(a.op)} and ${formatValue(b.value)} for ${formatId(b.op)}.`,
   );
 }
 
-function twoOffsets(a: Message, b: Message): Finding {
-  return finding(
+function reportDuplicate(a: Message, b: Message): Finding {
+  return createFinding(
     'duplicated',
-    indicesOf([a.op, b.op]),
-    fact`${text(a.value)} is in key ${a.key} twice: at offset ${showOffset(a)} (${idOf(a.op)}) and at ${showOffset(b)} (${idOf(b.op)}).`,
+    listIndices([a.op, b.op]),
+    fact`${formatValue(a.value)} is in key ${a.key} twice: at offset ${showOffset(a)} (${formatId(a.op)}) and at ${showOffset(b)} (${formatId(b.op)}).`,
   );
 }
 
-function fromNowhere({ op, key, value }: Message, failed: Message | undefined): Finding {
-  return finding(
+function reportUnexpected({ op, key, value }: Message, failed: Message | undefined): Finding {
+  return createFinding(
     failed === undefined ? 'unexpected' : 'failed, yet there',
-    indicesOf([failed?.op, op]),
+    listIndices([failed?.op, op]),
     failed === undefined
-      ? fact`${idOf(op)} polled ${text(value)} from key ${key}, but no producer had sent it by then.`
-      : fact`${idOf(op)} polled ${text(value)} from key ${key}, but its send (${idOf(failed.op)}) had failed.`,
+      ? fact`${formatId(op)} polled ${formatValue(value)} from key ${key}, but no producer had sent it by then.`
+      : fact`${formatId(op)} polled ${formatValue(value)} from key ${key}, but its send (${formatId(failed.op)}) had failed.`,
   );
 }
 
-function lost(send: Message, top: Message): Finding {
-  return finding(
+function reportLost(send: Message, top: Message): Finding {
+  return createFinding(
     'lost',
-    indicesOf([send.op, top.op]),
-    fact`${text(send.value)} was sent to key ${send.key}${isOk(send.op) ? ' and acknowledged' : ''} at offset ${showOffset(send)} (${idOf(send.op)}), but no consumer polled it.`,
+    listIndices([send.op, top.op]),
+    fact`${formatValue(send.value)} was sent to key ${send.key}${isOk(send.op) ? ' and acknowledged' : ''} at offset ${showOffset(send)} (${formatId(send.op)}), but no consumer polled it.`,
     [
       ...(isOk(send.op)
         ? []
         : [
-            fact`${idOf(send.op)} must have committed, because another of its messages was polled.`,
+            fact`${formatId(send.op)} must have committed, because another of its messages was polled.`,
           ]),
-      fact`${idOf(top.op)} polled offset ${showOffset(top)}, which comes after it.`,
+      fact`${formatId(top.op)} polled offset ${showOffset(top)}, which comes after it.`,
     ],
   );
 }

@@ -1,7 +1,7 @@
 import type { Operation } from '../../history/history.ts';
 import { toNumeric } from '../../history/numeric.ts';
-import { identityOf, isMap } from './identity.ts';
-import { text } from './words.ts';
+import { toIdentity, isMap } from './identity.ts';
+import { formatValue } from './format.ts';
 import { isOk } from './workload.ts';
 
 export type Offset = number | bigint;
@@ -38,16 +38,16 @@ export function parseTransaction(op: Operation): Transaction | string {
   // A failed operation may carry an error in place of its steps.
   const steps = (isOk(op) || Array.isArray(op.output) ? op.output : undefined) ?? op.input ?? [];
   if (!Array.isArray(steps) || !steps.every(Array.isArray)) return STEPS_RULE;
-  const asked = Array.isArray(op.input) ? (op.input as readonly unknown[]) : [];
-  const add = (list: Message[], key: unknown, [place, value]: readonly unknown[]): boolean => {
-    const offset = parseOffset(place);
+  const requested = Array.isArray(op.input) ? (op.input as readonly unknown[]) : [];
+  const add = (list: Message[], key: unknown, [position, value]: readonly unknown[]): boolean => {
+    const offset = parseOffset(position);
     if (offset !== null)
-      list.push({ op, key: typeof key === 'string' ? key : text(key), value, offset });
+      list.push({ op, key: typeof key === 'string' ? key : formatValue(key), value, offset });
     return offset !== null;
   };
   for (const [at, [f, target, result]] of (steps as readonly (readonly unknown[])[]).entries()) {
     if (f === 'send') {
-      const isEcho = identityOf(steps[at]) === identityOf(asked[at]);
+      const isEcho = toIdentity(steps[at]) === toIdentity(requested[at]);
       // In a history without invocations, the request is a copy of the result.
       const isPlaced =
         isPair(result) &&

@@ -1,13 +1,13 @@
 import type { Operation } from '../../history/history.ts';
 import { fact } from '../verdict/fact.ts';
 import { countLeading } from '../../util/lists.ts';
-import { describeCycle, finding, indicesOf } from './finding.ts';
+import { describeCycle, createFinding, listIndices } from './finding.ts';
 import { addToGroup, groupByValue } from './identity.ts';
 import { KafkaLog } from './kafka-log.ts';
 import { parseTransaction, type Message, type Offset, type Transaction } from './kafka-messages.ts';
 import { OrderGraph } from './order-graph.ts';
-import { counted, idOf, listed, text, toParameter } from './words.ts';
-import { isFailed, isOk, type Finding, type Judgement, type Workload } from './workload.ts';
+import { formatCount, formatId, formatList, formatValue, toParameter } from './format.ts';
+import { isFailed, isOk, type Finding, type WorkloadResult, type Workload } from './workload.ts';
 
 const STARTS_OVER: readonly string[] = ['assign', 'subscribe', 'crash'];
 
@@ -29,11 +29,11 @@ type Logs = ReadonlyMap<string, KafkaLog>;
 export const kafka: Workload = {
   name: 'kafka',
   functions: ['send', 'poll', 'txn', 'debug-topic-partitions', ...STARTS_OVER],
-  complaint(op) {
+  validate(op) {
     const parsed = parseTransaction(op);
     return typeof parsed === 'string' ? parsed : undefined;
   },
-  judge(operations): Judgement {
+  check(operations): WorkloadResult {
     const transactions = operations.map((op) => parseTransaction(op) as Transaction);
     const logs = buildLogs(transactions);
     const all = [...logs.values()];
@@ -45,7 +45,7 @@ export const kafka: Workload = {
     const notes: string[] = [];
     if (unseen.length > 0)
       notes.push(
-        `${counted(unseen.length, 'committed message')} never reached a consumer (unseen): ${listed(unseen, describeSend)}. ` +
+        `${formatCount(unseen.length, 'committed message')} never reached a consumer (unseen): ${formatList(unseen, describeSend)}. ` +
           'End the test by polling every key to its end, so that a loss can be detected.',
       );
     if (all.some((log) => log.isAmbiguous))
@@ -55,7 +55,7 @@ export const kafka: Workload = {
     if (polling.some(({ polled }) => polled.some(({ offset }) => offset === undefined)))
       notes.push('Some polled messages have no offset, so their order was not checked.');
     return {
-      procedure: `reconstructing ${counted(logs.size, 'log')} from ${counted(polling.length, 'poll')} with messages`,
+      procedure: `reconstructing ${formatCount(logs.size, 'log')} from ${formatCount(polling.length, 'poll')} with messages`,
       findings: [
         ...all.flatMap((log) => log.findClashes(committed)),
         ...all.flatMap((log) => log.findings),
@@ -71,7 +71,7 @@ export const kafka: Workload = {
 };
 
 const describeSend = ({ op, key, value }: Message): string =>
-  `${text(value)} in key ${text(key)} (${idOf(op)})`;
+  `${formatValue(value)} in key ${formatValue(key)} (${formatId(op)})`;
 
 function buildLogs(transactions: readonly Transaction[]): Logs {
   const sent = new Map<string, Message[]>();
@@ -100,10 +100,10 @@ function checkConsumers(
   // If any consumer subscribes, one without a recorded assign or subscribe may be in a consumer
   // group too.
   const hasGroups = transactions.some(({ op }) => op.f === 'subscribe');
-  for (const own of groupByValue(transactions, ({ op }) => op.process).values()) {
+  for (const ofProcess of groupByValue(transactions, ({ op }) => op.process).values()) {
     const reached = new Map<string, Message>();
     let mayRebalance = hasGroups;
-    for (const { op, polled } of own) {
+    for (const { op, polled } of ofProcess) {
       if (isFailed(op)) continue;
       if (STARTS_OVER.includes(op.f) || !isOk(op)) {
         reached.clear();
@@ -130,13 +130,13 @@ function checkStep(before: Message, next: Message, known: readonly Offset[]): Fi
     countLeading(known, (offset) => offset < to),
   );
   if (to > from && skipped.length === 0) return undefined;
-  const same = before.op === next.op ? 'in the same operation' : `polled by ${idOf(before.op)}`;
-  const polled = fact`${idOf(next.op)} polled offset ${toParameter(to)} of key ${next.key}`;
-  return finding(
+  const same = before.op === next.op ? 'in the same operation' : `polled by ${formatId(before.op)}`;
+  const polled = fact`${formatId(next.op)} polled offset ${toParameter(to)} of key ${next.key}`;
+  return createFinding(
     to > from ? 'skipped' : 'went back',
-    indicesOf([before.op, next.op]),
+    listIndices([before.op, next.op]),
     to > from
-      ? fact`${polled} right after ${toParameter(from)} (${same}) and skipped ${listed(skipped)}.`
+      ? fact`${polled} right after ${toParameter(from)} (${same}) and skipped ${formatList(skipped)}.`
       : fact`${polled} after ${toParameter(from)} (${same}), so the consumer rewound.`,
   );
 }
@@ -154,18 +154,19 @@ function checkProducers(
     .flatMap(({ op, sent }) => (committed.has(op) ? sent : []))
     .map((send) => ({ ...send, offset: logs.get(send.key)!.findOffset(send) }))
     .filter(({ offset }) => offset !== undefined);
-  return [...groupByValue(sends, ({ op, key }) => [op.process, key]).values()].flatMap((own) =>
-    own.flatMap((next, at) => {
-      const before = own[at - 1];
-      if (before === undefined || before.offset! <= next.offset!) return [];
-      // A send that timed out may still arrive after the producer's next one.
-      if (before.op !== next.op && !isOk(before.op)) return [];
-      return finding(
-        'nonmonotonic send',
-        indicesOf([before.op, next.op]),
-        fact`One producer sent ${text(before.value)} (${idOf(before.op)}) and then ${text(next.value)} (${idOf(next.op)}) to key ${next.key}, but they have the offsets ${toParameter(before.offset!)} and ${toParameter(next.offset!)}.`,
-      );
-    }),
+  return [...groupByValue(sends, ({ op, key }) => [op.process, key]).values()].flatMap(
+    (ofProcess) =>
+      ofProcess.flatMap((next, at) => {
+        const before = ofProcess[at - 1];
+        if (before === undefined || before.offset! <= next.offset!) return [];
+        // A send that timed out may still arrive after the producer's next one.
+        if (before.op !== next.op && !isOk(before.op)) return [];
+        return createFinding(
+          'nonmonotonic send',
+          listIndices([before.op, next.op]),
+          fact`One producer sent ${formatValue(before.value)} (${formatId(before.op)}) and then ${formatValue(next.value)} (${formatId(next.op)}) to key ${next.key}, but they have the offsets ${toParameter(before.offset!)} and ${toParameter(next.offset!)}.`,
+        );
+      }),
   );
 }
 
@@ -183,10 +184,10 @@ function checkCommitOrder(
     if (poll.op !== send.op) graph.require(send.op, poll.op, poll);
     else
       findings.push(
-        finding(
+        createFinding(
           'precommitted read',
           [poll.op.index],
-          fact`${idOf(poll.op)} polled its own message ${text(poll.value)} from key ${poll.key} before it had committed.`,
+          fact`${formatId(poll.op)} polled its own message ${formatValue(poll.value)} from key ${poll.key} before it had committed.`,
         ),
       );
   }
@@ -194,14 +195,14 @@ function checkCommitOrder(
   for (const cycle of graph.findCycles()) {
     const operations = cycle.map(({ from }) => from);
     findings.push(
-      finding(
+      createFinding(
         'G1c',
-        indicesOf(operations),
-        fact`Circular information flow (G1c): ${listed(operations, idOf)} cannot have committed in any order.`,
+        listIndices(operations),
+        fact`Circular information flow (G1c): ${formatList(operations, formatId)} cannot have committed in any order.`,
         describeCycle(
           cycle,
           (sender, poller, { key, value }) =>
-            fact`${idOf(poller)} polled ${text(value)} from key ${key}, which ${idOf(sender)} sent.`,
+            fact`${formatId(poller)} polled ${formatValue(value)} from key ${key}, which ${formatId(sender)} sent.`,
         ),
       ),
     );

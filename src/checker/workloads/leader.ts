@@ -1,12 +1,12 @@
 import type { Operation } from '../../history/history.ts';
 import { fact } from '../verdict/fact.ts';
 import { vacuous } from '../verdict/untested.ts';
-import { finding } from './finding.ts';
-import { identityOf, isMap } from './identity.ts';
-import { counted, idOf, text } from './words.ts';
+import { createFinding } from './finding.ts';
+import { toIdentity, isMap } from './identity.ts';
+import { formatCount, formatId, formatValue } from './format.ts';
 import { isOk, type Finding, type Workload } from './workload.ts';
 
-interface Sight {
+interface LeaderReport {
   readonly leader: unknown;
   readonly term: unknown;
 }
@@ -15,54 +15,54 @@ interface Sight {
  * Parses a result of the form `[leader term]` or `{leader, term}`. Returns undefined if it names no
  * leader.
  */
-function sightOf({ output }: Operation): Sight | undefined {
-  const sight = Array.isArray(output)
+function parseLeader({ output }: Operation): LeaderReport | undefined {
+  const report = Array.isArray(output)
     ? { leader: (output as unknown[])[0], term: (output as unknown[])[1] }
     : isMap(output)
       ? { leader: output['leader'], term: output['term'] ?? output['epoch'] }
       : undefined;
   const known = (value: unknown): boolean => value !== null && value !== undefined;
-  return sight !== undefined && known(sight.leader) && known(sight.term) ? sight : undefined;
+  return report !== undefined && known(report.leader) && known(report.term) ? report : undefined;
 }
 
 /** Election safety: all operations that report a leader for a term must report the same one. */
 export const leaderElection: Workload = {
   name: 'leader',
   functions: ['leader', 'inspect', 'elect', 'read'],
-  complaint: (op) =>
+  validate: (op) =>
     !isOk(op) || op.output === null || Array.isArray(op.output) || isMap(op.output)
       ? undefined
       : '[leader term] or {leader, term} as the result',
-  judge(operations) {
+  check(operations) {
     const leaders = new Map<
       string | number,
       { readonly op: Operation; readonly leader: unknown }
     >();
     const findings: Finding[] = [];
-    let told = 0;
+    let reportCount = 0;
     for (const op of operations.filter(isOk)) {
-      const sight = sightOf(op);
-      if (sight === undefined) continue;
-      told++;
-      const id = identityOf(sight.term);
+      const report = parseLeader(op);
+      if (report === undefined) continue;
+      reportCount++;
+      const id = toIdentity(report.term);
       const known = leaders.get(id);
-      if (known === undefined) leaders.set(id, { op, leader: sight.leader });
-      else if (identityOf(known.leader) !== identityOf(sight.leader))
+      if (known === undefined) leaders.set(id, { op, leader: report.leader });
+      else if (toIdentity(known.leader) !== toIdentity(report.leader))
         findings.push(
-          finding(
+          createFinding(
             'two leaders',
             [known.op.index, op.index],
-            fact`Term ${text(sight.term)} had two leaders: ${idOf(known.op)} reported ${text(known.leader)} and ${idOf(op)} reported ${text(sight.leader)}.`,
+            fact`Term ${formatValue(report.term)} had two leaders: ${formatId(known.op)} reported ${formatValue(known.leader)} and ${formatId(op)} reported ${formatValue(report.leader)}.`,
           ),
         );
     }
     return {
-      procedure: `comparing the leaders of ${counted(leaders.size, 'term')}`,
+      procedure: `comparing the leaders of ${formatCount(leaders.size, 'term')}`,
       findings,
       notes: [],
-      undecided: told === 0 ? 'no operation returned a leader' : undefined,
+      undecided: reportCount === 0 ? 'no operation returned a leader' : undefined,
       untested:
-        told > 1
+        reportCount > 1
           ? undefined
           : vacuous('nothing-to-compare', 'only one operation returned a leader'),
     };

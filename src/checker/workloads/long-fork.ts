@@ -1,16 +1,16 @@
 import type { Operation } from '../../history/history.ts';
 import { fact } from '../verdict/fact.ts';
 import { noWriteSucceeded, vacuous, type Untested } from '../verdict/untested.ts';
-import { describeCycle, finding, indicesOf } from './finding.ts';
-import { addToGroup, groupByValue, groupOf, identityOf } from './identity.ts';
+import { describeCycle, createFinding, listIndices } from './finding.ts';
+import { addToGroup, groupByValue, toGroupId, toIdentity } from './identity.ts';
 import { OrderGraph, type Step } from './order-graph.ts';
-import { counted, idOf, listed, text } from './words.ts';
+import { formatCount, formatId, formatList, formatValue } from './format.ts';
 import {
   isFailed,
   isOk,
   precedes,
   type Finding,
-  type Judgement,
+  type WorkloadResult,
   type Workload,
 } from './workload.ts';
 
@@ -29,7 +29,7 @@ const isRead = ([f]: Micro): boolean => f === 'r' || f === 'read';
 const isSteps = (value: unknown): value is readonly Micro[] =>
   Array.isArray(value) && value.every(Array.isArray);
 const isReadOnly = (op: Operation): boolean => isSteps(op.input) && op.input.every(isRead);
-const accessesOf = (op: Operation, steps: readonly Micro[]): Access[] =>
+const listAccesses = (op: Operation, steps: readonly Micro[]): Access[] =>
   steps.map(([, key, value]) => ({ op, key, value: value ?? null }));
 
 /**
@@ -41,22 +41,22 @@ export const longFork: Workload = {
   name: 'long-fork',
   functions: ['txn'],
   initial: { expected: 'the value of a key that was not written', accepts: () => true },
-  complaint: (op) =>
+  validate: (op) =>
     isSteps(op.input) && (!isOk(op) || !isReadOnly(op) || isSteps(op.output))
       ? undefined
       : 'a list of [r key value] or [w key value] as the argument of a transaction and as the result of a read',
-  judge(operations, { initial }): Judgement {
+  check(operations, { initial }): WorkloadResult {
     const reads = operations.filter((op) => isOk(op) && isReadOnly(op));
-    const seen = reads.flatMap((op) => accessesOf(op, op.output as Micro[]));
+    const seen = reads.flatMap((op) => listAccesses(op, op.output as Micro[]));
     const attempts = operations.flatMap((op) =>
-      accessesOf(
+      listAccesses(
         op,
         (op.input as Micro[]).filter((step) => !isRead(step)),
       ),
     );
     const writes = groupByValue(attempts, ({ key }) => key);
     const isWritten = ({ value }: Access): boolean =>
-      value !== null && identityOf(value) !== identityOf(initial);
+      value !== null && toIdentity(value) !== toIdentity(initial);
     const graph = new OrderGraph<string | number>(reads);
     const byKey = groupByValue(seen, ({ key }) => key);
     const findings = seen.filter(isWritten).flatMap((read) => findUnexplained(read, writes));
@@ -64,22 +64,22 @@ export const longFork: Workload = {
       const ranks = new Map<Operation, number[]>();
       for (const access of accesses) addToGroup(ranks, access.op, isWritten(access) ? 1 : 0);
       for (const [op, both] of ranks)
-        if (new Set(both).size > 1) findings.push(readTwoWays(op, accesses[0]!.key));
+        if (new Set(both).size > 1) findings.push(reportNonRepeatableRead(op, accesses[0]!.key));
       graph.requireAscending(
         [...ranks].map(([op, [rank]]) => [op, rank!]),
         id,
       );
     }
     for (const cycle of graph.findCycles())
-      findings.push(fork(cycle, (id) => text(byKey.get(id)![0]!.key), writes));
+      findings.push(reportLongFork(cycle, (id) => formatValue(byKey.get(id)![0]!.key), writes));
     const twice = [...writes.values()]
       .map((ofKey) => ofKey.filter(({ op }) => !isFailed(op)))
       .find((ofKey) => ofKey.length > 1);
     const groups = new Set(
-      reads.map((op) => groupOf((op.output as Micro[]).map(([, key]) => identityOf(key)))),
+      reads.map((op) => toGroupId((op.output as Micro[]).map(([, key]) => toIdentity(key)))),
     );
     return {
-      procedure: `comparing ${counted(reads.length, 'read')} of ${counted(groups.size, 'key group')}`,
+      procedure: `comparing ${formatCount(reads.length, 'read')} of ${formatCount(groups.size, 'key group')}`,
       findings,
       notes: [],
       undecided:
@@ -87,7 +87,7 @@ export const longFork: Workload = {
           ? reads.length === 0
             ? 'no group of keys was read'
             : undefined
-          : `a key was written by ${idOf(twice[0]!.op)} and again by ${idOf(twice[1]!.op)}; this workload requires each key to be written once (--model transactions does not)`,
+          : `a key was written by ${formatId(twice[0]!.op)} and again by ${formatId(twice[1]!.op)}; this workload requires each key to be written once (--model transactions does not)`,
       untested: findUntested(reads, attempts, seen.some(isWritten)),
     };
   },
@@ -109,33 +109,33 @@ function findUntested(
  * any is not an anomaly.
  */
 function findUnexplained({ op, key, value }: Access, writes: Writes): Finding[] {
-  const ofKey = writes.get(identityOf(key));
+  const ofKey = writes.get(toIdentity(key));
   if (ofKey === undefined) return [];
   const sources = ofKey.filter(
-    (write) => identityOf(write.value) === identityOf(value) && !precedes(op, write.op),
+    (write) => toIdentity(write.value) === toIdentity(value) && !precedes(op, write.op),
   );
   if (sources.some((write) => !isFailed(write.op))) return [];
   const failed = sources[0]?.op;
   return [
-    finding(
+    createFinding(
       failed === undefined ? 'unexpected' : 'failed, yet there',
-      indicesOf([failed, op]),
+      listIndices([failed, op]),
       failed === undefined
-        ? fact`${idOf(op)} read ${text(value)} from ${text(key)}, but no operation had written that value by then.`
-        : fact`${idOf(op)} read ${text(key)}, but its write (${idOf(failed)}) had failed.`,
+        ? fact`${formatId(op)} read ${formatValue(value)} from ${formatValue(key)}, but no operation had written that value by then.`
+        : fact`${formatId(op)} read ${formatValue(key)}, but its write (${formatId(failed)}) had failed.`,
     ),
   ];
 }
 
-function readTwoWays(op: Operation, key: unknown): Finding {
-  return finding(
+function reportNonRepeatableRead(op: Operation, key: unknown): Finding {
+  return createFinding(
     'non-repeatable read',
     [op.index],
-    fact`${idOf(op)} read ${text(key)} twice and saw its write only once.`,
+    fact`${formatId(op)} read ${formatValue(key)} twice and saw its write only once.`,
   );
 }
 
-function fork(
+function reportLongFork(
   cycle: readonly Step<string | number>[],
   nameOf: (key: string | number) => string,
   writes: Writes,
@@ -143,20 +143,21 @@ function fork(
   const reads = cycle.map(({ from }) => from);
   const keys = cycle.map(({ reason }) => reason as string | number);
   const writers = keys.flatMap((key) => (writes.get(key) ?? []).map(({ op }) => op));
-  const shown = indicesOf([...writers, ...reads]);
+  const shown = listIndices([...writers, ...reads]);
   if (cycle.length > 2)
-    return finding(
+    return createFinding(
       'long fork',
       shown,
-      fact`No order of the writes explains what ${listed(reads, idOf)} saw.`,
+      fact`No order of the writes explains what ${formatList(reads, formatId)} saw.`,
       describeCycle(
         cycle,
-        (a, b, key) => fact`${idOf(b)} saw the write of ${nameOf(key)}, and ${idOf(a)} did not.`,
+        (a, b, key) =>
+          fact`${formatId(b)} saw the write of ${nameOf(key)}, and ${formatId(a)} did not.`,
       ),
     );
-  const [a, b] = reads.map(idOf) as [string, string];
+  const [a, b] = reads.map(formatId) as [string, string];
   const [y, x] = keys.map(nameOf) as [string, string];
-  return finding(
+  return createFinding(
     'long fork',
     shown,
     fact`${a} saw the write of ${x} but not that of ${y}; ${b} saw that of ${y} but not that of ${x}.`,

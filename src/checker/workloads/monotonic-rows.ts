@@ -1,12 +1,12 @@
 import type { Operation } from '../../history/history.ts';
-import { momentOf, nanosecondsOf } from '../../history/formats/moment.ts';
+import { parseTimestamp, toNanoseconds } from '../../history/formats/timestamp.ts';
 import { compareNumerics, toNumeric, type Numeric } from '../../history/numeric.ts';
 import { fact } from '../verdict/fact.ts';
 import { noWriteSucceeded, vacuous, type Untested } from '../verdict/untested.ts';
-import { finding, indicesOf } from './finding.ts';
-import { groupByValue, identityOf, isMap } from './identity.ts';
-import { counted, idOf, listed, text, toParameter } from './words.ts';
-import { isOk, precedes, type Finding, type Judgement, type Workload } from './workload.ts';
+import { createFinding, listIndices } from './finding.ts';
+import { groupByValue, toIdentity, isMap } from './identity.ts';
+import { formatCount, formatId, formatList, formatValue, toParameter } from './format.ts';
+import { isOk, precedes, type Finding, type WorkloadResult, type Workload } from './workload.ts';
 
 interface Row {
   readonly value: Numeric;
@@ -25,17 +25,17 @@ type Adds = ReadonlyMap<string | number, readonly Operation[]>;
 export const monotonicRows: Workload = {
   name: 'monotonic-rows',
   functions: ['add', 'read'],
-  complaint(op) {
+  validate(op) {
     if (!isOk(op)) return undefined;
     if (op.f === 'add')
-      return (op.output ?? null) === null || addedValueOf(op) !== undefined
+      return (op.output ?? null) === null || getAddedValue(op) !== undefined
         ? undefined
         : 'the row {val, sts} as the result of an add, where val is a number';
     return parseRows(op.output) === undefined
       ? 'a list of {val, sts} as the result of a read, where val is a number and sts is a number or a date'
       : undefined;
   },
-  judge(operations): Judgement {
+  check(operations): WorkloadResult {
     const reads = operations.filter((op) => op.f === 'read' && isOk(op));
     const last = reads.at(-1);
     if (last === undefined)
@@ -47,32 +47,34 @@ export const monotonicRows: Workload = {
       };
     const attempts = operations.filter(({ f }) => f === 'add');
     const acknowledged = attempts.filter(isOk);
-    const withRow = acknowledged.filter((op) => addedValueOf(op) !== undefined);
-    const adds = groupByValue(withRow, addedValueOf);
+    const withRow = acknowledged.filter((op) => getAddedValue(op) !== undefined);
+    const adds = groupByValue(withRow, getAddedValue);
     const rows = parseRows(last.output)!;
-    const shown = new Set(rows.map(({ value }) => identityOf(value)));
+    const shown = new Set(rows.map(({ value }) => toIdentity(value)));
     const findings = withRow
-      .filter((op) => precedes(op, last) && !shown.has(identityOf(addedValueOf(op))))
+      .filter((op) => precedes(op, last) && !shown.has(toIdentity(getAddedValue(op))))
       .map((op) =>
-        finding(
+        createFinding(
           'lost',
           [op.index, last.index],
-          fact`${toParameter(addedValueOf(op)!)} was added and acknowledged (${idOf(op)}), but is missing from ${idOf(last)}, which started later.`,
+          fact`${toParameter(getAddedValue(op)!)} was added and acknowledged (${formatId(op)}), but is missing from ${formatId(last)}, which started later.`,
         ),
       );
     // Later reads repeat the same rows, so each value is reported once.
     const byValue = new Map<string | number, Finding>();
-    for (const [id, ops] of adds) if (ops.length > 1) byValue.set(id, addedTwice(ops));
+    for (const [id, ops] of adds) if (ops.length > 1) byValue.set(id, reportDuplicateAdd(ops));
     for (const read of reads)
-      for (const [value, found] of findDisorder(read, adds)) byValue.set(identityOf(value), found);
-    const silent = acknowledged.length - withRow.length;
+      for (const [value, found] of findDisorder(read, adds)) byValue.set(toIdentity(value), found);
+    const withoutRow = acknowledged.length - withRow.length;
     return {
-      procedure: `inspecting the ${counted(rows.length, 'row')} of the last read`,
+      procedure: `inspecting the ${formatCount(rows.length, 'row')} of the last read`,
       findings: [...findings, ...byValue.values()],
       notes:
-        silent === 0
+        withoutRow === 0
           ? []
-          : [`${counted(silent, 'add')} returned no row, so a lost row could not be detected.`],
+          : [
+              `${formatCount(withoutRow, 'add')} returned no row, so a lost row could not be detected.`,
+            ],
       untested: findUntested(attempts, rows),
     };
   },
@@ -85,7 +87,7 @@ function findUntested(attempts: readonly Operation[], rows: readonly Row[]): Unt
     : noWriteSucceeded(attempts.length, 'add');
 }
 
-const addedValueOf = ({ output }: Operation): Numeric | undefined =>
+const getAddedValue = ({ output }: Operation): Numeric | undefined =>
   toNumeric(isMap(output) ? output['val'] : output);
 
 /**
@@ -97,8 +99,8 @@ function parseRows(output: unknown): Row[] | undefined {
   if (!Array.isArray(items) || !items.every(isMap)) return undefined;
   const hasStamps = items.some((item) => 'sts' in item);
   const rows: Row[] = [];
-  for (const [place, item] of items.entries()) {
-    const stamp = hasStamps ? item['sts'] : place;
+  for (const [index, item] of items.entries()) {
+    const stamp = hasStamps ? item['sts'] : index;
     const [value, time] = [toNumeric(item['val']), toNumeric(stamp) ?? parseDate(stamp)];
     if (value === undefined || time === undefined) return undefined;
     rows.push({ value, stamp, time });
@@ -107,15 +109,15 @@ function parseRows(output: unknown): Row[] | undefined {
 }
 
 function parseDate(stamp: unknown): bigint | undefined {
-  const moment = momentOf(stamp);
-  return moment === undefined ? undefined : nanosecondsOf(moment);
+  const timestamp = parseTimestamp(stamp);
+  return timestamp === undefined ? undefined : toNanoseconds(timestamp);
 }
 
-function addedTwice(adds: readonly Operation[]): Finding {
-  return finding(
+function reportDuplicateAdd(adds: readonly Operation[]): Finding {
+  return createFinding(
     'duplicated',
-    indicesOf(adds),
-    fact`${listed(adds, idOf)} each added the value ${toParameter(addedValueOf(adds[0]!)!)}.`,
+    listIndices(adds),
+    fact`${formatList(adds, formatId)} each added the value ${toParameter(getAddedValue(adds[0]!)!)}.`,
   );
 }
 
@@ -131,13 +133,13 @@ function findDisorder(read: Operation, adds: Adds): [Numeric, Finding][] {
     const a = rows[at - 1];
     const order = a === undefined ? -1 : compareNumerics(a.value, b.value);
     if (a === undefined || order < 0) return [];
-    const writers = [a, b].flatMap(({ value }) => adds.get(identityOf(value)) ?? []);
-    const found = finding(
+    const writers = [a, b].flatMap(({ value }) => adds.get(toIdentity(value)) ?? []);
+    const found = createFinding(
       order === 0 ? 'duplicated' : 'out of order',
-      indicesOf([...writers, read]),
+      listIndices([...writers, read]),
       order === 0
-        ? fact`${idOf(read)} contains ${toParameter(a.value)} twice.`
-        : fact`${idOf(read)} contains ${toParameter(b.value)} with a later timestamp than ${toParameter(a.value)} (${text(b.stamp)} after ${text(a.stamp)}).`,
+        ? fact`${formatId(read)} contains ${toParameter(a.value)} twice.`
+        : fact`${formatId(read)} contains ${toParameter(b.value)} with a later timestamp than ${toParameter(a.value)} (${formatValue(b.stamp)} after ${formatValue(a.stamp)}).`,
     );
     return [[b.value, found]];
   });

@@ -2,17 +2,17 @@ import type { Operation } from '../../history/history.ts';
 import { compareNumerics, isNumeric, toNumeric, type Numeric } from '../../history/numeric.ts';
 import { fact } from '../verdict/fact.ts';
 import { noWriteSucceeded, vacuous, type Untested } from '../verdict/untested.ts';
-import { describeCycle, finding, indicesOf } from './finding.ts';
+import { describeCycle, createFinding, listIndices } from './finding.ts';
 import { addToGroup, isMap } from './identity.ts';
 import { OrderGraph, type Step } from './order-graph.ts';
-import { counted, idOf, listed, toParameter } from './words.ts';
-import { isOk, precedes, type Finding, type Judgement, type Workload } from './workload.ts';
+import { formatCount, formatId, formatList, toParameter } from './format.ts';
+import { isOk, precedes, type Finding, type WorkloadResult, type Workload } from './workload.ts';
 
 /** A key that does not exist yet is below every count. */
 const NO_COUNT = -Infinity;
 
 /** The counts that each operation saw, by key. */
-type Sights = ReadonlyMap<Operation, ReadonlyMap<string, Numeric>>;
+type Observations = ReadonlyMap<Operation, ReadonlyMap<string, Numeric>>;
 
 const isCounts = (value: unknown): value is Readonly<Record<string, unknown>> =>
   isMap(value) && Object.values(value).every((count) => count === null || isNumeric(count));
@@ -29,20 +29,23 @@ export const monotonicKeys: Workload = {
     expected: 'a number, or the count of each key',
     accepts: (value) => isNumeric(value) || isCounts(value),
   },
-  complaint: (op) =>
+  validate: (op) =>
     isOk(op) && (op.f === 'read' || isMap(op.output)) && !isCounts(op.output)
       ? 'a number for each key as the result of a read: {key: count}'
       : undefined,
-  judge(operations, { initial }): Judgement {
-    const sights: Sights = new Map(operations.filter(isOk).map((op) => [op, parseCounts(op)]));
-    const reads = [...sights.keys()].filter(({ f }) => f === 'read');
+  check(operations, { initial }): WorkloadResult {
+    const observations: Observations = new Map(
+      operations.filter(isOk).map((op) => [op, parseCounts(op)]),
+    );
+    const reads = [...observations.keys()].filter(({ f }) => f === 'read');
     const ranks = new Map<string, (readonly [Operation, Numeric])[]>();
-    for (const [op, counts] of sights)
+    for (const [op, counts] of observations)
       for (const [key, count] of counts) addToGroup(ranks, key, [op, count]);
-    const graph = new OrderGraph<string>([...sights.keys()]);
+    const graph = new OrderGraph<string>([...observations.keys()]);
     for (const [key, counts] of ranks) graph.requireAscending(counts, key);
-    const describe = (cycle: readonly Step<string>[]): Finding => oppositeOrders(cycle, sights);
-    let findings = [...graph.findCycles().map(describe), ...findSetbacks(sights, initial)];
+    const describe = (cycle: readonly Step<string>[]): Finding =>
+      reportOppositeOrders(cycle, observations);
+    let findings = [...graph.findCycles().map(describe), ...findDecreases(observations, initial)];
     // Real-time edges merge unrelated anomalies into one strongly connected component, so they are
     // added last.
     if (findings.length === 0) {
@@ -50,7 +53,7 @@ export const monotonicKeys: Workload = {
       findings = graph.findCycles().map(describe);
     }
     return {
-      procedure: `comparing ${counted(reads.length, 'read')} key by key`,
+      procedure: `comparing ${formatCount(reads.length, 'read')} key by key`,
       findings,
       notes: [],
       undecided: reads.length === 0 ? 'no read succeeded' : undefined,
@@ -83,30 +86,30 @@ function findUntested(
 const showCount = (count: Numeric): number | string =>
   count === NO_COUNT ? 'null' : toParameter(count);
 
-function oppositeOrders(cycle: readonly Step<string>[], sights: Sights): Finding {
+function reportOppositeOrders(cycle: readonly Step<string>[], observations: Observations): Finding {
   const operations = cycle.map(({ from }) => from);
   const seen = (op: Operation, key: string): number | string =>
-    showCount(sights.get(op)!.get(key)!);
+    showCount(observations.get(op)!.get(key)!);
   const [x, y] = cycle.map(({ reason }) => reason);
   if (cycle.length === 2 && typeof x === 'string' && typeof y === 'string') {
     const [a, b] = operations as [Operation, Operation];
-    return finding(
+    return createFinding(
       'opposite orders',
-      indicesOf(operations),
-      fact`${idOf(a)} saw ${y} at ${seen(a, y)} and ${x} at ${seen(a, x)}; ${idOf(b)} saw ${y} at ${seen(b, y)} and ${x} at ${seen(b, x)}.`,
+      listIndices(operations),
+      fact`${formatId(a)} saw ${y} at ${seen(a, y)} and ${x} at ${seen(a, x)}; ${formatId(b)} saw ${y} at ${seen(b, y)} and ${x} at ${seen(b, x)}.`,
       [
         fact`Counts only increase, so each of the two operations would have to come before the other.`,
       ],
     );
   }
-  return finding(
+  return createFinding(
     'opposite orders',
-    indicesOf(operations),
-    fact`${listed(operations, idOf)} have no order in which no count decreases.`,
+    listIndices(operations),
+    fact`${formatList(operations, formatId)} have no order in which no count decreases.`,
     describeCycle(
       cycle,
       (a, b, key) =>
-        fact`${idOf(a)} saw ${key} at ${seen(a, key)}, so it comes before ${idOf(b)}, which saw ${seen(b, key)}.`,
+        fact`${formatId(a)} saw ${key} at ${seen(a, key)}, so it comes before ${formatId(b)}, which saw ${seen(b, key)}.`,
     ),
   );
 }
@@ -115,16 +118,16 @@ function oppositeOrders(cycle: readonly Step<string>[], sights: Sights): Finding
  * Finds counts that decreased: below the initial count, or below the count seen by an operation
  * that completed earlier.
  */
-function findSetbacks(sights: Sights, initial: unknown): Finding[] {
-  const byEnd = [...sights.keys()].sort((a, b) => a.complete - b.complete);
+function findDecreases(observations: Observations, initial: unknown): Finding[] {
+  const byEnd = [...observations.keys()].sort((a, b) => a.complete - b.complete);
   const highest = new Map<string, { readonly op?: Operation; readonly count: Numeric }>();
   const highestOf = (key: string): { readonly op?: Operation; readonly count: Numeric } =>
     highest.get(key) ?? { count: toNumeric(isMap(initial) ? initial[key] : initial) ?? NO_COUNT };
   const findings: Finding[] = [];
   let ended = 0;
-  for (const [op, counts] of sights) {
+  for (const [op, counts] of observations) {
     for (; ended < byEnd.length && precedes(byEnd[ended]!, op); ended++)
-      for (const [key, count] of sights.get(byEnd[ended]!)!)
+      for (const [key, count] of observations.get(byEnd[ended]!)!)
         if (compareNumerics(count, highestOf(key).count) > 0)
           highest.set(key, { op: byEnd[ended]!, count });
     const lower = [...counts].find(
@@ -134,12 +137,12 @@ function findSetbacks(sights: Sights, initial: unknown): Finding[] {
     const [key, count] = lower;
     const before = highestOf(key);
     findings.push(
-      finding(
+      createFinding(
         'went back',
-        indicesOf([before.op, op]),
+        listIndices([before.op, op]),
         before.op === undefined
-          ? fact`${idOf(op)} saw ${key} at ${showCount(count)}, below its initial count of ${showCount(before.count)}.`
-          : fact`${idOf(op)} saw ${key} at ${showCount(count)}, but ${idOf(before.op)} had already seen ${showCount(before.count)} before it started.`,
+          ? fact`${formatId(op)} saw ${key} at ${showCount(count)}, below its initial count of ${showCount(before.count)}.`
+          : fact`${formatId(op)} saw ${key} at ${showCount(count)}, but ${formatId(before.op)} had already seen ${showCount(before.count)} before it started.`,
       ),
     );
   }

@@ -1,6 +1,6 @@
 import type { Operation } from '../../history/history.ts';
 import { compareNumerics, type Numeric } from '../../history/numeric.ts';
-import { adjacency, components, type Adjacency } from '../transactions/components.ts';
+import { buildAdjacency, findComponents, type Adjacency } from '../transactions/components.ts';
 import { addToGroup } from './identity.ts';
 
 /**
@@ -75,11 +75,11 @@ export class OrderGraph<Reason> {
    */
   findCycles(): Step<Reason>[][] {
     const [from, to] = [Int32Array.from(this.#from), Int32Array.from(this.#to)];
-    const { component, cyclic } = components({ nodes: this.#size, from, to });
+    const { component, cyclic } = findComponents({ nodes: this.#size, from, to });
     if (!cyclic) return [];
     const members = new Map<number, number[]>();
     for (const node of this.#operations.keys()) addToGroup(members, component[node]!, node);
-    const outgoing = adjacency(this.#size, from);
+    const outgoing = buildAdjacency(this.#size, from);
     return [...members.values()]
       .filter((nodes) => nodes.length > 1)
       .map(([start]) => this.#findCycleThrough(start!, component, outgoing));

@@ -1,10 +1,10 @@
 import type { Operation } from '../../history/history.ts';
 import { fact } from '../verdict/fact.ts';
 import { vacuous } from '../verdict/untested.ts';
-import { finding } from './finding.ts';
+import { createFinding } from './finding.ts';
 import { groupByValue } from './identity.ts';
-import { counted, idOf, text } from './words.ts';
-import { isOk, type Judgement, type Workload } from './workload.ts';
+import { formatCount, formatId, formatValue } from './format.ts';
+import { isOk, type WorkloadResult, type Workload } from './workload.ts';
 
 const keyOf = ({ key, input }: Operation): unknown =>
   key ?? (Array.isArray(input) ? (input as unknown[])[0] : input);
@@ -16,14 +16,14 @@ const keyOf = ({ key, input }: Operation): unknown =>
 export const predicateInserts: Workload = {
   name: 'predicate-inserts',
   functions: ['insert'],
-  judge(operations): Judgement {
+  check(operations): WorkloadResult {
     const ok = operations.filter(isOk);
     const findings = [...groupByValue(ok, keyOf).values()].flatMap(([first, ...others]) =>
       others.map((op) =>
-        finding(
+        createFinding(
           'predicate missed',
           [first!.index, op.index],
-          fact`${idOf(first!)} and ${idOf(op)} both inserted a row for ${text(keyOf(op))}, although each inserts only if no such row exists.`,
+          fact`${formatId(first!)} and ${formatId(op)} both inserted a row for ${formatValue(keyOf(op))}, although each inserts only if no such row exists.`,
           [
             fact`Neither saw the other’s row: an anti-dependency cycle (G2), which serializability forbids.`,
           ],
@@ -31,7 +31,7 @@ export const predicateInserts: Workload = {
       ),
     );
     return {
-      procedure: `comparing ${counted(ok.length, 'insert')}`,
+      procedure: `comparing ${formatCount(ok.length, 'insert')}`,
       findings,
       notes: [],
       undecided: ok.length === 0 ? 'no insert succeeded' : undefined,

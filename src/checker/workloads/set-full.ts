@@ -1,16 +1,20 @@
 import type { Operation } from '../../history/history.ts';
 import { fact } from '../verdict/fact.ts';
 import { noWriteSucceeded } from '../verdict/untested.ts';
-import { finding } from './finding.ts';
-import { identityOf } from './identity.ts';
-import { INITIAL_ELEMENTS, initialElementLost, listInitialElements } from './initial-elements.ts';
-import { counted, idOf, listed, text } from './words.ts';
+import { createFinding } from './finding.ts';
+import { toIdentity } from './identity.ts';
+import {
+  INITIAL_ELEMENTS,
+  reportLostInitialElement,
+  listInitialElements,
+} from './initial-elements.ts';
+import { formatCount, formatId, formatList, formatValue } from './format.ts';
 import {
   isFailed,
   isOk,
   precedes,
   type Finding,
-  type Judgement,
+  type WorkloadResult,
   type Workload,
 } from './workload.ts';
 
@@ -53,9 +57,9 @@ export const setFull: Workload = {
   name: 'set-full',
   functions: ['add', 'read'],
   initial: INITIAL_ELEMENTS,
-  complaint: complaintOfRead,
-  judge: (operations, options) =>
-    judgeSet(operations, listInitialElements(options), 'add', {
+  validate: validateRead,
+  check: (operations, options) =>
+    checkSet(operations, listInitialElements(options), 'add', {
       element: 'element',
       added: 'added',
       add: 'add',
@@ -71,9 +75,9 @@ export const broadcast: Workload = {
   name: 'broadcast',
   functions: ['broadcast', 'read'],
   initial: INITIAL_ELEMENTS,
-  complaint: complaintOfRead,
-  judge: (operations, options) =>
-    judgeSet(operations, listInitialElements(options), 'broadcast', {
+  validate: validateRead,
+  check: (operations, options) =>
+    checkSet(operations, listInitialElements(options), 'broadcast', {
       element: 'message',
       added: 'broadcast',
       add: 'broadcast',
@@ -81,25 +85,25 @@ export const broadcast: Workload = {
     }),
 };
 
-function complaintOfRead(op: Operation): string | undefined {
+function validateRead(op: Operation): string | undefined {
   return op.f !== 'read' || !isOk(op) || op.output === null || Array.isArray(op.output)
     ? undefined
     : 'a list of all elements as the result of a read';
 }
 
-function judgeSet(
+function checkSet(
   operations: readonly Operation[],
   initial: readonly unknown[],
   add: string,
   nouns: Nouns,
-): Judgement {
+): WorkloadResult {
   const reads = operations
     .filter((op) => op.f !== add && isOk(op))
     .map((op): ReadSet => ({
       op,
-      elements: new Set(((op.output ?? []) as readonly unknown[]).map(identityOf)),
+      elements: new Set(((op.output ?? []) as readonly unknown[]).map(toIdentity)),
     }));
-  const elements = elementsOf(operations, initial, add, reads);
+  const elements = collectElements(operations, initial, add, reads);
   const findings: Finding[] = [];
   const stale: { element: Element; read: Operation }[] = [];
   const unread: Element[] = [];
@@ -110,10 +114,10 @@ function judgeSet(
     const added = element.adds.filter((op) => !isFailed(op));
     const { firstSeen, isInitial } = element;
     if (!isInitial && firstSeen !== undefined && added.every((op) => precedes(firstSeen, op))) {
-      findings.push(fromNowhere(element, nouns));
+      findings.push(reportUnexpected(element, nouns));
       continue;
     }
-    const known = knownSince(element);
+    const known = findPresentSince(element);
     if (known === undefined) continue;
     if (!isInitial && firstSeen !== undefined && !added.some(isOk)) recovered.push(element);
     const missing = latestFirst.find(
@@ -124,7 +128,7 @@ function judgeSet(
     if (absent === undefined) {
       if (element.lastSeen === undefined) unread.push(element);
       else if (!isInitial || added.length > 0) stable++;
-    } else if (absent.invoke > lastSeen) findings.push(lost(element, absent, nouns));
+    } else if (absent.invoke > lastSeen) findings.push(reportLost(element, absent, nouns));
     else {
       stable++;
       stale.push({ element, read: absent });
@@ -135,28 +139,28 @@ function judgeSet(
   if (stale.length > 0) {
     const [{ element, read }] = stale as [(typeof stale)[number]];
     notes.push(
-      `Stale: ${listed(stale.map((one) => one.element.value))} ${stale.length === 1 ? 'was' : 'were'} temporarily missing. ` +
-        `${idOf(read)} did not return ${text(element.value)}, which was present before it started.${nouns.strict}`,
+      `Stale: ${formatList(stale.map((one) => one.element.value))} ${stale.length === 1 ? 'was' : 'were'} temporarily missing. ` +
+        `${formatId(read)} did not return ${formatValue(element.value)}, which was present before it started.${nouns.strict}`,
     );
   }
   if (recovered.length > 0)
     notes.push(
-      `${listed(recovered.map(({ value }) => value))} appeared although the outcome of the ${nouns.add} was unknown.`,
+      `${formatList(recovered.map(({ value }) => value))} appeared although the outcome of the ${nouns.add} was unknown.`,
     );
   if (repeated.length > 0)
     notes.push(
-      `${listed(repeated.map(({ value }) => value))} appeared more than once in one read.`,
+      `${formatList(repeated.map(({ value }) => value))} appeared more than once in one read.`,
     );
   if (unread.length > 0)
     notes.push(
-      `No read started after ${listed(unread.map(({ value }) => value))} ${unread.length === 1 ? 'was' : 'were'} ${nouns.added}, so ${unread.length === 1 ? 'it was' : 'they were'} not checked.`,
+      `No read started after ${formatList(unread.map(({ value }) => value))} ${unread.length === 1 ? 'was' : 'were'} ${nouns.added}, so ${unread.length === 1 ? 'it was' : 'they were'} not checked.`,
     );
   const attempts = operations.filter(({ f }) => f === add);
   return {
-    procedure: `tracking ${counted(elements.size, nouns.element)} across ${counted(reads.length, 'read')}`,
+    procedure: `tracking ${formatCount(elements.size, nouns.element)} across ${formatCount(reads.length, 'read')}`,
     findings,
     notes,
-    undecided: undecidedBy(reads, elements, stable),
+    undecided: findInconclusiveReason(reads, elements, stable),
     untested:
       attempts.some(isOk) || recovered.length > 0
         ? undefined
@@ -164,7 +168,7 @@ function judgeSet(
   };
 }
 
-function undecidedBy(
+function findInconclusiveReason(
   reads: readonly ReadSet[],
   elements: ReadonlyMap<unknown, Element>,
   stable: number,
@@ -174,7 +178,7 @@ function undecidedBy(
   return stable === 0 && acknowledged ? 'no read started after an acknowledged write' : undefined;
 }
 
-function elementsOf(
+function collectElements(
   operations: readonly Operation[],
   initial: readonly unknown[],
   add: string,
@@ -182,7 +186,7 @@ function elementsOf(
 ): Map<string | number, Element> {
   const elements = new Map<string | number, Element>();
   const elementFor = (value: unknown): Element => {
-    const id = identityOf(value);
+    const id = toIdentity(value);
     const known = elements.get(id);
     if (known !== undefined) return known;
     const element: Element = {
@@ -218,7 +222,7 @@ function elementsOf(
  * Returns the position from which an element must exist: the completion of its add, or of the first
  * read that contains it.
  */
-function knownSince({ adds, firstSeen, isInitial }: Element): number | undefined {
+function findPresentSince({ adds, firstSeen, isInitial }: Element): number | undefined {
   if (isInitial) return -1;
   const since = Math.min(
     ...adds.filter(isOk).map((op) => op.complete),
@@ -227,45 +231,45 @@ function knownSince({ adds, firstSeen, isInitial }: Element): number | undefined
   return since === Infinity ? undefined : since;
 }
 
-function fromNowhere({ value, adds, firstSeen }: Element, nouns: Nouns): Finding {
+function reportUnexpected({ value, adds, firstSeen }: Element, nouns: Nouns): Finding {
   const read = firstSeen!;
   const later = adds.find((op) => !isFailed(op));
   if (later !== undefined)
-    return finding(
+    return createFinding(
       'unexpected',
       [read.index, later.index],
-      fact`${idOf(read)} contains ${text(value)}, but it completed before the ${nouns.add} (${idOf(later)}) started.`,
+      fact`${formatId(read)} contains ${formatValue(value)}, but it completed before the ${nouns.add} (${formatId(later)}) started.`,
     );
   const [failed] = adds;
-  return finding(
+  return createFinding(
     failed === undefined ? 'unexpected' : 'failed, yet there',
     [...(failed === undefined ? [] : [failed.index]), read.index].sort((a, b) => a - b),
     failed === undefined
-      ? fact`${idOf(read)} contains ${text(value)}, which was never ${nouns.added}.`
-      : fact`${idOf(read)} contains ${text(value)}, but its ${nouns.add} (${idOf(failed)}) had failed.`,
+      ? fact`${formatId(read)} contains ${formatValue(value)}, which was never ${nouns.added}.`
+      : fact`${formatId(read)} contains ${formatValue(value)}, but its ${nouns.add} (${formatId(failed)}) had failed.`,
   );
 }
 
-function lost(
+function reportLost(
   { value, adds, lastSeen, isInitial }: Element,
   absent: Operation,
   nouns: Nouns,
 ): Finding {
-  if (isInitial) return initialElementLost(value, absent);
+  if (isInitial) return reportLostInitialElement(value, absent);
   const add = adds.find(isOk);
   const known =
     add === undefined
-      ? `${text(value)} was read (${idOf(lastSeen!)})`
-      : `${text(value)} was ${nouns.added} and acknowledged (${idOf(add)})`;
+      ? `${formatValue(value)} was read (${formatId(lastSeen!)})`
+      : `${formatValue(value)} was ${nouns.added} and acknowledged (${formatId(add)})`;
   const seen =
     lastSeen === undefined
       ? 'No read contains it.'
-      : `${idOf(lastSeen)} is the last read that contains it.`;
+      : `${formatId(lastSeen)} is the last read that contains it.`;
   const shown = [add, lastSeen, absent].flatMap((op) => (op === undefined ? [] : [op.index]));
-  return finding(
+  return createFinding(
     'lost',
     [...new Set(shown)].sort((a, b) => a - b),
-    fact`${known}, but is missing from ${idOf(absent)}, which started later.`,
+    fact`${known}, but is missing from ${formatId(absent)}, which started later.`,
     [seen],
   );
 }

@@ -1,16 +1,16 @@
 import type { Operation } from '../../history/history.ts';
 import { fact } from '../verdict/fact.ts';
 import { noWriteSucceeded } from '../verdict/untested.ts';
-import { finding, indicesOf } from './finding.ts';
-import { identityOf } from './identity.ts';
+import { createFinding, listIndices } from './finding.ts';
+import { toIdentity } from './identity.ts';
 import { INITIAL_ELEMENTS, listInitialElements } from './initial-elements.ts';
-import { counted, idOf, listed, text } from './words.ts';
+import { formatCount, formatId, formatList, formatValue } from './format.ts';
 import {
   isFailed,
   isOk,
   precedes,
   type Finding,
-  type Judgement,
+  type WorkloadResult,
   type Workload,
 } from './workload.ts';
 
@@ -32,31 +32,31 @@ interface Element {
  * is lost if it was enqueued before the queue was emptied and was never returned. The queue counts
  * as emptied by a `drain`, which returns a list, and by a `dequeue` that returns null.
  */
-function totalQueue(name: string, once: boolean): Workload {
+function createQueueWorkload(name: string, once: boolean): Workload {
   return {
     name,
     functions: [...PUTS, 'dequeue', 'poll', 'drain'],
     initial: INITIAL_ELEMENTS,
-    complaint: (op) =>
+    validate: (op) =>
       op.f === 'drain' && isOk(op) && !Array.isArray(op.output)
         ? 'a list of the removed elements as the result of a drain'
         : undefined,
-    judge: (operations, options) => judgeQueue(operations, listInitialElements(options), once),
+    check: (operations, options) => checkQueue(operations, listInitialElements(options), once),
   };
 }
 
-export const exactlyOnceQueue = totalQueue('total-queue', true);
-export const atLeastOnceQueue = totalQueue('at-least-once-queue', false);
+export const exactlyOnceQueue = createQueueWorkload('total-queue', true);
+export const atLeastOnceQueue = createQueueWorkload('at-least-once-queue', false);
 
-function judgeQueue(
+function checkQueue(
   operations: readonly Operation[],
   initial: readonly unknown[],
   once: boolean,
-): Judgement {
-  const elements = elementsOf(operations, initial);
+): WorkloadResult {
+  const elements = collectElements(operations, initial);
   const emptied = operations.filter((op) => isOk(op) && isEmptying(op));
   const last = emptied.at(-1);
-  const unanswered = operations.filter(
+  const unknownTakes = operations.filter(
     (op) => isUnknownTake(op) && last !== undefined && !precedes(last, op),
   );
   const findings: Finding[] = [];
@@ -71,32 +71,32 @@ function judgeQueue(
       return at >= element.initial && (put === undefined || precedes(take, put));
     };
     const excess = takes.findIndex(isUnsupplied);
-    if (excess === 0) findings.push(fromNowhere(element, takes[0]!));
-    else if (excess > 0) repeated.push(duplicated(element, possible, excess, once));
+    if (excess === 0) findings.push(reportUnexpected(element, takes[0]!));
+    else if (excess > 0) repeated.push(reportDuplicate(element, possible, excess, once));
     const undelivered = last === undefined ? 0 : countUndelivered(element, last);
     if (undelivered > 0) missing.push(element);
     copies += undelivered;
   }
   const notes: string[] = [];
   // A dequeue with an unknown outcome may have removed one element, and such a drain any number.
-  const excused = unanswered.some((op) => op.f === 'drain') ? copies : unanswered.length;
-  if (copies > excused)
-    for (const element of missing) findings.push(lost(element, emptied, unanswered));
+  const allowance = unknownTakes.some((op) => op.f === 'drain') ? copies : unknownTakes.length;
+  if (copies > allowance)
+    for (const element of missing) findings.push(reportLost(element, emptied, unknownTakes));
   else if (missing.length > 0)
     notes.push(
-      `${listed(missing.map(({ value }) => value))} never reached a client, but ${listed(unanswered, idOf)}, with an unknown outcome, may have removed ` +
+      `${formatList(missing.map(({ value }) => value))} never reached a client, but ${formatList(unknownTakes, formatId)}, with an unknown outcome, may have removed ` +
         `${missing.length === 1 ? 'it' : 'them'}.`,
     );
   if (once) for (const finding of repeated) findings.push(finding);
   else if (repeated.length > 0)
-    notes.push(`${counted(repeated.length, 'element')} reached a client more than once.`);
+    notes.push(`${formatCount(repeated.length, 'element')} reached a client more than once.`);
   const recovered = elements.filter(
     ({ initial, puts, takes }) =>
       takes.length > initial && !puts.every(isFailed) && !puts.some(isOk),
   );
   if (recovered.length > 0)
     notes.push(
-      `${listed(recovered.map(({ value }) => value))} reached a client although the outcome of the enqueue was unknown.`,
+      `${formatList(recovered.map(({ value }) => value))} reached a client although the outcome of the enqueue was unknown.`,
     );
   const attempts = operations.filter((op) => PUTS.includes(op.f));
   const acknowledged = attempts.filter(isOk);
@@ -106,12 +106,12 @@ function judgeQueue(
   );
   if (late.length > 0)
     notes.push(
-      `The queue was not emptied after the enqueue of ${listed(late.map(({ value }) => value))}, so a loss could not be detected.`,
+      `The queue was not emptied after the enqueue of ${formatList(late.map(({ value }) => value))}, so a loss could not be detected.`,
     );
   const isEmptiedTooEarly =
     late.length > 0 && initial.length === 0 && !acknowledged.some((op) => precedes(op, last!));
   return {
-    procedure: `matching the enqueues of ${counted(elements.length, 'element')} with the dequeues`,
+    procedure: `matching the enqueues of ${formatCount(elements.length, 'element')} with the dequeues`,
     findings,
     notes,
     undecided:
@@ -147,10 +147,10 @@ function countUndelivered({ initial, puts, takes }: Element, emptied: Operation)
   return initial + due.length - delivered;
 }
 
-function elementsOf(operations: readonly Operation[], initial: readonly unknown[]): Element[] {
+function collectElements(operations: readonly Operation[], initial: readonly unknown[]): Element[] {
   const elements = new Map<string | number, Element>();
   const elementFor = (value: unknown): Element => {
-    const id = identityOf(value);
+    const id = toIdentity(value);
     const known = elements.get(id);
     if (known !== undefined) return known;
     const element: Element = { value, initial: 0, puts: [], takes: [] };
@@ -171,14 +171,14 @@ function elementsOf(operations: readonly Operation[], initial: readonly unknown[
   return [...elements.values()];
 }
 
-const times = (count: number): string =>
+const formatTimes = (count: number): string =>
   count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`;
 
 /**
  * Reports a duplicate delivery. `excess` is the index of the first dequeue for which no copy was
  * left.
  */
-function duplicated(
+function reportDuplicate(
   { value, initial, takes }: Element,
   possible: readonly Operation[],
   excess: number,
@@ -187,12 +187,12 @@ function duplicated(
   const isTooEarly = takes.length <= initial + possible.length;
   const shown = isTooEarly ? takes.slice(0, excess + 1) : takes;
   const puts = isTooEarly ? possible.slice(0, excess - initial) : possible;
-  const sources = [...(initial > 0 ? ['the initial state'] : []), ...puts.map(idOf)];
-  return finding(
+  const sources = [...(initial > 0 ? ['the initial state'] : []), ...puts.map(formatId)];
+  return createFinding(
     'duplicated',
-    indicesOf([...puts, ...shown]),
-    `${text(value)} was dequeued ${times(shown.length)} (${listed(shown, idOf)}), ` +
-      `but was enqueued ${times(initial + puts.length)}${isTooEarly ? ' by then' : ''} (${listed(sources, String)}).`,
+    listIndices([...puts, ...shown]),
+    `${formatValue(value)} was dequeued ${formatTimes(shown.length)} (${formatList(shown, formatId)}), ` +
+      `but was enqueued ${formatTimes(initial + puts.length)}${isTooEarly ? ' by then' : ''} (${formatList(sources, String)}).`,
     once
       ? [
           fact`If this queue is allowed to redeliver elements, check it with --model at-least-once-queue.`,
@@ -201,33 +201,33 @@ function duplicated(
   );
 }
 
-function fromNowhere({ value, puts }: Element, take: Operation): Finding {
+function reportUnexpected({ value, puts }: Element, take: Operation): Finding {
   const failed = puts.every(isFailed) ? puts[0] : undefined;
-  return finding(
+  return createFinding(
     failed === undefined ? 'unexpected' : 'failed, yet there',
-    indicesOf([failed, take]),
+    listIndices([failed, take]),
     failed === undefined
-      ? fact`${text(value)} was dequeued (${idOf(take)}), but it had not been enqueued by then.`
-      : fact`${text(value)} was dequeued (${idOf(take)}), but its enqueue (${idOf(failed)}) had failed.`,
+      ? fact`${formatValue(value)} was dequeued (${formatId(take)}), but it had not been enqueued by then.`
+      : fact`${formatValue(value)} was dequeued (${formatId(take)}), but its enqueue (${formatId(failed)}) had failed.`,
   );
 }
 
-function lost(
+function reportLost(
   { value, puts, takes }: Element,
   emptied: readonly Operation[],
-  unanswered: readonly Operation[],
+  unknownTakes: readonly Operation[],
 ): Finding {
   const put = puts.findLast((op) => isOk(op) && precedes(op, emptied.at(-1)!));
   const after = emptied.find((op) => put === undefined || precedes(put, op))!;
   const found = after.f === 'drain' ? 'emptied the queue' : 'found the queue empty';
-  return finding(
+  return createFinding(
     'lost',
-    indicesOf([put, after]),
-    fact`${text(value)} was enqueued (${put === undefined ? 'the initial state' : idOf(put)}) and ${takes.length === 0 ? 'never dequeued' : 'dequeued fewer times'}, although ${idOf(after)} ${found} later.`,
-    unanswered.length === 0
+    listIndices([put, after]),
+    fact`${formatValue(value)} was enqueued (${put === undefined ? 'the initial state' : formatId(put)}) and ${takes.length === 0 ? 'never dequeued' : 'dequeued fewer times'}, although ${formatId(after)} ${found} later.`,
+    unknownTakes.length === 0
       ? []
       : [
-          fact`${listed(unanswered, idOf)} had an unknown outcome and may have removed one element each, but more elements than that are missing.`,
+          fact`${formatList(unknownTakes, formatId)} had an unknown outcome and may have removed one element each, but more elements than that are missing.`,
         ],
   );
 }

@@ -17,7 +17,7 @@ export interface Finding {
 }
 
 /** The result of checking a workload's invariants on one object. */
-export interface Judgement {
+export interface WorkloadResult {
   /** A phrase that completes "checked by ..." in the output. */
   readonly procedure: string;
   /** The violations. Empty if the invariants hold. */
@@ -62,8 +62,8 @@ export interface Workload {
    * Returns a description of the expected shape if the operation's values are malformed, and
    * otherwise undefined.
    */
-  complaint?(operation: Operation): string | undefined;
-  judge(operations: readonly Operation[], options: WorkloadOptions): Judgement;
+  validate?(operation: Operation): string | undefined;
+  check(operations: readonly Operation[], options: WorkloadOptions): WorkloadResult;
 }
 
 /** Whether `a` completed before `b` was invoked. */

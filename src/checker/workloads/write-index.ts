@@ -1,5 +1,5 @@
 import type { Operation } from '../../history/history.ts';
-import { groupByValue, identityOf } from './identity.ts';
+import { groupByValue, toIdentity } from './identity.ts';
 import { isFailed, precedes } from './workload.ts';
 
 /**
@@ -24,7 +24,7 @@ export class WriteIndex {
    * those failed.
    */
   find(value: unknown, read: Operation): Operation | undefined {
-    const id = identityOf(value);
+    const id = toIdentity(value);
     return [this.#possible.get(id)?.[0], this.#all.get(id)?.[0]].find(
       (write) => write !== undefined && !precedes(read, write),
     );

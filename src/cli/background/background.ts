@@ -1,4 +1,4 @@
-import { describeHeapExhaustion, isOutOfHeap } from '../../search/pool/heap-watch.ts';
+import { describeHeapExhaustion, isOutOfHeap } from '../../search/pool/heap-monitor.ts';
 import { startWorker } from '../../search/pool/start-worker.ts';
 import type { WorkerLike } from '../../services/threads/isolated-worker.ts';
 import { RUNS_FROM_SOURCE, workerUrl } from '../../util/package-paths.ts';
@@ -104,7 +104,7 @@ export class Background {
           return;
         }
         settle();
-        if ('error' in reply) reject(errorFrom(reply.error));
+        if ('error' in reply) reject(deserializeError(reply.error));
         else resolve({ ended: 'done', value: reply.value as JobResult<N> });
       };
       const onError = (error: Error): void => {
@@ -142,7 +142,7 @@ export class Background {
   }
 }
 
-export function errorData(error: unknown): ErrorData {
+export function serializeError(error: unknown): ErrorData {
   if (!(error instanceof Error))
     return { name: 'Error', message: String(error), stack: '', exitCode: null };
   const { name, message, stack } = error;
@@ -150,7 +150,7 @@ export function errorData(error: unknown): ErrorData {
   return { name, message, stack: stack ?? '', exitCode };
 }
 
-function errorFrom({ name, message, stack, exitCode }: ErrorData): Error {
+function deserializeError({ name, message, stack, exitCode }: ErrorData): Error {
   if (exitCode !== null) return new CommandError(message, exitCode);
   return Object.assign(new Error(message), { name, stack });
 }

@@ -5,24 +5,24 @@ import {
   type Subject,
 } from '../../search/documents/document.ts';
 import { omit } from '../../search/documents/omit.ts';
-import type { RunPlan } from '../../search/campaign/one-run.ts';
+import type { RunPlan } from '../../search/campaign/seed-runner.ts';
 import type { ShrinkFindings, ShrinkOptions } from '../../search/shrink/shrink.ts';
-import type { RowPlaces } from '../../report/html/source-places.ts';
+import type { RowLocations } from '../../report/html/source-locations.ts';
 import { PROTOCOLS } from '../../scenario/registry.ts';
-import { inHostTurn } from '../../sim/engine/promise-jobs.ts';
+import { onNextMacrotask } from '../../sim/engine/promise-jobs.ts';
 
 /** A subject in serializable form. Protocols are code, so each thread loads its own. */
 export type SubjectData = Omit<Subject, 'protocols'>;
 
-export function subjectData({ document, file }: Subject): SubjectData {
+export function toSubjectData({ document, file }: Subject): SubjectData {
   return { document, file };
 }
 
-function subjectOf(data: SubjectData): Subject {
+function fromSubjectData(data: SubjectData): Subject {
   return { ...data, protocols: PROTOCOLS };
 }
 
-export interface DrawInput {
+export interface GenerateInput {
   readonly subject: SubjectData;
   readonly seed: string;
   readonly plan: RunPlan;
@@ -59,7 +59,7 @@ export interface RepeatInput {
 /** The result of repeating a run, in serializable form. */
 export interface RepeatedRun {
   readonly hash: string;
-  readonly places: RowPlaces;
+  readonly places: RowLocations;
 }
 
 /** Long, blocking jobs. Their inputs, partial results and results are all serializable. */
@@ -68,35 +68,40 @@ export const JOBS = {
    * Generates the scenario for a seed. This can be slow, because a guided search reruns earlier
    * seeds.
    */
-  draw: async ({ subject, seed, plan }: DrawInput): Promise<ScenarioDocument> => {
-    const { planDocument } = await import('../../search/campaign/one-run.ts');
-    return inHostTurn(() => planDocument(subjectOf(subject), seed, plan));
+  draw: async ({ subject, seed, plan }: GenerateInput): Promise<ScenarioDocument> => {
+    const { generateDocument: planDocument } = await import('../../search/campaign/seed-runner.ts');
+    return onNextMacrotask(() => planDocument(fromSubjectData(subject), seed, plan));
   },
   shrink: async (
     { subject, plan, ...options }: ShrinkInput,
     onPart: (found: ShrinkFindings) => void,
   ): Promise<ShrinkFindings> => {
     const { shrink } = await import('../../search/shrink/shrink.ts');
-    const given = subjectOf(subject);
-    const drawn =
+    const original = fromSubjectData(subject);
+    const generated =
       plan === undefined
-        ? given
-        : withDocument(given, await JOBS.draw({ subject, seed: options.seed, plan }));
-    const found = await inHostTurn(() => shrink({ ...options, subject: drawn, onFound: onPart }));
+        ? original
+        : withDocument(original, await JOBS.draw({ subject, seed: options.seed, plan }));
+    const found = await onNextMacrotask(() =>
+      shrink({ ...options, subject: generated, onFound: onPart }),
+    );
     return omit(found, 'result', 'subject');
   },
   verify: async ({ subject, pinned }: VerifyInput): Promise<VerifiedEntry> => {
     const { verifyEntry } = await import('../../search/corpus/entry.ts');
-    const { result, ...verdict } = await inHostTurn(() => verifyEntry(subjectOf(subject), pinned));
+    const { result, ...verdict } = await onNextMacrotask(() =>
+      verifyEntry(fromSubjectData(subject), pinned),
+    );
     return { ...verdict, hash: result.hash };
   },
   repeat: async ({ scenarioText, file, seed }: RepeatInput): Promise<RepeatedRun> => {
-    const { SourcePlaces } = await import('../../report/html/source-places.ts');
+    const { SourceLocationRecorder: SourcePlaces } =
+      await import('../../report/html/source-locations.ts');
     const { compileScenario } = await import('../../scenario/compile/compile.ts');
     const { runScenario } = await import('../../scenario/run/run.ts');
     const places = new SourcePlaces();
     const scenario = compileScenario(scenarioText, file, PROTOCOLS);
-    const { hash } = await inHostTurn(() =>
+    const { hash } = await onNextMacrotask(() =>
       runScenario(scenario, { seed, prepare: places.attach }),
     );
     return { hash, places: places.found() };

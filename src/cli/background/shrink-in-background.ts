@@ -1,10 +1,10 @@
 import { withDocument, type Subject } from '../../search/documents/document.ts';
-import type { RunPlan } from '../../search/campaign/one-run.ts';
+import type { RunPlan } from '../../search/campaign/seed-runner.ts';
 import type { ShrinkFindings, ShrunkRun } from '../../search/shrink/shrink.ts';
 import type { Fault } from '../../sim/faults/fault.ts';
-import { tell } from '../io/output.ts';
+import { printStderr } from '../io/output.ts';
 import { HeapExhaustedError, type Background } from './background.ts';
-import { subjectData } from './jobs.ts';
+import { toSubjectData } from './jobs.ts';
 
 export interface ShrinkJob {
   readonly subject: Subject;
@@ -23,7 +23,7 @@ const GRACE_MS = 5_000;
 export interface ShrinkEnd {
   /** The smallest failing run found, or null if the search was aborted before it found one. */
   readonly shrunk: ShrunkRun | null;
-  readonly cut: 'interrupted' | 'time' | 'heap' | null;
+  readonly abortedBy: 'interrupted' | 'time' | 'heap' | null;
 }
 
 /**
@@ -38,22 +38,22 @@ export async function shrinkInBackground(
 ): Promise<ShrinkEnd> {
   const deadlineMs = performance.now() + job.timeMs;
   let end = await shrinkOnce(background, job, onProgress);
-  while (end.cut === 'heap' && end.shrunk !== null && performance.now() < deadlineMs) {
+  while (end.abortedBy === 'heap' && end.shrunk !== null && performance.now() < deadlineMs) {
     const { document, seed, failure, before, runs, elapsedMs } = end.shrunk;
     const subject = withDocument(job.subject, document);
     const timeMs = deadlineMs - performance.now();
     const rest = { subject, seed, signature: failure.signature, timeMs };
-    const { shrunk, cut } = await shrinkOnce(background, rest, onProgress, end.shrunk);
+    const { shrunk, abortedBy: cut } = await shrinkOnce(background, rest, onProgress, end.shrunk);
     if (shrunk === end.shrunk || shrunk === null) {
-      end = { ...end, cut };
+      end = { ...end, abortedBy: cut };
       break;
     }
     const totals = { before, runs: runs + shrunk.runs, elapsedMs: elapsedMs + shrunk.elapsedMs };
-    end = { shrunk: { ...shrunk, ...totals, subject: job.subject }, cut };
+    end = { shrunk: { ...shrunk, ...totals, subject: job.subject }, abortedBy: cut };
     if (JSON.stringify(shrunk.document) === JSON.stringify(document)) break;
   }
-  if (end.cut === 'heap')
-    tell(
+  if (end.abortedBy === 'heap')
+    printStderr(
       'note: shrinking ran out of heap memory and kept the smallest run found so far. To go further, raise the limit with NODE_OPTIONS=--max-old-space-size=<MB>',
     );
   return end;
@@ -75,15 +75,16 @@ async function shrinkOnce(
   };
   const input = {
     ...job,
-    subject: subjectData(subject),
+    subject: toSubjectData(subject),
     limits: { maxMs: timeMs, explainMs: timeMs },
   };
   try {
     const end = await background.run('shrink', input, { timeMs: 2 * timeMs + GRACE_MS, onPart });
-    if (end.ended !== 'done') return { shrunk: best, cut: end.ended };
-    return { shrunk: { ...end.value, subject }, cut: null };
+    if (end.ended !== 'done') return { shrunk: best, abortedBy: end.ended };
+    return { shrunk: { ...end.value, subject }, abortedBy: null };
   } catch (error) {
-    if (error instanceof HeapExhaustedError && best !== null) return { shrunk: best, cut: 'heap' };
+    if (error instanceof HeapExhaustedError && best !== null)
+      return { shrunk: best, abortedBy: 'heap' };
     throw error;
   }
 }

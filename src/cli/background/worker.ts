@@ -1,14 +1,14 @@
 import { parentPort, workerData } from 'node:worker_threads';
 
-import { loadOwnModule } from '../../testing/modules/own-modules.ts';
-import { errorData, type JobMessage, type JobReply } from './background.ts';
+import { loadUserModule } from '../../testing/modules/user-modules.ts';
+import { serializeError, type JobMessage, type JobReply } from './background.ts';
 import { JOBS } from './jobs.ts';
 
 // Makes stack traces show TypeScript lines in modules that are loaded from here on.
 process.setSourceMapsEnabled(true);
 
 for (const file of (workerData as { readonly modules: readonly string[] }).modules)
-  await loadOwnModule(file);
+  await loadUserModule(file);
 
 /** This file is the worker of {@link Background}. It runs one job at a time. */
 const port = parentPort!;
@@ -25,7 +25,7 @@ port.on('message', ({ name, input }: JobMessage) => {
       reply({ value });
     },
     (error: unknown) => {
-      reply({ error: errorData(error) });
+      reply({ error: serializeError(error) });
     },
   );
 });

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { BENCHMARKS } from '../../bench/benchmarks.ts';
 import { formatTable } from '../../util/text/table.ts';
 import { CommandError } from '../io/exit-codes.ts';
-import { print, printLines, tell } from '../io/output.ts';
+import { print, printLines, printStderr } from '../io/output.ts';
 
 export interface BenchOptions {
   readonly json?: boolean;
@@ -26,11 +26,11 @@ export async function bench(name: string, options: BenchOptions): Promise<void> 
     );
   const historyFiles = histories === undefined ? [] : listHistoryFiles(histories);
   if (!json && format === undefined)
-    tell(
+    printStderr(
       `bench ${name}: this can take a few minutes, and other load on the machine affects the results`,
     );
   // With --json, stdout holds one object, so the rows of a table go to stderr.
-  const metrics = await run({ quick, historyFiles, printRow: json ? tell : print });
+  const metrics = await run({ quick, historyFiles, printRow: json ? printStderr : print });
   if (json) print(JSON.stringify({ bench: name, metrics }, null, 2));
   else if (format !== undefined) printLines(format(metrics));
   else

@@ -1,27 +1,27 @@
 import { existsSync } from 'node:fs';
 
-import { check, hasDataType, hasOwnRules } from '../../checker/check.ts';
+import { check, hasDataType, isWorkloadOnly } from '../../checker/check.ts';
 import { checkAll } from '../../checker/consistency/lattice/check-all.ts';
 import {
   CONSISTENCIES,
-  consistencyNamed,
+  findConsistency,
   type Consistency,
 } from '../../checker/consistency/lattice/consistency.ts';
 import type { ModelVerdict } from '../../checker/consistency/lattice/model-verdict.ts';
 import type { Model } from '../../checker/models/model.ts';
 import type { Verdict } from '../../checker/verdict/verdict.ts';
-import { budgetsFor } from '../../checker/work-budgets.ts';
+import { scaleBudgets } from '../../checker/work-budgets.ts';
 import { HISTORY_FORMATS, type HistoryFormat } from '../../history/formats/detect-format.ts';
 import type { History } from '../../history/history.ts';
 import { HistoryError } from '../../history/history-error.ts';
 import { JsonParser } from '../../history/formats/json/json-parser.ts';
 import { readHistory } from '../../history/formats/read-history.ts';
-import { namedByClient } from '../../scenario/run/client-names.ts';
+import { withClientNames } from '../../scenario/run/client-names.ts';
 import type { RunOutcome } from '../../scenario/run/run-result.ts';
 import { visible } from '../../util/text/visible.ts';
-import { CODE_WORD } from '../inputs/code-word.ts';
-import { CommandError, EXIT, exitFor, summaryLine } from '../io/exit-codes.ts';
-import { print, tell } from '../io/output.ts';
+import { MODULE_ARGUMENT } from '../inputs/module-argument.ts';
+import { CommandError, EXIT, exitFor, formatSummary } from '../io/exit-codes.ts';
+import { print, printStderr } from '../io/output.ts';
 import { catchSignals, hasBeenInterrupted } from '../io/signals.ts';
 import { basename, dirname, join } from 'node:path';
 import { readTextFile } from '../../util/text/decode-text.ts';
@@ -48,17 +48,17 @@ const FORMATS = ['auto', ...HISTORY_FORMATS];
  * In `-c linearizable history.edn`, commander reads the file as another consistency level. This
  * moves it back to the files.
  */
-export function filesAmong(
+export function separateFiles(
   files: readonly string[],
   options: CheckCommandOptions,
 ): { readonly files: readonly string[]; readonly options: CheckCommandOptions } {
-  const asked = options.consistency ?? [];
+  const requested = options.consistency ?? [];
   const isFile = (name: string): boolean =>
-    name !== 'all' && consistencyNamed(name) === undefined && existsSync(name);
-  const found = files.length > 0 ? files : asked.filter(isFile);
+    name !== 'all' && findConsistency(name) === undefined && existsSync(name);
+  const found = files.length > 0 ? files : requested.filter(isFile);
   if (found.length === 0)
     throw new CommandError('no history to check. Pass a file: splitbrain check history.jsonl');
-  const consistency = files.length > 0 ? asked : asked.filter((name) => !isFile(name));
+  const consistency = files.length > 0 ? requested : requested.filter((name) => !isFile(name));
   return {
     files: found,
     options: options.consistency === undefined ? options : { ...options, consistency },
@@ -72,11 +72,11 @@ export async function checkFiles(
 ): Promise<number> {
   if (!(FORMATS as readonly string[]).includes(options.format))
     throw new CommandError(`--format ${options.format}: expected one of ${FORMATS.join(', ')}`);
-  const asked = { ...options, model: await modelMeant(options.model) };
-  const judged: { file: string; verdict: JudgedVerdict }[] = [];
+  const requested = { ...options, model: await resolveModel(options.model) };
+  const checked: { file: string; verdict: AnyVerdict }[] = [];
   /** The file that was being checked when a signal arrived. */
-  let cut: string | null = null;
-  const refused: { file: string; error: string }[] = [];
+  let interruptedFile: string | null = null;
+  const unreadable: { file: string; error: string }[] = [];
   const signals = catchSignals();
   const interrupted = new Promise<null>((resolve) => {
     signals.signal.addEventListener('abort', () => {
@@ -97,72 +97,76 @@ export async function checkFiles(
       const { history, notes } = found;
       if (await hasBeenInterrupted(signals.signal)) break;
       const known: ModelVerdict[] = [];
-      const judgements = signals.hold(() => judge(asInItsRun(history, file), asked, known));
-      if (judgements === null) cut = file;
-      for (const judgement of judgements?.value ?? known) {
-        const verdict = withNotes(judgement, notes);
-        judged.push({ file, verdict });
+      const verdicts = signals.hold(() =>
+        checkHistory(asInItsRun(history, file), requested, known),
+      );
+      if (verdicts === null) interruptedFile = file;
+      for (const checkedVerdict of verdicts?.value ?? known) {
+        const verdict = withNotes(checkedVerdict, notes);
+        checked.push({ file, verdict });
         if (options.json !== true) printVerdict(file, verdict);
       }
-      if (judgements === null) break;
+      if (verdicts === null) break;
     } catch (error) {
       // One bad file does not stop the others. With a single file, the error is reported as usual.
-      if (files.length === 1 || !isAboutTheFile(error)) throw error;
-      refused.push({ file, error: error.message });
-      tell(error.message);
+      if (files.length === 1 || !isFileError(error)) throw error;
+      unreadable.push({ file, error: error.message });
+      printStderr(error.message);
     }
   }
   signals.release();
-  const isCut = signals.signal.aborted;
+  const wasInterrupted = signals.signal.aborted;
   if (options.json === true) {
     const results = [
-      ...judged.map(({ file, verdict }) => ({ file, ...verdictJson(verdict) })),
-      ...refused,
+      ...checked.map(({ file, verdict }) => ({ file, ...verdictToJson(verdict) })),
+      ...unreadable,
     ];
-    const whole = isCut ? { interrupted: true, results } : { results };
-    print(JSON.stringify(results.length === 1 && !isCut ? results[0] : whole, null, 2));
+    const whole = wasInterrupted ? { interrupted: true, results } : { results };
+    print(JSON.stringify(results.length === 1 && !wasInterrupted ? results[0] : whole, null, 2));
   }
-  const outcomes = judged
+  const outcomes = checked
     // With `all`, levels that do not apply to this history are ignored. A level requested by name
     // must be checked.
     .filter(({ verdict }) => verdict.verdict !== 'not judged' || !isAll(options))
-    .map(({ verdict }) => outcomeOf(verdict));
-  if (options.json !== true && judged.length + refused.length > 1)
-    print(`${summaryLine(outcomes)}${refused.length > 0 ? `, ${refused.length} unreadable` : ''}`);
-  if (isCut) {
-    const done = new Set([...judged, ...refused].map(({ file }) => file));
-    const isPart = cut !== null && done.delete(cut);
-    const part = isPart ? `; ${cut ?? ''} was only partly checked` : '';
-    tell(
+    .map(({ verdict }) => toOutcome(verdict));
+  if (options.json !== true && checked.length + unreadable.length > 1)
+    print(
+      `${formatSummary(outcomes)}${unreadable.length > 0 ? `, ${unreadable.length} unreadable` : ''}`,
+    );
+  if (wasInterrupted) {
+    const done = new Set([...checked, ...unreadable].map(({ file }) => file));
+    const isPart = interruptedFile !== null && done.delete(interruptedFile);
+    const part = isPart ? `; ${interruptedFile ?? ''} was only partly checked` : '';
+    printStderr(
       `Interrupted after ${done.size} of ${files.length} ${files.length === 1 ? 'file' : 'files'}${part}.`,
     );
     return signals.exitCode();
   }
-  if (refused.length > 0) return EXIT.usage;
+  if (unreadable.length > 0) return EXIT.usage;
   // If nothing could be checked, the result is inconclusive and not a pass.
   return outcomes.length > 0 ? exitFor(outcomes) : EXIT.inconclusive;
 }
 
 /** Uses the run's client names, so that `check` and `run` describe a history in the same way. */
 function asInItsRun(history: History, file: string): History {
-  const clients = clientsBehind(file) ?? [];
-  return clients.length === 0 ? history : namedByClient(history, clients);
+  const clients = readClientNames(file) ?? [];
+  return clients.length === 0 ? history : withClientNames(history, clients);
 }
 
 /** Puts the parser's assumptions first in the evidence, because the verdict depends on them. */
-function withNotes(verdict: JudgedVerdict, notes: readonly string[]): JudgedVerdict {
+function withNotes(verdict: AnyVerdict, notes: readonly string[]): AnyVerdict {
   if (notes.length === 0) return verdict;
   return Object.assign({}, verdict, { evidence: [...notes, ...(verdict.evidence ?? [])] });
 }
 
 /** Distinguishes an error in one file from an invalid option, which would affect every file. */
-function isAboutTheFile(error: unknown): error is HistoryError {
+function isFileError(error: unknown): error is HistoryError {
   return error instanceof HistoryError && error.file !== undefined;
 }
 
-type JudgedVerdict = Verdict | ModelVerdict;
+type AnyVerdict = Verdict | ModelVerdict;
 
-function outcomeOf({ verdict, vacuous }: JudgedVerdict): RunOutcome {
+function toOutcome({ verdict, vacuous }: AnyVerdict): RunOutcome {
   if (verdict === 'holds') return vacuous === undefined ? 'passed' : 'inconclusive';
   return verdict === 'violated' ? 'failed' : 'inconclusive';
 }
@@ -175,39 +179,45 @@ function isAll(options: Pick<CheckCommandOptions, 'consistency'>): boolean {
  * Resolves `--model`, which may name a user-defined specification: `account.ts`, or
  * `types.ts:account` for one export.
  */
-async function modelMeant(word: string | undefined): Promise<string | Model | undefined> {
-  const [, file, name] = CODE_WORD.exec(word ?? '') ?? [];
-  if (file === undefined) return word;
-  const { loadSpecification } = await import('../../testing/modules/own-specification.ts');
+async function resolveModel(argument: string | undefined): Promise<string | Model | undefined> {
+  const [, file, name] = MODULE_ARGUMENT.exec(argument ?? '') ?? [];
+  if (file === undefined) return argument;
+  const { loadSpecification } = await import('../../testing/modules/user-specification.ts');
   return loadSpecification(file, name);
 }
 
-type Asked = Omit<CheckCommandOptions, 'model'> & { readonly model: string | Model | undefined };
+type ResolvedOptions = Omit<CheckCommandOptions, 'model'> & {
+  readonly model: string | Model | undefined;
+};
 
 /**
  * Runs the model's default check, or the requested consistency levels. Each level's verdict is
  * added to `known` when it is ready, so that it survives an interrupt.
  */
-function judge(history: History, options: Asked, known: ModelVerdict[]): readonly JudgedVerdict[] {
+function checkHistory(
+  history: History,
+  options: ResolvedOptions,
+  known: ModelVerdict[],
+): readonly AnyVerdict[] {
   const { model, consistency, independent, allowNegative } = options;
-  const asked = {
+  const requested = {
     ...(model === undefined ? {} : { model }),
     ...(independent === undefined ? {} : { independent }),
     ...(options.initial === undefined ? {} : { initial: parseInitial(options.initial) }),
     ...(options.nilRead === undefined ? {} : { nilRead: options.nilRead }),
     ...(options.casFail === undefined ? {} : { casFail: options.casFail }),
   };
-  const budgets = options.budget === undefined ? {} : budgetsFor(options.budget);
-  const only = consistency?.flatMap(consistenciesNamed);
+  const budgets = options.budget === undefined ? {} : scaleBudgets(options.budget);
+  const only = consistency?.flatMap(parseConsistency);
   const linearizable = only?.length === 1 && only[0] === 'linearizable';
   if (
     only === undefined ||
-    (linearizable && hasDataType(history, asked)) ||
-    (isAll(options) && hasOwnRules(history, asked))
+    (linearizable && hasDataType(history, requested)) ||
+    (isAll(options) && isWorkloadOnly(history, requested))
   )
     return [
       check(history, {
-        ...asked,
+        ...requested,
         ...(linearizable ? { consistency: 'linearizable' as const } : {}),
         allowNegative,
         budget: budgets.linearizableBudget ?? {},
@@ -223,12 +233,12 @@ function judge(history: History, options: Asked, known: ModelVerdict[]): readonl
       '--witness prints a linearization of a data type; remove it, or use it with --consistency linearizable alone',
     );
   const onVerdict = (verdict: ModelVerdict): number => known.push(verdict);
-  return checkAll(history, { ...asked, ...budgets, only, onVerdict }).verdicts;
+  return checkAll(history, { ...requested, ...budgets, only, onVerdict }).verdicts;
 }
 
-function consistenciesNamed(name: string): readonly Consistency[] {
+function parseConsistency(name: string): readonly Consistency[] {
   if (name === 'all') return CONSISTENCIES;
-  const known = consistencyNamed(name);
+  const known = findConsistency(name);
   if (known === undefined)
     throw new CommandError(
       `--consistency ${name}: expected all, or one of ${CONSISTENCIES.join(', ')}`,
@@ -245,13 +255,13 @@ function parseInitial(text: string): unknown {
   }
 }
 
-function printVerdict(file: string, verdict: JudgedVerdict): void {
+function printVerdict(file: string, verdict: AnyVerdict): void {
   // A workload model checks its own invariants, so it has no consistency level to print.
-  const question = verdict.consistency === 'invariant' ? '' : `${verdict.consistency} `;
+  const level = verdict.consistency === 'invariant' ? '' : `${verdict.consistency} `;
   const { vacuous } = verdict;
-  const value = answerOf(verdict);
+  const value = getVerdictValue(verdict);
   const label = value === 'not judged' ? 'not checked' : formatVerdict(value);
-  print(`${file}: ${question}${verdict.model}: ${label}`);
+  print(`${file}: ${level}${verdict.model}: ${label}`);
   if (vacuous !== undefined) print(`  ${vacuous}`);
   if (verdict.verdict === 'not judged') {
     print(`  ${'reason' in verdict ? (verdict.reason ?? '') : ''}`);
@@ -271,16 +281,16 @@ function printVerdict(file: string, verdict: JudgedVerdict): void {
       print(`  witness: ${order.map((index) => `#${index}`).join(' ')}`);
 }
 
-const answerOf = ({ verdict, vacuous }: JudgedVerdict): string =>
+const getVerdictValue = ({ verdict, vacuous }: AnyVerdict): string =>
   vacuous === undefined ? verdict : 'vacuous';
 
-function verdictJson(verdict: JudgedVerdict): Record<string, unknown> {
-  const told = Object.entries(verdict).filter(([field]) => field !== 'zone');
-  return { ...Object.fromEntries(told), verdict: answerOf(verdict) };
+function verdictToJson(verdict: AnyVerdict): Record<string, unknown> {
+  const fields = Object.entries(verdict).filter(([field]) => field !== 'zone');
+  return { ...Object.fromEntries(fields), verdict: getVerdictValue(verdict) };
 }
 
 /** Returns the client names for a run folder's `history.jsonl`, or undefined for any other file. */
-function clientsBehind(historyFile: string): readonly string[] | undefined {
+function readClientNames(historyFile: string): readonly string[] | undefined {
   if (basename(historyFile) !== 'history.jsonl') return undefined;
   try {
     const record = JSON.parse(readTextFile(join(dirname(historyFile), 'run.json'))) as {

@@ -3,18 +3,18 @@ import { join } from 'node:path';
 
 import { readSubject, withDocument } from '../../search/documents/document.ts';
 import { withExplicitFaults } from '../../search/documents/explicit.ts';
-import { expectationOf, type Expectation, type Expected } from '../../search/corpus/entry.ts';
+import { recordExpectation, type Expectation, type Expected } from '../../search/corpus/entry.ts';
 import type { Strategy } from '../../search/campaign/seeds.ts';
 import { Background } from '../background/background.ts';
-import { subjectData, type VerifiedEntry } from '../background/jobs.ts';
-import { corpusFiles, readPinned, type CorpusFile } from '../inputs/corpus-files.ts';
+import { toSubjectData, type VerifiedEntry } from '../background/jobs.ts';
+import { listCorpusFiles, readExpectation, type CorpusFile } from '../inputs/corpus-files.ts';
 import { writeCorpusScenario } from '../runs/corpus-scenario.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { readText } from '../inputs/find-scenarios.ts';
-import { print, printLines, tell } from '../io/output.ts';
+import { print, printLines, printStderr } from '../io/output.ts';
 import { ProgressPrinter } from '../io/progress.ts';
 import { readEach } from '../inputs/read-each.ts';
-import { writeWhole } from '../runs/scenario-files.ts';
+import { writeOutputFile } from '../runs/scenario-files.ts';
 import { catchSignals } from '../io/signals.ts';
 import { packageVersion } from '../../report/package-version.ts';
 import { openFailure } from './shrink.ts';
@@ -36,53 +36,61 @@ export interface CorpusAddOptions extends CorpusOptions {
 /**
  * Implements `corpus add`, which saves each failing run as a scenario file and an expectation file.
  */
-export function corpusAdd(args: readonly string[], options: CorpusAddOptions): number {
+export function addToCorpus(args: readonly string[], options: CorpusAddOptions): number {
   if (args.length > 1 && options.name !== undefined)
     throw new CommandError('--name applies to one entry: add the runs one at a time');
-  const added = args.map((arg) => pin(arg, options));
+  const added = args.map((arg) => addEntry(arg, options));
   if (options.json === true)
     print(JSON.stringify(added.length === 1 ? added[0] : { entries: added }, null, 2));
   return EXIT.ok;
 }
 
 /** Saves one run. A scenario file is copied with its comments if the run needs no change to it. */
-function pin(arg: string, options: CorpusAddOptions): Expectation & { readonly added: string } {
+function addEntry(
+  arg: string,
+  options: CorpusAddOptions,
+): Expectation & { readonly added: string } {
   const opened = openFailure(arg, options);
   const { seed } = opened;
   const plain = withExplicitFaults(opened.subject.document, opened.schedule ?? []);
   const document = opened.schedule === null ? opened.subject.document : plain;
   const subject = withDocument(opened.subject, { ...document, seed });
   const expected = options.expect ?? (document.bug === undefined ? 'holds' : 'violated');
-  const pinned = expectationOf(subject, seed, expected, packageVersion());
+  const expectation = recordExpectation(subject, seed, expected, packageVersion());
   const name = options.name ?? document.name;
   if (!/^[a-z0-9][a-z0-9-]*$/.test(name))
     throw new CommandError(`--name ${name}: expected lowercase letters, digits and hyphens`);
   const scenarioFile = join(options.dir, `${name}.yaml`);
   const expectFile = join(options.dir, `${name}.expect.json`);
-  const before = existsSync(expectFile) ? readPinned({ expectFile }) : null;
-  const isDrawn = options.swarm === true || options.strategy !== 'random';
+  const before = existsSync(expectFile) ? readExpectation({ expectFile }) : null;
+  const isGenerated = options.swarm === true || options.strategy !== 'random';
   const keepsText =
-    arg.endsWith('.yaml') && existsSync(arg) && !isDrawn && seed === opened.subject.document.seed;
+    arg.endsWith('.yaml') &&
+    existsSync(arg) &&
+    !isGenerated &&
+    seed === opened.subject.document.seed;
   writeCorpusScenario(
     scenarioFile,
     { ...subject.document, name },
     keepsText ? readText(arg) : null,
   );
-  writeWhole(expectFile, `${JSON.stringify(pinned, null, 2)}\n`);
+  writeOutputFile(expectFile, `${JSON.stringify(expectation, null, 2)}\n`);
   if (options.json !== true)
-    print(`added ${scenarioFile}: ${displayName(pinned.signature)}, expected ${pinned.expected}`);
-  if (before !== null && before.signature !== pinned.signature)
-    tell(
+    print(
+      `added ${scenarioFile}: ${displayName(expectation.signature)}, expected ${expectation.expected}`,
+    );
+  if (before !== null && before.signature !== expectation.signature)
+    printStderr(
       `replaced the entry ${scenarioFile}, which recorded ${displayName(before.signature)}, seed ${before.seed}. To keep both, restore it from git and add the new one with --name`,
     );
-  return { added: scenarioFile, ...pinned };
+  return { added: scenarioFile, ...expectation };
 }
 
 /** Implements `corpus list`. */
-export function corpusList(options: CorpusOptions): number {
+export function listCorpus(options: CorpusOptions): number {
   const { entries: rows, unreadCode } = readEntries(options.dir, (file) => ({
     ...file,
-    ...readPinned(file),
+    ...readExpectation(file),
   }));
   if (options.json === true) {
     print(JSON.stringify({ entries: rows }, null, 2));
@@ -99,7 +107,7 @@ const INCONCLUSIVE: readonly string[] = ['stale', 'not simulated'];
  * Implements `corpus verify`. The exit code is 1 if an entry is not as expected, 2 if one is
  * inconclusive, 64 if one is unreadable, and 130 or 143 after a signal.
  */
-export async function corpusVerify(options: CorpusOptions): Promise<number> {
+export async function verifyCorpus(options: CorpusOptions): Promise<number> {
   const isText = options.json !== true;
   const { rows, files, unread, unreadCode, signalCode } = await verifyAll(
     options,
@@ -116,7 +124,7 @@ export async function corpusVerify(options: CorpusOptions): Promise<number> {
     );
   } else print(JSON.stringify({ entries: rows }, null, 2));
   if (signalCode !== null) {
-    tell(`interrupted after ${rows.length} of ${files.length} entries`);
+    printStderr(`interrupted after ${rows.length} of ${files.length} entries`);
     return signalCode;
   }
   if (unread > 0) return unreadCode;
@@ -126,13 +134,13 @@ export async function corpusVerify(options: CorpusOptions): Promise<number> {
 }
 
 /** Implements `corpus prune`, which removes stale entries. If interrupted, it removes nothing. */
-export async function corpusPrune(options: CorpusOptions): Promise<number> {
+export async function pruneCorpus(options: CorpusOptions): Promise<number> {
   const { rows, files, unreadCode, signalCode } = await verifyAll(options, () => undefined);
   if (signalCode !== null) {
-    tell('interrupted: nothing was removed');
+    printStderr('interrupted: nothing was removed');
     return signalCode;
   }
-  const stale = files.filter((_file, at) => rows[at]!.status === 'stale');
+  const stale = files.filter((_file, index) => rows[index]!.status === 'stale');
   for (const { scenarioFile, expectFile } of stale) {
     rmSync(scenarioFile);
     rmSync(expectFile);
@@ -151,7 +159,7 @@ function readEntries<T>(
   dir: string,
   read: (file: CorpusFile) => T,
 ): { readonly entries: readonly T[]; readonly unread: number; readonly unreadCode: number } {
-  const { read: entries, codes } = readEach(corpusFiles(dir), read);
+  const { read: entries, codes } = readEach(listCorpusFiles(dir), read);
   return { entries, unread: codes.length, unreadCode: Math.max(EXIT.ok, ...codes) };
 }
 
@@ -172,8 +180,8 @@ async function verifyAll(
   // Read every file first, so that a mistake in the last one is reported immediately.
   const { entries, unread, unreadCode } = readEntries(dir, (file) => ({
     file,
-    pinned: readPinned(file),
-    subject: subjectData(readSubject(readText(file.scenarioFile), file.scenarioFile)),
+    pinned: readExpectation(file),
+    subject: toSubjectData(readSubject(readText(file.scenarioFile), file.scenarioFile)),
   }));
   const signals = catchSignals();
   const progress = new ProgressPrinter('auto', json === true);

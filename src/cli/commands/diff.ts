@@ -1,14 +1,14 @@
-import { diffText } from '../../report/diff/diff-text.ts';
-import { figureDifferences } from '../../report/diff/figure-diff.ts';
+import { formatDiff } from '../../report/diff/diff-text.ts';
+import { diffMetrics } from '../../report/diff/metric-diff.ts';
 import { diffRuns, type RowPair, type RunDiff } from '../../report/diff/run-diff.ts';
-import { whatDiffers } from '../../report/diff/what-differs.ts';
+import { summarizeDiff } from '../../report/diff/diff-summary.ts';
 import { describeRow } from '../../report/text/describe-row.ts';
-import { grouped } from '../../report/text/format.ts';
+import { formatNumber } from '../../report/text/format.ts';
 import { recordRun, type RecordedRun } from '../../report/trace/recorded-run.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { openRun } from '../runs/open-run.ts';
-import { print, printLines, stdoutStyle, stdoutWidth } from '../io/output.ts';
-import { scheduleWithout } from '../runs/schedule-without.ts';
+import { print, printLines, getStdoutStyle, getStdoutWidth } from '../io/output.ts';
+import { omitFaults } from '../runs/schedule-without.ts';
 import { recordVerified } from '../runs/verified-run.ts';
 
 export interface DiffCommandOptions {
@@ -37,25 +37,25 @@ export function diff(
 ): number {
   const opened = openRun(arg, options.seed);
   const { run: a, verified } = recordVerified(opened);
-  const other = otherRun({ arg, run: a }, otherArg, options);
+  const other = recordOtherRun({ arg, run: a }, otherArg, options);
   const differences = diffRuns(a, other.run);
-  if (options.json === true) print(JSON.stringify(diffJson(a, other.run, differences), null, 2));
+  if (options.json === true) print(JSON.stringify(diffToJson(a, other.run, differences), null, 2));
   else if (differences === null)
-    print(`identical: both have trace ${a.result.hash}, ${grouped(a.result.events)} events`);
+    print(`identical: both have trace ${a.result.hash}, ${formatNumber(a.result.events)} events`);
   else {
-    const width = stdoutWidth(options.width);
-    const shown = {
-      style: stdoutStyle(options),
+    const width = getStdoutWidth(options.width);
+    const textOptions = {
+      style: getStdoutStyle(options),
       width: width === Infinity ? PIPED_WIDTH : width,
       lines: options.lines,
     };
-    printLines(diffText(a, other.run, differences, shown));
+    printLines(formatDiff(a, other.run, differences, textOptions));
   }
   const same = differences === null && verified && other.verified;
   return same ? EXIT.ok : EXIT.nondeterministic;
 }
 
-function otherRun(
+function recordOtherRun(
   { arg, run: a }: { readonly arg: string; readonly run: RecordedRun },
   otherArg: string | undefined,
   options: DiffCommandOptions,
@@ -81,15 +81,15 @@ function otherRun(
     );
   const { scenario, seed, schedule } = a.result;
   // Another seed generates its own faults, unless --without fixes the schedule.
-  const kept = without === undefined ? null : scheduleWithout(schedule, without, '--without');
+  const remaining = without === undefined ? null : omitFaults(schedule, without, '--without');
   const run = recordRun(scenario, {
     seed: otherSeed ?? seed,
-    schedule: otherSeed === undefined ? kept : (kept ?? null),
+    schedule: otherSeed === undefined ? remaining : (remaining ?? null),
   });
   return { run, verified: true };
 }
 
-function diffJson(a: RecordedRun, b: RecordedRun, diff: RunDiff | null): unknown {
+function diffToJson(a: RecordedRun, b: RecordedRun, diff: RunDiff | null): unknown {
   const run = ({ result }: RecordedRun): unknown => ({
     scenario: result.scenario.name,
     seed: result.seed,
@@ -97,27 +97,27 @@ function diffJson(a: RecordedRun, b: RecordedRun, diff: RunDiff | null): unknown
     events: result.events,
   });
   if (diff === null) return { identical: true, a: run(a), b: run(b) };
-  const place = ({ a: rowA, b: rowB }: RowPair): unknown => ({
-    a: rowJson(a, rowA),
-    b: rowJson(b, rowB),
+  const pairToJson = ({ a: rowA, b: rowB }: RowPair): unknown => ({
+    a: rowToJson(a, rowA),
+    b: rowToJson(b, rowB),
   });
   return {
     identical: false,
-    summary: whatDiffers(a.result, b.result),
+    summary: summarizeDiff(a.result, b.result),
     a: run(a),
     b: run(b),
     equalEvents: diff.equalEvents,
-    first: place(diff.first),
-    firstActing: diff.firstActing === null ? null : place(diff.firstActing),
+    first: pairToJson(diff.first),
+    firstActing: diff.firstActing === null ? null : pairToJson(diff.firstActing),
     schedule: { onlyA: diff.scheduleOnlyA, onlyB: diff.scheduleOnlyB },
     verdicts: diff.verdicts,
-    figures: figureDifferences(a.result.figures, b.result.figures),
+    figures: diffMetrics(a.result.figures, b.result.figures),
     operations: diff.operations,
     stretches: diff.stretches,
   };
 }
 
-function rowJson({ result, names }: RecordedRun, index: number): unknown {
+function rowToJson({ result, names }: RecordedRun, index: number): unknown {
   if (index < 0) return null;
   const row = result.trace.row(index);
   return { row: index, event: row.event, timeUs: row.timeUs, what: describeRow(row, names).trim() };

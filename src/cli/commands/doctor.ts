@@ -31,7 +31,7 @@ const WORKER = workerPath('run-hash');
 export async function doctor(options: { readonly json?: boolean }): Promise<number> {
   const job: HashJob = { text: readText(SCENARIO), file: 'default-faults.yaml', seed: 'doctor' };
   const hash = runHash(job);
-  const same = (name: string, other: string): Finding => ({
+  const compareHash = (name: string, other: string): Finding => ({
     name,
     ok: other === hash,
     detail: other === hash ? hash : `expected ${hash}, got ${other}`,
@@ -52,13 +52,13 @@ export async function doctor(options: { readonly json?: boolean }): Promise<numb
       ok: true,
       detail: `splitbrain ${packageVersion()}, Node ${process.version}`,
     },
-    same('same seed again in this process, after a different seed', again),
-    same('same seed in a worker thread', inThread),
-    same('same seed in a fresh process', inProcess),
+    compareHash('same seed again in this process, after a different seed', again),
+    compareHash('same seed in a worker thread', inThread),
+    compareHash('same seed in a fresh process', inProcess),
     {
       name: "a call to the host's Date.now is rejected",
       ok: clock !== null,
-      detail: clock === null ? 'the call was not rejected' : firstFrames(clock),
+      detail: clock === null ? 'the call was not rejected' : formatTopFrames(clock),
     },
     {
       name: 'planted non-determinism is located',
@@ -92,7 +92,7 @@ function checkServices(): Finding {
   return { name, ok: true, detail: `the self-test passed${caveat}` };
 }
 
-function firstFrames(error: Error): string {
+function formatTopFrames(error: Error): string {
   const frames = (error.stack ?? '').split('\n').slice(1, 3);
   return [error.message, ...frames.map((frame) => frame.trim())].join('\n    ');
 }

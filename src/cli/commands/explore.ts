@@ -6,21 +6,21 @@ import {
   explore,
   type ExploreEnd,
   type ExploredViolation,
-  type Exploring,
+  type ExploreProgress,
   type SearchOrder,
 } from '../../search/explore/explore.ts';
-import { smallWorld, type SmallWorld } from '../../search/explore/small-world.ts';
-import { storyDocument } from '../../search/explore/story.ts';
+import { createSmallWorld, type SmallWorld } from '../../search/explore/small-world.ts';
+import { buildCounterexample } from '../../search/explore/counterexample.ts';
 import {
-  explorationJson,
-  explorationText,
-  storyNotes,
+  serializeExploration,
+  formatExploration,
+  createViolationNotes,
 } from '../../report/campaign/exploration-text.ts';
-import { plainName } from '../../scenario/spec/plain-name.ts';
-import { inHostTurn } from '../../sim/engine/promise-jobs.ts';
+import { slugify } from '../../scenario/spec/slugify.ts';
+import { onNextMacrotask } from '../../sim/engine/promise-jobs.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { readText, selectScenarios } from '../inputs/find-scenarios.ts';
-import { print, printLines, stdoutStyle } from '../io/output.ts';
+import { print, printLines, getStdoutStyle } from '../io/output.ts';
 import { ProgressPrinter } from '../io/progress.ts';
 import { writeScenarioFile } from '../runs/scenario-files.ts';
 import { catchSignals } from '../io/signals.ts';
@@ -57,7 +57,7 @@ export async function exploreCommand(
   name: string,
   options: ExploreCommandOptions,
 ): Promise<number> {
-  const world = worldOf(name, options);
+  const world = createWorld(name, options);
   const signals = catchSignals();
   const progress = new ProgressPrinter('auto', options.json === true);
   const { end, reached, elapsedMs } = await runExploration(
@@ -68,18 +68,20 @@ export async function exploreCommand(
   );
   progress.clear();
   signals.release();
-  const files = await inHostTurn(() =>
-    reached.violations.map((violation, index) => writeStory(world, violation, index, options)),
+  const files = await onNextMacrotask(() =>
+    reached.violations.map((violation, index) =>
+      writeCounterexample(world, violation, index, options),
+    ),
   );
-  const told = { world, end, reached, elapsedMs, files };
-  if (options.json === true) print(JSON.stringify(explorationJson(told), null, 2));
-  else printLines(explorationText(told, stdoutStyle(options)));
+  const summary = { world, end, reached, elapsedMs, files };
+  if (options.json === true) print(JSON.stringify(serializeExploration(summary), null, 2));
+  else printLines(formatExploration(summary, getStdoutStyle(options)));
   if (end === 'interrupted') return signals.exitCode();
   if (end === 'violated') return EXIT.violated;
   return end === 'covered' ? EXIT.ok : EXIT.inconclusive;
 }
 
-function worldOf(name: string, options: ExploreCommandOptions): SmallWorld {
+function createWorld(name: string, options: ExploreCommandOptions): SmallWorld {
   const entries = selectScenarios([name]);
   if (entries.length > 1)
     throw new CommandError(`"${name}" matches ${entries.length} scenarios; name one of them`);
@@ -89,7 +91,7 @@ function worldOf(name: string, options: ExploreCommandOptions): SmallWorld {
     options.bug === undefined
       ? read
       : { ...read, document: { ...read.document, bug: options.bug } };
-  const world = smallWorld(subject, parseBounds(options.bounds), {
+  const world = createSmallWorld(subject, parseBounds(options.bounds), {
     servers: options.servers ?? null,
     clients: options.clients,
     seed: options.seed ?? read.document.seed ?? '1',
@@ -110,7 +112,7 @@ async function runExploration(
   options: ExploreCommandOptions,
   progress: ProgressPrinter,
   signal: AbortSignal,
-): Promise<{ end: Ending; reached: Exploring; elapsedMs: number }> {
+): Promise<{ end: Ending; reached: ExploreProgress; elapsedMs: number }> {
   const startMs = performance.now();
   const elapsedMs = (): number => performance.now() - startMs;
   const search = explore(exploration, {
@@ -119,12 +121,12 @@ async function runExploration(
     maxStates: options.states ?? null,
     prune: true,
   });
-  let reached: Exploring | null = null;
+  let reached: ExploreProgress | null = null;
   for (;;) {
     // Yielding to the event loop lets signal handlers and the promises of async nodes run.
-    const turn = await inHostTurn(() => search.next());
-    if (turn.done === true) return { end: turn.value, reached: reached!, elapsedMs: elapsedMs() };
-    reached = turn.value;
+    const step = await onNextMacrotask(() => search.next());
+    if (step.done === true) return { end: step.value, reached: reached!, elapsedMs: elapsedMs() };
+    reached = step.value;
     const { states, depth, frontier } = reached;
     progress.show(
       `${states} states, depth ${depth}, ${frontier} queued; ${Math.round((reached.transitions * 1_000) / elapsedMs())} steps/s`,
@@ -136,21 +138,25 @@ async function runExploration(
 }
 
 /** Writes the path to a violation as a scenario file and returns the file's path. */
-function writeStory(
+function writeCounterexample(
   { subject, exploration }: SmallWorld,
   violation: ExploredViolation,
   index: number,
   { out }: ExploreCommandOptions,
 ): string {
   const { property, path } = violation;
-  const name = plainName(`${subject.document.name}-${property}`, 80);
+  const name = slugify(`${subject.document.name}-${property}`, 80);
   const file =
     out !== undefined && index === 0 ? out : join('.splitbrain', 'explored', `${name}.yaml`);
   const document = {
-    ...storyDocument(subject.document, exploration, path),
+    ...buildCounterexample(subject.document, exploration, path),
     name,
     title: `${displayName(property)} violated in ${path.length} steps`,
   };
-  writeScenarioFile(file, document, storyNotes(violation, describeBounds(exploration.bounds)));
+  writeScenarioFile(
+    file,
+    document,
+    createViolationNotes(violation, describeBounds(exploration.bounds)),
+  );
   return file;
 }

@@ -1,15 +1,15 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 
-import { shellWord } from '../../report/reproduce-words.ts';
+import { quoteShellArgument } from '../../report/replay-command.ts';
 import { CommandError } from '../io/exit-codes.ts';
-import { fileProblem } from '../io/file-error.ts';
+import { describeFileError } from '../io/file-error.ts';
 import { readText } from '../inputs/find-scenarios.ts';
 import { readProject, type Project, type Runner } from '../init/project.ts';
-import { serviceFiles } from '../init/service-files.ts';
-import { writtenFiles } from '../init/written-files.ts';
+import { generateServiceFiles } from '../init/service-files.ts';
+import { generateExampleFiles } from '../init/example-files.ts';
 import { print, printLines } from '../io/output.ts';
-import { OWN_SCENARIOS } from '../runs/service-files.ts';
+import { PROJECT_SCENARIOS } from '../runs/service-files.ts';
 import { formatTable } from '../../util/text/table.ts';
 
 const FOLDER = 'simulation';
@@ -28,17 +28,17 @@ const RUN_TEST: Readonly<Record<Runner, string>> = {
  * It overwrites nothing.
  */
 export function initService(entry: string): void {
-  const { modules } = readProject(nearest('package.json', dirname(entry)) ?? dirname(entry));
-  const files = serviceFiles({
+  const { modules } = readProject(findUp('package.json', dirname(entry)) ?? dirname(entry));
+  const files = generateServiceFiles({
     entry,
     source: readText(entry),
-    folder: OWN_SCENARIOS,
-    packageFolder: join(nearest(INSTALLED) ?? '.', INSTALLED),
+    folder: PROJECT_SCENARIOS,
+    packageFolder: join(findUp(INSTALLED) ?? '.', INSTALLED),
     modules,
   });
-  for (const [name, text] of files) write(join(OWN_SCENARIOS, name), text);
-  const [file, client] = [...files.keys()].map((name) => join(OWN_SCENARIOS, name));
-  tellNext([
+  for (const [name, text] of files) write(join(PROJECT_SCENARIOS, name), text);
+  const [file, client] = [...files.keys()].map((name) => join(PROJECT_SCENARIOS, name));
+  printNextSteps([
     [`edit ${client!}`, 'choose the requests to send and the responses to record'],
     ['npx splitbrain fuzz', 'run 100 seeds, each with different faults'],
     [`npx splitbrain report ${file!} --open`, 'view one run in a browser'],
@@ -46,7 +46,7 @@ export function initService(entry: string): void {
 }
 
 /** Returns the nearest folder at or above `from` that contains `path`, or null. */
-function nearest(path: string, from = '.'): string | null {
+function findUp(path: string, from = '.'): string | null {
   for (let folder = resolve(from); ; folder = dirname(folder)) {
     if (existsSync(join(folder, path))) return folder;
     if (folder === dirname(folder)) return null;
@@ -61,44 +61,44 @@ export function init(folder: string): void {
   const project = readProject(folder);
   if (project.packages === null)
     write(join(folder, 'package.json'), `${JSON.stringify(MANIFEST, null, 2)}\n`);
-  const files = writtenFiles(project);
+  const files = generateExampleFiles(project);
   for (const [name, text] of files) write(join(folder, FOLDER, name), text);
   const [simulation, test] = [...files.keys()].map((name) => `${FOLDER}/${name}`);
   const commands: [command: string, meaning: string][] = [
-    [`${runTest(project)} ${test!}`, "find the example's bug and print how to reproduce it"],
+    [`${getTestCommand(project)} ${test!}`, "find the example's bug and print how to reproduce it"],
     ['npx splitbrain report last-failed --open', 'view the failing run in a browser'],
     [`npx splitbrain fuzz ${simulation!} --seeds 200`, 'search for failures without a test runner'],
   ];
-  const missing = missingPackages(project);
+  const missing = listMissingPackages(project);
   if (missing.length > 0)
     commands.unshift([
       `npm install --save-dev ${missing.join(' ')}`,
       'install the missing packages',
     ]);
-  const elsewhere = relative(process.cwd(), folder);
-  if (elsewhere !== '') commands.unshift([`cd ${shellWord(elsewhere)}`, '']);
-  tellNext(commands);
+  const relativeFolder = relative(process.cwd(), folder);
+  if (relativeFolder !== '') commands.unshift([`cd ${quoteShellArgument(relativeFolder)}`, '']);
+  printNextSteps(commands);
 }
 
-function tellNext(commands: readonly (readonly [command: string, meaning: string])[]): void {
+function printNextSteps(commands: readonly (readonly [command: string, meaning: string])[]): void {
   print('\nNext:');
   printLines(formatTable(commands, { indent: 2, gap: 3 }));
 }
 
-function runTest({ runner, typescript, packages }: Project): string {
+function getTestCommand({ runner, typescript, packages }: Project): string {
   const needsTsx = runner === 'node-test' && typescript && packages?.includes('tsx') === true;
   return needsTsx ? 'node --import tsx --test' : RUN_TEST[runner];
 }
 
-function missingPackages({ runner, packages }: Project): string[] {
+function listMissingPackages({ runner, packages }: Project): string[] {
   const needed = runner === 'vitest' || runner === 'jest' ? ['splitbrain', runner] : ['splitbrain'];
   return needed.filter((name) => packages?.includes(name) !== true);
 }
 
 function write(path: string, text: string): void {
-  const shown = relative(process.cwd(), path);
+  const relativePath = relative(process.cwd(), path);
   if (existsSync(path)) {
-    print(`kept    ${shown} (already exists)`);
+    print(`kept    ${relativePath} (already exists)`);
     return;
   }
   try {
@@ -106,8 +106,8 @@ function write(path: string, text: string): void {
     writeFileSync(path, text, { flag: 'wx' });
   } catch (error) {
     throw new CommandError(
-      `cannot write ${shown}: ${fileProblem(path, error)}. Choose another folder, or free some space.`,
+      `cannot write ${relativePath}: ${describeFileError(path, error)}. Choose another folder, or free some space.`,
     );
   }
-  print(`wrote   ${shown}`);
+  print(`wrote   ${relativePath}`);
 }

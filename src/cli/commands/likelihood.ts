@@ -1,35 +1,35 @@
 import { likelihoodInSteps } from '../../search/shrink/likelihood.ts';
 import { describeRow } from '../../report/text/describe-row.ts';
-import { likelihoodText } from '../../report/campaign/likelihood-text.ts';
-import { tellingProperty, violationRow } from '../../report/trace/violation-row.ts';
+import { formatLikelihood } from '../../report/campaign/likelihood-text.ts';
+import { findMainViolation, findViolationRow } from '../../report/trace/violation-row.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { openRun } from '../runs/open-run.ts';
-import { print, printLines, stdoutStyle, tell } from '../io/output.ts';
+import { print, printLines, getStdoutStyle, printStderr } from '../io/output.ts';
 import { ProgressPrinter } from '../io/progress.ts';
 import { catchSignals } from '../io/signals.ts';
 import { recordVerified } from '../runs/verified-run.ts';
 
 /** Maximum time between yields to the event loop, so that signal handlers can run. */
-const TURN_MS = 50;
+const YIELD_INTERVAL_MS = 50;
 
 /**
  * Runs a search until it finishes or a signal arrives. After a signal, returns its latest partial
  * result.
  */
-async function inTurns<T>(
+async function runInterruptibly<T>(
   search: Generator<T, T>,
   signal: AbortSignal,
   onStep: (soFar: T) => void,
 ): Promise<T> {
-  let turnAtMs = performance.now() + TURN_MS;
+  let yieldAtMs = performance.now() + YIELD_INTERVAL_MS;
   for (;;) {
     const step = search.next();
     if (step.done === true) return step.value;
-    if (performance.now() < turnAtMs) continue;
+    if (performance.now() < yieldAtMs) continue;
     onStep(step.value);
     await new Promise((resolve) => setImmediate(resolve));
     if (signal.aborted) return step.value;
-    turnAtMs = performance.now() + TURN_MS;
+    yieldAtMs = performance.now() + YIELD_INTERVAL_MS;
   }
 }
 
@@ -51,17 +51,17 @@ export async function likelihood(arg: string, options: LikelihoodCommandOptions)
     throw new CommandError('--points and --runs: expected 1 or more');
   const { run, verified } = recordVerified(openRun(arg, options.seed));
   if (!verified) return EXIT.nondeterministic;
-  const row = violationRow(run);
+  const row = findViolationRow(run);
   if (row < 0)
     throw new CommandError(
       'this run has no violation at a specific event, so there is no likelihood to measure',
       EXIT.nothingSelected,
     );
   const { trace, scenario, seed, schedule, properties, hash } = run.result;
-  const property = tellingProperty(properties)!.name;
+  const property = findMainViolation(properties)!.name;
   const signals = catchSignals();
   const progress = new ProgressPrinter('auto', options.json === true);
-  const found = await inTurns(
+  const found = await runInterruptibly(
     likelihoodInSteps(scenario, {
       seed,
       schedule,
@@ -86,8 +86,10 @@ export async function likelihood(arg: string, options: LikelihoodCommandOptions)
       JSON.stringify({ scenario: scenario.name, seed, hash, property, ...found, what }, null, 2),
     );
   } else
-    printLines(likelihoodText(run, property, found, stdoutStyle(options), !signals.signal.aborted));
+    printLines(
+      formatLikelihood(run, property, found, getStdoutStyle(options), !signals.signal.aborted),
+    );
   if (!signals.signal.aborted) return EXIT.ok;
-  tell('interrupted: the results are partial');
+  printStderr('interrupted: the results are partial');
   return signals.exitCode();
 }

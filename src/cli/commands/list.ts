@@ -1,17 +1,17 @@
-import { namePattern } from '../../search/documents/scenario-names.ts';
+import { compileNamePattern } from '../../search/documents/scenario-names.ts';
 import { CONSISTENCY_LEVELS } from '../../checker/consistency/lattice/consistency.ts';
-import { modelNameOf } from '../../protocols/kit/protocol.ts';
+import { getModelName } from '../../protocols/kit/protocol.ts';
 import { suggest } from '../../util/nearest.ts';
-import { STORE_FIGURES } from '../../scenario/metrics/store-figure-table.ts';
-import { figureUnit, protocolText } from '../../report/text/protocol-text.ts';
+import { STORE_METRICS } from '../../scenario/metrics/store-metric-table.ts';
+import { formatMetricUnit, formatProtocol } from '../../report/text/protocol-text.ts';
 import {
-  BUILT_IN_MEANINGS,
+  BUILT_IN_DESCRIPTIONS,
   BUILT_IN_PROPERTIES,
   DECLARABLE_PROPERTIES,
 } from '../../scenario/checks/property-names.ts';
 import { PROTOCOLS } from '../../scenario/registry.ts';
-import { figureTableOf, isStore } from '../../scenario/metrics/run-figures.ts';
-import { DRAWN_KINDS, NEMESIS_PROFILES } from '../../sim/faults/nemesis-profile.ts';
+import { listMetricDefinitions, isStore } from '../../scenario/metrics/run-metrics.ts';
+import { NEMESIS_GENERATORS, NEMESIS_PROFILES } from '../../sim/faults/nemesis-profile.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { print, printLines } from '../io/output.ts';
 import { PRESET_GROUPS } from '../search/presets.ts';
@@ -35,7 +35,7 @@ export function list(pattern: string | undefined, options: ListOptions): void {
   if (options.protocols === true) listProtocols(pattern, json);
   else if (options.bugs === true) listBugs(pattern, json);
   else if (options.properties === true) listProperties(pattern, json);
-  else if (options.metrics === true) listFigures(pattern, json);
+  else if (options.metrics === true) listMetrics(pattern, json);
   else if (options.nemesis === true) listNemesis(pattern, json);
   else if (options.presets === true) listPresets(pattern, json);
   else listScenarios(pattern, json);
@@ -49,24 +49,24 @@ type Listed<T> = readonly (readonly [thing: T, names: readonly string[]])[];
  * in all of them.
  * @throws CommandError (exit code 4) if the pattern matches none of those names.
  */
-function chooser(
+function createFilter(
   pattern: string | undefined,
   what: string,
   known: readonly string[],
 ): <T>(listed: Listed<T>) => T[] {
-  const isMatch = pattern === undefined ? () => true : namePattern(pattern);
-  const isMeant = (name: string): boolean => isMatch(name) || isMatch(displayName(name));
-  if (pattern !== undefined && !known.some(isMeant))
+  const isMatch = pattern === undefined ? () => true : compileNamePattern(pattern);
+  const matches = (name: string): boolean => isMatch(name) || isMatch(displayName(name));
+  if (pattern !== undefined && !known.some(matches))
     throw new CommandError(
       `no ${what} matches "${pattern}": ${suggest(pattern, [...new Set(known.map(displayName))])}`,
       EXIT.nothingSelected,
     );
-  return (listed) => listed.flatMap(([thing, names]) => (names.some(isMeant) ? [thing] : []));
+  return (listed) => listed.flatMap(([item, names]) => (names.some(matches) ? [item] : []));
 }
 
 function listProtocols(pattern: string | undefined, json: boolean): void {
-  const chosen = chooser(pattern, 'protocol', Object.keys(PROTOCOLS));
-  const protocols = chosen(Object.values(PROTOCOLS).map((one) => [one, [one.name]]));
+  const filter = createFilter(pattern, 'protocol', Object.keys(PROTOCOLS));
+  const protocols = filter(Object.values(PROTOCOLS).map((one) => [one, [one.name]]));
   if (json) {
     print(
       JSON.stringify(
@@ -82,7 +82,7 @@ function listProtocols(pattern: string | undefined, json: boolean): void {
             } = protocol;
             return {
               name,
-              model: modelNameOf(protocol),
+              model: getModelName(protocol),
               operations,
               messageTypes,
               marks,
@@ -97,7 +97,7 @@ function listProtocols(pattern: string | undefined, json: boolean): void {
                   needs,
                 }),
               ),
-              figures: figureTableOf(protocol),
+              figures: listMetricDefinitions(protocol),
             };
           }),
         },
@@ -107,7 +107,7 @@ function listProtocols(pattern: string | undefined, json: boolean): void {
     );
     return;
   }
-  for (const protocol of protocols) printLines(protocolText(protocol));
+  for (const protocol of protocols) printLines(formatProtocol(protocol));
 }
 
 function listBugs(pattern: string | undefined, json: boolean): void {
@@ -115,8 +115,8 @@ function listBugs(pattern: string | undefined, json: boolean): void {
     own.map((bug) => ({ protocol: name, ...bug })),
   );
   const names = [...all.map(({ protocol }) => protocol), ...all.map(({ id }) => id)];
-  const chosen = chooser(pattern, 'planted bug or protocol with planted bugs', names);
-  const bugs = chosen(all.map((bug) => [bug, [bug.protocol, bug.id]]));
+  const filter = createFilter(pattern, 'planted bug or protocol with planted bugs', names);
+  const bugs = filter(all.map((bug) => [bug, [bug.protocol, bug.id]]));
   if (json) {
     print(JSON.stringify({ bugs }, null, 2));
     return;
@@ -134,12 +134,12 @@ function listPresets(pattern: string | undefined, json: boolean): void {
   const all = PRESET_GROUPS.flatMap(({ title, presets }) =>
     presets.map((preset) => ({ kind: title, ...preset })),
   );
-  const chosen = chooser(
+  const filter = createFilter(
     pattern,
     'preset',
     all.map(({ name }) => name),
   );
-  const presets = chosen(all.map((preset) => [preset, [preset.name]]));
+  const presets = filter(all.map((preset) => [preset, [preset.name]]));
   if (json) {
     print(JSON.stringify({ presets }, null, 2));
     return;
@@ -157,19 +157,20 @@ function listProperties(pattern: string | undefined, json: boolean): void {
   const all = Object.values(PROTOCOLS).flatMap(({ name, invariants: own }) =>
     own.map((invariant) => ({ protocol: name, ...invariant })),
   );
-  const chosen = chooser(pattern, 'protocol or property', [
+  const filter = createFilter(pattern, 'protocol or property', [
     ...DECLARABLE_PROPERTIES,
     ...all.flatMap(({ protocol, name }) => [protocol, name]),
   ]);
-  const builtIn = chosen(BUILT_IN_PROPERTIES.map((name) => [name, [name]]));
-  const levels = chosen(CONSISTENCY_LEVELS.map((name) => [name, [name]]));
-  const invariants = chosen(all.map((one) => [one, [one.protocol, one.name]]));
+  const builtIn = filter(BUILT_IN_PROPERTIES.map((name) => [name, [name]]));
+  const levels = filter(CONSISTENCY_LEVELS.map((name) => [name, [name]]));
+  const invariants = filter(all.map((one) => [one, [one.protocol, one.name]]));
   if (json) {
-    const meanings = Object.fromEntries(builtIn.map((name) => [name, BUILT_IN_MEANINGS[name]]));
+    const meanings = Object.fromEntries(builtIn.map((name) => [name, BUILT_IN_DESCRIPTIONS[name]]));
     print(JSON.stringify({ builtIn, meanings, levels, invariants }, null, 2));
     return;
   }
-  for (const name of builtIn) print(`every run  ${displayName(name)}: ${BUILT_IN_MEANINGS[name]}`);
+  for (const name of builtIn)
+    print(`every run  ${displayName(name)}: ${BUILT_IN_DESCRIPTIONS[name]}`);
   if (levels.length > 0) print(`consistency levels: ${levels.join(', ')}`);
   for (const { protocol, name, statement, source } of invariants)
     print(`${protocol}  ${displayName(name)}: ${statement} (${source})`);
@@ -180,64 +181,68 @@ function listProperties(pattern: string | undefined, json: boolean): void {
  */
 const STORES = 'store';
 
-function listFigures(pattern: string | undefined, json: boolean): void {
+function listMetrics(pattern: string | undefined, json: boolean): void {
   const protocols = Object.values(PROTOCOLS);
   const stores = protocols.filter(isStore).map(({ name }) => name);
   const all = [
-    ...STORE_FIGURES.map((figure) => ({ protocol: STORES, ...figure })),
+    ...STORE_METRICS.map((metric) => ({ protocol: STORES, ...metric })),
     ...protocols.flatMap(({ name, figureTable = [] }) =>
-      figureTable.map((figure) => ({ protocol: name, ...figure })),
+      figureTable.map((metric) => ({ protocol: name, ...metric })),
     ),
   ];
-  const namesOf = ({ protocol, name }: (typeof all)[number]): readonly string[] => [
+  const listNames = ({ protocol, name }: (typeof all)[number]): readonly string[] => [
     protocol,
     name,
     ...(protocol === STORES ? stores : []),
   ];
-  const figures = chooser(
+  const metrics = createFilter(
     pattern,
     'protocol or metric',
-    all.flatMap(namesOf),
-  )(all.map((figure) => [figure, namesOf(figure)]));
+    all.flatMap(listNames),
+  )(all.map((metric) => [metric, listNames(metric)]));
   if (json) {
-    print(JSON.stringify({ figures, stores }, null, 2));
+    print(JSON.stringify({ figures: metrics, stores }, null, 2));
     return;
   }
-  if (figures.some(({ protocol }) => protocol === STORES))
+  if (metrics.some(({ protocol }) => protocol === STORES))
     print(
       `${STORES}: ${stores.join(', ')}, and any other protocol whose clients read and write registers`,
     );
-  const rows = figures.map(({ protocol, name, unit, sentence }) => [
+  const rows = metrics.map(({ protocol, name, unit, sentence }) => [
     protocol,
     displayName(name),
-    figureUnit(unit),
+    formatMetricUnit(unit),
     sentence,
   ]);
   printLines(formatTable(rows, { minWidths: [0, 0, 8] }));
 }
 
 function listNemesis(pattern: string | undefined, json: boolean): void {
-  const [profileNames, allWords] = [Object.keys(NEMESIS_PROFILES), [...DRAWN_KINDS.keys()]];
-  const known = [...profileNames, ...allWords];
-  const chosen = chooser(pattern, 'fault profile or fault type', known);
-  const profiles = chosen(Object.entries(NEMESIS_PROFILES).map((one) => [one, [one[0]]]));
-  const words = chosen([...DRAWN_KINDS].map(([word, { says }]) => [[word, says] as const, [word]]));
+  const [profileNames, allTypes] = [Object.keys(NEMESIS_PROFILES), [...NEMESIS_GENERATORS.keys()]];
+  const known = [...profileNames, ...allTypes];
+  const filter = createFilter(pattern, 'fault profile or fault type', known);
+  const profiles = filter(Object.entries(NEMESIS_PROFILES).map((one) => [one, [one[0]]]));
+  const types = filter(
+    [...NEMESIS_GENERATORS].map(([type, { description: says }]) => [[type, says] as const, [type]]),
+  );
   if (json) {
-    const data = { profiles: Object.fromEntries(profiles), words: Object.fromEntries(words) };
+    const data = { profiles: Object.fromEntries(profiles), words: Object.fromEntries(types) };
     print(JSON.stringify(data, null, 2));
     return;
   }
-  const width = measureWidest(allWords.map(displayName));
+  const width = measureWidest(allTypes.map(displayName));
   if (profiles.length > 0)
     print(
       'Fault profiles, for `faults: default` or `faults: { profile: default, gap: [50ms, 200ms] }`',
     );
   for (const [name, { weights }] of profiles) {
-    const drawn = Object.entries(weights).map(([word, weight]) => `${displayName(word)} ${weight}`);
-    print(`  ${alignLeft(name, width)}  ${drawn.join(', ')}`);
+    const weighted = Object.entries(weights).map(
+      ([type, weight]) => `${displayName(type)} ${weight}`,
+    );
+    print(`  ${alignLeft(name, width)}  ${weighted.join(', ')}`);
   }
-  if (words.length > 0)
+  if (types.length > 0)
     print('Fault types, for `faults: { weights: { kill-one: 2, drop-clients: 1 } }`');
-  for (const [word, meaning] of words)
-    print(`  ${alignLeft(displayName(word), width)}  ${meaning}`);
+  for (const [type, meaning] of types)
+    print(`  ${alignLeft(displayName(type), width)}  ${meaning}`);
 }

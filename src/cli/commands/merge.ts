@@ -1,13 +1,13 @@
 import { mergeShards, parseShardResult } from '../../search/campaign/merge.ts';
-import { campaignJson } from '../../report/campaign/campaign-json.ts';
-import { campaignText } from '../../report/campaign/campaign-text.ts';
-import { junitXml } from '../../report/export/junit.ts';
+import { serializeCampaign } from '../../report/campaign/campaign-json.ts';
+import { formatCampaign } from '../../report/campaign/campaign-text.ts';
+import { formatJunitXml } from '../../report/export/junit.ts';
 import { exitForCampaign } from '../io/campaign-exit.ts';
 import { EXIT } from '../io/exit-codes.ts';
 import { readText } from '../inputs/find-scenarios.ts';
-import { print, printLines, stdoutStyle, tell } from '../io/output.ts';
+import { print, printLines, getStdoutStyle, printStderr } from '../io/output.ts';
 import { readEach } from '../inputs/read-each.ts';
-import { writeWhole } from '../runs/scenario-files.ts';
+import { writeOutputFile } from '../runs/scenario-files.ts';
 
 export interface MergeOptions {
   readonly requireCoverage?: boolean;
@@ -31,13 +31,18 @@ export function merge(files: readonly string[], options: MergeOptions): number {
   const { result, missing, unfinished } = mergeShards(shards);
   if (options.json === true)
     print(
-      JSON.stringify({ ...campaignJson(result, requireCoverage), missing, unfinished }, null, 2),
+      JSON.stringify(
+        { ...serializeCampaign(result, requireCoverage), missing, unfinished },
+        null,
+        2,
+      ),
     );
-  else printLines(campaignText(result, stdoutStyle(options), requireCoverage));
-  if (options.junit !== undefined) writeWhole(options.junit, junitXml(result, requireCoverage));
-  if (missing.length > 0) tell(`incomplete: shards ${missing.join(', ')} are missing`);
+  else printLines(formatCampaign(result, getStdoutStyle(options), requireCoverage));
+  if (options.junit !== undefined)
+    writeOutputFile(options.junit, formatJunitXml(result, requireCoverage));
+  if (missing.length > 0) printStderr(`incomplete: shards ${missing.join(', ')} are missing`);
   if (unfinished.length > 0)
-    tell(`incomplete: ${unfinished.join(', ')} stopped before all seeds had run`);
+    printStderr(`incomplete: ${unfinished.join(', ')} stopped before all seeds had run`);
   const exit = exitForCampaign(result, requireCoverage);
   if (codes.length > 0 && exit !== EXIT.violated) return Math.max(...codes);
   return exit === EXIT.ok && missing.length + unfinished.length > 0 ? EXIT.inconclusive : exit;

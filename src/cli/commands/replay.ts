@@ -1,14 +1,14 @@
 import type { Strategy } from '../../search/campaign/seeds.ts';
 import { reproduceCommand, reproduceFolderCommand } from '../../report/reproduce.ts';
-import { runJson } from '../../report/export/run-json.ts';
+import { serializeRun } from '../../report/export/run-json.ts';
 import { runScenario } from '../../scenario/run/run.ts';
-import { outcomeOf, type RunResult } from '../../scenario/run/run-result.ts';
+import { getOutcome, type RunResult } from '../../scenario/run/run-result.ts';
 import type { Fault } from '../../sim/faults/fault.ts';
-import { CommandError, EXIT, exitFor, summaryLine } from '../io/exit-codes.ts';
-import { divergenceAdvice, notRecordedText } from '../runs/not-recorded.ts';
+import { CommandError, EXIT, exitFor, formatSummary } from '../io/exit-codes.ts';
+import { suggestDiffCommand, describeHashMismatch } from '../runs/hash-mismatch.ts';
 import { openRun, type OpenedRun } from '../runs/open-run.ts';
-import { print, printLines, stdoutStyle, stdoutWidth, tell } from '../io/output.ts';
-import { scheduleWithout } from '../runs/schedule-without.ts';
+import { print, printLines, getStdoutStyle, getStdoutWidth, printStderr } from '../io/output.ts';
+import { omitFaults } from '../runs/schedule-without.ts';
 import { runSession } from '../step/session.ts';
 import { Stepper } from '../step/stepper.ts';
 import { recordVerified } from '../runs/verified-run.ts';
@@ -30,15 +30,15 @@ export interface ReplayOptions extends RunCommandOptions {
  */
 export function replay(arg: string, options: ReplayOptions): number {
   const opened = openRun(arg, options.seed, options);
-  const once = (): RunResult =>
+  const runOnce = (): RunResult =>
     runScenario(opened.scenario, {
       seed: opened.seed,
-      schedule: scheduleOf(opened, options.without ?? []),
+      schedule: resolveSchedule(opened, options.without ?? []),
       trace: options.verbose === true ? 'full' : 'off',
       ...(options.until === undefined ? {} : { untilEvent: options.until }),
     });
-  const result = once();
-  const expected = expectedHash(opened, options, () => once().hash);
+  const result = runOnce();
+  const expected = getExpectedHash(opened, options, () => runOnce().hash);
   const without = options.without ?? [];
   const reproduce =
     opened.keptOnlyIn === null
@@ -47,7 +47,7 @@ export function replay(arg: string, options: ReplayOptions): number {
   if (options.json === true)
     print(
       JSON.stringify(
-        { runs: [{ ...runJson(result, reproduce), expectedHash: expected }] },
+        { runs: [{ ...serializeRun(result, reproduce), expectedHash: expected }] },
         null,
         2,
       ),
@@ -55,26 +55,27 @@ export function replay(arg: string, options: ReplayOptions): number {
   else printRun(result, options, reproduce);
   if (expected !== null && !result.hash.startsWith(expected)) {
     const run = `${opened.scenario.name} seed ${opened.seed}: expected trace ${expected}, got ${result.hash}`;
-    if (options.expect === undefined && opened.hash !== null) tell(notRecordedText(opened, result));
+    if (options.expect === undefined && opened.hash !== null)
+      printStderr(describeHashMismatch(opened, result));
     else
-      tell(
-        options.expect !== undefined && once().hash === result.hash
+      printStderr(
+        options.expect !== undefined && runOnce().hash === result.hash
           ? `! DIFFERENT RUN  ${run}, twice. The run is deterministic, but it is not the expected one. If the code, the scenario or ` +
               'splitbrain has changed, omit --expect. Otherwise check the hash, the seed and the file for a typo.'
-          : `! NON-DETERMINISTIC  ${run}. Two runs of the same seed differ. ${divergenceAdvice(opened)}`,
+          : `! NON-DETERMINISTIC  ${run}. Two runs of the same seed differ. ${suggestDiffCommand(opened)}`,
       );
     return EXIT.nondeterministic;
   }
-  const outcome = outcomeOf(result.properties);
+  const outcome = getOutcome(result.properties);
   if (options.json !== true) {
     if (expected !== null) print(`  trace ${result.hash} verified: the runs are identical`);
-    print(summaryLine([outcome]));
+    print(formatSummary([outcome]));
   }
   return exitFor([outcome]);
 }
 
 /** Returns the expected prefix of the hash, or null if the options change the run. */
-function expectedHash(
+function getExpectedHash(
   opened: OpenedRun,
   { expect, without, until }: ReplayOptions,
   runAgain: () => string,
@@ -89,12 +90,12 @@ function expectedHash(
   return opened.hash ?? runAgain();
 }
 
-function scheduleOf(opened: OpenedRun, without: readonly string[]): readonly Fault[] | null {
+function resolveSchedule(opened: OpenedRun, without: readonly string[]): readonly Fault[] | null {
   if (without.length === 0) return opened.schedule;
   // The nemesis generates its schedule when the world is built, so start a run and stop it at once.
   const schedule =
     opened.schedule ?? runScenario(opened.scenario, { seed: opened.seed, untilEvent: 1 }).schedule;
-  return scheduleWithout(schedule, without, '--without');
+  return omitFaults(schedule, without, '--without');
 }
 
 /**
@@ -103,7 +104,7 @@ function scheduleOf(opened: OpenedRun, without: readonly string[]): readonly Fau
  */
 export async function stepThrough(arg: string, options: ReplayOptions): Promise<number> {
   const opened = openRun(arg, options.seed, options);
-  const schedule = scheduleOf(opened, options.without ?? []);
+  const schedule = resolveSchedule(opened, options.without ?? []);
   const changed = options.without !== undefined;
   const { run, verified } = recordVerified({
     ...opened,
@@ -111,8 +112,8 @@ export async function stepThrough(arg: string, options: ReplayOptions): Promise<
     hash: changed ? null : opened.hash,
   });
   const stepper = new Stepper(run, {
-    style: stdoutStyle(options),
-    width: stdoutWidth(undefined),
+    style: getStdoutStyle(options),
+    width: getStdoutWidth(undefined),
     whole: false,
   });
   if (options.until !== undefined) printLines(stepper.goto(String(options.until)));

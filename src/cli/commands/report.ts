@@ -5,15 +5,15 @@ import { pathToFileURL } from 'node:url';
 
 import { PageMissingError, renderReport } from '../../report/html/render-report.ts';
 import { REPORT_FORMAT, type ReportData } from '../../report/html/report-data.ts';
-import { campaignReport } from '../report/campaign-report.ts';
-import { compareReport } from '../report/compare-report.ts';
-import { historyReport } from '../report/history-report.ts';
-import { runReport, type ReportParts } from '../report/run-report.ts';
-import { codeFile } from '../inputs/code-word.ts';
+import { buildCampaignReport } from '../report/campaign-report.ts';
+import { buildComparisonReport } from '../report/compare-report.ts';
+import { buildHistoryReport } from '../report/history-report.ts';
+import { buildRunReport, type ReportParts } from '../report/run-report.ts';
+import { resolveCodeFile } from '../inputs/module-argument.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
-import { fileProblem } from '../io/file-error.ts';
-import { print, tell } from '../io/output.ts';
-import { refuseResults, resultKind } from '../inputs/result-file.ts';
+import { describeFileError } from '../io/file-error.ts';
+import { print, printStderr } from '../io/output.ts';
+import { rejectResultFile, detectResultKind } from '../inputs/result-file.ts';
 import { resolveRunFolder } from '../runs/run-folder.ts';
 import { packageVersion } from '../../report/package-version.ts';
 import { writeAtomically } from '../../search/campaign/atomic-write.ts';
@@ -33,7 +33,7 @@ export interface ReportOptions {
  * history. Returns the exit code.
  */
 export async function report(args: readonly string[], options: ReportOptions): Promise<number> {
-  const parts = await partsOf(args, options);
+  const parts = await buildReport(args, options);
   const data: ReportData = {
     format: REPORT_FORMAT,
     splitbrain: packageVersion(),
@@ -44,41 +44,41 @@ export async function report(args: readonly string[], options: ReportOptions): P
   };
   const file = options.out ?? parts.file;
   const html = render(data);
-  writeWhole(file, html);
-  print(`Report  ${file}  (${sizeText(html.length)})`);
+  writeReport(file, html);
+  print(`Report  ${file}  (${formatSize(html.length)})`);
   print(`        ${pathToFileURL(resolve(file)).href}`);
   if (options.open === true) openInBrowser(file);
-  for (const line of parts.warnings) tell(line);
+  for (const line of parts.warnings) printStderr(line);
   return parts.nondeterministic ? EXIT.nondeterministic : EXIT.ok;
 }
 
-async function partsOf(args: readonly string[], options: ReportOptions): Promise<ReportParts> {
+async function buildReport(args: readonly string[], options: ReportOptions): Promise<ReportParts> {
   if (args.length > 2)
     throw new CommandError(`got ${args.length} runs: expected one, or two to compare`);
   const [first, second] = args as [string, string | undefined];
-  for (const arg of args) refuseForeignFolder(arg);
+  for (const arg of args) validateFolder(arg);
   if (second !== undefined) {
     if (options.live === true || options.shrink === true || options.set !== undefined)
       throw new CommandError('--live, --set and --shrink apply only to the report of a single run');
-    return compareReport(first, second, options);
+    return buildComparisonReport(first, second, options);
   }
-  if (isFile(first) && codeFile(first) === null) {
+  if (isFile(first) && resolveCodeFile(first) === null) {
     if (options.set !== undefined && !/\.ya?ml$/i.test(first))
       throw new CommandError(
         '--set applies only to scenarios, and this file contains recorded results',
       );
-    const kind = resultKind(first);
+    const kind = detectResultKind(first);
     if (kind === 'campaign') {
       rejectRunFlags(options, 'a campaign');
-      return campaignReport(first);
+      return buildCampaignReport(first);
     }
-    refuseResults(first, 'report');
+    rejectResultFile(first, 'report');
     if (kind === null && !/\.ya?ml$/i.test(first)) {
       rejectRunFlags(options, 'a history');
-      return historyReport(first);
+      return buildHistoryReport(first);
     }
   }
-  return runReport(first, options);
+  return buildRunReport(first, options);
 }
 
 function rejectRunFlags(options: ReportOptions, subject: string): void {
@@ -88,7 +88,7 @@ function rejectRunFlags(options: ReportOptions, subject: string): void {
 }
 
 /** Gives a specific error for a folder that is neither a run folder nor a folder of scenarios. */
-function refuseForeignFolder(arg: string): void {
+function validateFolder(arg: string): void {
   const folder = resolveRunFolder(arg);
   if (!existsSync(folder)) {
     if (/[/\\]/.test(folder) && !/\.ya?ml$/i.test(folder) && folder.includes('.splitbrain'))
@@ -118,19 +118,19 @@ function render(data: ReportData): string {
   }
 }
 
-function writeWhole(file: string, html: string): void {
+function writeReport(file: string, html: string): void {
   try {
     makeFolder(dirname(resolve(file)));
     writeAtomically(file, html);
   } catch (error) {
     throw new CommandError(
-      `cannot write the report to ${file}: ${fileProblem(file, error)}. Choose another path with -o.`,
+      `cannot write the report to ${file}: ${describeFileError(file, error)}. Choose another path with -o.`,
       EXIT.internal,
     );
   }
 }
 
-function sizeText(bytes: number): string {
+function formatSize(bytes: number): string {
   return bytes < 1_000_000
     ? `${Math.ceil(bytes / 1_000)} kB`
     : `${(bytes / 1_000_000).toFixed(1)} MB`;
@@ -138,15 +138,15 @@ function sizeText(bytes: number): string {
 
 /** Starts the operating system's opener without waiting for the browser. */
 function openInBrowser(file: string): void {
-  const [command, ...words] =
+  const [command, ...args] =
     process.platform === 'darwin'
       ? ['open']
       : process.platform === 'win32'
         ? ['cmd', '/c', 'start', '']
         : ['xdg-open'];
-  const child = spawn(command, [...words, resolve(file)], { detached: true, stdio: 'ignore' });
+  const child = spawn(command, [...args, resolve(file)], { detached: true, stdio: 'ignore' });
   child.on('error', () => {
-    tell(`could not start ${command}: open the file in a browser manually`);
+    printStderr(`could not start ${command}: open the file in a browser manually`);
   });
   child.unref();
 }

@@ -1,8 +1,8 @@
-import { problemText, ScenarioError } from '../../scenario/spec/scenario-error.ts';
-import { scenarioJsonSchema } from '../../scenario/spec/json-schema.ts';
+import { formatProblem, ScenarioError } from '../../scenario/spec/scenario-error.ts';
+import { createScenarioJsonSchema } from '../../scenario/spec/json-schema.ts';
 import { EXIT } from '../io/exit-codes.ts';
 import { loadScenario, selectScenarios } from '../inputs/find-scenarios.ts';
-import { print, tell } from '../io/output.ts';
+import { print, printStderr } from '../io/output.ts';
 
 /**
  * Implements `splitbrain scenario validate`, which reports the problems in every file. Returns the
@@ -15,17 +15,18 @@ export function validate(names: readonly string[]): number {
     try {
       const scenario = loadScenario(file);
       print(`${file}: ${scenario.name} is valid`);
-      for (const warning of scenario.warnings ?? []) tell(`warning: ${problemText(file, warning)}`);
+      for (const warning of scenario.warnings ?? [])
+        printStderr(`warning: ${formatProblem(file, warning)}`);
     } catch (error) {
       if (!(error instanceof ScenarioError)) throw error;
       failed += 1;
-      tell(error.message);
+      printStderr(error.message);
     }
   print(`${entries.length - failed} passed, ${failed} failed`);
   return failed === 0 ? EXIT.ok : EXIT.usage;
 }
 
 /** Implements `splitbrain scenario schema`. */
-export function schema(): void {
-  print(JSON.stringify(scenarioJsonSchema(), null, 2));
+export function printSchema(): void {
+  print(JSON.stringify(createScenarioJsonSchema(), null, 2));
 }

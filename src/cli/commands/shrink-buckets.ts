@@ -1,10 +1,10 @@
 import type { CampaignResult } from '../../search/campaign/campaign.ts';
-import { bucketsOf, type Bucket } from '../../search/campaign/tally.ts';
+import { listBuckets, type Bucket } from '../../search/campaign/tally.ts';
 import type { ShrunkRun } from '../../search/shrink/shrink.ts';
-import { shrinkJson } from '../../report/campaign/shrink-text.ts';
+import { serializeShrinkResult } from '../../report/campaign/shrink-text.ts';
 import type { Background } from '../background/background.ts';
 import { shrinkInBackground } from '../background/shrink-in-background.ts';
-import { tell } from '../io/output.ts';
+import { printStderr } from '../io/output.ts';
 import type { ProgressPrinter } from '../io/progress.ts';
 import { writeShrunk } from './shrink.ts';
 import { displayName } from '../../util/aliases.ts';
@@ -28,12 +28,12 @@ export async function* shrinkBuckets(
   timeMs: number,
   progress: ProgressPrinter,
 ): AsyncGenerator<ShrunkBucket> {
-  for (const bucket of bucketsOf(result.tally).slice(0, MAX_BUCKETS)) {
+  for (const bucket of listBuckets(result.tally).slice(0, MAX_BUCKETS)) {
     const shrunk = await shrinkBucket(result, bucket, background, timeMs, progress);
     progress.clear();
     if (shrunk !== null) {
       const file = writeShrunk(shrunk, undefined);
-      yield { shrunk, file, json: shrinkJson(shrunk, file) };
+      yield { shrunk, file, json: serializeShrinkResult(shrunk, file) };
     }
     if (background.interrupted) return;
   }
@@ -49,7 +49,7 @@ async function shrinkBucket(
   const subject = subjects.find(({ document }) => document.name === scenario)!;
   progress.show(`shrinking ${scenario} seed ${seed}: ${displayName(signature)}`);
   try {
-    const { shrunk, cut } = await shrinkInBackground(
+    const { shrunk, abortedBy: cut } = await shrinkInBackground(
       background,
       { subject, seed, signature, plan, timeMs },
       (line) => {
@@ -57,13 +57,13 @@ async function shrinkBucket(
       },
     );
     if (shrunk === null && cut === 'time')
-      tell(
+      printStderr(
         `note: ${displayName(signature)} was not shrunk, because no run finished in time. Raise --shrink-time.`,
       );
     return shrunk;
   } catch (error) {
     // The campaign's result is valid without shrinking.
-    tell(`note: ${displayName(signature)} was not shrunk: ${(error as Error).message}`);
+    printStderr(`note: ${displayName(signature)} was not shrunk: ${(error as Error).message}`);
     return null;
   }
 }

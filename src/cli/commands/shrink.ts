@@ -3,20 +3,24 @@ import { join } from 'node:path';
 
 import { readSubject, withDocument, type Subject } from '../../search/documents/document.ts';
 import type { ScenarioDocument } from '../../search/documents/document.ts';
-import { DEFAULT_PLAN, planDocument } from '../../search/campaign/one-run.ts';
+import { DEFAULT_PLAN, generateDocument } from '../../search/campaign/seed-runner.ts';
 import type { Strategy } from '../../search/campaign/seeds.ts';
 import type { ShrunkRun } from '../../search/shrink/shrink.ts';
-import { projectPath, protocolOption } from '../../report/reproduce.ts';
-import { shellWord } from '../../report/reproduce-words.ts';
-import { shrinkJson, shrinkNotes, shrinkText } from '../../report/campaign/shrink-text.ts';
+import { projectPath, formatProtocolOption } from '../../report/reproduce.ts';
+import { quoteShellArgument } from '../../report/replay-command.ts';
+import {
+  serializeShrinkResult,
+  createShrinkNotes,
+  formatShrinkResult,
+} from '../../report/campaign/shrink-text.ts';
 import type { Fault } from '../../sim/faults/fault.ts';
 import { Background } from '../background/background.ts';
 import { shrinkInBackground } from '../background/shrink-in-background.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { readText, selectScenarios } from '../inputs/find-scenarios.ts';
 import { openRun } from '../runs/open-run.ts';
-import { print, printLines, stdoutStyle, tell } from '../io/output.ts';
-import { plainName } from '../../scenario/spec/plain-name.ts';
+import { print, printLines, getStdoutStyle, printStderr } from '../io/output.ts';
+import { slugify } from '../../scenario/spec/slugify.ts';
 import { ProgressPrinter } from '../io/progress.ts';
 import { readRunFolder, resolveRunFolder } from '../runs/run-folder.ts';
 import { writeScenarioFile } from '../runs/scenario-files.ts';
@@ -55,7 +59,7 @@ export async function shrinkCommand(arg: string, options: ShrinkCommandOptions):
   const signals = catchSignals();
   const progress = new ProgressPrinter('auto', options.json === true);
   const background = new Background(signals.signal);
-  const { shrunk, cut } = await shrinkInBackground(
+  const { shrunk, abortedBy: cut } = await shrinkInBackground(
     background,
     { ...opened, signature: options.signature ?? null, timeMs: options.time ?? DEFAULT_TIME_MS },
     (line) => {
@@ -67,7 +71,7 @@ export async function shrinkCommand(arg: string, options: ShrinkCommandOptions):
   signals.release();
   const interrupted = signals.signal.aborted;
   if (shrunk === null) {
-    tell(
+    printStderr(
       interrupted
         ? 'interrupted before a smaller run was found: nothing was written'
         : 'no run finished within the time limit: raise --time',
@@ -75,33 +79,33 @@ export async function shrinkCommand(arg: string, options: ShrinkCommandOptions):
     return interrupted ? signals.exitCode() : EXIT.inconclusive;
   }
   const file = writeShrunk(shrunk, options.out);
-  if (options.json === true) print(JSON.stringify(shrinkJson(shrunk, file), null, 2));
+  if (options.json === true) print(JSON.stringify(serializeShrinkResult(shrunk, file), null, 2));
   else {
-    printLines(shrinkText(shrunk, stdoutStyle(options), '--time'));
+    printLines(formatShrinkResult(shrunk, getStdoutStyle(options), '--time'));
     print('');
     print(`  Written to  ${file}`);
-    const words = shrunkWords(shrunk, file);
-    print(`  Reproduce   npx splitbrain replay ${words}`);
-    print(`  Save        npx splitbrain corpus add ${words}`);
+    const args = formatShrunkArguments(shrunk, file);
+    print(`  Reproduce   npx splitbrain replay ${args}`);
+    print(`  Save        npx splitbrain corpus add ${args}`);
   }
-  if (cut === 'interrupted') tell('interrupted: this is the smallest run found so far');
+  if (cut === 'interrupted') printStderr('interrupted: this is the smallest run found so far');
   return interrupted ? signals.exitCode() : EXIT.violated;
 }
 
 /** Formats the command-line arguments that select a shrunk scenario file. */
-export function shrunkWords({ document }: ShrunkRun, file: string): string {
-  return shellWord(projectPath(file)) + protocolOption(document.protocol, file);
+export function formatShrunkArguments({ document }: ShrunkRun, file: string): string {
+  return quoteShellArgument(projectPath(file)) + formatProtocolOption(document.protocol, file);
 }
 
 /** Writes the shrunk scenario under a new name and returns the file's path. */
 export function writeShrunk(shrunk: ShrunkRun, out: string | undefined): string {
-  const name = shrunkName(shrunk);
+  const name = createShrunkName(shrunk);
   const file = out ?? join('.splitbrain', 'shrunk', `${name}.yaml`);
-  writeScenarioFile(file, shrunkDocument(shrunk, name), shrinkNotes(shrunk));
+  writeScenarioFile(file, createShrunkDocument(shrunk, name), createShrinkNotes(shrunk));
   return file;
 }
 
-function shrunkDocument({ document, failure }: ShrunkRun, name: string): ScenarioDocument {
+function createShrunkDocument({ document, failure }: ShrunkRun, name: string): ScenarioDocument {
   return {
     ...omit(document, 'claim', 'source', 'tags'),
     name,
@@ -109,8 +113,8 @@ function shrunkDocument({ document, failure }: ShrunkRun, name: string): Scenari
   };
 }
 
-function shrunkName({ subject, failure, seed }: ShrunkRun): string {
-  return plainName(`${subject.document.name}-${failure.property}-seed-${seed}`, 80);
+function createShrunkName({ subject, failure, seed }: ShrunkRun): string {
+  return slugify(`${subject.document.name}-${failure.property}-seed-${seed}`, 80);
 }
 
 /** Opens a run folder, `last-failed`, or a scenario with a seed. */
@@ -134,8 +138,8 @@ export function openFailure(
   const subject = readSubject(readText(file), file);
   const seed = options.seed ?? subject.document.seed ?? '1';
   const plan = { ...DEFAULT_PLAN, swarm: options.swarm ?? false, strategy: options.strategy };
-  const drawn = withDocument(subject, planDocument(subject, seed, plan));
-  return { subject: drawn, seed, schedule: null };
+  const generated = withDocument(subject, generateDocument(subject, seed, plan));
+  return { subject: generated, seed, schedule: null };
 }
 
 function isRunFolder(path: string): boolean {

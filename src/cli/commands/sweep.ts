@@ -1,7 +1,7 @@
 import type { Figure } from '../../protocols/kit/protocol.ts';
-import { figureText } from '../../scenario/metrics/figure-text.ts';
+import { formatMetric } from '../../scenario/metrics/format-metric.ts';
 import { runScenario } from '../../scenario/run/run.ts';
-import { changesOf, sweptOver, withChanges } from '../inputs/changed-scenarios.ts';
+import { listOverrideSets, parseSweep, withChanges } from '../inputs/changed-scenarios.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { loadScenario, selectScenarios } from '../inputs/find-scenarios.ts';
 import { print } from '../io/output.ts';
@@ -30,16 +30,16 @@ interface Step {
  */
 export function sweep(name: string, flags: SweepOptions): number {
   const options = { ...flags, metric: flags.metric.map((metric) => toStoredName(metric)) };
-  const { key, values } = sweptOver(options.over);
+  const { key, values } = parseSweep(options.over);
   const entries = selectScenarios([name]);
   if (entries.length > 1)
     throw new CommandError(`"${name}" matches ${entries.length} scenarios; name one of them`);
   const progress = new ProgressPrinter('auto', options.json === true);
-  const changes = changesOf(options);
-  const steps = values.map((value, at): Step => {
-    progress.show(`${key} ${value}, ${at + 1} of ${values.length}`);
-    const [entry] = withChanges(entries, changes[at]);
-    return { value, figures: mediansOf(entry!.file, options) };
+  const changes = listOverrideSets(options);
+  const steps = values.map((value, index): Step => {
+    progress.show(`${key} ${value}, ${index + 1} of ${values.length}`);
+    const [entry] = withChanges(entries, changes[index]);
+    return { value, figures: measureMedians(entry!.file, options) };
   });
   progress.clear();
   const unknown = options.metric.find((figure) => steps.every((step) => !step.figures.has(figure)));
@@ -48,21 +48,27 @@ export function sweep(name: string, flags: SweepOptions): number {
       `--metric ${displayName(unknown)}: no run measured it. \`splitbrain list --metrics\` lists the names`,
     );
   if (options.json === true) {
-    const plain = steps.map(({ value, figures }) => ({ value, figures: [...figures.values()] }));
+    const plain = steps.map(({ value, figures: metrics }) => ({
+      value,
+      figures: [...metrics.values()],
+    }));
     print(JSON.stringify({ scenario: name, key, steps: plain }, null, 2));
-  } else for (const line of tableOf(key, steps, options.metric)) print(line);
+  } else for (const line of formatSweep(key, steps, options.metric)) print(line);
   return 0;
 }
 
-function mediansOf(file: string, { seeds, metric }: SweepOptions): ReadonlyMap<string, Figure> {
+function measureMedians(
+  file: string,
+  { seeds, metric }: SweepOptions,
+): ReadonlyMap<string, Figure> {
   const scenario = loadScenario(file);
   const measured = new Map<string, Figure[]>();
   for (let seed = 1; seed <= seeds; seed += 1) {
-    const { figures, unsupported } = runScenario(scenario, { seed: String(seed) });
+    const { figures: metrics, unsupported } = runScenario(scenario, { seed: String(seed) });
     // Metrics from a run that stopped early would be misleading.
     if (unsupported[0] !== undefined)
       throw new CommandError(`seed ${seed}: ${unsupported[0].message}`, EXIT.inconclusive);
-    for (const one of figures)
+    for (const one of metrics)
       if (metric.includes(one.name))
         measured.set(one.name, [...(measured.get(one.name) ?? []), one]);
   }
@@ -74,32 +80,35 @@ function mediansOf(file: string, { seeds, metric }: SweepOptions): ReadonlyMap<s
   );
 }
 
-function tableOf(key: string, steps: readonly Step[], figures: readonly string[]): string[] {
-  const shown = (figure: Figure | undefined): string =>
-    figure === undefined ? '-' : figureText(figure);
+function formatSweep(key: string, steps: readonly Step[], metrics: readonly string[]): string[] {
+  const formatCell = (figure: Figure | undefined): string =>
+    figure === undefined ? '-' : formatMetric(figure);
   const rows = [
-    [key, ...figures.map(displayName)],
-    ...steps.map((step) => [step.value, ...figures.map((name) => shown(step.figures.get(name)))]),
+    [key, ...metrics.map(displayName)],
+    ...steps.map((step) => [
+      step.value,
+      ...metrics.map((name) => formatCell(step.figures.get(name))),
+    ]),
   ];
   return [
     ...formatTable(rows, { gap: 3 }),
     '',
-    ...figures.map((name) => cliffText(key, steps, name)),
+    ...metrics.map((name) => describeLargestChange(key, steps, name)),
   ];
 }
 
 /** Describes the pair of adjacent values between which a metric changes most. */
-function cliffText(key: string, steps: readonly Step[], name: string): string {
-  const known = steps.filter(({ figures }) => figures.has(name));
-  const valueOf = (step: Step): number => step.figures.get(name)!.value;
+function describeLargestChange(key: string, steps: readonly Step[], name: string): string {
+  const known = steps.filter(({ figures: metrics }) => metrics.has(name));
+  const getValue = (step: Step): number => step.figures.get(name)!.value;
   let [from, to] = [known[0]!, known[0]!];
-  for (const [at, step] of known.entries()) {
-    const next = known[at + 1];
+  for (const [index, step] of known.entries()) {
+    const next = known[index + 1];
     if (next === undefined) break;
-    if (Math.abs(valueOf(next) - valueOf(step)) > Math.abs(valueOf(to) - valueOf(from)))
+    if (Math.abs(getValue(next) - getValue(step)) > Math.abs(getValue(to) - getValue(from)))
       [from, to] = [step, next];
   }
-  if (valueOf(from) === valueOf(to)) return `${displayName(name)} is the same for all values.`;
-  const [before, after] = [from, to].map((step) => figureText(step.figures.get(name)!));
+  if (getValue(from) === getValue(to)) return `${displayName(name)} is the same for all values.`;
+  const [before, after] = [from, to].map((step) => formatMetric(step.figures.get(name)!));
   return `${displayName(name)} changes the most between ${key} ${from.value} and ${to.value}: from ${before!} to ${after!}.`;
 }

@@ -13,7 +13,8 @@ async function findFailure(): Promise<string | null> {
   const readStep = (): string => service?.process.env['SELF_TEST_STEP'] ?? 'startup';
   try {
     // Loading the runtime can fail, too.
-    const { machinesOf, serviceProcess } = await import('../../services/runtime/inside.ts');
+    const { getMachines: machinesOf, startServiceProcess: serviceProcess } =
+      await import('../../services/runtime/index.ts');
     const { failures } = await simulateAsync({
       seed: 'self-test',
       duration: '5s',

@@ -6,7 +6,7 @@ import { Simulation } from '../../sim/engine/simulation.ts';
 import { Network } from '../../sim/network/network.ts';
 
 /** Simulates three nodes that send each other a message every 10 ms for one second. */
-function greetingWorld(seed: string, onTick: (env: NodeEnv) => readonly number[]): Simulation {
+function runGreetings(seed: string, onTick: (env: NodeEnv) => readonly number[]): Simulation {
   const simulation = new Simulation({ seed, trace: 'events' });
   const program = (env: NodeEnv): NodeProgram => ({
     onStart: () => {
@@ -31,7 +31,7 @@ function greetingWorld(seed: string, onTick: (env: NodeEnv) => readonly number[]
  */
 export function plantAmbientClock(): AmbientAccessError | null {
   try {
-    greetingWorld('clock', () => (Date.now() > 0 ? [0, 1, 2] : []));
+    runGreetings('clock', () => (Date.now() > 0 ? [0, 1, 2] : []));
     return null;
   } catch (error) {
     if (error instanceof AmbientAccessError) return error;
@@ -49,8 +49,8 @@ export function plantOrderLeak(): Divergence | null {
     ticks += 1;
     return ticks > 150 + 250 ? [2, 1, 0] : [0, 1, 2];
   };
-  const first = greetingWorld('order', leaky);
-  const second = greetingWorld('order', leaky);
+  const first = runGreetings('order', leaky);
+  const second = runGreetings('order', leaky);
   return firstDivergence(first.trace, second.trace);
 }
 

@@ -5,7 +5,7 @@ import { z } from 'zod';
 import { readTextFile } from '../../util/text/decode-text.ts';
 import { TextError } from '../../util/text/text-stream.ts';
 import { CommandError } from '../io/exit-codes.ts';
-import { fileProblem } from '../io/file-error.ts';
+import { describeFileError } from '../io/file-error.ts';
 
 export type Runner = 'vitest' | 'jest' | 'node-test' | 'bun';
 
@@ -30,7 +30,7 @@ const MANIFEST = z.object({
 type Manifest = z.infer<typeof MANIFEST>;
 
 /** Patterns that detect each test runner in a package.json script. */
-const STARTED: Readonly<Record<Runner, RegExp>> = {
+const RUNNER_PATTERNS: Readonly<Record<Runner, RegExp>> = {
   vitest: /\bvitest\b/,
   jest: /\bjest\b/,
   bun: /\bbun test\b/,
@@ -46,10 +46,10 @@ export function readProject(folder: string): Project {
     return { runner: 'vitest', typescript: true, modules: true, packages: null };
   const { dependencies, devDependencies, peerDependencies } = manifest;
   const packages = Object.keys({ ...dependencies, ...devDependencies, ...peerDependencies });
-  const runner = runnerOf(folder, manifest, packages);
+  const runner = detectRunner(folder, manifest, packages);
   return {
     runner: runner ?? 'vitest',
-    typescript: runner === null || readsTypeScript(folder, runner, manifest, packages),
+    typescript: runner === null || supportsTypeScript(folder, runner, manifest, packages),
     modules: manifest.type === 'module',
     packages,
   };
@@ -67,30 +67,30 @@ function readManifest(file: string): Manifest | null {
             .join('; ')
         : error instanceof TextError || error instanceof SyntaxError
           ? error.message
-          : fileProblem(file, error);
+          : describeFileError(file, error);
     throw new CommandError(`${file}: ${problem}. Fix it, then try again.`);
   }
 }
 
-function runnerOf(
+function detectRunner(
   folder: string,
   { scripts }: Manifest,
   packages: readonly string[],
 ): Runner | null {
-  const runners = Object.keys(STARTED) as Runner[];
+  const runners = Object.keys(RUNNER_PATTERNS) as Runner[];
   for (const script of [scripts['test'] ?? '', Object.values(scripts).join('\n')]) {
-    const started = runners.find((runner) => STARTED[runner].test(script));
-    if (started !== undefined) return started;
+    const detected = runners.find((runner) => RUNNER_PATTERNS[runner].test(script));
+    if (detected !== undefined) return detected;
   }
   if (packages.includes('vitest')) return 'vitest';
   if (packages.includes('jest')) return 'jest';
-  const ofBun = ['bun.lock', 'bun.lockb', 'bunfig.toml'].some((name) =>
+  const hasBunFiles = ['bun.lock', 'bun.lockb', 'bunfig.toml'].some((name) =>
     existsSync(join(folder, name)),
   );
-  return ofBun || packages.includes('@types/bun') ? 'bun' : null;
+  return hasBunFiles || packages.includes('@types/bun') ? 'bun' : null;
 }
 
-function readsTypeScript(
+function supportsTypeScript(
   folder: string,
   runner: Runner,
   { scripts }: Manifest,

@@ -1,15 +1,15 @@
 import { basename, extname, relative, sep } from 'node:path';
 
-import { plainName } from '../../scenario/spec/plain-name.ts';
+import { slugify } from '../../scenario/spec/slugify.ts';
 
 /** Matches route declarations in Express, Fastify, Hono, Koa's router and similar frameworks. */
 const ROUTE = /\.(get|post|put|patch|delete)\(\s*['"`](\/[^'"`]*)['"`]/g;
 const MAX_ROUTES = 6;
 
 /** File names that are too generic to serve as the service's name. */
-const NAMELESS = ['index', 'main', 'app'];
+const GENERIC_NAMES = ['index', 'main', 'app'];
 
-export interface ServiceStart {
+export interface ServiceProject {
   /** The file that `node` runs to start the service. */
   readonly entry: string;
   readonly source: string;
@@ -22,24 +22,24 @@ export interface ServiceStart {
 }
 
 /** Generates a scenario and a client for a service. Returns the contents by file name. */
-export function serviceFiles(start: ServiceStart): ReadonlyMap<string, string> {
-  const { entry, folder, packageFolder, modules } = start;
+export function generateServiceFiles(project: ServiceProject): ReadonlyMap<string, string> {
+  const { entry, folder, packageFolder, modules } = project;
   const file = basename(entry, extname(entry));
-  const name = plainName(NAMELESS.includes(file) ? 'api' : file) || 'api';
+  const name = slugify(GENERIC_NAMES.includes(file) ? 'api' : file) || 'api';
   const client = `${name}.client${modules ? '.js' : '.mjs'}`;
-  const schema = pathFrom(folder, `${packageFolder}/scenarios/scenario.schema.json`);
+  const schema = toRelativePath(folder, `${packageFolder}/scenarios/scenario.schema.json`);
   return new Map([
-    [`${name}.yaml`, scenarioText(name, pathFrom(folder, entry), client, schema)],
-    [client, clientText(name, routesIn(start.source))],
+    [`${name}.yaml`, generateScenario(name, toRelativePath(folder, entry), client, schema)],
+    [client, generateClient(name, findRoutes(project.source))],
   ]);
 }
 
-function pathFrom(folder: string, file: string): string {
+function toRelativePath(folder: string, file: string): string {
   const path = relative(folder, file).split(sep).join('/');
   return path.startsWith('.') ? path : `./${path}`;
 }
 
-function scenarioText(name: string, entry: string, client: string, schema: string): string {
+function generateScenario(name: string, entry: string, client: string, schema: string): string {
   return `# yaml-language-server: $schema=${schema}
 name: ${name}
 services:
@@ -56,7 +56,7 @@ duration: 8s
 type Route = readonly [method: string, path: string];
 
 /** Finds the routes in a service's source, and replaces each path parameter with `1`. */
-function routesIn(source: string): Route[] {
+function findRoutes(source: string): Route[] {
   const found = [...source.matchAll(ROUTE)].map(([, method, path]): Route => [
     method!,
     path!.replaceAll(/:\w+[?*]?|\*/g, '1'),
@@ -65,7 +65,7 @@ function routesIn(source: string): Route[] {
   return all.size === 0 ? [['get', '/']] : [...all.values()].slice(0, MAX_ROUTES);
 }
 
-function clientText(name: string, routes: readonly Route[]): string {
+function generateClient(name: string, routes: readonly Route[]): string {
   const calls = routes.map(([method, path]) => {
     const body = ['get', 'delete'].includes(method) ? '' : ', { id: `${id}-${round}` }';
     return `    await tryRequest(() => http.${method}('${name}', '${path}'${body}));`;

@@ -3,23 +3,23 @@ import { dirname, join } from 'node:path';
 import { parse } from 'yaml';
 
 import type { ScenarioDocument } from '../../search/documents/document.ts';
-import { movedServices, simulationOfFile } from '../../scenario/compile/service-file.ts';
+import { relocateServices, compileServicesFile } from '../../scenario/compile/service-file.ts';
 import { prepareChange } from '../../scenario/spec/split-faults.ts';
 import { readTextFile } from '../../util/text/decode-text.ts';
 import { CommandError } from '../io/exit-codes.ts';
 import { loadScenario, readText, type ScenarioEntry } from './find-scenarios.ts';
 import { writeScenarioFile } from '../runs/scenario-files.ts';
-import { RESOLVED, serviceFiles } from '../runs/service-files.ts';
+import { RESOLVED_FOLDER, listServiceFiles } from '../runs/service-files.ts';
 
 /** An override of one scenario key, such as `config.ttl=5s` or `faults.cut.for=2s`. */
 interface Change {
   readonly path: readonly string[];
   readonly value: unknown;
-  readonly written: string;
+  readonly text: string;
 }
 
 /** The command options that override scenario keys. */
-export interface ChangingOptions {
+export interface OverrideOptions {
   readonly set?: readonly string[];
   /** The `--over` option of `sweep`, such as `network.latency=1ms,10ms,100ms`. */
   readonly over?: string;
@@ -29,14 +29,17 @@ export interface ChangingOptions {
  * Returns one list of `key=value` overrides for each variant to run: one per value in a sweep, one
  * for `--set` alone, and none otherwise.
  */
-export function changesOf({ set = [], over }: ChangingOptions): readonly (readonly string[])[] {
+export function listOverrideSets({
+  set = [],
+  over,
+}: OverrideOptions): readonly (readonly string[])[] {
   if (over === undefined) return set.length === 0 ? [] : [set];
-  const { key, values } = sweptOver(over);
+  const { key, values } = parseSweep(over);
   return values.map((value) => [...set, `${key}=${value}`]);
 }
 
 /** @throws CommandError unless `over` has a key and at least two values. */
-export function sweptOver(over: string): { readonly key: string; readonly values: string[] } {
+export function parseSweep(over: string): { readonly key: string; readonly values: string[] } {
   const [, key, list] = /^([^=]+)=(.+)$/s.exec(over) ?? [];
   const values = list?.split(',').map((value) => value.trim()) ?? [];
   if (key === undefined || values.length < 2)
@@ -63,20 +66,20 @@ export function withChanges(
 }
 
 /** Returns true if a scenario file defines services, and so must be loaded like a module. */
-export function hasOwnServices(file: string): boolean {
-  return serviceFiles(file).includes(file);
+export function definesServices(file: string): boolean {
+  return listServiceFiles(file).includes(file);
 }
 
 /** Writes a copy of a scenario with the overrides applied, and returns the copy's path. */
 export function writeChanged(file: string, written: readonly string[]): string {
-  const own = hasOwnServices(file);
-  const document = parse(own ? readTextFile(file) : readText(file)) as ScenarioDocument;
-  const changes = written.map(changeOf);
+  const hasServicesKey = definesServices(file);
+  const document = parse(hasServicesKey ? readTextFile(file) : readText(file)) as ScenarioDocument;
+  const changes = written.map(parseChange);
   for (const change of changes)
-    setIn(document, { ...change, path: prepareChange(document, change.path, change.value) });
+    applyChange(document, { ...change, path: prepareChange(document, change.path, change.value) });
   const digest = createHash('sha256').update(written.join('\n')).digest('hex').slice(0, 8);
-  const changed = join(RESOLVED, `${document.name}-${digest}.yaml`);
-  const runnable = own ? withServices(document, changes, file) : document;
+  const changed = join(RESOLVED_FOLDER, `${document.name}-${digest}.yaml`);
+  const runnable = hasServicesKey ? withServices(document, changes, file) : document;
   writeScenarioFile(changed, runnable, { head: [`${file} with ${written.join(', ')}`] });
   return changed;
 }
@@ -103,12 +106,12 @@ function withServices(
   file: string,
 ): Partial<ScenarioDocument> {
   if (changes.some(({ path }) => PROGRAM_KEYS.includes(path[0]!)))
-    return movedServices(document, dirname(file), RESOLVED);
-  return simulationOfFile(JSON.stringify(document), file, false).scenario;
+    return relocateServices(document, dirname(file), RESOLVED_FOLDER);
+  return compileServicesFile(JSON.stringify(document), file, false).scenario;
 }
 
 /** @throws CommandError unless the text is `key=value`. */
-function changeOf(written: string): Change {
+function parseChange(written: string): Change {
   const [, path, value] = /^([^=]+)=(.*)$/s.exec(written) ?? [];
   if (path === undefined || value === undefined || path.split('.').includes(''))
     throw new CommandError(
@@ -117,32 +120,35 @@ function changeOf(written: string): Change {
   try {
     // Error messages write paths as `faults[0].at`, so accept that form too.
     const keys = path.trim().replaceAll(/\[(\d+)\]/g, '.$1');
-    return { path: keys.split('.'), value: parse(value) as unknown, written };
+    return { path: keys.split('.'), value: parse(value) as unknown, text: written };
   } catch {
     throw new CommandError(`--set ${written}: ${value} is not a valid YAML value`);
   }
 }
 
-function setIn(document: Record<string, unknown>, { path, value, written }: Change): void {
-  let place: object = document;
+function applyChange(
+  document: Record<string, unknown>,
+  { path, value, text: written }: Change,
+): void {
+  let container: object = document;
   for (const [depth, key] of path.entries()) {
-    const name = Array.isArray(place) ? placeInList(place, key, written) : key;
-    const inner: unknown = Object.hasOwn(place, name) ? place[name as never] : undefined;
+    const name = Array.isArray(container) ? findListIndex(container, key, written) : key;
+    const inner: unknown = Object.hasOwn(container, name) ? container[name as never] : undefined;
     const next = typeof inner === 'object' && inner !== null ? inner : {};
     const isLast = depth === path.length - 1;
-    Object.defineProperty(place, name, { value: isLast ? value : next, ...PLAIN });
-    place = next;
+    Object.defineProperty(container, name, { value: isLast ? value : next, ...DATA_PROPERTY });
+    container = next;
   }
 }
 
 /** Finds a list item, such as a fault, by its `id` or its zero-based index. */
-function placeInList(list: readonly unknown[], key: string, written: string): string {
+function findListIndex(list: readonly unknown[], key: string, written: string): string {
   const ids = list.map((item) => (item as { readonly id?: unknown } | null)?.id);
-  const place = ids.includes(key) ? ids.indexOf(key) : Number(key);
-  if (Object.hasOwn(list, place)) return String(place);
-  const known = ids.map((id, at) => (typeof id === 'string' ? id : `[${at}]`)).join(', ');
+  const container = ids.includes(key) ? ids.indexOf(key) : Number(key);
+  if (Object.hasOwn(list, container)) return String(container);
+  const known = ids.map((id, index) => (typeof id === 'string' ? id : `[${index}]`)).join(', ');
   throw new CommandError(`--set ${written}: the list has no item ${key}. Its items are ${known}`);
 }
 
 /** `defineProperty` with this descriptor also works for inherited names, such as `constructor`. */
-const PLAIN = { enumerable: true, writable: true, configurable: true };
+const DATA_PROPERTY = { enumerable: true, writable: true, configurable: true };

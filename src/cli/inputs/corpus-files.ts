@@ -16,7 +16,7 @@ export interface CorpusFile {
 }
 
 /** @throws CommandError if the folder has no entries. */
-export function corpusFiles(dir: string): CorpusFile[] {
+export function listCorpusFiles(dir: string): CorpusFile[] {
   if (existsSync(dir) && !statSync(dir).isDirectory())
     throw new CommandError(`--dir ${dir}: expected the corpus folder, but this is a file`);
   const names = existsSync(dir)
@@ -37,14 +37,14 @@ export function corpusFiles(dir: string): CorpusFile[] {
   });
 }
 
-export function readPinned({ expectFile }: Pick<CorpusFile, 'expectFile'>): Expectation {
+export function readExpectation({ expectFile }: Pick<CorpusFile, 'expectFile'>): Expectation {
   return parseExpectation(readText(expectFile), expectFile);
 }
 
 /** Returns the failures that a corpus expects, for `fuzz --known`. */
-export function knownFailures(dir: string): readonly KnownFailure[] {
-  return corpusFiles(dir).flatMap((entry): KnownFailure[] => {
-    const { expected, signature } = readPinned(entry);
+export function readKnownFailures(dir: string): readonly KnownFailure[] {
+  return listCorpusFiles(dir).flatMap((entry): KnownFailure[] => {
+    const { expected, signature } = readExpectation(entry);
     if (expected !== 'violated') return [];
     const { protocol, bug = [] } = parse(readText(entry.scenarioFile)) as ScenarioDocument;
     const planted = [bug].flat().join('+');

@@ -14,14 +14,19 @@ import { PROTOCOLS } from '../../scenario/registry.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { ScenarioError } from '../../scenario/spec/scenario-error.ts';
 import { hasServices } from '../../scenario/compile/has-services.ts';
-import { simulationOfFile } from '../../scenario/compile/service-file.ts';
+import { compileServicesFile } from '../../scenario/compile/service-file.ts';
 import { readTextFile } from '../../util/text/decode-text.ts';
 import { TextError } from '../../util/text/text-stream.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
-import { fileProblem } from '../io/file-error.ts';
-import { allOwnScenarios, ownScenarios, ownScenarioText, throwLoadFailure } from './own-code.ts';
-import { refuseResults } from './result-file.ts';
-import { yamlFiles } from '../runs/service-files.ts';
+import { describeFileError } from '../io/file-error.ts';
+import {
+  listModuleScenarios,
+  selectModuleScenarios,
+  getModuleScenarioText,
+  throwLoadFailure,
+} from './user-code.ts';
+import { rejectResultFile } from './result-file.ts';
+import { listYamlFiles } from '../runs/service-files.ts';
 
 export type { ScenarioEntry };
 
@@ -35,11 +40,11 @@ export const isBundled = (file: string): boolean =>
 /**
  * Lists the project's scenarios in `scenarios/` and the bundled ones, sorted by family and name.
  */
-export function allScenarios(): ScenarioEntry[] {
+export function listAllScenarios(): ScenarioEntry[] {
   const entries = new Map(listScenarioFiles().map((entry) => [entry.qualifiedName, entry]));
   // Scenario files with services are also loaded as modules, so skip the duplicates.
   const found = new Set([...entries.values()].map(({ file }) => file));
-  for (const { file, name } of allOwnScenarios())
+  for (const { file, name } of listModuleScenarios())
     if (!found.has(file)) entries.set(file, { file, name, qualifiedName: name });
   return [...entries.values()].sort((a, b) =>
     a.qualifiedName < b.qualifiedName ? -1 : a.qualifiedName > b.qualifiedName ? 1 : 0,
@@ -52,10 +57,10 @@ export function allScenarios(): ScenarioEntry[] {
  * @throws CommandError (exit code 4) if an argument matches nothing, or is part of several names.
  */
 export function selectScenarios(args: readonly string[]): ScenarioEntry[] {
-  const known = allScenarios();
+  const known = listAllScenarios();
   const selected = new Map<string, ScenarioEntry>();
   for (const arg of args) {
-    const named = scenariosNamed(arg, known);
+    const named = matchScenarios(arg, known);
     const found = named.length > 0 ? named : matchPartialName(arg, known);
     if (named.length === 0 && found.length !== 1)
       throw new CommandError(describeMismatch(arg, found, known), EXIT.nothingSelected);
@@ -65,12 +70,13 @@ export function selectScenarios(args: readonly string[]): ScenarioEntry[] {
 }
 
 /** Returns the scenarios that a path, name or pattern matches exactly. The result may be empty. */
-export function scenariosNamed(arg: string, known: readonly ScenarioEntry[]): ScenarioEntry[] {
-  const own = ownScenarios(arg);
-  if (own !== null) return own.map(({ file, name }) => ({ file, name, qualifiedName: name }));
+export function matchScenarios(arg: string, known: readonly ScenarioEntry[]): ScenarioEntry[] {
+  const fromModule = selectModuleScenarios(arg);
+  if (fromModule !== null)
+    return fromModule.map(({ file, name }) => ({ file, name, qualifiedName: name }));
   if (existsSync(arg)) {
-    refuseResults(arg);
-    const files = statSync(arg).isDirectory() ? yamlFiles(arg) : [arg];
+    rejectResultFile(arg);
+    const files = statSync(arg).isDirectory() ? listYamlFiles(arg) : [arg];
     return files.map((file) => ({ file, name: file, qualifiedName: file }));
   }
   return matchName(arg, known);
@@ -84,7 +90,7 @@ export function loadScenario(file: string): Scenario {
   const text = readText(file);
   // A file with services should already be loaded as a module. If it is not, report why.
   if (hasServices(text)) {
-    const { name } = simulationOfFile(text, file).scenario;
+    const { name } = compileServicesFile(text, file).scenario;
     const fix = 'rename this scenario';
     const message = `another file in this project already uses the name "${name}"`;
     throw new ScenarioError(file, [{ line: 1, column: 1, path: 'name', message, fix }]);
@@ -98,8 +104,8 @@ export function loadScenario(file: string): Scenario {
  */
 export function readText(file: string): string {
   throwLoadFailure(file);
-  const own = ownScenarioText(file);
-  if (own !== null) return own;
+  const fromModule = getModuleScenarioText(file);
+  if (fromModule !== null) return fromModule;
   try {
     return readTextFile(file);
   } catch (error) {
@@ -107,6 +113,6 @@ export function readText(file: string): string {
       throw new CommandError(
         `${file}:${error.line}: ${error.problem}; expected ${error.expected}. ${error.fix}`,
       );
-    throw new CommandError(`cannot read ${file}: ${fileProblem(file, error)}`);
+    throw new CommandError(`cannot read ${file}: ${describeFileError(file, error)}`);
   }
 }

@@ -33,22 +33,22 @@ const EXPORT_FLAGS: Readonly<Record<string, readonly string[]>> = {
  * @throws CommandError
  */
 export function checkFlagCombinations(command: Command): void {
-  const given = listGivenFlags(command);
+  const passed = listPassedFlags(command);
   for (const [flag, ignored] of Object.entries(OVERRIDES[command.name()] ?? {})) {
-    const other = ignored.find((name) => given.includes(name));
-    if (given.includes(flag) && other !== undefined)
+    const other = ignored.find((name) => passed.includes(name));
+    if (passed.includes(flag) && other !== undefined)
       throw new CommandError(`${other} has no effect together with ${flag}: remove one of them`);
   }
   if (command.name() !== 'export') return;
   const { format } = command.opts<{ readonly format: string }>();
   for (const [flag, formats] of Object.entries(EXPORT_FLAGS))
-    if (given.includes(flag) && !formats.includes(format))
+    if (passed.includes(flag) && !formats.includes(format))
       throw new CommandError(
         `${flag} has no effect on --format ${format}: it applies to ${formats.join(', ')}`,
       );
 }
 
-function listGivenFlags(command: Command): string[] {
+function listPassedFlags(command: Command): string[] {
   return command.options
     .filter((option) => {
       const name = option.attributeName();

@@ -1,44 +1,44 @@
-import { loadOwnModule } from '../../testing/modules/own-modules.ts';
+import { loadUserModule } from '../../testing/modules/user-modules.ts';
 import { ScenarioError } from '../../scenario/spec/scenario-error.ts';
 import {
-  changesOf,
-  hasOwnServices,
+  listOverrideSets,
+  definesServices,
   writeChanged,
-  type ChangingOptions,
+  type OverrideOptions,
 } from './changed-scenarios.ts';
 import { CommandError } from '../io/exit-codes.ts';
 import { selectScenarios, type ScenarioEntry } from './find-scenarios.ts';
-import { OWN_SCENARIOS } from '../runs/service-files.ts';
+import { PROJECT_SCENARIOS } from '../runs/service-files.ts';
 
 /**
  * Loads the services of scenarios with `--set` applied. Loading is asynchronous, so it must finish
  * before the command reads a scenario.
  */
-export async function loadChanged(
-  words: readonly string[],
-  options: ChangingOptions,
+export async function loadChangedScenarios(
+  args: readonly string[],
+  options: OverrideOptions,
 ): Promise<void> {
-  const changes = changesOf(options);
+  const changes = listOverrideSets(options);
   if (changes.length === 0) return;
-  for (const word of words.length === 0 ? [OWN_SCENARIOS] : words)
-    for (const { file } of scenariosMeant(word))
-      if (hasOwnServices(file)) for (const written of changes) await loadOne(file, written);
+  for (const argument of args.length === 0 ? [PROJECT_SCENARIOS] : args)
+    for (const { file } of trySelectScenarios(argument))
+      if (definesServices(file)) for (const overrides of changes) await loadOne(file, overrides);
 }
 
 /** Returns an empty list if the argument matches no scenario. The command reports that later. */
-function scenariosMeant(word: string): readonly ScenarioEntry[] {
+function trySelectScenarios(argument: string): readonly ScenarioEntry[] {
   try {
-    return selectScenarios([word]);
+    return selectScenarios([argument]);
   } catch (error) {
     if (error instanceof CommandError) return [];
     throw error;
   }
 }
 
-async function loadOne(file: string, written: readonly string[]): Promise<void> {
+async function loadOne(file: string, overrides: readonly string[]): Promise<void> {
   try {
-    const changed = writeChanged(file, written);
-    if (hasOwnServices(changed)) await loadOwnModule(changed);
+    const changed = writeChanged(file, overrides);
+    if (definesServices(changed)) await loadUserModule(changed);
   } catch (error) {
     // The command reports these errors when it reads the scenario.
     if (!(error instanceof ScenarioError || error instanceof CommandError)) throw error;

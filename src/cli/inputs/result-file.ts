@@ -11,7 +11,7 @@ import { displayName } from '../../util/aliases.ts';
  */
 export type ResultKind = 'campaign' | 'verdicts' | 'run record';
 
-const BEGINNINGS: readonly (readonly [ResultKind, RegExp])[] = [
+const PREFIXES: readonly (readonly [ResultKind, RegExp])[] = [
   ['campaign', /^\s*\{\s*"format"\s*:\s*"splitbrain-fuzz\//],
   ['verdicts', /^\s*\{\s*"runs"\s*:\s*\[/],
   ['run record', /^\s*\{\s*"splitbrain"\s*:\s*"[^"]*",\s*"node"\s*:/],
@@ -19,7 +19,7 @@ const BEGINNINGS: readonly (readonly [ResultKind, RegExp])[] = [
 const SNIFFED_BYTES = 200;
 
 /** Detects the kind from the first bytes of the file. Returns null for anything else. */
-export function resultKind(file: string): ResultKind | null {
+export function detectResultKind(file: string): ResultKind | null {
   if (statSync(file, { throwIfNoEntry: false })?.isFile() !== true) return null;
   const bytes = Buffer.alloc(SNIFFED_BYTES);
   const descriptor = openSync(file, 'r');
@@ -28,14 +28,14 @@ export function resultKind(file: string): ResultKind | null {
   const head = bytes.subarray(0, size);
   try {
     const text = new TextStream(head).write(head).toString('utf8');
-    return BEGINNINGS.find(([, beginning]) => beginning.test(text))?.[0] ?? null;
+    return PREFIXES.find(([, prefix]) => prefix.test(text))?.[0] ?? null;
   } catch {
     return null; // The file is not text. The command that reads it reports that.
   }
 }
 
 /** The fields that both kinds of printed result have for a run. */
-interface ToldRun {
+interface PrintedRun {
   readonly scenario: string;
   readonly seed: string;
   /** Present only for a campaign's failure. */
@@ -43,37 +43,37 @@ interface ToldRun {
   readonly reproduce: string;
 }
 
-interface ToldCampaign {
+interface PrintedCampaign {
   readonly seedRange: string;
-  readonly buckets: readonly ToldRun[];
+  readonly buckets: readonly PrintedRun[];
 }
 
-const MOST_RUNS = 10;
+const MAX_LISTED_RUNS = 10;
 
 /**
  * Rejects JSON output that was passed in place of a run or a scenario.
  * @throws CommandError that lists the commands to use instead.
  */
-export function refuseResults(file: string, command: 'replay' | 'report' = 'replay'): void {
-  const kind = resultKind(file);
+export function rejectResultFile(file: string, command: 'replay' | 'report' = 'replay'): void {
+  const kind = detectResultKind(file);
   if (kind !== 'campaign' && kind !== 'verdicts') return;
-  const data = parsed(file);
+  const data = parseResultFile(file);
   if (kind === 'verdicts')
     throw new CommandError(
-      `${file} is the output of \`run --json\`, which has results but not the run itself. In the scenario's project, use:${runLines(data.runs, command)}`,
+      `${file} is the output of \`run --json\`, which has results but not the run itself. In the scenario's project, use:${formatRunCommands(data.runs, command)}`,
     );
   const what = `${file} is the output of \`fuzz --json\` for seeds ${data.seedRange}`;
   throw new CommandError(
     data.buckets.length === 0
       ? `${what}, and none of them failed. Pass the scenario, and one of those seeds with --seed`
-      : `${what}, not a run. To open a failing seed, use this in the folder where it ran:${runLines(data.buckets, command)}`,
+      : `${what}, not a run. To open a failing seed, use this in the folder where it ran:${formatRunCommands(data.buckets, command)}`,
   );
 }
 
-function runLines(runs: readonly ToldRun[], command: 'replay' | 'report'): string {
-  const shown = runs.slice(0, MOST_RUNS).map(({ scenario, seed, signature, reproduce }) => {
+function formatRunCommands(runs: readonly PrintedRun[], command: 'replay' | 'report'): string {
+  const shown = runs.slice(0, MAX_LISTED_RUNS).map(({ scenario, seed, signature, reproduce }) => {
     const failure = signature === undefined ? '' : `: ${displayName(signature)}`;
-    return `\n  ${lineFor(command, reproduce)}\n    ${scenario} seed ${seed}${failure}`;
+    return `\n  ${adaptCommand(command, reproduce)}\n    ${scenario} seed ${seed}${failure}`;
   });
   const more = runs.length - shown.length;
   return shown.join('') + (more > 0 ? `\n  and ${more} more` : '');
@@ -82,14 +82,16 @@ function runLines(runs: readonly ToldRun[], command: 'replay' | 'report'): strin
 /**
  * Converts a `replay` command to a `report` command, unless it uses options that only `replay` has.
  */
-function lineFor(command: 'replay' | 'report', reproduce: string): string {
+function adaptCommand(command: 'replay' | 'report', reproduce: string): string {
   if (command === 'replay' || / --(?:swarm|strategy|without) /.test(reproduce)) return reproduce;
   return reproduce.replace(' replay ', ' report ').replace(/ --expect [0-9a-f]+/, '');
 }
 
-function parsed(file: string): { readonly runs: readonly ToldRun[] } & ToldCampaign {
+function parseResultFile(file: string): { readonly runs: readonly PrintedRun[] } & PrintedCampaign {
   try {
-    return JSON.parse(readTextFile(file)) as { readonly runs: readonly ToldRun[] } & ToldCampaign;
+    return JSON.parse(readTextFile(file)) as {
+      readonly runs: readonly PrintedRun[];
+    } & PrintedCampaign;
   } catch (error) {
     throw new CommandError(
       `${file}: ${(error as Error).message}. It looks like --json output that was truncated`,

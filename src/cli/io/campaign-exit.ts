@@ -1,9 +1,9 @@
 import type { CampaignResult } from '../../search/campaign/campaign.ts';
-import { judgeCampaign } from '../../search/campaign/verdict.ts';
+import { evaluateCampaign } from '../../search/campaign/verdict.ts';
 import { EXIT } from './exit-codes.ts';
 
 export function exitForCampaign(result: CampaignResult, requireCoverage: boolean): number {
-  switch (judgeCampaign(result, requireCoverage).verdict) {
+  switch (evaluateCampaign(result, requireCoverage).verdict) {
     case 'nondeterministic':
       return EXIT.nondeterministic;
     case 'violated':

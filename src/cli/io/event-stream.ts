@@ -2,9 +2,9 @@ import { appendFileSync } from 'node:fs';
 
 import type { Subject } from '../../search/documents/document.ts';
 import type { CampaignProgress, CampaignResult } from '../../search/campaign/campaign.ts';
-import { bucketsOf, type Bucket } from '../../search/campaign/tally.ts';
-import { outcomeCounts, type CampaignVerdict } from '../../search/campaign/verdict.ts';
-import { writeWhole } from '../runs/scenario-files.ts';
+import { listBuckets, type Bucket } from '../../search/campaign/tally.ts';
+import { countOutcomes, type CampaignVerdict } from '../../search/campaign/verdict.ts';
+import { writeOutputFile } from '../runs/scenario-files.ts';
 
 /**
  * Writes the `--jsonl` events, one object per line: campaign.start, progress, failure.found (once
@@ -12,13 +12,13 @@ import { writeWhole } from '../runs/scenario-files.ts';
  */
 export class EventStream {
   readonly #file: string;
-  readonly #told = new Set<string>();
+  readonly #reportedBuckets = new Set<string>();
   /** The write error that ended the stream. The campaign continues and reports it at the end. */
   error: string | null = null;
 
   constructor(file: string) {
     this.#file = file;
-    writeWhole(file, '');
+    writeOutputFile(file, '');
   }
 
   start(subjects: readonly Subject[]): void {
@@ -29,23 +29,23 @@ export class EventStream {
   }
 
   progress({ tally, done, elapsedMs }: CampaignProgress): void {
-    for (const bucket of bucketsOf(tally)) this.#found(bucket);
+    for (const bucket of listBuckets(tally)) this.#reportFailure(bucket);
     const { passed, failed, inconclusive } = tally;
     this.#write({ event: 'progress', seeds: done, passed, failed, inconclusive, elapsedMs });
   }
 
   end(result: CampaignResult, verdict: CampaignVerdict): void {
     const { tally, ended, elapsedMs } = result;
-    for (const bucket of bucketsOf(tally)) this.#found(bucket);
+    for (const bucket of listBuckets(tally)) this.#reportFailure(bucket);
     const { runs } = tally;
-    const counts = outcomeCounts(result);
+    const counts = countOutcomes(result);
     this.#write({ event: 'campaign.end', ended, verdict, runs, ...counts, elapsedMs });
   }
 
-  #found({ scenario, signature, property, seed, sentence }: Bucket): void {
+  #reportFailure({ scenario, signature, property, seed, sentence }: Bucket): void {
     const key = `${scenario} ${signature}`;
-    if (this.#told.has(key)) return;
-    this.#told.add(key);
+    if (this.#reportedBuckets.has(key)) return;
+    this.#reportedBuckets.add(key);
     this.#write({ event: 'failure.found', scenario, signature, property, seed, sentence });
   }
 

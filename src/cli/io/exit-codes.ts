@@ -17,7 +17,7 @@ export function exitFor(outcomes: readonly RunOutcome[]): number {
 }
 
 /** Formats a summary such as `3 passed, 1 failed, 0 inconclusive`. */
-export function summaryLine(outcomes: readonly RunOutcome[]): string {
+export function formatSummary(outcomes: readonly RunOutcome[]): string {
   const count = (outcome: RunOutcome): number => outcomes.filter((one) => one === outcome).length;
   return `${count('passed')} passed, ${count('failed')} failed, ${count('inconclusive')} inconclusive`;
 }

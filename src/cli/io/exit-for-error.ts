@@ -1,8 +1,8 @@
 import { CommanderError } from 'commander';
 
 import { CommandError, EXIT } from './exit-codes.ts';
-import { fileProblem, isSystemError } from './file-error.ts';
-import { tell } from './output.ts';
+import { describeFileError, isSystemError } from './file-error.ts';
+import { printStderr } from './output.ts';
 
 /** The messages of these errors already give the location and the fix. */
 const FILE_ERRORS: readonly string[] = [
@@ -19,36 +19,38 @@ const FILE_ERRORS: readonly string[] = [
 export function exitForError(error: unknown): number {
   if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.ok : EXIT.usage;
   if (error instanceof CommandError) {
-    tell(`error: ${error.message}`);
+    printStderr(`error: ${error.message}`);
     return error.exitCode;
   }
   if (!(error instanceof Error)) {
-    tell(`internal error (a bug in splitbrain): ${String(error)} was thrown`);
+    printStderr(`internal error (a bug in splitbrain): ${String(error)} was thrown`);
     return EXIT.internal;
   }
   const { name, message, stack } = error;
   if (isSystemError(error)) {
     // File system errors concern the user's files, wherever they were thrown.
     const { path } = error;
-    tell(`error: ${path === undefined ? message : `${path}: ${fileProblem(path, error)}`}`);
+    printStderr(
+      `error: ${path === undefined ? message : `${path}: ${describeFileError(path, error)}`}`,
+    );
     return EXIT.usage;
   }
   if (name === 'PlaceError') {
-    tell(`error: ${message}`);
+    printStderr(`error: ${message}`);
     return EXIT.usage;
   }
   if (FILE_ERRORS.includes(name)) {
-    tell(message);
+    printStderr(message);
     return EXIT.usage;
   }
   if (name === 'EndlessEventError' || name === 'UnsupportedFeatureError') {
-    tell(`? INCONCLUSIVE  ${message}`);
+    printStderr(`? INCONCLUSIVE  ${message}`);
     return EXIT.inconclusive;
   }
   if (name === 'AmbientAccessError') {
-    tell(`! NON-DETERMINISTIC  ${stack ?? message}`);
+    printStderr(`! NON-DETERMINISTIC  ${stack ?? message}`);
     return EXIT.nondeterministic;
   }
-  tell(`internal error (a bug in splitbrain): ${stack ?? message}`);
+  printStderr(`internal error (a bug in splitbrain): ${stack ?? message}`);
   return EXIT.internal;
 }

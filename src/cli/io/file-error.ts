@@ -7,7 +7,7 @@ export function isSystemError(error: unknown): error is SystemError {
   return error instanceof Error && 'syscall' in error && 'code' in error;
 }
 
-const WORDS: Readonly<Record<string, string>> = {
+const MESSAGES: Readonly<Record<string, string>> = {
   EACCES: 'permission denied',
   EPERM: 'permission denied',
   EROFS: 'the file system is read-only',
@@ -17,12 +17,12 @@ const WORDS: Readonly<Record<string, string>> = {
 };
 
 /** Explains to the user why a file cannot be read or written. */
-export function fileProblem(path: string, error: unknown): string {
+export function describeFileError(path: string, error: unknown): string {
   if (!isSystemError(error)) return error instanceof Error ? error.message : String(error);
   if (isFolder(path)) return 'it is a folder, not a file';
   if (error.code === 'ENOENT')
     return error.syscall === 'open' && error.path === path
       ? 'no such file'
       : 'its folder does not exist';
-  return WORDS[error.code ?? ''] ?? error.message;
+  return MESSAGES[error.code ?? ''] ?? error.message;
 }

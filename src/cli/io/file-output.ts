@@ -2,25 +2,25 @@ import { closeSync, openSync, renameSync, writeSync } from 'node:fs';
 
 import { removeTemporary, temporaryPath } from '../../search/campaign/atomic-write.ts';
 import { CommandError, EXIT } from './exit-codes.ts';
-import { fileProblem } from './file-error.ts';
+import { describeFileError } from './file-error.ts';
 
 const MAX_BUFFERED = 1 << 16;
 
 /** Writes a file atomically from chunks, and returns its size in bytes. */
-export function writePieces(path: string, pieces: Iterable<string>): number {
+export function writeChunks(path: string, chunks: Iterable<string>): number {
   const temporary = temporaryPath(path);
-  const file = opened(temporary, path);
+  const file = openTemporary(temporary, path);
   let sizeBytes = 0;
   let text = '';
   const flush = (): void => {
     const bytes = Buffer.from(text);
-    for (let at = 0; at < bytes.length;) at += writeSync(file, bytes, at);
+    for (let offset = 0; offset < bytes.length;) offset += writeSync(file, bytes, offset);
     sizeBytes += bytes.length;
     text = '';
   };
   try {
-    for (const piece of pieces) {
-      text += piece;
+    for (const chunk of chunks) {
+      text += chunk;
       if (text.length > MAX_BUFFERED) flush();
     }
     flush();
@@ -29,22 +29,22 @@ export function writePieces(path: string, pieces: Iterable<string>): number {
   } catch (error) {
     removeTemporary(temporary);
     if ((error as NodeJS.ErrnoException).syscall === undefined) throw error;
-    throw cannotWrite(path, error);
+    throw createWriteError(path, error);
   }
   return sizeBytes;
 }
 
-function opened(temporary: string, path: string): number {
+function openTemporary(temporary: string, path: string): number {
   try {
     return openSync(temporary, 'w');
   } catch (error) {
-    throw cannotWrite(path, error);
+    throw createWriteError(path, error);
   }
 }
 
-function cannotWrite(path: string, error: unknown): CommandError {
+function createWriteError(path: string, error: unknown): CommandError {
   return new CommandError(
-    `cannot write ${path}: ${fileProblem(path, error)}. Choose another path with -o, or free some space.`,
+    `cannot write ${path}: ${describeFileError(path, error)}. Choose another path with -o, or free some space.`,
     EXIT.usage,
   );
 }

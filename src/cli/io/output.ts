@@ -1,7 +1,7 @@
 import { writeSync } from 'node:fs';
 
 import type { Style } from '../../report/text/format.ts';
-import { terminalText } from '../../util/text/plain-text.ts';
+import { escapeForTerminal } from '../../util/text/plain-text.ts';
 import { CommandError, EXIT } from './exit-codes.ts';
 
 /**
@@ -9,12 +9,12 @@ import { CommandError, EXIT } from './exit-codes.ts';
  * commands. If the pipe is closed (`| head`), output is dropped and the exit code is unaffected.
  */
 export function print(text: string): void {
-  write(1, `${terminalText(text, hasColors(process.stdout))}\n`);
+  write(1, `${escapeForTerminal(text, hasColors(process.stdout))}\n`);
 }
 
 /** Prints each item as one line. A newline inside an item comes from user data and is escaped. */
 export function printLines(lines: Iterable<string>): void {
-  for (const line of lines) print(oneLine(line));
+  for (const line of lines) print(escapeNewlines(line));
 }
 
 /** Buffers large output, because a system call per line would dominate the run time. */
@@ -23,12 +23,12 @@ export class BufferedOutput {
 
   /** Adds an escaped, human-readable line. */
   line(text: string): void {
-    this.text(`${terminalText(oneLine(text), hasColors(process.stdout))}\n`);
+    this.text(`${escapeForTerminal(escapeNewlines(text), hasColors(process.stdout))}\n`);
   }
 
   /** Adds raw data. It is escaped only if stdout is a terminal. */
   text(text: string): void {
-    this.#text += process.stdout.isTTY ? terminalText(text, true) : text;
+    this.#text += process.stdout.isTTY ? escapeForTerminal(text, true) : text;
     if (this.#text.length > MAX_BUFFERED) this.flush();
   }
 
@@ -42,12 +42,12 @@ export class BufferedOutput {
 const MAX_BUFFERED = 1 << 16;
 
 /** Prints an escaped message on stderr. Write errors are ignored. */
-export function tell(text: string): void {
-  tellCommand(terminalText(text, hasColors(process.stderr)));
+export function printStderr(text: string): void {
+  printCiCommand(escapeForTerminal(text, hasColors(process.stderr)));
 }
 
 /** Prints a CI workflow command on stderr. The caller must escape its contents. */
-export function tellCommand(text: string): void {
+export function printCiCommand(text: string): void {
   try {
     write(2, `${text}\n`);
   } catch {
@@ -55,15 +55,15 @@ export function tellCommand(text: string): void {
   }
 }
 
-function oneLine(text: string): string {
+function escapeNewlines(text: string): string {
   return text.includes('\n') ? text.replaceAll('\n', '\\n') : text;
 }
 
-let readerIsGone = false;
+let stdoutClosed = false;
 
 /** Returns true once the stdout pipe is closed, so that callers can stop producing output. */
 export function isStdoutClosed(): boolean {
-  return readerIsGone;
+  return stdoutClosed;
 }
 
 /** The exit code and output of a command. */
@@ -73,36 +73,36 @@ export interface Captured {
   readonly stderr: string;
 }
 
-let kept: Record<1 | 2, Buffer[]> | null = null;
+let captureBuffers: Record<1 | 2, Buffer[]> | null = null;
 
 /** Runs a command and captures its output instead of printing it. Calls must not overlap. */
-export async function captured(command: () => number | Promise<number>): Promise<Captured> {
-  if (kept !== null) throw new Error('the output of another command is being captured');
-  kept = { 1: [], 2: [] };
-  const { 1: out, 2: err } = kept;
+export async function captureOutput(command: () => number | Promise<number>): Promise<Captured> {
+  if (captureBuffers !== null) throw new Error('the output of another command is being captured');
+  captureBuffers = { 1: [], 2: [] };
+  const { 1: out, 2: err } = captureBuffers;
   try {
     const code = await command();
     return { code, stdout: String(Buffer.concat(out)), stderr: String(Buffer.concat(err)) };
   } finally {
-    kept = null;
+    captureBuffers = null;
   }
 }
 
 function write(fd: 1 | 2, text: string): void {
-  if (fd === 1 && readerIsGone) return;
+  if (fd === 1 && stdoutClosed) return;
   const bytes = Buffer.from(text);
-  if (kept !== null) {
-    kept[fd].push(bytes);
+  if (captureBuffers !== null) {
+    captureBuffers[fd].push(bytes);
     return;
   }
-  for (let at = 0; at < bytes.length;) {
+  for (let offset = 0; offset < bytes.length;) {
     try {
-      at += writeSync(fd, bytes, at);
+      offset += writeSync(fd, bytes, offset);
     } catch (error) {
       const { code } = error as NodeJS.ErrnoException;
       if (code === 'EAGAIN') continue;
       if (code === 'EPIPE') {
-        if (fd === 1) readerIsGone = true;
+        if (fd === 1) stdoutClosed = true;
         return;
       }
       throw new CommandError(
@@ -115,10 +115,10 @@ function write(fd: 1 | 2, text: string): void {
 
 /** Returns true if colour codes may be written to the stream. */
 function hasColors(stream: { readonly isTTY?: boolean }): boolean {
-  return stream.isTTY === true || isForced();
+  return stream.isTTY === true || isColorForced();
 }
 
-function isForced(): boolean {
+function isColorForced(): boolean {
   const forced = process.env['FORCE_COLOR'] ?? '';
   return forced !== '' && forced !== '0';
 }
@@ -126,8 +126,8 @@ function isForced(): boolean {
 /**
  * Returns the requested width (0 means unlimited) or the terminal's. Piped output is not truncated.
  */
-export function stdoutWidth(asked: number | undefined): number {
-  if (asked !== undefined) return asked === 0 ? Infinity : asked;
+export function getStdoutWidth(requested: number | undefined): number {
+  if (requested !== undefined) return requested === 0 ? Infinity : requested;
   return process.stdout.isTTY ? process.stdout.columns : Infinity;
 }
 
@@ -135,13 +135,13 @@ export function stdoutWidth(asked: number | undefined): number {
  * Returns the output style. `NO_COLOR` takes precedence over `FORCE_COLOR`, which takes precedence
  * over terminal detection.
  */
-export function stdoutStyle(options: { color?: boolean; ascii?: boolean }): Style {
+export function getStdoutStyle(options: { color?: boolean; ascii?: boolean }): Style {
   const { env } = process;
   const noColor =
     (env['NO_COLOR'] ?? '') !== '' || options.color === false || env['TERM'] === 'dumb';
-  const width = terminalColumns();
+  const width = getTerminalColumns();
   return {
-    color: !noColor && (isForced() || process.stdout.isTTY),
+    color: !noColor && (isColorForced() || process.stdout.isTTY),
     ascii: options.ascii ?? false,
     ...(width === undefined ? {} : { width }),
   };
@@ -151,7 +151,7 @@ export function stdoutStyle(options: { color?: boolean; ascii?: boolean }): Styl
  * Returns the width for wrapping text: the terminal's, or `COLUMNS` if the output is piped to a
  * pager.
  */
-function terminalColumns(): number | undefined {
+function getTerminalColumns(): number | undefined {
   if (process.stdout.isTTY) return process.stdout.columns;
   const columns = Number(process.env['COLUMNS'] ?? '');
   return Number.isInteger(columns) && columns > 0 ? columns : undefined;

@@ -1,5 +1,5 @@
 import { visible } from '../../report/text/format.ts';
-import { tell } from './output.ts';
+import { printStderr } from './output.ts';
 
 const LINE_EVERY_MS = 30_000;
 
@@ -12,9 +12,9 @@ export class ProgressPrinter {
   #lineAtMs = performance.now() + LINE_EVERY_MS;
   #drawnLines = 0;
 
-  constructor(asked: 'auto' | 'line' | 'none', quiet: boolean) {
+  constructor(mode: 'auto' | 'line' | 'none', quiet: boolean) {
     const redraws = process.stderr.isTTY && process.env['CI'] === undefined && !quiet;
-    this.#mode = asked === 'auto' ? (redraws ? 'redraw' : 'line') : asked;
+    this.#mode = mode === 'auto' ? (redraws ? 'redraw' : 'line') : mode;
   }
 
   /** On a terminal, the lines from `display` are shown instead of `line`. */
@@ -30,7 +30,7 @@ export class ProgressPrinter {
     }
     if (this.#mode === 'none' || performance.now() < this.#lineAtMs) return;
     this.#lineAtMs = performance.now() + LINE_EVERY_MS;
-    tell(line);
+    printStderr(line);
   }
 
   clear(): void {

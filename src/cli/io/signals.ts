@@ -1,6 +1,6 @@
 import { runInThisContext } from 'node:vm';
 
-import type { Hold } from '../../scenario/run/run.ts';
+import type { BlockingRunner } from '../../scenario/run/run.ts';
 
 export interface CaughtSignals {
   readonly signal: AbortSignal;
@@ -12,7 +12,7 @@ export interface CaughtSignals {
    * Runs blocking work, during which handlers cannot run. Ctrl-C aborts the work, and SIGTERM
    * terminates the process.
    */
-  readonly hold: Hold;
+  readonly hold: BlockingRunner;
 }
 
 /** The global through which the script in `hold` calls the work. */
@@ -25,7 +25,8 @@ const INTERRUPTED = 'ERR_SCRIPT_EXECUTION_INTERRUPTED';
  * signals.
  */
 export async function hasBeenInterrupted(signal: AbortSignal): Promise<boolean> {
-  for (let turn = 0; turn < 2; turn += 1) await new Promise((resolve) => setImmediate(resolve));
+  for (let iteration = 0; iteration < 2; iteration += 1)
+    await new Promise((resolve) => setImmediate(resolve));
   return signal.aborted;
 }
 
@@ -48,7 +49,7 @@ export function catchSignals(): CaughtSignals {
     process.on('SIGINT', onInt);
     process.on('SIGTERM', onTerm);
   };
-  const hold: Hold = (work) => {
+  const hold: BlockingRunner = (work) => {
     release();
     // Node.js can interrupt synchronous code only inside a vm script. No `finally` block in the
     // work runs.

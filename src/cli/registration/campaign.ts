@@ -5,18 +5,18 @@ import type { ExploreCommandOptions } from '../commands/explore.ts';
 import type { FuzzOptions } from '../commands/fuzz.ts';
 import type { MergeOptions } from '../commands/merge.ts';
 import type { ShrinkCommandOptions } from '../commands/shrink.ts';
-import type { ZooCommandOptions } from '../commands/zoo.ts';
-import { inHostTurn } from '../../sim/engine/promise-jobs.ts';
+import type { MutantsCommandOptions } from '../commands/mutants.ts';
+import { onNextMacrotask } from '../../sim/engine/promise-jobs.ts';
 import {
   aliasOption,
   jsonOption,
-  percentage,
+  parsePercentage,
   seedOption,
   setOption,
   strategyOption,
   swarmOption,
-  wallTimeMs,
-  wholeNumber,
+  parseWallTimeMs,
+  parseWholeNumber,
   type SetExit,
 } from './options.ts';
 
@@ -25,7 +25,7 @@ export function addCampaignCommands(program: Command, setExit: SetExit): void {
   addFuzz(program, setExit);
   addExplore(program, setExit);
   addShrink(program, setExit);
-  addZoo(program, setExit);
+  addMutants(program, setExit);
   addCorpus(program, setExit);
   addMerge(program, setExit);
 }
@@ -34,7 +34,7 @@ export function addCampaignCommands(program: Command, setExit: SetExit): void {
  * Makes stack traces show TypeScript lines. This affects only modules loaded later, which includes
  * the command handlers.
  */
-function showSourceLines(): void {
+function enableSourceMaps(): void {
   process.setSourceMapsEnabled(true);
 }
 
@@ -55,12 +55,12 @@ function addFuzz(program: Command, setExit: SetExit): void {
     .option(
       '--time <duration>',
       'stop after this much wall-clock time, such as 90s or 10m',
-      wallTimeMs,
+      parseWallTimeMs,
     )
     .option(
       '-j, --workers <n>',
       'number of workers; 0 uses the main thread (default: one per core)',
-      wholeNumber,
+      parseWholeNumber,
     )
     .addOption(setOption())
     .option('--shard <i/n>', 'run shard i of n; "env" takes them from a Kubernetes Indexed Job')
@@ -69,7 +69,7 @@ function addFuzz(program: Command, setExit: SetExit): void {
     .option(
       '--verify-determinism [percent]',
       'percentage of passing seeds to run twice (default: 1, or 100 in CI); failing seeds always run twice',
-      percentage,
+      parsePercentage,
     )
     .option(
       '--require-coverage',
@@ -85,7 +85,7 @@ function addFuzz(program: Command, setExit: SetExit): void {
     .option(
       '--shrink-time <duration>',
       'time limit for shrinking each failure, and again for explaining it (default: 15s)',
-      wallTimeMs,
+      parseWallTimeMs,
     )
     .option('--no-files', 'do not save a failing run as last-failed')
     .option('--junit <file>', 'write JUnit XML with one test case per scenario and property')
@@ -109,7 +109,7 @@ Examples:
   $ splitbrain fuzz default-faults --seeds 100000 --resume`,
     )
     .action(async (names: string[], options: FuzzOptions) => {
-      showSourceLines();
+      enableSourceMaps();
       const { fuzz } = await import('../commands/fuzz.ts');
       setExit(await fuzz(names, options));
     });
@@ -130,8 +130,8 @@ function addExplore(program: Command, setExit: SetExit): void {
       'limits per path, as name=value: timeouts, requests, clientTimeouts, crashes, powerLosses, drops, duplicates, messages, depth, syncs, symmetry',
       'timeouts=2,requests=1',
     )
-    .option('--servers <n>', 'number of servers (default: as in the scenario)', wholeNumber)
-    .option('--clients <n>', 'number of clients, at most one per request', wholeNumber, 1)
+    .option('--servers <n>', 'number of servers (default: as in the scenario)', parseWholeNumber)
+    .option('--clients <n>', 'number of clients, at most one per request', parseWholeNumber, 1)
     .option('--bug <id>', 'enable this planted bug')
     .addOption(
       new Option('--order <order>', 'bfs finds a shortest counterexample; dfs uses less memory')
@@ -139,11 +139,11 @@ function addExplore(program: Command, setExit: SetExit): void {
         .default('bfs'),
     )
     .option('--all', 'continue after a violation, and find the first one of each property')
-    .option('--states <n>', 'stop after this many distinct states', wholeNumber)
+    .option('--states <n>', 'stop after this many distinct states', parseWholeNumber)
     .option(
       '--time <duration>',
       'stop after this much wall-clock time, such as 90s or 10m',
-      wallTimeMs,
+      parseWallTimeMs,
     )
     .addOption(seedOption())
     .option(
@@ -183,7 +183,7 @@ function addShrink(program: Command, setExit: SetExit): void {
     .option(
       '--time <duration>',
       'time limit for shrinking, and again for explaining (default: 45s)',
-      wallTimeMs,
+      parseWallTimeMs,
     )
     .addOption(jsonOption())
     .option('--no-color', 'disable colours')
@@ -197,13 +197,13 @@ Examples:
   $ splitbrain replay smallest.yaml`,
     )
     .action(async (run: string, options: ShrinkCommandOptions) => {
-      showSourceLines();
+      enableSourceMaps();
       const { shrinkCommand } = await import('../commands/shrink.ts');
       setExit(await shrinkCommand(run, options));
     });
 }
 
-function addZoo(program: Command, setExit: SetExit): void {
+function addMutants(program: Command, setExit: SetExit): void {
   program
     .command('mutants')
     .alias('zoo')
@@ -211,11 +211,11 @@ function addZoo(program: Command, setExit: SetExit): void {
       'Run mutation tests: search for every planted bug, and check that the correct code raises no false alarm.',
     )
     .argument('[protocol...]', 'protocols to test (default: all that have planted bugs)')
-    .option('--budget <seeds>', 'maximum number of seeds per search', wholeNumber, 100)
+    .option('--budget <seeds>', 'maximum number of seeds per search', parseWholeNumber, 100)
     .option(
       '--repeats <n>',
       'number of searches per bug, each with different seeds',
-      wholeNumber,
+      parseWholeNumber,
       1,
     )
     .option('--bug <id...>', 'search only for these bugs')
@@ -232,7 +232,7 @@ function addZoo(program: Command, setExit: SetExit): void {
     .option('--no-black-box', 'skip the second search, which checks only the client history')
     .option('--no-swarm', 'run the scenarios as written, without random configurations')
     .option('--setups', 'give every strategy the setup that each bug needs, not only directed')
-    .option('-j, --workers <n>', 'number of workers (default: one per core)', wholeNumber)
+    .option('-j, --workers <n>', 'number of workers (default: one per core)', parseWholeNumber)
     .addOption(jsonOption())
     .option('--no-color', 'disable colours')
     .option('--ascii', 'print only ASCII characters')
@@ -244,8 +244,8 @@ Examples:
   $ splitbrain mutants raft --strategy random pct guided --repeats 5 --no-black-box
   $ splitbrain mutants --bug figure-8 --budget 2000 --json`,
     )
-    .action(async (names: string[], options: ZooCommandOptions) => {
-      const { zoo } = await import('../commands/zoo.ts');
+    .action(async (names: string[], options: MutantsCommandOptions) => {
+      const { mutantsCommand: zoo } = await import('../commands/mutants.ts');
       setExit(await zoo(names, options));
     });
 }
@@ -277,10 +277,10 @@ function addCorpus(program: Command, setExit: SetExit): void {
       '\nExample:\n  $ splitbrain corpus add .splitbrain/shrunk/smallest.yaml --name stale-read',
     )
     .action(async (runs: string[], options: CorpusAddOptions) => {
-      const { corpusAdd } = await import('../commands/corpus.ts');
-      setExit(await inHostTurn(() => corpusAdd(runs, options)));
+      const { addToCorpus: corpusAdd } = await import('../commands/corpus.ts');
+      setExit(await onNextMacrotask(() => corpusAdd(runs, options)));
     });
-  const simple = (
+  const addSubcommand = (
     name: 'list' | 'verify' | 'prune',
     description: string,
     run: (options: CorpusOptions) => Promise<number>,
@@ -294,16 +294,16 @@ function addCorpus(program: Command, setExit: SetExit): void {
       .action(async (options: CorpusOptions) => {
         setExit(await run(options));
       });
-  simple('list', 'List the entries.', async (options) =>
-    (await import('../commands/corpus.ts')).corpusList(options),
+  addSubcommand('list', 'List the entries.', async (options) =>
+    (await import('../commands/corpus.ts')).listCorpus(options),
   );
-  simple(
+  addSubcommand(
     'verify',
     'Run the entries and report each as still failing, fixed or stale.',
-    async (options) => (await import('../commands/corpus.ts')).corpusVerify(options),
+    async (options) => (await import('../commands/corpus.ts')).verifyCorpus(options),
   ).alias('run');
-  simple('prune', 'Remove stale entries.', async (options) =>
-    (await import('../commands/corpus.ts')).corpusPrune(options),
+  addSubcommand('prune', 'Remove stale entries.', async (options) =>
+    (await import('../commands/corpus.ts')).pruneCorpus(options),
   );
   for (const command of corpus.commands) command.exitOverride();
 }

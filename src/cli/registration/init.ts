@@ -1,9 +1,9 @@
 import type { Command } from 'commander';
 
 import { CommandError } from '../io/exit-codes.ts';
-import { codeFile } from '../inputs/code-word.ts';
+import { resolveCodeFile } from '../inputs/module-argument.ts';
 
-const CODE = /\.[cm]?[jt]sx?$/;
+const SOURCE_FILE = /\.[cm]?[jt]sx?$/;
 
 export function addInit(program: Command): void {
   program
@@ -22,13 +22,13 @@ Examples:
   $ splitbrain init                      # an example simulation and its test
   $ splitbrain init packages/orders      # the same, in another package`,
     )
-    .action(async (where: string) => {
+    .action(async (target: string) => {
       const { init, initService } = await import('../commands/init.ts');
-      if (codeFile(where) !== null) initService(where);
-      else if (CODE.test(where))
+      if (resolveCodeFile(target) !== null) initService(target);
+      else if (SOURCE_FILE.test(target))
         throw new CommandError(
-          `${where} does not exist: pass the file that you start with \`node\``,
+          `${target} does not exist: pass the file that you start with \`node\``,
         );
-      else init(where);
+      else init(target);
     });
 }

@@ -28,9 +28,9 @@ export const aliasOption = (flags: string, currentFlag: string): Option =>
 export const seedOption = (): Option =>
   new Option('-s, --seed <seed>', "any string (default: the scenario's seed, or 1)");
 
-export const setOption = (does = 'override a scenario key'): Option =>
-  new Option('--set <key=value>', `${does}, such as config.ttl=5s (repeatable)`).argParser(
-    (written: string, others: readonly string[] | undefined) => [...(others ?? []), written],
+export const setOption = (description = 'override a scenario key'): Option =>
+  new Option('--set <key=value>', `${description}, such as config.ttl=5s (repeatable)`).argParser(
+    (assignment: string, others: readonly string[] | undefined) => [...(others ?? []), assignment],
   );
 
 export const jsonOption = (): Option => new Option('--json', 'print one JSON object on stdout');
@@ -43,11 +43,11 @@ export const swarmOption = (): Option =>
 
 export const strategyOption = (): Option =>
   new Option('--strategy <name>', `how fault schedules are generated: ${STRATEGIES.join(', ')}`)
-    .argParser(campaignStrategy)
+    .argParser(parseStrategy)
     .default('random');
 
 /** @throws CommandError if the strategy is unknown or does not use seeds. */
-function campaignStrategy(text: string): Strategy {
+function parseStrategy(text: string): Strategy {
   if (text === 'exhaustive')
     throw new CommandError(
       '--strategy exhaustive does not use seeds. Run `splitbrain explore <scenario> --bounds ...`, or compare it with `splitbrain mutants --strategy exhaustive`',
@@ -58,7 +58,7 @@ function campaignStrategy(text: string): Strategy {
   return strategy;
 }
 
-export function wholeNumber(text: string): number {
+export function parseWholeNumber(text: string): number {
   const value = Number(text);
   if (!Number.isSafeInteger(value) || value < 0)
     throw new CommandError(`"${text}": expected a whole number of 0 or more`);
@@ -68,14 +68,14 @@ export function wholeNumber(text: string): number {
 const UNIT_MS: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000 };
 
 /** Parses a wall-clock duration such as `500ms`, `90s`, `10m` or `2h`. */
-export function wallTimeMs(text: string): number {
+export function parseWallTimeMs(text: string): number {
   const match = /^(\d+(?:\.\d+)?)(ms|s|m|h)$/.exec(text);
   if (match === null || Number(match[1]) === 0)
     throw new CommandError(`"${text}": expected a duration with a unit, such as 90s, 10m or 2h`);
   return Number(match[1]) * UNIT_MS[match[2]!]!;
 }
 
-export function percentage(text: string): number {
+export function parsePercentage(text: string): number {
   const value = Number(text.replace(/%$/, ''));
   if (text === '' || !(value >= 0 && value <= 100))
     throw new CommandError(`"${text}": expected a percentage from 0 to 100`);

@@ -1,13 +1,13 @@
 import type { Command } from 'commander';
 
 import type { ReplayOptions } from '../commands/replay.ts';
-import { inHostTurn } from '../../sim/engine/promise-jobs.ts';
+import { onNextMacrotask } from '../../sim/engine/promise-jobs.ts';
 import {
   jsonOption,
   seedOption,
   strategyOption,
   swarmOption,
-  wholeNumber,
+  parseWholeNumber,
   type SetExit,
 } from './options.ts';
 
@@ -18,7 +18,7 @@ export function addReplay(program: Command, setExit: SetExit): void {
     .argument('<run>', 'last, last-failed, a run folder, or a scenario')
     .addOption(seedOption())
     .option('--step', 'open the interactive debugger, which steps forwards and backwards')
-    .option('--until <event>', 'stop after this event; with --step, start there', wholeNumber)
+    .option('--until <event>', 'stop after this event; with --step, start there', parseWholeNumber)
     .addOption(swarmOption())
     .addOption(strategyOption())
     .option('--without <id...>', 'omit these faults, which changes the trace hash')
@@ -41,7 +41,7 @@ Examples:
     .action(async (run: string, options: ReplayOptions) => {
       const { replay, stepThrough } = await import('../commands/replay.ts');
       setExit(
-        await inHostTurn(() =>
+        await onNextMacrotask(() =>
           options.step === true ? stepThrough(run, options) : replay(run, options),
         ),
       );

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 
 import type { ReportOptions } from '../commands/report.ts';
-import { inHostTurn } from '../../sim/engine/promise-jobs.ts';
+import { onNextMacrotask } from '../../sim/engine/promise-jobs.ts';
 import { seedOption, setOption, type SetExit } from './options.ts';
 
 export function addReport(program: Command, setExit: SetExit): void {
@@ -34,6 +34,6 @@ Examples:
     )
     .action(async (runs: string[], options: ReportOptions) => {
       const { report } = await import('../commands/report.ts');
-      setExit(await inHostTurn(() => report(runs, options)));
+      setExit(await onNextMacrotask(() => report(runs, options)));
     });
 }

@@ -5,11 +5,11 @@ import { listCampaignNotes } from '../../report/text/note-lines.ts';
 import { writeScenario } from '../../search/documents/write-scenario.ts';
 import type { ScenarioDocument } from '../../search/documents/document.ts';
 import {
-  codeMissing,
-  codeOfSubject,
-  scenarioFileNow,
-  type CodeOfSubject,
-} from '../inputs/code-behind.ts';
+  describeMissingCode,
+  getSubjectCodeFile,
+  relocateScenarioFile,
+  type SubjectSource,
+} from '../inputs/recorded-code.ts';
 import { CommandError } from '../io/exit-codes.ts';
 import { readText } from '../inputs/find-scenarios.ts';
 import { compileScenario } from '../../scenario/compile/compile.ts';
@@ -17,7 +17,7 @@ import { PROTOCOLS } from '../../scenario/registry.ts';
 import { traceRun, type ReportParts } from './run-report.ts';
 
 /** Maximum number of failures that are embedded as full runs. The others are only listed. */
-const MOST_RUNS = 12;
+const MAX_EMBEDDED_RUNS = 12;
 /** Time limit for finding the cause of each failure. */
 const MAX_RERUN_MS = 5_000;
 const FORMAT = 'splitbrain-fuzz/1';
@@ -33,7 +33,7 @@ interface FuzzFile {
   readonly inconclusive: number;
   readonly swarm?: boolean;
   readonly strategy?: string;
-  readonly subjects: readonly (CodeOfSubject & { readonly document: ScenarioDocument })[];
+  readonly subjects: readonly (SubjectSource & { readonly document: ScenarioDocument })[];
   readonly buckets: readonly {
     readonly signature: string;
     readonly scenario: string;
@@ -54,18 +54,18 @@ interface FuzzFile {
 }
 
 /** Builds the report of a campaign, with the shortest run of each failure. */
-export function campaignReport(file: string): ReportParts {
+export function buildCampaignReport(file: string): ReportParts {
   const fuzz = readFuzz(file);
   const missing = fuzz.subjects.filter(
     ({ document }) => PROTOCOLS[document.protocol] === undefined,
   );
   if (missing.length > 0)
-    throw new CommandError(codeMissing(file, 'campaign', missing.map(codeOfSubject)));
+    throw new CommandError(describeMissingCode(file, 'campaign', missing.map(getSubjectCodeFile)));
   const runs: RunData[] = [];
   const buckets = fuzz.buckets.map((bucket): CampaignData['buckets'][number] => {
     const { signature, scenario, seed, count, sentence, reproduce } = bucket;
-    const shown = runs.length < MOST_RUNS ? bucketRun(fuzz, bucket) : null;
-    if (shown?.data !== undefined) runs.push(shown.data);
+    const traced = runs.length < MAX_EMBEDDED_RUNS ? traceBucket(fuzz, bucket) : null;
+    if (traced?.data !== undefined) runs.push(traced.data);
     return {
       signature,
       scenario,
@@ -73,12 +73,12 @@ export function campaignReport(file: string): ReportParts {
       count,
       sentence,
       reproduce,
-      run: shown?.data === undefined ? null : runs.length - 1,
-      note: shown?.note ?? `only the first ${MOST_RUNS} failures are embedded as runs`,
+      run: traced?.data === undefined ? null : runs.length - 1,
+      note: traced?.note ?? `only the first ${MAX_EMBEDDED_RUNS} failures are embedded as runs`,
     };
   });
   // If nothing failed, show a passing run.
-  if (runs.length === 0) runs.push(firstRun(fuzz));
+  if (runs.length === 0) runs.push(traceFirstRun(fuzz));
   const { coverage, tally } = fuzz;
   return {
     data: {
@@ -134,20 +134,24 @@ function readFuzz(file: string): FuzzFile {
   return data;
 }
 
-function firstRun(fuzz: FuzzFile): RunData {
+function traceFirstRun(fuzz: FuzzFile): RunData {
   const subject = fuzz.subjects[0];
   if (subject === undefined)
     throw new CommandError('the campaign ran no scenario, so there is nothing to report');
-  return traceRun(openedFrom(subject, subject.document.seed ?? '1')).data;
+  return traceRun(openSubject(subject, subject.document.seed ?? '1')).data;
 }
 
-function openedFrom(
+function openSubject(
   { file, document }: FuzzFile['subjects'][number],
   seed: string,
 ): Parameters<typeof traceRun>[0] {
   const scenarioText = writeScenario(document);
   return {
-    scenario: compileScenario(scenarioText, scenarioFileNow(file, document.protocol), PROTOCOLS),
+    scenario: compileScenario(
+      scenarioText,
+      relocateScenarioFile(file, document.protocol),
+      PROTOCOLS,
+    ),
     seed,
     schedule: null,
     hash: null,
@@ -159,7 +163,7 @@ function openedFrom(
   };
 }
 
-function bucketRun(
+function traceBucket(
   fuzz: FuzzFile,
   { scenario, seed, hash }: FuzzFile['buckets'][number],
 ): { readonly data?: RunData; readonly note: string } {
@@ -169,7 +173,7 @@ function bucketRun(
     };
   const subject = fuzz.subjects.find(({ document }) => document.name === scenario);
   if (subject === undefined) return { note: 'its scenario is not in the file' };
-  const { data, result } = traceRun(openedFrom(subject, seed));
+  const { data, result } = traceRun(openSubject(subject, seed));
   if (result.hash !== hash)
     return {
       note: `the code has changed: the trace is now ${result.hash.slice(0, 8)}, but was ${hash.slice(0, 8)}`,

@@ -1,24 +1,28 @@
 import { join } from 'node:path';
 
 import { describeRow } from '../../report/text/describe-row.ts';
-import { whatDiffers } from '../../report/diff/what-differs.ts';
+import { summarizeDiff } from '../../report/diff/diff-summary.ts';
 import type { RunResult } from '../../scenario/run/run-result.ts';
 import { openRun } from '../runs/open-run.ts';
 import type { ReportOptions } from '../commands/report.ts';
-import { divergenceData, traceRun, type ReportParts } from './run-report.ts';
+import { findDivergenceData, traceRun, type ReportParts } from './run-report.ts';
 
 /** Builds a report that compares two runs from the point where they diverge. */
-export function compareReport(first: string, second: string, options: ReportOptions): ReportParts {
+export function buildComparisonReport(
+  first: string,
+  second: string,
+  options: ReportOptions,
+): ReportParts {
   const left = traceRun(openRun(first, options.seed));
   const right = traceRun(openRun(second, options.seed));
-  const text = textOf(left.result, right.result);
+  const text = describeDifference(left.result, right.result);
   return {
     data: {
       title: `${left.opened.scenario.name} and ${right.opened.scenario.name} - splitbrain`,
       runs: [left.data, right.data],
       divergence: {
-        ...divergenceData(left.result, right.result, text),
-        summary: whatDiffers(left.result, right.result),
+        ...findDivergenceData(left.result, right.result, text),
+        summary: summarizeDiff(left.result, right.result),
       },
     },
     file: join('.splitbrain', 'reports', 'compare.html'),
@@ -27,8 +31,8 @@ export function compareReport(first: string, second: string, options: ReportOpti
   };
 }
 
-function textOf(left: RunResult, right: RunResult): string[] {
-  const { event, rows } = divergenceData(left, right, []);
+function describeDifference(left: RunResult, right: RunResult): string[] {
+  const { event, rows } = findDivergenceData(left, right, []);
   if (event === null) return [`The runs are identical: trace ${left.hash}, ${left.events} events.`];
   const side = ({ trace, scenario }: RunResult, row: number): string =>
     row < 0

@@ -1,29 +1,29 @@
 import { join } from 'node:path';
 
 import {
-  protocolOption,
+  formatProtocolOption,
   sharedPath,
   sharedReproduceCommand,
-  sharedScenarioWord,
+  formatSharedScenarioArgument,
 } from '../../report/reproduce.ts';
-import { shellWord } from '../../report/reproduce-words.ts';
+import { quoteShellArgument } from '../../report/replay-command.ts';
 import { addCause } from '../../report/html/cause-data.ts';
 import { collectRun } from '../../report/html/collect-run.ts';
 import type { LiveData, ReportData, RunData } from '../../report/html/report-data.ts';
 import { RunProbe } from '../../report/html/run-probe.ts';
-import { SourcePlaces, type RowPlaces } from '../../report/html/source-places.ts';
+import { SourceLocationRecorder, type RowLocations } from '../../report/html/source-locations.ts';
 import { runScenario } from '../../scenario/run/run.ts';
-import { outcomeOf, type RunResult } from '../../scenario/run/run-result.ts';
+import { getOutcome, type RunResult } from '../../scenario/run/run-result.ts';
 import type { World } from '../../scenario/run/world.ts';
 import { firstDivergence } from '../../sim/engine/divergence.ts';
 import { Background } from '../background/background.ts';
-import { notRecordedText } from '../runs/not-recorded.ts';
+import { describeHashMismatch } from '../runs/hash-mismatch.ts';
 import { openRun, type OpenedRun } from '../runs/open-run.ts';
 import type { ReportOptions } from '../commands/report.ts';
-import { shrunkSchedule } from './shrunk-schedule.ts';
+import { shrinkSchedule } from './shrunk-schedule.ts';
 
 /** Simulated duration from which a second thread is worth its startup time. */
-const THREAD_FROM_US = 100_000_000;
+const MIN_THREADED_DURATION_US = 100_000_000;
 
 /** The contents of a report, before rendering. */
 export interface ReportParts {
@@ -42,26 +42,23 @@ export interface TracedRun {
 }
 
 /** Reruns with a full trace and collects the data for a report. */
-export function traceRun(opened: OpenedRun, more: MoreToSay = {}): TracedRun {
-  const places = new SourcePlaces();
-  const watched = watchRun(opened, places.attach);
-  return collected(watched, places.found(), more);
+export function traceRun(opened: OpenedRun, extra: ExtraDetails = {}): TracedRun {
+  const places = new SourceLocationRecorder();
+  const probed = probeRun(opened, places.attach);
+  return collectReportData(probed, places.found(), extra);
 }
 
-interface MoreToSay {
+interface ExtraDetails {
   readonly nondeterminism?: readonly string[];
 }
 
-interface WatchedRun {
+interface ProbedRun {
   readonly opened: OpenedRun;
   readonly result: RunResult;
   readonly probe: RunProbe;
 }
 
-function watchRun(
-  opened: OpenedRun,
-  prepare: (world: World) => void = () => undefined,
-): WatchedRun {
+function probeRun(opened: OpenedRun, prepare: (world: World) => void = () => undefined): ProbedRun {
   const probe = new RunProbe();
   const result = runScenario(opened.scenario, {
     seed: opened.seed,
@@ -75,19 +72,19 @@ function watchRun(
   return { opened, result, probe };
 }
 
-function collected(
-  { opened, result, probe }: WatchedRun,
-  places: RowPlaces,
-  more: MoreToSay,
+function collectReportData(
+  { opened, result, probe }: ProbedRun,
+  places: RowLocations,
+  extra: ExtraDetails,
 ): TracedRun {
   const failed =
-    outcomeOf(result.properties) !== 'inconclusive' &&
+    getOutcome(result.properties) !== 'inconclusive' &&
     result.properties.some(({ verdict }) => verdict === 'violated');
   const data = collectRun(result, probe, {
-    reproduce: reproduceLine(opened, result),
+    reproduce: formatReproduceCommand(opened, result),
     places,
     shrinkCommand: failed ? shrinkCommand(opened) : '',
-    ...more,
+    ...extra,
   });
   return { opened, result, data };
 }
@@ -107,43 +104,44 @@ async function traceTwice(opened: OpenedRun): Promise<readonly [TracedRun, secon
     );
     // Avoids an unhandled rejection if the run in this thread throws before the `await`.
     repeating.catch(() => undefined);
-    const watched = watchRun(opened);
+    const probed = probeRun(opened);
     const end = await repeating;
     if (end.ended !== 'done') throw new Error('the second run was aborted');
     const { hash, places } = end.value;
-    return [collected(watched, places, {}), hash];
+    return [collectReportData(probed, places, {}), hash];
   } finally {
     await background.close();
   }
 }
 
-export async function runReport(arg: string, options: ReportOptions): Promise<ReportParts> {
+export async function buildRunReport(arg: string, options: ReportOptions): Promise<ReportParts> {
   const opened = openRun(arg, options.seed, options);
-  const isLong = opened.scenario.durationUs >= THREAD_FROM_US;
+  const isLong = opened.scenario.durationUs >= MIN_THREADED_DURATION_US;
   const [first, secondHash] =
     isLong && needsSecondRun(opened)
       ? await traceTwice(opened)
       : ([traceRun(opened), null] as const);
-  const shrunk = options.shrink === true ? await shrunkSchedule(opened) : null;
-  const difference = differenceOf(first, secondHash);
-  const told = difference === null ? first : traceRun(opened, { nondeterminism: difference.text });
+  const shrunk = options.shrink === true ? await shrinkSchedule(opened) : null;
+  const difference = findDifference(first, secondHash);
+  const reported =
+    difference === null ? first : traceRun(opened, { nondeterminism: difference.text });
   // Finding the cause relies on reruns, which prove nothing if the run is non-deterministic.
-  const { head } = difference === null ? addCause(told.data, told.result) : told.data;
-  const data = { ...told.data, head: { ...head, schedule: { ...head.schedule, shrunk } } };
+  const { head } = difference === null ? addCause(reported.data, reported.result) : reported.data;
+  const data = { ...reported.data, head: { ...head, schedule: { ...head.schedule, shrunk } } };
   const { scenario, seed } = opened;
   return {
     data: {
       title: `${scenario.name}, seed ${seed} - splitbrain`,
       runs: [data, ...(difference?.others ?? [])],
       divergence: difference?.divergence ?? null,
-      live: options.live === true ? liveData(opened) : null,
+      live: options.live === true ? createLiveData(opened) : null,
     },
     file:
       opened.folder === null
         ? join(
             '.splitbrain',
             'reports',
-            `${fileWord(scenario.name)}-${fileWord(seed)}${options.live === true ? '-live' : ''}.html`,
+            `${toSafeFileName(scenario.name)}-${toSafeFileName(seed)}${options.live === true ? '-live' : ''}.html`,
           )
         : join(opened.folder, 'report.html'),
     nondeterministic: difference !== null,
@@ -166,11 +164,11 @@ interface Difference {
  * Returns null if the hash equals the recorded one, or that of a second run. `known` is the second
  * run's hash, if it has already run.
  */
-function differenceOf({ opened, result }: TracedRun, known: string | null): Difference | null {
+function findDifference({ opened, result }: TracedRun, known: string | null): Difference | null {
   if (opened.hash !== null) {
     if (opened.hash === result.hash) return null;
     return {
-      text: [notRecordedText(opened, result)],
+      text: [describeHashMismatch(opened, result)],
       divergence: null,
       others: [],
     };
@@ -181,19 +179,19 @@ function differenceOf({ opened, result }: TracedRun, known: string | null): Diff
   if (secondHash === result.hash) return null;
   const again = traceRun(opened);
   const found = firstDivergence(result.trace, again.result.trace);
-  const place = found === null ? '' : `, first at event ${found.event}`;
+  const location = found === null ? '' : `, first at event ${found.event}`;
   const text = [
-    `! NON-DETERMINISTIC  run 1 and run 2 of the same seed differ${place}: ${result.hash} and ${secondHash}.`,
+    `! NON-DETERMINISTIC  run 1 and run 2 of the same seed differ${location}: ${result.hash} and ${secondHash}.`,
   ];
   return {
     text,
-    divergence: found === null ? null : divergenceData(result, again.result, text),
+    divergence: found === null ? null : findDivergenceData(result, again.result, text),
     others: [again.data],
   };
 }
 
 /** Finds where two traced runs diverge, in the form that the HTML page uses. */
-export function divergenceData(
+export function findDivergenceData(
   left: RunResult,
   right: RunResult,
   text: readonly string[],
@@ -208,31 +206,31 @@ export function divergenceData(
   };
 }
 
-function reproduceLine({ keptOnlyIn }: OpenedRun, result: RunResult): string {
+function formatReproduceCommand({ keptOnlyIn }: OpenedRun, result: RunResult): string {
   return keptOnlyIn === null
     ? sharedReproduceCommand(result)
-    : `npx splitbrain replay ${shellWord(sharedPath(keptOnlyIn))}`;
+    : `npx splitbrain replay ${quoteShellArgument(sharedPath(keptOnlyIn))}`;
 }
 
 function shrinkCommand({ folder, scenario, seed }: OpenedRun): string {
   const what =
     folder === null
-      ? `${shellWord(sharedScenarioWord(scenario.name, scenario.file))} --seed ${shellWord(seed)}` +
-        protocolOption(scenario.protocol.name, scenario.file, sharedPath)
-      : shellWord(sharedPath(folder));
+      ? `${quoteShellArgument(formatSharedScenarioArgument(scenario.name, scenario.file))} --seed ${quoteShellArgument(seed)}` +
+        formatProtocolOption(scenario.protocol.name, scenario.file, sharedPath)
+      : quoteShellArgument(sharedPath(folder));
   return `npx splitbrain report ${what} --shrink`;
 }
 
-function liveData({ scenario, scenarioText, seed, schedule }: OpenedRun): LiveData {
+function createLiveData({ scenario, scenarioText, seed, schedule }: OpenedRun): LiveData {
   return {
     scenarioText,
-    scenarioFile: sharedScenarioWord(scenario.name, scenario.file),
-    scenarioWord: sharedScenarioWord(scenario.name, scenario.file),
+    scenarioFile: formatSharedScenarioArgument(scenario.name, scenario.file),
+    scenarioWord: formatSharedScenarioArgument(scenario.name, scenario.file),
     seed,
     scheduleText: schedule === null ? null : JSON.stringify(schedule),
   };
 }
 
-function fileWord(text: string): string {
+function toSafeFileName(text: string): string {
   return text.replaceAll(/[^\w.-]/g, '_').slice(0, 60);
 }

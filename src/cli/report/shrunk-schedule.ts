@@ -4,7 +4,7 @@ import { writeScenario } from '../../search/documents/write-scenario.ts';
 import { withProtocolFile } from '../../testing/modules/protocol-file.ts';
 import { describeFault } from '../../report/text/describe-fault.ts';
 import type { ScheduleData } from '../../report/html/report-data.ts';
-import { necessityText, shrinkNotes } from '../../report/campaign/shrink-text.ts';
+import { describeNecessity, createShrinkNotes } from '../../report/campaign/shrink-text.ts';
 import { Background } from '../background/background.ts';
 import { shrinkInBackground } from '../background/shrink-in-background.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
@@ -18,7 +18,7 @@ const SHRINK_TIME_MS = 45_000;
  * vary.
  * @throws CampaignError if the run does not fail.
  */
-export async function shrunkSchedule({
+export async function shrinkSchedule({
   scenario,
   scenarioText,
   seed,
@@ -40,7 +40,7 @@ export async function shrunkSchedule({
   const { before, after, minimal, twin, document, necessity } = shrunk;
   const faults = compileDocument(withDocument(subject, document)).faults;
   return {
-    yaml: writeScenario(withProtocolFile(document, 'shrunk.yaml'), shrinkNotes(shrunk)),
+    yaml: writeScenario(withProtocolFile(document, 'shrunk.yaml'), createShrinkNotes(shrunk)),
     sizes:
       `Faults ${before.faults} -> ${after.faults}, operations ${before.operations} -> ${after.operations}, ` +
       `clients ${before.clients} -> ${after.clients}, servers ${before.servers} -> ${after.servers}, events ${before.events} -> ${after.events}.`,
@@ -52,7 +52,7 @@ export async function shrunkSchedule({
         text: describeFault(fault),
         needed: entry?.needed ?? false,
         necessity:
-          entry === undefined ? 'not tested: the time limit was reached' : necessityText(entry),
+          entry === undefined ? 'not tested: the time limit was reached' : describeNecessity(entry),
       };
     }),
     twin:

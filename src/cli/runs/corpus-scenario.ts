@@ -4,11 +4,11 @@ import { parseDocument } from 'yaml';
 import type { ScenarioDocument } from '../../search/documents/document.ts';
 import { writeScenario } from '../../search/documents/write-scenario.ts';
 import { withProtocolFile } from '../../testing/modules/protocol-file.ts';
-import { fileOfProtocol } from '../../scenario/registry.ts';
+import { getProtocolFile } from '../../scenario/registry.ts';
 import { CommandError } from '../io/exit-codes.ts';
 import { copyGeneratedServices } from './generated-services.ts';
-import { writeWhole } from './scenario-files.ts';
-import { serviceFiles } from './service-files.ts';
+import { writeOutputFile } from './scenario-files.ts';
+import { listServiceFiles } from './service-files.ts';
 
 /**
  * Writes the scenario file of a corpus entry. If `text` is given, it is written in place of the
@@ -19,15 +19,15 @@ export function writeCorpusScenario(
   document: ScenarioDocument,
   text: string | null,
 ): void {
-  if (serviceFiles(file).length > 0)
+  if (listServiceFiles(file).length > 0)
     throw new CommandError(
       `the entry would overwrite the services file ${file}: choose another --name or --dir`,
     );
-  const code = fileOfProtocol(document.protocol);
+  const code = getProtocolFile(document.protocol);
   const copy = code === null ? null : copyGeneratedServices(code, dirname(file));
-  if (copy !== null) writeWhole(copy.file, copy.text);
+  if (copy !== null) writeOutputFile(copy.file, copy.text);
   const stored = withProtocolFile(document, file, copy?.file ?? code);
-  writeWhole(
+  writeOutputFile(
     file,
     text === null ? writeScenario(stored) : setProtocolFile(text, stored.protocolFile),
   );

@@ -2,9 +2,9 @@ import { basename, dirname, join } from 'node:path';
 import { parse } from 'yaml';
 
 import { writeScenario } from '../../search/documents/write-scenario.ts';
-import { movedServices } from '../../scenario/compile/service-file.ts';
+import { relocateServices } from '../../scenario/compile/service-file.ts';
 import { readTextFile } from '../../util/text/decode-text.ts';
-import { RESOLVED } from './service-files.ts';
+import { RESOLVED_FOLDER } from './service-files.ts';
 
 /**
  * A services file that `--set` generated is not in version control, so a corpus entry or an export
@@ -14,11 +14,11 @@ export function copyGeneratedServices(
   code: string,
   directory: string,
 ): { readonly file: string; readonly text: string } | null {
-  if (!dirname(code).endsWith(RESOLVED)) return null;
+  if (!dirname(code).endsWith(RESOLVED_FOLDER)) return null;
   const services = parse(readTextFile(code)) as Record<string, unknown>;
   return {
     // The file name must not change, because it determines the protocol's name.
     file: join(directory, basename(code)),
-    text: writeScenario(movedServices(services, dirname(code), directory)),
+    text: writeScenario(relocateServices(services, dirname(code), directory)),
   };
 }

@@ -3,12 +3,12 @@ import { withExplicitFaults } from '../../search/documents/explicit.ts';
 import { writeScenario } from '../../search/documents/write-scenario.ts';
 import type { ExportOptions } from '../../report/export/exporter.ts';
 import { sharedPath } from '../../report/reproduce.ts';
-import { fileOfProtocol } from '../../scenario/registry.ts';
+import { getProtocolFile } from '../../scenario/registry.ts';
 import type { RunResult } from '../../scenario/run/run-result.ts';
 import { readTextFile } from '../../util/text/decode-text.ts';
 import { copyGeneratedServices } from './generated-services.ts';
 import type { OpenedRun } from './open-run.ts';
-import { ownScenarioText } from '../inputs/own-code.ts';
+import { getModuleScenarioText } from '../inputs/user-code.ts';
 
 /**
  * Returns the files that the reader of an export needs to reproduce a run. An edited schedule is
@@ -18,7 +18,7 @@ export function describeReproduction(
   { keptOnlyIn, scenarioText, scenario }: OpenedRun,
   { schedule }: RunResult,
 ): Pick<ExportOptions, 'scenarioText' | 'project'> {
-  const code = fileOfProtocol(scenario.protocol.name);
+  const code = getProtocolFile(scenario.protocol.name);
   if (keptOnlyIn === null && code === null) return { scenarioText };
   const { document } = readSubject(scenarioText, scenario.file ?? scenario.name);
   const exact = keptOnlyIn === null ? document : withExplicitFaults(document, schedule);
@@ -32,7 +32,7 @@ export function describeReproduction(
       file,
       servicesText: isServices ? (copy?.text ?? readTextFile(code)) : null,
       isGenerated: copy !== null,
-      isScenario: isServices && keptOnlyIn === null && ownScenarioText(code) === scenarioText,
+      isScenario: isServices && keptOnlyIn === null && getModuleScenarioText(code) === scenarioText,
     },
   };
 }

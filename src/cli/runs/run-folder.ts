@@ -1,21 +1,21 @@
 import { existsSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 
-import { POINTERS } from '../../report/path-word.ts';
+import { POINTERS } from '../../report/safe-file-name.ts';
 import {
-  digestOf,
-  runFolderOf,
-  RUNS,
+  hashJson,
+  getRunFolder,
+  RUNS_FOLDER,
   writeRunFiles,
   type RunRecord,
 } from '../../report/run-files.ts';
 import type { RunResult } from '../../scenario/run/run-result.ts';
 import { readTextFile } from '../../util/text/decode-text.ts';
-import { CODE_WORD } from '../inputs/code-word.ts';
+import { MODULE_ARGUMENT } from '../inputs/module-argument.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { readText } from '../inputs/find-scenarios.ts';
-import { modulesOf } from '../inputs/own-code.ts';
-import { resultKind } from '../inputs/result-file.ts';
+import { listScenarioModules } from '../inputs/user-code.ts';
+import { detectResultKind } from '../inputs/result-file.ts';
 
 /**
  * Writes the files of a run and returns their folder.
@@ -23,10 +23,10 @@ import { resultKind } from '../inputs/result-file.ts';
  */
 export function writeRunFolder(result: RunResult, scenarioText: string): string {
   try {
-    return writeRunFiles(result, scenarioText, modulesOf(result.scenario));
+    return writeRunFiles(result, scenarioText, listScenarioModules(result.scenario));
   } catch (error) {
     throw new CommandError(
-      `cannot write the run's files to ${runFolderOf(result)}: ${(error as Error).message}. ` +
+      `cannot write the run's files to ${getRunFolder(result)}: ${(error as Error).message}. ` +
         'Free some space or choose another working directory, or pass --no-files.',
       EXIT.internal,
     );
@@ -36,13 +36,15 @@ export function writeRunFolder(result: RunResult, scenarioText: string): string 
 /** Resolves `last`, `last-failed`, a folder or a `run.json` file to the run folder. */
 export function resolveRunFolder(arg: string): string {
   if (!POINTERS.some((name) => name === arg))
-    return resultKind(arg) === 'run record' ? dirname(arg) : arg;
+    return detectResultKind(arg) === 'run record' ? dirname(arg) : arg;
   try {
-    return readTextFile(join(RUNS, arg)).trim();
+    return readTextFile(join(RUNS_FOLDER, arg)).trim();
   } catch {
-    if (arg === 'last-failed' && existsSync(join(RUNS, 'last')))
-      throw new CommandError(`no run in ${RUNS} has failed: use \`last\` for the latest run`);
-    throw new CommandError(`there is no ${arg} run in ${RUNS}: run a scenario first`);
+    if (arg === 'last-failed' && existsSync(join(RUNS_FOLDER, 'last')))
+      throw new CommandError(
+        `no run in ${RUNS_FOLDER} has failed: use \`last\` for the latest run`,
+      );
+    throw new CommandError(`there is no ${arg} run in ${RUNS_FOLDER}: run a scenario first`);
   }
 }
 
@@ -51,12 +53,12 @@ export function resolveRunFolder(arg: string): string {
  * If the file is not there, as when the folder came from another machine, it is relative to the
  * working directory.
  */
-export function recordedPath(folder: string, file: string): string {
-  const whole = resolve(folder);
-  const at = whole.lastIndexOf(`${sep}${RUNS}${sep}`);
-  if (at < 0 || isAbsolute(file)) return file;
-  const inProject = join(whole.slice(0, at), file);
-  const [, code = inProject] = CODE_WORD.exec(inProject) ?? [];
+export function resolveRecordedPath(folder: string, file: string): string {
+  const absolute = resolve(folder);
+  const index = absolute.lastIndexOf(`${sep}${RUNS_FOLDER}${sep}`);
+  if (index < 0 || isAbsolute(file)) return file;
+  const inProject = join(absolute.slice(0, index), file);
+  const [, code = inProject] = MODULE_ARGUMENT.exec(inProject) ?? [];
   return existsSync(code) ? relative(process.cwd(), inProject) : file;
 }
 
@@ -84,11 +86,11 @@ export function readRunFolder(folder: string): RunFolder {
     record: {
       checkpoints: [],
       ...record,
-      scenarioFile: scenarioFile === null ? null : recordedPath(folder, scenarioFile),
+      scenarioFile: scenarioFile === null ? null : resolveRecordedPath(folder, scenarioFile),
     } as RunRecord,
     scheduleText,
     scheduleFile,
-    scheduleEdited: digestOf(parseJson(scheduleFile, scheduleText)) !== record.scheduleDigest,
+    scheduleEdited: hashJson(parseJson(scheduleFile, scheduleText)) !== record.scheduleDigest,
   };
 }
 

@@ -7,16 +7,16 @@ import { withProtocolFile } from '../../testing/modules/protocol-file.ts';
 import { writeAtomically } from '../../search/campaign/atomic-write.ts';
 import { markSelfContained } from '../../scenario/registry.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
-import { fileProblem } from '../io/file-error.ts';
+import { describeFileError } from '../io/file-error.ts';
 import { readText } from '../inputs/find-scenarios.ts';
-import { pathWord } from '../../report/path-word.ts';
+import { toSafeFileName } from '../../report/safe-file-name.ts';
 import { makeFolder } from '../../search/campaign/make-folder.ts';
-import { RESOLVED } from './service-files.ts';
+import { RESOLVED_FOLDER } from './service-files.ts';
 
 /** Writes a generated scenario and returns the file's path. */
 export function writeResolved(document: ScenarioDocument): string {
   const seed = (document.seed ?? '1').replaceAll(/[^\w.-]/g, '_').slice(0, 40);
-  const file = join(RESOLVED, `${pathWord(document.name)}-${seed}.yaml`);
+  const file = join(RESOLVED_FOLDER, `${toSafeFileName(document.name)}-${seed}.yaml`);
   writeScenarioFile(file, document, {});
   return file;
 }
@@ -27,7 +27,7 @@ export function writeScenarioFile(
   document: Partial<ScenarioDocument>,
   notes: ScenarioNotes,
 ): void {
-  writeWhole(file, writeScenario(withProtocolFile(document, file), notes));
+  writeOutputFile(file, writeScenario(withProtocolFile(document, file), notes));
   markSelfContained(resolve(file));
 }
 
@@ -35,7 +35,7 @@ export function writeScenarioFile(
  * Writes a file atomically.
  * @throws CommandError (exit code 70) that names the file.
  */
-export function writeWhole(file: string, text: string): void {
+export function writeOutputFile(file: string, text: string): void {
   try {
     makeFolder(dirname(file));
     if (file.startsWith('/dev/')) {
@@ -45,7 +45,7 @@ export function writeWhole(file: string, text: string): void {
     writeAtomically(file, text);
   } catch (error) {
     throw new CommandError(
-      `cannot write ${file}: ${fileProblem(file, error)}. Free some space or choose another path.`,
+      `cannot write ${file}: ${describeFileError(file, error)}. Free some space or choose another path.`,
       EXIT.internal,
     );
   }
@@ -58,7 +58,7 @@ const END = '<!-- strategies: end -->';
  * Replaces the text between the two markers in a file.
  * @throws CommandError if they are missing.
  */
-export function writeBetweenMarks(file: string, lines: readonly string[]): void {
+export function writeBetweenMarkers(file: string, lines: readonly string[]): void {
   const text = readText(file);
   const [begin, end] = [text.indexOf(BEGIN), text.indexOf(END)];
   if (begin < 0 || end < begin)
@@ -66,7 +66,7 @@ export function writeBetweenMarks(file: string, lines: readonly string[]): void 
       `${file}: add the lines ${BEGIN} and ${END} to mark where the table goes`,
     );
   const between = `${BEGIN}\n\n${lines.join('\n')}\n\n`;
-  writeWhole(file, `${text.slice(0, begin)}${between}${text.slice(end)}`);
+  writeOutputFile(file, `${text.slice(0, begin)}${between}${text.slice(end)}`);
 }
 
 /** Appends to the job summary of GitHub Actions. */
@@ -75,7 +75,7 @@ export function appendSummary(file: string, text: string): void {
     appendFileSync(file, text);
   } catch (error) {
     throw new CommandError(
-      `cannot write GITHUB_STEP_SUMMARY (${file}): ${fileProblem(file, error)}`,
+      `cannot write GITHUB_STEP_SUMMARY (${file}): ${describeFileError(file, error)}`,
       EXIT.internal,
     );
   }

@@ -5,7 +5,7 @@ import { CommandError } from '../io/exit-codes.ts';
  * Removes faults from a schedule.
  * @throws CommandError, naming `option`, if the schedule has no fault with one of the IDs.
  */
-export function scheduleWithout(
+export function omitFaults(
   schedule: readonly Fault[],
   without: readonly string[],
   option: string,

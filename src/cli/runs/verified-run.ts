@@ -5,9 +5,9 @@ import { recordRun, type RecordedRun } from '../../report/trace/recorded-run.ts'
 import type { RunResult } from '../../scenario/run/run-result.ts';
 import type { Checkpoint } from '../../sim/engine/trace.ts';
 import { readTextFile } from '../../util/text/decode-text.ts';
-import { notRecordedText } from './not-recorded.ts';
+import { describeHashMismatch } from './hash-mismatch.ts';
 import type { OpenedRun } from './open-run.ts';
-import { tell } from '../io/output.ts';
+import { printStderr } from '../io/output.ts';
 
 /** A rerun with a full trace. */
 export interface VerifiedRun {
@@ -23,22 +23,29 @@ export interface VerifiedRun {
  */
 export function recordVerified(opened: OpenedRun): VerifiedRun {
   const run = recordRun(opened.scenario, { seed: opened.seed, schedule: opened.schedule });
-  return { run, verified: isRecorded(opened, run.result) };
+  return { run, verified: matchesRecording(opened, run.result) };
 }
 
 /**
  * Returns true if the result matches the recording, and otherwise reports the mismatch on stderr.
  */
-export function isRecorded(opened: OpenedRun, result: RunResult): boolean {
+export function matchesRecording(opened: OpenedRun, result: RunResult): boolean {
   const same = opened.hash === null || opened.hash === result.hash;
-  if (!same) tell(notRecordedText(opened, result, partingText(opened.checkpoints, result)));
-  else if (opened.folder !== null && opened.hash !== null) noteHistory(opened.folder, result);
+  if (!same)
+    printStderr(
+      describeHashMismatch(opened, result, describeDivergenceRange(opened.checkpoints, result)),
+    );
+  else if (opened.folder !== null && opened.hash !== null)
+    warnIfHistoryDiffers(opened.folder, result);
   return same;
 }
 
-function partingText(recorded: readonly Checkpoint[], { checkpoints, events }: RunResult): string {
-  const parts = checkpoints.findIndex(({ hash }, index) => recorded[index]?.hash !== hash);
-  const equal = parts < 0 ? Math.min(checkpoints.length, recorded.length) : parts;
+function describeDivergenceRange(
+  recorded: readonly Checkpoint[],
+  { checkpoints, events }: RunResult,
+): string {
+  const firstMismatch = checkpoints.findIndex(({ hash }, index) => recorded[index]?.hash !== hash);
+  const equal = firstMismatch < 0 ? Math.min(checkpoints.length, recorded.length) : firstMismatch;
   const until = equal === 0 ? 0 : checkpoints[equal - 1]!.event;
   const next = Math.min(checkpoints[equal]?.event ?? events, recorded[equal]?.event ?? events);
   return until === 0
@@ -47,15 +54,15 @@ function partingText(recorded: readonly Checkpoint[], { checkpoints, events }: R
 }
 
 /** Warns if the folder's history file is missing or differs from the history of the rerun. */
-function noteHistory(folder: string, { history }: RunResult): void {
+function warnIfHistoryDiffers(folder: string, { history }: RunResult): void {
   const file = join(folder, 'history.jsonl');
   let text: string;
   try {
     text = readTextFile(file);
   } catch {
-    tell(`note: ${file} is missing; the history was regenerated from the run`);
+    printStderr(`note: ${file} is missing; the history was regenerated from the run`);
     return;
   }
   if (text !== writeJsonl(history))
-    tell(`note: ${file} was truncated or edited after the run; the history was regenerated`);
+    printStderr(`note: ${file} was truncated or edited after the run; the history was regenerated`);
 }

@@ -1,40 +1,40 @@
-import { nothingFound } from '../../search/documents/scenario-names.ts';
+import { describeNotFound } from '../../search/documents/scenario-names.ts';
 import { wrap } from '../../report/text/format.ts';
 import { ScenarioError } from '../../scenario/spec/scenario-error.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import {
-  allScenarios,
+  listAllScenarios,
   loadScenario,
-  scenariosNamed,
+  matchScenarios,
   type ScenarioEntry,
 } from '../inputs/find-scenarios.ts';
-import { print, printLines, stdoutWidth } from '../io/output.ts';
+import { print, printLines, getStdoutWidth } from '../io/output.ts';
 import { alignLeft, measureWidest } from '../../util/text/table.ts';
-import { ScenarioIndex, type Described } from './scenario-index.ts';
+import { ScenarioIndex, type ScenarioDescription } from './scenario-index.ts';
 import { ScenarioSearch } from './search-scenarios.ts';
 
-interface Listed extends Described {
+interface ListedScenario extends ScenarioDescription {
   readonly file: string;
 }
 
 /** The assumed height when stdout is not a terminal. */
-const USUAL_ROWS = 24;
+const DEFAULT_ROWS = 24;
 /** Rows reserved for the "and N more" line and the prompt. */
-const ROWS_BELOW = 2;
+const RESERVED_ROWS = 2;
 /** Minimum width of the title column. */
-const MIN_TITLE = 24;
+const MIN_TITLE_WIDTH = 24;
 
 /**
  * Lists all scenarios, or those whose names match the pattern. If no name matches, the pattern is
  * used as a search query.
  */
 export function listScenarios(pattern: string | undefined, json: boolean): void {
-  const all = allScenarios();
-  const named = pattern === undefined ? all : scenariosNamed(pattern, all);
+  const all = listAllScenarios();
+  const named = pattern === undefined ? all : matchScenarios(pattern, all);
   const isSearch = pattern !== undefined && named.length === 0;
   const index = new ScenarioIndex();
-  const describe = (entry: ScenarioEntry): Listed => listedOf(entry, index);
-  const listed = isSearch ? foundBy(pattern, all.map(describe)) : named.map(describe);
+  const describe = (entry: ScenarioEntry): ListedScenario => describeScenario(entry, index);
+  const listed = isSearch ? searchScenarios(pattern, all.map(describe)) : named.map(describe);
   if (listed.length === 0) throw new CommandError('no scenarios found', EXIT.nothingSelected);
   if (json) {
     const scenarios = listed.map(
@@ -43,18 +43,22 @@ export function listScenarios(pattern: string | undefined, json: boolean): void 
       },
     );
     print(JSON.stringify({ scenarios }, null, 2));
-  } else if (isSearch) printLines(screenful(listed, stdoutWidth(undefined), screenRows()));
-  else printLines(rowsOf(listed, Infinity, Infinity).flat());
+  } else if (isSearch)
+    printLines(formatScreenful(listed, getStdoutWidth(undefined), getScreenRows()));
+  else printLines(formatRows(listed, Infinity, Infinity).flat());
 }
 
-function foundBy(question: string, all: readonly Listed[]): Listed[] {
+function searchScenarios(query: string, all: readonly ListedScenario[]): ListedScenario[] {
   const search = new ScenarioSearch(all);
-  const found = search.find(question);
+  const found = search.find(query);
   if (found.length > 0) return found;
-  throw new CommandError(nothingFound(question, search.words(question)), EXIT.nothingSelected);
+  throw new CommandError(describeNotFound(query, search.words(query)), EXIT.nothingSelected);
 }
 
-function listedOf({ file, qualifiedName: name }: ScenarioEntry, index: ScenarioIndex): Listed {
+function describeScenario(
+  { file, qualifiedName: name }: ScenarioEntry,
+  index: ScenarioIndex,
+): ListedScenario {
   const known = index.find(file);
   if (known !== undefined) return { ...known, name, file };
   try {
@@ -68,17 +72,21 @@ function listedOf({ file, qualifiedName: name }: ScenarioEntry, index: ScenarioI
   }
 }
 
-function screenRows(): number {
-  return process.stdout.isTTY ? process.stdout.rows : USUAL_ROWS;
+function getScreenRows(): number {
+  return process.stdout.isTTY ? process.stdout.rows : DEFAULT_ROWS;
 }
 
 /** Formats as many scenarios as fit on the screen, followed by a count of the rest. */
-export function screenful(listed: readonly Listed[], columns: number, rows: number): string[] {
-  const room = Math.max(1, rows - ROWS_BELOW);
+export function formatScreenful(
+  listed: readonly ListedScenario[],
+  columns: number,
+  rows: number,
+): string[] {
+  const availableRows = Math.max(1, rows - RESERVED_ROWS);
   const shown: string[] = [];
   let count = 0;
-  for (const lines of rowsOf(listed.slice(0, room), columns, 1)) {
-    if (count > 0 && shown.length + lines.length > room) break;
+  for (const lines of formatRows(listed.slice(0, availableRows), columns, 1)) {
+    if (count > 0 && shown.length + lines.length > availableRows) break;
     shown.push(...lines);
     count += 1;
   }
@@ -89,16 +97,20 @@ export function screenful(listed: readonly Listed[], columns: number, rows: numb
 }
 
 /** Formats each scenario as its name and its word-wrapped title. */
-function rowsOf(listed: readonly Listed[], columns: number, maxViolated: number): string[][] {
+function formatRows(
+  listed: readonly ListedScenario[],
+  columns: number,
+  maxViolated: number,
+): string[][] {
   const width = measureWidest(listed.map(({ name }) => name)) + 2;
   return listed.map(({ name, title, declaredViolated }) => {
-    const text = `${title}${violatedNote(declaredViolated, maxViolated)}`;
-    const [first = '', ...rest] = wrap(text, Math.max(MIN_TITLE, columns - width), '');
+    const text = `${title}${formatViolatedNote(declaredViolated, maxViolated)}`;
+    const [first = '', ...rest] = wrap(text, Math.max(MIN_TITLE_WIDTH, columns - width), '');
     return [alignLeft(name, width) + first, ...rest.map((line) => ' '.repeat(width) + line)];
   });
 }
 
-function violatedNote(names: readonly string[], max: number): string {
+function formatViolatedNote(names: readonly string[], max: number): string {
   if (names.length === 0) return '';
   const more = names.length > max ? ` and ${names.length - max} more` : '';
   return `  [violates ${names.slice(0, max).join(', ')}${more}]`;

@@ -25,7 +25,7 @@ export interface PresetGroup {
   readonly presets: readonly Preset[];
 }
 
-const noted = (notes: Readonly<Record<string, PresetNote>>): Preset[] =>
+const toPresets = (notes: Readonly<Record<string, PresetNote>>): Preset[] =>
   Object.entries(notes).map(([name, note]) => ({ name, ...note }));
 
 /** Every preset and simulated server, for `list --presets` and docs/reference/presets.md. */
@@ -44,22 +44,22 @@ export const PRESET_GROUPS: readonly PresetGroup[] = [
   {
     title: 'Circuit breakers',
     where: '`breaker:` in `protocol: tiers` or in a `gateway`',
-    presets: noted(BREAKER_NOTES),
+    presets: toPresets(BREAKER_NOTES),
   },
   {
     title: 'Load balancers with outlier ejection',
     where: '`ejection:` in `protocol: tiers` or in a `gateway`',
-    presets: noted(EJECTION_NOTES),
+    presets: toPresets(EJECTION_NOTES),
   },
   {
     title: 'Caches',
     where: '`cache: { like: spring }` in `protocol: tiers`',
-    presets: noted(CACHE_NOTES),
+    presets: toPresets(CACHE_NOTES),
   },
   {
     title: 'Queue redelivery policies',
     where: '`redelivery:` in `protocol: tiers`',
-    presets: noted(REDELIVERY_NOTES),
+    presets: toPresets(REDELIVERY_NOTES),
   },
   {
     title: 'Protocols that model a product',

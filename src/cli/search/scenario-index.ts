@@ -5,7 +5,7 @@ import { packagePath } from '../../util/package-paths.ts';
 import type { Searchable } from './search-scenarios.ts';
 
 /** The fields of a scenario that `list` prints. */
-export interface Described extends Searchable {
+export interface ScenarioDescription extends Searchable {
   readonly declaredViolated: readonly string[];
 }
 
@@ -19,16 +19,16 @@ const FILE = packagePath('dist/scenarios.json');
  * Descriptions of the bundled scenarios, keyed by content hash so that an edited file is not found.
  */
 export class ScenarioIndex {
-  readonly #known: Readonly<Record<string, Described>>;
+  readonly #known: Readonly<Record<string, ScenarioDescription>>;
 
   constructor() {
     this.#known = existsSync(FILE)
-      ? (JSON.parse(readFileSync(FILE, 'utf8')) as Record<string, Described>)
+      ? (JSON.parse(readFileSync(FILE, 'utf8')) as Record<string, ScenarioDescription>)
       : {};
   }
 
   /** Returns undefined for `module:name`, which is not a path on disk. */
-  find(file: string): Described | undefined {
+  find(file: string): ScenarioDescription | undefined {
     if (!existsSync(file)) return undefined;
     const content = createHash('sha256').update(readFileSync(file)).digest('hex');
     return this.#known[content];

@@ -2,7 +2,7 @@ import { defineProtocol } from '../../protocols/kit/define-protocol.ts';
 import { compileScenario } from '../../scenario/compile/compile.ts';
 import { runScenario } from '../../scenario/run/run.ts';
 import type { Message, NodeEnv, NodeProgram } from '../../sim/engine/env.ts';
-import { latencySampler } from '../../sim/network/latency.ts';
+import { createLatencySampler } from '../../sim/network/latency.ts';
 import type { TheoryCheck } from './theory-check.ts';
 
 const ARRIVALS = 12_000;
@@ -10,16 +10,16 @@ const ARRIVALS = 12_000;
 const WARM_UP = 1_000;
 const MEAN_GAP_US = 1_250;
 
-interface Asked extends Message {
+interface TimedRequest extends Message {
   readonly sentUs: number;
 }
 
 /** A server that sends itself 800 Poisson requests per second and records each response time. */
-class Asking implements NodeProgram {
+class SelfLoadingServer implements NodeProgram {
   readonly sojournsUs: number[] = [];
   readonly #env: NodeEnv;
-  readonly #gap = latencySampler({ kind: 'exponential', minUs: 0, meanUs: MEAN_GAP_US });
-  #asked = 0;
+  readonly #gap = createLatencySampler({ kind: 'exponential', minUs: 0, meanUs: MEAN_GAP_US });
+  #sent = 0;
 
   constructor(env: NodeEnv) {
     this.#env = env;
@@ -31,21 +31,21 @@ class Asking implements NodeProgram {
 
   onTimer(): void {
     const env = this.#env;
-    const message: Asked = { type: 'Ask', sentUs: env.wallUs() };
+    const message: TimedRequest = { type: 'Ask', sentUs: env.wallUs() };
     env.send(env.id, message);
-    this.#asked += 1;
-    if (this.#asked < ARRIVALS) this.onStart();
+    this.#sent += 1;
+    if (this.#sent < ARRIVALS) this.onStart();
   }
 
   onMessage(_from: number, message: Message): void {
-    this.sojournsUs.push(this.#env.wallUs() - (message as Asked).sentUs);
+    this.sojournsUs.push(this.#env.wallUs() - (message as TimedRequest).sentUs);
   }
 }
 
 const asking = defineProtocol({
   name: 'asking',
   nodes: {
-    createServer: ({ env }) => new Asking(env),
+    createServer: ({ env }) => new SelfLoadingServer(env),
     createClient: () => ({ perform: () => undefined }),
   },
   workload: { operations: [] },
@@ -63,17 +63,17 @@ function sojournsUs(capacity: string, seed: string): readonly number[] {
     `capacity: ${capacity}`,
   ].join('\n');
   const { world } = runScenario(compileScenario(file, 'asking.yaml', { asking }), { seed });
-  return (world.simulation.hosts[0]!.program as Asking).sojournsUs;
+  return (world.simulation.hosts[0]!.program as SelfLoadingServer).sojournsUs;
 }
 
-const meanMs =
+const measureMeanMs =
   (capacity: string) =>
   (seed: string): number => {
     const all = sojournsUs(capacity, seed).slice(WARM_UP);
     return all.reduce((sum, us) => sum + us, 0) / all.length / 1_000;
   };
 
-const lostShare =
+const measureLossRate =
   (capacity: string) =>
   (seed: string): number =>
     1 - sojournsUs(capacity, seed).length / ARRIVALS;
@@ -85,34 +85,34 @@ export const QUEUE_CHECKS: readonly TheoryCheck[] = [
     unit: 'ms',
     theory: 5,
     formula: '1 / (μ - λ)',
-    measure: meanMs('{ service: { exponential: { mean: 1ms } } }'),
+    measure: measureMeanMs('{ service: { exponential: { mean: 1ms } } }'),
   },
   {
     what: 'M/D/1 at 80% utilization: mean response time',
     unit: 'ms',
     theory: 3,
     formula: '1/μ + ρ / (2μ (1 - ρ))',
-    measure: meanMs('{ service: 1ms }'),
+    measure: measureMeanMs('{ service: 1ms }'),
   },
   {
     what: 'M/M/4 at 80% utilization: mean response time',
     unit: 'ms',
     theory: 4 + 0.5964 * 5,
     formula: '1/μ + C(4, 3.2) / (4μ - λ), Erlang C',
-    measure: meanMs('{ slots: 4, service: { exponential: { mean: 4ms } } }'),
+    measure: measureMeanMs('{ slots: 4, service: { exponential: { mean: 4ms } } }'),
   },
   {
     what: 'M/M/1/10 at 80% utilization: fraction of requests rejected',
     unit: 'share',
     theory: 0.02349,
     formula: '(1 - ρ) ρ^10 / (1 - ρ^11)',
-    measure: lostShare('{ service: { exponential: { mean: 1ms } }, queue: 9 }'),
+    measure: measureLossRate('{ service: { exponential: { mean: 1ms } }, queue: 9 }'),
   },
   {
     what: 'M/M/10/10 with an offered load of 8: fraction of requests rejected',
     unit: 'share',
     theory: 0.1217,
     formula: 'B(10, 8), Erlang B',
-    measure: lostShare('{ slots: 10, service: { exponential: { mean: 10ms } }, queue: 0 }'),
+    measure: measureLossRate('{ slots: 10, service: { exponential: { mean: 10ms } }, queue: 0 }'),
   },
 ];

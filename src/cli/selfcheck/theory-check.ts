@@ -20,16 +20,16 @@ export interface CheckedTheory extends TheoryCheck {
   readonly holds: boolean;
 }
 
-const THREE = 3;
-const ALWAYS_ALLOWED = 0.01;
+const MAX_STANDARD_ERRORS = 3;
+const MIN_TOLERANCE = 0.01;
 
 /** Takes `samples` measurements with different seeds and compares their mean with theory. */
 export function checkTheory(check: TheoryCheck, samples: number): CheckedTheory {
-  const values = Array.from({ length: samples }, (_, at) => check.measure(`theory-${at}`));
+  const values = Array.from({ length: samples }, (_, index) => check.measure(`theory-${index}`));
   const measured = mean(values);
   const variance = mean(values.map((value) => (value - measured) ** 2));
   const standardError = Math.sqrt(variance / (samples - 1));
-  const allowed = Math.max(THREE * standardError, check.theory * ALWAYS_ALLOWED);
+  const allowed = Math.max(MAX_STANDARD_ERRORS * standardError, check.theory * MIN_TOLERANCE);
   const holds = Math.abs(measured - check.theory) <= allowed;
   return { ...check, measured, standardError, holds };
 }

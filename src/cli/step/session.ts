@@ -1,7 +1,7 @@
 import { createInterface, type Interface } from 'node:readline';
 
 import { EXIT } from '../io/exit-codes.ts';
-import { isStdoutClosed, print, printLines, tell } from '../io/output.ts';
+import { isStdoutClosed, print, printLines, printStderr } from '../io/output.ts';
 import { COMMAND_NAMES, runLine } from './commands.ts';
 import type { Stepper } from './stepper.ts';
 
@@ -14,12 +14,12 @@ const INTERRUPTED = 130;
  * output, so that it reads like a session. If one of them fails, the exit code is 64.
  */
 export async function runSession(stepper: Stepper): Promise<number> {
-  const atTerminal = process.stdin.isTTY && process.stdout.isTTY;
-  print(`${stepper.where()}   (type help for the commands)`);
-  return atTerminal ? atPrompt(stepper) : fromPipe(stepper);
+  const isTerminal = process.stdin.isTTY && process.stdout.isTTY;
+  print(`${stepper.formatPosition()}   (type help for the commands)`);
+  return isTerminal ? runInteractively(stepper) : runFromPipe(stepper);
 }
 
-async function atPrompt(stepper: Stepper): Promise<number> {
+async function runInteractively(stepper: Stepper): Promise<number> {
   const terminal = createInterface({
     input: process.stdin,
     output: process.stdout,
@@ -37,21 +37,21 @@ async function atPrompt(stepper: Stepper): Promise<number> {
     const text = line.trim() === '' ? last : line.trim();
     if (isQuit(text)) break;
     last = text;
-    obey(stepper, text);
+    execute(stepper, text);
     terminal.prompt();
   }
   terminal.close();
   return code;
 }
 
-async function fromPipe(stepper: Stepper): Promise<number> {
+async function runFromPipe(stepper: Stepper): Promise<number> {
   let code: number = EXIT.ok;
   for await (const line of lines(createInterface({ input: process.stdin }))) {
     const text = line.trim();
     if (text === '' || text.startsWith('#')) continue;
     print(`${PROMPT}${text}`);
     if (isQuit(text) || isStdoutClosed()) break;
-    if (!obey(stepper, text)) code = EXIT.usage;
+    if (!execute(stepper, text)) code = EXIT.usage;
   }
   return code;
 }
@@ -65,15 +65,15 @@ function isQuit(text: string): boolean {
 }
 
 /** Returns false if the command failed. */
-function obey(stepper: Stepper, text: string): boolean {
+function execute(stepper: Stepper, text: string): boolean {
   try {
     printLines(runLine(stepper, text));
-    print(stepper.where());
+    print(stepper.formatPosition());
     return true;
   } catch (error) {
     const { name, message } = error as Error;
     if (!['StepError', 'PlaceError', 'CommandError'].includes(name)) throw error;
-    tell(`error: ${message}`);
+    printStderr(`error: ${message}`);
     return false;
   }
 }

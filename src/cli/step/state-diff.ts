@@ -4,17 +4,21 @@ import type { PlainData } from '../../protocols/kit/program-data.ts';
 type Leaves = ReadonlyMap<string, string>;
 
 /** Flattens data into leaves by path. A short array or object counts as one leaf. */
-export function leavesOf(data: PlainData): Leaves {
+export function flatten(data: PlainData): Leaves {
   const leaves = new Map<string, string>();
   collect(data, '', leaves);
   return leaves;
 }
 
-const SHORT = 60;
+const MAX_LEAF_LENGTH = 60;
 
 function collect(data: PlainData, path: string, leaves: Map<string, string>): void {
   const text = JSON.stringify(data);
-  if (data === null || typeof data !== 'object' || (text.length <= SHORT && path !== '')) {
+  if (
+    data === null ||
+    typeof data !== 'object' ||
+    (text.length <= MAX_LEAF_LENGTH && path !== '')
+  ) {
     leaves.set(path === '' ? '(state)' : path, text);
     return;
   }
@@ -23,8 +27,8 @@ function collect(data: PlainData, path: string, leaves: Map<string, string>): vo
 }
 
 /** Lists the changed leaves as `- path: old` and `+ path: new` lines. */
-export function stateDiff(before: PlainData, after: PlainData): string[] {
-  const [old, now] = [leavesOf(before), leavesOf(after)];
+export function diffStates(before: PlainData, after: PlainData): string[] {
+  const [old, now] = [flatten(before), flatten(after)];
   const lines: string[] = [];
   for (const path of new Set([...old.keys(), ...now.keys()])) {
     const [was, is] = [old.get(path), now.get(path)];

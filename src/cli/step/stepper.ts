@@ -1,20 +1,20 @@
 import { diffRuns } from '../../report/diff/run-diff.ts';
 import { describeFault } from '../../report/text/describe-fault.ts';
 import { describeRow } from '../../report/text/describe-row.ts';
-import { grouped, visible } from '../../report/text/format.ts';
-import { eventLines, type ShowOptions } from '../../report/show/show-lines.ts';
-import { whyLines } from '../../report/show/why-lines.ts';
+import { formatNumber, visible } from '../../report/text/format.ts';
+import { formatEvent, type ShowOptions } from '../../report/show/show-lines.ts';
+import { formatCausalChain } from '../../report/show/why-lines.ts';
 import { Causes } from '../../report/trace/causes.ts';
-import { spansOf } from '../../report/trace/fault-spans.ts';
-import { operationRows } from '../../report/trace/operation-rows.ts';
-import { rowOfPlace } from '../../report/trace/place.ts';
+import { collectSpans } from '../../report/trace/fault-spans.ts';
+import { findOperationRows } from '../../report/trace/operation-rows.ts';
+import { findPositionRow } from '../../report/trace/position.ts';
 import { recordRun, type RecordedRun } from '../../report/trace/recorded-run.ts';
-import { violationRow } from '../../report/trace/violation-row.ts';
-import { whyOf } from '../../report/trace/why.ts';
+import { findViolationRow } from '../../report/trace/violation-row.ts';
+import { traceCausalChain } from '../../report/trace/causal-chain.ts';
 import * as Kind from '../../sim/engine/event-kind.ts';
-import { scheduleWithout } from '../runs/schedule-without.ts';
+import { omitFaults } from '../runs/schedule-without.ts';
 import { inspectNode } from './inspect-node.ts';
-import { leavesOf, stateDiff } from './state-diff.ts';
+import { flatten, diffStates } from './state-diff.ts';
 import { displayName } from '../../util/aliases.ts';
 import { formatVerdict } from '../../report/text/verdict-text.ts';
 
@@ -34,7 +34,7 @@ export class Stepper {
   #event = 0;
   #causes: Causes;
   /** The run and position before each what-if, for `undo`. */
-  readonly #before: { readonly run: RecordedRun; readonly event: number }[] = [];
+  readonly #undoStack: { readonly run: RecordedRun; readonly event: number }[] = [];
   readonly #options: ShowOptions;
 
   constructor(run: RecordedRun, options: ShowOptions) {
@@ -49,12 +49,13 @@ export class Stepper {
   }
 
   /** Formats the position, such as `event 12 of 887, 0.163 s`. */
-  where(): string {
+  formatPosition(): string {
     const { result } = this.#run;
     const row = this.#event === 0 ? null : result.trace.row(result.trace.firstRowOf(this.#event));
     const time = ((row?.timeUs ?? 0) / 1_000_000).toFixed(6);
-    const without = this.#before.length === 0 ? '' : `   (what-if, depth ${this.#before.length})`;
-    return `event ${grouped(this.#event)} of ${grouped(result.events)}, ${time} s${without}`;
+    const without =
+      this.#undoStack.length === 0 ? '' : `   (what-if, depth ${this.#undoStack.length})`;
+    return `event ${formatNumber(this.#event)} of ${formatNumber(result.events)}, ${time} s${without}`;
   }
 
   *step(count: number): Generator<string> {
@@ -75,13 +76,13 @@ export class Stepper {
 
   /** Renders the current event. */
   *show(): Generator<string> {
-    if (this.#event > 0) yield* eventLines(this.#run, this.#event, this.#options);
+    if (this.#event > 0) yield* formatEvent(this.#run, this.#event, this.#options);
     else yield 'before the first event';
   }
 
   *goto(place: string): Generator<string> {
     const { trace } = this.#run.result;
-    this.#event = place === '0' ? 0 : trace.row(rowOfPlace(this.#run, place)).event;
+    this.#event = place === '0' ? 0 : trace.row(findPositionRow(this.#run, place)).event;
     yield* this.show();
   }
 
@@ -92,7 +93,7 @@ export class Stepper {
 
   /** Moves to the node's next event. */
   node(name: string): Generator<string> {
-    const node = this.#nodeNamed(name);
+    const node = this.#findNode(name);
     return this.#next(
       `event of ${name}`,
       (row) => row.node === node && row.kind < Kind.FIRST_INNER_KIND,
@@ -102,7 +103,7 @@ export class Stepper {
   /** Moves to the next role change of the named server, or of any server. */
   *state(name: string | undefined): Generator<string> {
     const { names, states } = this.#run;
-    const nodes = name === undefined ? names.keys() : [this.#nodeNamed(name)];
+    const nodes = name === undefined ? names.keys() : [this.#findNode(name)];
     const next = [...nodes].flatMap((node) =>
       states
         .changesOf(node)
@@ -129,12 +130,12 @@ export class Stepper {
       );
     return this.#next(
       `event of operation #${number}`,
-      (_, index) => this.#causes.operationOf(index) === number,
+      (_, index) => this.#causes.findOperation(index) === number,
     );
   }
 
   *violation(): Generator<string> {
-    const row = violationRow(this.#run);
+    const row = findViolationRow(this.#run);
     if (row < 0) throw new StepError('this run has no violation at a specific event');
     const { event } = this.#run.result.trace.row(row);
     if (event <= this.#event) yield `(going back to the violation at event ${event})`;
@@ -162,23 +163,23 @@ export class Stepper {
    */
   *inspect(name: string | undefined, full: boolean): Generator<string> {
     if (this.#event === 0) throw new StepError('no event has run yet: use step first');
-    const node = name === undefined ? this.#actingNode() : this.#nodeNamed(name);
+    const node = name === undefined ? this.#getCurrentNode() : this.#findNode(name);
     const { names, states } = this.#run;
     const { before, after, status } = inspectNode(this.#run, node, this.#event);
     const line = states.at(node, this.#event)?.text;
     yield `${names[node]!} (${status})${line === undefined ? '' : `: ${visible(line)}`}`;
     const lines = full
-      ? [...leavesOf(after)].map(([path, value]) => `  ${path}: ${value}`)
-      : stateDiff(before, after).map((text) => `  ${text}`);
+      ? [...flatten(after)].map(([path, value]) => `  ${path}: ${value}`)
+      : diffStates(before, after).map((text) => `  ${text}`);
     if (lines.length === 0)
       yield '  (this event did not change the node; `inspect NODE full` shows its state)';
     const shown = full ? lines : lines.slice(0, MAX_CHANGES);
     for (const text of shown) yield visible(text);
     if (shown.length < lines.length)
-      yield `  (and ${grouped(lines.length - shown.length)} more; \`inspect NODE full\` shows the whole state)`;
+      yield `  (and ${formatNumber(lines.length - shown.length)} more; \`inspect NODE full\` shows the whole state)`;
   }
 
-  #actingNode(): number {
+  #getCurrentNode(): number {
     const { trace } = this.#run.result;
     const { node } = trace.row(trace.firstRowOf(this.#event));
     if (node < 0) throw new StepError('this event does not belong to a node: pass a node name');
@@ -189,8 +190,9 @@ export class Stepper {
     const { trace } = this.#run.result;
     if (this.#event === 0 && place === undefined)
       throw new StepError('no event has run yet: use step first');
-    const row = place === undefined ? trace.firstRowOf(this.#event) : rowOfPlace(this.#run, place);
-    yield* whyLines(this.#run, whyOf(this.#run, row), this.#options);
+    const row =
+      place === undefined ? trace.firstRowOf(this.#event) : findPositionRow(this.#run, place);
+    yield* formatCausalChain(this.#run, traceCausalChain(this.#run, row), this.#options);
   }
 
   *around(count: number): Generator<string> {
@@ -200,11 +202,11 @@ export class Stepper {
       event <= Math.min(events, this.#event + count);
       event += 1
     )
-      yield* eventLines(this.#run, event, this.#options);
+      yield* formatEvent(this.#run, event, this.#options);
   }
 
   *faults(): Generator<string> {
-    const spans = spansOf(this.#run).faults;
+    const spans = collectSpans(this.#run).faults;
     for (const fault of this.#run.result.schedule) {
       const span = spans.find((one) => one.fault.id === fault.id);
       const when =
@@ -218,13 +220,13 @@ export class Stepper {
 
   *operations(): Generator<string> {
     const { trace } = this.#run.result;
-    for (const [index, { invokeRow, completeRow }] of operationRows(trace).entries()) {
-      const [asked, learned] = [invokeRow, completeRow].map((row) =>
+    for (const [index, { invokeRow, completeRow }] of findOperationRows(trace).entries()) {
+      const [invoked, completed] = [invokeRow, completeRow].map((row) =>
         row < 0 ? null : trace.row(row),
       );
-      const words = describeRow(learned ?? asked!, this.#run.names).trim();
-      const until = learned === null || learned === undefined ? '...' : String(learned.event);
-      yield `  #${index}  events ${asked!.event} to ${until}  ${visible(words)}`;
+      const description = describeRow(completed ?? invoked!, this.#run.names).trim();
+      const until = completed === null || completed === undefined ? '...' : String(completed.event);
+      yield `  #${index}  events ${invoked!.event} to ${until}  ${visible(description)}`;
     }
   }
 
@@ -240,7 +242,7 @@ export class Stepper {
     const { scenario, seed, schedule } = this.#run.result;
     const other = recordRun(scenario, {
       seed,
-      schedule: scheduleWithout(schedule, without, 'what-if'),
+      schedule: omitFaults(schedule, without, 'what-if'),
     });
     const diff = diffRuns(this.#run, other);
     if (diff === null) {
@@ -248,12 +250,12 @@ export class Stepper {
       return;
     }
     const { equalEvents, first, firstActing, verdicts } = diff;
-    this.#before.push({ run: this.#run, event: this.#event });
+    this.#undoStack.push({ run: this.#run, event: this.#event });
     const stays = this.#event <= equalEvents;
-    yield `Without ${without.join(', ')}, the run is the same up to event ${grouped(equalEvents)}. Then:`;
-    const at = firstActing ?? first;
-    yield `  before: ${this.#rowWords(this.#run, at.a)}`;
-    yield `  now:    ${this.#rowWords(other, at.b)}`;
+    yield `Without ${without.join(', ')}, the run is the same up to event ${formatNumber(equalEvents)}. Then:`;
+    const difference = firstActing ?? first;
+    yield `  before: ${this.#describeRow(this.#run, difference.a)}`;
+    yield `  now:    ${this.#describeRow(other, difference.b)}`;
     for (const { property, a, b } of verdicts)
       yield `  ${displayName(property)}: ${formatVerdict(a)} before, ${formatVerdict(b)} now`;
     if (!stays) this.#event = Math.min(equalEvents + 1, other.result.events);
@@ -264,7 +266,7 @@ export class Stepper {
     yield* this.show();
   }
 
-  #rowWords({ result, names }: RecordedRun, index: number): string {
+  #describeRow({ result, names }: RecordedRun, index: number): string {
     if (index < 0) return 'the run had ended';
     const row = result.trace.row(index);
     return `event ${row.event}  ${visible(describeRow(row, names).trim())}`;
@@ -272,7 +274,7 @@ export class Stepper {
 
   /** Returns to the run before the last what-if. */
   *undo(): Generator<string> {
-    const last = this.#before.pop();
+    const last = this.#undoStack.pop();
     if (last === undefined) throw new StepError('there is no what-if to undo');
     this.#event = last.event;
     this.#enter(last.run);
@@ -284,7 +286,7 @@ export class Stepper {
     this.#causes = new Causes(run);
   }
 
-  #nodeNamed(name: string): number {
+  #findNode(name: string): number {
     const node = this.#run.names.indexOf(name);
     if (node < 0)
       throw new StepError(`unknown node ${name}: expected one of ${this.#run.names.join(', ')}`);

@@ -1,8 +1,8 @@
 import type { Buffer } from 'node:buffer';
-import { beginsAsTable } from './csv/csv-rows.ts';
+import { startsWithCsvHeader } from './csv/csv-rows.ts';
 import { HistoryError } from '../history-error.ts';
 import { JsonElements, type JsonElement } from './json/json-elements.ts';
-import { withLowerNames } from './json/json-event.ts';
+import { lowerCaseKeys } from './json/json-event.ts';
 import { JsonParser } from './json/json-parser.ts';
 import { isTimedOperation } from './timed-operation.ts';
 
@@ -48,10 +48,10 @@ export function detectFormat(head: Buffer, file: string | undefined): HistoryFor
   const start = text.replace(BEFORE, '');
   if (start === '') return 'jsonl';
   const json = text.replace(BEFORE_JSON, '');
-  if (JSON_START.test(json)) return jsonFormat(json);
+  if (JSON_START.test(json)) return detectJsonFormat(json);
   if (/^\{\s*:/.test(start)) return isKeyValueLog(start) ? 'kv' : 'edn';
   if (/^[[({#]/.test(start)) return 'edn';
-  if (beginsAsTable(text)) return 'porcupine-json';
+  if (startsWithCsvHeader(text)) return 'porcupine-json';
   if (LOG_LINE.test(start) || TEXT_LINE.test(start)) return 'jepsen-text';
   throw new HistoryError(
     { file, line: 1, column: 1 },
@@ -61,12 +61,12 @@ export function detectFormat(head: Buffer, file: string | undefined): HistoryFor
   );
 }
 
-function jsonFormat(start: string): HistoryFormat {
-  const first = firstElement(start);
+function detectJsonFormat(start: string): HistoryFormat {
+  const first = findFirstElement(start);
   if (/^\{\s*"operations"/.test(start) && !/"process"/.test(first?.text ?? ''))
     return 'porcupine-json';
   if (/"(?:Call|Return|ClientId)"\s*:/i.test(first?.text ?? start)) return 'porcupine-json';
-  if (first !== undefined && holdsOperation(first.text)) return 'porcupine-json';
+  if (first !== undefined && isWholeOperation(first.text)) return 'porcupine-json';
   // The format is JSON Lines if the first object fits on the first line.
   const isLine = start.startsWith('{') && first?.line === 1 && first.column === 1;
   const lines = first === undefined ? start.trimEnd() : first.text;
@@ -79,16 +79,16 @@ function jsonFormat(start: string): HistoryFormat {
  * Whether a JSON object is a whole operation with start and end times, as opposed to a single
  * event.
  */
-function holdsOperation(text: string): boolean {
+function isWholeOperation(text: string): boolean {
   try {
     const fields = new JsonParser(text, undefined, 1).parse();
-    return isTimedOperation(withLowerNames(fields as Readonly<Record<string, unknown>>));
+    return isTimedOperation(lowerCaseKeys(fields as Readonly<Record<string, unknown>>));
   } catch {
     return false;
   }
 }
 
-function firstElement(start: string): JsonElement | undefined {
+function findFirstElement(start: string): JsonElement | undefined {
   let first: JsonElement | undefined;
   const done = new Error();
   const elements = new JsonElements(undefined, (element) => {

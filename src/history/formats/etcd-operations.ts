@@ -55,10 +55,10 @@ export function isEtcdRequest(input: unknown): boolean {
  * not checked, only the branch that ran.
  * @throws HistoryError for a key with a lease, because it can expire without a request.
  */
-export function etcdTransaction(
+export function convertEtcdRequest(
   input: unknown,
   output: unknown,
-  place: SourcePlace,
+  position: SourcePlace,
 ): PorcupineRequest | null {
   const request = input as EtcdRequest;
   const response = (output ?? {}) as EtcdResponse;
@@ -76,44 +76,44 @@ export function etcdTransaction(
         : [[], []];
   if (operations.length === 0 || (request.Type === 'range' && (request.Range?.Revision ?? 0) > 0))
     return null;
-  const asked: Micro[] = [];
-  const answered: Micro[] = [];
+  const requested: Micro[] = [];
+  const returned: Micro[] = [];
   for (const [index, operation] of operations.entries()) {
     const { Range, Put, Delete } = operation;
     if (operation.Type === 'put-operation') {
       if ((Put!.LeaseID ?? 0) !== 0)
         throw new HistoryError(
-          place,
+          position,
           `the key ${JSON.stringify(Put!.Key)} has a lease`,
           'keys without leases',
           'Record the run with traffic that uses no leases. An expired lease deletes its keys without a request, which cannot be checked.',
         );
-      asked.push(['w', Put!.Key, textOf(Put!.Value)]);
-      answered.push(asked.at(-1)!);
+      requested.push(['w', Put!.Key, formatEtcdValue(Put!.Value)]);
+      returned.push(requested.at(-1)!);
     } else if (operation.Type === 'delete-operation') {
-      asked.push(['w', Delete!.Key, null]);
-      answered.push(asked.at(-1)!);
+      requested.push(['w', Delete!.Key, null]);
+      returned.push(requested.at(-1)!);
     } else {
       const found = results[index]?.KVs ?? [];
       const isOne = (Range?.End ?? '') === '';
-      if (isOne) asked.push(['r', Range!.Start!, null]);
-      if (isOne) answered.push(['r', Range!.Start!, textOf(found[0]?.Value)]);
+      if (isOne) requested.push(['r', Range!.Start!, null]);
+      if (isOne) returned.push(['r', Range!.Start!, formatEtcdValue(found[0]?.Value)]);
       // A range read yields only the keys that it returned, because the missing keys cannot be
       // enumerated.
-      else for (const { Key, Value } of found) answered.push(['r', Key, textOf(Value)]);
+      else for (const { Key, Value } of found) returned.push(['r', Key, formatEtcdValue(Value)]);
     }
   }
   return {
     f: 'txn',
     key: undefined,
-    input: asked,
-    output: unknown ? undefined : answered,
+    input: requested,
+    output: unknown ? undefined : returned,
     status: unknown ? 'info' : 'ok',
     error: unknown ? response.Error || undefined : undefined,
   };
 }
 
-function textOf(value: EtcdValue | undefined): string | null {
+function formatEtcdValue(value: EtcdValue | undefined): string | null {
   if (value === undefined) return null;
   return value.Hash === undefined || value.Hash === 0 ? (value.Value ?? '') : `#${value.Hash}`;
 }

@@ -1,9 +1,9 @@
 import type { HistoryBuilder } from '../history-builder.ts';
 import { HistoryError } from '../history-error.ts';
 import { canonicalJson } from '../canonical-json.ts';
-import { momentOf, type Moment } from './moment.ts';
+import { parseTimestamp, type Timestamp } from './timestamp.ts';
 import type { Status } from '../history.ts';
-import { keyedValue } from '../keyed-value.ts';
+import { parseKeyedValue } from '../keyed-value.ts';
 
 /** One event as it was parsed, before validation. Missing fields are `undefined`. */
 export interface EventRecord {
@@ -40,7 +40,7 @@ const NEMESIS = 'nemesis';
  * Lock operations must stay with their process, because the process that acquires a lock also
  * releases it.
  */
-export const OWNED: readonly string[] = ['acquire', 'release', 'lock', 'unlock'];
+export const LOCK_OPERATIONS: readonly string[] = ['acquire', 'release', 'lock', 'unlock'];
 
 /**
  * Validates and records one event. Returns false for a nemesis event, which is not part of the
@@ -52,12 +52,12 @@ export function recordEvent(
   options: EventOptions,
 ): boolean {
   const { process, line, column } = event;
-  const type = typeof event.type === 'string' ? bareName(event.type).toLowerCase() : event.type;
+  const type = typeof event.type === 'string' ? stripColon(event.type).toLowerCase() : event.type;
   if (process === NEMESIS || process === ':nemesis') return false;
-  const place = { file: options.file, line, column };
+  const position = { file: options.file, line, column };
   if (!(typeof process === 'string' || (typeof process === 'number' && Number.isInteger(process))))
     throw new HistoryError(
-      place,
+      position,
       process === undefined
         ? 'the event has no process'
         : `${canonicalJson(process)} is not a valid process`,
@@ -68,36 +68,41 @@ export function recordEvent(
     );
   if (!TYPES.includes(type))
     throw new HistoryError(
-      place,
+      position,
       type === undefined
         ? 'the event has no type'
         : `${canonicalJson(type)} is not a valid event type`,
       'a "type" of "invoke", "ok", "fail" or "info"',
       'Correct the type of this event.',
     );
-  const split = splitIndependent(event, options, place);
-  const named = typeof event.f === 'string' ? bareName(event.f) : event.f;
+  const split = splitIndependent(event, options, position);
+  const named = typeof event.f === 'string' ? stripColon(event.f) : event.f;
   const f = named ?? (type !== 'invoke' || !Array.isArray(split.value) ? undefined : 'txn');
   if (f !== undefined && typeof f !== 'string')
     throw new HistoryError(
-      place,
+      position,
       `${canonicalJson(f)} is not a valid operation name`,
       'a name in "f"',
       FIX_F,
     );
   if (type === 'invoke') {
     if (f === undefined)
-      throw new HistoryError(place, 'the invocation has no operation name', 'a name in "f"', FIX_F);
+      throw new HistoryError(
+        position,
+        'the invocation has no operation name',
+        'a name in "f"',
+        FIX_F,
+      );
     if (builder.startless)
       throw new HistoryError(
-        place,
+        position,
         `process ${process} invokes ${f}, but earlier completions had no invocation`,
         'an invocation for every completion, or for none',
         'The start of the file may be missing. Remove the completions that have no invocation, or add the missing lines.',
       );
-    const value = f === 'txn' ? normalTransaction(split.value) : split.value;
+    const value = f === 'txn' ? normalizeTransaction(split.value) : split.value;
     if (options.assume === true && builder.endedUnknown(process))
-      builder.goOn(process, OWNED.includes(f));
+      builder.goOn(process, LOCK_OPERATIONS.includes(f));
     const index = builder.invoke(process, f, split.key, value, event.timeUs, line, column);
     if (event.restUs) builder.refineTime(index, false, event.restUs);
     if (event.final === true) builder.markFinal(index);
@@ -106,22 +111,27 @@ export function recordEvent(
   // Some recorders keep only completions, and Elle accepts such histories, so an invocation is
   // synthesized.
   if (options.assume === true && (builder.startless || builder.length === 0)) {
-    const asked = f ?? (Array.isArray(split.value) ? 'txn' : undefined);
-    if (asked === undefined)
-      throw new HistoryError(place, 'the completion has no operation name', 'a name in "f"', FIX_F);
-    if (builder.endedUnknown(process)) builder.goOn(process, OWNED.includes(asked));
-    builder.completeAlone(process, asked, split.key, askedFor(asked, split.value), line);
+    const name = f ?? (Array.isArray(split.value) ? 'txn' : undefined);
+    if (name === undefined)
+      throw new HistoryError(
+        position,
+        'the completion has no operation name',
+        'a name in "f"',
+        FIX_F,
+      );
+    if (builder.endedUnknown(process)) builder.goOn(process, LOCK_OPERATIONS.includes(name));
+    builder.completeAlone(process, name, split.key, inferArgument(name, split.value), line);
   }
   const open = builder.openFunction(process);
   if (f !== undefined && open !== undefined && f.toLowerCase() !== open.toLowerCase())
     throw new HistoryError(
-      place,
+      position,
       `process ${process} completes a ${f}, but its open operation is a ${open}`,
       `a completion of the ${open}`,
       'Correct "f" on one of the two lines, or add the missing events between them.',
     );
-  const value = open === 'txn' ? normalTransaction(split.value) : split.value;
-  const error = event.error === undefined ? null : textOf(event.error);
+  const value = open === 'txn' ? normalizeTransaction(split.value) : split.value;
+  const error = event.error === undefined ? null : formatError(event.error);
   const index = builder.complete(process, type as Status, value, event.timeUs, error, line, column);
   if (event.restUs) builder.refineTime(index, true, event.restUs);
   if (event.final === true) builder.markFinal(index);
@@ -129,15 +139,15 @@ export function recordEvent(
 }
 
 /** Strips the colon from a keyword that was converted to a JSON string, such as `:ok`. */
-function bareName(name: string): string {
+function stripColon(name: string): string {
   return name.startsWith(':') ? name.slice(1) : name;
 }
 
 /**
  * Reconstructs the argument of an invocation from its completion by clearing the results of reads.
  */
-function askedFor(f: string, value: unknown): unknown {
-  const normal = f === 'txn' ? normalTransaction(value) : value;
+function inferArgument(f: string, value: unknown): unknown {
+  const normal = f === 'txn' ? normalizeTransaction(value) : value;
   if (f !== 'txn' || !Array.isArray(normal)) return normal;
   return normal.map((micro: unknown) =>
     Array.isArray(micro) && micro[0] === 'r' ? ['r', micro[1], null] : micro,
@@ -148,21 +158,21 @@ function askedFor(f: string, value: unknown): unknown {
  * Parses the time of an event. `text` is the source text of a number that may not fit in a double.
  * @throws HistoryError if events are ordered by time and the value is not a valid time.
  */
-export function timeOf(
+export function parseEventTime(
   value: unknown,
   text: string | undefined,
-  place: { readonly line: number; readonly column?: number | undefined },
+  position: { readonly line: number; readonly column?: number | undefined },
   options: EventOptions,
-): Moment | undefined {
-  const moment = momentOf(value, text);
-  if (moment === undefined && options.order === 'time' && value !== undefined && value !== null)
+): Timestamp | undefined {
+  const timestamp = parseTimestamp(value, text);
+  if (timestamp === undefined && options.order === 'time' && value !== undefined && value !== null)
     throw new HistoryError(
-      { file: options.file, line: place.line, column: place.column },
+      { file: options.file, line: position.line, column: position.column },
       `cannot parse the time ${canonicalJson(value)}`,
       'a number, or a date like 2024-05-01T12:00:00.123Z',
       'Use one format for all times, or order by line (the default).',
     );
-  return moment;
+  return timestamp;
 }
 
 const FIX_F = 'Set "f" to the name of the operation: "read", "write", "cas", "enqueue", "txn", ...';
@@ -170,14 +180,14 @@ const FIX_F = 'Set "f" to the name of the operation: "read", "write", "cas", "en
 function splitIndependent(
   event: EventRecord,
   options: EventOptions,
-  place: { file: string | undefined; line: number; column: number | undefined },
+  position: { file: string | undefined; line: number; column: number | undefined },
 ): { key: unknown; value: unknown } {
   if (options.independent !== true) return event;
-  const keyed = keyedValue(event.value);
+  const keyed = parseKeyedValue(event.value);
   if (keyed !== undefined) return keyed;
   if (event.type !== 'invoke' && !Array.isArray(event.value)) return event;
   throw new HistoryError(
-    place,
+    position,
     'the value is neither a [key value] pair nor a map with a key and a value',
     'a pair, because the independent option is set',
     'Read the history without the independent option.',
@@ -185,7 +195,7 @@ function splitIndependent(
 }
 
 /** Renames the micro-operations `read` and `write` of a transaction to `r` and `w`. */
-export function normalTransaction(value: unknown): unknown {
+export function normalizeTransaction(value: unknown): unknown {
   if (!Array.isArray(value) || !value.some(hasLongName)) return value;
   return value.map((micro: unknown) =>
     hasLongName(micro) ? micro.with(0, micro[0] === 'read' ? 'r' : 'w') : micro,
@@ -195,6 +205,6 @@ export function normalTransaction(value: unknown): unknown {
 const hasLongName = (micro: unknown): micro is unknown[] =>
   Array.isArray(micro) && (micro[0] === 'read' || micro[0] === 'write');
 
-function textOf(error: unknown): string {
+function formatError(error: unknown): string {
   return typeof error === 'string' ? error : canonicalJson(error);
 }

@@ -7,7 +7,7 @@ const SMALL_DIGITS = 9;
  * Returns the offset after the digits that start at `start`, reading at most `SMALL_DIGITS` of
  * them.
  */
-export function digitsEnd(text: string, start: number): number {
+export function findDigitsEnd(text: string, start: number): number {
   const limit = Math.min(text.length, start + SMALL_DIGITS);
   let end = start;
   while (end < limit && text.charCodeAt(end) >= ZERO && text.charCodeAt(end) <= NINE) end++;
@@ -15,7 +15,7 @@ export function digitsEnd(text: string, start: number): number {
 }
 
 /** Parses the decimal digits in `text[start, end)`. */
-export function integerOf(text: string, start: number, end: number): number {
+export function parseDigits(text: string, start: number, end: number): number {
   let integer = 0;
   for (let at = start; at < end; at++) integer = integer * 10 + text.charCodeAt(at) - ZERO;
   return integer;
@@ -28,7 +28,7 @@ const DOUBLE_DIGITS = 15;
  * Parses a number without making different numbers equal. An integer that is too large for a double
  * becomes a bigint, and a decimal with too many digits stays a string.
  */
-export function exactNumber(text: string): number | bigint | string {
+export function parseExactNumber(text: string): number | bigint | string {
   const value = Number(text);
   if (text.length <= DOUBLE_DIGITS) return value;
   if (/^[+-]?\d+$/.test(text)) return Number.isSafeInteger(value) ? value : BigInt(text);

@@ -5,7 +5,7 @@ import type { EventOptions } from './event-record.ts';
 import type { HistoryBuilder } from '../history-builder.ts';
 import { HistoryError } from '../history-error.ts';
 import { checkLength } from '../limits.ts';
-import { momentOf } from './moment.ts';
+import { parseTimestamp } from './timestamp.ts';
 
 /**
  * Matches an event line: an optional logger prefix, then the process, the type, the function and
@@ -18,7 +18,7 @@ const DATE = /\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d(?:[.,]\d+)?/;
  * Matches lines that start like an event. A truncated event is an error, whereas other log lines
  * are skipped.
  */
-const MEANT = /^(?:.*\bjepsen\.util\s*[-:]?\s+)?\s*\d+\s+:?|^INFO?\s*(?:jepsen\S*)?\s*$/;
+const EVENT_START = /^(?:.*\bjepsen\.util\s*[-:]?\s+)?\s*\d+\s+:?|^INFO?\s*(?:jepsen\S*)?\s*$/;
 
 /**
  * Reads Jepsen's text logs: `history.txt` (`0<tab>:invoke<tab>:write<tab>4`), and `jepsen.log` of
@@ -45,19 +45,19 @@ export class JepsenTextReader {
     const lines = (this.#carry + chunk.toString('utf8')).split('\n');
     this.#carry = lines.pop()!;
     checkLength(this.#carry.length, { file: this.#options.file, line: this.line });
-    for (const line of lines) this.#lineOf(line);
+    for (const line of lines) this.#parseLine(line);
   }
 
   end(): void {
-    if (this.#carry !== '') this.#lineOf(this.#carry);
+    if (this.#carry !== '') this.#parseLine(this.#carry);
   }
 
-  #lineOf(text: string): void {
+  #parseLine(text: string): void {
     this.#line++;
     if (text.trim() === '') return;
     const match = EVENT.exec(text);
     if (match === null) {
-      if (MEANT.test(text))
+      if (EVENT_START.test(text))
         throw new HistoryError(
           { file: this.#options.file, line: this.#line, column: 1 },
           'this jepsen.util line is not a valid event',
@@ -73,8 +73,8 @@ export class JepsenTextReader {
       this.skipped++;
       return;
     }
-    const { value, error } = this.#outcome(type!, rest ?? 'nil', text);
-    const time = momentOf(DATE.exec(before ?? '')?.[0]);
+    const { value, error } = this.#parseOutcome(type!, rest ?? 'nil', text);
+    const time = parseTimestamp(DATE.exec(before ?? '')?.[0]);
     const recorded = recordEvent(
       this.#builder,
       {
@@ -94,7 +94,7 @@ export class JepsenTextReader {
   }
 
   /** Parses the value and the error that follows it. Older logs have only one of the two. */
-  #outcome(type: string, rest: string, text: string): { value: unknown; error: unknown } {
+  #parseOutcome(type: string, rest: string, text: string): { value: unknown; error: unknown } {
     const parser = new EdnParser(this.#options.file, this.#line, text.lastIndexOf(rest) + 1);
     parser.push(rest, true);
     const first = parser.form();

@@ -12,13 +12,13 @@ export interface Request {
   readonly input?: unknown;
 }
 
-export interface Answered extends Request {
+export interface CompletedRequest extends Request {
   readonly output?: unknown;
   readonly status: Status;
   readonly error?: string | null;
 }
 
-const TAKES: readonly string[] = [
+const QUERIES: readonly string[] = [
   'read',
   'get',
   'r',
@@ -33,11 +33,11 @@ const TAKES: readonly string[] = [
 const SETS: readonly string[] = ['write', 'put', 'w', 'set', 'enqueue', 'push'];
 
 /** Whether the operation is a query, so that its result is always displayed. */
-export function answers({ f }: Request): boolean {
-  return TAKES.includes(f);
+export function isQuery({ f }: Request): boolean {
+  return QUERIES.includes(f);
 }
 
-export function keyText(key: unknown): string {
+export function formatKey(key: unknown): string {
   return typeof key === 'string' ? visible(key) : canonicalJson(key);
 }
 
@@ -45,23 +45,23 @@ export function keyText(key: unknown): string {
  * Formats a request as `write x 2`, `cas x 1 -> 2` or `read x`. Values are truncated to `maxLength`
  * characters.
  */
-export function requestText({ f, key, input }: Request, most = Infinity): string {
-  const words = [f];
-  if (key !== undefined && key !== null) words.push(shortened(keyText(key), key, most));
+export function formatRequest({ f, key, input }: Request, maxLength = Infinity): string {
+  const parts = [f];
+  if (key !== undefined && key !== null) parts.push(truncate(formatKey(key), key, maxLength));
   if (f === 'cas' && Array.isArray(input))
-    words.push(`${valueText(input[0], most)} -> ${valueText(input[1], most)}`);
+    parts.push(`${formatValue(input[0], maxLength)} -> ${formatValue(input[1], maxLength)}`);
   else if (input !== undefined && (input !== null || SETS.includes(f)))
-    words.push(valueText(input, most));
-  return visible(words.join(' '));
+    parts.push(formatValue(input, maxLength));
+  return visible(parts.join(' '));
 }
 
 /**
  * Formats an outcome as `ok`, `ok -> 1`, `failed (reason)` or
  * `outcome unknown: may have taken effect`.
  */
-export function outcomeText(
-  { f, input, output, status, error = null }: Answered,
-  most = Infinity,
+export function formatOutcome(
+  { f, input, output, status, error = null }: CompletedRequest,
+  maxLength = Infinity,
 ): string {
   const because = error === null ? '' : ` (${visible(error)})`;
   if (status === 'info') return `outcome unknown${because}: may have taken effect`;
@@ -69,27 +69,29 @@ export function outcomeText(
     return f === 'cas' && (error === null || error.startsWith('compare'))
       ? 'failed: value did not match'
       : `failed${because}`;
-  const telling =
+  const isInformative =
     output !== undefined && output !== null && canonicalJson(output) !== canonicalJson(input);
-  return telling || answers({ f }) ? `ok -> ${visible(valueText(output, most))}` : 'ok';
+  return isInformative || isQuery({ f })
+    ? `ok -> ${visible(formatValue(output, maxLength))}`
+    : 'ok';
 }
 
-function valueText(value: unknown, most: number): string {
-  return shortened(canonicalJson(value), value, most);
+function formatValue(value: unknown, maxLength: number): string {
+  return truncate(canonicalJson(value), value, maxLength);
 }
 
 /** Truncates a long value. For a list it appends the length: `[1,2,3... (1200)`. */
-function shortened(text: string, value: unknown, most: number): string {
-  if (text.length <= most) return text;
+function truncate(text: string, value: unknown, maxLength: number): string {
+  if (text.length <= maxLength) return text;
   const size = Array.isArray(value) ? ` (${value.length})` : '';
-  return `${text.slice(0, most - 3)}...${size}`;
+  return `${text.slice(0, maxLength - 3)}...${size}`;
 }
 
 /** The maximum length of a value in a table of operations. */
-const LONGEST_IN_TABLE = 48;
+const MAX_TABLE_VALUE_LENGTH = 48;
 
 /** Formats operations as a table with the columns index, client, request, interval and outcome. */
-export function operationTable<Op extends Answered & { readonly index: number }>(
+export function formatOperationTable<Op extends CompletedRequest & { readonly index: number }>(
   operations: readonly Op[],
   clientOf: (op: Op) => string,
   intervalOf: (op: Op) => string,
@@ -97,9 +99,9 @@ export function operationTable<Op extends Answered & { readonly index: number }>
   const rows = operations.map((op) => [
     `#${op.index}`,
     clientOf(op),
-    requestText(op, LONGEST_IN_TABLE),
+    formatRequest(op, MAX_TABLE_VALUE_LENGTH),
     intervalOf(op),
-    outcomeText(op, LONGEST_IN_TABLE),
+    formatOutcome(op, MAX_TABLE_VALUE_LENGTH),
   ]);
   return formatTable(rows, { indent: 4 });
 }

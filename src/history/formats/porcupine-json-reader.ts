@@ -1,20 +1,20 @@
 import type { Buffer } from 'node:buffer';
 import { canonicalJson } from '../canonical-json.ts';
-import { beginsAsTable, CsvRows } from './csv/csv-rows.ts';
-import { etcdTransaction, isEtcdRequest } from './etcd-operations.ts';
-import { OWNED, recordEvent, type EventOptions } from './event-record.ts';
+import { startsWithCsvHeader, CsvRows } from './csv/csv-rows.ts';
+import { convertEtcdRequest, isEtcdRequest } from './etcd-operations.ts';
+import { LOCK_OPERATIONS, recordEvent, type EventOptions } from './event-record.ts';
 import type { Dialect } from '../history.ts';
 import type { HistoryBuilder } from '../history-builder.ts';
 import { HistoryError } from '../history-error.ts';
 import { JsonElements } from './json/json-elements.ts';
-import { lowerName, withLowerNames } from './json/json-event.ts';
+import { normalizeFieldName, lowerCaseKeys } from './json/json-event.ts';
 import { JsonParser } from './json/json-parser.ts';
-import { momentOf as timeOf, nanosecondsOf } from './moment.ts';
+import { parseTimestamp as timeOf, toNanoseconds } from './timestamp.ts';
 import { compareNumerics, toNumeric, type Numeric } from '../numeric.ts';
 import type { PorcupineOperation, PorcupineRequest } from './porcupine-operation.ts';
 import type { EventTimes } from './positions-by-time.ts';
 import { RowReader } from './csv/row-reader.ts';
-import { isObject, isTimedOperation, momentNames, type Fields } from './timed-operation.ts';
+import { isObject, isTimedOperation, findTimeFields, type Fields } from './timed-operation.ts';
 
 /**
  * Go's maximum int64, rounded down as a double prints it. A return time at or above this means that
@@ -62,7 +62,7 @@ export class PorcupineJsonReader {
 
   push(chunk: Buffer): void {
     const text = chunk.toString('utf8');
-    this.#elements ??= this.#elementsOf(text);
+    this.#elements ??= this.#createSplitter(text);
     this.#elements.push(text);
   }
 
@@ -70,60 +70,73 @@ export class PorcupineJsonReader {
     this.#elements?.end();
     this.notes.push(...this.#rows.finish());
     if (this.#elements instanceof CsvRows) this.notes.push(...this.#elements.warnings);
-    const operations = singleKeys(this.#operations);
+    const operations = simplifySingleKeyTransactions(this.#operations);
     // The sort is stable, so operations with equal call times keep their order in the file.
     operations.sort((a, b) => compareNumerics(a.call, b.call));
-    const overlapping = clientsThatOverlap(operations);
+    const overlapping = findOverlappingClients(operations);
     if (overlapping.size > 0)
       this.notes.push(
-        `Client ${nameOf([...overlapping][0])}${overlapping.size > 1 ? ` and ${overlapping.size - 1} more` : ''} had overlapping operations, so each of its operations is treated as a separate client.`,
+        `Client ${formatClient([...overlapping][0])}${overlapping.size > 1 ? ` and ${overlapping.size - 1} more` : ''} had overlapping operations, so each of its operations is treated as a separate client.`,
       );
     operations.forEach((operation, index) => {
-      const alone = overlapping.has(operation.client) && !OWNED.includes(operation.f as string);
-      this.#record(operation, alone ? `${nameOf(operation.client)}/${index}` : operation.client);
+      const alone =
+        overlapping.has(operation.client) && !LOCK_OPERATIONS.includes(operation.f as string);
+      this.#record(
+        operation,
+        alone ? `${formatClient(operation.client)}/${index}` : operation.client,
+      );
     });
-    this.times = ranksOf(operations);
+    this.times = rankTimes(operations);
   }
 
   /** Chooses the CSV or the JSON splitter from the first chunk. */
-  #elementsOf(start: string): JsonElements | CsvRows {
+  #createSplitter(start: string): JsonElements | CsvRows {
     const { file } = this.#options;
-    if (!/^\s*[[{]/.test(start) && beginsAsTable(start)) {
+    if (!/^\s*[[{]/.test(start) && startsWithCsvHeader(start)) {
       const rows = new CsvRows(file, (row, { line, column }) => {
-        this.#operation(row, line, column, (name) => rows.spelled(name));
+        this.#parseOperation(row, line, column, (name) => rows.getOriginalName(name));
       });
       return rows;
     }
     return new JsonElements(file, ({ text, line, column }) => {
-      const parsed = plainJson(text) ?? new JsonParser(text, file, line, column).parse();
-      const spelled = (name: string): string =>
-        Object.keys(parsed as Fields).find((own) => lowerName(own) === name) ?? name;
-      this.#operation(withLowerNames(parsed as Fields), line, column, spelled);
+      const parsed = tryNativeParse(text) ?? new JsonParser(text, file, line, column).parse();
+      const originalName = (name: string): string =>
+        Object.keys(parsed as Fields).find((key) => normalizeFieldName(key) === name) ?? name;
+      this.#parseOperation(lowerCaseKeys(parsed as Fields), line, column, originalName);
     });
   }
 
   /** Parses one operation. `originalName` returns a field's name as the file spells it. */
-  #operation(named: Fields, line: number, column: number, spelled: (name: string) => string): void {
-    const place = { file: this.#options.file, line, column };
-    const fields = isTimedOperation(named) ? this.#rows.convert(named, place, spelled) : named;
-    if (fields === named) this.#rows.noteIgnored(named, STRUCT_FIELDS, spelled);
-    const refuse = (problem: string, expected: string): never => {
+  #parseOperation(
+    named: Fields,
+    line: number,
+    column: number,
+    originalName: (name: string) => string,
+  ): void {
+    const position = { file: this.#options.file, line, column };
+    const fields = isTimedOperation(named)
+      ? this.#rows.convert(named, position, originalName)
+      : named;
+    if (fields === named) this.#rows.noteIgnored(named, STRUCT_FIELDS, originalName);
+    const fail = (problem: string, expected: string): never => {
       const fix = 'Use the format that `splitbrain export --format porcupine` writes.';
-      throw new HistoryError(place, problem, expected, fix);
+      throw new HistoryError(position, problem, expected, fix);
     };
     const name = `operation ${this.#operations.length + this.skipped}`;
     if ('operations' in fields)
-      refuse('the "operations" field is not an array', '"operations": [...]');
+      fail('the "operations" field is not an array', '"operations": [...]');
     const call = this.#parseTime(fields['call']);
     const returns =
-      (fields['return'] ?? '') === '' ? Infinity : returnOf(this.#parseTime(fields['return']));
+      (fields['return'] ?? '') === ''
+        ? Infinity
+        : normalizeReturnTime(this.#parseTime(fields['return']));
     if (call === undefined || returns === undefined || compareNumerics(call, returns) > 0) {
-      const [first, last] = momentNames(named);
-      const [begin, end] = [spelled(first), spelled(last)];
+      const [first, last] = findTimeFields(named);
+      const [begin, end] = [originalName(first), originalName(last)];
       const isBackward = call !== undefined && returns !== undefined;
       throw new HistoryError(
-        place,
-        `${name} ${isBackward ? 'ends before it starts' : 'has a missing or invalid time'}: "${begin}" is ${shown(fields['call'])}, "${end}" is ${shown(fields['return'])}`,
+        position,
+        `${name} ${isBackward ? 'ends before it starts' : 'has a missing or invalid time'}: "${begin}" is ${formatField(fields['call'])}, "${end}" is ${formatField(fields['return'])}`,
         'numbers in one unit or dates, with the end not before the start',
         isBackward
           ? 'Take both times from the same clock, on one machine.'
@@ -131,8 +144,8 @@ export class PorcupineJsonReader {
       );
     }
     const request = isEtcdRequest(fields['input'])
-      ? etcdTransaction(fields['input'], fields['output'], place)
-      : plainRequest(fields, name, refuse);
+      ? convertEtcdRequest(fields['input'], fields['output'], position)
+      : parseRequest(fields, name, fail);
     if (request === null) {
       this.skipped++;
       return;
@@ -167,11 +180,11 @@ export class PorcupineJsonReader {
    */
   #parseTime(value: unknown): Numeric | undefined {
     const number = toNumeric(value);
-    if (number !== undefined && returnOf(number) === Infinity) return number;
+    if (number !== undefined && normalizeReturnTime(number) === Infinity) return number;
     this.#hasDates ??= number === undefined;
     if (!this.#hasDates) return number;
     const date = number === undefined ? timeOf(value) : undefined;
-    return date === undefined ? undefined : nanosecondsOf(date);
+    return date === undefined ? undefined : toNanoseconds(date);
   }
 
   #record(operation: PorcupineOperation, process: unknown): void {
@@ -189,7 +202,7 @@ export class PorcupineJsonReader {
 const LONG_NUMBER = /\d{16}|[\d.]{18}/;
 
 /** A fast path that uses `JSON.parse`. Returns undefined if the text needs {@link JsonParser}. */
-function plainJson(text: string): unknown {
+function tryNativeParse(text: string): unknown {
   if (LONG_NUMBER.test(text)) return undefined;
   try {
     return JSON.parse(text) as unknown;
@@ -198,25 +211,29 @@ function plainJson(text: string): unknown {
   }
 }
 
-function plainRequest(
+function parseRequest(
   fields: Fields,
   operation: string,
-  refuse: (problem: string, expected: string) => never,
+  fail: (problem: string, expected: string) => never,
 ): PorcupineRequest {
-  const input = isObject(fields['input']) ? knownNames(fields['input']) : {};
+  const input = isObject(fields['input']) ? normalizeNames(fields['input']) : {};
   const code = input['f'] ?? input['op'];
   const f = typeof code === 'number' && 'key' in input ? STORE_CODES[code] : code;
   if (typeof f !== 'string')
-    refuse(
-      `${operation} has the Input ${shown(fields['input'])}`,
+    fail(
+      `${operation} has the Input ${formatField(fields['input'])}`,
       'an operation name in "f": {"f": "read", "key": "x"}',
     );
   // The Output may also be a plain value, or null for a write that returns nothing.
-  const answer = fields['output'];
-  const output = isObject(answer) ? knownNames(answer) : { value: answer ?? undefined };
+  const result = fields['output'];
+  const output = isObject(result) ? normalizeNames(result) : { value: result ?? undefined };
   const names = Object.keys(output);
-  if (input['value'] === undefined && names.length > 0 && !names.some((name) => ANSWER.has(name)))
-    refuse(`${operation} has the Output ${shown(answer)}`, '{"status": "ok", "value": 1}');
+  if (
+    input['value'] === undefined &&
+    names.length > 0 &&
+    !names.some((name) => OUTPUT_FIELDS.has(name))
+  )
+    fail(`${operation} has the Output ${formatField(result)}`, '{"status": "ok", "value": 1}');
   return {
     f,
     key: input['key'],
@@ -242,21 +259,21 @@ function isGoStruct(input: unknown): boolean {
 }
 
 /** The recognized fields of an Output. An object with none of them has an unsupported format. */
-const ANSWER: ReadonlySet<string> = new Set(['value', 'status', 'error']);
+const OUTPUT_FIELDS: ReadonlySet<string> = new Set(['value', 'status', 'error']);
 
-function knownNames(fields: Fields): Fields {
-  return 'f' in fields || 'status' in fields || 'value' in fields ? fields : withLowerNames(fields);
+function normalizeNames(fields: Fields): Fields {
+  return 'f' in fields || 'status' in fields || 'value' in fields ? fields : lowerCaseKeys(fields);
 }
 
-function returnOf(time: Numeric | undefined): Numeric | undefined {
+function normalizeReturnTime(time: Numeric | undefined): Numeric | undefined {
   return time !== undefined && compareNumerics(time, NEVER_RETURNS) >= 0 ? Infinity : time;
 }
 
-function shown(value: unknown): string {
+function formatField(value: unknown): string {
   return value === undefined ? 'missing' : canonicalJson(value);
 }
 
-function nameOf(client: unknown): string {
+function formatClient(client: unknown): string {
   return typeof client === 'number' ? `c${client}` : String(client);
 }
 
@@ -264,7 +281,9 @@ function nameOf(client: unknown): string {
  * Converts etcd transactions to plain `put` and `get` operations if every one has a single
  * micro-operation.
  */
-function singleKeys(operations: readonly PorcupineOperation[]): PorcupineOperation[] {
+function simplifySingleKeyTransactions(
+  operations: readonly PorcupineOperation[],
+): PorcupineOperation[] {
   const microsOf = (value: unknown): readonly (readonly unknown[])[] =>
     Array.isArray(value) ? (value as readonly (readonly unknown[])[]) : [];
   const isSingle = ({ f, input, output }: PorcupineOperation): boolean =>
@@ -283,7 +302,7 @@ function singleKeys(operations: readonly PorcupineOperation[]): PorcupineOperati
  * Finds the clients that have overlapping operations. Porcupine allows that, because it uses
  * `ClientId` only for visualization, so these IDs imply no program order.
  */
-function clientsThatOverlap(byCall: readonly PorcupineOperation[]): ReadonlySet<unknown> {
+function findOverlappingClients(byCall: readonly PorcupineOperation[]): ReadonlySet<unknown> {
   const until = new Map<unknown, Numeric>();
   const overlapping = new Set<unknown>();
   for (const { client, call, return: returns, status } of byCall) {
@@ -301,31 +320,32 @@ function clientsThatOverlap(byCall: readonly PorcupineOperation[]): ReadonlySet<
  * Lists the start and end time of each operation, in a Float64Array if all of them are plain
  * numbers.
  */
-function momentsOf(operations: readonly PorcupineOperation[]): ArrayLike<Numeric> {
+function listTimes(operations: readonly PorcupineOperation[]): ArrayLike<Numeric> {
   const isPlain = operations.every(
     (operation) => typeof operation.call === 'number' && typeof operation.return === 'number',
   );
-  const moments: ArrayLike<Numeric> & Record<number, Numeric> = isPlain
+  const timestamps: ArrayLike<Numeric> & Record<number, Numeric> = isPlain
     ? new Float64Array(2 * operations.length)
     : [];
   operations.forEach((operation, index) => {
-    moments[2 * index] = operation.call;
-    moments[2 * index + 1] = operation.return;
+    timestamps[2 * index] = operation.call;
+    timestamps[2 * index + 1] = operation.return;
   });
-  return moments;
+  return timestamps;
 }
 
-function ranksOf(operations: readonly PorcupineOperation[]): EventTimes {
+function rankTimes(operations: readonly PorcupineOperation[]): EventTimes {
   const n = operations.length;
-  const moments = momentsOf(operations);
+  const timestamps = listTimes(operations);
   const order = Uint32Array.from({ length: 2 * n }, (_, event) => event).sort(
-    (a, b) => compareNumerics(moments[a]!, moments[b]!) || a - b,
+    (a, b) => compareNumerics(timestamps[a]!, timestamps[b]!) || a - b,
   );
   const written = operations.flatMap((operation) => operation.written);
   const times = { invoke: new Float64Array(n), complete: new Float64Array(n), written };
   let rank = 0;
   order.forEach((event, index) => {
-    if (index > 0 && compareNumerics(moments[order[index - 1]!]!, moments[event]!) < 0) rank++;
+    if (index > 0 && compareNumerics(timestamps[order[index - 1]!]!, timestamps[event]!) < 0)
+      rank++;
     (event & 1 ? times.complete : times.invoke)[event >> 1] = rank;
   });
   return times;

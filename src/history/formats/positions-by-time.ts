@@ -19,13 +19,13 @@ export interface EventTimes {
  * Recomputes the event positions from the timestamps.
  * @throws HistoryError if an event has no time, or an operation completes before it starts.
  */
-export function positionsByTime(
+export function orderByTimestamps(
   columns: HistoryColumns,
   rest: Float64Array | undefined,
 ): HistoryColumns {
   const times = { invoke: columns.invokeTimeUs, complete: columns.completeTimeUs, rest };
   const { invokeLine, completeLine, file, status } = columns;
-  const refuse = (line: number, problem: string, expected: string, fix: string): never => {
+  const fail = (line: number, problem: string, expected: string, fix: string): never => {
     throw new HistoryError({ file, line: line || undefined }, problem, expected, fix);
   };
   const missing = 'Give every event a time, or order by line (the default).';
@@ -33,19 +33,19 @@ export function positionsByTime(
     'a "time" on every line: a number in one unit, or a date like 2024-05-01T12:00:00Z';
   for (let i = 0; i < columns.invoke.length; i++) {
     if (Number.isNaN(times.invoke[i]))
-      refuse(invokeLine[i]!, 'an invocation has no time', expected, missing);
+      fail(invokeLine[i]!, 'an invocation has no time', expected, missing);
     if (status[i] === INFO) continue;
     if (Number.isNaN(times.complete[i]))
-      refuse(completeLine[i]!, 'a completion has no time', expected, missing);
+      fail(completeLine[i]!, 'a completion has no time', expected, missing);
     if (compareTimes(times, 2 * i, 2 * i + 1) > 0)
-      refuse(
+      fail(
         completeLine[i]!,
         'an operation completes before its invocation',
         'completion time >= invocation time',
         'Order by line instead, or correct the clock that wrote this history.',
       );
   }
-  return arranged(columns, times);
+  return reorderColumns(columns, times);
 }
 
 /**
@@ -53,7 +53,7 @@ export function positionsByTime(
  * before completions, so operations that touch are concurrent (closed intervals). Program order is
  * still preserved for one process per instant, which is the most that a total order can express.
  */
-export function arranged(columns: HistoryColumns, times: EventTimes): HistoryColumns {
+export function reorderColumns(columns: HistoryColumns, times: EventTimes): HistoryColumns {
   const n = columns.invoke.length;
   const events: number[] = [];
   for (let i = 0; i < n; i++) {
@@ -61,7 +61,7 @@ export function arranged(columns: HistoryColumns, times: EventTimes): HistoryCol
     if (columns.status[i] !== INFO) events.push(2 * i + 1);
   }
   events.sort((a, b) => compareTimes(times, a, b) || (a & 1) - (b & 1) || a - b);
-  keepOwnOrder(events, columns, times);
+  preserveProgramOrder(events, columns, times);
   const order = events.filter((event) => (event & 1) === 0).map((event) => event >> 1);
   const invoke = new Int32Array(n);
   const complete = new Int32Array(n).fill(NEVER);
@@ -112,18 +112,22 @@ function compareTimes({ invoke, complete, rest }: EventTimes, a: number, b: numb
   return rest === undefined ? 0 : rest[a]! - rest[b]!;
 }
 
-function keepOwnOrder(events: number[], { process }: HistoryColumns, times: EventTimes): void {
+function preserveProgramOrder(
+  events: number[],
+  { process }: HistoryColumns,
+  times: EventTimes,
+): void {
   for (let from = 0, to = 1; from < events.length; from = to, to++) {
     while (to < events.length && compareTimes(times, events[from]!, events[to]!) === 0) to++;
     if (to - from < 2) continue;
     const instant = events.slice(from, to);
-    const own = touching(instant, process);
-    if (own === undefined) continue;
-    const isOwn = (event: number): boolean => process[event >> 1] === own;
-    const others = instant.filter((event) => !isOwn(event));
+    const touchingProcess = findTouchingProcess(instant, process);
+    if (touchingProcess === undefined) continue;
+    const isTouching = (event: number): boolean => process[event >> 1] === touchingProcess;
+    const others = instant.filter((event) => !isTouching(event));
     const inOrder = [
       ...others.filter((event) => (event & 1) === 0),
-      ...instant.filter(isOwn).sort((a, b) => a - b),
+      ...instant.filter(isTouching).sort((a, b) => a - b),
       ...others.filter((event) => (event & 1) === 1),
     ];
     inOrder.forEach((event, index) => (events[from + index] = event));
@@ -134,7 +138,7 @@ function keepOwnOrder(events: number[], { process }: HistoryColumns, times: Even
  * Finds the first process that completes one operation and invokes another among these simultaneous
  * events.
  */
-function touching(instant: readonly number[], process: Int32Array): number | undefined {
+function findTouchingProcess(instant: readonly number[], process: Int32Array): number | undefined {
   const began = new Map<number, number>();
   for (const event of instant)
     if ((event & 1) === 0) began.set(process[event >> 1]!, event);

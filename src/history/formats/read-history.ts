@@ -10,7 +10,7 @@ import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { createGunzip, gunzipSync } from 'node:zlib';
 import { isGzip } from '../../util/text/decode-text.ts';
-import { NotText, TextStream } from '../../util/text/text-stream.ts';
+import { EncodingError, TextStream } from '../../util/text/text-stream.ts';
 import { detectFormat } from './detect-format.ts';
 import type { HistoryFormat } from './detect-format.ts';
 import { EdnReader } from './edn/edn-reader.ts';
@@ -32,11 +32,11 @@ const COMMAND = /^;+ *splitbrain check((?: --[\w-]+(?: [\w-]+)?)*)/m;
  * cannot express what a nil read or a failed cas means: `; splitbrain check --nil-read value
  * --cas-fail compare-if-said`
  */
-function saidDialect(head: string): Partial<Dialect> {
+function parseDeclaredDialect(head: string): Partial<Dialect> {
   const options = COMMAND.exec(head)?.[1] ?? '';
-  const said = (name: string): string | undefined =>
+  const readOption = (name: string): string | undefined =>
     new RegExp(`--${name} ([\\w-]+)`).exec(options)?.[1];
-  const [nilRead, casFail] = [said('nil-read'), toStoredCasFail(said('cas-fail'))];
+  const [nilRead, casFail] = [readOption('nil-read'), toStoredCasFail(readOption('cas-fail'))];
   return {
     ...(nilRead === 'value' || nilRead === 'unknown' ? { nilRead } : {}),
     ...(casFail === 'no-effect' || casFail === 'compare-failed' || casFail === 'compare-if-said'
@@ -90,9 +90,9 @@ const DIALECTS: Readonly<Record<HistoryFormat, Dialect>> = {
 const CHUNK_BYTES = 1 << 18;
 /** The number of bytes used to detect the format. */
 const DETECTION_BYTES = 1 << 16;
-const SAID_BYTES = 1 << 10;
-const SPARE = 1.1;
-const MOST_EXPECTED = 1 << 24;
+const DECLARATION_BYTES = 1 << 10;
+const RESERVE_FACTOR = 1.1;
+const MAX_RESERVED_OPERATIONS = 1 << 24;
 
 interface FormatReader {
   skipped: number;
@@ -128,25 +128,25 @@ const READERS: Readonly<Record<HistoryFormat, ReaderClass>> = {
  */
 export async function readHistory(path: string, options: ReadOptions = {}): Promise<ReadResult> {
   const named = { ...options, file: options.file ?? path };
-  const reading = new Reading(named);
+  const parser = new HistoryParser(named);
   try {
     // The file is read only once and without seeking, so that it can be a pipe.
-    const chunks = chunksOf(path, options.signal);
+    const chunks = readChunks(path, options.signal);
     const first = await chunks.next();
-    if (first.done === true) return reading.finish();
+    if (first.done === true) return parser.finish();
     if (isGzip(first.value)) {
-      const packed = Readable.from(copiesOf(first.value, chunks));
+      const packed = Readable.from(copyChunks(first.value, chunks));
       await pipeline(packed, createGunzip({ chunkSize: CHUNK_BYTES }), async (plain) => {
-        for await (const chunk of plain) reading.push(chunk as Buffer);
+        for await (const chunk of plain) parser.push(chunk as Buffer);
       });
     } else {
-      reading.push(first.value);
-      reading.expect(statSync(path).size);
-      for await (const chunk of chunks) reading.push(chunk);
+      parser.push(first.value);
+      parser.reserveFor(statSync(path).size);
+      for await (const chunk of chunks) parser.push(chunk);
     }
-    return reading.finish();
+    return parser.finish();
   } catch (error) {
-    throw explained(error, named.file);
+    throw toHistoryError(error, named.file);
   }
 }
 
@@ -160,17 +160,17 @@ export async function readHistory(path: string, options: ReadOptions = {}): Prom
  * {"process":1,"type":"ok","f":"write","value":1}`);
  */
 export function parseHistory(text: string | Uint8Array, options: ReadOptions = {}): ReadResult {
-  const reading = new Reading(options);
+  const parser = new HistoryParser(options);
   const bytes = typeof text === 'string' ? Buffer.from(text) : Buffer.from(text);
   try {
-    reading.push(isGzip(bytes) ? gunzipSync(bytes) : bytes);
-    return reading.finish();
+    parser.push(isGzip(bytes) ? gunzipSync(bytes) : bytes);
+    return parser.finish();
   } catch (error) {
-    throw explained(error, options.file);
+    throw toHistoryError(error, options.file);
   }
 }
 
-class Reading {
+class HistoryParser {
   readonly #options: ReadOptions;
   readonly #builder: HistoryBuilder;
   #bytes = 0;
@@ -179,7 +179,7 @@ class Reading {
   #text: TextStream | undefined;
   #format: HistoryFormat = 'jsonl';
   /** Dialect settings that the file declares in a comment. */
-  #said: Partial<Dialect> = {};
+  #declared: Partial<Dialect> = {};
 
   constructor(options: ReadOptions) {
     this.#options = options;
@@ -197,9 +197,11 @@ class Reading {
   }
 
   /** Preallocates the builder for a file of this size, extrapolating from the bytes read so far. */
-  expect(bytes: number): void {
+  reserveFor(bytes: number): void {
     const operations = (this.#builder.length * bytes) / this.#bytes;
-    this.#builder.reserve(Math.min(Math.ceil(operations * SPARE), MOST_EXPECTED));
+    this.#builder.reserve(
+      Math.min(Math.ceil(operations * RESERVE_FACTOR), MAX_RESERVED_OPERATIONS),
+    );
   }
 
   finish(): ReadResult {
@@ -216,7 +218,7 @@ class Reading {
     const dialect = {
       ...DIALECTS[this.#format],
       ...reader.dialect,
-      ...this.#said,
+      ...this.#declared,
       ...this.#options.dialect,
     };
     const order = this.#options.order ?? 'line';
@@ -231,10 +233,11 @@ class Reading {
   }
 
   #start(): FormatReader {
-    const asked = this.#options.format ?? 'auto';
+    const requested = this.#options.format ?? 'auto';
     const { text: head, wrong } = this.#decodeHead();
-    this.#format = asked === 'auto' ? detectFormat(head, this.#options.file) : asked;
-    if (this.#format === 'edn') this.#said = saidDialect(head.toString('utf8', 0, SAID_BYTES));
+    this.#format = requested === 'auto' ? detectFormat(head, this.#options.file) : requested;
+    if (this.#format === 'edn')
+      this.#declared = parseDeclaredDialect(head.toString('utf8', 0, DECLARATION_BYTES));
     this.#reader = new READERS[this.#format](this.#builder, { ...this.#options, assume: true });
     this.#reader.push(head);
     if (wrong !== undefined) throw this.#notText(wrong, this.#reader.line);
@@ -245,12 +248,12 @@ class Reading {
    * Decodes the first bytes. An encoding error is returned instead of thrown, so that earlier lines
    * are parsed first.
    */
-  #decodeHead(): { text: Buffer; wrong?: NotText } {
+  #decodeHead(): { text: Buffer; wrong?: EncodingError } {
     try {
       this.#text = new TextStream(this.#head);
       return { text: this.#text.write(this.#head) };
     } catch (error) {
-      if (!(error instanceof NotText)) throw error;
+      if (!(error instanceof EncodingError)) throw error;
       if (error.before.length === 0) throw this.#notText(error, 1);
       return { text: error.before, wrong: error };
     }
@@ -261,21 +264,21 @@ class Reading {
     try {
       text = next(this.#text!);
     } catch (error) {
-      if (!(error instanceof NotText)) throw error;
+      if (!(error instanceof EncodingError)) throw error;
       reader.push(error.before);
       throw this.#notText(error, reader.line);
     }
     reader.push(text);
   }
 
-  #notText(error: NotText, line: number): HistoryError {
+  #notText(error: EncodingError, line: number): HistoryError {
     const { problem, expected, fix } = error.at(line);
     return new HistoryError({ file: this.#options.file, line }, problem, expected, fix);
   }
 }
 
 /** Yields the chunks of a file in one reused buffer. A caller that keeps a chunk must copy it. */
-async function* chunksOf(path: string, signal?: AbortSignal): AsyncGenerator<Buffer, void> {
+async function* readChunks(path: string, signal?: AbortSignal): AsyncGenerator<Buffer, void> {
   const file = await open(path);
   try {
     const buffer = Buffer.allocUnsafeSlow(CHUNK_BYTES);
@@ -293,12 +296,12 @@ async function* chunksOf(path: string, signal?: AbortSignal): AsyncGenerator<Buf
 /**
  * Copies each chunk, because a stream requests the next one while it still holds the previous one.
  */
-async function* copiesOf(first: Buffer, chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+async function* copyChunks(first: Buffer, chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
   yield Buffer.from(first);
   for await (const chunk of chunks) yield Buffer.from(chunk);
 }
 
-function explained(error: unknown, file: string | undefined): unknown {
+function toHistoryError(error: unknown, file: string | undefined): unknown {
   const code = (error as { code?: unknown } | null)?.code;
   if (code === 'Z_BUF_ERROR' || code === 'Z_DATA_ERROR')
     return new HistoryError(

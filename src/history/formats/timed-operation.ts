@@ -74,12 +74,12 @@ export const COLUMNS = {
   key: ['key'],
   value: ['value', 'val'],
   argument: ['input', 'arg', 'argument', 'args'],
-  answer: ['output', 'result', 'response', 'answer', 'returned'],
+  result: ['output', 'result', 'response', 'answer', 'returned'],
   status: ['status', 'statuscode', 'httpstatus', 'outcome', 'ok', 'success'],
   error: ['error', 'err'],
 } satisfies Record<string, readonly string[]>;
 
-const firstOf = (fields: Fields, names: readonly string[]): string | undefined =>
+const findField = (fields: Fields, names: readonly string[]): string | undefined =>
   names.find((name) => name in fields);
 
 /**
@@ -90,18 +90,18 @@ export function isTimedOperation(fields: Fields): boolean {
   const { type, input } = fields;
   // Porcupine's struct has the operation name inside its input, and is handled separately.
   const isStruct = isObject(input) && typeof (fields['f'] ?? fields['op']) !== 'string';
-  if (firstOf(fields, BEGINS) === undefined || isStruct) return false;
+  if (findField(fields, BEGINS) === undefined || isStruct) return false;
   const isEvent = typeof type === 'string' && EVENT_TYPE.test(type);
-  if (!isEvent) return firstOf(fields, NAMES) !== undefined;
-  return !/invoke/i.test(type) && firstOf(fields, ENDS) !== undefined;
+  if (!isEvent) return findField(fields, NAMES) !== undefined;
+  return !/invoke/i.test(type) && findField(fields, ENDS) !== undefined;
 }
 
 /**
  * Returns the names of an operation's start and end fields. Defaults to Porcupine's `call` and
  * `return`.
  */
-export function momentNames(fields: Fields): readonly [begin: string, end: string] {
-  return [firstOf(fields, BEGINS) ?? 'call', firstOf(fields, ENDS) ?? 'return'];
+export function findTimeFields(fields: Fields): readonly [begin: string, end: string] {
+  return [findField(fields, BEGINS) ?? 'call', findField(fields, ENDS) ?? 'return'];
 }
 
 export function isObject(value: unknown): value is Fields {

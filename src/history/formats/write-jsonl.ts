@@ -23,19 +23,19 @@ export function writeJsonl(history: History): string {
  * memory twice.
  */
 export function* jsonlLines(history: History): Generator<string, void, undefined> {
-  for (const event of eventsInOrder(history)) {
+  for (const event of listEventsInOrder(history)) {
     const op = history.operation(event >> 1);
     const restUs = history.columns.timeRestUs?.[event] ?? 0;
     yield (event & 1) === 0
-      ? lineOf(op, 'invoke', op.input, timeText(op.invokeTimeUs, restUs), null)
-      : lineOf(op, op.status, op.output, timeText(op.completeTimeUs, restUs), op.error);
+      ? formatLine(op, 'invoke', op.input, formatTime(op.invokeTimeUs, restUs), null)
+      : formatLine(op, op.status, op.output, formatTime(op.completeTimeUs, restUs), op.error);
   }
 }
 
 /**
  * Lists the events of a history in order, each encoded as `2 * operation`, plus 1 for a completion.
  */
-export function eventsInOrder(history: History): Int32Array {
+export function listEventsInOrder(history: History): Int32Array {
   const { status, invoke, complete, completeLine, completeTimeUs, error } = history.columns;
   const events = new Int32Array(2 * history.length);
   let count = 0;
@@ -51,7 +51,7 @@ export function eventsInOrder(history: History): Int32Array {
   return events.subarray(0, count).sort((a, b) => at(a) - at(b) || a - b);
 }
 
-function lineOf(
+function formatLine(
   op: Operation,
   type: string,
   value: unknown,
@@ -72,10 +72,10 @@ function lineOf(
 /**
  * Formats a time with full precision, including its rounding error. Returns '' if there is no time.
  */
-function timeText(us: number, restUs: number): string {
+function formatTime(us: number, restUs: number): string {
   if (Number.isNaN(us)) return '';
   if (restUs === 0) return String(us);
-  if (us < 0) return `-${timeText(-us, -restUs)}`;
+  if (us < 0) return `-${formatTime(-us, -restUs)}`;
   const below = Math.floor(us);
   const part = us - below + restUs;
   const carried = Math.floor(part);

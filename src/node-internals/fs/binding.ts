@@ -8,12 +8,12 @@ import { copyFile } from './copy-file.ts';
 import { TreeCopier, type CopyOptions } from './copy-tree.ts';
 import { createFileJobs } from './file-jobs.ts';
 import { joinRelative, readTree } from './read-tree.ts';
-import { askedBy, FSReqCallback, usePromises, type Answer } from './requests.ts';
-import { statArray, statFields } from './stat-fields.ts';
-import { textOf, type FilePath, type SystemCalls } from './system-calls.ts';
-import { fileWatchOf, statWatchOf } from './watch-handles.ts';
+import { findCompletion, FSReqCallback, usePromises, type Completion } from './requests.ts';
+import { toStatArray, getStatFields } from './stat-fields.ts';
+import { pathToString, type FilePath, type SystemCalls } from './system-calls.ts';
+import { defineFsEvent, defineStatWatcher } from './watch-handles.ts';
 
-type Call = (...given: never[]) => unknown;
+type Call = (...args: never[]) => unknown;
 type Binding = Readonly<Record<string, unknown>>;
 
 /** libuv's directory entry types (`UV_DIRENT_*`). */
@@ -24,11 +24,11 @@ const KINDS = { file: 1, folder: 2, link: 3 };
  */
 const HAS_FRAGMENT_SIZE = readLibraryFile('internal/fs/utils').includes('frsize');
 
-const bytesOf = (view: ArrayBufferView): Uint8Array =>
+const toBytes = (view: ArrayBufferView): Uint8Array =>
   new Uint8Array(view.buffer, view.byteOffset, view.byteLength);
 
 /** Converts a file name to the encoding that the caller requested. */
-function encoded(name: string, encoding: unknown): string | Buffer {
+function encodeName(name: string, encoding: unknown): string | Buffer {
   if (encoding === undefined || encoding === null || encoding === 'utf8' || encoding === 'utf-8')
     return name;
   const bytes = Buffer.from(name);
@@ -39,52 +39,52 @@ function encoded(name: string, encoding: unknown): string | Buffer {
  * Implements the native `fs` bindings of Node.js on simulated system calls. The argument order and
  * meaning match Node.js 20 to 26.
  */
-export function fileBindings(calls: SystemCalls): Readonly<Record<string, Binding>> {
-  const answerOf = (
-    given: readonly unknown[],
-  ): { readonly answer: Answer; readonly returned: unknown } | null => {
-    const asked = askedBy(given);
+export function createFileBindings(calls: SystemCalls): Readonly<Record<string, Binding>> {
+  const prepareCompletion = (
+    args: readonly unknown[],
+  ): { readonly answer: Completion; readonly returned: unknown } | null => {
+    const completion = findCompletion(args);
     const { loop } = calls.user;
-    return asked === null || loop === undefined
-      ? asked
-      : { ...asked, answer: loop.pending(asked.answer) };
+    return completion === null || loop === undefined
+      ? completion
+      : { ...completion, answer: loop.pending(completion.answer) };
   };
 
   /**
    * Wraps a call that needs no disk wait. It runs in a later event if the caller passed a request,
    * and synchronously otherwise.
    */
-  const inTurn = (name: string, make: Call): Call => {
-    const atOnce = hidden(make);
-    return (...given) => {
-      const asked = answerOf(given);
-      if (asked === null) return atOnce(...given);
-      calls.files.used();
-      calls.files.later(name, () => {
-        answerWith(() => make(...given), asked.answer);
+  const makeAsyncCapable = (name: string, make: Call): Call => {
+    const syncCalls = hideInternalFrames(make);
+    return (...args) => {
+      const completion = prepareCompletion(args);
+      if (completion === null) return syncCalls(...args);
+      calls.files.markAsyncWork();
+      calls.files.scheduleCall(name, () => {
+        completeWith(() => make(...args), completion.answer);
       });
-      return asked.returned;
+      return completion.returned;
     };
   };
 
   const sync =
     (syscall: 'fsync' | 'fdatasync'): Call =>
-    (descriptor: number, ...given: never[]) => {
-      const asked = answerOf(given);
-      if (asked === null) {
+    (descriptor: number, ...args: never[]) => {
+      const completion = prepareCompletion(args);
+      if (completion === null) {
         calls.sync(syscall, descriptor);
         return undefined;
       }
-      calls.files.used();
+      calls.files.markAsyncWork();
       try {
-        calls.syncLater(syscall, descriptor, asked.answer);
+        calls.syncAsync(syscall, descriptor, completion.answer);
       } catch (error) {
         if (error instanceof ProcessExit) throw error;
-        calls.files.later(syscall, () => {
-          asked.answer(error);
+        calls.files.scheduleCall(syscall, () => {
+          completion.answer(error);
         });
       }
-      return asked.returned;
+      return completion.returned;
     };
 
   const statOrNone = (
@@ -94,7 +94,7 @@ export function fileBindings(calls: SystemCalls): Readonly<Record<string, Bindin
     asBigint: unknown,
   ): unknown => {
     try {
-      return statArray(statFields(calls.stat(syscall, path)), asBigint === true);
+      return toStatArray(getStatFields(calls.stat(syscall, path)), asBigint === true);
     } catch (error) {
       const { code } = error as { code?: string };
       if (throwsIfNone === false && isNoEntry(syscall, code)) return undefined;
@@ -105,7 +105,7 @@ export function fileBindings(calls: SystemCalls): Readonly<Record<string, Bindin
   const readAll = (descriptor: number): Buffer => {
     const parts: Uint8Array[] = [];
     for (;;) {
-      const size = descriptor < 3 ? 0 : sizeOf(calls.fileOf(descriptor).inode);
+      const size = descriptor < 3 ? 0 : getFileSize(calls.getOpenFile(descriptor).inode);
       const part = Buffer.alloc(Math.max(size, 1));
       const read = calls.read(descriptor, [part], null);
       if (read === 0) return Buffer.concat(parts);
@@ -141,7 +141,7 @@ export function fileBindings(calls: SystemCalls): Readonly<Record<string, Bindin
       return;
     }
     if (isRecursive)
-      for (const [name] of calls.entriesOf(path)) remove(`${path}/${name}`, isRecursive);
+      for (const [name] of calls.listDirectory(path)) remove(`${path}/${name}`, isRecursive);
     calls.removeFolder(path);
   };
 
@@ -172,7 +172,7 @@ export function fileBindings(calls: SystemCalls): Readonly<Record<string, Bindin
     }
   }
 
-  const inOneTurn: Readonly<Record<string, Call>> = {
+  const asyncCapableCalls: Readonly<Record<string, Call>> = {
     access: (path: FilePath, mode: number) => {
       calls.access(path, mode);
     },
@@ -188,18 +188,18 @@ export function fileBindings(calls: SystemCalls): Readonly<Record<string, Bindin
       offset: number,
       length: number,
       position: number | bigint,
-    ) => calls.read(descriptor, [bytesOf(view).subarray(offset, offset + length)], position),
+    ) => calls.read(descriptor, [toBytes(view).subarray(offset, offset + length)], position),
     readBuffers: (descriptor: number, views: ArrayBufferView[], position: number | null) =>
-      calls.read(descriptor, views.map(bytesOf), position),
+      calls.read(descriptor, views.map(toBytes), position),
     writeBuffer: (
       descriptor: number,
       view: ArrayBufferView,
       offset: number,
       length: number,
       position: number | null,
-    ) => calls.write(descriptor, [bytesOf(view).subarray(offset, offset + length)], position),
+    ) => calls.write(descriptor, [toBytes(view).subarray(offset, offset + length)], position),
     writeBuffers: (descriptor: number, views: ArrayBufferView[], position: number | null) =>
-      calls.write(descriptor, views.map(bytesOf), position),
+      calls.write(descriptor, views.map(toBytes), position),
     writeString: (
       descriptor: number,
       text: string,
@@ -224,30 +224,32 @@ export function fileBindings(calls: SystemCalls): Readonly<Record<string, Bindin
       return undefined;
     },
     mkdtemp: (prefix: FilePath, encoding: unknown) =>
-      encoded(calls.makeTemporaryFolder(prefix), encoding),
+      encodeName(calls.makeTemporaryFolder(prefix), encoding),
     mkstemp: (prefix: FilePath, encoding: unknown, request: unknown) => {
       const { path, descriptor } = calls.openTemporaryFile(prefix);
       return [
-        encoded(path, encoding),
+        encodeName(path, encoding),
         request === usePromises ? new FileHandle(descriptor) : descriptor,
       ];
     },
     readdirRecursive: (path: FilePath, encoding: unknown, withTypes: boolean) => {
       const listings = readTree(calls, path);
       const names = listings.flatMap(({ folder, entries }) =>
-        entries.map(([name]) => encoded(withTypes ? name : joinRelative(folder, name), encoding)),
+        entries.map(([name]) =>
+          encodeName(withTypes ? name : joinRelative(folder, name), encoding),
+        ),
       );
       if (!withTypes) return names;
       return [
         names,
         listings.flatMap(({ entries }) => entries.map(([, { kind }]) => KINDS[kind])),
         listings.map(({ entries }) => entries.length),
-        listings.map(({ folder }) => encoded(folder, encoding)),
+        listings.map(({ folder }) => encodeName(folder, encoding)),
       ];
     },
     readdir: (path: FilePath, encoding: unknown, withTypes: boolean) => {
-      const entries = calls.entriesOf(path);
-      const names = entries.map(([name]) => encoded(name, encoding));
+      const entries = calls.listDirectory(path);
+      const names = entries.map(([name]) => encodeName(name, encoding));
       return withTypes ? [names, entries.map(([, { kind }]) => KINDS[kind])] : names;
     },
     stat: (path: FilePath, asBigint: unknown, _request: unknown, throwsIfNone: unknown) =>
@@ -255,13 +257,13 @@ export function fileBindings(calls: SystemCalls): Readonly<Record<string, Bindin
     lstat: (path: FilePath, asBigint: unknown, _request: unknown, throwsIfNone: unknown) =>
       statOrNone('lstat', path, throwsIfNone, asBigint),
     fstat: (descriptor: number, asBigint: unknown) =>
-      statArray(
-        calls.call('fstat', [], () => statFields(calls.fileOf(descriptor).inode)),
+      toStatArray(
+        calls.call('fstat', [], () => getStatFields(calls.getOpenFile(descriptor).inode)),
         asBigint === true,
       ),
     statfs: (path: FilePath, asBigint: unknown) => {
       const fields = calls.statFs(path);
-      return statArray(
+      return toStatArray(
         HAS_FRAGMENT_SIZE ? fields.toSpliced(2, 0, fields[1]!) : fields,
         asBigint === true,
       );
@@ -272,8 +274,8 @@ export function fileBindings(calls: SystemCalls): Readonly<Record<string, Bindin
     symlink: (target: FilePath, path: FilePath) => {
       calls.symlink(target, path);
     },
-    readlink: (path: FilePath, encoding: unknown) => encoded(calls.readLink(path), encoding),
-    realpath: (path: FilePath, encoding: unknown) => encoded(calls.realPath(path), encoding),
+    readlink: (path: FilePath, encoding: unknown) => encodeName(calls.readLink(path), encoding),
+    realpath: (path: FilePath, encoding: unknown) => encodeName(calls.realPath(path), encoding),
     copyFile: (from: FilePath, to: FilePath, mode: number) => {
       copyFile(calls, from, to, mode);
     },
@@ -307,7 +309,7 @@ export function fileBindings(calls: SystemCalls): Readonly<Record<string, Bindin
   };
 
   /** Bindings that are always synchronous. */
-  const atOnce: Readonly<Record<string, Call>> = {
+  const syncCalls: Readonly<Record<string, Call>> = {
     cpSyncCheckPaths: (
       from: FilePath,
       to: FilePath,
@@ -324,9 +326,9 @@ export function fileBindings(calls: SystemCalls): Readonly<Record<string, Bindin
     ) => {
       copier.replaceFile(from, to, mode, preserveTimestamps);
     },
-    existsSync: (path: FilePath) => calls.kindOf(path) !== null,
-    internalModuleStat: (...given: unknown[]) => {
-      const kind = calls.kindOf(given.findLast((one) => typeof one === 'string')!);
+    existsSync: (path: FilePath) => calls.getKind(path) !== null,
+    internalModuleStat: (...args: unknown[]) => {
+      const kind = calls.getKind(args.findLast((one) => typeof one === 'string')!);
       return kind === null ? -2 : kind === 'folder' ? 1 : 0;
     },
     readFileUtf8: (target: FilePath | number, flags: number) =>
@@ -345,37 +347,42 @@ export function fileBindings(calls: SystemCalls): Readonly<Record<string, Bindin
         if (code === 'ENOENT' || code === 'ENOTDIR') return;
         throw error;
       }
-      remove(textOf(path), isRecursive);
+      remove(pathToString(path), isRecursive);
     },
   };
 
   const binding: Record<string, Call> = {
     ...Object.fromEntries(
-      Object.entries(inOneTurn).map(([name, make]) => [name, inTurn(name, make)]),
+      Object.entries(asyncCapableCalls).map(([name, make]) => [name, makeAsyncCapable(name, make)]),
     ),
     fsync: sync('fsync'),
     fdatasync: sync('fdatasync'),
-    ...Object.fromEntries(Object.entries(atOnce).map(([name, make]) => [name, hidden(make)])),
+    ...Object.fromEntries(
+      Object.entries(syncCalls).map(([name, make]) => [name, hideInternalFrames(make)]),
+    ),
   };
 
   class DirHandle {
     readonly #entries: (string | Buffer | number)[];
 
     constructor(path: FilePath, encoding: unknown) {
-      const entries = calls.entriesOf(path, 'opendir');
-      this.#entries = entries.flatMap(([name, { kind }]) => [encoded(name, encoding), KINDS[kind]]);
+      const entries = calls.listDirectory(path, 'opendir');
+      this.#entries = entries.flatMap(([name, { kind }]) => [
+        encodeName(name, encoding),
+        KINDS[kind],
+      ]);
     }
 
     getAsyncId(): number {
       return 0;
     }
 
-    readonly read = inTurn('readdir', (_encoding: unknown, count: number) => {
+    readonly read = makeAsyncCapable('readdir', (_encoding: unknown, count: number) => {
       const part = this.#entries.splice(0, 2 * count);
       return part.length === 0 ? null : part;
     });
 
-    readonly close = inTurn('closedir', () => undefined);
+    readonly close = makeAsyncCapable('closedir', () => undefined);
   }
   const openFolder = (path: FilePath, encoding: unknown): DirHandle =>
     new DirHandle(path, encoding);
@@ -390,10 +397,10 @@ export function fileBindings(calls: SystemCalls): Readonly<Record<string, Bindin
       kFsStatsFieldsNumber: 18,
       statValues: new Float64Array(36),
       bigintStatValues: new BigInt64Array(36),
-      StatWatcher: statWatchOf(calls),
+      StatWatcher: defineStatWatcher(calls),
     },
-    fs_dir: { opendir: inTurn('opendir', openFolder), opendirSync: openFolder },
-    fs_event_wrap: { FSEvent: fileWatchOf(calls) },
+    fs_dir: { opendir: makeAsyncCapable('opendir', openFolder), opendirSync: openFolder },
+    fs_event_wrap: { FSEvent: defineFsEvent(calls) },
   };
 }
 
@@ -401,10 +408,10 @@ export function fileBindings(calls: SystemCalls): Readonly<Record<string, Bindin
  * Wraps a binding so that the stack of its errors starts at the caller, like an error from native
  * code.
  */
-function hidden(make: Call): Call {
-  const call: Call = (...given) => {
+function hideInternalFrames(make: Call): Call {
+  const call: Call = (...args) => {
     try {
-      return make(...given);
+      return make(...args);
     } catch (error) {
       if (error instanceof Error && !(error instanceof ProcessExit))
         Error.captureStackTrace(error, call);
@@ -423,7 +430,7 @@ const IGNORES_ENOTDIR = { stat: ignoresEnotdir(statSync), lstat: ignoresEnotdir(
 function ignoresEnotdir(stat: typeof statSync): boolean {
   try {
     return (
-      AmbientGuard.asTool(() => stat(`${process.execPath}/x`, { throwIfNoEntry: false })) ===
+      AmbientGuard.runUnguarded(() => stat(`${process.execPath}/x`, { throwIfNoEntry: false })) ===
       undefined
     );
   } catch {
@@ -435,19 +442,22 @@ function isNoEntry(syscall: 'stat' | 'lstat', code: string | undefined): boolean
   return code === 'ENOENT' || (code === 'ENOTDIR' && IGNORES_ENOTDIR[syscall]);
 }
 
-function sizeOf(inode: Inode): number {
+function getFileSize(inode: Inode): number {
   return inode.kind === 'file' ? inode.bytes.size : 0;
 }
 
 /** Passes the result or error of `make` to the callback. A process exit propagates instead. */
-function answerWith(make: () => unknown, answer: (error: unknown, value?: unknown) => void): void {
+function completeWith(
+  make: () => unknown,
+  complete: (error: unknown, value?: unknown) => void,
+): void {
   let value: unknown;
   try {
     value = make();
   } catch (error) {
     if (error instanceof ProcessExit) throw error;
-    answer(error);
+    complete(error);
     return;
   }
-  answer(null, value);
+  complete(null, value);
 }

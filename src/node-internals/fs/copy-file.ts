@@ -1,7 +1,7 @@
 import { constants } from 'node:fs';
 
 import { FileError } from '../../sim/files/file-error.ts';
-import { openFlagsOf } from './open-flags.ts';
+import { decodeOpenFlags } from './open-flags.ts';
 import type { FilePath, SystemCalls } from './system-calls.ts';
 
 const COPY_CHUNK_BYTES = 1 << 20;
@@ -15,11 +15,11 @@ export function copyFile(calls: SystemCalls, from: FilePath, to: FilePath, mode:
     constants.O_CREAT |
     ((mode & constants.COPYFILE_EXCL) === 0 ? 0 : constants.O_EXCL);
   const target = calls.call('copyfile', copied, () =>
-    calls.files.system.open(calls.absolute(to), openFlagsOf(flags), source.mode),
+    calls.files.system.open(calls.absolute(to), decodeOpenFlags(flags), source.mode),
   );
   if (target.inode === source) return;
   const change = (): void => {
-    calls.changes('copy', calls.absolute(from), calls.absolute(to));
+    calls.beforeChange('copy', calls.absolute(from), calls.absolute(to));
   };
   // Truncating and writing are separate steps, so the process can be killed in between.
   calls.call('copyfile', copied, () => {
@@ -29,9 +29,9 @@ export function copyFile(calls: SystemCalls, from: FilePath, to: FilePath, mode:
       throw new FileError('EISDIR');
     }
     change();
-    calls.files.system.resize(target.inode, 0, target.place);
+    calls.files.system.resize(target.inode, 0, target.location);
     if (target.inode.mode !== source.mode)
-      calls.files.system.change(target.inode, { mode: source.mode }, target.place);
+      calls.files.system.change(target.inode, { mode: source.mode }, target.location);
   });
   const bytes = source.kind === 'file' ? source.bytes.read() : new Uint8Array(0);
   for (let at = 0; at < bytes.length; at += COPY_CHUNK_BYTES)

@@ -2,7 +2,7 @@ import { posix } from 'node:path';
 
 import type { Inode } from '../../sim/files/inode.ts';
 import { copyFile } from './copy-file.ts';
-import { textOf, type FilePath, type SystemCalls } from './system-calls.ts';
+import { pathToString, type FilePath, type SystemCalls } from './system-calls.ts';
 
 /** The options of `fs.cp` in the order in which Node.js passes them. */
 export type CopyOptions = [
@@ -31,7 +31,7 @@ export class TreeCopier {
 
   /** Throws if `from` cannot be copied to `to`. Otherwise creates the parent folders of `to`. */
   checkPaths(from: FilePath, to: FilePath, dereference: boolean, isRecursive: boolean): void {
-    const [fromText, toText] = [textOf(from), textOf(to)];
+    const [fromText, toText] = [pathToString(from), pathToString(to)];
     const source = this.#calls.stat(dereference ? 'stat' : 'lstat', from);
     const target = this.#find(toText, dereference);
     const isFolder = source.kind === 'folder';
@@ -62,7 +62,7 @@ export class TreeCopier {
 
   replaceFile(from: FilePath, to: FilePath, mode: number, preserveTimestamps: boolean): void {
     const source = this.#calls.stat('stat', from);
-    if (this.#find(textOf(to), false) !== null) this.#calls.removeFile(to);
+    if (this.#find(pathToString(to), false) !== null) this.#calls.removeFile(to);
     copyFile(this.#calls, from, to, mode);
     this.#calls.change('chmod', to, { mode: source.mode });
     if (preserveTimestamps) this.#copyTimes(source, to);
@@ -72,10 +72,13 @@ export class TreeCopier {
     const [force, dereference, errorOnExist, verbatimSymlinks, preserveTimestamps, mode = 0] =
       options;
     const folder = this.#calls.stat('stat', from);
-    const isNew = this.#find(textOf(to), true) === null;
+    const isNew = this.#find(pathToString(to), true) === null;
     this.#calls.makeFolders(to, 0o777);
-    for (const [name, entry] of this.#calls.entriesOf(from)) {
-      const [source, target] = [posix.join(textOf(from), name), posix.join(textOf(to), name)];
+    for (const [name, entry] of this.#calls.listDirectory(from)) {
+      const [source, target] = [
+        posix.join(pathToString(from), name),
+        posix.join(pathToString(to), name),
+      ];
       const { kind } = dereference ? this.#calls.stat('stat', source) : entry;
       if (kind === 'folder') this.copyFolder(source, target, ...options);
       else if (kind === 'link') this.#copyLink(source, target, verbatimSymlinks);

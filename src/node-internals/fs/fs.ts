@@ -7,13 +7,13 @@ import type * as nodeFs from 'node:fs';
 import path from 'node:path';
 import { promisify } from 'node:util';
 
-import { fileBindings } from './binding.ts';
-import { processLibrary } from '../library/ground.ts';
-import { SystemCalls, type FileSite, type FileUser } from './system-calls.ts';
+import { createFileBindings } from './binding.ts';
+import { createProcessLibrary } from '../library/process-library.ts';
+import { SystemCalls, type FileContext, type FileProcess } from './system-calls.ts';
 
 export type NodeFs = typeof nodeFs;
 
-export interface FsOptions extends Partial<FileUser> {
+export interface FsOptions extends Partial<FileProcess> {
   /**
    * The `process` object that the library sees. Defaults to the real one with a separate working
    * directory.
@@ -26,23 +26,23 @@ export interface FsOptions extends Partial<FileUser> {
 }
 
 /** Creates the `fs` module of a simulated process. Its `promises` property is `fs/promises`. */
-export function fsOf(site: FileSite, options: FsOptions = {}): NodeFs {
-  const user: FileUser = {
+export function createFs(context: FileContext, options: FsOptions = {}): NodeFs {
+  const user: FileProcess = {
     cwd: options.cwd ?? (() => '/'),
     umask: options.umask ?? 0o022,
     print:
       options.print ??
       ((_descriptor, bytes) => {
-        site.env.log(() => Buffer.from(bytes).toString().trimEnd());
+        context.env.log(() => Buffer.from(bytes).toString().trimEnd());
       }),
     ...(options.loop === undefined ? {} : { loop: options.loop }),
   };
-  const calls = new SystemCalls(site, user);
-  const library = processLibrary({
-    bindings: fileBindings(calls),
+  const calls = new SystemCalls(context, user);
+  const library = createProcessLibrary({
+    bindings: createFileBindings(calls),
     modules: {
-      path: pathFrom(user),
-      timers: timersOf(site),
+      path: createPathModule(user),
+      timers: createTimersModule(context),
       'internal/blob': {
         createBlobFromFilePath: (file: string, blobOptions: object) =>
           new (options.Blob ?? Blob)([fs.readFileSync(file)], blobOptions),
@@ -56,10 +56,10 @@ export function fsOf(site: FileSite, options: FsOptions = {}): NodeFs {
       },
       ...options.modules,
     },
-    process: options.process ?? processOf(user, site),
+    process: options.process ?? createProcessObject(user, context),
   });
   const fs = library.require('fs') as NodeFs;
-  answersInObjects(fs);
+  addCustomPromisify(fs);
   return fs;
 }
 
@@ -88,7 +88,7 @@ function createFileStream(
 }
 
 /** Returns a `path` module that resolves against the simulated working directory. */
-function pathFrom(user: FileUser): typeof path {
+function createPathModule(user: FileProcess): typeof path {
   const resolve = (...parts: string[]): string => path.resolve(user.cwd(), ...parts);
   return {
     ...path,
@@ -97,29 +97,29 @@ function pathFrom(user: FileUser): typeof path {
   };
 }
 
-function timersOf(site: FileSite): object {
+function createTimersModule(context: FileContext): object {
   const setTimeout = (
-    then: (...given: unknown[]) => void,
+    callback: (...args: unknown[]) => void,
     ms: number,
-    ...given: unknown[]
+    ...args: unknown[]
   ): void => {
-    const { env } = site;
+    const { env } = context;
     env.spawn(
       (function* () {
         yield* env.sleep(Math.max(1, ms) * 1000);
-        then(...given);
+        callback(...args);
       })(),
     );
   };
   return { setTimeout };
 }
 
-function processOf(user: FileUser, site: FileSite): object {
+function createProcessObject(user: FileProcess, context: FileContext): object {
   return Object.create(process, {
     cwd: { value: () => user.cwd() },
     emitWarning: {
       value: (warning: unknown) => {
-        site.env.log(() => String(warning));
+        context.env.log(() => String(warning));
       },
     },
   }) as object;
@@ -129,20 +129,20 @@ function processOf(user: FileUser, site: FileSite): object {
  * Makes `util.promisify` resolve to an object for callbacks with two results. The real `promisify`
  * only does that for the real `fs` functions.
  */
-function answersInObjects(fs: NodeFs): void {
+function addCustomPromisify(fs: NodeFs): void {
   const names = {
     read: ['bytesRead', 'buffer'],
     write: ['bytesWritten', 'buffer'],
     readv: ['bytesRead', 'buffers'],
     writev: ['bytesWritten', 'buffers'],
   } as const;
-  for (const [name, [count, what]] of Object.entries(names)) {
-    const call = fs[name as keyof typeof names] as (...given: unknown[]) => void;
-    const value = (...given: unknown[]): Promise<object> =>
+  for (const [name, [count, bufferKey]] of Object.entries(names)) {
+    const call = fs[name as keyof typeof names] as (...args: unknown[]) => void;
+    const value = (...args: unknown[]): Promise<object> =>
       new Promise((resolve, reject) => {
-        call(...given, (error: Error | null, counted: number, buffers: unknown) => {
+        call(...args, (error: Error | null, counted: number, buffers: unknown) => {
           if (error) reject(error);
-          else resolve({ [count]: counted, [what]: buffers });
+          else resolve({ [count]: counted, [bufferKey]: buffers });
         });
       });
     Object.defineProperty(call, promisify.custom, { value });

@@ -8,12 +8,12 @@ import type { ProjectFiles } from '../../sim/files/project-files.ts';
  * Exposes real directories, such as the project and its `node_modules`, to simulated file systems.
  * They are read on demand and never written.
  */
-export function hostProject(folders: readonly string[]): ProjectFiles {
-  const asTool = <T>(work: () => T): T => AmbientGuard.asTool(work);
+export function createHostProject(folders: readonly string[]): ProjectFiles {
+  const runUnguarded = <T>(work: () => T): T => AmbientGuard.runUnguarded(work);
   return {
     folders,
     entriesOf: (folder) =>
-      asTool(() =>
+      runUnguarded(() =>
         readdirSync(folder, { withFileTypes: true })
           .filter((entry) => entry.isFile() || entry.isDirectory() || entry.isSymbolicLink())
           .map((entry) => ({
@@ -22,13 +22,13 @@ export function hostProject(folders: readonly string[]): ProjectFiles {
           })),
       ),
     statOf: (file) =>
-      asTool(() => {
+      runUnguarded(() => {
         const { size, mode } = statSync(file);
         return { sizeBytes: size, isExecutable: (mode & 0o111) !== 0 };
       }),
     read: (file) => {
       recordInput('content', file);
-      return asTool(() => readFileSync(file));
+      return runUnguarded(() => readFileSync(file));
     },
     onLookup: (path) => {
       recordInput('type', path);
@@ -36,6 +36,6 @@ export function hostProject(folders: readonly string[]): ProjectFiles {
     onListing: (folder) => {
       recordInput('listing', folder);
     },
-    targetOf: (link) => asTool(() => readlinkSync(link)),
+    targetOf: (link) => runUnguarded(() => readlinkSync(link)),
   };
 }

@@ -16,7 +16,7 @@ const {
 } = constants;
 
 /** Decodes the numeric `O_*` flags of the host's platform. */
-export function openFlagsOf(flags: number): OpenFlags {
+export function decodeOpenFlags(flags: number): OpenFlags {
   // A flag that the platform lacks is undefined.
   const has = (flag: number | undefined): boolean => flag !== undefined && (flags & flag) !== 0;
   return {

@@ -1,5 +1,5 @@
 import type { Inode } from '../../sim/files/inode.ts';
-import { textOf, type FilePath, type SystemCalls } from './system-calls.ts';
+import { pathToString, type FilePath, type SystemCalls } from './system-calls.ts';
 
 export interface FolderListing {
   /** The path relative to the root of the walk, which is empty for the root itself. */
@@ -12,14 +12,14 @@ export interface FolderListing {
  * `recursive` does.
  */
 export function readTree(calls: SystemCalls, root: FilePath): FolderListing[] {
-  const listings: FolderListing[] = [{ folder: '', entries: calls.entriesOf(root) }];
+  const listings: FolderListing[] = [{ folder: '', entries: calls.listDirectory(root) }];
   // The loop also visits the listings that it appends.
   for (const { folder, entries } of listings)
     for (const [name, { kind }] of entries) {
       const relative = joinRelative(folder, name);
-      const path = `${textOf(root)}/${relative}`;
-      if (kind === 'folder' || (kind === 'link' && calls.kindOf(path) === 'folder'))
-        listings.push({ folder: relative, entries: calls.entriesOf(path) });
+      const path = `${pathToString(root)}/${relative}`;
+      if (kind === 'folder' || (kind === 'link' && calls.getKind(path) === 'folder'))
+        listings.push({ folder: relative, entries: calls.listDirectory(path) });
     }
   return listings;
 }

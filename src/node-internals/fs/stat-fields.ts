@@ -12,7 +12,7 @@ const FOLDER_BYTES = 4096;
  * Returns the `stat` fields in the order that Node.js reads them. Each time is a seconds and
  * nanoseconds pair.
  */
-export function statFields(inode: Inode): number[] {
+export function getStatFields(inode: Inode): number[] {
   const { kind, mode, links, uid, gid, number, times } = inode;
   const size =
     kind === 'file'
@@ -32,17 +32,17 @@ export function statFields(inode: Inode): number[] {
     number,
     size,
     blocks,
-    ...[times.accessedUs, times.modifiedUs, times.changedUs, times.bornUs].flatMap(secondsOf),
+    ...[times.accessedUs, times.modifiedUs, times.changedUs, times.bornUs].flatMap(splitTime),
   ];
 }
 
 /** Splits a time into whole seconds, rounded down, and the remaining nanoseconds. */
-function secondsOf(timeUs: number): [number, number] {
+function splitTime(timeUs: number): [number, number] {
   const seconds = Math.floor(timeUs / 1e6);
   return [seconds, Math.round((timeUs - seconds * 1e6) * 1000)];
 }
 
-export function statArray(
+export function toStatArray(
   fields: readonly number[],
   asBigint: boolean,
 ): ArrayLike<number | bigint> {

@@ -7,13 +7,13 @@ import { PAGE_BYTES } from '../../sim/files/file-bytes.ts';
 import type { Inode } from '../../sim/files/inode.ts';
 import type { MachineFiles } from '../../sim/files/machine-files.ts';
 import type { OpenFile } from '../../sim/files/open-file.ts';
-import { pathOf, type LastLink, type Place } from '../../sim/files/path-walk.ts';
+import { getAbsolutePath, type LastLink, type PathLocation } from '../../sim/files/path-walk.ts';
 import type { EventLoop } from '../library/event-loop.ts';
-import { openFlagsOf } from './open-flags.ts';
-import { systemError } from './system-error.ts';
+import { decodeOpenFlags } from './open-flags.ts';
+import { createSystemError } from './system-error.ts';
 
 /** The state of a process that file system calls depend on. */
-export interface FileUser {
+export interface FileProcess {
   cwd(): string;
   /** The permission bits to clear on new files. */
   readonly umask: number;
@@ -24,10 +24,10 @@ export interface FileUser {
 }
 
 /** The machine and the incarnation that a process runs on. */
-export interface FileSite {
+export interface FileContext {
   readonly files: MachineFiles;
   readonly env: NodeEnv;
-  readonly onMove?: (startAnew: () => void) => void;
+  readonly onMove?: (reset: () => void) => void;
 }
 
 /** A path as Node.js passes it to its bindings. */
@@ -44,54 +44,54 @@ const EXT4_MAGIC = 0xef53;
  * it changes the disk, and fails with the same error as in Node.js.
  */
 export class SystemCalls {
-  readonly user: FileUser;
-  readonly #site: FileSite;
+  readonly user: FileProcess;
+  readonly #context: FileContext;
   readonly #open = new Map<number, OpenFile>();
 
-  constructor(site: FileSite, user: FileUser) {
-    this.#site = site;
+  constructor(context: FileContext, user: FileProcess) {
+    this.#context = context;
     this.user = user;
-    site.onMove?.(() => {
+    context.onMove?.(() => {
       this.#open.clear();
     });
   }
 
   get files(): MachineFiles {
-    return this.#site.files;
+    return this.#context.files;
   }
 
   get env(): NodeEnv {
-    return this.#site.env;
+    return this.#context.env;
   }
 
   /** Runs a system call, and converts a `FileError` into a Node.js error that names `paths`. */
   call<T>(syscall: string, paths: readonly (FilePath | undefined)[], make: () => T): T {
-    this.files.called(this.env);
+    this.files.assertRunning(this.env);
     try {
       return make();
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
-      const named = paths.map((path) => (path === undefined ? undefined : textOf(path)));
-      throw systemError(error.code, syscall, named);
+      const named = paths.map((path) => (path === undefined ? undefined : pathToString(path)));
+      throw createSystemError(error.code, syscall, named);
     }
   }
 
   /** Reports a change before it is made. A fault may kill the process here. */
-  changes(change: string, ...paths: readonly string[]): void {
+  beforeChange(change: string, ...paths: readonly string[]): void {
     const short = paths.map((path) => shortenPath(path, this.user.cwd()));
-    this.files.changes(this.env, [change, short.join(' -> ')].join(' ').trimEnd());
+    this.files.beforeChange(this.env, [change, short.join(' -> ')].join(' ').trimEnd());
   }
 
-  #changesFile(change: string, { place: { folder, name } }: OpenFile): void {
-    const above = pathOf(folder) ?? '';
-    this.changes(change, `${above === '/' ? '' : above}/${name}`);
+  #beforeFileChange(change: string, { location: { folder, name } }: OpenFile): void {
+    const parent = getAbsolutePath(folder) ?? '';
+    this.beforeChange(change, `${parent === '/' ? '' : parent}/${name}`);
   }
 
   /**
    * Whether a path exists. Also returns true if it cannot be resolved, so that the call itself
    * reports the error.
    */
-  #isThere(path: string): boolean {
+  #exists(path: string): boolean {
     try {
       return this.files.system.find(path, 'name').inode !== undefined;
     } catch (error) {
@@ -101,27 +101,27 @@ export class SystemCalls {
   }
 
   absolute(path: FilePath): string {
-    const text = textOf(path);
+    const text = pathToString(path);
     if (text === '') throw new FileError('ENOENT');
     return text.startsWith('/') ? text : `${this.user.cwd()}/${text}`;
   }
 
-  find(path: FilePath, last: LastLink = 'target'): Place & { readonly inode: Inode } {
-    const place = this.files.system.find(this.absolute(path), last);
-    const { inode } = place;
+  find(path: FilePath, last: LastLink = 'target'): PathLocation & { readonly inode: Inode } {
+    const location = this.files.system.find(this.absolute(path), last);
+    const { inode } = location;
     if (inode === undefined) throw new FileError('ENOENT');
-    return { ...place, inode };
+    return { ...location, inode };
   }
 
   // File descriptors.
 
   open(path: FilePath, flags: number, mode: number, syscall = 'open'): number {
     return this.call(syscall, [path], () => {
-      const asked = openFlagsOf(flags);
+      const decoded = decodeOpenFlags(flags);
       const absolute = this.absolute(path);
-      if (asked.creates && !this.#isThere(absolute)) this.changes('create', absolute);
-      else if (asked.truncates && !asked.isExclusive) this.changes('empty', absolute);
-      const file = this.files.system.open(absolute, asked, mode & ~this.user.umask & PERMISSIONS);
+      if (decoded.creates && !this.#exists(absolute)) this.beforeChange('create', absolute);
+      else if (decoded.truncates && !decoded.isExclusive) this.beforeChange('empty', absolute);
+      const file = this.files.system.open(absolute, decoded, mode & ~this.user.umask & PERMISSIONS);
       let descriptor = FIRST_DESCRIPTOR;
       while (this.#open.has(descriptor)) descriptor += 1;
       this.#open.set(descriptor, file);
@@ -136,7 +136,7 @@ export class SystemCalls {
     });
   }
 
-  fileOf(descriptor: number): OpenFile {
+  getOpenFile(descriptor: number): OpenFile {
     const file = this.#open.get(descriptor);
     if (file === undefined) throw new FileError('EBADF');
     return file;
@@ -147,7 +147,7 @@ export class SystemCalls {
     return this.call('read', [], () => {
       // Standard input is always at EOF.
       if (descriptor === 0) return 0;
-      const file = this.fileOf(descriptor);
+      const file = this.getOpenFile(descriptor);
       let at = position === null || Number(position) < 0 ? null : Number(position);
       let read = 0;
       for (const view of views) {
@@ -167,8 +167,8 @@ export class SystemCalls {
         for (const view of views) this.user.print(descriptor, view);
         return views.reduce((sum, { length }) => sum + length, 0);
       }
-      const file = this.fileOf(descriptor);
-      this.#changesFile('write', file);
+      const file = this.getOpenFile(descriptor);
+      this.#beforeFileChange('write', file);
       const bytes = views.length === 1 ? views[0]! : Buffer.concat(views);
       const written = this.files.system.write(file, bytes, position);
       if (file.flags.syncs && this.files.syncNow(file.inode)) throw new FileError('EIO');
@@ -178,34 +178,34 @@ export class SystemCalls {
 
   truncate(descriptor: number, size: number): void {
     this.call('ftruncate', [], () => {
-      const file = this.fileOf(descriptor);
+      const file = this.getOpenFile(descriptor);
       if (!file.flags.writes) throw new FileError('EINVAL');
-      this.#changesFile(`cut to ${size} bytes`, file);
-      this.files.system.resize(file.inode, size, file.place);
+      this.#beforeFileChange(`cut to ${size} bytes`, file);
+      this.files.system.resize(file.inode, size, file.location);
     });
   }
 
   sync(syscall: 'fsync' | 'fdatasync', descriptor: number): void {
     this.call(syscall, [], () => {
-      const file = this.fileOf(descriptor);
-      this.#changesFile('sync', file);
+      const file = this.getOpenFile(descriptor);
+      this.#beforeFileChange('sync', file);
       if (this.files.syncNow(file.inode)) throw new FileError('EIO');
     });
   }
 
   /** The asynchronous version of {@link sync}, which calls `done` on completion. */
-  syncLater(
+  syncAsync(
     syscall: 'fsync' | 'fdatasync',
     descriptor: number,
     done: (error: Error | null) => void,
   ): void {
     const { inode } = this.call(syscall, [], () => {
-      const file = this.fileOf(descriptor);
-      this.#changesFile('sync', file);
+      const file = this.getOpenFile(descriptor);
+      this.#beforeFileChange('sync', file);
       return file;
     });
     this.files.sync(inode, syscall, (fails) => {
-      done(fails ? systemError('EIO', syscall, []) : null);
+      done(fails ? createSystemError('EIO', syscall, []) : null);
     });
   }
 
@@ -218,7 +218,7 @@ export class SystemCalls {
   }
 
   #makeFolder(path: string, mode: number): void {
-    if (!this.#isThere(path)) this.changes('mkdir', path);
+    if (!this.#exists(path)) this.beforeChange('mkdir', path);
     this.files.system.makeFolder(path, mode & ~this.user.umask & PERMISSIONS);
   }
 
@@ -227,9 +227,10 @@ export class SystemCalls {
    * directory created.
    */
   makeFolders(path: FilePath, mode: number): string | undefined {
-    const waiting = [textOf(path)];
+    const waiting = [pathToString(path)];
     let first: string | undefined;
-    const fail = (code: FileErrorCode): Error => systemError(code, 'mkdir', [textOf(path)]);
+    const fail = (code: FileErrorCode): Error =>
+      createSystemError(code, 'mkdir', [pathToString(path)]);
     while (waiting.length > 0) {
       const next = waiting.pop()!;
       const failure = this.#tryToMakeFolder(next, mode);
@@ -237,9 +238,9 @@ export class SystemCalls {
         first ??= next;
         continue;
       }
-      const above = next.slice(0, Math.max(0, next.lastIndexOf('/')));
-      if (failure === 'ENOENT' && above !== '' && next.includes('/')) {
-        waiting.push(next, above);
+      const parent = next.slice(0, Math.max(0, next.lastIndexOf('/')));
+      if (failure === 'ENOENT' && parent !== '' && next.includes('/')) {
+        waiting.push(next, parent);
         continue;
       }
       if (failure !== 'EEXIST') throw fail(failure);
@@ -258,7 +259,7 @@ export class SystemCalls {
   }
 
   #tryToMakeFolder(path: string, mode: number): FileErrorCode | null {
-    this.files.called(this.env);
+    this.files.assertRunning(this.env);
     try {
       this.#makeFolder(this.absolute(path), mode);
       return null;
@@ -269,10 +270,10 @@ export class SystemCalls {
   }
 
   makeTemporaryFolder(prefix: FilePath): string {
-    const template = `${textOf(prefix)}XXXXXX`;
+    const template = `${pathToString(prefix)}XXXXXX`;
     return this.call('mkdtemp', [template], () => {
       const path = this.#drawTemporaryName(prefix);
-      this.changes('mkdir', this.absolute(path));
+      this.beforeChange('mkdir', this.absolute(path));
       this.files.system.makeFolder(this.absolute(path), 0o700);
       return path;
     });
@@ -287,13 +288,13 @@ export class SystemCalls {
   #drawTemporaryName(prefix: FilePath): string {
     const stream = this.env.random('fs/names');
     const letters = Array.from({ length: 6 }, () => LETTERS[stream.below(LETTERS.length)]);
-    return `${textOf(prefix)}${letters.join('')}`;
+    return `${pathToString(prefix)}${letters.join('')}`;
   }
 
   removeFolder(path: FilePath): void {
     this.call('rmdir', [path], () => {
       const absolute = this.absolute(path);
-      if (this.#isThere(absolute)) this.changes('rmdir', absolute);
+      if (this.#exists(absolute)) this.beforeChange('rmdir', absolute);
       this.files.system.removeFolder(absolute);
     });
   }
@@ -301,7 +302,7 @@ export class SystemCalls {
   removeFile(path: FilePath): void {
     this.call('unlink', [path], () => {
       const absolute = this.absolute(path);
-      if (this.#isThere(absolute)) this.changes('unlink', absolute);
+      if (this.#exists(absolute)) this.beforeChange('unlink', absolute);
       this.files.system.removeFile(absolute);
     });
   }
@@ -309,7 +310,7 @@ export class SystemCalls {
   rename(from: FilePath, to: FilePath): void {
     this.call('rename', [from, to], () => {
       const [source, target] = [this.absolute(from), this.absolute(to)];
-      if (this.#isThere(source)) this.changes('rename', source, target);
+      if (this.#exists(source)) this.beforeChange('rename', source, target);
       this.files.system.rename(source, target);
     });
   }
@@ -317,16 +318,16 @@ export class SystemCalls {
   link(from: FilePath, to: FilePath): void {
     this.call('link', [from, to], () => {
       const [source, target] = [this.absolute(from), this.absolute(to)];
-      if (!this.#isThere(target)) this.changes('link', source, target);
-      this.files.system.addName(source, target);
+      if (!this.#exists(target)) this.beforeChange('link', source, target);
+      this.files.system.makeHardLink(source, target);
     });
   }
 
   symlink(target: FilePath, path: FilePath): void {
     this.call('symlink', [target, path], () => {
       const absolute = this.absolute(path);
-      if (!this.#isThere(absolute)) this.changes('symlink', absolute);
-      this.files.system.makeLink(textOf(target), absolute);
+      if (!this.#exists(absolute)) this.beforeChange('symlink', absolute);
+      this.files.system.makeLink(pathToString(target), absolute);
     });
   }
 
@@ -342,14 +343,14 @@ export class SystemCalls {
   realPath(path: FilePath): string {
     return this.call('realpath', [path], () => {
       const { folder, name, inode } = this.find(path);
-      if (inode.kind === 'folder') return pathOf(inode)!;
-      const above = pathOf(folder)!;
-      return above === '/' ? `/${name}` : `${above}/${name}`;
+      if (inode.kind === 'folder') return getAbsolutePath(inode)!;
+      const parent = getAbsolutePath(folder)!;
+      return parent === '/' ? `/${name}` : `${parent}/${name}`;
     });
   }
 
   /** Lists a directory, sorted by bytes as libuv does. */
-  entriesOf(path: FilePath, syscall = 'scandir'): [name: string, inode: Inode][] {
+  listDirectory(path: FilePath, syscall = 'scandir'): [name: string, inode: Inode][] {
     return this.call(syscall, [path], () => {
       const { inode } = this.find(path);
       if (inode.kind !== 'folder') throw new FileError('ENOTDIR');
@@ -370,13 +371,13 @@ export class SystemCalls {
   }
 
   /** Returns the type of the file at a path, or null if there is none. */
-  kindOf(path: FilePath): Inode['kind'] | null {
+  getKind(path: FilePath): Inode['kind'] | null {
     return this.findOrNull(path, 'target')?.kind ?? null;
   }
 
   /** Returns null if the path cannot be resolved, for any reason. */
   findOrNull(path: FilePath, last: LastLink): Inode | null {
-    this.files.called(this.env);
+    this.files.assertRunning(this.env);
     try {
       return this.find(path, last).inode;
     } catch (error) {
@@ -400,8 +401,8 @@ export class SystemCalls {
     this.call('access', [path], () => {
       const { inode } = this.find(path);
       // The process has every permission, except to execute a file that has no execute bit.
-      const isRefused = inode.kind === 'file' && (inode.mode & 0o111) === 0;
-      if ((mode & constants.X_OK) !== 0 && isRefused) throw new FileError('EACCES');
+      const lacksExecuteBit = inode.kind === 'file' && (inode.mode & 0o111) === 0;
+      if ((mode & constants.X_OK) !== 0 && lacksExecuteBit) throw new FileError('EACCES');
     });
   }
 
@@ -412,31 +413,37 @@ export class SystemCalls {
     to: { readonly mode?: number; readonly uid?: number; readonly gid?: number },
   ): void {
     this.call(syscall, typeof path === 'number' ? [] : [path], () => {
-      const { place, inode } = this.#target(path, syscall.startsWith('l') ? 'link' : 'target');
-      const kept = Object.entries(to).filter(([, value]) => value >= 0);
-      this.files.system.change(inode, Object.fromEntries(kept), place);
+      const { place: location, inode } = this.#target(
+        path,
+        syscall.startsWith('l') ? 'link' : 'target',
+      );
+      const specified = Object.entries(to).filter(([, value]) => value >= 0);
+      this.files.system.change(inode, Object.fromEntries(specified), location);
     });
   }
 
   setTimes(syscall: string, path: FilePath | number, accessedS: number, modifiedS: number): void {
     this.call(syscall, typeof path === 'number' ? [] : [path], () => {
-      const { place, inode } = this.#target(path, syscall.startsWith('l') ? 'link' : 'target');
+      const { place: location, inode } = this.#target(
+        path,
+        syscall.startsWith('l') ? 'link' : 'target',
+      );
       const inUs = (seconds: number): number => Math.round(seconds * 1e6);
-      this.files.system.setTimes(inode, inUs(accessedS), inUs(modifiedS), place);
+      this.files.system.setTimes(inode, inUs(accessedS), inUs(modifiedS), location);
     });
   }
 
-  #target(path: FilePath | number, last: LastLink): { place: Place; inode: Inode } {
+  #target(path: FilePath | number, last: LastLink): { place: PathLocation; inode: Inode } {
     if (typeof path !== 'number') {
-      const place = this.find(path, last);
-      return { place, inode: place.inode };
+      const location = this.find(path, last);
+      return { place: location, inode: location.inode };
     }
-    const { place, inode } = this.fileOf(path);
-    return { place, inode };
+    const { location, inode } = this.getOpenFile(path);
+    return { place: location, inode };
   }
 }
 
-export function textOf(path: FilePath): string {
+export function pathToString(path: FilePath): string {
   return typeof path === 'string' ? path : Buffer.from(path).toString();
 }
 

@@ -4,26 +4,26 @@ import type { FileErrorCode } from '../../sim/files/file-error.ts';
 
 const numbers = new Map<string, readonly [errno: number, reason: string]>();
 
-function entryOf(code: string): readonly [errno: number, reason: string] {
+function lookUpErrno(code: string): readonly [errno: number, reason: string] {
   if (numbers.size === 0)
     for (const [errno, [name, reason]] of getSystemErrorMap()) numbers.set(name, [errno, reason]);
   return numbers.get(code)!;
 }
 
-export function errnoOf(code: FileErrorCode): number {
-  return entryOf(code)[0];
+export function getErrno(code: FileErrorCode): number {
+  return lookUpErrno(code)[0];
 }
 
 /**
  * Creates the error that Node.js reports for a failed system call. It has no stack, like errors
  * from the thread pool.
  */
-export function systemError(
+export function createSystemError(
   code: FileErrorCode,
   syscall: string,
   paths: readonly (string | undefined)[],
 ): Error {
-  const [errno, reason] = entryOf(code);
+  const [errno, reason] = lookUpErrno(code);
   const [path, dest] = paths;
   const where = path === undefined ? '' : ` '${path}'${dest === undefined ? '' : ` -> '${dest}'`}`;
   const { stackTraceLimit } = Error;

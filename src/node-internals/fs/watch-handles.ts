@@ -1,9 +1,9 @@
 import { FileError } from '../../sim/files/file-error.ts';
-import type { FileChange } from '../../sim/files/watches.ts';
+import type { WatchEventType } from '../../sim/files/watches.ts';
 import type { LoopTask } from '../library/event-loop.ts';
-import { statArray, statFields } from './stat-fields.ts';
-import { errnoOf } from './system-error.ts';
-import { textOf, type FilePath, type SystemCalls } from './system-calls.ts';
+import { toStatArray, getStatFields } from './stat-fields.ts';
+import { getErrno } from './system-error.ts';
+import { pathToString, type FilePath, type SystemCalls } from './system-calls.ts';
 
 /** The base class of watchers. A watcher keeps the process alive unless it is unref'd. */
 class WatchHandle {
@@ -27,20 +27,20 @@ class WatchHandle {
 }
 
 /** Runs `make` and returns its libuv error number, or 0 on success. */
-function errnoFrom(make: () => void): number {
+function captureErrno(make: () => void): number {
   try {
     make();
     return 0;
   } catch (error) {
-    if (error instanceof FileError) return errnoOf(error.code);
+    if (error instanceof FileError) return getErrno(error.code);
     throw error;
   }
 }
 
-type OnChange = (status: number, change: FileChange, name: string | Buffer) => void;
+type OnChange = (status: number, change: WatchEventType, name: string | Buffer) => void;
 
 /** Defines the native handle behind `fs.watch`. Each change is delivered in a separate event. */
-export function fileWatchOf(calls: SystemCalls): new () => WatchHandle {
+export function defineFsEvent(calls: SystemCalls): new () => WatchHandle {
   return class FSEvent extends WatchHandle {
     onchange: OnChange | null = null;
     initialized = false;
@@ -51,10 +51,10 @@ export function fileWatchOf(calls: SystemCalls): new () => WatchHandle {
     }
 
     start(path: FilePath, isPersistent: boolean, isRecursive: boolean, encoding: unknown): number {
-      return errnoFrom(() => {
-        const { inode, name: ownName } = calls.find(path);
+      return captureErrno(() => {
+        const { inode, name: watchedName } = calls.find(path);
         // Each delivery has a random delay, but the changes must arrive in order.
-        const unread: [change: FileChange, name: Buffer][] = [];
+        const unread: [change: WatchEventType, name: Buffer][] = [];
         const deliverOldest = (): void => {
           const [change, name] = unread.shift()!;
           if (this.#stop !== null)
@@ -64,19 +64,19 @@ export function fileWatchOf(calls: SystemCalls): new () => WatchHandle {
               encoding === 'buffer' ? name : name.toString(encoding as BufferEncoding),
             );
         };
-        const tell = (change: FileChange, name: string): void => {
+        const notify = (change: WatchEventType, name: string): void => {
           if (!calls.files.isRunning(calls.env)) return;
-          const [last, bytes] = [unread.at(-1), Buffer.from(name || ownName)];
+          const [last, bytes] = [unread.at(-1), Buffer.from(name || watchedName)];
           // inotify merges a change with an identical one that has not been read yet.
           if (change === 'change' && last?.[0] === change && last[1].equals(bytes)) return;
           unread.push([change, bytes]);
-          calls.files.later('watch', deliverOldest);
+          calls.files.scheduleCall('watch', deliverOldest);
         };
-        this.#stop = calls.files.system.watches.add({ inode, isRecursive, tell });
+        this.#stop = calls.files.system.watches.add({ inode, isRecursive, notify });
         this.initialized = true;
         if (!isPersistent) this.unref();
         this.task?.begin();
-        calls.files.used();
+        calls.files.markAsyncWork();
       });
     }
 
@@ -94,7 +94,7 @@ const FIELDS = 18;
 const NO_FIELDS: readonly number[] = Array.from({ length: FIELDS }, () => 0);
 
 /** Defines the native handle behind `fs.watchFile`, which polls the file with `stat`. */
-export function statWatchOf(calls: SystemCalls): new (asBigint: boolean) => WatchHandle {
+export function defineStatWatcher(calls: SystemCalls): new (asBigint: boolean) => WatchHandle {
   return class StatWatcher extends WatchHandle {
     onchange: OnStat | null = null;
     readonly #asBigint: boolean;
@@ -109,8 +109,8 @@ export function statWatchOf(calls: SystemCalls): new (asBigint: boolean) => Watc
     start(path: FilePath, intervalMs: number): number {
       this.#isOpen = true;
       this.task?.begin();
-      calls.files.used();
-      this.#look(textOf(path), intervalMs);
+      calls.files.markAsyncWork();
+      this.#poll(pathToString(path), intervalMs);
       return 0;
     }
 
@@ -119,22 +119,22 @@ export function statWatchOf(calls: SystemCalls): new (asBigint: boolean) => Watc
       this.task?.end();
     }
 
-    #look(path: string, intervalMs: number): void {
-      const look = (): void => {
+    #poll(path: string, intervalMs: number): void {
+      const poll = (): void => {
         if (!this.#isOpen) return;
         let fields = NO_FIELDS;
-        const status = errnoFrom(() => {
-          fields = statFields(calls.find(path).inode);
+        const status = captureErrno(() => {
+          fields = getStatFields(calls.find(path).inode);
         });
         const last = this.#last;
         this.#last = { status, fields };
-        calls.files.later('watchFile', look, Math.max(1, intervalMs) * 1000);
+        calls.files.scheduleCall('watchFile', poll, Math.max(1, intervalMs) * 1000);
         const isSame = last?.status === status && isUnchanged(last.fields, fields);
         if (isSame || (last === null && status === 0)) return;
         const both = [...fields, ...(last?.fields ?? NO_FIELDS)];
-        this.onchange?.(status, statArray(both, this.#asBigint));
+        this.onchange?.(status, toStatArray(both, this.#asBigint));
       };
-      calls.files.later('watchFile', look);
+      calls.files.scheduleCall('watchFile', poll);
     }
   };
 }

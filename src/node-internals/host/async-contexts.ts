@@ -35,13 +35,13 @@ export const executionAsyncId: () => number = asyncHooks?.executionAsyncId ?? ((
 export function unwindAsyncContexts(outside: number, unguarded: Unguarded): void {
   if (executionAsyncId() === outside) return;
   const host = process as unknown as HostProcess;
-  const pop = popContextOf(host);
+  const pop = findPopContext(host);
   if (pop === undefined) leaveAllContexts(unguarded);
   else while (executionAsyncId() !== outside) if (pop(executionAsyncId()) !== true) return;
 }
 
 /** Returns the binding that pops one context. It is only available up to Node.js 22. */
-function popContextOf(host: HostProcess): PopContext | undefined {
+function findPopContext(host: HostProcess): PopContext | undefined {
   try {
     return withoutDeprecationWarnings(() => host.binding?.('async_wrap').popAsyncContext);
   } catch {

@@ -6,7 +6,7 @@ export const HostDate = Date;
 export const hostNextTick = process.nextTick.bind(process);
 export const hostQueueMicrotask = queueMicrotask;
 
-type Method = (...given: unknown[]) => unknown;
+type Method = (...args: unknown[]) => unknown;
 
 // The guard replaces these methods during a run.
 const deref = Reflect.get(WeakRef.prototype, 'deref') as Method;
@@ -17,12 +17,12 @@ const unregister = Reflect.get(FinalizationRegistry.prototype, 'unregister') as 
  * Returns a weak getter for `owner` that bypasses the guard. Use it only for things that cannot
  * affect a run, such as native memory.
  */
-export function weakly<T extends object>(owner: T): () => T | undefined {
+export function createWeakGetter<T extends object>(owner: T): () => T | undefined {
   const reference = new WeakRef(owner);
   return () => Reflect.apply(deref, reference, []) as T | undefined;
 }
 
-export class Forgotten<T extends object> {
+export class HostFinalizer<T extends object> {
   readonly #registry: FinalizationRegistry<T>;
 
   constructor(free: (held: T) => void) {
@@ -35,7 +35,7 @@ export class Forgotten<T extends object> {
   }
 
   /** Unregisters a value that has already been freed. */
-  drop(held: T): void {
+  unregister(held: T): void {
     Reflect.apply(unregister, this.#registry, [held]);
   }
 }

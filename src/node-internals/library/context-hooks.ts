@@ -1,6 +1,6 @@
 import { AsyncResource } from 'node:async_hooks';
 
-type Callback = (...given: unknown[]) => unknown;
+type Callback = (...args: unknown[]) => unknown;
 
 /** Runs `work` in the async context in which the scope was created. */
 export type Scope = <T>(work: () => T) => T;
@@ -21,14 +21,14 @@ const CALLBACKS = ['_onTimeout', '_onImmediate'] as const;
  * ticks, and these hooks make it follow simulated timers and I/O too. They cost nothing until
  * `track` is called.
  */
-export function contextHooks(): ContextHooks {
+export function createContextHooks(): ContextHooks {
   let isTracked = false;
   let lastId = 0;
   const newAsyncId = (): number => {
     lastId += 1;
     return lastId;
   };
-  const nothing = (): undefined => undefined;
+  const noop = (): undefined => undefined;
   const symbols = {
     async_id_symbol: Symbol('asyncId'),
     trigger_async_id_symbol: Symbol('triggerId'),
@@ -41,8 +41,7 @@ export function contextHooks(): ContextHooks {
     getOrSetAsyncId: (object: Record<symbol, number>) =>
       (object[symbols.async_id_symbol] ??= newAsyncId()),
     getDefaultTriggerAsyncId: () => 0,
-    defaultTriggerAsyncIdScope: (_id: number, work: Callback, ...given: unknown[]) =>
-      work(...given),
+    defaultTriggerAsyncIdScope: (_id: number, work: Callback, ...args: unknown[]) => work(...args),
     executionAsyncId: () => 0,
     initHooksExist: () => isTracked,
     enabledHooksExist: () => isTracked,
@@ -54,9 +53,9 @@ export function contextHooks(): ContextHooks {
           resource[name] = AsyncResource.bind(callback as Callback, 'AsyncResource');
       }
     },
-    emitBefore: nothing,
-    emitAfter: nothing,
-    emitDestroy: nothing,
+    emitBefore: noop,
+    emitAfter: noop,
+    emitDestroy: noop,
   };
   return {
     module,

@@ -12,7 +12,7 @@ export interface DiagnosticsChannels {
   readonly hasSubscribers: () => boolean;
 }
 
-const nothing = (): undefined => undefined;
+const noop = (): undefined => undefined;
 
 /** `fail` receives what a subscriber throws, as an uncaught exception. */
 export function createDiagnosticsChannels(fail: (error: unknown) => void): DiagnosticsChannels {
@@ -22,8 +22,8 @@ export function createDiagnosticsChannels(fail: (error: unknown) => void): Diagn
    * Holds a strong reference despite its name, because a run must not depend on garbage collection.
    */
   class WeakReference {
-    readonly incRef = nothing;
-    readonly decRef = nothing;
+    readonly incRef = noop;
+    readonly decRef = noop;
     readonly get: () => Channel;
 
     constructor(channel: Channel) {
@@ -33,8 +33,8 @@ export function createDiagnosticsChannels(fail: (error: unknown) => void): Diagn
   }
 
   class SafeFinalizationRegistry {
-    readonly register = nothing;
-    readonly unregister = nothing;
+    readonly register = noop;
+    readonly unregister = noop;
   }
 
   return {
@@ -43,10 +43,10 @@ export function createDiagnosticsChannels(fail: (error: unknown) => void): Diagn
       // Native code of Node.js publishes nothing in a simulated process.
       diagnostics_channel: {
         subscribers: [],
-        getOrCreateChannelIndex: nothing,
-        linkNativeChannel: nothing,
-        notifyChannelActive: nothing,
-        notifyChannelInactive: nothing,
+        getOrCreateChannelIndex: noop,
+        linkNativeChannel: noop,
+        notifyChannelActive: noop,
+        notifyChannelInactive: noop,
       },
     },
     utilities: { WeakReference },

@@ -1,5 +1,5 @@
-import { settle } from '../../sim/engine/settle.ts';
-import type { BindingSite } from './binding-site.ts';
+import { drainMicrotasks } from '../../sim/engine/microtasks.ts';
+import type { BindingContext } from './binding-context.ts';
 import type { Scope } from './context-hooks.ts';
 import { LoopPhases } from './loop-phases.ts';
 
@@ -17,7 +17,7 @@ export interface LoopTask {
  * and name resolution.
  */
 export class EventLoop {
-  readonly #site: BindingSite;
+  readonly #context: BindingContext;
   /** Captures the current async context for a callback that runs later. */
   readonly scope: () => Scope;
   readonly phases: LoopPhases;
@@ -26,21 +26,21 @@ export class EventLoop {
    * The number of times that the process has been reused for another run. Handles from earlier runs
    * are ignored.
    */
-  moves = 0;
+  reuseCount = 0;
 
-  constructor(site: BindingSite, scope: () => Scope) {
-    this.#site = site;
+  constructor(context: BindingContext, scope: () => Scope) {
+    this.#context = context;
     this.scope = scope;
-    this.phases = new LoopPhases(site);
-    site.onMove(() => {
+    this.phases = new LoopPhases(context);
+    context.onReuse(() => {
       this.#alive = 0;
-      this.moves += 1;
+      this.reuseCount += 1;
     });
   }
 
   /** The machine's monotonic time. */
   get nowUs(): number {
-    return this.#site.env.monotonicUs();
+    return this.#context.env.monotonicUs();
   }
 
   /** Whether any pending request or referenced handle keeps the process alive. */
@@ -49,49 +49,49 @@ export class EventLoop {
   }
 
   /** Whether the process has exited or been killed. */
-  get isOver(): boolean {
-    return this.#site.isLeft;
+  get hasExited(): boolean {
+    return this.#context.hasEnded;
   }
 
   /**
    * Runs ticks and promise jobs within an event, as Node.js does after each callback from native
    * code.
    */
-  settle(): void {
-    if (!this.isOver) settle(this.#site.host);
+  drainMicrotasks(): void {
+    if (!this.hasExited) drainMicrotasks(this.#context.host);
   }
 
   /** Schedules `callback` as an I/O callback, which runs after the pending ticks. */
-  later(name: string, tell: () => void): void {
-    if (this.isOver) return;
-    this.phases.scheduleCallback(name, this.pending(tell));
+  scheduleCallback(name: string, callback: () => void): void {
+    if (this.hasExited) return;
+    this.phases.scheduleCallback(name, this.pending(callback));
   }
 
   /** Runs the close callback of a handle, after the pending immediates. */
   afterClose(callback: () => void): void {
-    if (!this.isOver) this.phases.scheduleClose(this.pending(callback));
+    if (!this.hasExited) this.phases.scheduleClose(this.pending(callback));
   }
 
   /**
    * Wraps a completion callback. The process stays alive until it is called, and it runs in the
    * current async context.
    */
-  pending<T extends unknown[]>(answer: (...given: T) => void): (...given: T) => void {
+  pending<T extends unknown[]>(callback: (...args: T) => void): (...args: T) => void {
     const scope = this.scope();
     this.#alive += 1;
-    return (...given) => {
+    return (...args) => {
       this.#alive -= 1;
       scope(() => {
-        answer(...given);
+        callback(...args);
       });
     };
   }
 
   task(): LoopTask {
     const state = { isUnderWay: false, hasRef: true };
-    const { moves } = this;
+    const { reuseCount: moves } = this;
     const count = (by: number): void => {
-      if (state.isUnderWay && state.hasRef && moves === this.moves) this.#alive += by;
+      if (state.isUnderWay && state.hasRef && moves === this.reuseCount) this.#alive += by;
     };
     const change = (key: keyof typeof state, value: boolean): void => {
       count(-1);
@@ -118,30 +118,30 @@ export class EventLoop {
   }
 
   /** Whether a DNS fault makes this lookup fail. `localhost` does not need DNS. */
-  isNameless(hostname: string): boolean {
-    return hostname !== 'localhost' && this.#site.tcp.misses();
+  isLookupFailing(hostname: string): boolean {
+    return hostname !== 'localhost' && this.#context.tcp.isDnsFailing();
   }
 
   /** Resolves a node's name to its address. Returns null if no node has that name. */
   lookUp(hostname: string): string | null {
     const name = hostname.toLowerCase().replace(/\.$/, '');
     if (name === 'localhost') return '127.0.0.1';
-    const { hosts } = this.#site.network.simulation;
+    const { hosts } = this.#context.network.simulation;
     const node = hosts.findIndex((host) => host.name.toLowerCase() === name);
-    if (node >= 0) return this.#site.network.addressOf(node);
-    this.#site.onUnknown(name);
+    if (node >= 0) return this.#context.network.addressOf(node);
+    this.#context.onUnknownHost(name);
     return null;
   }
 
   /** Returns the name of the node with this address, or null if there is none. */
   nameOf(address: string): string | null {
-    const node = this.#site.network.nodeAt(address);
-    return node < 0 ? null : this.#site.network.simulation.nameOf(node);
+    const node = this.#context.network.nodeAt(address);
+    return node < 0 ? null : this.#context.network.simulation.nameOf(node);
   }
 
   isReachable(address: string): boolean {
-    const isKnown = this.#site.network.nodeAt(address) >= 0;
-    if (!isKnown) this.#site.onUnknown(address);
+    const isKnown = this.#context.network.nodeAt(address) >= 0;
+    if (!isKnown) this.#context.onUnknownHost(address);
     return isKnown;
   }
 }

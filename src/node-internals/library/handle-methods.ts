@@ -12,40 +12,40 @@ interface HandleUse {
   readonly classes: readonly string[];
 }
 
-const OF_HANDLE = /(?:\b_?handle|\[kHandle\])\??\.(\w+)(\()?/g;
-const OF_OWN_HANDLE = /\[kHandle\]\??\.(\w+)(\()?/g;
-const OF_PARSER = /\bparser\??\.(?!onIncoming)(\w+)(\()?/g;
+const HANDLE_MEMBER = /(?:\b_?handle|\[kHandle\])\??\.(\w+)(\()?/g;
+const K_HANDLE_MEMBER = /\[kHandle\]\??\.(\w+)(\()?/g;
+const PARSER_MEMBER = /\bparser\??\.(?!onIncoming)(\w+)(\()?/g;
 
 /** The native classes whose methods each library file calls. */
 const HANDLE_USES: readonly HandleUse[] = [
-  { files: /^net$/, member: OF_HANDLE, binding: 'tcp_wrap', classes: ['TCP'] },
+  { files: /^net$/, member: HANDLE_MEMBER, binding: 'tcp_wrap', classes: ['TCP'] },
   {
     files: /^(?:_http_|internal\/http\/)/,
-    member: OF_PARSER,
+    member: PARSER_MEMBER,
     binding: 'http_parser',
     classes: ['HTTPParser'],
   },
   {
     files: /^internal\/dns\/utils$/,
-    member: OF_HANDLE,
+    member: HANDLE_MEMBER,
     binding: 'cares_wrap',
     classes: ['ChannelWrap'],
   },
   {
     files: /^internal\/fs\/promises$/,
-    member: OF_OWN_HANDLE,
+    member: K_HANDLE_MEMBER,
     binding: 'fs',
     classes: ['FileHandle'],
   },
   {
     files: /^internal\/fs\/watchers$/,
-    member: OF_HANDLE,
+    member: HANDLE_MEMBER,
     binding: 'fs_event_wrap',
     classes: ['FSEvent'],
   },
   {
     files: /^internal\/http2\/core$/,
-    member: OF_HANDLE,
+    member: HANDLE_MEMBER,
     binding: 'http2',
     classes: ['Http2Session', 'Http2Stream'],
   },

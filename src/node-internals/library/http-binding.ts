@@ -1,26 +1,24 @@
 import { AsyncResource } from 'node:async_hooks';
 import { METHODS } from 'node:http';
 
-import { Forgotten, weakly } from '../host/originals.ts';
+import { HostFinalizer, createWeakGetter } from '../host/originals.ts';
 import type { Scope } from './context-hooks.ts';
 import type { EventLoop } from './event-loop.ts';
-import { MAX_HEADER_BYTES } from './ground.ts';
-import { hostModule } from './node-library.ts';
+import { MAX_HEADER_BYTES } from './process-library.ts';
+import { requireHostModule } from './node-library.ts';
 
-type Callback = (this: Parser, ...given: unknown[]) => unknown;
+type Callback = (this: Parser, ...args: unknown[]) => unknown;
 
 /** The native HTTP parser of Node.js (llhttp). */
 interface NativeParser {
-  [callback: number]: (...given: unknown[]) => unknown;
+  [callback: number]: (...args: unknown[]) => unknown;
   initialize(type: number, resource: object, maxHeaderBytes: number, lenient: number): void;
   close(): void;
 }
 
 interface NativeParserType {
   new (): NativeParser;
-  readonly prototype: Readonly<
-    Record<string, (this: NativeParser, ...given: unknown[]) => unknown>
-  >;
+  readonly prototype: Readonly<Record<string, (this: NativeParser, ...args: unknown[]) => unknown>>;
   readonly REQUEST: number;
   readonly kOnMessageBegin: number;
   readonly kOnHeaders: number;
@@ -29,7 +27,9 @@ interface NativeParserType {
   readonly kOnMessageComplete: number;
 }
 
-const { HTTPParser: Native } = hostModule('_http_common') as { HTTPParser: NativeParserType };
+const { HTTPParser: Native } = requireHostModule('_http_common') as {
+  HTTPParser: NativeParserType;
+};
 const { kOnMessageBegin, kOnHeaders, kOnHeadersComplete, kOnBody, kOnMessageComplete } = Native;
 const CALLBACKS = [kOnMessageBegin, kOnHeaders, kOnHeadersComplete, kOnBody, kOnMessageComplete];
 const NO_TIMEOUT = 0;
@@ -38,7 +38,7 @@ const NO_TIMEOUT = 0;
  * Native parsers are only freed when closed. This closes those that an abandoned simulation leaves
  * open.
  */
-const forgotten = new Forgotten<NativeParser>((native) => {
+const finalizer = new HostFinalizer<NativeParser>((native) => {
   native.close();
 });
 /**
@@ -51,15 +51,15 @@ const outside = new AsyncResource('HTTPPARSER');
  * HTTP methods indexed by the parser's method number. Node.js does not expose this table, so it is
  * probed.
  */
-const allMethods = numberedMethods();
+const allMethods = probeMethodNumbers();
 
-function numberedMethods(): string[] {
+function probeMethodNumbers(): string[] {
   const numbered: string[] = [];
   const native = new Native();
   for (const name of METHODS) {
     native.initialize(Native.REQUEST, {}, 0, 0);
-    native[kOnHeadersComplete] = (...given) => {
-      numbered[given[3] as number] = name;
+    native[kOnHeadersComplete] = (...args) => {
+      numbered[args[3] as number] = name;
     };
     const target = name === 'CONNECT' ? 'a:1' : '/';
     const request = Buffer.from(`${name} ${target} HTTP/1.1\r\nhost:a\r\n\r\n`);
@@ -87,10 +87,10 @@ class Parser {
     this.#loop = loop;
     this.#scope = loop.scope();
     const { native } = this;
-    const self = weakly<Parser>(this);
+    const self = createWeakGetter<Parser>(this);
     for (const callback of CALLBACKS)
-      native[callback] = (...given) => self()?.called(callback, given);
-    forgotten.freeAfter(this, native);
+      native[callback] = (...args) => self()?.dispatch(callback, args);
+    finalizer.freeAfter(this, native);
   }
 
   initialize(
@@ -116,11 +116,11 @@ class Parser {
     this.#connections?.begin(this);
   }
 
-  called(callback: number, given: readonly unknown[]): unknown {
+  dispatch(callback: number, args: readonly unknown[]): unknown {
     if (callback === kOnMessageBegin) this.#begin();
     else if (callback === kOnHeadersComplete) this.hasHeaders = true;
-    else if (callback === kOnMessageComplete) this.#connections?.rest(this);
-    return this.#scope(() => this[callback]?.(...given));
+    else if (callback === kOnMessageComplete) this.#connections?.markIdle(this);
+    return this.#scope(() => this[callback]?.(...args));
   }
 
   remove(): void {
@@ -133,7 +133,7 @@ class Parser {
 
   close(): void {
     this.remove();
-    forgotten.drop(this.native);
+    finalizer.unregister(this.native);
     this.native.close();
   }
 }
@@ -141,8 +141,8 @@ class Parser {
 // These methods are forwarded directly to the native parser.
 for (const name of ['execute', 'finish', 'pause', 'resume', 'getCurrentBuffer'])
   Object.defineProperty(Parser.prototype, name, {
-    value(this: Parser, ...given: unknown[]) {
-      return Native.prototype[name]!.apply(this.native, given);
+    value(this: Parser, ...args: unknown[]) {
+      return Native.prototype[name]!.apply(this.native, args);
     },
   });
 
@@ -163,7 +163,7 @@ class ConnectionsList {
     this.#active.add(parser);
   }
 
-  rest(parser: Parser): void {
+  markIdle(parser: Parser): void {
     this.#active.delete(parser);
   }
 
@@ -203,7 +203,7 @@ class ConnectionsList {
  * Implements the `http_parser` binding: the real parser, with connection timeouts in simulated
  * time.
  */
-export function httpBinding(loop: EventLoop): object {
+export function createHttpBinding(loop: EventLoop): object {
   class HTTPParser extends Parser {
     constructor() {
       super(loop);

@@ -1,15 +1,15 @@
 import { createRequire } from 'node:module';
 
-import { settingsBytes, SETTING } from '../../services/wire/http2/frames.ts';
+import { encodeSettings, SETTING } from '../../services/wire/http2/frames.ts';
 import type { EventLoop } from './event-loop.ts';
-import { CALLBACKS, type Http2Ground, type StreamPlaces } from './http2-ground.ts';
+import { CALLBACKS, type Http2Context, type StreamStateIndexes } from './http2-context.ts';
 import { BIT, FIELD, FIELD_BYTES, Http2Session } from './http2-session.ts';
 import { readSettings, SETTINGS_LENGTH, writeSettings } from './http2-settings.ts';
 import { Http2StreamHandle } from './http2-stream.ts';
 import type { Request } from './stream-writes.ts';
 
 /** The `stream_wrap` binding that `createTcpBindings` returns. */
-export interface StreamWrap extends StreamPlaces {
+export interface StreamWrap extends StreamStateIndexes {
   readonly WriteWrap: new () => Request;
   readonly streamBaseState: Int32Array;
 }
@@ -17,7 +17,7 @@ export interface StreamWrap extends StreamPlaces {
 const OPTIONS_LENGTH = 16;
 const STATE_LENGTH = 9;
 /** The nghttp2 messages for the error codes that the Node.js library can encounter. */
-const WORDS: Readonly<Record<number, string>> = {
+const ERROR_MESSAGES: Readonly<Record<number, string>> = {
   [-501]: 'Invalid argument',
   [-505]: 'Protocol error',
   [-509]: 'Stream ID is not available',
@@ -43,10 +43,10 @@ const ERROR_NAMES = [
 const hostRequire = createRequire(import.meta.url);
 
 /** Implements the `http2` binding in JavaScript, in place of nghttp2. */
-export function http2Binding(
+export function createHttp2Binding(
   loop: EventLoop,
   wrap: StreamWrap,
-  socketOf: Http2Ground['socketOf'],
+  socketOf: Http2Context['socketOf'],
 ): object {
   const hostHttp2 = hostRequire('node:http2') as typeof import('node:http2');
   const settingsBuffer = new Uint32Array(SETTINGS_LENGTH);
@@ -55,13 +55,13 @@ export function http2Binding(
   const callbacks: Record<string, unknown> = {};
   /** The nesting depth of JavaScript callbacks since the event loop made the outermost call. */
   const depth = { ofCalls: 1 };
-  const ground: Http2Ground = {
+  const context: Http2Context = {
     loop,
     socketOf,
     state: wrap.streamBaseState,
-    places: wrap,
+    indexes: wrap,
     WriteWrap: wrap.WriteWrap,
-    callbacks: callbacks as Http2Ground['callbacks'],
+    callbacks: callbacks as Http2Context['callbacks'],
     settingsBuffer,
     sessionState,
     streamState,
@@ -73,7 +73,7 @@ export function http2Binding(
         depth.ofCalls -= 1;
         if (depth.ofCalls === 0) {
           depth.ofCalls = 1;
-          loop.settle();
+          loop.drainMicrotasks();
           depth.ofCalls = 0;
         }
       }
@@ -92,7 +92,7 @@ export function http2Binding(
   return {
     constants: hostHttp2.constants,
     nameForErrorCode: ERROR_NAMES,
-    nghttp2ErrorString: (code: number) => WORDS[code] ?? 'Unknown error code',
+    nghttp2ErrorString: (code: number) => ERROR_MESSAGES[code] ?? 'Unknown error code',
     settingsBuffer,
     streamState,
     sessionState,
@@ -110,13 +110,13 @@ export function http2Binding(
     Http2Stream: Http2StreamHandle,
     Http2Session: class extends Http2Session {
       constructor(type: number) {
-        super(ground, type);
+        super(context, type);
       }
     },
-    setCallbackFunctions: (...given: unknown[]) => {
-      for (const [at, name] of CALLBACKS.entries()) callbacks[name] = given[at];
+    setCallbackFunctions: (...args: unknown[]) => {
+      for (const [at, name] of CALLBACKS.entries()) callbacks[name] = args[at];
     },
-    packSettings: () => settingsBytes(readSettings(settingsBuffer)),
+    packSettings: () => encodeSettings(readSettings(settingsBuffer)),
     refreshDefaultSettings: () => {
       const defaults = hostHttp2.getDefaultSettings() as Readonly<Record<string, number | boolean>>;
       const values = Object.entries(SETTING).map(

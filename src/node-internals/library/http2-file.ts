@@ -2,7 +2,7 @@ import type * as nodeFs from 'node:fs';
 
 import type { StreamWrap } from './http2-binding.ts';
 import type { StreamWrites } from './stream-writes.ts';
-import { errorNumber } from './uv.ts';
+import { getErrorNumber } from './uv.ts';
 
 const CHUNK_BYTES = 65_536;
 const TO_THE_END = -1;
@@ -13,26 +13,26 @@ class FileHandle {
   readonly #fs: typeof nodeFs;
   readonly fd: number;
   #at: number | null;
-  #left: number;
+  #remaining: number;
 
   constructor(fs: typeof nodeFs, fd: number, offset = 0, length = TO_THE_END) {
     this.#fs = fs;
     this.fd = fd;
     this.#at = offset < 0 ? null : offset;
-    this.#left = length < 0 ? Infinity : length;
+    this.#remaining = length < 0 ? Infinity : length;
   }
 
   /** Reads the next chunk. An empty buffer means the end of the range. */
-  read(then: (error: Error | null, bytes: Buffer) => void): void {
-    const bytes = Buffer.alloc(Math.min(CHUNK_BYTES, this.#left));
+  read(callback: (error: Error | null, bytes: Buffer) => void): void {
+    const bytes = Buffer.alloc(Math.min(CHUNK_BYTES, this.#remaining));
     if (bytes.length === 0) {
-      then(null, bytes);
+      callback(null, bytes);
       return;
     }
     this.#fs.read(this.fd, bytes, 0, bytes.length, this.#at, (error, count) => {
       if (this.#at !== null) this.#at += count;
-      this.#left -= count;
-      then(error, bytes.subarray(0, count));
+      this.#remaining -= count;
+      callback(error, bytes.subarray(0, count));
     });
   }
 
@@ -55,7 +55,7 @@ interface Sink extends StreamWrites {
 }
 
 /** Implements the bindings that `respondWithFile` needs. */
-export function fileBindings(
+export function createHttp2FileBindings(
   fs: () => typeof nodeFs,
   { streamBaseState: state, WriteWrap, kReadBytesOrError }: StreamWrap,
 ): { readonly fs: object; readonly stream_pipe: object } {
@@ -80,7 +80,7 @@ export function fileBindings(
           this.sink.writeBuffer(request, bytes);
           return;
         }
-        state[kReadBytesOrError] = errorNumber(error === null ? 'EOF' : 'EIO');
+        state[kReadBytesOrError] = getErrorNumber(error === null ? 'EOF' : 'EIO');
         this.source.onread?.();
         this.sink.shutdown();
         this.onunpipe?.();

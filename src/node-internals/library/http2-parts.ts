@@ -2,18 +2,18 @@ import { createRequire } from 'node:module';
 import type * as nodeNet from 'node:net';
 import type { Duplex } from 'node:stream';
 
-import { lazily } from './lazily.ts';
+import { createLazyModule } from './lazy-module.ts';
 import type { EventLoop } from './event-loop.ts';
-import { http2Binding, type StreamWrap } from './http2-binding.ts';
-import { fileBindings } from './http2-file.ts';
-import { streamSocketOf } from './stream-socket.ts';
+import { createHttp2Binding, type StreamWrap } from './http2-binding.ts';
+import { createHttp2FileBindings } from './http2-file.ts';
+import { defineJsStreamSocket } from './stream-socket.ts';
 
 type Exports = Record<string, unknown>;
 
 const hostRequire = createRequire(import.meta.url);
 
 /** Returns a function that calls `load` once and caches the result. */
-function late<T extends object>(load: () => T): () => T {
+function memoize<T extends object>(load: () => T): () => T {
   const loaded: { value?: T } = {};
   return () => (loaded.value ??= load());
 }
@@ -22,7 +22,7 @@ function late<T extends object>(load: () => T): () => T {
  * Creates the extra bindings and modules that `http2` needs. They load lazily, because most
  * processes never use HTTP/2.
  */
-export function http2Parts(
+export function createHttp2Parts(
   loop: EventLoop,
   wrap: StreamWrap,
   builtIn: (name: string) => Exports,
@@ -32,11 +32,11 @@ export function http2Parts(
   readonly whenUsed: (load: () => Exports) => object;
 } {
   const sockets = new WeakMap<object, nodeNet.Socket>();
-  const binding = late(() => http2Binding(loop, wrap, (handle) => sockets.get(handle)));
-  const files = fileBindings(() => builtIn('fs') as never, wrap);
-  const socketOf = late(() => {
+  const binding = memoize(() => createHttp2Binding(loop, wrap, (handle) => sockets.get(handle)));
+  const files = createHttp2FileBindings(() => builtIn('fs') as never, wrap);
+  const socketOf = memoize(() => {
     const net = builtIn('net') as unknown as typeof nodeNet;
-    const StreamSocket = streamSocketOf(net, wrap);
+    const StreamSocket = defineJsStreamSocket(net, wrap);
     // A session takes over a socket's handle. Any other stream is wrapped in a socket first.
     return (stream: Duplex): nodeNet.Socket => {
       const hasHandle = stream instanceof net.Socket && Reflect.get(stream, '_handle') != null;
@@ -48,10 +48,10 @@ export function http2Parts(
   return {
     bindings: {
       ...files,
-      http2: lazily(binding),
+      http2: createLazyModule(binding),
     },
     modules: {
-      fs: lazily(() => builtIn('fs')),
+      fs: createLazyModule(() => builtIn('fs')),
       'internal/fs/promises': {
         FileHandle: { [Symbol.hasInstance]: (value: unknown) => isFileHandle(value) },
       },
@@ -61,15 +61,15 @@ export function http2Parts(
     },
     whenUsed: (load) => {
       const host = hostRequire('node:http2') as Exports;
-      const own = {};
+      const exports = {};
       for (const name of Object.keys(host))
-        Object.defineProperty(own, name, {
+        Object.defineProperty(exports, name, {
           enumerable: true,
           configurable: true,
           // `fetch` always reads `constants`, which must not load the whole module.
           get: () => (name === 'constants' ? host[name] : load()[name]),
         });
-      return own;
+      return exports;
     },
   };
 }

@@ -1,19 +1,19 @@
 import type { Readable } from 'node:stream';
 
-import { Http2Connection, type HeadersFacts } from '../../services/wire/http2/connection.ts';
-import { FRAME, words, type Frame } from '../../services/wire/http2/frames.ts';
+import { Http2Connection, type HeadersInfo } from '../../services/wire/http2/connection.ts';
+import { FRAME, encodeUint32s, type Frame } from '../../services/wire/http2/frames.ts';
 import type { DecodedHeaders } from '../../services/wire/http2/header-codec.ts';
 import type { Stream } from '../../services/wire/http2/stream.ts';
 import { hostNextTick } from '../host/originals.ts';
-import type { Http2Ground, HeaderList } from './http2-ground.ts';
+import type { Http2Context, HeaderList } from './http2-context.ts';
 import { readSettings, writeSettings } from './http2-settings.ts';
-import { headersOf, Http2StreamHandle } from './http2-stream.ts';
+import { decodeHeaders, Http2StreamHandle } from './http2-stream.ts';
 import type { Request, StreamWrites } from './stream-writes.ts';
 
 /** The header categories of nghttp2. */
 const CATEGORY = { request: 0, response: 1, pushResponse: 2, headers: 3 } as const;
 const PROTOCOL_ERROR = -505;
-const MOST_OUTSTANDING = 10;
+const MAX_OUTSTANDING = 10;
 const EMPTY_PAYLOAD = 1;
 export const FIELD_BYTES = 12;
 /** The indexes into `fields`. `BIT` lists the flags in its first byte. */
@@ -28,7 +28,7 @@ export interface SocketHandle extends StreamWrites {
 }
 
 interface Outstanding {
-  readonly answer: (isAck: boolean, durationMs: number, payload?: Buffer) => void;
+  readonly callback: (isAck: boolean, durationMs: number, payload?: Buffer) => void;
   readonly sinceUs: number;
 }
 
@@ -39,14 +39,14 @@ export class Http2Session {
   chunksSentSinceLastWrite = 0;
   ondone: (() => void) | null = null;
   ongracefulclosecomplete: (() => void) | null = null;
-  readonly #ground: Http2Ground;
+  readonly #context: Http2Context;
   readonly #isServer: boolean;
   readonly #streams = new Map<number, Http2StreamHandle>();
   readonly #pushed = new Set<number>();
   readonly #pings: Outstanding[] = [];
   readonly #settings: Outstanding[] = [];
-  #below: SocketHandle | null = null;
-  #before: SocketHandle['onread'] = null;
+  #socket: SocketHandle | null = null;
+  #originalOnRead: SocketHandle['onread'] = null;
   #chunksSent = 0;
   #isReceiving = false;
   #isScheduled = false;
@@ -57,8 +57,8 @@ export class Http2Session {
   /** Stream resets that are deferred until the current write completes. */
   #afterWrite: (() => void)[] = [];
 
-  constructor(ground: Http2Ground, type: number) {
-    this.#ground = ground;
+  constructor(context: Http2Context, type: number) {
+    this.#context = context;
     this.#isServer = type === 0;
     this.connection = new Http2Connection(this.#isServer, {
       headers: (id, block) => {
@@ -75,28 +75,28 @@ export class Http2Session {
       },
       trailersDue: (id) => {
         const handle = this.#streams.get(id);
-        if (handle !== undefined) this.#tell(handle, 'trailers');
+        if (handle !== undefined) this.#emit(handle, 'trailers');
       },
       settings: (isAck) => {
         if (isAck) this.#acknowledged(this.#settings.shift());
         else {
           this.fields[FIELD.bits]! &= ~(1 << BIT.settingsKnown);
-          if (this.#hasListeners(BIT.settingsListeners)) this.#tell(this, 'settings');
+          if (this.#hasListeners(BIT.settingsListeners)) this.#emit(this, 'settings');
         }
       },
       ping: (payload, isAck) => {
         if (!isAck) {
-          if (this.#hasListeners(BIT.pingListeners)) this.#tell(this, 'ping', Buffer.from(payload));
+          if (this.#hasListeners(BIT.pingListeners)) this.#emit(this, 'ping', Buffer.from(payload));
         } else this.#acknowledged(this.#pings.shift(), Buffer.from(payload));
       },
       goaway: (code, last, data) => {
-        this.#tell(this, 'goaway', code, last, data.length === 0 ? undefined : Buffer.from(data));
+        this.#emit(this, 'goaway', code, last, data.length === 0 ? undefined : Buffer.from(data));
       },
       other: (frame) => {
         this.#onOther(frame);
       },
       foreign: () => {
-        this.#tell(this, 'error', PROTOCOL_ERROR);
+        this.#emit(this, 'error', PROTOCOL_ERROR);
       },
     });
   }
@@ -105,20 +105,20 @@ export class Http2Session {
     return (this.fields[FIELD.bits]! & (1 << bit)) !== 0;
   }
 
-  #tell(handle: object, callback: keyof Http2Ground['callbacks'], ...given: unknown[]): unknown {
-    return this.#ground.call(() => this.#ground.callbacks[callback].apply(handle, given));
+  #emit(handle: object, callback: keyof Http2Context['callbacks'], ...args: unknown[]): unknown {
+    return this.#context.call(() => this.#context.callbacks[callback].apply(handle, args));
   }
 
   // Socket I/O.
 
   /** Takes over reading from the socket. */
   consume(below: SocketHandle): void {
-    this.#below = below;
-    this.#before = below.onread;
-    const { state, places, fromLoop } = this.#ground;
+    this.#socket = below;
+    this.#originalOnRead = below.onread;
+    const { state, indexes: places, fromLoop } = this.#context;
     below.onread = (buffer) => {
       const count = state[places.kReadBytesOrError]!;
-      if (count <= 0 || buffer === undefined) return this.#before?.call(below, buffer);
+      if (count <= 0 || buffer === undefined) return this.#originalOnRead?.call(below, buffer);
       const bytes = new Uint8Array(buffer, state[places.kArrayBufferOffset], count);
       fromLoop(() => {
         this.receive(bytes);
@@ -127,7 +127,7 @@ export class Http2Session {
     };
     // The socket may already have buffered bytes that arrived with the end of the TLS handshake.
     hostNextTick(() => {
-      const socket = this.#ground.socketOf(below);
+      const socket = this.#context.socketOf(below);
       for (let early = read(socket); early !== null; early = read(socket)) this.receive(early);
     });
   }
@@ -135,9 +135,9 @@ export class Http2Session {
   receive(bytes: Uint8Array): void {
     if (this.#isClosed) return;
     this.#isReceiving = true;
-    this.connection.receive(bytes, () => !this.#isClosed && !this.#ground.loop.isOver);
+    this.connection.receive(bytes, () => !this.#isClosed && !this.#context.loop.hasExited);
     this.#isReceiving = false;
-    if (this.#ground.loop.isOver) return;
+    if (this.#context.loop.hasExited) return;
     this.#send();
     this.#stopReading();
     this.schedule();
@@ -151,7 +151,7 @@ export class Http2Session {
       return;
     }
     this.#isScheduled = true;
-    this.#ground.loop.later('http2 write', () => {
+    this.#context.loop.scheduleCallback('http2 write', () => {
       if (this.#isScheduled) this.#send();
     });
   }
@@ -175,25 +175,25 @@ export class Http2Session {
     const { bytes, written } = this.connection.take();
     const sent = (): void => {
       this.#isSending = false;
-      for (const tell of written) tell();
+      for (const onWritten of written) onWritten();
       for (const action of this.#afterWrite.splice(0)) action();
     };
-    if (bytes.length === 0 || this.#below === null) {
+    if (bytes.length === 0 || this.#socket === null) {
       sent();
       return true;
     }
     this.#chunksSent += 1;
-    const { state, places, WriteWrap } = this.#ground;
+    const { state, indexes: places, WriteWrap } = this.#context;
     const request: Request = new WriteWrap();
     request.oncomplete = () => {
       sent();
       if (this.#isClosed) this.#done();
       else {
-        this.#below?.readStart();
+        this.#socket?.readStart();
         this.schedule();
       }
     };
-    const failure = this.#below.writeBuffer(request, bytes);
+    const failure = this.#socket.writeBuffer(request, bytes);
     const isAsync = failure === 0 && state[places.kLastWriteWasAsync] === 1;
     if (!isAsync) sent();
     this.#stopReading();
@@ -203,20 +203,20 @@ export class Http2Session {
 
   /** Applies backpressure: stops reading while the peer is not accepting our writes. */
   #stopReading(): void {
-    if (this.#isClosing || this.#below === null) return;
-    if (!this.connection.wantsToRead || this.#isSending) this.#below.readStop();
+    if (this.#isClosing || this.#socket === null) return;
+    if (!this.connection.wantsToRead || this.#isSending) this.#socket.readStop();
   }
 
   #finishGracefully(): void {
     if (!this.#closesGracefully || this.hasPendingData()) return;
     this.#closesGracefully = false;
-    this.#ground.call(() => this.ongracefulclosecomplete?.());
+    this.#context.call(() => this.ongracefulclosecomplete?.());
   }
 
   // Methods that the Node.js library calls.
 
   request(list: HeaderList, options: number): Http2StreamHandle {
-    const { headers, secret } = headersOf(list);
+    const { headers, secret } = decodeHeaders(list);
     const isEmpty = (options & EMPTY_PAYLOAD) !== 0;
     const stream = this.connection.request(headers, isEmpty, secret);
     this.schedule();
@@ -224,7 +224,7 @@ export class Http2Session {
   }
 
   add(stream: Stream, options = 0): Http2StreamHandle {
-    const handle = new Http2StreamHandle(this, this.#ground, stream, options);
+    const handle = new Http2StreamHandle(this, this.#context, stream, options);
     this.#streams.set(stream.id, handle);
     return handle;
   }
@@ -233,34 +233,34 @@ export class Http2Session {
     this.#streams.delete(stream.id);
   }
 
-  settings(answer: Outstanding['answer']): boolean {
-    if (this.#settings.length === MOST_OUTSTANDING) return false;
-    this.#settings.push({ answer, sinceUs: this.#ground.loop.nowUs });
-    this.connection.settings(readSettings(this.#ground.settingsBuffer));
+  settings(callback: Outstanding['callback']): boolean {
+    if (this.#settings.length === MAX_OUTSTANDING) return false;
+    this.#settings.push({ callback, sinceUs: this.#context.loop.nowUs });
+    this.connection.settings(readSettings(this.#context.settingsBuffer));
     this.schedule();
     return true;
   }
 
-  ping(payload: Uint8Array | undefined, answer: Outstanding['answer']): boolean {
-    if (this.#pings.length === MOST_OUTSTANDING) {
-      answer(false, 0);
+  ping(payload: Uint8Array | undefined, callback: Outstanding['callback']): boolean {
+    if (this.#pings.length === MAX_OUTSTANDING) {
+      callback(false, 0);
       return false;
     }
-    const sinceUs = this.#ground.loop.nowUs;
-    this.#pings.push({ answer, sinceUs });
-    this.connection.ping(payload ?? words(sinceUs / 2 ** 32, sinceUs));
+    const sinceUs = this.#context.loop.nowUs;
+    this.#pings.push({ callback, sinceUs });
+    this.connection.ping(payload ?? encodeUint32s(sinceUs / 2 ** 32, sinceUs));
     this.schedule();
     return true;
   }
 
   #acknowledged(outstanding: Outstanding | undefined, payload?: Buffer): void {
     if (outstanding === undefined) {
-      this.#tell(this, 'error', PROTOCOL_ERROR);
+      this.#emit(this, 'error', PROTOCOL_ERROR);
       return;
     }
-    const durationMs = (this.#ground.loop.nowUs - outstanding.sinceUs) / 1_000;
-    this.#ground.call(() => {
-      outstanding.answer(true, durationMs, payload);
+    const durationMs = (this.#context.loop.nowUs - outstanding.sinceUs) / 1_000;
+    this.#context.call(() => {
+      outstanding.callback(true, durationMs, payload);
     });
   }
 
@@ -270,7 +270,7 @@ export class Http2Session {
   }
 
   prioritize(id: number, parent: number, weight: number, isExclusive: boolean): void {
-    const dependency = words((parent | (isExclusive ? 0x8000_0000 : 0)) >>> 0);
+    const dependency = encodeUint32s((parent | (isExclusive ? 0x8000_0000 : 0)) >>> 0);
     this.connection.send(FRAME.priority, id, Buffer.from([...dependency, weight - 1]));
     this.schedule();
   }
@@ -318,17 +318,17 @@ export class Http2Session {
   }
 
   localSettings(): void {
-    writeSettings(this.#ground.settingsBuffer, this.connection.local);
+    writeSettings(this.#context.settingsBuffer, this.connection.local);
   }
 
   remoteSettings(): void {
-    writeSettings(this.#ground.settingsBuffer, this.connection.remote);
+    writeSettings(this.#context.settingsBuffer, this.connection.remote);
   }
 
   refreshState(): void {
     const { receiveWindow, nextStream, lastRemoteStream, sendWindow } = this.connection;
     const { encoderBytes, decoderBytes } = this.connection;
-    this.#ground.sessionState.set([
+    this.#context.sessionState.set([
       receiveWindow,
       0,
       nextStream,
@@ -344,38 +344,38 @@ export class Http2Session {
   destroy(code: number, isSocketGone: boolean): void {
     if (this.#isClosing) return;
     this.#isClosing = true;
-    this.#below?.readStop();
+    this.#socket?.readStop();
     if (!isSocketGone) {
       this.connection.goaway(code, 0, Buffer.alloc(0), true);
       this.#send();
-    } else if (this.#below !== null) this.#below.onread = this.#before;
+    } else if (this.#socket !== null) this.#socket.onread = this.#originalOnRead;
     this.#isClosed = true;
-    for (const { answer } of this.#pings.splice(0))
-      this.#ground.loop.later('http2 ping', () => {
-        answer(false, 0);
+    for (const { callback } of this.#pings.splice(0))
+      this.#context.loop.scheduleCallback('http2 ping', () => {
+        callback(false, 0);
       });
     if (!this.#isSending) this.#done();
   }
 
   /** Finishes closing, and resumes reading so that the socket sees EOF. */
   #done(): void {
-    this.#ground.call(() => this.ondone?.());
-    this.#below?.readStart();
+    this.#context.call(() => this.ondone?.());
+    this.#socket?.readStart();
   }
 
   // Frames from the peer.
 
-  #onHeaders(id: number, block: DecodedHeaders & HeadersFacts): void {
+  #onHeaders(id: number, block: DecodedHeaders & HeadersInfo): void {
     const stream = this.connection.streams.get(id)!;
     const known = this.#streams.get(id);
     const handle = known ?? this.add(stream);
     if (block.pushedBy !== undefined) this.#pushed.add(id);
     const category = this.#categoryOf(id, block);
     const headers = block.headers.flat();
-    this.#tell(this, 'headers', handle, id, category, block.flags, headers, block.secret);
+    this.#emit(this, 'headers', handle, id, category, block.flags, headers, block.secret);
   }
 
-  #categoryOf(id: number, { isFirst, pushedBy }: HeadersFacts): number {
+  #categoryOf(id: number, { isFirst, pushedBy }: HeadersInfo): number {
     if (pushedBy !== undefined || (isFirst && this.#isServer)) return CATEGORY.request;
     if (!isFirst) return CATEGORY.headers;
     return this.#pushed.delete(id) ? CATEGORY.pushResponse : CATEGORY.response;
@@ -384,7 +384,7 @@ export class Http2Session {
   #onStreamClosed(id: number, code: number): void {
     const handle = this.#streams.get(id);
     if (handle === undefined) return;
-    if (this.#tell(handle, 'streamClose', code) === false) handle.destroy();
+    if (this.#emit(handle, 'streamClose', code) === false) handle.destroy();
   }
 
   #onOther({ type, stream, payload }: Frame): void {
@@ -392,13 +392,13 @@ export class Http2Session {
       const dependency = payload.readUInt32BE(0);
       const isExclusive = dependency >= 0x8000_0000;
       const weight = payload.readUInt8(4) + 1;
-      this.#tell(this, 'priority', stream, dependency & 0x7fff_ffff, weight, isExclusive);
+      this.#emit(this, 'priority', stream, dependency & 0x7fff_ffff, weight, isExclusive);
     }
     if (this.#isServer) return;
     if (type === FRAME.altsvc && this.#hasListeners(BIT.altsvc)) {
       const end = 2 + payload.readUInt16BE(0);
       const origin = payload.toString('latin1', 2, end);
-      this.#tell(this, 'altsvc', stream, origin, payload.toString('latin1', end));
+      this.#emit(this, 'altsvc', stream, origin, payload.toString('latin1', end));
     }
     if (type === FRAME.origin) {
       const origins: string[] = [];
@@ -407,7 +407,7 @@ export class Http2Session {
         origins.push(payload.toString('latin1', at + 2, end));
         at = end;
       }
-      this.#tell(this, 'origin', origins);
+      this.#emit(this, 'origin', origins);
     }
   }
 }

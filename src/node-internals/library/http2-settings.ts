@@ -1,7 +1,7 @@
 import { SETTING, type Settings } from '../../services/wire/http2/frames.ts';
 
 /** The settings, in the order of the buffer that the Node.js library shares with the binding. */
-const PLACES = [
+const BUFFER_ORDER = [
   SETTING.headerTableSize,
   SETTING.enablePush,
   SETTING.initialWindowSize,
@@ -10,31 +10,31 @@ const PLACES = [
   SETTING.maxHeaderListSize,
   SETTING.enableConnectProtocol,
 ];
-const FLAGS = PLACES.length;
-const OTHERS = FLAGS + 1;
-const MOST_OTHERS = 10;
-export const SETTINGS_LENGTH = OTHERS + 1 + 2 * MOST_OTHERS;
+const FLAGS = BUFFER_ORDER.length;
+const CUSTOM_COUNT = FLAGS + 1;
+const MAX_CUSTOM_SETTINGS = 10;
+export const SETTINGS_LENGTH = CUSTOM_COUNT + 1 + 2 * MAX_CUSTOM_SETTINGS;
 
 /** Returns the settings that are flagged as present in the buffer, followed by the custom ones. */
 export function readSettings(buffer: Uint32Array): Settings {
-  const known = PLACES.flatMap((setting, place) =>
-    (buffer[FLAGS]! & (1 << place)) === 0 ? [] : [[setting, buffer[place]!] as const],
+  const known = BUFFER_ORDER.flatMap((setting, index) =>
+    (buffer[FLAGS]! & (1 << index)) === 0 ? [] : [[setting, buffer[index]!] as const],
   ).sort(([a], [b]) => a - b);
-  const others = Array.from({ length: buffer[OTHERS]! }, (_, at) => {
-    const place = OTHERS + 1 + 2 * at;
-    return [buffer[place]!, buffer[place + 1]!] as const;
+  const custom = Array.from({ length: buffer[CUSTOM_COUNT]! }, (_, at) => {
+    const index = CUSTOM_COUNT + 1 + 2 * at;
+    return [buffer[index]!, buffer[index + 1]!] as const;
   });
-  return [...known, ...others];
+  return [...known, ...custom];
 }
 
 export function writeSettings(buffer: Uint32Array, settings: ReadonlyMap<number, number>): void {
   const values = new Map(settings);
-  for (const [place, setting] of PLACES.entries()) {
-    buffer[place] = values.get(setting) ?? 0;
+  for (const [index, setting] of BUFFER_ORDER.entries()) {
+    buffer[index] = values.get(setting) ?? 0;
     values.delete(setting);
   }
   buffer[FLAGS] = (1 << FLAGS) - 1;
-  const others = [...values].slice(0, MOST_OTHERS);
-  buffer[OTHERS] = others.length;
-  for (const [at, pair] of others.entries()) buffer.set(pair, OTHERS + 1 + 2 * at);
+  const custom = [...values].slice(0, MAX_CUSTOM_SETTINGS);
+  buffer[CUSTOM_COUNT] = custom.length;
+  for (const [at, pair] of custom.entries()) buffer.set(pair, CUSTOM_COUNT + 1 + 2 * at);
 }

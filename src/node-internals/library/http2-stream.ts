@@ -1,10 +1,10 @@
 import { SETTING } from '../../services/wire/http2/frames.ts';
 import type { Header } from '../../services/wire/http2/header-table.ts';
 import type { Stream } from '../../services/wire/http2/stream.ts';
-import type { Http2Ground, HeaderList } from './http2-ground.ts';
+import type { Http2Context, HeaderList } from './http2-context.ts';
 import type { Http2Session } from './http2-session.ts';
 import { StreamWrites, type Request } from './stream-writes.ts';
-import { errorNumber } from './uv.ts';
+import { getErrorNumber } from './uv.ts';
 
 /** The `streamOptions` flags of the Node.js library. */
 const EMPTY_PAYLOAD = 1;
@@ -19,17 +19,17 @@ export class Http2StreamHandle extends StreamWrites {
   onread: ((buffer?: ArrayBufferLike) => unknown) | null = null;
   readonly stream: Stream;
   readonly #session: Http2Session;
-  readonly #ground: Http2Ground;
+  readonly #context: Http2Context;
   #isReading = false;
   /** The number of bytes that were received while reading was stopped. */
   #unread = 0;
   #isShut = false;
   #isDestroyed = false;
 
-  constructor(session: Http2Session, ground: Http2Ground, stream: Stream, options = 0) {
+  constructor(session: Http2Session, context: Http2Context, stream: Stream, options = 0) {
     super();
     this.#session = session;
-    this.#ground = ground;
+    this.#context = context;
     this.stream = stream;
     if ((options & GET_TRAILERS) !== 0) stream.hasTrailers = true;
     if ((options & EMPTY_PAYLOAD) !== 0) this.#isShut = true;
@@ -50,7 +50,7 @@ export class Http2StreamHandle extends StreamWrites {
   // Methods that the Node.js library calls.
 
   respond(list: HeaderList, options: number): number {
-    const { headers, secret } = headersOf(list);
+    const { headers, secret } = decodeHeaders(list);
     if ((options & GET_TRAILERS) !== 0) this.stream.hasTrailers = true;
     const isEnd = this.#isShut || (options & EMPTY_PAYLOAD) !== 0;
     this.#session.connection.headers(this.stream, headers, isEnd, { secret });
@@ -59,14 +59,14 @@ export class Http2StreamHandle extends StreamWrites {
   }
 
   info(list: HeaderList): number {
-    const { headers, secret } = headersOf(list);
+    const { headers, secret } = decodeHeaders(list);
     this.#session.connection.headers(this.stream, headers, false, { isFinal: false, secret });
     this.#session.schedule();
     return 0;
   }
 
   trailers(list: HeaderList): number {
-    const { headers, secret } = headersOf(list);
+    const { headers, secret } = decodeHeaders(list);
     if (headers.length === 0) this.stream.isEnding = true;
     else this.#session.connection.headers(this.stream, headers, true, { secret });
     this.#session.schedule();
@@ -74,7 +74,7 @@ export class Http2StreamHandle extends StreamWrites {
   }
 
   pushPromise(list: HeaderList, options: number): Http2StreamHandle {
-    const { headers, secret } = headersOf(list);
+    const { headers, secret } = decodeHeaders(list);
     const stream = this.#session.connection.push(this.stream, headers, secret);
     this.#session.schedule();
     return this.#session.add(stream, options);
@@ -93,29 +93,29 @@ export class Http2StreamHandle extends StreamWrites {
     });
   }
 
-  override writeBuffer(given: Request | null, bytes: Uint8Array): number | Request {
-    const { state, WriteWrap } = this.#ground;
-    const request = given ?? new WriteWrap();
-    const answer = this.#ground.loop.pending((status: number) => {
+  override writeBuffer(existingRequest: Request | null, bytes: Uint8Array): number | Request {
+    const { state, WriteWrap } = this.#context;
+    const request = existingRequest ?? new WriteWrap();
+    const complete = this.#context.loop.pending((status: number) => {
       request.oncomplete(status, this);
     });
-    state[this.#ground.places.kBytesWritten] = bytes.length;
-    state[this.#ground.places.kLastWriteWasAsync] = 1;
+    state[this.#context.indexes.kBytesWritten] = bytes.length;
+    state[this.#context.indexes.kLastWriteWasAsync] = 1;
     if (this.#isShut || this.#isDestroyed)
-      this.#ground.loop.later('http2 write', () => {
-        answer(errorNumber('EOF'));
+      this.#context.loop.scheduleCallback('http2 write', () => {
+        complete(getErrorNumber('EOF'));
       });
     else
       this.stream.write(bytes, (isSent) => {
-        answer(isSent ? 0 : errorNumber('ECANCELED'));
+        complete(isSent ? 0 : getErrorNumber('ECANCELED'));
       });
     this.#session.schedule();
-    return given === null ? request : 0;
+    return existingRequest === null ? request : 0;
   }
 
   /** Closes the write side. Returns 1, which means that the shutdown completed synchronously. */
   shutdown(): number {
-    if (this.#isDestroyed) return errorNumber('EPIPE');
+    if (this.#isDestroyed) return getErrorNumber('EPIPE');
     this.#isShut = true;
     this.stream.isEnding = true;
     this.#session.schedule();
@@ -149,17 +149,23 @@ export class Http2StreamHandle extends StreamWrites {
     this.#session.flushResets(this);
     this.#isDestroyed = true;
     this.#session.remove(this);
-    this.#ground.loop.later('http2 close', () => {
+    this.#context.loop.scheduleCallback('http2 close', () => {
       this.stream.drop();
     });
   }
 
   refreshState(): void {
-    const { id, isLocalOver, isRemoteOver, isOpen, hasHeaders } = this.stream;
-    const { streamState } = this.#ground;
-    const stands = this.#session.connection.streams.get(id) === this.stream;
+    const {
+      id,
+      isLocalEnded: isLocalOver,
+      isRemoteEnded: isRemoteOver,
+      isOpen,
+      hasHeaders,
+    } = this.stream;
+    const { streamState } = this.#context;
+    const isLive = this.#session.connection.streams.get(id) === this.stream;
     streamState.fill(0);
-    if (!stands) streamState[0] = STATE.idle;
+    if (!isLive) streamState[0] = STATE.idle;
     else {
       const isHalf = isLocalOver ? STATE.localOver : isRemoteOver ? STATE.remoteOver : STATE.open;
       streamState[0] = isOpen || hasHeaders ? isHalf : STATE.idle;
@@ -173,23 +179,26 @@ export class Http2StreamHandle extends StreamWrites {
   // Data from the peer.
 
   received(bytes: Buffer): void {
-    const { state, places } = this.#ground;
+    const { state, indexes: places } = this.#context;
     state[places.kArrayBufferOffset] = bytes.byteOffset;
     state[places.kReadBytesOrError] = bytes.length;
-    this.#ground.call(() => this.onread?.(bytes.buffer));
+    this.#context.call(() => this.onread?.(bytes.buffer));
     if (this.#isReading) this.#session.connection.consume(this.stream, bytes.length);
     else this.#unread += bytes.length;
   }
 
   ended(): void {
-    const { state, places } = this.#ground;
-    state[places.kReadBytesOrError] = errorNumber('EOF');
-    this.#ground.call(() => this.onread?.());
+    const { state, indexes: places } = this.#context;
+    state[places.kReadBytesOrError] = getErrorNumber('EOF');
+    this.#context.call(() => this.onread?.());
   }
 }
 
 /** Decodes a {@link HeaderList}. `secret` holds the names that must never be indexed. */
-export function headersOf([text]: HeaderList): { headers: Header[]; secret: ReadonlySet<string> } {
+export function decodeHeaders([text]: HeaderList): {
+  headers: Header[];
+  secret: ReadonlySet<string>;
+} {
   const headers: Header[] = [];
   const secret = new Set<string>();
   for (let at = 0; at < text.length;) {

@@ -1,19 +1,19 @@
 import type * as nodeNet from 'node:net';
 
-import type { BindingSite } from './binding-site.ts';
-import { contextHooks } from './context-hooks.ts';
+import type { BindingContext } from './binding-context.ts';
+import { createContextHooks } from './context-hooks.ts';
 import { createDiagnosticsChannels } from './diagnostics-channels.ts';
 import { EventLoop } from './event-loop.ts';
-import { processLibrary } from './ground.ts';
-import { httpBinding } from './http-binding.ts';
-import { http2Parts } from './http2-parts.ts';
-import { lazily } from './lazily.ts';
-import { namesBinding } from './names-binding.ts';
-import { hostBinding, readLibraryFile, type NodeLibrary } from './node-library.ts';
-import { streamSocketOf, type StreamSocketClass } from './stream-socket.ts';
-import { tcpBindings } from './tcp-binding.ts';
+import { createProcessLibrary } from './process-library.ts';
+import { createHttpBinding } from './http-binding.ts';
+import { createHttp2Parts } from './http2-parts.ts';
+import { createLazyModule } from './lazy-module.ts';
+import { createDnsBinding } from './dns-binding.ts';
+import { getHostBinding, readLibraryFile, type NodeLibrary } from './node-library.ts';
+import { defineJsStreamSocket, type StreamSocketClass } from './stream-socket.ts';
+import { createTcpBindings } from './tcp-binding.ts';
 import { TimersBinding } from './timers-binding.ts';
-import { zlibBinding } from './zlib-binding.ts';
+import { createZlibBinding } from './zlib-binding.ts';
 
 type Exports = Record<string, unknown>;
 
@@ -53,36 +53,36 @@ export class LibraryModules {
   readonly #parts: LibraryParts;
   readonly #library: NodeLibrary;
   readonly #bindings: Exports;
-  readonly #http2: ReturnType<typeof http2Parts>;
+  readonly #http2: ReturnType<typeof createHttp2Parts>;
   /** `http` and `https`, once they are loaded. */
   readonly #modulesWithAgents = new Set<Exports>();
   #undici: Exports | null = null;
   #useNewDispatcher: (() => void) | null = null;
 
-  constructor(site: BindingSite, parts: LibraryParts) {
+  constructor(context: BindingContext, parts: LibraryParts) {
     const { process, queueMicrotask, load } = parts;
     this.#parts = parts;
-    site.onMove(() => {
+    context.onReuse(() => {
       this.#forgetConnections();
     });
-    const hooks = contextHooks();
+    const hooks = createContextHooks();
     this.trackContexts = hooks.track;
-    if (site.lines !== null) hooks.track();
-    const loop = new EventLoop(site, hooks.scope);
+    if (context.callSites !== null) hooks.track();
+    const loop = new EventLoop(context, hooks.scope);
     this.loop = loop;
-    this.timers = new TimersBinding(site, loop.phases);
-    const sockets = tcpBindings(site, loop);
-    this.#http2 = http2Parts(loop, sockets['stream_wrap'] as never, load);
+    this.timers = new TimersBinding(context, loop.phases);
+    const sockets = createTcpBindings(context, loop);
+    this.#http2 = createHttp2Parts(loop, sockets['stream_wrap'] as never, load);
     this.#bindings = {
       ...sockets,
-      cares_wrap: namesBinding(loop),
-      http_parser: httpBinding(loop),
-      zlib: zlibBinding(loop),
+      cares_wrap: createDnsBinding(loop),
+      http_parser: createHttpBinding(loop),
+      zlib: createZlibBinding(loop),
       ...this.#http2.bindings,
     };
     const channels = createDiagnosticsChannels(parts.fail);
     this.hasSubscribers = channels.hasSubscribers;
-    this.#library = processLibrary({
+    this.#library = createProcessLibrary({
       bindings: { ...this.#bindings, ...channels.bindings, timers: this.timers },
       modules: {
         'internal/async_hooks': hooks.module,
@@ -90,8 +90,8 @@ export class LibraryModules {
           queueMicrotask,
           nextTick: process.nextTick.bind(process),
         },
-        [UNDICI]: lazily(() => this.loadUndici()),
-        tls: lazily(() => load('tls')),
+        [UNDICI]: createLazyModule(() => this.loadUndici()),
+        tls: createLazyModule(() => load('tls')),
         ...this.#http2.modules,
       },
       process,
@@ -116,10 +116,10 @@ export class LibraryModules {
 
   /** Implements `process.binding`, which old packages use to reach socket internals. */
   binding(name: string): unknown {
-    const own =
-      this.#bindings[name] ?? (HOST_BINDINGS.includes(name) ? hostBinding(name) : undefined);
-    if (own === undefined) throw new Error(`No such module: ${name}`);
-    return own;
+    const binding =
+      this.#bindings[name] ?? (HOST_BINDINGS.includes(name) ? getHostBinding(name) : undefined);
+    if (binding === undefined) throw new Error(`No such module: ${name}`);
+    return binding;
   }
 
   /** Loads the implementation of `fetch`. */
@@ -136,7 +136,7 @@ export class LibraryModules {
 
   /** Defines the class that turns any stream into a `net.Socket`. */
   defineStreamSocket(net: typeof nodeNet): StreamSocketClass {
-    return streamSocketOf(net, this.#bindings['stream_wrap'] as never);
+    return defineJsStreamSocket(net, this.#bindings['stream_wrap'] as never);
   }
 
   /** Drops the keep-alive connections of the previous run. */

@@ -1,8 +1,8 @@
 import { TIMER } from '../../sim/engine/event-kind.ts';
 import type { BacklogEvent, ProgramLoop } from '../../sim/engine/node-host.ts';
-import { settle } from '../../sim/engine/settle.ts';
+import { drainMicrotasks } from '../../sim/engine/microtasks.ts';
 import type { NamedTimer } from '../../sim/engine/timers.ts';
-import type { BindingSite } from './binding-site.ts';
+import type { BindingContext } from './binding-context.ts';
 
 /** The names of the two simulator timers that drive the process's timers and immediates. */
 export const TIMERS = 'timers';
@@ -20,23 +20,23 @@ type Phase = (typeof PHASES)[number];
  * anything.
  */
 interface Spin {
-  readonly turns: number;
+  readonly iterations: number;
   readonly spentUs: number;
 }
 
-const NO_SPIN: Spin = { turns: 0, spentUs: 0 };
+const NO_SPIN: Spin = { iterations: 0, spentUs: 0 };
 
 // A spin must take simulated time, or timers and I/O would never run. After the free iterations,
 // each takes 1 µs, about as in Node.js. Later ones take longer, so that seconds of spinning do not
 // need millions of iterations.
-const FREE_TURNS = 64;
+const FREE_ITERATIONS = 64;
 /** One iteration takes this fraction of the time that the spin has taken so far. */
-const TURN_SHARE = 1 / 30_000;
+const ITERATION_FRACTION = 1 / 30_000;
 /**
  * One event covers at most this fraction of the spin's time so far, so many iterations share an
  * event.
  */
-const EVENT_SHARE = 1 / 100;
+const EVENT_FRACTION = 1 / 100;
 const MAX_EVENT_US = 1_000;
 /**
  * The maximum delay of a callback in a spin, which is about one round trip through libuv's thread
@@ -44,7 +44,7 @@ const MAX_EVENT_US = 1_000;
  */
 const MAX_CALLBACK_US = 100;
 /** The run summary mentions a spin whose iterations have become this slow. */
-const SLOW_TURN_US = 20;
+const SLOW_ITERATION_US = 20;
 
 const clamp = (us: number, maxUs: number): number => Math.min(Math.max(1, Math.floor(us)), maxUs);
 
@@ -53,7 +53,7 @@ const clamp = (us: number, maxUs: number): number => Math.min(Math.max(1, Math.f
  * not idle.
  */
 export class LoopPhases implements ProgramLoop {
-  readonly #site: BindingSite;
+  readonly #context: BindingContext;
   readonly #stallListeners = new Set<(fromUs: number, toUs: number) => void>();
   /** The phase of the current event. The entry file runs just before the first timers phase. */
   #phase: Phase = IMMEDIATES;
@@ -68,11 +68,11 @@ export class LoopPhases implements ProgramLoop {
   #lastCallbackUs = 0;
   #busyUs = 0;
 
-  constructor(site: BindingSite) {
-    this.#site = site;
-    site.host.loop = this;
-    site.onMove(() => {
-      site.host.loop = this;
+  constructor(context: BindingContext) {
+    this.#context = context;
+    context.host.loop = this;
+    context.onReuse(() => {
+      context.host.loop = this;
       this.#stallListeners.clear();
       this.#phase = IMMEDIATES;
       this.#nextPhase = TIMERS;
@@ -86,12 +86,12 @@ export class LoopPhases implements ProgramLoop {
   }
 
   get busyUs(): number {
-    return this.#busyUs + this.#site.host.aheadUs;
+    return this.#busyUs + this.#context.host.aheadUs;
   }
 
   /** The true time at which the current event began. */
   get eventStartUs(): number {
-    return this.#site.host.simulation.nowUs;
+    return this.#context.host.simulation.nowUs;
   }
 
   /**
@@ -108,14 +108,18 @@ export class LoopPhases implements ProgramLoop {
    * order.
    */
   scheduleCallback(name: string, callback: () => void): void {
-    const { turns, spentUs } = this.#spin;
-    const delayUs = turns < FREE_TURNS ? 0 : clamp(spentUs * EVENT_SHARE, MAX_CALLBACK_US);
-    const tell = (): void => {
-      this.#spin = { turns: turns + 1, spentUs: spentUs + delayUs };
+    const { iterations, spentUs } = this.#spin;
+    const delayUs =
+      iterations < FREE_ITERATIONS ? 0 : clamp(spentUs * EVENT_FRACTION, MAX_CALLBACK_US);
+    const deliver = (): void => {
+      this.#spin = { iterations: iterations + 1, spentUs: spentUs + delayUs };
       callback();
     };
-    this.#lastCallbackUs = Math.max(this.#lastCallbackUs, this.#site.host.nowUs + delayUs);
-    this.#site.tcp.notify({ name, number: 0, comesUp: () => true, tell }, this.#lastCallbackUs);
+    this.#lastCallbackUs = Math.max(this.#lastCallbackUs, this.#context.host.nowUs + delayUs);
+    this.#context.tcp.notify(
+      { name, number: 0, shouldDeliver: () => true, deliver },
+      this.#lastCallbackUs,
+    );
   }
 
   scheduleClose(callback: () => void): void {
@@ -127,19 +131,22 @@ export class LoopPhases implements ProgramLoop {
     if (this.#check === null && !this.#isChecking) this.#scheduleCheck(1);
   }
 
-  get #turnUs(): number {
-    const { turns, spentUs } = this.#spin;
-    return turns < FREE_TURNS ? 0 : clamp(spentUs * TURN_SHARE, MAX_EVENT_US);
+  get #iterationUs(): number {
+    const { iterations, spentUs } = this.#spin;
+    return iterations < FREE_ITERATIONS ? 0 : clamp(spentUs * ITERATION_FRACTION, MAX_EVENT_US);
   }
 
-  #scheduleCheck(turns: number): void {
-    const delayUs = turns * this.#turnUs;
+  #scheduleCheck(iterations: number): void {
+    const delayUs = iterations * this.#iterationUs;
     this.#check = {
-      spin: { turns: this.#spin.turns + turns, spentUs: this.#spin.spentUs + delayUs },
-      sinceUs: this.#site.host.nowUs,
+      spin: {
+        iterations: this.#spin.iterations + iterations,
+        spentUs: this.#spin.spentUs + delayUs,
+      },
+      sinceUs: this.#context.host.nowUs,
       isDelayed: delayUs > 0,
     };
-    this.#site.env.setTimer(IMMEDIATES, delayUs);
+    this.#context.env.setTimer(IMMEDIATES, delayUs);
   }
 
   beginTimers(): void {
@@ -150,48 +157,50 @@ export class LoopPhases implements ProgramLoop {
    * Runs immediates and then close callbacks. During a long spin, it runs several loop iterations.
    */
   runCheck(immediates: { run(): void; readonly arePending: () => boolean }): void {
-    const { host } = this.#site;
+    const { host } = this.#context;
     const check = this.#check;
     if (check === null) return;
     this.#phase = IMMEDIATES;
     this.#check = null;
     this.#spin = check.spin;
     this.#busyUs += Math.max(0, host.nowUs - check.sinceUs);
-    const turnUs = this.#turnUs;
-    if (turnUs >= SLOW_TURN_US) this.#noteSlowSpin();
-    const maxTurns =
-      turnUs === 0 ? 1 : clamp(check.spin.spentUs * EVENT_SHARE, MAX_EVENT_US) / turnUs;
+    const iterationUs = this.#iterationUs;
+    if (iterationUs >= SLOW_ITERATION_US) this.#noteSlowSpin();
+    const maxIterations =
+      iterationUs === 0
+        ? 1
+        : clamp(check.spin.spentUs * EVENT_FRACTION, MAX_EVENT_US) / iterationUs;
     const lastCallbackUs = this.#lastCallbackUs;
-    let turns = 0;
+    let iterations = 0;
     let isPending: boolean;
     this.#isChecking = true;
     do {
       immediates.run();
-      if (!this.#site.isLeft) settle(host);
+      if (!this.#context.hasEnded) drainMicrotasks(host);
       this.#runCloseCallbacks();
-      turns += 1;
+      iterations += 1;
       isPending =
-        !this.#site.isLeft && (immediates.arePending() || this.#closeCallbacks.length > 0);
+        !this.#context.hasEnded && (immediates.arePending() || this.#closeCallbacks.length > 0);
     } while (
       isPending &&
-      turns + 1 <= maxTurns &&
+      iterations + 1 <= maxIterations &&
       host.aheadUs === 0 &&
       lastCallbackUs === this.#lastCallbackUs
     );
     this.#isChecking = false;
-    if (isPending) this.#scheduleCheck(turns);
+    if (isPending) this.#scheduleCheck(iterations);
   }
 
   #runCloseCallbacks(): void {
     for (const callback of this.#closeCallbacks.splice(0)) {
-      if (this.#site.isLeft) return;
-      this.#site.host.act(callback);
-      settle(this.#site.host);
+      if (this.#context.hasEnded) return;
+      this.#context.host.act(callback);
+      drainMicrotasks(this.#context.host);
     }
   }
 
   #noteSlowSpin(): void {
-    const { name, simulation } = this.#site.host;
+    const { name, simulation } = this.#context.host;
     simulation.limits.note({
       kind: 'slowed-immediates',
       message: `${name} ran a long loop of setImmediate() calls. Such a loop is slowed down to as much as 1 ms per iteration, so it completes fewer iterations than in Node.js.`,
@@ -199,11 +208,11 @@ export class LoopPhases implements ProgramLoop {
   }
 
   endEvent(): void {
-    const { host, env } = this.#site;
+    const { host, env } = this.#context;
     const phase = this.#phase;
     const hasBlocked = host.aheadUs > 0;
     // One poll phase handles all I/O that was ready when it began.
-    this.#nextPhase = phase === 'poll' && !hasBlocked ? phase : phaseAfter(phase);
+    this.#nextPhase = phase === 'poll' && !hasBlocked ? phase : getNextPhase(phase);
     if (hasBlocked) this.#reportStall(this.eventStartUs, host.nowUs);
     const check = this.#check;
     // Pending immediates run right after a timer or I/O event, even if their spin has been slowed
@@ -221,7 +230,7 @@ export class LoopPhases implements ProgramLoop {
 
   resume(pausedAtUs: number): void {
     // SIGCONT interrupts epoll_wait, so due timers run before the data that arrived meanwhile.
-    if (this.#nextPhase === 'poll' && !this.#site.host.isComputing) this.#nextPhase = IMMEDIATES;
+    if (this.#nextPhase === 'poll' && !this.#context.host.isComputing) this.#nextPhase = IMMEDIATES;
     this.#reportStall(pausedAtUs, this.eventStartUs);
   }
 
@@ -230,18 +239,18 @@ export class LoopPhases implements ProgramLoop {
   }
 
   pickNext(backlog: readonly BacklogEvent[]): number {
-    for (let phase = this.#nextPhase; ; phase = phaseAfter(phase)) {
-      const index = backlog.findIndex((event) => phaseOf(event) === phase);
+    for (let phase = this.#nextPhase; ; phase = getNextPhase(phase)) {
+      const index = backlog.findIndex((event) => getPhase(event) === phase);
       if (index >= 0) return index;
     }
   }
 }
 
-function phaseAfter(phase: Phase): Phase {
+function getNextPhase(phase: Phase): Phase {
   return PHASES[(PHASES.indexOf(phase) + 1) % PHASES.length]!;
 }
 
-function phaseOf({ kind, payload }: BacklogEvent): Phase {
+function getPhase({ kind, payload }: BacklogEvent): Phase {
   const name = kind === TIMER ? (payload as NamedTimer).name : '';
   return name === TIMERS || name === IMMEDIATES ? name : 'poll';
 }

@@ -17,7 +17,7 @@ export function reportMissingPartsTo(host: NodeHost, globals: object): void {
  * splitbrain does not implement.
  */
 export function rejectMissingPart(part: string, cause?: Error): never {
-  const globals = AmbientGuard.ownGlobals;
+  const globals = AmbientGuard.programGlobals;
   const host = globals === null ? undefined : hostsByGlobals.get(globals);
   const message =
     `splitbrain does not implement ${part}, which Node.js ${process.version} uses internally` +

@@ -1,7 +1,8 @@
 // Overview: Runs the real JavaScript sources of Node.js (`net`, `http`, `timers`, `dns` and others)
 // once per simulated process, on replacements for their native bindings. This file loads the
-// sources from the running Node.js binary, and `ground.ts` defines what is shared or stubbed. The
-// `*-binding.ts` files implement the bindings, and `loop-phases.ts` reproduces libuv's event order.
+// sources from the running Node.js binary, and `process-library.ts` defines what is shared or
+// stubbed. The `*-binding.ts` files implement the bindings, and `loop-phases.ts` reproduces libuv's
+// event order.
 
 import { createRequire } from 'node:module';
 import { compileFunction } from 'node:vm';
@@ -30,12 +31,12 @@ interface HostProcess {
 const hostRequire = createRequire(import.meta.url);
 
 /** Returns one of the native bindings that `process.binding` exposes. */
-export function hostBinding(name: string): Exports {
+export function getHostBinding(name: string): Exports {
   return withoutDeprecationWarnings(() => (process as unknown as HostProcess).binding(name));
 }
 
 /** Loads a deprecated internal module of the real Node.js, such as `_http_common`. */
-export function hostModule(name: string): Exports {
+export function requireHostModule(name: string): Exports {
   return withoutDeprecationWarnings(() => hostRequire(name) as Exports);
 }
 
@@ -45,7 +46,7 @@ let primordials: Exports | null = null;
 
 /** Returns the source of a file of Node's library, such as `net` or `internal/errors`. */
 export function readLibraryFile(id: string): string {
-  sources ??= hostBinding('natives');
+  sources ??= getHostBinding('natives');
   const source = sources[id];
   return typeof source === 'string' ? source : rejectMissingPart(`require('${id}')`);
 }
@@ -54,7 +55,7 @@ export function readLibraryFile(id: string): string {
  * Compiles a library file under its `node:` name, so that stack traces look as they do in a real
  * process.
  */
-function compile(id: string, parameters: readonly string[]): (...given: unknown[]) => unknown {
+function compile(id: string, parameters: readonly string[]): (...args: unknown[]) => unknown {
   return compileFunction(readLibraryFile(id), parameters, { filename: `node:${id}` }) as never;
 }
 
@@ -62,7 +63,7 @@ function compile(id: string, parameters: readonly string[]): (...given: unknown[
  * Returns the primordials: the copies of built-in functions that Node.js uses so that programs
  * cannot patch them.
  */
-function languageFunctions(): Exports {
+function getPrimordials(): Exports {
   if (primordials !== null) return primordials;
   primordials = {};
   const make = compile('internal/per_context/primordials', ['exports', 'primordials']);
@@ -75,28 +76,28 @@ function languageFunctions(): Exports {
  * `bindings` in place of native code, and `modules` in place of some other library files.
  */
 export class NodeLibrary {
-  readonly #isOwn: (id: string) => boolean;
+  readonly #isListed: (id: string) => boolean;
   readonly #modules: (id: string) => unknown;
   readonly #bindings: (name: string) => unknown;
   readonly #process: object;
-  readonly #language: object;
+  readonly #primordials: object;
   readonly #loaded = new Map<string, { exports: unknown }>();
 
   constructor(parts: {
     /** Selects the files to run. `modules` provides the others. */
-    readonly isOwn: (id: string) => boolean;
+    readonly isListed: (id: string) => boolean;
     readonly modules: (id: string) => unknown;
     readonly bindings: (name: string) => unknown;
     readonly process: object;
     /** Overrides for primordials, such as `Date` and `MathRandom`. */
     readonly language?: Readonly<Record<string, unknown>>;
   }) {
-    this.#isOwn = parts.isOwn;
+    this.#isListed = parts.isListed;
     this.#modules = parts.modules;
     this.#bindings = parts.bindings;
     this.#process = parts.process;
-    this.#language = Object.create(
-      languageFunctions(),
+    this.#primordials = Object.create(
+      getPrimordials(),
       Object.getOwnPropertyDescriptors(parts.language ?? {}),
     ) as object;
   }
@@ -107,7 +108,7 @@ export class NodeLibrary {
    * helpers.
    */
   resolve(id: string): { readonly replacement: unknown } | 'listed' | 'unlisted' | 'host' {
-    if (this.#isOwn(id)) return 'listed';
+    if (this.#isListed(id)) return 'listed';
     const replacement = this.#modules(id);
     if (replacement !== undefined) return { replacement };
     return id.startsWith('internal/') ? 'unlisted' : 'host';
@@ -146,7 +147,7 @@ export class NodeLibrary {
     const module = { exports: {} };
     this.#loaded.set(id, module);
     try {
-      file(module.exports, require, module, this.#process, binding, this.#language);
+      file(module.exports, require, module, this.#process, binding, this.#primordials);
     } catch (error) {
       this.#loaded.delete(id);
       // The file expected a constant or a table that is missing. No code of the service has run.

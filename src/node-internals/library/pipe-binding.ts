@@ -1,7 +1,7 @@
-import type { BindingSite } from './binding-site.ts';
+import type { BindingContext } from './binding-context.ts';
 import type { EventLoop } from './event-loop.ts';
 import type { Request } from './stream-writes.ts';
-import { errorNumber } from './uv.ts';
+import { getErrorNumber } from './uv.ts';
 
 /**
  * After this many failures on one path without a fallback to TCP, the service depends on that
@@ -20,9 +20,9 @@ export interface PipeBinding {
  * ENOENT, as on a machine that lacks the socket, and is rejected only if the service cannot do
  * without it: packages probe paths such as /var/run/docker.sock and fall back.
  */
-export function createPipeBinding(site: BindingSite, loop: EventLoop): PipeBinding {
+export function createPipeBinding(site: BindingContext, loop: EventLoop): PipeBinding {
   const failedConnects = new Map<string, number>();
-  site.onMove(() => {
+  site.onReuse(() => {
     failedConnects.clear();
   });
 
@@ -56,14 +56,14 @@ export function createPipeBinding(site: BindingSite, loop: EventLoop): PipeBindi
     connect(request: Request, path: string): number {
       const message = `${describeUse('connects to', path)}, so the connection failed with ENOENT. If the service needs it, configure a host name and a TCP port instead.`;
       site.host.simulation.limits.note({ kind: 'unix-domain-socket', message });
-      loop.later('connect', () => {
+      loop.scheduleCallback('connect', () => {
         const failures = (failedConnects.get(path) ?? 0) + 1;
         failedConnects.set(path, failures);
         site.host.act(() => {
-          request.oncomplete(errorNumber('ENOENT'), this, request, false, false);
+          request.oncomplete(getErrorNumber('ENOENT'), this, request, false, false);
         });
-        loop.settle();
-        if (loop.isOver || failures >= MAX_FAILED_CONNECTS) reject(message);
+        loop.drainMicrotasks();
+        if (loop.hasExited || failures >= MAX_FAILED_CONNECTS) reject(message);
       });
       return 0;
     }

@@ -3,7 +3,7 @@ import type { Duplex } from 'node:stream';
 
 import { hostNextTick } from '../host/originals.ts';
 import { StreamWrites, type Request } from './stream-writes.ts';
-import { errorNumber } from './uv.ts';
+import { getErrorNumber } from './uv.ts';
 
 /** A socket that reads from and writes to an arbitrary JavaScript stream. */
 export type StreamSocketClass = new (stream: Duplex) => nodeNet.Socket;
@@ -22,7 +22,7 @@ interface StreamWrap {
  * Defines `JSStreamSocket`, with which Node.js wraps a stream that must act as a socket, for
  * example below TLS.
  */
-export function streamSocketOf(net: typeof nodeNet, wrap: StreamWrap): StreamSocketClass {
+export function defineJsStreamSocket(net: typeof nodeNet, wrap: StreamWrap): StreamSocketClass {
   const { WriteWrap, streamBaseState: state } = wrap;
 
   class StreamHandle extends StreamWrites {
@@ -38,14 +38,14 @@ export function streamSocketOf(net: typeof nodeNet, wrap: StreamWrap): StreamSoc
       this.#stream = stream;
       stream.on('data', (chunk: Buffer) => {
         state[wrap.kArrayBufferOffset] = chunk.byteOffset;
-        this.#tellRead(chunk.length, chunk.buffer);
+        this.#emitRead(chunk.length, chunk.buffer);
       });
       stream.pause().once('end', () => {
-        this.#tellRead(errorNumber('EOF'));
+        this.#emitRead(getErrorNumber('EOF'));
       });
     }
 
-    #tellRead(countOrError: number, buffer?: ArrayBufferLike): void {
+    #emitRead(countOrError: number, buffer?: ArrayBufferLike): void {
       state[wrap.kReadBytesOrError] = countOrError;
       this.onread?.(buffer);
     }
@@ -60,16 +60,16 @@ export function streamSocketOf(net: typeof nodeNet, wrap: StreamWrap): StreamSoc
       return 0;
     }
 
-    override writeBuffer(given: Request | null, bytes: Uint8Array): number | Request {
-      const request = given ?? new WriteWrap();
+    override writeBuffer(existingRequest: Request | null, bytes: Uint8Array): number | Request {
+      const request = existingRequest ?? new WriteWrap();
       this.#stream.write(bytes, (error) => {
-        request.oncomplete(error == null ? 0 : errorNumber('EPIPE'), this);
+        request.oncomplete(error == null ? 0 : getErrorNumber('EPIPE'), this);
       });
       // Set the shared state after the write, because the stream may have written to a socket and
       // overwritten it.
       state[wrap.kBytesWritten] = bytes.length;
       state[wrap.kLastWriteWasAsync] = 1;
-      return given === null ? request : 0;
+      return existingRequest === null ? request : 0;
     }
 
     shutdown(request: Request): number {

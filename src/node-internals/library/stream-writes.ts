@@ -9,7 +9,7 @@ export interface Request {
   ): void;
 }
 
-const IS_TEXT = ['latin1', 'utf8', 'ascii', 'ucs2'] as const;
+const TEXT_ENCODINGS = ['latin1', 'utf8', 'ascii', 'ucs2'] as const;
 
 /**
  * The write methods of a native stream handle. They all convert their input to bytes and call
@@ -20,7 +20,7 @@ export abstract class StreamWrites {
    * Newer Node.js releases pass no request, and expect one back if the write completes
    * asynchronously.
    */
-  abstract writeBuffer(given: Request | null, bytes: Uint8Array): number | Request;
+  abstract writeBuffer(existingRequest: Request | null, bytes: Uint8Array): number | Request;
 
   writev(
     request: Request | null,
@@ -38,7 +38,7 @@ export abstract class StreamWrites {
   }
 }
 
-for (const encoding of IS_TEXT)
+for (const encoding of TEXT_ENCODINGS)
   Object.defineProperty(
     StreamWrites.prototype,
     `write${encoding[0]!.toUpperCase()}${encoding.slice(1)}String`,

@@ -6,18 +6,18 @@ import {
   LOOPBACK,
   LOOPBACK_6,
 } from '../../sim/tcp/addresses.ts';
-import type { EndOwner, TcpEnd, TcpFailure } from '../../sim/tcp/tcp-end.ts';
+import type { SocketOwner, TcpEnd, TcpFailure } from '../../sim/tcp/tcp-end.ts';
 import type { TcpListener } from '../../sim/tcp/tcp-listener.ts';
 import { KEEP_ALIVE_DEFAULTS, LIBUV_PROBES } from '../../sim/tcp/tcp-options.ts';
-import type { BindingSite } from './binding-site.ts';
+import type { BindingContext } from './binding-context.ts';
 import type { EventLoop } from './event-loop.ts';
 import { normalizeIpv6 } from './ipv6.ts';
 import { createPipeBinding } from './pipe-binding.ts';
 import { StreamWrites, type Request } from './stream-writes.ts';
-import { errorNumber } from './uv.ts';
+import { getErrorNumber } from './uv.ts';
 
 /** The object that `getsockname` and `getpeername` fill in. */
-interface Name {
+interface SocketName {
   address?: string;
   port?: number;
   family?: string;
@@ -56,11 +56,14 @@ const isWildcard = (address: string): boolean =>
  * Implements the native bindings behind `net` on simulated TCP. The argument order and meaning
  * match Node.js 20, 22 and 24.
  */
-export function tcpBindings(site: BindingSite, loop: EventLoop): Readonly<Record<string, object>> {
+export function createTcpBindings(
+  context: BindingContext,
+  loop: EventLoop,
+): Readonly<Record<string, object>> {
   const state = new Int32Array(Object.keys(STATE).length);
-  const pipes = createPipeBinding(site, loop);
+  const pipes = createPipeBinding(context, loop);
 
-  class Tcp extends StreamWrites implements EndOwner {
+  class Tcp extends StreamWrites implements SocketOwner {
     /** If true, the HTTP server would read from the handle in native code and bypass this class. */
     readonly isStreamBase = false;
     reading = false;
@@ -68,13 +71,13 @@ export function tcpBindings(site: BindingSite, loop: EventLoop): Readonly<Record
     onconnection: ((status: number, client?: Tcp) => void) | null = null;
     #end: TcpEnd | null = null;
     #listener: TcpListener | null = null;
-    #place = { address: ANY_ADDRESS, port: 0, flags: 0 };
+    #localAddress = { address: ANY_ADDRESS, port: 0, flags: 0 };
     /** An IPv6 socket reports IPv4 addresses in their mapped form. */
     #isIpv6 = false;
     #keepAlive = KEEP_ALIVE_DEFAULTS;
     #typeOfService = 0;
     #connected: ((status: number) => void) | null = null;
-    #writing: { readonly answer: (status: number) => void; rest: Uint8Array } | null = null;
+    #writing: { readonly complete: (status: number) => void; rest: Uint8Array } | null = null;
     #userBuffer: Uint8Array | null = null;
     readonly #task = loop.task();
     #scope = loop.scope();
@@ -82,7 +85,7 @@ export function tcpBindings(site: BindingSite, loop: EventLoop): Readonly<Record
      * The user's source line that started the request. It is the fallback for later writes that
      * have no user frame.
      */
-    #askedAt = site.lines?.now() ?? null;
+    #requestLine = context.callSites?.now() ?? null;
 
     static of(end: TcpEnd): Tcp {
       const handle = new Tcp();
@@ -96,9 +99,9 @@ export function tcpBindings(site: BindingSite, loop: EventLoop): Readonly<Record
 
     bind(address: string, port = 0, flags = 0): number {
       const local = unmap(address);
-      if (!(isWildcard(local) || isLoopback(local) || local === site.tcp.address))
-        return errorNumber('EADDRNOTAVAIL');
-      this.#place = { address: local, port: port || site.tcp.pickFreePort(), flags };
+      if (!(isWildcard(local) || isLoopback(local) || local === context.tcp.address))
+        return getErrorNumber('EADDRNOTAVAIL');
+      this.#localAddress = { address: local, port: port || context.tcp.pickFreePort(), flags };
       this.#isIpv6 = isIpv6(address);
       return 0;
     }
@@ -108,15 +111,19 @@ export function tcpBindings(site: BindingSite, loop: EventLoop): Readonly<Record
     }
 
     listen(backlog: number): number {
-      const { address, port, flags } = this.#place;
+      const { address, port, flags } = this.#localAddress;
       const ipv6Only = (flags & UV_TCP_IPV6ONLY) !== 0;
       const reusePort = (flags & UV_TCP_REUSEPORT) !== 0;
-      this.#listener = site.tcp.listen({ address, port, ipv6Only, reusePort }, backlog, (end) => {
-        const client = Tcp.of(end);
-        client.#isIpv6 = this.#isIpv6;
-        this.#scope(() => this.onconnection?.(0, client));
-      });
-      if (this.#listener === null) return errorNumber('EADDRINUSE');
+      this.#listener = context.tcp.listen(
+        { address, port, ipv6Only, reusePort },
+        backlog,
+        (end) => {
+          const client = Tcp.of(end);
+          client.#isIpv6 = this.#isIpv6;
+          this.#scope(() => this.onconnection?.(0, client));
+        },
+      );
+      if (this.#listener === null) return getErrorNumber('EADDRINUSE');
       this.#task.begin();
       return 0;
     }
@@ -125,18 +132,19 @@ export function tcpBindings(site: BindingSite, loop: EventLoop): Readonly<Record
 
     connect(request: Request, address: string, port: number): number {
       pipes.noteTcpConnect();
-      const known = resolveDestination(address);
-      if (!isLoopback(known) && (isIpv6(known) || !loop.isReachable(known)))
-        return errorNumber('EHOSTUNREACH');
-      const localPort = this.#place.port;
-      const conflict = localPort === 0 ? null : site.tcp.checkLocalPort(localPort, known, port);
-      if (conflict !== null) return errorNumber(conflict);
+      const destination = resolveDestination(address);
+      if (!isLoopback(destination) && (isIpv6(destination) || !loop.isReachable(destination)))
+        return getErrorNumber('EHOSTUNREACH');
+      const localPort = this.#localAddress.port;
+      const conflict =
+        localPort === 0 ? null : context.tcp.checkLocalPort(localPort, destination, port);
+      if (conflict !== null) return getErrorNumber(conflict);
       this.#isIpv6 = isIpv6(address);
       this.#connected = loop.pending((status) => {
         request.oncomplete(status, this, request, true, true);
       });
       this.#task.begin();
-      this.#end = site.tcp.connect(known, port, this, localPort);
+      this.#end = context.tcp.connect(destination, port, this, localPort);
       return 0;
     }
 
@@ -147,7 +155,7 @@ export function tcpBindings(site: BindingSite, loop: EventLoop): Readonly<Record
     /** Called when an HTTP agent reuses the connection for another request. */
     asyncReset(): void {
       this.#scope = loop.scope();
-      this.#askedAt = site.lines?.now() ?? null;
+      this.#requestLine = context.callSites?.now() ?? null;
     }
 
     readStart(): number {
@@ -164,26 +172,27 @@ export function tcpBindings(site: BindingSite, loop: EventLoop): Readonly<Record
       this.#userBuffer = buffer;
     }
 
-    override writeBuffer(given: Request | null, bytes: Uint8Array): number | Request {
+    override writeBuffer(existingRequest: Request | null, bytes: Uint8Array): number | Request {
       state[STATE.kBytesWritten] = bytes.length;
       state[STATE.kLastWriteWasAsync] = 0;
-      const taken = this.#end?.write(bytes, site.lines?.now() ?? this.#askedAt) ?? 'EPIPE';
-      if (typeof taken === 'string') return errorNumber(taken);
+      const taken =
+        this.#end?.write(bytes, context.callSites?.now() ?? this.#requestLine) ?? 'EPIPE';
+      if (typeof taken === 'string') return getErrorNumber(taken);
       if (taken < bytes.length) {
         state[STATE.kLastWriteWasAsync] = 1;
-        const request = given ?? (new RequestWrap() as unknown as Request);
-        const answer = loop.pending((status: number) => {
+        const request = existingRequest ?? (new RequestWrap() as unknown as Request);
+        const complete = loop.pending((status: number) => {
           request.oncomplete(status, this);
         });
-        this.#writing = { answer, rest: bytes.subarray(taken) };
-        if (given === null) return request;
+        this.#writing = { complete, rest: bytes.subarray(taken) };
+        if (existingRequest === null) return request;
       }
       return 0;
     }
 
     shutdown(request: Request): number {
       this.#end?.shutdown();
-      loop.later('shutdown', () => {
+      loop.scheduleCallback('shutdown', () => {
         request.oncomplete(0, this);
       });
       return 0;
@@ -207,43 +216,43 @@ export function tcpBindings(site: BindingSite, loop: EventLoop): Readonly<Record
       this.#writing = null;
       loop.afterClose(() => {
         this.#task.end();
-        connected?.(errorNumber('ECANCELED'));
-        writing?.answer(errorNumber('ECANCELED'));
+        connected?.(getErrorNumber('ECANCELED'));
+        writing?.complete(getErrorNumber('ECANCELED'));
         done?.();
       });
     }
 
     // Addresses, counters and socket options.
 
-    getsockname(name: Name): number {
+    getsockname(name: SocketName): number {
       if (this.#end === null) {
-        const { address, port } = this.#place;
-        return port === 0 ? errorNumber('EBADF') : this.#fillName(name, address, port);
+        const { address, port } = this.#localAddress;
+        return port === 0 ? getErrorNumber('EBADF') : this.#fillName(name, address, port);
       }
       const { fromClient, fromPort, serverAddress } = this.#end.route;
       const address = fromClient ? this.#sourceAddress(serverAddress) : serverAddress;
       return this.#fillName(name, address, fromPort);
     }
 
-    getpeername(name: Name): number {
-      if (this.#end === null) return errorNumber('ENOTCONN');
+    getpeername(name: SocketName): number {
+      if (this.#end === null) return getErrorNumber('ENOTCONN');
       const { fromClient, toPort, serverAddress } = this.#end.route;
       if (fromClient) return this.#fillName(name, serverAddress, toPort);
       if (!isLoopback(serverAddress))
-        return this.#fillName(name, site.network.addressOf(this.#end.peer), toPort);
+        return this.#fillName(name, context.network.addressOf(this.#end.peer), toPort);
       // A loopback client is in this process, and may have chosen its `localAddress`.
-      const client = site.network.findClientEnd(this.#end)?.owner;
+      const client = context.network.findClientEnd(this.#end)?.owner;
       const source = (client instanceof Tcp ? client : this).#sourceAddress(serverAddress);
       return this.#fillName(name, source, toPort);
     }
 
     #sourceAddress(destination: string): string {
-      if (!isLoopback(destination)) return site.tcp.address;
-      if (!isWildcard(this.#place.address)) return this.#place.address;
+      if (!isLoopback(destination)) return context.tcp.address;
+      if (!isWildcard(this.#localAddress.address)) return this.#localAddress.address;
       return isIpv6(destination) ? LOOPBACK_6 : LOOPBACK;
     }
 
-    #fillName(name: Name, plain: string, port: number): number {
+    #fillName(name: SocketName, plain: string, port: number): number {
       const address = this.#isIpv6 && !isIpv6(plain) ? `${MAPPED}${plain}` : plain;
       Object.assign(name, { address, family: isIpv6(address) ? 'IPv6' : 'IPv4', port });
       return 0;
@@ -322,35 +331,35 @@ export function tcpBindings(site: BindingSite, loop: EventLoop): Readonly<Record
     // Callbacks from the simulated kernel.
 
     connected(failure: TcpFailure | null): void {
-      const tell = this.#connected!;
+      const onConnected = this.#connected!;
       this.#connected = null;
-      tell(failure === null ? 0 : errorNumber(failure));
+      onConnected(failure === null ? 0 : getErrorNumber(failure));
     }
 
     received(bytes: Uint8Array): void {
       const buffer = this.#userBuffer;
       if (buffer === null) {
         state[STATE.kArrayBufferOffset] = bytes.byteOffset;
-        this.#tellRead(bytes.length, bytes.buffer);
+        this.#emitRead(bytes.length, bytes.buffer);
         return;
       }
       for (let at = 0; at < bytes.length; at += buffer.length) {
         const part = bytes.subarray(at, at + buffer.length);
         this.#userBuffer!.set(part);
-        const next = this.#tellRead(part.length);
+        const next = this.#emitRead(part.length);
         if (next instanceof Uint8Array) this.#userBuffer = next;
       }
     }
 
     ended(): void {
-      this.#tellRead(errorNumber('EOF'));
+      this.#emitRead(getErrorNumber('EOF'));
     }
 
     failed(failure: TcpFailure): void {
-      this.#tellRead(errorNumber(failure));
+      this.#emitRead(getErrorNumber(failure));
     }
 
-    #tellRead(countOrError: number, buffer?: ArrayBufferLike): unknown {
+    #emitRead(countOrError: number, buffer?: ArrayBufferLike): unknown {
       state[STATE.kReadBytesOrError] = countOrError;
       return this.#scope(() => this.onread?.(buffer));
     }
@@ -364,7 +373,7 @@ export function tcpBindings(site: BindingSite, loop: EventLoop): Readonly<Record
         return;
       }
       this.#writing = null;
-      writing.answer(typeof taken === 'string' ? errorNumber(taken) : 0);
+      writing.complete(typeof taken === 'string' ? getErrorNumber(taken) : 0);
     }
   }
 

@@ -1,6 +1,6 @@
 import type { NodeHost } from '../../sim/engine/node-host.ts';
-import { settle } from '../../sim/engine/settle.ts';
-import type { BindingSite } from './binding-site.ts';
+import { drainMicrotasks } from '../../sim/engine/microtasks.ts';
+import type { BindingContext } from './binding-context.ts';
 import { IMMEDIATES, TIMERS, type LoopPhases } from './loop-phases.ts';
 
 /** The result of `getTimerCallbacks` in `internal/timers`. */
@@ -23,7 +23,7 @@ interface TimersLibrary {
 
 /** The indexes into `immediateInfo`. */
 const COUNT = 0;
-const WANTED = 1;
+const REF_COUNT = 1;
 
 /**
  * Implements the `timers` binding with two simulator timers, one for timeouts and one for
@@ -33,7 +33,7 @@ export class TimersBinding {
   readonly timeoutInfo = new Int32Array(1);
   readonly timerInfo = this.timeoutInfo;
   readonly immediateInfo = new Uint32Array(3);
-  readonly #site: BindingSite;
+  readonly #context: BindingContext;
   readonly #phases: LoopPhases;
   #library: TimersLibrary | null = null;
   #callbacks: Callbacks | null = null;
@@ -43,11 +43,11 @@ export class TimersBinding {
    */
   #host: NodeHost | null = null;
 
-  constructor(site: BindingSite, phases: LoopPhases) {
-    this.#site = site;
+  constructor(context: BindingContext, phases: LoopPhases) {
+    this.#context = context;
     this.#phases = phases;
-    site.onMove(() => {
-      this.#forget();
+    context.onReuse(() => {
+      this.#reset();
     });
   }
 
@@ -55,12 +55,12 @@ export class TimersBinding {
   use(library: TimersLibrary): void {
     this.#library = library;
     this.#callbacks = library.getTimerCallbacks(() => {
-      settle(this.#host!);
+      drainMicrotasks(this.#host!);
     });
   }
 
   /** Cancels all timers and immediates. */
-  #forget(): void {
+  #reset(): void {
     const { timerListMap, timerListQueue, immediateQueue } = this.#library!;
     for (const delayMs of Object.keys(timerListMap)) Reflect.deleteProperty(timerListMap, delayMs);
     while (timerListQueue.shift() !== undefined);
@@ -72,13 +72,13 @@ export class TimersBinding {
   }
 
   /** Whether a referenced timer or immediate keeps the process alive. */
-  get isWanted(): boolean {
-    return this.timeoutInfo[0]! > 0 || this.immediateInfo[WANTED]! > 0;
+  get hasRef(): boolean {
+    return this.timeoutInfo[0]! > 0 || this.immediateInfo[REF_COUNT]! > 0;
   }
 
   readonly setupTimers = (): void => undefined;
 
-  readonly getLibuvNow = (): number => Math.floor(this.#site.env.monotonicUs() / 1_000);
+  readonly getLibuvNow = (): number => Math.floor(this.#context.env.monotonicUs() / 1_000);
 
   readonly scheduleTimer = (delayMs: number): void => {
     this.#wakeAt(this.getLibuvNow() + Math.max(1, Math.trunc(delayMs)));
@@ -86,8 +86,8 @@ export class TimersBinding {
 
   readonly toggleTimerRef = (): void => undefined;
 
-  readonly toggleImmediateRef = (isWanted: boolean): void => {
-    if (isWanted) this.#phases.scheduleImmediates();
+  readonly toggleImmediateRef = (hasRef: boolean): void => {
+    if (hasRef) this.#phases.scheduleImmediates();
   };
 
   /**
@@ -97,12 +97,13 @@ export class TimersBinding {
     this.#host = host;
     if (name === TIMERS) {
       this.#phases.beginTimers();
-      const nextMs = this.#untilDone(() => this.#callbacks!.processTimers(this.getLibuvNow())) ?? 0;
+      const nextMs =
+        this.#runToCompletion(() => this.#callbacks!.processTimers(this.getLibuvNow())) ?? 0;
       if (nextMs !== 0) this.#wakeAt(Math.abs(nextMs));
     } else if (name === IMMEDIATES) {
       this.#phases.runCheck({
         run: () => {
-          this.#untilDone(() => {
+          this.#runToCompletion(() => {
             this.#callbacks!.processImmediate();
           });
         },
@@ -116,10 +117,10 @@ export class TimersBinding {
    * Calls `work` again after each exception, because the remaining timers must run if the process
    * survives it.
    */
-  #untilDone<T>(work: () => T): T | undefined {
+  #runToCompletion<T>(work: () => T): T | undefined {
     const host = this.#host!;
     const result: { value?: T } = {};
-    while (!('value' in result) && !this.#site.isLeft)
+    while (!('value' in result) && !this.#context.hasEnded)
       host.act(() => {
         result.value = work();
       });
@@ -127,6 +128,6 @@ export class TimersBinding {
   }
 
   #wakeAt(atMs: number): void {
-    this.#site.env.setTimer(TIMERS, Math.max(0, atMs * 1_000 - this.#site.env.monotonicUs()));
+    this.#context.env.setTimer(TIMERS, Math.max(0, atMs * 1_000 - this.#context.env.monotonicUs()));
   }
 }

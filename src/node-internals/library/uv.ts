@@ -5,6 +5,6 @@ import { getSystemErrorMap } from 'node:util';
  */
 const numbers = new Map([...getSystemErrorMap()].map(([number, [name]]) => [name, number]));
 
-export function errorNumber(name: string): number {
+export function getErrorNumber(name: string): number {
   return numbers.get(name) ?? numbers.get('EIO')!;
 }

@@ -1,8 +1,8 @@
 import { AmbientGuard } from '../../sim/guard/guard.ts';
 import type { EventLoop } from './event-loop.ts';
-import { hostBinding } from './node-library.ts';
+import { getHostBinding } from './node-library.ts';
 
-type Method = (...given: unknown[]) => unknown;
+type Method = (...args: unknown[]) => unknown;
 
 /** A native zlib, Brotli or Zstandard stream. */
 interface NativeStream {
@@ -16,10 +16,10 @@ interface NativeStream {
  * Wraps the real `zlib` binding. Work that would go to the thread pool runs synchronously, and
  * completes in a simulated event.
  */
-export function zlibBinding(loop: EventLoop): object {
-  const binding = { ...hostBinding('zlib') };
+export function createZlibBinding(loop: EventLoop): object {
+  const binding = { ...getHostBinding('zlib') };
   for (const [name, native] of Object.entries(binding))
-    if (isStream(native)) binding[name] = answeringInTime(native, loop);
+    if (isStream(native)) binding[name] = simulateAsyncWrites(native, loop);
   return binding;
 }
 
@@ -27,35 +27,35 @@ function isStream(native: unknown): native is new (mode: number) => NativeStream
   return typeof native === 'function' && 'writeSync' in ((native.prototype as object | null) ?? {});
 }
 
-function answeringInTime(
+function simulateAsyncWrites(
   Native: new (mode: number) => NativeStream,
   loop: EventLoop,
 ): new (mode: number) => NativeStream {
-  const Answering = class extends Native {
+  const SimulatedStream = class extends Native {
     #written: Method = () => undefined;
 
-    override readonly init = (...given: unknown[]): unknown => {
-      this.#written = given.find((one) => typeof one === 'function') as Method;
-      return super.init(...given);
+    override readonly init = (...args: unknown[]): unknown => {
+      this.#written = args.find((one) => typeof one === 'function') as Method;
+      return super.init(...args);
     };
 
-    override readonly write = (...given: unknown[]): void => {
+    override readonly write = (...args: unknown[]): void => {
       const { onerror } = this;
-      let answer = (): unknown => this.#written();
+      let complete = (): unknown => this.#written();
       this.onerror = (...error) => {
-        answer = () => Reflect.apply(onerror, this, error);
+        complete = () => Reflect.apply(onerror, this, error);
       };
-      this.writeSync(...given);
+      this.writeSync(...args);
       this.onerror = onerror;
-      loop.later('zlib', () => {
-        answer();
+      loop.scheduleCallback('zlib', () => {
+        complete();
       });
     };
   };
-  return new Proxy(Answering, {
+  return new Proxy(SimulatedStream, {
     // Creating a stream triggers async hooks although it never uses a thread here, so bypass the
     // guard.
-    construct: (target, given, made) =>
-      AmbientGuard.asTool(() => Reflect.construct(target, given, made) as NativeStream),
+    construct: (target, args, newTarget) =>
+      AmbientGuard.runUnguarded(() => Reflect.construct(target, args, newTarget) as NativeStream),
   });
 }

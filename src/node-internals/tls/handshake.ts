@@ -62,10 +62,13 @@ export function createSslError(reason: string): Error {
 }
 
 /** Reads `ALPNProtocols`: a list of names, or length-prefixed bytes. */
-export function listProtocols(given: readonly (string | Uint8Array)[] | Uint8Array = []): string[] {
-  if (!(given instanceof Uint8Array)) return given.map((name) => Buffer.from(name).toString());
+export function listProtocols(
+  protocols: readonly (string | Uint8Array)[] | Uint8Array = [],
+): string[] {
+  if (!(protocols instanceof Uint8Array))
+    return protocols.map((name) => Buffer.from(name).toString());
   const names: string[] = [];
-  for (let at = 0; at < given.length; at += 1 + given[at]!)
-    names.push(Buffer.from(given.subarray(at + 1, at + 1 + given[at]!)).toString());
+  for (let at = 0; at < protocols.length; at += 1 + protocols[at]!)
+    names.push(Buffer.from(protocols.subarray(at + 1, at + 1 + protocols[at]!)).toString());
   return names;
 }

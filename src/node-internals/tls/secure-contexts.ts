@@ -14,7 +14,7 @@ export interface Credentials {
   readonly algorithms: Readonly<Record<string, string>>;
 }
 
-export interface ContextNeeds {
+export interface ContextDependencies {
   /** The contents of the file that NODE_EXTRA_CA_CERTS names. */
   readonly readExtraAuthorities: () => Pem;
   readonly rejectOption: (option: string, advice: string) => void;
@@ -44,29 +44,29 @@ let bundledRoots: readonly X509Certificate[] | null = null;
 export class SecureContexts {
   /** Set by `tls.setDefaultCACertificates`. */
   defaultAuthorities: readonly string[] | null = null;
-  readonly #needs: ContextNeeds;
+  readonly #dependencies: ContextDependencies;
   readonly #credentials = new WeakMap<object, Credentials>();
 
-  constructor(needs: ContextNeeds) {
-    this.#needs = needs;
+  constructor(dependencies: ContextDependencies) {
+    this.#dependencies = dependencies;
   }
 
   create(options: SecureContextOptions): SecureContext {
     for (const [option, advice] of Object.entries(UNSUPPORTED)) {
       const value: unknown = Reflect.get(options, option);
       if (value != null && value !== false && value !== '')
-        this.#needs.rejectOption(option, advice);
+        this.#dependencies.rejectOption(option, advice);
     }
     // An empty `ca` keeps the host from loading its root certificates.
     const context = hostTls.createSecureContext({ ...options, ca: options.ca || [] });
-    const given = options.ca ? parseCertificates(splitPem(options.ca)) : null;
+    const authorities = options.ca ? parseCertificates(splitPem(options.ca)) : null;
     // With several certificates, one for each kind of key, the first is presented.
-    const own = splitPem([options.cert ?? []].flat()[0]);
+    const certificates = splitPem([options.cert ?? []].flat()[0]);
     // OpenSSL completes a lone certificate's chain from the trusted ones.
     const chain =
-      own.length === 1 && given !== null
-        ? buildChain(parseCertificates(own), given).map(String)
-        : own;
+      certificates.length === 1 && authorities !== null
+        ? buildChain(parseCertificates(certificates), authorities).map(String)
+        : certificates;
     const added: X509Certificate[] = [];
     Object.defineProperty(context.context, 'addCACert', {
       value: (pem: Pem) => void added.push(...parseCertificates(splitPem(pem))),
@@ -74,7 +74,7 @@ export class SecureContexts {
     this.#credentials.set(context, {
       chain,
       trust: () => ({
-        authorities: [...added, ...(given ?? this.#loadDefaultAuthorities())],
+        authorities: [...added, ...(authorities ?? this.#loadDefaultAuthorities())],
         allowsPartialChain: options.allowPartialTrustChain === true,
       }),
       versions: listVersions(options),
@@ -99,7 +99,7 @@ export class SecureContexts {
   }
 
   listExtraAuthorities(): string[] {
-    return splitPem(this.#needs.readExtraAuthorities());
+    return splitPem(this.#dependencies.readExtraAuthorities());
   }
 
   #loadDefaultAuthorities(): readonly X509Certificate[] {

@@ -55,11 +55,11 @@ export interface SimulatedTlsSocket extends nodeNet.Socket {
 }
 
 export type TlsSocketClass = new (
-  below?: Duplex | null,
+  transport?: Duplex | null,
   options?: TlsOptions,
 ) => SimulatedTlsSocket;
 
-export interface TlsSocketNeeds {
+export interface TlsSocketDependencies {
   readonly net: typeof nodeNet;
   readonly StreamSocket: StreamSocketClass;
   readonly contexts: SecureContexts;
@@ -83,8 +83,8 @@ const NO_KEYS = 'No keys are exchanged: turn channel binding off in the simulati
 const NO_BYTES = Buffer.alloc(0);
 
 /** Defines `tls.TLSSocket`: it performs the simulated handshake and then sends plain bytes. */
-export function defineTlsSocket(needs: TlsSocketNeeds): TlsSocketClass {
-  const { net, StreamSocket, contexts } = needs;
+export function defineTlsSocket(dependencies: TlsSocketDependencies): TlsSocketClass {
+  const { net, StreamSocket, contexts } = dependencies;
   const prototype = net.Socket.prototype as unknown as SocketInternals;
 
   /** Algorithms are not negotiated, so only equal lists are known to be compatible. */
@@ -93,11 +93,14 @@ export function defineTlsSocket(needs: TlsSocketNeeds): TlsSocketClass {
       const [one, other] = ends.map((end) => end[option]);
       if (one === other) continue;
       if (one === undefined || other === undefined)
-        needs.note(
+        dependencies.note(
           `accepted a TLS connection without checking that both ends support \`${option}\`.`,
         );
       else
-        needs.rejectOption(option, 'The client sets a different value: use the same on both ends.');
+        dependencies.rejectOption(
+          option,
+          'The client sets a different value: use the same on both ends.',
+        );
     }
   }
 
@@ -117,19 +120,20 @@ export function defineTlsSocket(needs: TlsSocketNeeds): TlsSocketClass {
     #peerChain: readonly X509Certificate[] = [];
     readonly #options: TlsOptions;
 
-    constructor(below?: Duplex | null, options: TlsOptions = {}) {
+    constructor(transport?: Duplex | null, options: TlsOptions = {}) {
       const credentials = contexts.get(options.secureContext ?? contexts.create(options));
       const isSocket =
-        below instanceof net.Socket && (below as unknown as SocketInternals)._handle !== null;
-      const socket = below == null || isSocket ? below : new StreamSocket(below);
-      const inside = (socket ?? null) as unknown as SocketInternals | null;
-      const handle = inside?._handle ?? undefined;
+        transport instanceof net.Socket &&
+        (transport as unknown as SocketInternals)._handle !== null;
+      const socket = transport == null || isSocket ? transport : new StreamSocket(transport);
+      const internals = (socket ?? null) as unknown as SocketInternals | null;
+      const handle = internals?._handle ?? undefined;
       super({ ...options, ...(handle === undefined ? {} : { handle }) });
       this.#options = options;
       this.#credentials = credentials;
-      if (socket != null && inside !== null) {
+      if (socket != null && internals !== null) {
         // The wrapped socket no longer reads or writes, and closes with this one.
-        inside._handle = null;
+        internals._handle = null;
         this.once('close', () => socket.destroy());
         if (!isSocket)
           socket.once('error', (error) => this.destroy(error)).once('close', () => this.destroy());
@@ -152,7 +156,7 @@ export function defineTlsSocket(needs: TlsSocketNeeds): TlsSocketClass {
       prototype._writeGeneric.call(this, false, encodeMessage(message), 'buffer', () => undefined);
     }
 
-    #refuse(reason: string, alert: string): void {
+    #abortHandshake(reason: string, alert: string): void {
       this.#send({ type: 'alert', reason: alert });
       this.destroy(createSslError(reason));
     }
@@ -222,7 +226,7 @@ export function defineTlsSocket(needs: TlsSocketNeeds): TlsSocketClass {
       const { SNICallback } = this.#options;
       this.servername = hello.servername ?? false;
       if (hello.servername === undefined || SNICallback === undefined) {
-        this.#answerHello(hello);
+        this.#sendServerHello(hello);
         return;
       }
       SNICallback.call(this, hello.servername, (error, context) => {
@@ -232,27 +236,29 @@ export function defineTlsSocket(needs: TlsSocketNeeds): TlsSocketClass {
           const { chain, trust } = contexts.get(context);
           this.#credentials = { ...this.#credentials, chain, trust };
         }
-        this.#answerHello(hello);
+        this.#sendServerHello(hello);
       });
     }
 
-    #answerHello({ protocols, versions, algorithms }: ClientHello): void {
-      const own = this.#credentials;
-      const version = own.versions.find((one) => versions.includes(one));
+    #sendServerHello({ protocols, versions, algorithms }: ClientHello): void {
+      const credentials = this.#credentials;
+      const version = credentials.versions.find((one) => versions.includes(one));
       if (version === undefined) {
-        this.#refuse('unsupported protocol', 'tlsv1 alert protocol version');
+        this.#abortHandshake('unsupported protocol', 'tlsv1 alert protocol version');
         return;
       }
       const protocol = this.#selectProtocol(protocols);
       if (protocol === undefined) {
-        this.#refuse('no application protocol', 'tlsv1 alert no application protocol');
+        this.#abortHandshake('no application protocol', 'tlsv1 alert no application protocol');
         return;
       }
-      compareAlgorithms(own.algorithms, algorithms);
+      compareAlgorithms(credentials.algorithms, algorithms);
       // Read the chain only now, because an ALPN callback may have called `setKeyCert`.
       const { chain } = this.#credentials;
       if (chain.length === 0)
-        needs.note('accepted a TLS connection without a `cert`. In Node.js the handshake fails.');
+        dependencies.note(
+          'accepted a TLS connection without a `cert`. In Node.js the handshake fails.',
+        );
       this.#version = version;
       this.alpnProtocol = protocol;
       const clientCertificate = this.#clientCertificate;
@@ -303,7 +309,7 @@ export function defineTlsSocket(needs: TlsSocketNeeds): TlsSocketClass {
           this.#version === 'TLSv1.3'
             ? 'tlsv13 alert certificate required'
             : 'sslv3 alert handshake failure';
-        this.#refuse('peer did not return a certificate', alert);
+        this.#abortHandshake('peer did not return a certificate', alert);
         return;
       }
       this.#setPeerChain(chain);
@@ -323,7 +329,7 @@ export function defineTlsSocket(needs: TlsSocketNeeds): TlsSocketClass {
 
     verifyPeer(): ReturnType<SimulatedTlsSocket['verifyPeer']> {
       const role = this.#options.isServer === true ? 'client' : 'server';
-      return verifyChain(this.#peerChain, this.#credentials.trust(), role, needs.nowMs());
+      return verifyChain(this.#peerChain, this.#credentials.trust(), role, dependencies.nowMs());
     }
 
     getPeerCertificate(detailed = false): hostTls.PeerCertificate {
@@ -376,15 +382,15 @@ export function defineTlsSocket(needs: TlsSocketNeeds): TlsSocketClass {
     }
 
     exportKeyingMaterial(): never {
-      throw needs.rejectOption('exportKeyingMaterial()', NO_KEYS);
+      throw dependencies.rejectOption('exportKeyingMaterial()', NO_KEYS);
     }
 
     getFinished(): never {
-      throw needs.rejectOption('getFinished()', NO_KEYS);
+      throw dependencies.rejectOption('getFinished()', NO_KEYS);
     }
 
     getPeerFinished(): never {
-      throw needs.rejectOption('getPeerFinished()', NO_KEYS);
+      throw dependencies.rejectOption('getPeerFinished()', NO_KEYS);
     }
 
     disableRenegotiation(): void {
@@ -392,7 +398,7 @@ export function defineTlsSocket(needs: TlsSocketNeeds): TlsSocketClass {
     }
 
     renegotiate(): never {
-      throw needs.rejectOption('renegotiate()', 'Set `requestCert` on the server instead.');
+      throw dependencies.rejectOption('renegotiate()', 'Set `requestCert` on the server instead.');
     }
 
     setKeyCert(context: SecureContextOptions | SecureContext): void {

@@ -8,7 +8,7 @@ import { readConfig, type ConfigOf, type ConfigTable } from './config/config-tab
 import { DEFAULT_VIEW, readDefaultLane } from './definition/default-view.ts';
 import type { ProtocolDefinition, SmallProtocol } from './definition/flat.ts';
 import { flatten } from './definition/flatten.ts';
-import { ANY_WORD } from './definition/nodes.ts';
+import { ANY_NAME } from './definition/nodes.ts';
 import type { AnyProtocolOptions, ProtocolOptions } from './definition/options.ts';
 import { validateFlat, validateModelName, validateOptions } from './definition/validate.ts';
 
@@ -65,8 +65,8 @@ function fillDefaults({ model = null, ...members }: FlatOptions): ProtocolDefini
     lane: () => readDefaultLane,
     invariants: [],
     bugs: [],
-    messageTypes: ANY_WORD,
-    marks: ANY_WORD,
+    messageTypes: ANY_NAME,
+    marks: ANY_NAME,
     configKeys: Object.fromEntries(
       Object.entries(table).map(([key, { sentence }]) => [key, sentence] as const),
     ),

@@ -11,21 +11,21 @@ const DURATION = { type: 'string', pattern: DURATION_PATTERN.source };
  */
 export function electionTimeout(
   preset: readonly [string, string],
-  sentence: string,
+  description: string,
 ): ConfigRow<readonly [number, number], 'Us'> {
-  const parse = (key: string, value: unknown, model: string): readonly [number, number] => {
+  const parse = (key: string, value: unknown, sample: string): readonly [number, number] => {
     if (!Array.isArray(value)) {
       const minUs = durationUs(key, value);
       return [minUs, 2 * minUs];
     }
     if (value.length !== 2)
-      throw new ConfigError(key, `${key} lists ${value.length} durations`, `write ${model}`);
+      throw new ConfigError(key, `${key} lists ${value.length} durations`, `write ${sample}`);
     return [durationUs(key, value[0]), durationUs(key, value[1])];
   };
   const pair = { type: 'array', items: DURATION, minItems: 2, maxItems: 2 };
   const schema = { anyOf: [DURATION, pair] };
   const type = '[min, max], or only the minimum';
-  return row({ type, unit: 'Us', schema, parse }, preset, sentence);
+  return row({ type, unit: 'Us', schema, parse }, preset, description);
 }
 
 /** The parsed range. Each timeout is sampled uniformly from [min, max). */
@@ -53,7 +53,7 @@ export function electionBoundUs({
 /**
  * @throws ConfigError if these timeouts prevent a leader from being elected or staying in office
  */
-export function refuseUselessTimeouts({
+export function validateElectionTimeouts({
   electionTimeoutMinUs: shortestUs,
   electionTimeoutMaxUs: longestUs,
   heartbeatUs,

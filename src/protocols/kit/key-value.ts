@@ -1,21 +1,21 @@
 /** Returns the value of a key after an operation, or null if a compare-and-set did not match. */
-export function changeOf(
+export function applyOperation(
   f: string,
-  held: unknown,
+  current: unknown,
   value: unknown,
 ): { readonly value: unknown } | null {
   switch (f) {
     case 'write':
       return { value };
     case 'append':
-      return { value: asText(held) + asText(value) };
+      return { value: asText(current) + asText(value) };
     case 'delete':
       return { value: null };
     case 'add':
-      return { value: toCount(held) + (value as number) };
+      return { value: toCount(current) + (value as number) };
     case 'cas': {
       const [from, to] = value as readonly [unknown, unknown];
-      return sameValue(held, from) ? { value: to } : null;
+      return sameValue(current, from) ? { value: to } : null;
     }
     default:
       throw new Error(`the key-value store has no operation ${f}`);
@@ -38,9 +38,9 @@ function sameValue(a: unknown, b: unknown): boolean {
 /**
  * Converts a value like the `kv` model: a numeric string is parsed, and any other non-number is 0.
  */
-function toCount(held: unknown): number {
-  if (typeof held === 'number') return held;
-  return typeof held === 'string' && /^-?\d+(?:\.\d+)?$/.test(held) ? Number(held) : 0;
+function toCount(current: unknown): number {
+  if (typeof current === 'number') return current;
+  return typeof current === 'string' && /^-?\d+(?:\.\d+)?$/.test(current) ? Number(current) : 0;
 }
 
 const KEY_NAMES = 'xyzabcdefghijklmnopqrstuvw';

@@ -26,7 +26,7 @@ export abstract class LoggedNode<R> implements NodeProgram {
 
   onTimer(name: string): void {
     if (!this.ready) return;
-    this.timeout(...partsOf(name));
+    this.timeout(...splitTimerName(name));
   }
 
   onSynced(token: number, error: DiskError | null): void {
@@ -60,7 +60,7 @@ export abstract class LoggedNode<R> implements NodeProgram {
 }
 
 /** Splits a timer name `purpose:subject`. The subject is empty if the name has no colon. */
-export function partsOf(name: string): readonly [purpose: string, subject: string] {
+export function splitTimerName(name: string): readonly [purpose: string, subject: string] {
   const colon = name.indexOf(':');
   return colon < 0 ? [name, ''] : [name.slice(0, colon), name.slice(colon + 1)];
 }

@@ -1,19 +1,19 @@
-import type { ValueMisfit } from './protocol.ts';
+import type { ValueProblem } from './protocol.ts';
 
 /** The problem with an operation's value, or null if the value is valid. */
-export type Fit = ValueMisfit | null;
+export type ValueValidation = ValueProblem | null;
 
 /** Validates an operation that takes no value. `does` completes the phrase "it ...". */
-export function noValue(f: string, value: unknown, does: string): Fit {
+export function validateNoValue(f: string, value: unknown, does: string): ValueValidation {
   if (value === null || value === undefined) return null;
   const reason = `${f} takes no value: it ${does}`;
   return { path: [], reason, fix: 'remove `value`', ignored: true, takesNone: true };
 }
 
 /** Validates the value of a key-value operation. */
-export function storeMisfit(f: string, _key: string, value: unknown): Fit {
-  if (f === 'read') return noValue(f, value, READS);
-  if (f === 'delete') return noValue(f, value, 'removes the key');
+export function validateStoreValue(f: string, _key: string, value: unknown): ValueValidation {
+  if (f === 'read') return validateNoValue(f, value, READ_DESCRIPTION);
+  if (f === 'delete') return validateNoValue(f, value, 'removes the key');
   if (f === 'write' && value === undefined) {
     // Null must be explicit, because a reader cannot distinguish it from an unwritten key.
     const reason =
@@ -22,23 +22,28 @@ export function storeMisfit(f: string, _key: string, value: unknown): Fit {
   }
   if (f === 'append' && typeof value !== 'string') {
     const text = typeof value === 'number' ? String(value) : 'a';
-    const misfit = wrongValue(f, value, 'text', `value: '${text}'`);
+    const problem = describeWrongValue(f, value, 'text', `value: '${text}'`);
     // Appending a non-string scalar has no effect, so it is only a warning. An object is an error.
-    return typeof value === 'object' && value !== null ? misfit : { ...misfit, ignored: true };
+    return typeof value === 'object' && value !== null ? problem : { ...problem, ignored: true };
   }
   if (f === 'add' && !Number.isSafeInteger(value))
-    return wrongValue(f, value, 'an integer', 'value: -1');
+    return describeWrongValue(f, value, 'an integer', 'value: -1');
   if (f === 'cas' && !(Array.isArray(value) && value.length >= 2))
-    return wrongValue(f, value, '[expected, new]', 'value: [1, 2]');
+    return describeWrongValue(f, value, '[expected, new]', 'value: [1, 2]');
   if (f === 'cas' && (value as unknown[]).length > 2)
-    return { ...wrongValue(f, value, '[expected, new]', 'value: [1, 2]'), ignored: true };
+    return { ...describeWrongValue(f, value, '[expected, new]', 'value: [1, 2]'), ignored: true };
   return null;
 }
 
-export const READS =
+export const READ_DESCRIPTION =
   'only reads; put the expected result in require: { outcomes: { id: { ok: ... } } }';
 
-export function wrongValue(f: string, value: unknown, wants: string, example: string): ValueMisfit {
+export function describeWrongValue(
+  f: string,
+  value: unknown,
+  wants: string,
+  example: string,
+): ValueProblem {
   const reason =
     value === null || value === undefined
       ? `${f} needs a value: ${wants}`

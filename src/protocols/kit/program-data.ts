@@ -1,5 +1,11 @@
 /** Names of fields that hold a program's dependencies rather than its state. */
-const GIVEN: ReadonlySet<string> = new Set(['env', 'port', 'config', 'observer', 'monitor']);
+const DEPENDENCY_FIELDS: ReadonlySet<string> = new Set([
+  'env',
+  'port',
+  'config',
+  'observer',
+  'monitor',
+]);
 const MAX_DEPTH = 8;
 
 /** A JSON value. */
@@ -11,10 +17,10 @@ export type PlainData =
  * configuration and observer. To expose private fields, a protocol defines a `view`.
  */
 export function programData(program: object | null): PlainData {
-  return program === null ? null : plain(program, new Set(), 0);
+  return program === null ? null : toPlainData(program, new Set(), 0);
 }
 
-function plain(value: unknown, above: Set<unknown>, depth: number): PlainData {
+function toPlainData(value: unknown, ancestors: Set<unknown>, depth: number): PlainData {
   switch (typeof value) {
     case 'string':
     case 'boolean':
@@ -31,33 +37,33 @@ function plain(value: unknown, above: Set<unknown>, depth: number): PlainData {
       break;
   }
   if (value === null) return null;
-  if (above.has(value) || depth > MAX_DEPTH) return '...';
-  above.add(value);
-  const result = container(value, (inner) => plain(inner, above, depth + 1));
-  above.delete(value);
+  if (ancestors.has(value) || depth > MAX_DEPTH) return '...';
+  ancestors.add(value);
+  const result = convertContainer(value, (inner) => toPlainData(inner, ancestors, depth + 1));
+  ancestors.delete(value);
   return result;
 }
 
-function container(value: object, inner: (value: unknown) => PlainData): PlainData {
+function convertContainer(value: object, inner: (value: unknown) => PlainData): PlainData {
   if (Array.isArray(value)) return value.map((item) => inner(item));
   if (ArrayBuffer.isView(value)) return Array.from(value as unknown as Iterable<unknown>, inner);
   if (value instanceof Set) return [...value].map((item) => inner(item));
   const entries =
     value instanceof Map
-      ? [...value].map(([key, field]) => [keyText(key), field] as const)
+      ? [...value].map(([key, field]) => [formatKey(key), field] as const)
       : Object.entries(value).filter(
-          ([name, field]) => !GIVEN.has(name) && typeof field !== 'function',
+          ([name, field]) => !DEPENDENCY_FIELDS.has(name) && typeof field !== 'function',
         );
   const fields = entries.map(([name, field]) => [name, inner(field)] as const);
   // Omit objects that have only private state.
-  return Object.fromEntries(fields.filter(([, field]) => !isSilent(field)));
+  return Object.fromEntries(fields.filter(([, field]) => !isEmptyObject(field)));
 }
 
-function keyText(key: unknown): string {
+function formatKey(key: unknown): string {
   return typeof key === 'string' ? key : JSON.stringify(key);
 }
 
-function isSilent(field: PlainData): boolean {
+function isEmptyObject(field: PlainData): boolean {
   return (
     typeof field === 'object' &&
     field !== null &&

@@ -20,15 +20,15 @@ export interface ProgramView<Program> {
 type ProgramClass<Program> = abstract new (...parameters: never[]) => Program;
 
 /** A program class and its view. */
-export interface ToldClass {
+export interface ClassView {
   readonly of: ProgramClass<NodeProgram>;
   readonly view: ProgramView<NodeProgram>;
 }
 
-export function told<Program extends NodeProgram>(
+export function defineView<Program extends NodeProgram>(
   of: ProgramClass<Program>,
   view: ProgramView<Program>,
-): ToldClass {
+): ClassView {
   // The cast is safe because the view only receives instances of this class.
   return { of, view: view as ProgramView<NodeProgram> };
 }
@@ -37,13 +37,13 @@ export function told<Program extends NodeProgram>(
  * Builds a protocol's `view` and lane reader from per-class views. Each program uses the first
  * class that it is an instance of.
  */
-export function tellPrograms(classes: readonly ToldClass[]): {
+export function combineViews(classes: readonly ClassView[]): {
   readonly view: ServerView;
   readonly lane: () => LaneReader;
 } {
   const find = (program: NodeProgram): ProgramView<NodeProgram> | undefined =>
     classes.find(({ of }) => program instanceof of)?.view;
-  const viewOf = (program: NodeProgram): ProgramView<NodeProgram> => {
+  const getView = (program: NodeProgram): ProgramView<NodeProgram> => {
     const view = find(program);
     if (view === undefined) throw new TypeError('not a program of this protocol');
     return view;
@@ -51,13 +51,13 @@ export function tellPrograms(classes: readonly ToldClass[]): {
   return {
     view: {
       role: (program) => {
-        const { role, lane } = viewOf(program);
+        const { role, lane } = getView(program);
         if (role === undefined) return lane(program, String).role;
         return typeof role === 'string' ? role : role(program);
       },
-      rank: (program) => viewOf(program).rank?.(program) ?? 0,
+      rank: (program) => getView(program).rank?.(program) ?? 0,
       describe: (program) => {
-        const { line, lane } = viewOf(program);
+        const { line, lane } = getView(program);
         if (line !== undefined) return line(program);
         const { role, label } = lane(program, String);
         return `${role} ${label}`.trim();

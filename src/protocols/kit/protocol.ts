@@ -5,19 +5,19 @@ export type {
   EndedRun,
   InvariantDefinition,
   InvariantViolation,
-  NotJudged,
+  SkippedCheck,
   ProtocolChecks,
   WitnessVerdict,
 } from './definition/checks.ts';
 export { ConfigError } from './definition/config.ts';
 export type { ConfigContext, ConfigInput, ProtocolConfig } from './definition/config.ts';
-export { modelNameOf, modelOf } from './definition/flat.ts';
+export { getModelName, getModel } from './definition/flat.ts';
 export type { ProtocolDefinition } from './definition/flat.ts';
 export type {
   CommitRule,
   CoreRule,
   ProtocolLiveness,
-  Surroundings,
+  RecoveryContext,
   Wait,
 } from './definition/liveness.ts';
 export type {
@@ -34,7 +34,7 @@ export type {
   ReportViolation,
   RunPhase,
 } from './definition/monitor.ts';
-export { ANY_WORD, isWordOf } from './definition/nodes.ts';
+export { ANY_NAME, acceptsName } from './definition/nodes.ts';
 export type {
   ClientContext,
   ClientProgram,
@@ -43,13 +43,13 @@ export type {
 } from './definition/nodes.ts';
 export type { ProtocolOptions } from './definition/options.ts';
 export type { ProtocolReport, ServerView } from './definition/report.ts';
-export type { CampaignHints, ProtocolSearch, StateDoor } from './definition/search.ts';
+export type { CampaignHints, ProtocolSearch, StateSpec } from './definition/search.ts';
 export type {
   OpenOperation,
   OperationRequest,
   Outcome,
   ProtocolWorkload,
   Recorder,
-  Unfit,
-  ValueMisfit,
+  OperationProblem,
+  ValueProblem,
 } from './definition/workload.ts';

@@ -2,7 +2,7 @@
  * Returns the highest number that at least `count` of `values` reach. It avoids sorting, because a
  * leader calls it for every response and there are few servers.
  */
-export function reachedBy(count: number, values: readonly number[]): number {
+export function findQuorumValue(count: number, values: readonly number[]): number {
   let highest = -Infinity;
   for (const value of values) {
     if (value <= highest) continue;

@@ -17,7 +17,7 @@ export class ShadowLog<R> implements LogObserver<R> {
   readonly #onRecovered: (records: readonly R[]) => void;
   readonly #durable = new Map<RecordName[0], Set<RecordName[1]>>();
   /** Records of this incarnation that are not durable yet, oldest first. */
-  #unsettled: { readonly record: R; readonly position: number }[] = [];
+  #pending: { readonly record: R; readonly position: number }[] = [];
   /** The number of appended records and of requested fsyncs, excluding recovery. */
   records = 0;
   forces = 0;
@@ -43,17 +43,17 @@ export class ShadowLog<R> implements LogObserver<R> {
 
   #add(record: R): void {
     const name = this.#nameOf(record);
-    if (name !== null) (this.#durable.get(name[0]) ?? this.#firstOf(name[0])).add(name[1]);
+    if (name !== null) (this.#durable.get(name[0]) ?? this.#createSubjects(name[0])).add(name[1]);
   }
 
-  #firstOf(kind: RecordName[0]): Set<RecordName[1]> {
+  #createSubjects(kind: RecordName[0]): Set<RecordName[1]> {
     const subjects = new Set<RecordName[1]>();
     this.#durable.set(kind, subjects);
     return subjects;
   }
 
   logRecovered(records: readonly R[]): void {
-    this.#unsettled = [];
+    this.#pending = [];
     this.#durable.clear();
     for (const record of records) this.#add(record);
     this.#onRecovered(records);
@@ -62,7 +62,7 @@ export class ShadowLog<R> implements LogObserver<R> {
 
   logAppended(record: R, position: number): void {
     this.records += 1;
-    this.#unsettled.push({ record, position });
+    this.#pending.push({ record, position });
     this.#onAppended(record);
   }
 
@@ -71,9 +71,9 @@ export class ShadowLog<R> implements LogObserver<R> {
   }
 
   logDurable(position: number): void {
-    const unsettled = this.#unsettled;
-    while (unsettled.length > 0 && unsettled[0]!.position <= position) {
-      const { record } = unsettled.shift()!;
+    const pending = this.#pending;
+    while (pending.length > 0 && pending[0]!.position <= position) {
+      const { record } = pending.shift()!;
       this.#add(record);
       this.#onDurable(record);
     }

@@ -53,12 +53,12 @@ export class StableLog<R> {
 
   /** Replaces the whole log and calls `then` once it is durable. Pending fsyncs never call back. */
   rewrite(records: readonly R[], then: () => void): void {
-    const kept = [...records];
+    const snapshot = [...records];
     this.#waiting = [];
-    this.#disk.put(this.#file, { checkpoint: kept } satisfies Checkpoint<R>);
+    this.#disk.put(this.#file, { checkpoint: snapshot } satisfies Checkpoint<R>);
     this.#appended = 0;
     this.#sync(0, () => {
-      this.#observer?.logRecovered(kept);
+      this.#observer?.logRecovered(snapshot);
       then();
     });
   }
@@ -87,10 +87,10 @@ export class StableLog<R> {
 
   #take(token: number): Force | null {
     const waiting = this.#waiting;
-    for (let at = 0; at < waiting.length; at += 1) {
-      const force = waiting[at]!;
+    for (let index = 0; index < waiting.length; index += 1) {
+      const force = waiting[index]!;
       if (force.token !== token) continue;
-      waiting.splice(at, 1);
+      waiting.splice(index, 1);
       return force;
     }
     return null;

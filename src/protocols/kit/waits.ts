@@ -1,4 +1,4 @@
-import type { Surroundings, Wait } from './protocol.ts';
+import type { RecoveryContext, Wait } from './protocol.ts';
 
 /** Creates a delay that may occur `times` times in a row. */
 export function wait(name: string, us: number, times = 1): Wait {
@@ -6,7 +6,7 @@ export function wait(name: string, us: number, times = 1): Wait {
 }
 
 /** Returns the number of reads that all clients perform after the faults end. */
-export function readsOf({ clients, keys }: Surroundings): number {
+export function countFinalReads({ clients, keys }: RecoveryContext): number {
   return Math.max(1, clients.length) * Math.max(1, keys);
 }
 
@@ -15,15 +15,19 @@ export function readsOf({ clients, keys }: Surroundings): number {
  * that the faults left behind, and one more for each read if the links lose messages or a response
  * takes longer than `timeoutUs`.
  */
-export function leasesLost(around: Surroundings, ways: number, answerUs: number): number {
-  const late = ways * around.messageUs + 2 * around.syncUs > answerUs;
-  return around.mayLose || late ? 1 + readsOf(around) : 1;
+export function countLeaseExpirations(
+  context: RecoveryContext,
+  hops: number,
+  timeoutUs: number,
+): number {
+  const late = hops * context.messageUs + 2 * context.syncUs > timeoutUs;
+  return context.mayLose || late ? 1 + countFinalReads(context) : 1;
 }
 
 /** The number of consecutive losses of a retried message to allow for on lossy links. */
-const LOST_IN_A_ROW = 5;
+const MAX_CONSECUTIVE_LOSSES = 5;
 
 /** Returns how many attempts a message may need if it is retried until it gets a response. */
-export function repetitions({ mayLose }: Surroundings): number {
-  return mayLose ? 1 + LOST_IN_A_ROW : 1;
+export function countAttempts({ mayLose }: RecoveryContext): number {
+  return mayLose ? 1 + MAX_CONSECUTIVE_LOSSES : 1;
 }

@@ -4,11 +4,17 @@ import type { StoreConfig } from './config.ts';
 import type { Answer, Connected, Request, Seen } from './messages.ts';
 import type { StoreMonitor } from './monitor.ts';
 
-const NOTHING_HAPPENED: Outcome = { type: 'fail', error: 'no server served it in time' };
+const NOT_SERVED: Outcome = { type: 'fail', error: 'no server served it in time' };
 
-const BROKEN: Answer = { type: 'Answer', status: 'closed', value: null, ask: null, seen: null };
+const CONNECTION_CLOSED: Answer = {
+  type: 'Answer',
+  status: 'closed',
+  value: null,
+  ask: null,
+  seen: null,
+};
 
-type Asked = Omit<Request, 'type' | 'connection' | 'sequence'>;
+type RequestFields = Omit<Request, 'type' | 'connection' | 'sequence'>;
 
 /**
  * Client that sends writes to the server that accepts them and routes reads by the `reads` setting.
@@ -47,8 +53,8 @@ export class StoreClient implements ClientProgram {
 
   *#run({ f, key, value }: OperationRequest, token: number): Task {
     const isRead = f === 'read';
-    const asked = { f, key: key ?? '', value: value ?? null, seen: this.#seen };
-    const outcome = yield* this.#attempt(asked, isRead);
+    const fields = { f, key: key ?? '', value: value ?? null, seen: this.#seen };
+    const outcome = yield* this.#attempt(fields, isRead);
     if (!isRead && outcome.type !== 'fail') this.#wroteUs = this.context.env.monotonicUs();
     this.context.complete(token, this.outcome(outcome));
   }
@@ -74,37 +80,38 @@ export class StoreClient implements ClientProgram {
   }
 
   *#attempt(
-    { f, key, value: written, seen: before }: Omit<Asked, 'isForPrimary'>,
+    { f, key, value: written, seen: before }: Omit<RequestFields, 'isForPrimary'>,
     isRead: boolean,
   ): Task<Outcome> {
     const { env, config } = this.context;
     const deadlineUs = env.monotonicUs() + config.operationTimeoutUs;
     // A primary serves both writes and fresh reads, whereas a chain uses its head and its tail.
     const kind = isRead && config.writes !== 'primary' ? 'read' : 'write';
-    let isCopyBehind = false;
+    let isReplicaBehind = false;
     for (;;) {
       const leftUs = deadlineUs - env.monotonicUs();
-      if (leftUs <= 0) return NOTHING_HAPPENED;
-      const copy = isRead && !isCopyBehind ? this.readFrom() : null;
-      const server = copy ?? this.#serves[kind] ?? this.#another();
-      const answer = yield* this.#ask(
+      if (leftUs <= 0) return NOT_SERVED;
+      const replica = isRead && !isReplicaBehind ? this.readFrom() : null;
+      const server = replica ?? this.#serves[kind] ?? this.#nextServer();
+      const response = yield* this.#send(
         server,
-        { f, key, value: written, seen: before, isForPrimary: copy === null },
+        { f, key, value: written, seen: before, isForPrimary: replica === null },
         isRead,
         leftUs,
       );
-      if (answer === null && copy === null) this.#serves[kind] = null;
-      if (answer === null) continue;
-      const { status, value, ask, seen } = answer;
+      if (response === null && replica === null) this.#serves[kind] = null;
+      if (response === null) continue;
+      const { status, value, ask, seen } = response;
       switch (status) {
         case 'ok':
         case 'compare':
-          if (copy === null) this.#serves[kind] = server;
+          if (replica === null) this.#serves[kind] = server;
           this.#seen = seen;
-          if (status === 'compare') return { type: 'fail', error: 'compare', ...placeOf(seen) };
+          if (status === 'compare')
+            return { type: 'fail', error: 'compare', ...getLogPosition(seen) };
           return isRead
-            ? { type: 'ok', value, ...placeOf(seen) }
-            : { type: 'ok', ...placeOf(seen) };
+            ? { type: 'ok', value, ...getLogPosition(seen) }
+            : { type: 'ok', ...getLogPosition(seen) };
         case 'closed':
           return { type: 'info', error: 'the connection broke' };
         case 'unknown':
@@ -116,8 +123,8 @@ export class StoreClient implements ClientProgram {
         case 'refused':
           this.#serves[kind] = ask === server ? null : ask;
           // A session read falls back to the primary if the replica is lagging.
-          if (copy !== null && config.reads === 'session') isCopyBehind = true;
-          else if (copy !== null || ask === null || ask === server)
+          if (replica !== null && config.reads === 'session') isReplicaBehind = true;
+          else if (replica !== null || ask === null || ask === server)
             yield* env.sleep(Math.min(leftUs, config.retryBackoffUs));
       }
     }
@@ -127,9 +134,9 @@ export class StoreClient implements ClientProgram {
    * Sends one request. Returns null if it had no effect and can be retried, and status `closed` for
    * a write that was sent but got no response.
    */
-  *#ask(
+  *#send(
     server: NodeId,
-    { f, key, value, seen, isForPrimary }: Asked,
+    { f, key, value, seen, isForPrimary }: RequestFields,
     isRead: boolean,
     leftUs: number,
   ): Task<Answer | null> {
@@ -157,10 +164,10 @@ export class StoreClient implements ClientProgram {
     const result = yield* env.call<Answer>(server, request, isRead ? attemptUs : leftUs);
     if (result.ok && result.message.status !== 'closed') return result.message;
     this.#connections.delete(server);
-    return isRead ? null : BROKEN;
+    return isRead ? null : CONNECTION_CLOSED;
   }
 
-  #another(): NodeId {
+  #nextServer(): NodeId {
     const { servers } = this.context;
     this.#next = (this.#next + 1) % servers.length;
     return servers[this.#next]!;
@@ -171,6 +178,6 @@ export class StoreClient implements ClientProgram {
  * Returns the operation's log position. A multi-region store has none, because it has no total
  * order.
  */
-function placeOf(seen: Seen | null): Pick<Outcome, 'place'> {
+function getLogPosition(seen: Seen | null): Pick<Outcome, 'place'> {
   return seen === null || !('epoch' in seen) ? {} : { place: seen.length };
 }

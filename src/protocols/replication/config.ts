@@ -1,20 +1,28 @@
-import { choice, count, delay, duration, flag, row, workedOut } from '../kit/config/config-rows.ts';
-import type { Above, ConfigOf, ConfigRow } from '../kit/config/config-table.ts';
-import { shownValue } from '../kit/config/durations.ts';
-import { ConfigError, type ConfigInput, type Unfit } from '../kit/protocol.ts';
-import { SYSTEM_NAMES, systemNamed } from './systems.ts';
+import {
+  choice,
+  count,
+  delay,
+  duration,
+  flag,
+  row,
+  computedDefault,
+} from '../kit/config/config-rows.ts';
+import type { RowContext, ConfigOf, ConfigRow } from '../kit/config/config-table.ts';
+import { formatConfigValue } from '../kit/config/durations.ts';
+import { ConfigError, type ConfigInput, type OperationProblem } from '../kit/protocol.ts';
+import { SYSTEM_NAMES, findSystem } from './systems.ts';
 
 /**
  * Defines a key whose value is a replica count: a number, `majority` or `all`. `of` returns the
  * total.
  */
-function copies(
+function replicaCountOption(
   preset: number | string,
-  sentence: string,
+  description: string,
   more: { readonly needs?: string } = {},
-  of: (above: Above) => number = ({ servers }) => servers,
+  of: (above: RowContext) => number = ({ servers }) => servers,
 ): ConfigRow<number, ''> {
-  const parse = (key: string, value: unknown, _model: string, above: Above): number => {
+  const parse = (key: string, value: unknown, _model: string, above: RowContext): number => {
     const all = of(above);
     if (value === 'all') return all;
     if (value === 'majority') return (all >> 1) + 1;
@@ -22,7 +30,7 @@ function copies(
       return value;
     throw new ConfigError(
       key,
-      `${key} is ${shownValue(value)}, not a number of replicas from 1 to ${all}`,
+      `${key} is ${formatConfigValue(value)}, not a number of replicas from 1 to ${all}`,
       'use a number, majority or all',
     );
   };
@@ -30,10 +38,10 @@ function copies(
     anyOf: [{ enum: ['majority', 'all'] }, { type: 'integer', minimum: 1 }],
   };
   const type = 'number of replicas, majority, or all';
-  return row({ type, unit: '', schema, parse }, preset, sentence, more);
+  return row({ type, unit: '', schema, parse }, preset, description, more);
 }
 
-const ofEachKey = ({ config }: Above): number => config['copies'] as number;
+const getReplicationFactor = ({ config }: RowContext): number => config['copies'] as number;
 
 export const configTable = {
   system: choice(
@@ -44,7 +52,7 @@ export const configTable = {
     ['primary', 'quorum', 'regions', 'chain'],
     'Replication scheme: single primary, leaderless quorum, multi-region, or chain (the first server is the master of the chain).',
   ),
-  acknowledge: copies(
+  acknowledge: replicaCountOption(
     1,
     'Number of replicas, including the primary, that must have a write before it is acknowledged.',
   ),
@@ -122,22 +130,22 @@ export const configTable = {
   ),
   heartbeat: delay('50ms', 'Interval between heartbeats from the primary.'),
   copies: count(
-    workedOut('3, or all servers if there are fewer', ({ servers }) => Math.min(3, servers)),
+    computedDefault('3, or all servers if there are fewer', ({ servers }) => Math.min(3, servers)),
     'Replication factor N: the number of servers that store each key.',
     [1],
     { needs: 'writes: quorum' },
   ),
-  writeCopies: copies(
+  writeCopies: replicaCountOption(
     'majority',
     'Write quorum W: the number of replicas that must have a write before it is acknowledged.',
     { needs: 'writes: quorum' },
-    ofEachKey,
+    getReplicationFactor,
   ),
-  readCopies: copies(
+  readCopies: replicaCountOption(
     'majority',
     'Read quorum R: the number of replicas that must respond to a read; the newest version wins.',
     { needs: 'writes: quorum' },
-    ofEachKey,
+    getReplicationFactor,
   ),
   clock: choice(
     ['hybrid', 'wall', 'asked', 'promised'],
@@ -197,7 +205,7 @@ export type StoreConfig = ConfigOf<typeof configTable>;
 /** Adds the settings of the system that `system:` names. Explicit keys take precedence. */
 export function expandSystem(input: ConfigInput): ConfigInput {
   const { system } = input;
-  const rules = typeof system === 'string' ? systemNamed(system) : undefined;
+  const rules = typeof system === 'string' ? findSystem(system) : undefined;
   return { ...rules?.config, ...input };
 }
 
@@ -215,14 +223,18 @@ export function resolveConfig(config: StoreConfig): StoreConfig {
   return config;
 }
 
-const READ_FIRST = ['cas', 'append', 'add'];
+const READ_MODIFY_WRITE = ['cas', 'append', 'add'];
 
 /**
  * Rejects read-modify-write operations on ABD registers: reads and writes need no consensus, but
  * those do (Herlihy 1991).
  */
-export function unfit({ writes, clock }: StoreConfig, operation: string): Unfit | null {
-  if (writes !== 'quorum' || clock !== 'asked' || !READ_FIRST.includes(operation)) return null;
+export function validateOperation(
+  { writes, clock }: StoreConfig,
+  operation: string,
+): OperationProblem | null {
+  if (writes !== 'quorum' || clock !== 'asked' || !READ_MODIFY_WRITE.includes(operation))
+    return null;
   return {
     reason: `clock: asked supports only reads and writes, because concurrent ${operation} operations would need consensus`,
     fix: 'use read, write and delete, or set writes: primary',

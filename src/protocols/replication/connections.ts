@@ -4,7 +4,7 @@ import type { NodeEnv } from '../../sim/engine/env.ts';
  * Size of the connection id range of one process incarnation. No process opens this many
  * connections.
  */
-const CONNECTIONS_A_LIFE = 1_000_000;
+const CONNECTIONS_PER_INCARNATION = 1_000_000;
 
 /**
  * Server side of the client connections. As with TCP, a duplicated message is delivered only once,
@@ -16,7 +16,7 @@ export class Connections {
   readonly #first: number;
 
   constructor({ incarnation }: NodeEnv) {
-    this.#first = incarnation * CONNECTIONS_A_LIFE;
+    this.#first = incarnation * CONNECTIONS_PER_INCARNATION;
   }
 
   open(): number {
@@ -26,7 +26,7 @@ export class Connections {
   }
 
   /** Classifies a request. `closed` means that the connection belongs to an earlier process. */
-  take(connection: number, sequence: number): 'new' | 'repeated' | 'closed' {
+  accept(connection: number, sequence: number): 'new' | 'repeated' | 'closed' {
     const last = this.#last.get(connection);
     if (last === undefined) return 'closed';
     if (sequence <= last) return 'repeated';

@@ -1,14 +1,20 @@
 // Overview: A replicated key-value store whose configuration selects the replication scheme: a
 // primary with log shipping (primary/), leaderless quorums (quorum/), multi-region writes
 // (regions/) or chain replication (chain/). systems.ts has presets that model Redis, MySQL,
-// PostgreSQL, Cassandra and others. promises.ts derives the consistency level of a configuration,
-// which the history checker then verifies.
+// PostgreSQL, Cassandra and others. consistency.ts derives the consistency level of a
+// configuration, which the history checker then verifies.
 
 import { defineProtocol } from '../kit/define-protocol.ts';
-import { storeMisfit } from '../kit/operation-values.ts';
+import { validateStoreValue } from '../kit/operation-values.ts';
 import type { ProtocolDefinition } from '../kit/protocol.ts';
 import { bugs } from './bugs.ts';
-import { configTable, expandSystem, resolveConfig, unfit, type StoreConfig } from './config.ts';
+import {
+  configTable,
+  expandSystem,
+  resolveConfig,
+  validateOperation,
+  type StoreConfig,
+} from './config.ts';
 import { invariants } from './invariants.ts';
 import { clientMessageTypes } from './messages.ts';
 import { METRICS, series, type StoreMonitor } from './monitor.ts';
@@ -17,7 +23,7 @@ import { chainMessageTypes } from './chain/messages.ts';
 import { replicaMessageTypes } from './primary/messages.ts';
 import { quorumMessageTypes } from './quorum/messages.ts';
 import { regionMessageTypes } from './regions/messages.ts';
-import { promises } from './promises.ts';
+import { getConsistency } from './consistency.ts';
 import { recovery } from './recovery.ts';
 import { lane, view } from './view.ts';
 
@@ -46,14 +52,14 @@ export const replication: ProtocolDefinition<StoreConfig, StoreMonitor> = define
   },
   workload: {
     operations: ['read', 'write', 'cas', 'append', 'delete', 'add'],
-    validateOperation: unfit,
-    validateValue: storeMisfit,
+    validateOperation: validateOperation,
+    validateValue: validateStoreValue,
   },
   checks: {
     model: 'kv',
-    consistency: promises,
+    consistency: getConsistency,
     invariants,
-    findExemption: (monitor, property) => monitor.excuse(property),
+    findExemption: (monitor, property) => monitor.findExemption(property),
     listSkipped: ({ writes, antiEntropyUs }) =>
       writes === 'quorum' && antiEntropyUs === 0
         ? [

@@ -23,7 +23,7 @@ export const METRICS = {
 } as const;
 
 /** Metrics of replication lag, lost writes and failovers. */
-export type CopyFigures = MetricValues<typeof METRICS>;
+export type ReplicaMetrics = MetricValues<typeof METRICS>;
 
 /** Checks and measures the replicas under any replication scheme. */
 export interface StoreMonitor {
@@ -31,8 +31,8 @@ export interface StoreMonitor {
   /** Runs the checks that apply at the end of the run. */
   ended(): void;
   /** Returns the reason why this configuration may violate the property, or null. */
-  excuse(property: string): string | null;
-  measure(): CopyFigures;
+  findExemption(property: string): string | null;
+  measure(): ReplicaMetrics;
   /**
    * Returns each replica's lag over time, as the number of acknowledged writes that it does not
    * expose.

@@ -8,7 +8,7 @@ import type { StoreMonitor } from './monitor.ts';
 import { LogMonitor } from './primary/log-monitor.ts';
 import { Replica } from './primary/replica.ts';
 import { QuorumNode } from './quorum/quorum-node.ts';
-import { AgreeingNode } from './quorum/agreeing-node.ts';
+import { CasPaxosNode } from './quorum/cas-paxos-node.ts';
 import { VersionMonitor } from './quorum/version-monitor.ts';
 import { RegionNode } from './regions/region-node.ts';
 
@@ -16,7 +16,7 @@ export interface StoreClasses {
   readonly client: typeof StoreClient;
   readonly replica: typeof Replica;
   readonly quorum: typeof QuorumNode;
-  readonly agreeing: typeof AgreeingNode;
+  readonly agreeing: typeof CasPaxosNode;
   readonly region: typeof RegionNode;
   readonly chain: typeof ChainNode;
   readonly master: typeof Master;
@@ -26,7 +26,7 @@ export const CORRECT: StoreClasses = {
   client: StoreClient,
   replica: Replica,
   quorum: QuorumNode,
-  agreeing: AgreeingNode,
+  agreeing: CasPaxosNode,
   region: RegionNode,
   chain: ChainNode,
   master: Master,
@@ -37,21 +37,21 @@ export function createServer(
   { env, config, servers, monitor }: ServerContext<StoreConfig, StoreMonitor>,
   classes: StoreClasses,
 ): NodeProgram {
-  const ofLogs = monitor as LogMonitor | null;
-  const ofVersions = monitor as VersionMonitor | null;
+  const logMonitor = monitor as LogMonitor | null;
+  const versionMonitor = monitor as VersionMonitor | null;
   const [master, ...chain] = servers;
   switch (config.writes) {
     case 'primary':
-      return new classes.replica(env, config, servers, ofLogs);
+      return new classes.replica(env, config, servers, logMonitor);
     case 'quorum':
       return config.clock === 'promised'
-        ? new classes.agreeing(env, config, servers, ofVersions)
-        : new classes.quorum(env, config, servers, ofVersions);
+        ? new classes.agreeing(env, config, servers, versionMonitor)
+        : new classes.quorum(env, config, servers, versionMonitor);
     case 'regions':
-      return new classes.region(env, config, servers, ofVersions);
+      return new classes.region(env, config, servers, versionMonitor);
     case 'chain':
       if (env.id === master) return new classes.master(env, config, chain);
-      return new classes.chain(env, config, master!, ofLogs);
+      return new classes.chain(env, config, master!, logMonitor);
   }
 }
 
@@ -65,6 +65,6 @@ export function createMonitor({
   const { writes } = config;
   if (writes === 'quorum' || writes === 'regions')
     return new VersionMonitor(servers, config, nameOf, report, nowUs);
-  const copies = writes === 'chain' ? servers.slice(1) : servers;
-  return new LogMonitor(copies, config, nameOf, report, nowUs);
+  const replicas = writes === 'chain' ? servers.slice(1) : servers;
+  return new LogMonitor(replicas, config, nameOf, report, nowUs);
 }

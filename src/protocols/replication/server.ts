@@ -5,7 +5,7 @@ import { Connections } from './connections.ts';
 import type { Answer, ClientMessage, Connected, Request, Seen, Status } from './messages.ts';
 
 /** Optional fields of a response. */
-interface More {
+interface ResponseFields {
   readonly value?: unknown;
   readonly ask?: NodeId | null;
   readonly seen?: Seen | null;
@@ -27,29 +27,29 @@ export abstract class StoreServer<R, Peer extends Message> extends LoggedNode<R>
   protected abstract read(from: NodeId, request: Request, replyTo: number): void;
   protected abstract write(from: NodeId, request: Request, replyTo: number): void;
   /** Handles a message from another server. */
-  protected abstract hear(from: NodeId, message: Peer, replyTo: number): void;
+  protected abstract handlePeerMessage(from: NodeId, message: Peer, replyTo: number): void;
 
   protected override receive(from: NodeId, message: Message, replyTo: number): void {
-    const said = message as ClientMessage | Peer;
-    if (said.type === 'Connect') {
+    const typed = message as ClientMessage | Peer;
+    if (typed.type === 'Connect') {
       const connection = this.#connections.open();
       this.env.reply<Connected>(from, replyTo, { type: 'Connected', connection });
-    } else if (said.type === 'Request') this.#asked(from, said as Request, replyTo);
-    else this.hear(from, said as Peer, replyTo);
+    } else if (typed.type === 'Request') this.#onRequest(from, typed as Request, replyTo);
+    else this.handlePeerMessage(from, typed as Peer, replyTo);
   }
 
-  protected answer(
+  protected respond(
     to: NodeId,
     replyTo: number,
     status: Status,
-    { value = null, ask = null, seen = null }: More = {},
+    { value = null, ask = null, seen = null }: ResponseFields = {},
   ): void {
     this.env.reply<Answer>(to, replyTo, { type: 'Answer', status, value, ask, seen });
   }
 
-  #asked(from: NodeId, request: Request, replyTo: number): void {
-    const taken = this.#connections.take(request.connection, request.sequence);
-    if (taken === 'closed') this.answer(from, replyTo, 'closed');
+  #onRequest(from: NodeId, request: Request, replyTo: number): void {
+    const taken = this.#connections.accept(request.connection, request.sequence);
+    if (taken === 'closed') this.respond(from, replyTo, 'closed');
     else if (taken === 'new' && request.f === 'read') this.read(from, request, replyTo);
     else if (taken === 'new') this.write(from, request, replyTo);
   }

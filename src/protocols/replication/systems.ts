@@ -26,7 +26,7 @@ const SYNCHRONOUS = { acknowledge: 2, primaryShows: 'acknowledged', newPrimarySh
  * Limitations that all presets of a product share. Failover always happens after `failoverAfter`,
  * whatever triggers it in the real system.
  */
-const LACKS = {
+const LIMITATIONS = {
   redis:
     'multi-key commands, expiry, eviction; separate Sentinel processes and their 30 s timeout (`failoverAfter` is used)',
   mysql: 'tables, SQL, transactions; an external failover manager (a majority elects the primary)',
@@ -45,21 +45,21 @@ export const SYSTEMS: readonly System[] = [
     name: 'redis',
     says: 'Redis with Sentinel: asynchronous replicas, appendfsync everysec.',
     source: 'redis.io/docs: Redis replication; High availability with Redis Sentinel',
-    lacks: LACKS.redis,
+    lacks: LIMITATIONS.redis,
     config: REDIS,
   },
   {
     name: 'redis-min-replicas',
     says: 'Redis with min-replicas-to-write 1 and min-replicas-max-lag 1.',
     source: 'redis.io/docs: Redis replication, Allow writes only with N attached replicas',
-    lacks: LACKS.redis,
+    lacks: LIMITATIONS.redis,
     config: { ...REDIS, leastReplicas: 1, mostLag: '1s' },
   },
   {
     name: 'redis-wait',
     says: 'Redis with WAIT 1 after each write.',
     source: 'redis.io/docs: WAIT',
-    lacks: LACKS.redis,
+    lacks: LIMITATIONS.redis,
     config: {
       ...REDIS,
       acknowledge: 2,
@@ -72,14 +72,14 @@ export const SYSTEMS: readonly System[] = [
     name: 'mysql-async',
     says: 'MySQL with default asynchronous replication and a failover manager.',
     source: 'dev.mysql.com/doc: Replication',
-    lacks: LACKS.mysql,
+    lacks: LIMITATIONS.mysql,
     config: { fenced: false },
   },
   {
     name: 'mysql-semi-sync',
     says: 'MySQL with rpl_semi_sync_source_wait_point AFTER_SYNC and the 10 s timeout.',
     source: 'dev.mysql.com/doc: Semisynchronous Replication',
-    lacks: LACKS.mysql,
+    lacks: LIMITATIONS.mysql,
     config: {
       ...SYNCHRONOUS,
       copyHas: 'received',
@@ -92,7 +92,7 @@ export const SYSTEMS: readonly System[] = [
     name: 'mysql-semi-sync-after-commit',
     says: 'MySQL with AFTER_COMMIT: a write is visible before a replica has it.',
     source: 'dev.mysql.com/doc: Semisynchronous Replication',
-    lacks: LACKS.mysql,
+    lacks: LIMITATIONS.mysql,
     config: {
       acknowledge: 2,
       copyHas: 'received',
@@ -105,49 +105,49 @@ export const SYSTEMS: readonly System[] = [
     name: 'postgres-async',
     says: 'PostgreSQL with synchronous_commit local: a write is acknowledged once the primary has it.',
     source: 'postgresql.org/docs: synchronous_commit',
-    lacks: LACKS.postgres,
+    lacks: LIMITATIONS.postgres,
     config: {},
   },
   {
     name: 'postgres-off',
     says: 'PostgreSQL with synchronous_commit off: an acknowledged write is briefly only in process memory.',
     source: 'postgresql.org/docs: synchronous_commit',
-    lacks: LACKS.postgres,
+    lacks: LIMITATIONS.postgres,
     config: { flush: 'buffered' },
   },
   {
     name: 'postgres-remote-write',
     says: 'PostgreSQL with one synchronous standby and synchronous_commit remote_write.',
     source: 'postgresql.org/docs: synchronous_commit',
-    lacks: LACKS.postgres,
+    lacks: LIMITATIONS.postgres,
     config: { ...SYNCHRONOUS, copyHas: 'received' },
   },
   {
     name: 'postgres-on',
     says: 'PostgreSQL with one synchronous standby and synchronous_commit on.',
     source: 'postgresql.org/docs: synchronous_commit',
-    lacks: LACKS.postgres,
+    lacks: LIMITATIONS.postgres,
     config: { ...SYNCHRONOUS, copyHas: 'flushed' },
   },
   {
     name: 'postgres-remote-apply',
     says: 'PostgreSQL with one synchronous standby and synchronous_commit remote_apply.',
     source: 'postgresql.org/docs: synchronous_commit',
-    lacks: LACKS.postgres,
+    lacks: LIMITATIONS.postgres,
     config: { ...SYNCHRONOUS, copyHas: 'applied' },
   },
   {
     name: 'mongodb-w1',
     says: 'MongoDB with write concern 1 and read concern local.',
     source: 'mongodb.com/docs: Write Concern; Read Concern',
-    lacks: `${LACKS.mongodb}; the 100 ms journal flush (the preset flushes every second)`,
+    lacks: `${LIMITATIONS.mongodb}; the 100 ms journal flush (the preset flushes every second)`,
     config: { flush: 'everySecond', fenced: false },
   },
   {
     name: 'mongodb-majority',
     says: 'MongoDB with write concern majority and read concern majority.',
     source: 'mongodb.com/docs: Write Concern; Read Concern',
-    lacks: LACKS.mongodb,
+    lacks: LIMITATIONS.mongodb,
     config: {
       acknowledge: 'majority',
       primaryShows: 'acknowledged',
@@ -159,7 +159,7 @@ export const SYSTEMS: readonly System[] = [
     name: 'cassandra-one',
     says: 'Cassandra with consistency level ONE for reads and writes, and periodic commit log sync.',
     source: 'cassandra.apache.org/doc: Dynamo; Configuring commitlog_sync',
-    lacks: LACKS.cassandra,
+    lacks: LIMITATIONS.cassandra,
     config: {
       writes: 'quorum',
       readCopies: 1,
@@ -172,14 +172,14 @@ export const SYSTEMS: readonly System[] = [
     name: 'cassandra-quorum',
     says: 'Cassandra with consistency level QUORUM for reads and writes, and periodic commit log sync.',
     source: 'cassandra.apache.org/doc: Dynamo',
-    lacks: LACKS.cassandra,
+    lacks: LIMITATIONS.cassandra,
     config: { writes: 'quorum', clock: 'wall', repair: 'before', flush: 'everySecond' },
   },
   {
     name: 'cassandra-serial',
     says: 'Cassandra with only lightweight transactions and SERIAL reads, and a commit log sync before each response.',
     source: 'cassandra.apache.org/doc: Guarantees, Lightweight transactions',
-    lacks: LACKS.cassandra,
+    lacks: LIMITATIONS.cassandra,
     config: { writes: 'quorum', clock: 'promised' },
   },
   {
@@ -232,6 +232,6 @@ export const SYSTEMS: readonly System[] = [
 
 export const SYSTEM_NAMES: readonly string[] = SYSTEMS.map(({ name }) => name);
 
-export function systemNamed(name: string): System | undefined {
+export function findSystem(name: string): System | undefined {
   return SYSTEMS.find((system) => system.name === name);
 }

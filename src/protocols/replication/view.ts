@@ -6,7 +6,7 @@ import {
   type LaneTone,
   type LaneValue,
 } from '../kit/lane.ts';
-import { tellPrograms, told } from '../kit/program-view.ts';
+import { combineViews, defineView } from '../kit/program-view.ts';
 import { ChainNode } from './chain/chain-node.ts';
 import { Master } from './chain/master.ts';
 import { describeEntry } from './primary/entry.ts';
@@ -23,7 +23,7 @@ const TONES: Readonly<Record<Role, LaneTone>> = {
   replica: 'rest',
 };
 
-function logOf(writes: WriteLog): LaneList {
+function toLogList(writes: WriteLog): LaneList {
   return {
     length: writes.length,
     lineage: writes.lineage,
@@ -31,20 +31,20 @@ function logOf(writes: WriteLog): LaneList {
   };
 }
 
-function valuesOf(records: ReadonlyMap<string, Stored>): Record<string, LaneValue> {
+function toValueFields(records: ReadonlyMap<string, Stored>): Record<string, LaneValue> {
   return Object.fromEntries(
     [...records].map(([key, { value }]) => [key, (value ?? null) as LaneValue]),
   );
 }
 
-const shownValues = (records: ReadonlyMap<string, Stored>): string =>
+const formatValues = (records: ReadonlyMap<string, Stored>): string =>
   [...records].map(([key, { value }]) => `${key} ${JSON.stringify(value ?? null)}`).join(', ');
 
 /**
  * Displays each kind of server in timelines and reports: its log, or the newest value of each key.
  */
-export const { view, lane } = tellPrograms([
-  told(Replica, {
+export const { view, lane } = combineViews([
+  defineView(Replica, {
     // Faults that target `leader` must hit the server that accepts writes.
     role: ({ role }) => (role === 'primary' ? 'leader' : role),
     rank: ({ epoch }) => epoch,
@@ -63,10 +63,10 @@ export const { view, lane } = tellPrograms([
         [COMMIT_FIELD]: acknowledged.length,
         [LOG_FIRST_FIELD]: 1,
       },
-      lists: { [LOG_FIELD]: logOf(writes) },
+      lists: { [LOG_FIELD]: toLogList(writes) },
     }),
   }),
-  told(ChainNode, {
+  defineView(ChainNode, {
     role: ({ role }) => (role === 'head' ? 'leader' : role),
     rank: ({ number }) => number,
     line: ({ role, number, writes, done }) =>
@@ -82,10 +82,10 @@ export const { view, lane } = tellPrograms([
         [COMMIT_FIELD]: done.length,
         [LOG_FIRST_FIELD]: 1,
       },
-      lists: { [LOG_FIELD]: logOf(writes) },
+      lists: { [LOG_FIELD]: toLogList(writes) },
     }),
   }),
-  told(Master, {
+  defineView(Master, {
     lane: ({ chain: { number, members } }, nameOf) => ({
       tone: 'rest',
       role: 'master',
@@ -93,22 +93,22 @@ export const { view, lane } = tellPrograms([
       fields: { chain: members.map(({ id }) => nameOf(id)) },
     }),
   }),
-  told(QuorumNode, {
-    line: ({ records }) => `server with ${shownValues(records) || 'nothing'}`,
+  defineView(QuorumNode, {
+    line: ({ records }) => `server with ${formatValues(records) || 'nothing'}`,
     lane: ({ records }) => ({
       tone: 'rest',
       role: 'server',
       label: '',
-      fields: valuesOf(records),
+      fields: toValueFields(records),
     }),
   }),
-  told(RegionNode, {
-    line: ({ records }) => `region with ${shownValues(records) || 'nothing'}`,
+  defineView(RegionNode, {
+    line: ({ records }) => `region with ${formatValues(records) || 'nothing'}`,
     lane: ({ records, counters, applied }) => ({
       tone: 'rest',
       role: 'region',
       label: '',
-      fields: { ...valuesOf(records), ...Object.fromEntries(counters), seen: applied },
+      fields: { ...toValueFields(records), ...Object.fromEntries(counters), seen: applied },
     }),
   }),
 ]);

@@ -1,4 +1,4 @@
-import { keyNumber } from '../../resilience/key-number.ts';
+import { hashKey } from '../../resilience/key-hash.ts';
 import type { PlantedBug } from '../kit/protocol.ts';
 import { CacheServer } from './cache-server.ts';
 import { Database } from './database.ts';
@@ -29,37 +29,37 @@ class WritesAgain extends Database {
   }
 }
 
-class FillsWithoutLeave extends CacheServer {
+class FillsWithoutLease extends CacheServer {
   protected override put({ key, entry, ttlUs }: Put): boolean {
     return this.cache.set(key, entry, ttlUs);
   }
 }
 
 class BeginsEmpty extends Queue {
-  protected override promised(): readonly Write[] {
+  protected override selectRedeliveries(): readonly Write[] {
     return [];
   }
 }
 
-class ServesBeforeItHas extends GrowingDatabase {
+class ServesBeforeFetching extends GrowingDatabase {
   protected override isFetched(): boolean {
     return true;
   }
 }
 
-class TakesAnyLine extends Queue {
-  protected override lineOf({ id }: Write): number {
-    return keyNumber(id);
+class IgnoresPartitionKey extends Queue {
+  protected override getPartition({ id }: Write): number {
+    return hashKey(id);
   }
 }
 
-class LeavesOutEverything extends Service {
+class ShedsEverything extends Service {
   protected override isEssential(): boolean {
     return false;
   }
 }
 
-class TakesCopiesForNew extends Service {
+class ExecutesDuplicates extends Service {
   protected override isNew(): boolean {
     return true;
   }
@@ -98,7 +98,7 @@ export const bugs: readonly PlantedBug<TierClasses>[] = [
       },
       faults: [],
     },
-    classes: { cache: FillsWithoutLeave },
+    classes: { cache: FillsWithoutLease },
   },
   {
     id: 'begins-empty',
@@ -136,7 +136,7 @@ export const bugs: readonly PlantedBug<TierClasses>[] = [
       },
       faults: [],
     },
-    classes: { growing: ServesBeforeItHas },
+    classes: { growing: ServesBeforeFetching },
   },
   {
     id: 'takes-any-line',
@@ -152,7 +152,7 @@ export const bugs: readonly PlantedBug<TierClasses>[] = [
         tiers: { shop: { asks: { queue: {} } }, queue: { consumers: 4, asks: { db: {} } } },
       },
     },
-    classes: { queue: TakesAnyLine },
+    classes: { queue: IgnoresPartitionKey },
   },
   {
     id: 'leaves-out-everything',
@@ -172,7 +172,7 @@ export const bugs: readonly PlantedBug<TierClasses>[] = [
       // On lossy links the failures never stop, so the service stays degraded.
       breaks: ['liveness'],
     },
-    classes: { service: LeavesOutEverything },
+    classes: { service: ShedsEverything },
   },
   {
     id: 'takes-copies-for-new',
@@ -181,6 +181,6 @@ export const bugs: readonly PlantedBug<TierClasses>[] = [
     caughtBy: ['one-fate', 'linearizable'],
     needs: ['duplicated messages'],
     rarity: 'easy',
-    classes: { service: TakesCopiesForNew },
+    classes: { service: ExecutesDuplicates },
   },
 ];

@@ -3,11 +3,11 @@ import type { Message, NodeEnv, Task } from '../../sim/engine/env.ts';
 import { keyName } from '../kit/key-value.ts';
 import { CacheServer } from './cache-server.ts';
 import type { CacheServers } from './cache-servers.ts';
-import type { CacheUse } from './config.ts';
+import type { CacheSettings } from './config.ts';
 import type { DirectSource } from './direct-source.ts';
-import type { Meetings } from './meetings.ts';
+import type { Rendezvous } from './rendezvous.ts';
 import {
-  type Answer,
+  type TierResponse,
   type CacheRequest,
   type Done,
   type Entry,
@@ -17,13 +17,19 @@ import {
 import type { TiersMonitor } from './monitor.ts';
 import type { Source } from './service.ts';
 
-const NOTHING: Got = { type: 'Got', entry: null, lease: null };
+const CACHE_TIMEOUT: Got = { type: 'Got', entry: null, lease: null };
 const NOT_DONE: Done = { type: 'Done', isKept: false };
-const ABSENT: Answer = { type: 'Answer', status: 'ok', value: null, exists: false, reason: null };
+const ABSENT: TierResponse = {
+  type: 'Answer',
+  status: 'ok',
+  value: null,
+  exists: false,
+  reason: null,
+};
 /** A TTL that is longer than any run. */
-const FOR_EVER_US = Number.MAX_SAFE_INTEGER / 2;
+const FOREVER_US = Number.MAX_SAFE_INTEGER / 2;
 /** The interval at which a reader without the lease polls for the key. */
-const LOOK_AGAIN_US = 5_000;
+const LEASE_POLL_US = 5_000;
 
 /**
  * The cache-aside pattern. The service reads the cache, loads a missing key from the database, and
@@ -34,34 +40,34 @@ export class CacheAside implements Source {
   readonly #env: NodeEnv;
   readonly #data: DirectSource;
   /** The remote cache servers, or an in-process cache. */
-  readonly #at: CacheServers | CacheServer;
-  readonly #meetings: Meetings;
-  readonly #use: CacheUse;
+  readonly #cache: CacheServers | CacheServer;
+  readonly #rendezvous: Rendezvous;
+  readonly #use: CacheSettings;
   readonly #monitor: TiersMonitor | null;
   /**
    * The missing keys that are being loaded, each with the rendezvous at which other readers wait.
    */
-  readonly #asking = new Map<string, number>();
+  readonly #loading = new Map<string, number>();
   /** For write-behind, the dirty keys and the ids of the writes that have not been flushed. */
-  readonly #behind = new Map<string, string[]>();
+  readonly #dirty = new Map<string, string[]>();
   /** The keys that have a row, or null if there is no filter. */
   readonly #filter: BloomFilter | null;
   /** True once the filter contains all keys that existed at startup. */
-  #isFilterWhole = false;
+  #isFilterLoaded = false;
 
   constructor(
     env: NodeEnv,
     data: DirectSource,
-    at: CacheServers | CacheServer,
-    use: CacheUse,
-    meetings: Meetings,
+    cacheBackend: CacheServers | CacheServer,
+    use: CacheSettings,
+    rendezvous: Rendezvous,
     monitor: TiersMonitor | null,
   ) {
     this.#env = env;
     this.#data = data;
-    this.#at = at;
+    this.#cache = cacheBackend;
     this.#use = use;
-    this.#meetings = meetings;
+    this.#rendezvous = rendezvous;
     this.#monitor = monitor;
     this.#filter = use.filter === null ? null : new BloomFilter(use.filter);
   }
@@ -69,12 +75,12 @@ export class CacheAside implements Source {
   start(): void {
     const { warmUp, filter } = this.#use;
     this.#readFirst(warmUp, (found) => {
-      for (const [key, answer] of found) this.#env.spawn(this.#put(key, answer, null));
+      for (const [key, response] of found) this.#env.spawn(this.#put(key, response, null));
     });
     this.#readFirst(filter?.keys ?? 0, (found) => {
       for (const [key, { status, exists }] of found)
         if (exists || status !== 'ok') this.#filter!.add(key);
-      this.#isFilterWhole = true;
+      this.#isFilterLoaded = true;
     });
   }
 
@@ -82,106 +88,110 @@ export class CacheAside implements Source {
    * Reads the first `keys` keys of the workload with limited concurrency, and passes all results to
    * `then`.
    */
-  #readFirst(keys: number, then: (found: ReadonlyMap<string, Answer>) => void): void {
-    const atATime = Math.min(keys, this.#use.warmUpAtATime);
-    const found = new Map<string, Answer>();
+  #readFirst(keys: number, then: (found: ReadonlyMap<string, TierResponse>) => void): void {
+    const concurrency = Math.min(keys, this.#use.warmUpAtATime);
+    const found = new Map<string, TierResponse>();
     const readFrom = function* (this: CacheAside, first: number): Task {
-      for (let index = first; index < keys; index += atATime) {
+      for (let index = first; index < keys; index += concurrency) {
         this.#monitor?.warmsUp();
         const key = keyName(index);
         found.set(key, yield* this.#data.read(key, 'warm-up'));
       }
       if (found.size === keys) then(found);
     };
-    for (let first = 0; first < atATime; first += 1) this.#env.spawn(readFrom.call(this, first));
+    for (let first = 0; first < concurrency; first += 1)
+      this.#env.spawn(readFrom.call(this, first));
   }
 
-  *read(key: string): Task<Answer> {
-    if (this.#isFilterWhole && !this.#filter!.mayHave(key)) return ABSENT;
+  *read(key: string): Task<TierResponse> {
+    if (this.#isFilterLoaded && !this.#filter!.mayHave(key)) return ABSENT;
     for (;;) {
-      const got = yield* this.#ask<Got>({ type: 'Get', key, lease: this.#use.lease }, NOTHING);
+      const got = yield* this.#callCache<Got>(
+        { type: 'Get', key, lease: this.#use.lease },
+        CACHE_TIMEOUT,
+      );
       const { entry, lease } = got;
       this.#monitor?.lookedUp(entry !== null);
       if (entry !== null) return { type: 'Answer', status: 'ok', reason: null, ...entry };
       // An unresponsive cache grants no leases, so waiting for one is pointless.
-      if (this.#use.lease && got === NOTHING) return yield* this.#data.read(key, 'miss');
-      if (this.#use.lease && lease === null) yield* this.#env.sleep(LOOK_AGAIN_US);
-      else if (this.#use.coalesce && this.#asking.has(key))
-        return yield* this.#meetings.answerOf(this.#asking.get(key)!);
+      if (this.#use.lease && got === CACHE_TIMEOUT) return yield* this.#data.read(key, 'miss');
+      if (this.#use.lease && lease === null) yield* this.#env.sleep(LEASE_POLL_US);
+      else if (this.#use.coalesce && this.#loading.has(key))
+        return yield* this.#rendezvous.waitFor(this.#loading.get(key)!);
       else return yield* this.#fill(key, lease);
     }
   }
 
   /** Loads a key from the database, shares the result with coalesced readers, and caches it. */
-  *#fill(key: string, lease: number | null): Task<Answer> {
-    const meeting = this.#use.coalesce ? this.#meetings.begin() : null;
-    if (meeting !== null) this.#asking.set(key, meeting);
-    const answer = yield* this.#data.read(key, 'miss');
-    if (meeting !== null) {
-      this.#asking.delete(key);
-      this.#meetings.end(meeting, answer);
+  *#fill(key: string, lease: number | null): Task<TierResponse> {
+    const rendezvousId = this.#use.coalesce ? this.#rendezvous.begin() : null;
+    if (rendezvousId !== null) this.#loading.set(key, rendezvousId);
+    const response = yield* this.#data.read(key, 'miss');
+    if (rendezvousId !== null) {
+      this.#loading.delete(key);
+      this.#rendezvous.end(rendezvousId, response);
     }
-    yield* this.#put(key, answer, lease);
-    return answer;
+    yield* this.#put(key, response, lease);
+    return response;
   }
 
-  *#put(key: string, answer: Answer, lease: number | null): Task {
-    const { status, value, exists } = answer;
+  *#put(key: string, response: TierResponse, lease: number | null): Task {
+    const { status, value, exists } = response;
     if (status !== 'ok' || (!exists && this.#use.absentUs === 0)) return;
     const entry: Entry = { value, exists };
-    const ttlUs = exists ? this.#lifeUs() : this.#use.absentUs;
-    yield* this.#ask({ type: 'Set', key, entry, ttlUs, lease }, NOT_DONE);
+    const ttlUs = exists ? this.#sampleTtlUs() : this.#use.absentUs;
+    yield* this.#callCache({ type: 'Set', key, entry, ttlUs, lease }, NOT_DONE);
   }
 
-  #lifeUs(): number {
+  #sampleTtlUs(): number {
     const { ttlUs, jitter } = this.#use;
-    if (ttlUs === 0) return FOR_EVER_US;
+    if (ttlUs === 0) return FOREVER_US;
     const less = Math.floor(ttlUs * jitter);
     return less === 0 ? ttlUs : ttlUs - this.#env.random('ttl').below(less + 1);
   }
 
-  *write(request: Write): Task<Answer> {
+  *write(request: Write): Task<TierResponse> {
     const { key, value } = request;
     const { onWrite, againUs } = this.#use;
     this.#filter?.add(key);
     if (onWrite === 'write-behind') return yield* this.#writeBehind(request);
     const before = onWrite === 'delete-before' || onWrite === 'delete-twice';
     if (before) yield* this.#delete(key);
-    const answer = yield* this.#data.write(request);
+    const response = yield* this.#data.write(request);
     // Invalidate even after an error, because the write may have succeeded.
     if (onWrite === 'delete-after') yield* this.#delete(key);
     if (onWrite === 'delete-twice') this.#env.spawn(this.#deleteLater(key, againUs));
-    if (onWrite === 'set-after') yield* this.#put(key, { ...answer, value }, null);
-    return answer;
+    if (onWrite === 'set-after') yield* this.#put(key, { ...response, value }, null);
+    return response;
   }
 
   /**
    * Completes once the cache has the value. The database later receives only the latest value of
    * each key.
    */
-  *#writeBehind(request: Write): Task<Answer> {
+  *#writeBehind(request: Write): Task<TierResponse> {
     const { key, value, id } = request;
     const entry: Entry = { value, exists: true };
-    const set: CacheRequest = { type: 'Set', key, entry, ttlUs: this.#lifeUs(), lease: null };
-    if (!(yield* this.#ask(set, NOT_DONE)).isKept) return yield* this.#data.write(request);
-    this.#monitor?.promised(id, null);
-    const others = this.#behind.get(key);
+    const set: CacheRequest = { type: 'Set', key, entry, ttlUs: this.#sampleTtlUs(), lease: null };
+    if (!(yield* this.#callCache(set, NOT_DONE)).isKept) return yield* this.#data.write(request);
+    this.#monitor?.acknowledged(id, null);
+    const others = this.#dirty.get(key);
     if (others !== undefined) others.push(id);
     else {
-      this.#behind.set(key, [id]);
-      this.#env.spawn(this.#passOn(key));
+      this.#dirty.set(key, [id]);
+      this.#env.spawn(this.#flush(key));
     }
     return { type: 'Answer', status: 'ok', reason: null, ...entry };
   }
 
-  *#passOn(key: string): Task {
+  *#flush(key: string): Task {
     do {
       const sinceUs = this.#env.monotonicUs();
       yield* this.#env.sleep(this.#use.againUs);
-      const ids: readonly string[] = this.#behind.get(key)!;
-      const got = yield* this.#ask<Got>({ type: 'Get', key, lease: false }, NOTHING);
+      const ids: readonly string[] = this.#dirty.get(key)!;
+      const got = yield* this.#callCache<Got>({ type: 'Get', key, lease: false }, CACHE_TIMEOUT);
       // The cache did not respond, but it may still have the value.
-      if (got === NOTHING) continue;
+      if (got === CACHE_TIMEOUT) continue;
       const { entry } = got;
       if (entry !== null) {
         const { value } = entry;
@@ -189,13 +199,13 @@ export class CacheAside implements Source {
         if (done.status !== 'ok') continue;
         for (const id of ids) {
           const tookUs = this.#env.monotonicUs() - sinceUs;
-          this.#monitor?.passedOn(this.#env.id, id, tookUs);
+          this.#monitor?.applied(this.#env.id, id, tookUs);
         }
       }
       // If the entry was evicted or lost with the cache, these writes are lost.
-      this.#behind.set(key, this.#behind.get(key)!.slice(ids.length));
-    } while (this.#behind.get(key)!.length > 0);
-    this.#behind.delete(key);
+      this.#dirty.set(key, this.#dirty.get(key)!.slice(ids.length));
+    } while (this.#dirty.get(key)!.length > 0);
+    this.#dirty.delete(key);
   }
 
   *#deleteLater(key: string, againUs: number): Task {
@@ -204,18 +214,23 @@ export class CacheAside implements Source {
   }
 
   *#delete(key: string): Task {
-    yield* this.#ask({ type: 'Delete', key }, NOT_DONE);
+    yield* this.#callCache({ type: 'Delete', key }, NOT_DONE);
   }
 
   /** Sends a request to the cache. Returns `fallback` on a timeout. */
-  #ask<Reply extends Message>(request: CacheRequest, otherwise: Reply): Task<Reply> {
-    const at = this.#at;
-    return at instanceof CacheServer ? answerOf(at, request) : at.ask(request, otherwise);
+  #callCache<Reply extends Message>(request: CacheRequest, fallback: Reply): Task<Reply> {
+    const cacheBackend = this.#cache;
+    return cacheBackend instanceof CacheServer
+      ? callLocalCache(cacheBackend, request)
+      : cacheBackend.call(request, fallback);
   }
 }
 
 /** Calls an in-process cache, which responds synchronously. */
 // eslint-disable-next-line require-yield -- callers expect a task
-function* answerOf<Reply extends Message>(cache: CacheServer, request: CacheRequest): Task<Reply> {
-  return cache.answered(request) as Message as Reply;
+function* callLocalCache<Reply extends Message>(
+  cache: CacheServer,
+  request: CacheRequest,
+): Task<Reply> {
+  return cache.handle(request) as Message as Reply;
 }

@@ -32,10 +32,10 @@ export class CacheServer implements NodeProgram {
   }
 
   onMessage(from: NodeId, message: Message, replyTo: number): void {
-    this.#env.reply(from, replyTo, this.answered(message as CacheRequest));
+    this.#env.reply(from, replyTo, this.handle(message as CacheRequest));
   }
 
-  answered(request: CacheRequest): Got | Done {
+  handle(request: CacheRequest): Got | Done {
     const { cache } = this;
     const { key } = request;
     switch (request.type) {

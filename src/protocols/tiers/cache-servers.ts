@@ -1,7 +1,7 @@
 import { EJECTION_PRESETS, OutlierEjection } from '../../resilience/outlier-ejection.ts';
 import { Placement } from '../../resilience/placement.ts';
 import type { Message, NodeEnv, NodeId, Task } from '../../sim/engine/env.ts';
-import type { CacheUse } from './config.ts';
+import type { CacheSettings } from './config.ts';
 import type { CacheRequest } from './messages.ts';
 
 /**
@@ -15,7 +15,7 @@ export class CacheServers {
   readonly #placement: Placement;
   readonly #ejection: OutlierEjection | null;
 
-  constructor(env: NodeEnv, ids: readonly NodeId[], use: CacheUse) {
+  constructor(env: NodeEnv, ids: readonly NodeId[], use: CacheSettings) {
     const { timeoutUs, placement, ejection } = use;
     this.#env = env;
     this.#ids = ids;
@@ -31,7 +31,7 @@ export class CacheServers {
   }
 
   /** Sends a request to the key's server. Returns `fallback` on a timeout. */
-  *ask<Reply extends Message>(request: CacheRequest, otherwise: Reply): Task<Reply> {
+  *call<Reply extends Message>(request: CacheRequest, fallback: Reply): Task<Reply> {
     const ejection = this.#ejection;
     const server = this.#placement.serverOf(
       request.key,
@@ -39,6 +39,6 @@ export class CacheServers {
     );
     const result = yield* this.#env.call<Reply>(this.#ids[server]!, request, this.#timeoutUs);
     ejection?.called(server, result.ok);
-    return result.ok ? result.message : otherwise;
+    return result.ok ? result.message : fallback;
   }
 }

@@ -6,8 +6,8 @@ import { Retry } from '../../resilience/retry.ts';
 import type { CallResult, NodeEnv, NodeId, Task } from '../../sim/engine/env.ts';
 import { andThen } from '../kit/and-then.ts';
 import type { CallConfig } from './config.ts';
-import type { Meetings } from './meetings.ts';
-import { answerIn, refused, type Answer, type Request } from './messages.ts';
+import type { Rendezvous } from './rendezvous.ts';
+import { getResponse, createRejection, type TierResponse, type Request } from './messages.ts';
 import type { TiersMonitor } from './monitor.ts';
 
 /** The tier that a {@link Caller} sends requests to. */
@@ -17,11 +17,11 @@ export interface Target {
   /**
    * For a sharded tier, returns the index of a key's server. Null if any server can handle any key.
    */
-  readonly placeOf: ((key: string) => number) | null;
+  readonly findShard: ((key: string) => number) | null;
 }
 
 /** The delay before retrying a request for a key that has moved. */
-const MOVING_US = 5_000;
+const MOVED_RETRY_US = 5_000;
 
 /**
  * Calls one downstream tier, with retries, a circuit breaker, a bulkhead, load balancing and
@@ -31,7 +31,7 @@ export class Caller {
   readonly #env: NodeEnv;
   readonly #target: Target;
   readonly #config: CallConfig;
-  readonly #meetings: Meetings;
+  readonly #rendezvous: Rendezvous;
   readonly #monitor: TiersMonitor | null;
   readonly #breaker: CircuitBreaker | null;
   readonly #balancer: Balancer;
@@ -42,7 +42,7 @@ export class Caller {
     env: NodeEnv,
     target: Target,
     config: CallConfig,
-    meetings: Meetings,
+    rendezvous: Rendezvous,
     monitor: TiersMonitor | null,
   ) {
     const nowUs = (): number => env.monotonicUs();
@@ -50,7 +50,7 @@ export class Caller {
     this.#env = env;
     this.#target = target;
     this.#config = config;
-    this.#meetings = meetings;
+    this.#rendezvous = rendezvous;
     this.#monitor = monitor;
     this.#breaker = breaker === 'none' ? null : new CircuitBreaker(BREAKER_PRESETS[breaker], nowUs);
     this.#balancer = new Balancer(
@@ -75,23 +75,23 @@ export class Caller {
     return { active: this.#active, breaker: this.#breaker?.state ?? 'none' };
   }
 
-  *ask(first: Request): Task<Answer> {
+  *call(first: Request): Task<TierResponse> {
     this.#retry.called();
     let request = first;
     let mayHaveHappened = false;
     for (let failed = 1; ; failed += 1) {
-      const answer = yield* this.#attempt(request);
-      if (answer.status === 'ok') return answer;
-      mayHaveHappened ||= answer.status === 'unknown';
+      const response = yield* this.#attempt(request);
+      if (response.status === 'ok') return response;
+      mayHaveHappened ||= response.status === 'unknown';
       const pauseUs = this.#retry.pauseUs(failed);
-      if (pauseUs === null) return mayHaveHappened ? { ...answer, status: 'unknown' } : answer;
+      if (pauseUs === null) return mayHaveHappened ? { ...response, status: 'unknown' } : response;
       yield* this.#env.sleep(pauseUs);
-      request = this.#again(request);
+      request = this.#repeat(request);
     }
   }
 
   /** Returns the request for a retry or a hedge, which counts as a separate cause of a read. */
-  #again(request: Request): Request {
+  #repeat(request: Request): Request {
     this.#monitor?.retried();
     return request.type === 'Read' ? { ...request, cause: 'retry' } : request;
   }
@@ -100,104 +100,108 @@ export class Caller {
    * Skips the guards if none is configured, because every extra `yield*` adds a step to each
    * response.
    */
-  #attempt(request: Request): Task<Answer> {
+  #attempt(request: Request): Task<TierResponse> {
     const breaker = this.#breaker;
     return breaker === null && this.#config.atATime === 0
-      ? this.#ask(request)
+      ? this.#dispatch(request)
       : this.#guarded(request, breaker);
   }
 
-  *#guarded(request: Request, breaker: CircuitBreaker | null): Task<Answer> {
+  *#guarded(request: Request, breaker: CircuitBreaker | null): Task<TierResponse> {
     const { atATime } = this.#config;
-    if (atATime > 0 && this.#active >= atATime) return refused('bulkhead');
+    if (atATime > 0 && this.#active >= atATime) return createRejection('bulkhead');
     const permit = breaker?.begin() ?? null;
-    if (breaker !== null && permit === null) return refused('breaker');
+    if (breaker !== null && permit === null) return createRejection('breaker');
     this.#active += 1;
-    const answer = yield* this.#ask(request);
+    const response = yield* this.#dispatch(request);
     this.#active -= 1;
-    if (permit !== null) this.#tell(breaker!, permit, answer.status === 'ok');
-    return answer;
+    if (permit !== null) this.#recordOutcome(breaker!, permit, response.status === 'ok');
+    return response;
   }
 
-  #ask(request: Request): Task<Answer> {
+  #dispatch(request: Request): Task<TierResponse> {
     if (request.type === 'Read') {
-      if (this.#config.everyone) return this.#askAll(request);
+      if (this.#config.everyone) return this.#callAll(request);
       if (this.#config.hedgeAfterUs > 0) return this.#hedged(request);
     }
-    return this.#askOne(request);
+    return this.#callOne(request);
   }
 
-  #askOne(request: Request): Task<Answer> {
-    const { placeOf } = this.#target;
-    return placeOf === null ? this.#askAny(request) : this.#askPlace(request, placeOf);
+  #callOne(request: Request): Task<TierResponse> {
+    const { findShard } = this.#target;
+    return findShard === null ? this.#callAny(request) : this.#callShard(request, findShard);
   }
 
-  *#askAny(request: Request): Task<Answer> {
+  *#callAny(request: Request): Task<TierResponse> {
     const server = this.#balancer.begin();
     const result = yield* this.#call(server, request);
-    const answer = answerIn(result);
-    this.#balancer.end(server, answer.status === 'ok');
-    return answer;
+    const response = getResponse(result);
+    this.#balancer.end(server, response.status === 'ok');
+    return response;
   }
 
   /** Calls the key's shard, and retries if the key has moved. */
-  *#askPlace(first: Request, placeOf: (key: string) => number): Task<Answer> {
+  *#callShard(first: Request, findShard: (key: string) => number): Task<TierResponse> {
     let request = first;
     for (;;) {
-      const result = yield* this.#call(placeOf(request.key), request);
-      const answer = answerIn(result);
-      if (answer.reason !== 'moved') return answer;
-      yield* this.#env.sleep(MOVING_US);
-      request = this.#again(request);
+      const result = yield* this.#call(findShard(request.key), request);
+      const response = getResponse(result);
+      if (response.reason !== 'moved') return response;
+      yield* this.#env.sleep(MOVED_RETRY_US);
+      request = this.#repeat(request);
     }
   }
 
-  #call(server: number, request: Request): Task<CallResult<Answer>> {
-    return this.#env.call<Answer>(this.#target.servers[server]!, request, this.#config.timeoutUs);
+  #call(server: number, request: Request): Task<CallResult<TierResponse>> {
+    return this.#env.call<TierResponse>(
+      this.#target.servers[server]!,
+      request,
+      this.#config.timeoutUs,
+    );
   }
 
-  *#askServer(server: number, request: Request): Task<Answer> {
+  *#callServer(server: number, request: Request): Task<TierResponse> {
     const result = yield* this.#call(server, request);
-    return answerIn(result);
+    return getResponse(result);
   }
 
   /**
    * Fans out to all servers. Each has part of the result, so the slowest determines the latency.
    */
-  *#askAll(request: Request): Task<Answer> {
+  *#callAll(request: Request): Task<TierResponse> {
     const { servers } = this.#target;
-    const meeting = this.#meetings.begin();
+    const rendezvousId = this.#rendezvous.begin();
     /* eslint-disable snapshots/no-closure-state -- only suspended tasks change these */
     let left = servers.length;
-    let whole: Answer | null = null;
+    let whole: TierResponse | null = null;
     /* eslint-enable snapshots/no-closure-state */
-    const answered = (part: Answer): void => {
+    const onResponse = (part: TierResponse): void => {
       if (whole === null || part.status !== 'ok') whole = part;
       left -= 1;
-      if (left === 0) this.#meetings.end(meeting, whole);
+      if (left === 0) this.#rendezvous.end(rendezvousId, whole);
     };
     for (let server = 0; server < servers.length; server += 1) {
-      const asked = server === 0 ? request : this.#again(request);
-      this.#env.spawn(andThen(this.#partOf(server, asked), answered));
+      const outstanding = server === 0 ? request : this.#repeat(request);
+      this.#env.spawn(andThen(this.#callPart(server, outstanding), onResponse));
     }
-    return yield* this.#meetings.answerOf(meeting);
+    return yield* this.#rendezvous.waitFor(rendezvousId);
   }
 
-  *#partOf(server: number, request: Request): Task<Answer> {
+  *#callPart(server: number, request: Request): Task<TierResponse> {
     const { servers } = this.#target;
     const next = (server + 1) % servers.length;
     return this.#config.hedgeAfterUs === 0
-      ? yield* this.#askServer(server, request)
-      : yield* this.#first(
-          () => this.#askServer(server, request),
-          () => this.#askServer(next, this.#again(request)),
+      ? yield* this.#callServer(server, request)
+      : yield* this.#race(
+          () => this.#callServer(server, request),
+          () => this.#callServer(next, this.#repeat(request)),
         );
   }
 
-  #hedged(request: Request): Task<Answer> {
-    return this.#first(
-      () => this.#askOne(request),
-      () => this.#askOne(this.#again(request)),
+  #hedged(request: Request): Task<TierResponse> {
+    return this.#race(
+      () => this.#callOne(request),
+      () => this.#callOne(this.#repeat(request)),
     );
   }
 
@@ -205,39 +209,39 @@ export class Caller {
    * Sends a hedged request: `later` starts if `now` is slow, and the first success wins (Dean and
    * Barroso 2013).
    */
-  *#first(now: () => Task<Answer>, later: () => Task<Answer>): Task<Answer> {
-    const meeting = this.#meetings.begin();
+  *#race(now: () => Task<TierResponse>, later: () => Task<TierResponse>): Task<TierResponse> {
+    const rendezvousId = this.#rendezvous.begin();
     /* eslint-disable snapshots/no-closure-state -- only suspended tasks change these */
-    let asked = 1;
+    let outstanding = 1;
     let isOver = false;
     /* eslint-enable snapshots/no-closure-state */
-    const answered = (answer: Answer): void => {
-      asked -= 1;
-      if (isOver || (answer.status !== 'ok' && asked > 0)) return;
+    const onResponse = (response: TierResponse): void => {
+      outstanding -= 1;
+      if (isOver || (response.status !== 'ok' && outstanding > 0)) return;
       isOver = true;
-      this.#meetings.end(meeting, answer);
+      this.#rendezvous.end(rendezvousId, response);
     };
     const isWanted = (): boolean => {
-      if (!isOver) asked += 1;
+      if (!isOver) outstanding += 1;
       return !isOver;
     };
-    this.#env.spawn(andThen(now(), answered));
-    this.#env.spawn(this.#hedge(isWanted, later, answered));
-    return yield* this.#meetings.answerOf(meeting);
+    this.#env.spawn(andThen(now(), onResponse));
+    this.#env.spawn(this.#hedge(isWanted, later, onResponse));
+    return yield* this.#rendezvous.waitFor(rendezvousId);
   }
 
   *#hedge(
     isWanted: () => boolean,
-    ask: () => Task<Answer>,
-    answered: (answer: Answer) => void,
+    send: () => Task<TierResponse>,
+    onResponse: (response: TierResponse) => void,
   ): Task {
     yield* this.#env.sleep(this.#config.hedgeAfterUs);
-    if (isWanted()) answered(yield* ask());
+    if (isWanted()) onResponse(yield* send());
   }
 
-  #tell(breaker: CircuitBreaker, permit: Permit, wentWell: boolean): void {
+  #recordOutcome(breaker: CircuitBreaker, permit: Permit, succeeded: boolean): void {
     const before = breaker.state;
-    breaker.end(permit, wentWell ? 'well' : 'wrong');
+    breaker.end(permit, succeeded ? 'well' : 'wrong');
     if (breaker.state === before) return;
     this.#env.mark(`breaker-${breaker.state}`, { to: this.#target.name });
     if (breaker.state === 'open') this.#monitor?.breakerOpened();

@@ -3,7 +3,7 @@ import type { Task } from '../../sim/engine/env.ts';
 import type { ClientContext, ClientProgram, OperationRequest, Outcome } from '../kit/protocol.ts';
 import type { Target } from './caller.ts';
 import type { TiersConfig } from './config.ts';
-import { answerIn, type Answer, type Request } from './messages.ts';
+import { getResponse, type TierResponse, type Request } from './messages.ts';
 import type { TiersMonitor } from './monitor.ts';
 
 type Context = ClientContext<TiersConfig, TiersMonitor>;
@@ -16,7 +16,7 @@ export class TiersClient implements ClientProgram {
   readonly #context: Context;
   readonly #first: Target;
   readonly #balancer: Balancer;
-  #asked = 0;
+  #requestCount = 0;
 
   constructor(context: Context, first: Target) {
     const { env, config } = context;
@@ -35,19 +35,19 @@ export class TiersClient implements ClientProgram {
   }
 
   describe(): unknown {
-    return { asked: this.#asked };
+    return { asked: this.#requestCount };
   }
 
   perform(operation: OperationRequest, token: number): void {
-    this.#context.env.spawn(this.#ask(operation, token));
+    this.#context.env.spawn(this.#request(operation, token));
   }
 
-  *#ask({ f, key, value }: OperationRequest, token: number): Task {
+  *#request({ f, key, value }: OperationRequest, token: number): Task {
     const { env, config, monitor } = this.#context;
     const name = key ?? '';
-    const { servers, placeOf } = this.#first;
+    const { servers, findShard: placeOf } = this.#first;
     const server = placeOf === null ? this.#balancer.begin() : placeOf(name);
-    this.#asked += 1;
+    this.#requestCount += 1;
     const request: Request =
       f === 'read'
         ? { type: 'Read', key: name, cause: 'asked' }
@@ -55,18 +55,18 @@ export class TiersClient implements ClientProgram {
             type: 'Write',
             key: name,
             value,
-            id: `${env.name}/${env.incarnation}/${this.#asked}`,
+            id: `${env.name}/${env.incarnation}/${this.#requestCount}`,
           };
-    monitor?.asks();
-    const result = yield* env.call<Answer>(servers[server]!, request, config.timeoutUs);
-    const answer = answerIn(result);
-    if (placeOf === null) this.#balancer.end(server, answer.status === 'ok');
-    monitor?.answered(name, answer);
-    this.#context.complete(token, outcomeOf(answer, f));
+    monitor?.requested();
+    const result = yield* env.call<TierResponse>(servers[server]!, request, config.timeoutUs);
+    const response = getResponse(result);
+    if (placeOf === null) this.#balancer.end(server, response.status === 'ok');
+    monitor?.responded(name, response);
+    this.#context.complete(token, toOutcome(response, f));
   }
 }
 
-function outcomeOf({ status, value, reason }: Answer, f: string): Outcome {
+function toOutcome({ status, value, reason }: TierResponse, f: string): Outcome {
   if (status === 'ok') return f === 'read' ? { type: 'ok', value } : { type: 'ok' };
   return { type: status === 'refused' ? 'fail' : 'info', error: reason ?? status };
 }

@@ -1,18 +1,18 @@
-import { row, workedOut } from '../kit/config/config-rows.ts';
+import { row, computedDefault } from '../kit/config/config-rows.ts';
 import {
-  meaningOf,
+  describeRow,
   readConfig,
-  type Above,
+  type RowContext,
   type ConfigOf,
   type ConfigRow,
   type ConfigTable,
 } from '../kit/config/config-table.ts';
-import { shownValue } from '../kit/config/durations.ts';
+import { formatConfigValue } from '../kit/config/durations.ts';
 import { ConfigError } from '../kit/definition/config.ts';
 
 // Config rows whose value is a nested section.
 
-interface About {
+interface SectionDescription {
   /** The name of the section in error messages, such as `a cache`. */
   readonly of: string;
   readonly sentence: string;
@@ -22,13 +22,17 @@ interface About {
 /** An optional nested section, which is null if it is omitted. */
 export function section<Table extends ConfigTable>(
   table: Table,
-  { of, sentence, example }: About,
+  { of, sentence, example }: SectionDescription,
 ): ConfigRow<ConfigOf<Table> | null, ''> {
-  const parse = (key: string, value: unknown, _model: string, above: Above): ConfigOf<Table> =>
-    readSection(of, table, [key], value, example, above);
+  const parse = (
+    key: string,
+    value: unknown,
+    _model: string,
+    context: RowContext,
+  ): ConfigOf<Table> => readSection(of, table, [key], value, example, context);
   return row(
-    { type: keysOf(table), unit: '', schema: sectionSchema(table), parse },
-    workedOut('none', () => null),
+    { type: formatKeys(table), unit: '', schema: sectionSchema(table), parse },
+    computedDefault('none', () => null),
     sentence,
     { example },
   );
@@ -37,34 +41,39 @@ export function section<Table extends ConfigTable>(
 /** A map from names to nested sections. */
 export function sections<Table extends ConfigTable>(
   table: Table,
-  { of, sentence, example }: About,
+  { of, sentence, example }: SectionDescription,
 ): ConfigRow<Readonly<Record<string, ConfigOf<Table>>>, ''> {
   const parse = (
     key: string,
     value: unknown,
     _model: string,
-    above: Above,
+    context: RowContext,
   ): Readonly<Record<string, ConfigOf<Table>>> =>
     Object.fromEntries(
-      Object.entries(mapping(key, value, example)).map(([name, own]) => [
+      Object.entries(expectMapping(key, value, example)).map(([name, entry]) => [
         name,
-        readSection(of, table, [key, name], own ?? {}, example, above),
+        readSection(of, table, [key, name], entry ?? {}, example, context),
       ]),
     );
   const schema = { type: 'object', additionalProperties: sectionSchema(table) };
-  return row({ type: `map of names to ${keysOf(table)}`, unit: '', schema, parse }, {}, sentence, {
-    example,
-  });
+  return row(
+    { type: `map of names to ${formatKeys(table)}`, unit: '', schema, parse },
+    {},
+    sentence,
+    {
+      example,
+    },
+  );
 }
 
-function keysOf(table: ConfigTable): string {
+function formatKeys(table: ConfigTable): string {
   return `{${Object.keys(table).join(', ')}}`;
 }
 
 function sectionSchema(table: ConfigTable): Readonly<Record<string, unknown>> {
   const properties = Object.entries(table).map(([key, one]) => [
     key,
-    { description: `${meaningOf(one)} Default: ${one.preset}`, ...one.schema },
+    { description: `${describeRow(one)} Default: ${one.preset}`, ...one.schema },
   ]);
   return {
     type: ['object', 'null'],
@@ -73,10 +82,14 @@ function sectionSchema(table: ConfigTable): Readonly<Record<string, unknown>> {
   };
 }
 
-function mapping(key: string, value: unknown, example: string): Readonly<Record<string, unknown>> {
+function expectMapping(
+  key: string,
+  value: unknown,
+  example: string,
+): Readonly<Record<string, unknown>> {
   if (typeof value === 'object' && value !== null && !Array.isArray(value))
     return value as Readonly<Record<string, unknown>>;
-  throw new ConfigError(key, `${key} is ${shownValue(value)}`, `write ${example}`);
+  throw new ConfigError(key, `${key} is ${formatConfigValue(value)}`, `write ${example}`);
 }
 
 /**
@@ -89,9 +102,9 @@ function readSection<Table extends ConfigTable>(
   [key, name]: readonly [key: string, name?: string],
   value: unknown,
   example: string,
-  { servers }: Above,
+  { servers }: RowContext,
 ): ConfigOf<Table> {
-  const section = mapping(name ?? key, value, example);
+  const section = expectMapping(name ?? key, value, example);
   try {
     return readConfig(of, table, section, servers);
   } catch (error) {

@@ -12,17 +12,17 @@ import {
   flag,
   period,
   row,
-  share,
-  workedOut,
+  fraction,
+  computedDefault,
 } from '../kit/config/config-rows.ts';
 import { section, sections } from './config-sections.ts';
 import { readConfig, type ConfigOf, type ConfigRow } from '../kit/config/config-table.ts';
-import { shownValue } from '../kit/config/durations.ts';
+import { formatConfigValue } from '../kit/config/durations.ts';
 import { ConfigError, type ConfigInput } from '../kit/protocol.ts';
 
 const breakers = Object.keys(BREAKER_PRESETS) as BreakerPreset[];
 const ejections = Object.keys(EJECTION_PRESETS) as (keyof typeof EJECTION_PRESETS)[];
-const habits = Object.keys(CACHE_PRESETS) as (keyof typeof CACHE_PRESETS)[];
+const cachePresets = Object.keys(CACHE_PRESETS) as (keyof typeof CACHE_PRESETS)[];
 const redeliveries = Object.keys(REDELIVERY_PRESETS) as [RedeliveryPreset, ...RedeliveryPreset[]];
 
 /** An optional list of names, which is null if it is omitted. */
@@ -30,10 +30,10 @@ function names(sentence: string, example: string): ConfigRow<readonly string[] |
   const parse = (key: string, value: unknown): readonly string[] => {
     if (Array.isArray(value) && value.length > 0 && value.every((one) => typeof one === 'string'))
       return value;
-    throw new ConfigError(key, `${key} is ${shownValue(value)}`, `write ${example}`);
+    throw new ConfigError(key, `${key} is ${formatConfigValue(value)}`, `write ${example}`);
   };
   const schema = { type: 'array', items: { type: 'string' }, minItems: 1 };
-  const preset = workedOut('none', () => null);
+  const preset = computedDefault('none', () => null);
   return row({ type: 'list of names', unit: '', schema, parse }, preset, sentence, { example });
 }
 
@@ -41,9 +41,9 @@ function names(sentence: string, example: string): ConfigRow<readonly string[] |
 function tierName(sentence: string, example: string): ConfigRow<string | null, ''> {
   const parse = (key: string, value: unknown): string => {
     if (typeof value === 'string') return value;
-    throw new ConfigError(key, `${key} is ${shownValue(value)}`, `write ${example}`);
+    throw new ConfigError(key, `${key} is ${formatConfigValue(value)}`, `write ${example}`);
   };
-  const preset = workedOut('none', () => null);
+  const preset = computedDefault('none', () => null);
   const kind = { type: 'name of a tier', unit: '' as const, schema: { type: 'string' }, parse };
   return row(kind, preset, sentence, { example });
 }
@@ -110,7 +110,7 @@ const filterTable = {
 /** The settings of a tier's cache. */
 const cacheTable = {
   like: choice(
-    ['none', ...habits],
+    ['none', ...cachePresets],
     "Library whose defaults apply to the other keys: Spring's ConcurrentMapCache or Caffeine's LoadingCache.",
   ),
   at: tierName(
@@ -118,7 +118,7 @@ const cacheTable = {
     'redis',
   ),
   ttl: period('60s', 'TTL of an entry; 0s means no expiry.', { orZero: true }),
-  jitter: share(0, "Maximum fraction by which an entry's TTL is randomly shortened."),
+  jitter: fraction(0, "Maximum fraction by which an entry's TTL is randomly shortened."),
   timeout: period('50ms', 'Timeout for the cache, after which a lookup counts as a miss.'),
   onWrite: choice(
     CACHE_WRITES,
@@ -282,58 +282,58 @@ export const configTable = {
 export type TiersConfig = ConfigOf<typeof configTable>;
 export type TierConfig = ConfigOf<typeof tierTable>;
 export type CallConfig = ConfigOf<typeof callTable>;
-export type CacheUse = ConfigOf<typeof cacheTable>;
+export type CacheSettings = ConfigOf<typeof cacheTable>;
 
 const PLAIN_TIER: TierConfig = readConfig('a tier', tierTable, {}, 1);
 
 /** Returns a tier's settings. An unconfigured tier is a database on the server with its name. */
-export function tierOf(config: TiersConfig, name: string): TierConfig {
+export function getTier(config: TiersConfig, name: string): TierConfig {
   return config.tiers[name] ?? PLAIN_TIER;
 }
 
 /** Returns the names of a tier's initial servers. */
-export function serversOf(config: TiersConfig, tier: string): readonly string[] {
-  return tierOf(config, tier).servers ?? [tier];
+export function getInitialServers(config: TiersConfig, tier: string): readonly string[] {
+  return getTier(config, tier).servers ?? [tier];
 }
 
-export function allServersOf(config: TiersConfig, tier: string): readonly string[] {
-  return [...serversOf(config, tier), ...(tierOf(config, tier).grows?.by ?? [])];
+export function getAllServers(config: TiersConfig, tier: string): readonly string[] {
+  return [...getInitialServers(config, tier), ...(getTier(config, tier).grows?.by ?? [])];
 }
 
 /** Adds the defaults of the cache library that a tier names with `like:`. */
 export function expandCaches(input: ConfigInput): ConfigInput {
-  return { ...input, ...withHabits(input) };
+  return { ...input, ...applyCachePresets(input) };
 }
 
 /** Checks the rules between keys and returns the configuration. @throws ConfigError */
 export function resolveConfig(config: TiersConfig): TiersConfig {
-  for (const [name, tier] of Object.entries(config.tiers)) refuseUnworkable(name, tier);
+  for (const [name, tier] of Object.entries(config.tiers)) validateTier(name, tier);
   return config;
 }
 
-interface WrittenTier {
+interface RawCachedTier {
   readonly evicts?: unknown;
   readonly cache?: Readonly<Record<string, unknown>> | null;
 }
 
 /** Fills in the cache settings that a scenario omits from the library that `like:` names. */
-function withHabits({
+function applyCachePresets({
   tiers,
 }: Readonly<Record<string, unknown>>): Readonly<Record<string, unknown>> {
   if (typeof tiers !== 'object' || tiers === null || Array.isArray(tiers)) return {};
-  const whole = Object.entries(tiers as Readonly<Record<string, WrittenTier | null>>).map(
+  const whole = Object.entries(tiers as Readonly<Record<string, RawCachedTier | null>>).map(
     ([name, tier]) => {
-      const like = habits.find((one) => one === tier?.cache?.['like']);
+      const like = cachePresets.find((one) => one === tier?.cache?.['like']);
       if (like === undefined) return [name, tier] as const;
       const { evicts, ...cache } = CACHE_PRESETS[like];
-      const own = { evicts, ...tier, cache: { at: name, ...cache, ...tier!.cache } };
-      return [name, own] as const;
+      const expanded = { evicts, ...tier, cache: { at: name, ...cache, ...tier!.cache } };
+      return [name, expanded] as const;
     },
   );
   return { tiers: Object.fromEntries(whole) };
 }
 
-function refuseUnworkable(name: string, { asks, cache, grows, kept }: TierConfig): void {
+function validateTier(name: string, { asks, cache, grows, kept }: TierConfig): void {
   if (grows !== null && grows.by === null)
     throw new ConfigError(
       'tiers',
@@ -346,13 +346,13 @@ function refuseUnworkable(name: string, { asks, cache, grows, kept }: TierConfig
       `${name} cannot grow while it stores its data in memory`,
       'remove `kept: memory`, because a key must not be lost while it migrates',
     );
-  const forOthers = Object.entries(asks).filter(([, { keys }]) => keys === null);
-  if (Object.keys(asks).length > 0 && forOthers.length !== 1)
+  const defaultTiers = Object.entries(asks).filter(([, { keys }]) => keys === null);
+  if (Object.keys(asks).length > 0 && defaultTiers.length !== 1)
     throw new ConfigError(
       'tiers',
-      forOthers.length === 0
+      defaultTiers.length === 0
         ? `${name} has no default tier for the keys that are not listed`
-        : `${name} has several default tiers for unlisted keys: ${forOthers.map(([tier]) => tier).join(' or ')}`,
+        : `${name} has several default tiers for unlisted keys: ${defaultTiers.map(([tier]) => tier).join(' or ')}`,
       'omit `keys` for exactly one of the tiers that it calls, and set it for the others',
     );
   if (cache !== null && cache.at === null)
@@ -363,7 +363,7 @@ function refuseUnworkable(name: string, { asks, cache, grows, kept }: TierConfig
     );
 }
 
-interface Written {
+interface RawTier {
   readonly servers?: readonly string[];
   readonly asks?: Readonly<Record<string, unknown>>;
   readonly cache?: { readonly at?: string };
@@ -371,9 +371,9 @@ interface Written {
 }
 
 /** Returns the names of the servers that a `tiers:` section refers to. */
-export function serversIn(value: unknown): readonly string[] {
+export function listServers(value: unknown): readonly string[] {
   if (typeof value !== 'object' || value === null) return [];
-  const tiers = value as Readonly<Record<string, Written | null>>;
+  const tiers = value as Readonly<Record<string, RawTier | null>>;
   const named = Object.entries(tiers).flatMap(([name, tier]) => [
     name,
     ...Object.keys(tier?.asks ?? {}),

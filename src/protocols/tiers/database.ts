@@ -1,9 +1,9 @@
-import { keyNumber } from '../../resilience/key-number.ts';
+import { hashKey } from '../../resilience/key-hash.ts';
 import type { Message, NodeEnv, NodeId, NodeProgram } from '../../sim/engine/env.ts';
 import type { TierConfig } from './config.ts';
 import {
-  refused,
-  type Answer,
+  createRejection,
+  type TierResponse,
   type Entry,
   type Read,
   type Request,
@@ -62,11 +62,11 @@ export class Database implements NodeProgram {
 
   onMessage(from: NodeId, message: Message, replyTo: number): void {
     if (this.#isOpen) this.serve(from, message, replyTo);
-    else this.env.reply(from, replyTo, refused('server'));
+    else this.env.reply(from, replyTo, createRejection('server'));
   }
 
   onQueueFull(from: NodeId, _message: Message, replyTo: number): void {
-    this.env.reply(from, replyTo, refused('server'));
+    this.env.reply(from, replyTo, createRejection('server'));
   }
 
   /** Fsyncs complete in the order in which they started. */
@@ -80,18 +80,18 @@ export class Database implements NodeProgram {
     const request = message as Request;
     if (request.type === 'Read') {
       this.monitor?.databaseRead(this.env.id, from, replyTo, request);
-      this.#answer(from, replyTo, this.#entry(request));
+      this.#respond(from, replyTo, this.#entry(request));
     } else if (this.#tier.poisoned?.includes(request.key) === true)
-      this.env.reply(from, replyTo, refused('poisoned'));
+      this.env.reply(from, replyTo, createRejection('poisoned'));
     else this.#write(from, request, replyTo);
   }
 
   #write(from: NodeId, { key, value, id }: Write, replyTo: number): void {
     const written = { key, value, id };
-    if (!this.hasWritten(written)) this.keep(written);
+    if (!this.hasWritten(written)) this.persist(written);
     this.sync(() => {
       this.#apply(written);
-      this.#answer(from, replyTo, { value, exists: true });
+      this.#respond(from, replyTo, { value, exists: true });
     });
   }
 
@@ -100,7 +100,7 @@ export class Database implements NodeProgram {
     return this.rows.get(key)?.ids.has(id) === true;
   }
 
-  protected keep(written: Written): void {
+  protected persist(written: Written): void {
     if (this.#tier.kept === 'disk') this.env.disk.append(ROWS, written);
   }
 
@@ -126,12 +126,12 @@ export class Database implements NodeProgram {
 
   #entry({ key }: Read): Entry {
     const row = this.rows.get(key);
-    const exists = row !== undefined || keyNumber(key) % 100 < this.#tier.exists;
+    const exists = row !== undefined || hashKey(key) % 100 < this.#tier.exists;
     return { value: row?.value ?? null, exists };
   }
 
-  #answer(from: NodeId, replyTo: number, entry: Entry): void {
-    const answer: Answer = { type: 'Answer', status: 'ok', reason: null, ...entry };
-    this.env.reply(from, replyTo, answer);
+  #respond(from: NodeId, replyTo: number, entry: Entry): void {
+    const response: TierResponse = { type: 'Answer', status: 'ok', reason: null, ...entry };
+    this.env.reply(from, replyTo, response);
   }
 }

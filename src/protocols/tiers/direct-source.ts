@@ -1,6 +1,6 @@
 import type { Task } from '../../sim/engine/env.ts';
 import type { Caller } from './caller.ts';
-import type { Answer, Cause, Write } from './messages.ts';
+import type { TierResponse, Cause, Write } from './messages.ts';
 import type { Source } from './service.ts';
 
 /** Calls the tier that a key is routed to. */
@@ -18,11 +18,11 @@ export class DirectSource implements Source {
     return this.#callersByKey.get(key) ?? this.#defaultCaller!;
   }
 
-  read(key: string, cause: Cause): Task<Answer> {
-    return this.#findCaller(key).ask({ type: 'Read', key, cause });
+  read(key: string, cause: Cause): Task<TierResponse> {
+    return this.#findCaller(key).call({ type: 'Read', key, cause });
   }
 
-  write(request: Write): Task<Answer> {
-    return this.#findCaller(request.key).ask(request);
+  write(request: Write): Task<TierResponse> {
+    return this.#findCaller(request.key).call(request);
   }
 }

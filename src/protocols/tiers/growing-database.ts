@@ -2,17 +2,23 @@ import { Placement } from '../../resilience/placement.ts';
 import type { Message, NodeEnv, NodeId, Task } from '../../sim/engine/env.ts';
 import type { TierConfig } from './config.ts';
 import { Database } from './database.ts';
-import { refused, type Answer, type Give, type Given, type Request } from './messages.ts';
+import {
+  createRejection,
+  type TierResponse,
+  type Give,
+  type Given,
+  type Request,
+} from './messages.ts';
 import type { TiersMonitor } from './monitor.ts';
 
 const GIVEN = 'given';
 const TAKEN = 'taken';
 /** The timeout after which a migration request is retried. */
-const PATIENCE_US = 100_000;
+const MIGRATION_TIMEOUT_US = 100_000;
 const PAUSE_US = 10_000;
 
 /** The servers of a database tier before it grew. */
-export interface Neighbours {
+export interface PreviousShards {
   readonly before: readonly string[];
   readonly idOf: (name: string) => NodeId;
 }
@@ -23,9 +29,9 @@ export interface Neighbours {
  * requests for it.
  */
 export class GrowingDatabase extends Database {
-  readonly #neighbours: Neighbours;
+  readonly #previous: PreviousShards;
   readonly #before: Placement;
-  readonly #given = new Set<string>();
+  readonly #handedOver = new Set<string>();
   readonly #taken = new Set<string>();
   /** The requests that are waiting for each migrating key. */
   readonly #fetching = new Map<string, (() => void)[]>();
@@ -34,52 +40,56 @@ export class GrowingDatabase extends Database {
     env: NodeEnv,
     tier: TierConfig,
     monitor: TiersMonitor | null,
-    neighbours: Neighbours,
+    previous: PreviousShards,
   ) {
     super(env, tier, monitor);
-    this.#neighbours = neighbours;
-    this.#before = new Placement(neighbours.before, tier.placement);
+    this.#previous = previous;
+    this.#before = new Placement(previous.before, tier.placement);
   }
 
   override onStart(): void {
     const { disk } = this.env;
-    for (const key of disk.read(GIVEN) as readonly string[]) this.#given.add(key);
+    for (const key of disk.read(GIVEN) as readonly string[]) this.#handedOver.add(key);
     for (const key of disk.read(TAKEN) as readonly string[]) this.#taken.add(key);
     super.onStart();
   }
 
   protected override serve(from: NodeId, message: Message, replyTo: number): void {
     if (message.type === 'Give') {
-      this.#give(from, (message as Give).key, replyTo);
+      this.#handOver(from, (message as Give).key, replyTo);
       return;
     }
     const { key } = message as Request;
-    const goOn = (): void => {
+    const proceed = (): void => {
       super.serve(from, message, replyTo);
     };
-    if (this.#given.has(key)) this.env.reply(from, replyTo, refused('moved'));
-    else if (this.isFetched(key)) goOn();
-    else this.#fetch(key, goOn);
+    if (this.#handedOver.has(key)) this.env.reply(from, replyTo, createRejection('moved'));
+    else if (this.isFetched(key)) proceed();
+    else this.#fetch(key, proceed);
   }
 
   /** Returns whether this server has the key's complete data. */
   protected isFetched(key: string): boolean {
-    return this.#taken.has(key) || this.#oldPlaceOf(key) === this.env.name;
+    return this.#taken.has(key) || this.#findPreviousOwner(key) === this.env.name;
   }
 
-  #oldPlaceOf(key: string): string {
-    return this.#neighbours.before[this.#before.serverOf(key)]!;
+  #findPreviousOwner(key: string): string {
+    return this.#previous.before[this.#before.serverOf(key)]!;
   }
 
-  #give(to: NodeId, key: string, replyTo: number): void {
-    const isNews = !this.#given.has(key);
-    this.#given.add(key);
-    if (isNews) this.env.disk.append(GIVEN, key);
+  #handOver(to: NodeId, key: string, replyTo: number): void {
+    const isFirstRequest = !this.#handedOver.has(key);
+    this.#handedOver.add(key);
+    if (isFirstRequest) this.env.disk.append(GIVEN, key);
     // After this fsync, all earlier writes are applied and are included in the handover.
     this.sync(() => {
       const row = this.rows.get(key);
-      const given: Given = { type: 'Given', value: row?.value ?? null, ids: [...(row?.ids ?? [])] };
-      this.env.reply(to, replyTo, given);
+      const handover: Given = {
+        type: 'Given',
+        value: row?.value ?? null,
+        ids: [...(row?.ids ?? [])],
+      };
+      this.env.reply(to, replyTo, handover);
     });
   }
 
@@ -94,16 +104,16 @@ export class GrowingDatabase extends Database {
   }
 
   *#take(key: string): Task {
-    const old = this.#neighbours.idOf(this.#oldPlaceOf(key));
-    const question: Give = { type: 'Give', key };
+    const old = this.#previous.idOf(this.#findPreviousOwner(key));
+    const request: Give = { type: 'Give', key };
     for (;;) {
-      const result = yield* this.env.call<Given | Answer>(old, question, PATIENCE_US);
+      const result = yield* this.env.call<Given | TierResponse>(old, request, MIGRATION_TIMEOUT_US);
       if (!result.ok || result.message.type !== 'Given') {
         yield* this.env.sleep(PAUSE_US);
         continue;
       }
       const { value, ids } = result.message;
-      for (const id of ids) this.keep({ key, value, id });
+      for (const id of ids) this.persist({ key, value, id });
       if (ids.length > 0) this.rows.set(key, { value, ids: new Set(ids) });
       this.env.disk.append(TAKEN, key);
       this.sync(() => {
@@ -111,7 +121,7 @@ export class GrowingDatabase extends Database {
         this.monitor?.moved();
         const waiting = this.#fetching.get(key)!;
         this.#fetching.delete(key);
-        for (const goOn of waiting) goOn();
+        for (const proceed of waiting) proceed();
       });
       return;
     }

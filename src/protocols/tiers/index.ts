@@ -5,15 +5,21 @@
 // metrics.
 
 import { defineProtocol } from '../kit/define-protocol.ts';
-import { storeMisfit } from '../kit/operation-values.ts';
+import { validateStoreValue } from '../kit/operation-values.ts';
 import type { ProtocolDefinition } from '../kit/protocol.ts';
 import { bugs, CORRECT } from './bugs.ts';
 import { TiersClient } from './client.ts';
-import { configTable, expandCaches, resolveConfig, serversIn, type TiersConfig } from './config.ts';
+import {
+  configTable,
+  expandCaches,
+  resolveConfig,
+  listServers,
+  type TiersConfig,
+} from './config.ts';
 import { invariants } from './invariants.ts';
 import { messageTypes } from './messages.ts';
 import { METRICS, TiersMonitor } from './monitor.ts';
-import { createServer, targetOf } from './node.ts';
+import { createServer, createTarget } from './node.ts';
 import { recovery } from './recovery.ts';
 
 /** Services, caches, queues and databases that call each other under load. */
@@ -23,7 +29,7 @@ export const tiers: ProtocolDefinition<TiersConfig, TiersMonitor> = defineProtoc
     options: configTable,
     expand: expandCaches,
     resolve: resolveConfig,
-    serverKeys: { tiers: serversIn },
+    serverKeys: { tiers: listServers },
   },
   monitor: {
     create: ({ nameOf, report, nowUs }) => new TiersMonitor(report, nameOf, nowUs),
@@ -37,12 +43,16 @@ export const tiers: ProtocolDefinition<TiersConfig, TiersMonitor> = defineProtoc
     createClient: (context) => {
       const { env, config, servers } = context;
       const first = Object.keys(config.tiers)[0] ?? env.nameOf(servers[0]!);
-      return new TiersClient(context, targetOf(env, config, first));
+      return new TiersClient(context, createTarget(env, config, first));
     },
     messageTypes,
     marks: ['breaker-open', 'breaker-closed', 'level'],
   },
-  workload: { operations: ['read', 'write'], maxConcurrency: Infinity, validateValue: storeMisfit },
+  workload: {
+    operations: ['read', 'write'],
+    maxConcurrency: Infinity,
+    validateValue: validateStoreValue,
+  },
   checks: {
     model: 'kv',
     // A write that a queue has acknowledged becomes visible to readers only later.

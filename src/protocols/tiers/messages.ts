@@ -25,7 +25,7 @@ export interface Write extends Message {
  * The response to a read or a write. `refused` means that it had no effect, and `unknown` that it
  * may have had one.
  */
-export interface Answer extends Message {
+export interface TierResponse extends Message {
   readonly type: 'Answer';
   readonly status: 'ok' | 'refused' | 'unknown';
   /** Null if the key has no row or the row is empty. */
@@ -124,12 +124,12 @@ export const messageTypes: readonly string[] = [
   'Given',
 ];
 
-export function refused(reason: Reason): Answer {
+export function createRejection(reason: Reason): TierResponse {
   return { type: 'Answer', status: 'refused', value: null, exists: false, reason };
 }
 
 /** The result of a timeout, after which the outcome is unknown. */
-const SILENCE: Answer = {
+const TIMEOUT_RESPONSE: TierResponse = {
   type: 'Answer',
   status: 'unknown',
   value: null,
@@ -138,6 +138,6 @@ const SILENCE: Answer = {
 };
 
 /** Returns the response of a call, or an `unknown` response if it timed out. */
-export function answerIn(result: CallResult<Answer>): Answer {
-  return result.ok ? result.message : SILENCE;
+export function getResponse(result: CallResult<TierResponse>): TierResponse {
+  return result.ok ? result.message : TIMEOUT_RESPONSE;
 }

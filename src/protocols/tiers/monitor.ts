@@ -1,14 +1,14 @@
 import type { NodeId } from '../../sim/engine/env.ts';
-import { Numbered } from '../../sim/engine/numbered.ts';
+import { SequenceMap } from '../../sim/engine/sequence-map.ts';
 import { fact } from '../../checker/verdict/fact.ts';
-import { broken, Judge } from '../kit/judge.ts';
+import { createViolation, ViolationReporter } from '../kit/violations.ts';
 import type {
   FigureSeries,
   InvariantViolation,
   MetricValues,
   ReportViolation,
 } from '../kit/protocol.ts';
-import type { Answer, Cause, Read } from './messages.ts';
+import type { TierResponse, Cause, Read } from './messages.ts';
 import { RecentRequests } from './recent-requests.ts';
 import { TimeSeries } from './time-series.ts';
 
@@ -54,71 +54,71 @@ export const METRICS = {
 const SECOND_US = 1_000_000;
 
 interface Served {
-  asked: number;
-  answered: number;
+  requests: number;
+  responded: number;
 }
 
 /** Accounts for all requests and responses, to check that none is lost or invented. */
 export class TiersMonitor {
-  readonly #judge: Judge;
+  readonly #reporter: ViolationReporter;
   readonly #nowUs: () => number;
   /**
    * The requests that each service has accepted and not yet responded to, by service and sender.
    */
-  readonly #open: Numbered<true>[][] = [];
+  readonly #open: SequenceMap<true>[][] = [];
   /** For each cause, the number of database reads that are justified but have not happened yet. */
   readonly #causes: Record<Cause, number> = { asked: 0, miss: 0, retry: 0, 'warm-up': 0 };
   /** Deduplicates database reads that the network delivers twice. */
   readonly #recent = new RecentRequests();
   #reads = 0;
   readonly #byKey = new Map<string, Served>();
-  readonly #readsASecond = new TimeSeries('database reads per second', 'count', SECOND_US, 'sum');
-  readonly #underWay = new TimeSeries('requests in progress', 'count', STEP_US, 'most');
+  readonly #readsPerSecond = new TimeSeries('database reads per second', 'count', SECOND_US, 'sum');
+  readonly #inProgress = new TimeSeries('requests in progress', 'count', STEP_US, 'most');
   readonly #queued = new TimeSeries('queued writes', 'count', STEP_US, 'most');
   /**
    * The writes that a queue or a cache has acknowledged and not yet applied. The value is the key
    * if the writes must stay in order.
    */
-  readonly #promised = new Map<string, string | null>();
+  readonly #acknowledged = new Map<string, string | null>();
   readonly #inOrder = new Map<string, string[]>();
   #longestUs = 0;
   #hits = 0;
   #lookUps = 0;
-  #refused = 0;
+  #rejected = 0;
   #openings = 0;
-  #setAside = 0;
+  #deadLettered = 0;
   #moved = 0;
 
   constructor(report: ReportViolation, nameOf: (id: NodeId) => string, nowUs: () => number) {
-    this.#judge = new Judge(report, nameOf);
+    this.#reporter = new ViolationReporter(report, nameOf);
     this.#nowUs = nowUs;
   }
 
   arrived(node: NodeId, from: NodeId, replyTo: number): void {
-    ((this.#open[node] ??= [])[from] ??= new Numbered()).set(replyTo, true);
+    ((this.#open[node] ??= [])[from] ??= new SequenceMap()).set(replyTo, true);
   }
 
   /** Records a client request, which may cause one database read. */
-  asks(): void {
+  requested(): void {
     this.#causes.asked += 1;
   }
 
   /** Checks that a service responds to a request exactly once. */
-  ended(node: NodeId, from: NodeId, replyTo: number, { status }: Answer): void {
-    if (status === 'refused') this.#refused += 1;
+  ended(node: NodeId, from: NodeId, replyTo: number, { status }: TierResponse): void {
+    if (status === 'refused') this.#rejected += 1;
     if (this.#open[node]?.[from]?.take(replyTo) === true) return;
-    const [service, asker] = [this.#judge.name(node), this.#judge.name(from)];
-    this.#judge.violated(
+    const [service, caller] = [this.#reporter.name(node), this.#reporter.name(from)];
+    this.#reporter.violated(
       'one-fate',
       [node],
-      fact`${service} responded to request ${replyTo} from ${asker}, which it had not accepted or had already responded to.`,
+      fact`${service} responded to request ${replyTo} from ${caller}, which it had not accepted or had already responded to.`,
     );
   }
 
   /** Drops the requests that were in progress in a crashed process. */
   crashed(node: NodeId): void {
     this.#open[node] = [];
-    this.#underWay.reset(node, this.#nowUs());
+    this.#inProgress.reset(node, this.#nowUs());
     this.#queued.reset(node, this.#nowUs());
   }
 
@@ -137,21 +137,21 @@ export class TiersMonitor {
   }
 
   databaseRead(node: NodeId, from: NodeId, replyTo: number, { key, cause }: Read): void {
-    this.#readsASecond.add(node, this.#nowUs(), 1);
+    this.#readsPerSecond.add(node, this.#nowUs(), 1);
     if (!this.#recent.isNew(from, replyTo)) return;
     this.#reads += 1;
     this.#causes[cause] -= 1;
     if (this.#causes[cause] >= 0) return;
-    const [data, asker] = [this.#judge.name(node), this.#judge.name(from)];
-    this.#judge.violated(
+    const [data, caller] = [this.#reporter.name(node), this.#reporter.name(from)];
+    this.#reporter.violated(
       'one-cause',
       [node, from],
-      fact`${asker} read ${key} from ${data} with the cause "${cause}", but no such cause had occurred.`,
+      fact`${caller} read ${key} from ${data} with the cause "${cause}", but no such cause had occurred.`,
     );
   }
 
-  underWay(node: NodeId, requests: number): void {
-    this.#underWay.add(node, this.#nowUs(), requests);
+  inProgress(node: NodeId, requests: number): void {
+    this.#inProgress.add(node, this.#nowUs(), requests);
   }
 
   queued(node: NodeId, writes: number): void {
@@ -162,22 +162,22 @@ export class TiersMonitor {
    * Records a write that a queue or a write-behind cache has acknowledged. `key` is null if order
    * is not guaranteed.
    */
-  promised(id: string, key: string | null): void {
-    const isNews = !this.#promised.has(id);
-    this.#promised.set(id, key);
-    if (key === null || !isNews) return;
-    const line = this.#inOrder.get(key);
-    if (line === undefined) this.#inOrder.set(key, [id]);
-    else line.push(id);
+  acknowledged(id: string, key: string | null): void {
+    const isFirst = !this.#acknowledged.has(id);
+    this.#acknowledged.set(id, key);
+    if (key === null || !isFirst) return;
+    const pending = this.#inOrder.get(key);
+    if (pending === undefined) this.#inOrder.set(key, [id]);
+    else pending.push(id);
   }
 
   /** Records that an acknowledged write has been applied. */
-  passedOn(node: NodeId, id: string, tookUs: number): void {
+  applied(node: NodeId, id: string, tookUs: number): void {
     this.#longestUs = Math.max(this.#longestUs, tookUs);
-    const first = this.#leavesLine(id);
+    const first = this.#removePending(id);
     if (first === null || first === id) return;
-    const queue = this.#judge.name(node);
-    this.#judge.violated(
+    const queue = this.#reporter.name(node);
+    this.#reporter.violated(
       'kept-order',
       [node],
       fact`${queue} delivered write ${id} before ${first}, an earlier acknowledged write to the same key.`,
@@ -188,20 +188,20 @@ export class TiersMonitor {
    * Removes a pending write and returns the oldest pending write to its key. Returns null if the
    * write is unordered or was already applied.
    */
-  #leavesLine(id: string): string | null {
-    const key = this.#promised.get(id) ?? null;
-    this.#promised.delete(id);
-    const line = key === null ? undefined : this.#inOrder.get(key);
-    if (line === undefined) return null;
-    const first = line[0]!;
-    line.splice(line.indexOf(id), 1);
+  #removePending(id: string): string | null {
+    const key = this.#acknowledged.get(id) ?? null;
+    this.#acknowledged.delete(id);
+    const pending = key === null ? undefined : this.#inOrder.get(key);
+    if (pending === undefined) return null;
+    const first = pending[0]!;
+    pending.splice(pending.indexOf(id), 1);
     return first;
   }
 
   /** Reports that a service has shed a request for an essential key. */
-  leftOut(node: NodeId, key: string): void {
-    const service = this.#judge.name(node);
-    this.#judge.violated(
+  shed(node: NodeId, key: string): void {
+    const service = this.#reporter.name(node);
+    this.#reporter.violated(
       'essentials-served',
       [node],
       fact`${service} shed a request for the essential key ${key}.`,
@@ -209,9 +209,9 @@ export class TiersMonitor {
   }
 
   /** Records that a write was dead-lettered. */
-  setAside(id: string): void {
-    this.#leavesLine(id);
-    this.#setAside += 1;
+  deadLettered(id: string): void {
+    this.#removePending(id);
+    this.#deadLettered += 1;
   }
 
   /** Records that a key has migrated to a new server. */
@@ -220,11 +220,11 @@ export class TiersMonitor {
   }
 
   unfinished(): readonly InvariantViolation[] {
-    const [first] = this.#promised.keys();
+    const [first] = this.#acknowledged.keys();
     if (first === undefined) return [];
-    const count = this.#promised.size;
+    const count = this.#acknowledged.size;
     return [
-      broken(
+      createViolation(
         'promises-kept',
         [],
         fact`${count} acknowledged writes were never applied; the first was ${first}.`,
@@ -237,34 +237,34 @@ export class TiersMonitor {
   }
 
   /** Records that a client received a response or timed out. */
-  answered(key: string, { status }: Answer): void {
+  responded(key: string, { status }: TierResponse): void {
     let served = this.#byKey.get(key);
-    if (served === undefined) this.#byKey.set(key, (served = { asked: 0, answered: 0 }));
-    served.asked += 1;
-    if (status === 'ok') served.answered += 1;
+    if (served === undefined) this.#byKey.set(key, (served = { requests: 0, responded: 0 }));
+    served.requests += 1;
+    if (status === 'ok') served.responded += 1;
   }
 
   series(): readonly FigureSeries[] {
-    return [this.#readsASecond, this.#underWay, this.#queued]
+    return [this.#readsPerSecond, this.#inProgress, this.#queued]
       .map((one) => one.series())
       .filter(({ nodes }) => nodes.length > 0);
   }
 
   measure(): MetricValues<typeof METRICS> {
-    const shares = [...this.#byKey.values()].map((one) => percent(one.answered, one.asked));
+    const rates = [...this.#byKey.values()].map((one) => percent(one.responded, one.requests));
     return {
       'data-reads': this.#reads,
-      'data-reads-peak': this.#readsASecond.peak,
+      'data-reads-peak': this.#readsPerSecond.peak,
       'cache-hits': percent(this.#hits, this.#lookUps),
-      refused: this.#refused,
-      'under-way-max': this.#underWay.peak,
+      refused: this.#rejected,
+      'under-way-max': this.#inProgress.peak,
       'queued-max': this.#queued.peak,
       'queued-longest': this.#longestUs,
-      'set-aside': this.#setAside,
+      'set-aside': this.#deadLettered,
       'keys-moved': this.#moved,
       'breaker-openings': this.#openings,
-      'best-key-answered': shares.reduce((best, one) => Math.max(best, one), 0),
-      'worst-key-answered': shares.reduce((worst, one) => Math.min(worst, one), 100),
+      'best-key-answered': rates.reduce((best, one) => Math.max(best, one), 0),
+      'worst-key-answered': rates.reduce((worst, one) => Math.min(worst, one), 100),
     };
   }
 }

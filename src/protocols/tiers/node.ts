@@ -5,29 +5,29 @@ import type { TierClasses } from './bugs.ts';
 import { CacheAside } from './cache-aside.ts';
 import { CacheServers } from './cache-servers.ts';
 import { Caller, type Target } from './caller.ts';
-import { allServersOf, serversOf, tierOf, type TiersConfig } from './config.ts';
+import { getAllServers, getInitialServers, getTier, type TiersConfig } from './config.ts';
 import { DirectSource } from './direct-source.ts';
-import { Meetings } from './meetings.ts';
+import { Rendezvous } from './rendezvous.ts';
 import type { TiersMonitor } from './monitor.ts';
 
-const idNamed = (env: NodeEnv, name: string): NodeId =>
+const findNodeId = (env: NodeEnv, name: string): NodeId =>
   Array.from({ length: env.nodeCount }, (_, id) => id).find((id) => env.nameOf(id) === name)!;
 
 /** Returns the ids of all servers of a tier, including those that are added later. */
-const idsOf = (env: NodeEnv, config: TiersConfig, tier: string): readonly NodeId[] =>
-  allServersOf(config, tier).map((server) => idNamed(env, server));
+const getServerIds = (env: NodeEnv, config: TiersConfig, tier: string): readonly NodeId[] =>
+  getAllServers(config, tier).map((server) => findNodeId(env, server));
 
 /** Returns the servers and the routing of a tier, for its callers. */
-export function targetOf(env: NodeEnv, config: TiersConfig, name: string): Target {
-  const { asks, placement, grows } = tierOf(config, name);
-  const servers = idsOf(env, config, name);
-  if (Object.keys(asks).length > 0) return { name, servers, placeOf: null };
-  const old = new Placement(serversOf(config, name), placement);
-  if (grows === null) return { name, servers, placeOf: (key) => old.serverOf(key) };
-  const now = new Placement(allServersOf(config, name), placement);
+export function createTarget(env: NodeEnv, config: TiersConfig, name: string): Target {
+  const { asks, placement, grows } = getTier(config, name);
+  const servers = getServerIds(env, config, name);
+  if (Object.keys(asks).length > 0) return { name, servers, findShard: null };
+  const old = new Placement(getInitialServers(config, name), placement);
+  if (grows === null) return { name, servers, findShard: (key) => old.serverOf(key) };
+  const now = new Placement(getAllServers(config, name), placement);
   const placeOf = (key: string): number =>
     (env.monotonicUs() < grows.atUs ? old : now).serverOf(key);
-  return { name, servers, placeOf };
+  return { name, servers, findShard: placeOf };
 }
 
 /**
@@ -40,15 +40,15 @@ export function createServer(
 ): NodeProgram {
   const tiers = Object.entries(config.tiers);
   const name =
-    tiers.find(([tier]) => allServersOf(config, tier).includes(env.name))?.[0] ?? env.name;
-  const tier = tierOf(config, name);
+    tiers.find(([tier]) => getAllServers(config, tier).includes(env.name))?.[0] ?? env.name;
+  const tier = getTier(config, name);
   if (tiers.some(([user, { cache }]) => cache?.at === name && user !== name))
     return new classes.cache(env, tier);
   if (Object.keys(tier.asks).length === 0) {
     if (tier.grows === null) return new classes.database(env, tier, monitor);
     const neighbours = {
-      before: serversOf(config, name),
-      idOf: (one: string) => idNamed(env, one),
+      before: getInitialServers(config, name),
+      idOf: (one: string) => findNodeId(env, one),
     };
     return new classes.growing(env, tier, monitor, neighbours);
   }
@@ -62,28 +62,28 @@ function createService(
   monitor: TiersMonitor | null,
   classes: TierClasses,
 ): NodeProgram {
-  const tier = tierOf(config, name);
-  const meetings = new Meetings(env);
+  const tier = getTier(config, name);
+  const rendezvous = new Rendezvous(env);
   const callers = new Map(
-    Object.entries(tier.asks).map(([asked, call]) => {
-      const target = targetOf(env, config, asked);
-      return [asked, new Caller(env, target, call, meetings, monitor)] as const;
+    Object.entries(tier.asks).map(([callee, call]) => {
+      const target = createTarget(env, config, callee);
+      return [callee, new Caller(env, target, call, rendezvous, monitor)] as const;
     }),
   );
-  const elsewhere = new Map(
+  const callersByKey = new Map(
     Object.entries(tier.asks).flatMap(([name, { keys }]) =>
       (keys ?? []).map((key) => [key, callers.get(name)!] as const),
     ),
   );
-  const usual = Object.entries(tier.asks).find(([, { keys }]) => keys === null)?.[0];
-  const data = new DirectSource(elsewhere, callers.get(usual!));
+  const defaultTier = Object.entries(tier.asks).find(([, { keys }]) => keys === null)?.[0];
+  const data = new DirectSource(callersByKey, callers.get(defaultTier!));
   const { cache, consumers } = tier;
-  if (consumers > 0) return new classes.queue(env, tier, data, meetings, monitor);
-  if (cache === null) return new classes.service(env, tier, data, callers, meetings, monitor);
-  const at =
+  if (consumers > 0) return new classes.queue(env, tier, data, rendezvous, monitor);
+  if (cache === null) return new classes.service(env, tier, data, callers, rendezvous, monitor);
+  const backend =
     cache.at === name
       ? new classes.cache(env, tier)
-      : new CacheServers(env, idsOf(env, config, cache.at!), cache);
-  const source = new CacheAside(env, data, at, cache, meetings, monitor);
-  return new classes.service(env, tier, source, callers, meetings, monitor);
+      : new CacheServers(env, getServerIds(env, config, cache.at!), cache);
+  const source = new CacheAside(env, data, backend, cache, rendezvous, monitor);
+  return new classes.service(env, tier, source, callers, rendezvous, monitor);
 }

@@ -1,13 +1,13 @@
-import { keyNumber } from '../../resilience/key-number.ts';
+import { hashKey } from '../../resilience/key-hash.ts';
 import { nextDelivery, REDELIVERY_PRESETS } from '../../resilience/redelivery.ts';
 import type { RedeliveryOptions } from '../../resilience/redelivery.ts';
 import type { Message, NodeEnv, NodeId, NodeProgram, Task } from '../../sim/engine/env.ts';
 import type { TierConfig } from './config.ts';
 import type { DirectSource } from './direct-source.ts';
-import type { Meetings } from './meetings.ts';
+import type { Rendezvous } from './rendezvous.ts';
 import {
-  refused,
-  type Answer,
+  createRejection,
+  type TierResponse,
   type Join,
   type Read,
   type Request,
@@ -36,10 +36,10 @@ export class Queue implements NodeProgram {
   readonly #env: NodeEnv;
   readonly #data: DirectSource;
   readonly #redelivery: RedeliveryOptions;
-  readonly #meetings: Meetings;
+  readonly #rendezvous: Rendezvous;
   readonly #monitor: TiersMonitor | null;
   /** One partition for each consumer. */
-  readonly #lines: Queued[][];
+  readonly #partitions: Queued[][];
   readonly #writing: { readonly write: Write; readonly from: NodeId; readonly replyTo: number }[] =
     [];
   /** Deduplicates reads. The database deduplicates writes by id. */
@@ -51,15 +51,15 @@ export class Queue implements NodeProgram {
     env: NodeEnv,
     { consumers, redelivery }: TierConfig,
     data: DirectSource,
-    meetings: Meetings,
+    rendezvous: Rendezvous,
     monitor: TiersMonitor | null,
   ) {
     this.#env = env;
     this.#data = data;
     this.#redelivery = REDELIVERY_PRESETS[redelivery];
-    this.#meetings = meetings;
+    this.#rendezvous = rendezvous;
     this.#monitor = monitor;
-    this.#lines = Array.from({ length: consumers }, () => []);
+    this.#partitions = Array.from({ length: consumers }, () => []);
   }
 
   get role(): string {
@@ -71,7 +71,7 @@ export class Queue implements NodeProgram {
   }
 
   onStart(): void {
-    for (const write of this.promised(this.#env.disk.read(FILE) as readonly Write[]))
+    for (const write of this.selectRedeliveries(this.#env.disk.read(FILE) as readonly Write[]))
       this.#take(write);
     this.#env.disk.sync(START);
   }
@@ -80,17 +80,17 @@ export class Queue implements NodeProgram {
    * Returns the writes to deliver after a restart. Progress is not persisted, so that is all of
    * them.
    */
-  protected promised(onDisk: readonly Write[]): readonly Write[] {
+  protected selectRedeliveries(onDisk: readonly Write[]): readonly Write[] {
     return onDisk;
   }
 
   onMessage(from: NodeId, message: Message, replyTo: number): void {
     if (message.type === 'Join') {
-      this.#meetings.joined(message as Join, from, replyTo);
+      this.#rendezvous.joined(message as Join, from, replyTo);
       return;
     }
     const request = message as Request;
-    if (!this.#isOpen) this.#env.reply(from, replyTo, refused('server'));
+    if (!this.#isOpen) this.#env.reply(from, replyTo, createRejection('server'));
     else if (request.type === 'Read') {
       if (this.#reads.isNew(from, replyTo)) this.#env.spawn(this.#read(from, request, replyTo));
     } else {
@@ -107,16 +107,16 @@ export class Queue implements NodeProgram {
       return;
     }
     const { write, from, replyTo } = this.#writing.shift()!;
-    this.#monitor?.promised(write.id, this.#redelivery.keepsPlace ? write.key : null);
+    this.#monitor?.acknowledged(write.id, this.#redelivery.keepsPlace ? write.key : null);
     this.#take(write);
-    const answer: Answer = {
+    const response: TierResponse = {
       type: 'Answer',
       status: 'ok',
       value: write.value,
       exists: true,
       reason: null,
     };
-    this.#env.reply(from, replyTo, answer);
+    this.#env.reply(from, replyTo, response);
   }
 
   *#read(from: NodeId, { key, cause }: Read, replyTo: number): Task {
@@ -129,41 +129,41 @@ export class Queue implements NodeProgram {
   }
 
   #add(queued: Queued): void {
-    const line = this.#lines[this.lineOf(queued.write) % this.#lines.length]!;
-    line.push(queued);
-    if (line.length === 1) this.#env.spawn(this.#consume(line));
+    const partition = this.#partitions[this.getPartition(queued.write) % this.#partitions.length]!;
+    partition.push(queued);
+    if (partition.length === 1) this.#env.spawn(this.#consume(partition));
   }
 
   /** All writes to one key go to the same consumer. */
-  protected lineOf({ key }: Write): number {
-    return keyNumber(key);
+  protected getPartition({ key }: Write): number {
+    return hashKey(key);
   }
 
-  *#consume(line: Queued[]): Task {
-    while (line.length > 0) {
-      const first = line[0]!;
+  *#consume(partition: Queued[]): Task {
+    while (partition.length > 0) {
+      const first = partition[0]!;
       const { write, sinceUs } = first;
       const { status } = yield* this.#data.write(write);
       if (status !== 'ok') {
-        yield* this.#failed(line, first);
+        yield* this.#failed(partition, first);
         continue;
       }
-      line.shift();
+      partition.shift();
       this.#count(-1);
-      this.#monitor?.passedOn(this.#env.id, write.id, this.#env.monotonicUs() - sinceUs);
+      this.#monitor?.applied(this.#env.id, write.id, this.#env.monotonicUs() - sinceUs);
     }
   }
 
-  *#failed(line: Queued[], first: Queued): Task {
+  *#failed(partition: Queued[], first: Queued): Task {
     first.failed += 1;
     const next = nextDelivery(this.#redelivery, first.failed);
     if (next.kind !== 'again') {
-      line.shift();
+      partition.shift();
       this.#count(-1);
-      if (next.kind === 'set-aside') this.#monitor?.setAside(first.write.id);
+      if (next.kind === 'set-aside') this.#monitor?.deadLettered(first.write.id);
     } else if (this.#redelivery.keepsPlace) yield* this.#env.sleep(next.pauseUs);
     else {
-      line.shift();
+      partition.shift();
       this.#env.spawn(this.#later(first, next.pauseUs));
     }
   }

@@ -1,10 +1,10 @@
 import type { NodeId } from '../../sim/engine/env.ts';
 
 /** A duplicate is assumed to arrive within this many calls from the same sender. */
-const REMEMBERED = 1 << 16;
+const WINDOW_CALLS = 1 << 16;
 /** Each call takes one bit of a 32-bit word. */
 const BITS = 32;
-const WORDS = REMEMBERED / BITS;
+const WORDS = WINDOW_CALLS / BITS;
 
 /** A sliding bitmap of one sender's recent calls. */
 class Sender {

@@ -4,10 +4,10 @@ import { SlotQueue } from '../../sim/capacity/slot-queue.ts';
 import type { Message, NodeEnv, NodeId, NodeProgram, Task } from '../../sim/engine/env.ts';
 import type { Caller } from './caller.ts';
 import type { TierConfig } from './config.ts';
-import type { Meetings } from './meetings.ts';
+import type { Rendezvous } from './rendezvous.ts';
 import {
-  refused,
-  type Answer,
+  createRejection,
+  type TierResponse,
   type Cause,
   type Join,
   type Request,
@@ -19,8 +19,8 @@ import { RecentRequests } from './recent-requests.ts';
 /** The backend of a service: the tiers that it calls, or a cache in front of them. */
 export interface Source {
   /** Reads a key. `cause` is the cause of the incoming request. */
-  read(key: string, cause: Cause): Task<Answer>;
-  write(request: Write): Task<Answer>;
+  read(key: string, cause: Cause): Task<TierResponse>;
+  write(request: Write): Task<TierResponse>;
   /** Called when the service starts. */
   start?(): void;
 }
@@ -40,7 +40,7 @@ export class Service implements NodeProgram {
   readonly #config: TierConfig;
   readonly #source: Source;
   readonly #callers: ReadonlyMap<string, Caller>;
-  readonly #meetings: Meetings;
+  readonly #rendezvous: Rendezvous;
   readonly #threads: SlotQueue<Job>;
   readonly #requests = new RecentRequests();
   readonly #degradation: Degradation | null;
@@ -52,11 +52,11 @@ export class Service implements NodeProgram {
     config: TierConfig,
     source: Source,
     callers: ReadonlyMap<string, Caller>,
-    meetings: Meetings,
+    rendezvous: Rendezvous,
     monitor: TiersMonitor | null,
   ) {
     this.#env = env;
-    this.#meetings = meetings;
+    this.#rendezvous = rendezvous;
     this.#source = source;
     this.#callers = callers;
     this.#config = config;
@@ -77,9 +77,11 @@ export class Service implements NodeProgram {
 
   describe(): unknown {
     const { busy, waiting } = this.#threads;
-    const asks = [...this.#callers].map(([name, caller]) => [name, caller.describe()] as const);
+    const callerStates = [...this.#callers].map(
+      ([name, caller]) => [name, caller.describe()] as const,
+    );
     const level = this.#degradation === null ? {} : { level: this.#degradation.level };
-    return { busy, waiting, ...level, ...Object.fromEntries(asks) };
+    return { busy, waiting, ...level, ...Object.fromEntries(callerStates) };
   }
 
   onStart(): void {
@@ -88,39 +90,39 @@ export class Service implements NodeProgram {
 
   onMessage(from: NodeId, message: Message, replyTo: number): void {
     if (message.type === 'Join') {
-      this.#meetings.joined(message as Join, from, replyTo);
+      this.#rendezvous.joined(message as Join, from, replyTo);
       return;
     }
     if (!this.isNew(from, replyTo)) return;
     const job = { from, replyTo, request: message as Request };
     this.#monitor?.arrived(this.#env.id, from, replyTo);
     if (this.#limiter?.admit() === false) {
-      this.#answer(job, refused('limit'));
+      this.#respond(job, createRejection('limit'));
       return;
     }
     const { key } = job.request;
-    if (this.#isLeftOut(key)) {
+    if (this.#shouldShed(key)) {
       if (this.#config.levels?.essential?.includes(key) === true)
-        this.#monitor?.leftOut(this.#env.id, key);
-      this.#watch((degradation) => {
+        this.#monitor?.shed(this.#env.id, key);
+      this.#updateDegradation((degradation) => {
         degradation.leftOut();
       });
-      this.#answer(job, refused('optional'));
+      this.#respond(job, createRejection('optional'));
       return;
     }
     const admission = this.#threads.arrive(job);
     if (admission === 'begins') this.#env.spawn(this.#thread(job));
     else if (admission === 'refused') {
-      this.#watch((degradation) => {
+      this.#updateDegradation((degradation) => {
         degradation.overrun();
       });
-      this.#answer(job, refused('threads'));
+      this.#respond(job, createRejection('threads'));
     }
     this.#reportLoad();
   }
 
   #reportLoad(): void {
-    this.#monitor?.underWay(this.#env.id, this.#threads.busy + this.#threads.waiting);
+    this.#monitor?.inProgress(this.#env.id, this.#threads.busy + this.#threads.waiting);
   }
 
   /** The network may duplicate a request. */
@@ -129,7 +131,7 @@ export class Service implements NodeProgram {
   }
 
   /** Returns whether to shed a request, which frees capacity for the essential ones. */
-  #isLeftOut(key: string): boolean {
+  #shouldShed(key: string): boolean {
     const { optional, optionalUpTo, levels } = this.#config;
     const isOptional = optional?.includes(key) === true;
     switch (this.#degradation?.level ?? 'normal') {
@@ -150,30 +152,30 @@ export class Service implements NodeProgram {
   }
 
   /** Updates the degradation state, and emits the mark `level` if the level changes. */
-  #watch(tell: (degradation: Degradation) => void): void {
+  #updateDegradation(update: (degradation: Degradation) => void): void {
     const degradation = this.#degradation;
     if (degradation === null) return;
     const before = degradation.level;
-    tell(degradation);
+    update(degradation);
     if (degradation.level !== before) this.#env.mark('level', { to: degradation.level });
   }
 
   onQueueFull(from: NodeId, _message: Message, replyTo: number): void {
-    this.#env.reply(from, replyTo, refused('server'));
+    this.#env.reply(from, replyTo, createRejection('server'));
   }
 
   /** Runs one thread, which handles requests until the queue is empty. */
   *#thread(first: Job): Task {
     for (let job: Job | undefined = first; job !== undefined; job = this.#nextJob()) {
       const { request } = job;
-      const answer: Answer =
+      const response: TierResponse =
         request.type === 'Read'
           ? yield* this.#source.read(request.key, request.cause)
           : yield* this.#source.write(request);
-      this.#watch((degradation) => {
-        degradation.called(answer.status === 'ok');
+      this.#updateDegradation((degradation) => {
+        degradation.called(response.status === 'ok');
       });
-      this.#answer(job, answer);
+      this.#respond(job, response);
     }
   }
 
@@ -183,8 +185,8 @@ export class Service implements NodeProgram {
     return job;
   }
 
-  #answer({ from, replyTo }: Job, answer: Answer): void {
-    this.#monitor?.ended(this.#env.id, from, replyTo, answer);
-    this.#env.reply(from, replyTo, answer);
+  #respond({ from, replyTo }: Job, response: TierResponse): void {
+    this.#monitor?.ended(this.#env.id, from, replyTo, response);
+    this.#env.reply(from, replyTo, response);
   }
 }

@@ -17,30 +17,31 @@ export class TimeSeries {
   readonly #name: string;
   readonly #unit: Figure['unit'];
   readonly #stepUs: number;
-  readonly #of: 'sum' | 'most';
+  readonly #aggregation: 'sum' | 'most';
   readonly #nodes = new Map<NodeId, NodeSeries>();
 
-  constructor(name: string, unit: Figure['unit'], stepUs: number, of: 'sum' | 'most') {
+  constructor(name: string, unit: Figure['unit'], stepUs: number, aggregation: 'sum' | 'most') {
     this.#name = name;
     this.#unit = unit;
     this.#stepUs = stepUs;
-    this.#of = of;
+    this.#aggregation = aggregation;
   }
 
   /** A gauge must report every change, including decreases. */
   add(node: NodeId, nowUs: number, value: number): void {
-    let own = this.#nodes.get(node);
-    if (own === undefined) this.#nodes.set(node, (own = { points: [], level: 0 }));
+    let nodeSeries = this.#nodes.get(node);
+    if (nodeSeries === undefined) this.#nodes.set(node, (nodeSeries = { points: [], level: 0 }));
     const atUs = nowUs - (nowUs % this.#stepUs);
-    let step = own.points.at(-1);
+    let step = nodeSeries.points.at(-1);
     if (step?.[0] !== atUs) {
-      if (step !== undefined && step[0] + this.#stepUs < atUs) own.points.push(this.#close(own));
-      own.points.push((step = [atUs, nowUs > atUs ? own.level : 0]));
+      if (step !== undefined && step[0] + this.#stepUs < atUs)
+        nodeSeries.points.push(this.#close(nodeSeries));
+      nodeSeries.points.push((step = [atUs, nowUs > atUs ? nodeSeries.level : 0]));
     }
-    if (this.#of === 'sum') step[1] += value;
+    if (this.#aggregation === 'sum') step[1] += value;
     else {
       step[1] = Math.max(step[1], value);
-      own.level = value;
+      nodeSeries.level = value;
     }
   }
 
@@ -58,9 +59,9 @@ export class TimeSeries {
   }
 
   series(): FigureSeries {
-    const nodes = [...this.#nodes].map(([node, own]) => ({
+    const nodes = [...this.#nodes].map(([node, nodeSeries]) => ({
       node,
-      points: [...own.points, this.#close(own)],
+      points: [...nodeSeries.points, this.#close(nodeSeries)],
     }));
     return { name: this.#name, unit: this.#unit, nodes };
   }

@@ -1,5 +1,5 @@
 import { NOT_INTEGER, invalidExpireTime } from '../errors.ts';
-import { MAX_INTEGER, MIN_INTEGER, integerOf, smallIntegerOf } from '../integers.ts';
+import { MAX_INTEGER, MIN_INTEGER, parseInteger, parseSmallInteger } from '../integers.ts';
 import type { ErrorReply } from '../reply.ts';
 
 /** Unit of an expiry argument: seconds or milliseconds, relative to now or to the Unix epoch. */
@@ -21,32 +21,33 @@ export const timeUnits: ReadonlyMap<string, TimeUnit> = new Map([
  * deadline overflows 64 bits. Redis stores the exact value; a JavaScript number rounds values above
  * 2^53 (about 285,000 years from now) by up to half a second.
  */
-export function deadlineOf(
+export function parseDeadline(
   text: string,
   { seconds, absolute }: TimeUnit,
   nowMs: number,
-  verb: string,
+  commandName: string,
 ): number | ErrorReply {
-  const small = smallIntegerOf(text);
+  const small = parseSmallInteger(text);
   if (small !== null) return (seconds ? small * 1_000 : small) + (absolute ? 0 : nowMs);
-  const amount = integerOf(text);
+  const amount = parseInteger(text);
   if (amount === null) return NOT_INTEGER;
   const ms = seconds ? amount * 1_000n : amount;
   const atMs = absolute ? ms : ms + BigInt(nowMs);
-  if (ms < MIN_INTEGER || ms > MAX_INTEGER || atMs > MAX_INTEGER) return invalidExpireTime(verb);
+  if (ms < MIN_INTEGER || ms > MAX_INTEGER || atMs > MAX_INTEGER)
+    return invalidExpireTime(commandName);
   return Number(atMs);
 }
 
 /**
  * Like {@link parseDeadline}, but rejects values <= 0. Only an absolute time can be in the past.
  */
-export function deadlineAhead(
+export function parsePositiveDeadline(
   text: string,
   unit: TimeUnit,
   nowMs: number,
-  verb: string,
+  commandName: string,
 ): number | ErrorReply {
-  const amount = smallIntegerOf(text) ?? integerOf(text);
-  if (amount !== null && amount <= 0) return invalidExpireTime(verb);
-  return deadlineOf(text, unit, nowMs, verb);
+  const amount = parseSmallInteger(text) ?? parseInteger(text);
+  if (amount !== null && amount <= 0) return invalidExpireTime(commandName);
+  return parseDeadline(text, unit, nowMs, commandName);
 }

@@ -1,31 +1,31 @@
-import { deadlineOf } from './deadlines.ts';
+import { parseDeadline } from './deadlines.ts';
 import type { TimeUnit } from './deadlines.ts';
 import { MAX_INTEGER, integerReply } from '../integers.ts';
-import type { KeyAccess, Verb } from '../key-access.ts';
+import type { KeyAccess, CommandHandler } from '../key-access.ts';
 import { error } from '../reply.ts';
 import type { ErrorReply, Reply } from '../reply.ts';
 
 /** Commands that set, remove and report a key's TTL. */
-export const expiryVerbs: Readonly<Record<string, Verb>> = {
-  EXPIRE: expireIn({ seconds: true, absolute: false }, 'expire'),
-  PEXPIRE: expireIn({ seconds: false, absolute: false }, 'pexpire'),
-  EXPIREAT: expireIn({ seconds: true, absolute: true }, 'expireat'),
-  PEXPIREAT: expireIn({ seconds: false, absolute: true }, 'pexpireat'),
-  TTL: tellIn({ seconds: true, absolute: false }),
-  PTTL: tellIn({ seconds: false, absolute: false }),
-  EXPIRETIME: tellIn({ seconds: true, absolute: true }),
-  PEXPIRETIME: tellIn({ seconds: false, absolute: true }),
-  PERSIST: { arity: [1, 1], needsFile: true, run: persist },
+export const expiryCommands: Readonly<Record<string, CommandHandler>> = {
+  EXPIRE: createExpireCommand({ seconds: true, absolute: false }, 'expire'),
+  PEXPIRE: createExpireCommand({ seconds: false, absolute: false }, 'pexpire'),
+  EXPIREAT: createExpireCommand({ seconds: true, absolute: true }, 'expireat'),
+  PEXPIREAT: createExpireCommand({ seconds: false, absolute: true }, 'pexpireat'),
+  TTL: createTtlCommand({ seconds: true, absolute: false }),
+  PTTL: createTtlCommand({ seconds: false, absolute: false }),
+  EXPIRETIME: createTtlCommand({ seconds: true, absolute: true }),
+  PEXPIRETIME: createTtlCommand({ seconds: false, absolute: true }),
+  PERSIST: { arity: [1, 1], needsPersistence: true, run: persist },
 };
 
-function expireIn(unit: TimeUnit, verb: string): Verb {
+function createExpireCommand(unit: TimeUnit, commandName: string): CommandHandler {
   return {
     arity: [2, Infinity],
-    needsFile: true,
-    run: ([key, text, ...words], keys) => {
-      const conditions = conditionsOf(words);
+    needsPersistence: true,
+    run: ([key, text, ...args], keys) => {
+      const conditions = parseConditions(args);
       if ('error' in conditions) return conditions;
-      const deadlineMs = deadlineOf(text!, unit, keys.nowMs, verb);
+      const deadlineMs = parseDeadline(text!, unit, keys.nowMs, commandName);
       if (typeof deadlineMs !== 'number') return deadlineMs;
       const stored = keys.live(key!);
       if (stored === undefined || !isMet(conditions, deadlineMs, stored.deadlineMs)) return 0;
@@ -38,9 +38,9 @@ function expireIn(unit: TimeUnit, verb: string): Verb {
 }
 
 /** Parses NX, XX, GT and LT. Returns Redis' error for an unknown or conflicting option. */
-function conditionsOf(words: readonly string[]): ReadonlySet<string> | ErrorReply {
-  const names = new Set(words.map((word) => word.toUpperCase()));
-  const unknown = words.find((word) => !['NX', 'XX', 'GT', 'LT'].includes(word.toUpperCase()));
+function parseConditions(args: readonly string[]): ReadonlySet<string> | ErrorReply {
+  const names = new Set(args.map((arg) => arg.toUpperCase()));
+  const unknown = args.find((arg) => !['NX', 'XX', 'GT', 'LT'].includes(arg.toUpperCase()));
   if (unknown !== undefined) return error(`ERR Unsupported option ${unknown}`);
   if (names.has('NX') && names.size > 1)
     return error('ERR NX and XX, GT or LT options at the same time are not compatible');
@@ -58,10 +58,10 @@ function isMet(conditions: ReadonlySet<string>, nextMs: number, currentMs: numbe
 }
 
 /** Creates a TTL or EXPIRETIME command. Times in seconds are rounded to the nearest second. */
-function tellIn({ seconds, absolute }: TimeUnit): Verb {
+function createTtlCommand({ seconds, absolute }: TimeUnit): CommandHandler {
   return {
     arity: [1, 1],
-    needsFile: false,
+    needsPersistence: false,
     peeks: true,
     run: ([key], keys): Reply => {
       const stored = keys.live(key!);

@@ -1,19 +1,19 @@
 import { scan } from './cursor.ts';
-import { decimalSum } from '../decimals.ts';
-import { draw } from './drawing.ts';
+import { addDecimals } from '../decimals.ts';
+import { sample } from './sampling.ts';
 import { NOT_INTEGER, SYNTAX, WRONG_TYPE, wrongArity } from '../errors.ts';
-import { MAX_INTEGER, MIN_INTEGER, integerOf, integerReply } from '../integers.ts';
-import type { KeyAccess, Verb } from '../key-access.ts';
+import { MAX_INTEGER, MIN_INTEGER, parseInteger, integerReply } from '../integers.ts';
+import type { KeyAccess, CommandHandler } from '../key-access.ts';
 import { NIL, OK, error, isError } from '../reply.ts';
 import type { Reply } from '../reply.ts';
 import type { HashValue } from '../value.ts';
-import { grows, reads, writes } from './verb.ts';
+import { allocatingCommand, readCommand, writeCommand } from './define-command.ts';
 
 type Fields = HashValue['fields'];
 
-export const hashVerbs: Readonly<Record<string, Verb>> = {
-  HSET: grows(3, (args, keys) => hset('hset', args, keys), Infinity),
-  HMSET: grows(
+export const hashCommands: Readonly<Record<string, CommandHandler>> = {
+  HSET: allocatingCommand(3, (args, keys) => hset('hset', args, keys), Infinity),
+  HMSET: allocatingCommand(
     3,
     (args, keys) => {
       const reply = hset('hmset', args, keys);
@@ -21,83 +21,85 @@ export const hashVerbs: Readonly<Record<string, Verb>> = {
     },
     Infinity,
   ),
-  HSETNX: grows(3, ([key, field, value], keys) =>
-    onHash(keys, key!, (fields) => {
-      if (valueOf(fields, field!) !== undefined) return 0;
+  HSETNX: allocatingCommand(3, ([key, field, value], keys) =>
+    withHash(keys, key!, (fields) => {
+      if (getField(fields, field!) !== undefined) return 0;
       store(keys, key!, [...fields, [field!, value!]]);
       return 1;
     }),
   ),
-  HGET: reads(2, ([key, field], keys) =>
-    onHash(keys, key!, (fields) => valueOf(fields, field!) ?? NIL),
+  HGET: readCommand(2, ([key, field], keys) =>
+    withHash(keys, key!, (fields) => getField(fields, field!) ?? NIL),
   ),
-  HMGET: reads(
+  HMGET: readCommand(
     2,
     ([key, ...names], keys) =>
-      onHash(keys, key!, (fields) => names.map((name) => valueOf(fields, name) ?? NIL)),
+      withHash(keys, key!, (fields) => names.map((name) => getField(fields, name) ?? NIL)),
     Infinity,
   ),
-  HGETALL: reads(1, ([key], keys) => onHash(keys, key!, (fields) => fields.flat())),
-  HKEYS: reads(1, ([key], keys) => onHash(keys, key!, (fields) => fields.map(([name]) => name))),
-  HVALS: reads(1, ([key], keys) =>
-    onHash(keys, key!, (fields) => fields.map(([, value]) => value)),
+  HGETALL: readCommand(1, ([key], keys) => withHash(keys, key!, (fields) => fields.flat())),
+  HKEYS: readCommand(1, ([key], keys) =>
+    withHash(keys, key!, (fields) => fields.map(([name]) => name)),
   ),
-  HLEN: reads(1, ([key], keys) => onHash(keys, key!, ({ length }) => length)),
-  HEXISTS: reads(2, ([key, field], keys) =>
-    onHash(keys, key!, (fields) => (valueOf(fields, field!) === undefined ? 0 : 1)),
+  HVALS: readCommand(1, ([key], keys) =>
+    withHash(keys, key!, (fields) => fields.map(([, value]) => value)),
   ),
-  HSTRLEN: reads(2, ([key, field], keys) =>
-    onHash(keys, key!, (fields) => keys.lengthOf(valueOf(fields, field!) ?? '')),
+  HLEN: readCommand(1, ([key], keys) => withHash(keys, key!, ({ length }) => length)),
+  HEXISTS: readCommand(2, ([key, field], keys) =>
+    withHash(keys, key!, (fields) => (getField(fields, field!) === undefined ? 0 : 1)),
   ),
-  HDEL: writes(
+  HSTRLEN: readCommand(2, ([key, field], keys) =>
+    withHash(keys, key!, (fields) => keys.lengthOf(getField(fields, field!) ?? '')),
+  ),
+  HDEL: writeCommand(
     2,
     ([key, ...names], keys) =>
-      onHash(keys, key!, (fields) => {
+      withHash(keys, key!, (fields) => {
         const rest = fields.filter(([name]) => !names.includes(name));
         if (rest.length < fields.length) store(keys, key!, rest);
         return fields.length - rest.length;
       }),
     Infinity,
   ),
-  HINCRBY: grows(3, hincrby),
-  HINCRBYFLOAT: grows(3, hincrbyfloat),
-  HRANDFIELD: reads(1, hrandfield, Infinity),
-  HSCAN: reads(
+  HINCRBY: allocatingCommand(3, hincrby),
+  HINCRBYFLOAT: allocatingCommand(3, hincrbyfloat),
+  HRANDFIELD: readCommand(1, hrandfield, Infinity),
+  HSCAN: readCommand(
     2,
-    ([key, ...words], keys) =>
-      onHash(keys, key!, (fields) => {
+    ([key, ...scanArgs], keys) =>
+      withHash(keys, key!, (fields) => {
         const values = new Map(fields);
-        return scan(words, [...values.keys()], (name) => [name, values.get(name)!]);
+        return scan(scanArgs, [...values.keys()], (name) => [name, values.get(name)!]);
       }),
     Infinity,
   ),
 };
 
-function valueOf(fields: Fields, field: string): string | undefined {
+function getField(fields: Fields, field: string): string | undefined {
   return fields.find(([name]) => name === field)?.[1];
 }
 
 /** An existing field keeps its position. */
 function withField(fields: Fields, field: string, value: string): Fields {
-  const at = fields.findIndex(([name]) => name === field);
-  return at < 0 ? [...fields, [field, value]] : fields.with(at, [field, value]);
+  const i = fields.findIndex(([name]) => name === field);
+  return i < 0 ? [...fields, [field, value]] : fields.with(i, [field, value]);
 }
 
-function hset(verb: string, [key, ...pairs]: readonly string[], keys: KeyAccess): Reply {
-  if (pairs.length % 2 !== 0) return wrongArity(verb);
-  return onHash(keys, key!, (before) => {
+function hset(commandName: string, [key, ...pairs]: readonly string[], keys: KeyAccess): Reply {
+  if (pairs.length % 2 !== 0) return wrongArity(commandName);
+  return withHash(keys, key!, (before) => {
     const fields = new Map(before);
-    for (let at = 0; at < pairs.length; at += 2) fields.set(pairs[at]!, pairs[at + 1]!);
+    for (let i = 0; i < pairs.length; i += 2) fields.set(pairs[i]!, pairs[i + 1]!);
     store(keys, key!, [...fields]);
     return fields.size - before.length;
   });
 }
 
 function hincrby([key, field, text]: readonly string[], keys: KeyAccess): Reply {
-  const by = integerOf(text!);
+  const by = parseInteger(text!);
   if (by === null) return NOT_INTEGER;
-  return onHash(keys, key!, (fields) => {
-    const value = integerOf(valueOf(fields, field!) ?? '0');
+  return withHash(keys, key!, (fields) => {
+    const value = parseInteger(getField(fields, field!) ?? '0');
     if (value === null) return error('ERR hash value is not an integer');
     const next = value + by;
     if (next > MAX_INTEGER || next < MIN_INTEGER)
@@ -108,11 +110,11 @@ function hincrby([key, field, text]: readonly string[], keys: KeyAccess): Reply 
 }
 
 function hincrbyfloat([key, field, by]: readonly string[], keys: KeyAccess): Reply {
-  const size = decimalSum('0', by!);
+  const size = addDecimals('0', by!);
   if (size === null) return error('ERR value is not a valid float');
   if (size === undefined) return error('ERR value is NaN or Infinity');
-  return onHash(keys, key!, (fields) => {
-    const next = decimalSum(valueOf(fields, field!) ?? '0', by!);
+  return withHash(keys, key!, (fields) => {
+    const next = addDecimals(getField(fields, field!) ?? '0', by!);
     if (next === null) return error('ERR hash value is not a float');
     if (next === undefined) return error('ERR increment would produce NaN or Infinity');
     store(keys, key!, withField(fields, field!, next));
@@ -123,12 +125,12 @@ function hincrbyfloat([key, field, by]: readonly string[], keys: KeyAccess): Rep
 function hrandfield([key, count, ...options]: readonly string[], keys: KeyAccess): Reply {
   const withValues = options[0]?.toUpperCase() === 'WITHVALUES';
   if (options.length > 1 || (options.length === 1 && !withValues)) return SYNTAX;
-  return onHash(keys, key!, (fields) => {
+  return withHash(keys, key!, (fields) => {
     if (count === undefined)
-      return fields.length === 0 ? NIL : fields[keys.below(fields.length)]![0];
-    const drawn = draw(fields, count, keys);
-    if ('error' in drawn) return drawn;
-    return drawn.flatMap(([name, value]) => (withValues ? [name, value] : [name]));
+      return fields.length === 0 ? NIL : fields[keys.randomInt(fields.length)]![0];
+    const sampled = sample(fields, count, keys);
+    if ('error' in sampled) return sampled;
+    return sampled.flatMap(([name, value]) => (withValues ? [name, value] : [name]));
   });
 }
 
@@ -137,7 +139,7 @@ function store(keys: KeyAccess, key: string, fields: Fields): void {
 }
 
 /** Calls `then` with the fields of the hash. A missing key has no fields. */
-function onHash(keys: KeyAccess, key: string, then: (fields: Fields) => Reply): Reply {
+function withHash(keys: KeyAccess, key: string, then: (fields: Fields) => Reply): Reply {
   const value = keys.get(key);
   if (value === undefined) return then([]);
   return typeof value === 'object' && value.kind === 'hash' ? then(value.fields) : WRONG_TYPE;

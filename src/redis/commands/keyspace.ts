@@ -1,69 +1,69 @@
 import { scan } from './cursor.ts';
 import { SYNTAX } from '../errors.ts';
-import { globExpression } from '../glob.ts';
-import type { KeyAccess, Verb } from '../key-access.ts';
+import { compileGlob } from '../glob.ts';
+import type { KeyAccess, CommandHandler } from '../key-access.ts';
 import { NIL, OK, error } from '../reply.ts';
 import type { StoredValue, Value } from '../value.ts';
-import { reads, writes } from './verb.ts';
+import { readCommand, writeCommand } from './define-command.ts';
 
 /** Commands that apply to keys of any type or take no key. */
-export const keyspaceVerbs: Readonly<Record<string, Verb>> = {
-  PING: { arity: [0, 1], needsFile: true, run: ([text]) => text ?? { simple: 'PONG' } },
+export const keyspaceCommands: Readonly<Record<string, CommandHandler>> = {
+  PING: { arity: [0, 1], needsPersistence: true, run: ([text]) => text ?? { simple: 'PONG' } },
   TIME: {
     arity: [0, 0],
-    needsFile: false,
+    needsPersistence: false,
     run: (_, { nowMs }) => [String(Math.floor(nowMs / 1000)), String((nowMs % 1000) * 1000)],
   },
   EXISTS: {
     arity: [1, Infinity],
-    needsFile: false,
+    needsPersistence: false,
     peeks: true,
     run: (names, keys) => names.filter((key) => keys.get(key) !== undefined).length,
   },
-  DEL: { arity: [1, Infinity], needsFile: true, run: del },
+  DEL: { arity: [1, Infinity], needsPersistence: true, run: del },
   /** UNLINK differs from DEL only in when the memory is freed. */
-  UNLINK: { arity: [1, Infinity], needsFile: true, run: del },
-  FLUSHDB: { arity: [0, Infinity], needsFile: true, run: flushall },
-  DBSIZE: reads(0, (_, keys) => keys.names().length),
-  KEYS: reads(1, ([pattern], keys) => {
-    const expression = globExpression(pattern!);
+  UNLINK: { arity: [1, Infinity], needsPersistence: true, run: del },
+  FLUSHDB: { arity: [0, Infinity], needsPersistence: true, run: flushall },
+  DBSIZE: readCommand(0, (_, keys) => keys.names().length),
+  KEYS: readCommand(1, ([pattern], keys) => {
+    const expression = compileGlob(pattern!);
     return keys.names().filter((name) => expression.test(name));
   }),
-  SCAN: reads(
+  SCAN: readCommand(
     1,
-    (words, keys) =>
+    (args, keys) =>
       scan(
-        words,
+        args,
         keys.names(),
         (name) => [name],
         (name) => typeName(keys.get(name)),
       ),
     Infinity,
   ),
-  RANDOMKEY: reads(0, (_, keys) => {
+  RANDOMKEY: readCommand(0, (_, keys) => {
     const names = keys.names();
-    return names.length === 0 ? NIL : names[keys.below(names.length)]!;
+    return names.length === 0 ? NIL : names[keys.randomInt(names.length)]!;
   }),
-  TYPE: reads(1, ([key], keys) => ({ simple: typeName(keys.get(key!)) })),
-  TOUCH: reads(
+  TYPE: readCommand(1, ([key], keys) => ({ simple: typeName(keys.get(key!)) })),
+  TOUCH: readCommand(
     1,
     (names, keys) => names.filter((key) => keys.get(key) !== undefined).length,
     Infinity,
   ),
-  RENAME: writes(2, ([from, to], keys) => {
+  RENAME: writeCommand(2, ([from, to], keys) => {
     const stored = keys.live(from!);
     if (stored === undefined) return NO_SUCH_KEY;
     if (from !== to) rename(from!, to!, stored, keys);
     return OK;
   }),
-  RENAMENX: writes(2, ([from, to], keys) => {
+  RENAMENX: writeCommand(2, ([from, to], keys) => {
     const stored = keys.live(from!);
     if (stored === undefined) return NO_SUCH_KEY;
     if (keys.live(to!) !== undefined) return 0;
     rename(from!, to!, stored, keys);
     return 1;
   }),
-  FLUSHALL: { arity: [0, Infinity], needsFile: true, run: flushall },
+  FLUSHALL: { arity: [0, Infinity], needsPersistence: true, run: flushall },
 };
 
 const NO_SUCH_KEY = error('ERR no such key');
@@ -81,9 +81,9 @@ function typeName(value: Value | undefined): string {
 
 function del(names: readonly string[], keys: KeyAccess): number {
   return names.filter((key) => {
-    const isThere = keys.get(key) !== undefined;
-    if (isThere) keys.put(key, null);
-    return isThere;
+    const exists = keys.get(key) !== undefined;
+    if (exists) keys.put(key, null);
+    return exists;
   }).length;
 }
 

@@ -1,23 +1,23 @@
-import { integerOf, isInteger } from '../integers.ts';
+import { parseInteger, isInteger } from '../integers.ts';
 import { NOT_INTEGER, NOT_POSITIVE, SYNTAX, WRONG_TYPE } from '../errors.ts';
-import type { KeyAccess, Verb } from '../key-access.ts';
+import type { KeyAccess, CommandHandler } from '../key-access.ts';
 import { error, NIL, OK, type ErrorReply, type Reply } from '../reply.ts';
 import { listItems } from '../value.ts';
-import { grows, reads, writes } from './verb.ts';
+import { allocatingCommand, readCommand, writeCommand } from './define-command.ts';
 
 type Items = readonly string[];
 
-export const listVerbs: Readonly<Record<string, Verb>> = {
-  RPUSH: { arity: [2, Infinity], needsFile: true, grows: true, run: rpush },
+export const listCommands: Readonly<Record<string, CommandHandler>> = {
+  RPUSH: { arity: [2, Infinity], needsPersistence: true, grows: true, run: rpush },
   LPOP: {
     arity: [1, 2],
-    needsFile: true,
+    needsPersistence: true,
     run: (args, keys) =>
       pop(args, keys, (items, count) => [items.slice(0, count), items.slice(count)]),
   },
   RPOP: {
     arity: [1, 2],
-    needsFile: true,
+    needsPersistence: true,
     run: (args, keys) =>
       pop(args, keys, (items, count) => {
         const rest = Math.max(0, items.length - count);
@@ -26,62 +26,64 @@ export const listVerbs: Readonly<Record<string, Verb>> = {
   },
   LLEN: {
     arity: [1, 1],
-    needsFile: false,
-    run: ([key], keys) => onList(keys, key!, 0, ({ length }) => length),
+    needsPersistence: false,
+    run: ([key], keys) => withList(keys, key!, 0, ({ length }) => length),
   },
-  LINDEX: { arity: [2, 2], needsFile: false, run: lindex },
-  LRANGE: { arity: [3, 3], needsFile: false, run: lrange },
-  LREM: { arity: [3, 3], needsFile: true, run: lrem },
-  LPUSH: grows(2, (args, keys) => push(args, keys, 'LEFT'), Infinity),
-  LPUSHX: grows(
+  LINDEX: { arity: [2, 2], needsPersistence: false, run: lindex },
+  LRANGE: { arity: [3, 3], needsPersistence: false, run: lrange },
+  LREM: { arity: [3, 3], needsPersistence: true, run: lrem },
+  LPUSH: allocatingCommand(2, (args, keys) => push(args, keys, 'LEFT'), Infinity),
+  LPUSHX: allocatingCommand(
     2,
-    (args, keys) => onList(keys, args[0]!, 0, () => push(args, keys, 'LEFT')),
+    (args, keys) => withList(keys, args[0]!, 0, () => push(args, keys, 'LEFT')),
     Infinity,
   ),
-  RPUSHX: grows(
+  RPUSHX: allocatingCommand(
     2,
-    (args, keys) => onList(keys, args[0]!, 0, () => push(args, keys, 'RIGHT')),
+    (args, keys) => withList(keys, args[0]!, 0, () => push(args, keys, 'RIGHT')),
     Infinity,
   ),
-  LTRIM: writes(3, ([key, start, stop], keys) => {
+  LTRIM: writeCommand(3, ([key, start, stop], keys) => {
     if (!isInteger(start!) || !isInteger(stop!)) return NOT_INTEGER;
-    return onList(keys, key!, OK, (items) => {
+    return withList(keys, key!, OK, (items) => {
       const rest = slice(items, Number(start), Number(stop));
       if (rest.length < items.length) storeItems(keys, key!, rest);
       return OK;
     });
   }),
-  LSET: grows(3, ([key, text, element], keys) =>
-    onList(keys, key!, error('ERR no such key'), (items) => {
-      const index = integerOf(text!);
+  LSET: allocatingCommand(3, ([key, text, element], keys) =>
+    withList(keys, key!, error('ERR no such key'), (items) => {
+      const index = parseInteger(text!);
       if (index === null) return NOT_INTEGER;
-      const at = Number(index) + (index < 0n ? items.length : 0);
-      if (at < 0 || at >= items.length) return error('ERR index out of range');
-      storeItems(keys, key!, items.with(at, element!));
+      const i = Number(index) + (index < 0n ? items.length : 0);
+      if (i < 0 || i >= items.length) return error('ERR index out of range');
+      storeItems(keys, key!, items.with(i, element!));
       return OK;
     }),
   ),
-  LINSERT: grows(4, ([key, where, pivot, element], keys) => {
+  LINSERT: allocatingCommand(4, ([key, where, pivot, element], keys) => {
     const side = where!.toUpperCase();
     if (side !== 'BEFORE' && side !== 'AFTER') return SYNTAX;
-    return onList(keys, key!, 0, (items) => {
-      const at = items.indexOf(pivot!);
-      if (at < 0) return -1;
-      storeItems(keys, key!, items.toSpliced(at + (side === 'AFTER' ? 1 : 0), 0, element!));
+    return withList(keys, key!, 0, (items) => {
+      const i = items.indexOf(pivot!);
+      if (i < 0) return -1;
+      storeItems(keys, key!, items.toSpliced(i + (side === 'AFTER' ? 1 : 0), 0, element!));
       return items.length + 1;
     });
   }),
-  LPOS: reads(2, lpos, Infinity),
-  LMOVE: grows(4, ([source, target, from, to], keys) => {
-    const [out, into] = [sideOf(from!), sideOf(to!)];
+  LPOS: readCommand(2, lpos, Infinity),
+  LMOVE: allocatingCommand(4, ([source, target, from, to], keys) => {
+    const [out, into] = [parseSide(from!), parseSide(to!)];
     return out === null || into === null ? SYNTAX : move(keys, source!, target!, out, into);
   }),
-  RPOPLPUSH: grows(2, ([source, target], keys) => move(keys, source!, target!, 'RIGHT', 'LEFT')),
-  LMPOP: writes(3, lmpop, Infinity),
+  RPOPLPUSH: allocatingCommand(2, ([source, target], keys) =>
+    move(keys, source!, target!, 'RIGHT', 'LEFT'),
+  ),
+  LMPOP: writeCommand(3, lmpop, Infinity),
 };
 
 function rpush([key, ...added]: readonly string[], keys: KeyAccess): Reply {
-  const items = itemsOf(keys, key!);
+  const items = getItems(keys, key!);
   if (items === null) return WRONG_TYPE;
   keys.put(key!, { kind: 'list', items: [...items, ...added] });
   return items.length + added.length;
@@ -93,9 +95,9 @@ function pop(
   keys: KeyAccess,
   split: (items: Items, count: number) => readonly [taken: Items, rest: Items],
 ): Reply {
-  const count = text === undefined ? 1n : integerOf(text);
+  const count = text === undefined ? 1n : parseInteger(text);
   if (count === null || count < 0n) return NOT_POSITIVE;
-  return onList(keys, key!, NIL, (items) => {
+  return withList(keys, key!, NIL, (items) => {
     if (count === 0n) return [];
     const [taken, rest] = split(items, Number(count));
     storeItems(keys, key!, rest);
@@ -105,28 +107,28 @@ function pop(
 
 /** As in Redis, a missing key returns nil before the index is validated. */
 function lindex([key, text]: readonly string[], keys: KeyAccess): Reply {
-  return onList(keys, key!, NIL, (items) =>
+  return withList(keys, key!, NIL, (items) =>
     isInteger(text!) ? (items.at(Number(text)) ?? NIL) : NOT_INTEGER,
   );
 }
 
 function lrange([key, start, stop]: readonly string[], keys: KeyAccess): Reply {
   if (!isInteger(start!) || !isInteger(stop!)) return NOT_INTEGER;
-  return onList(keys, key!, [], (items) => slice(items, Number(start), Number(stop)));
+  return withList(keys, key!, [], (items) => slice(items, Number(start), Number(stop)));
 }
 
 /** Removes the first `count` matches: the last ones if `count` is negative, and all if it is 0. */
 function lrem([key, count, element]: readonly string[], keys: KeyAccess): Reply {
   if (!isInteger(count!)) return NOT_INTEGER;
-  const most = Number(count);
-  return onList(keys, key!, 0, (items) => {
-    const found = items.flatMap((item, at) => (item === element ? [at] : []));
-    const chosen = most === 0 ? found : most > 0 ? found.slice(0, most) : found.slice(most);
+  const limit = Number(count);
+  return withList(keys, key!, 0, (items) => {
+    const found = items.flatMap((item, i) => (item === element ? [i] : []));
+    const chosen = limit === 0 ? found : limit > 0 ? found.slice(0, limit) : found.slice(limit);
     if (chosen.length > 0)
       storeItems(
         keys,
         key!,
-        items.filter((_, at) => !chosen.includes(at)),
+        items.filter((_, i) => !chosen.includes(i)),
       );
     return chosen.length;
   });
@@ -143,32 +145,32 @@ function storeItems(keys: KeyAccess, key: string, items: Items): void {
   keys.put(key, items.length === 0 ? null : { kind: 'list', items });
 }
 
-function onList(
+function withList(
   keys: KeyAccess,
   key: string,
   missing: Reply,
   then: (items: Items) => Reply,
 ): Reply {
-  const items = itemsOf(keys, key);
+  const items = getItems(keys, key);
   if (items === null) return WRONG_TYPE;
   return items.length === 0 ? missing : then(items);
 }
 
 /** Returns an empty list for a missing key, and null for a key of another type. */
-function itemsOf(keys: KeyAccess, key: string): Items | null {
+function getItems(keys: KeyAccess, key: string): Items | null {
   const value = keys.get(key);
   return value === undefined ? [] : listItems(value);
 }
 
 type Side = 'LEFT' | 'RIGHT';
 
-function sideOf(word: string): Side | null {
-  const side = word.toUpperCase();
+function parseSide(token: string): Side | null {
+  const side = token.toUpperCase();
   return side === 'LEFT' || side === 'RIGHT' ? side : null;
 }
 
 function push([key, ...added]: readonly string[], keys: KeyAccess, side: Side): Reply {
-  const items = itemsOf(keys, key!);
+  const items = getItems(keys, key!);
   if (items === null) return WRONG_TYPE;
   storeItems(
     keys,
@@ -179,8 +181,8 @@ function push([key, ...added]: readonly string[], keys: KeyAccess, side: Side): 
 }
 
 function move(keys: KeyAccess, source: string, target: string, out: Side, into: Side): Reply {
-  return onList(keys, source, NIL, (items) => {
-    if (itemsOf(keys, target) === null) return WRONG_TYPE;
+  return withList(keys, source, NIL, (items) => {
+    if (getItems(keys, target) === null) return WRONG_TYPE;
     const item = items.at(out === 'LEFT' ? 0 : -1)!;
     storeItems(keys, source, out === 'LEFT' ? items.slice(1) : items.slice(0, -1));
     push([target, item], keys, into);
@@ -189,29 +191,29 @@ function move(keys: KeyAccess, source: string, target: string, out: Side, into: 
 }
 
 function lpos([key, element, ...options]: readonly string[], keys: KeyAccess): Reply {
-  const given = new Map<string, bigint>();
-  for (let at = 0; at < options.length; at += 2) {
-    const name = options[at]!.toUpperCase();
-    if (!['RANK', 'COUNT', 'MAXLEN'].includes(name) || options[at + 1] === undefined) return SYNTAX;
-    const value = integerOf(options[at + 1]!);
+  const parsed = new Map<string, bigint>();
+  for (let i = 0; i < options.length; i += 2) {
+    const name = options[i]!.toUpperCase();
+    if (!['RANK', 'COUNT', 'MAXLEN'].includes(name) || options[i + 1] === undefined) return SYNTAX;
+    const value = parseInteger(options[i + 1]!);
     if (name !== 'RANK' && (value === null || value < 0n))
       return error(`ERR ${name} can't be negative`);
     if (value === null) return NOT_INTEGER;
-    given.set(name, value);
+    parsed.set(name, value);
   }
-  const rank = Number(given.get('RANK') ?? 1);
+  const rank = Number(parsed.get('RANK') ?? 1);
   if (rank === 0)
     return error(
       "ERR RANK can't be zero: use 1 to start from the first match, 2 from the second ... or use negative to start from the end of the list",
     );
-  const count = given.get('COUNT');
-  const most = Number(given.get('MAXLEN') ?? 0) || Infinity;
-  return onList(keys, key!, count === undefined ? NIL : [], (items) => {
-    const places = items.flatMap((item, at) => (item === element ? [at] : []));
+  const count = parsed.get('COUNT');
+  const limit = Number(parsed.get('MAXLEN') ?? 0) || Infinity;
+  return withList(keys, key!, count === undefined ? NIL : [], (items) => {
+    const positions = items.flatMap((item, i) => (item === element ? [i] : []));
     const near =
       rank > 0
-        ? places.filter((at) => at < most)
-        : places.toReversed().filter((at) => items.length - at <= most);
+        ? positions.filter((i) => i < limit)
+        : positions.toReversed().filter((i) => items.length - i <= limit);
     const found = near.slice(Math.abs(rank) - 1);
     if (count === undefined) return found[0] ?? NIL;
     return count === 0n ? found : found.slice(0, Number(count));
@@ -219,16 +221,16 @@ function lpos([key, element, ...options]: readonly string[], keys: KeyAccess): R
 }
 
 /** `LMPOP numkeys key... LEFT|RIGHT [COUNT n]` pops from the first non-empty key. */
-function lmpop([text, ...words]: readonly string[], keys: KeyAccess): Reply {
-  const asked = firstOf(text!, words);
-  if ('error' in asked) return asked;
-  const side = sideOf(asked.side);
+function lmpop([text, ...tokens]: readonly string[], keys: KeyAccess): Reply {
+  const request = parseMultiPop(text!, tokens);
+  if ('error' in request) return request;
+  const side = parseSide(request.side);
   if (side === null) return SYNTAX;
-  for (const name of asked.names) {
-    const items = itemsOf(keys, name);
+  for (const name of request.names) {
+    const items = getItems(keys, name);
     if (items === null) return WRONG_TYPE;
     if (items.length === 0) continue;
-    const count = Math.min(asked.count, items.length);
+    const count = Math.min(request.count, items.length);
     const rest = side === 'LEFT' ? items.slice(count) : items.slice(0, items.length - count);
     storeItems(keys, name, rest);
     return [name, side === 'LEFT' ? items.slice(0, count) : items.slice(-count).toReversed()];
@@ -236,21 +238,24 @@ function lmpop([text, ...words]: readonly string[], keys: KeyAccess): Reply {
   return NIL;
 }
 
-interface Popping {
+interface MultiPopRequest {
   readonly names: readonly string[];
   readonly side: string;
   readonly count: number;
 }
 
 /** Parses the arguments of LMPOP and ZMPOP. */
-export function firstOf(text: string, words: readonly string[]): Popping | ErrorReply {
-  const numkeys = integerOf(text);
+export function parseMultiPop(
+  text: string,
+  tokens: readonly string[],
+): MultiPopRequest | ErrorReply {
+  const numkeys = parseInteger(text);
   if (numkeys === null || numkeys < 1n) return error('ERR numkeys should be greater than 0');
-  const rest = words.slice(Number(numkeys));
-  const [side, option, most = '1', ...more] = rest;
+  const rest = tokens.slice(Number(numkeys));
+  const [side, option, limit = '1', ...more] = rest;
   if (side === undefined || more.length > 0) return SYNTAX;
   if (option !== undefined && (option.toUpperCase() !== 'COUNT' || rest.length < 3)) return SYNTAX;
-  const count = integerOf(most);
+  const count = parseInteger(limit);
   if (count === null || count < 1n) return error('ERR count should be greater than 0');
-  return { names: words.slice(0, Number(numkeys)), side, count: Number(count) };
+  return { names: tokens.slice(0, Number(numkeys)), side, count: Number(count) };
 }

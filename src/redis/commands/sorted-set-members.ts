@@ -29,19 +29,19 @@ export function byRank([a, scoreOfA]: Members[number], [b, scoreOfB]: Members[nu
   return (scoreOfA === scoreOfB ? 0 : scoreOfA - scoreOfB) || compareBytes(a, b);
 }
 
-export function onSet(
+export function withSortedSet(
   keys: KeyAccess,
   key: string,
   missing: Reply,
   then: (members: Members) => Reply,
 ): Reply {
-  const members = membersOf(keys, key);
+  const members = getMembers(keys, key);
   if (members === null) return WRONG_TYPE;
   return members.length === 0 ? missing : then(members);
 }
 
 /** Returns an empty list for a missing key, and null for a key of another type. */
-export function membersOf(keys: KeyAccess, key: string): Members | null {
+export function getMembers(keys: KeyAccess, key: string): Members | null {
   const value = keys.get(key);
   if (value === undefined) return [];
   return typeof value === 'object' && value.kind === 'sorted-set' ? value.members : null;

@@ -1,17 +1,17 @@
 import { NOT_INTEGER, SYNTAX, WRONG_TYPE } from '../errors.ts';
-import { floatText, strtod } from '../floats.ts';
-import { integerOf, isInteger } from '../integers.ts';
-import type { KeyAccess, Verb } from '../key-access.ts';
+import { formatFloat, strtod } from '../floats.ts';
+import { parseInteger, isInteger } from '../integers.ts';
+import type { KeyAccess, CommandHandler } from '../key-access.ts';
 import { slice } from './lists.ts';
 import { error } from '../reply.ts';
 import type { ErrorReply, Reply } from '../reply.ts';
-import { byRank, membersOf, onSet, storeMembers } from './sorted-set-members.ts';
+import { byRank, getMembers, withSortedSet, storeMembers } from './sorted-set-members.ts';
 import type { Members } from './sorted-set-members.ts';
 import { compareBytes } from '../../util/utf8.ts';
-import { grows, reads, writes } from './verb.ts';
+import { allocatingCommand, readCommand, writeCommand } from './define-command.ts';
 
 /** Selects members of a sorted set, in order. */
-type Choose = (members: Members) => Members;
+type Selector = (members: Members) => Members;
 type By = 'RANK' | 'BYSCORE' | 'BYLEX';
 
 interface Options {
@@ -24,30 +24,46 @@ interface Options {
 const PLAIN: Options = { by: 'RANK', isReversed: false, withScores: false, limit: null };
 
 /** Commands that read or remove ranges of a sorted set. */
-export const sortedSetRangeVerbs: Readonly<Record<string, Verb>> = {
-  ZRANGE: reads(3, (args, keys) => range(args, keys, PLAIN, ['BYSCORE', 'BYLEX', 'REV']), Infinity),
-  ZREVRANGE: reads(3, (args, keys) => range(args, keys, { ...PLAIN, isReversed: true }), Infinity),
-  ZRANGEBYSCORE: reads(3, (args, keys) => range(args, keys, { ...PLAIN, by: 'BYSCORE' }), Infinity),
-  ZREVRANGEBYSCORE: reads(
+export const sortedSetRangeCommands: Readonly<Record<string, CommandHandler>> = {
+  ZRANGE: readCommand(
+    3,
+    (args, keys) => range(args, keys, PLAIN, ['BYSCORE', 'BYLEX', 'REV']),
+    Infinity,
+  ),
+  ZREVRANGE: readCommand(
+    3,
+    (args, keys) => range(args, keys, { ...PLAIN, isReversed: true }),
+    Infinity,
+  ),
+  ZRANGEBYSCORE: readCommand(
+    3,
+    (args, keys) => range(args, keys, { ...PLAIN, by: 'BYSCORE' }),
+    Infinity,
+  ),
+  ZREVRANGEBYSCORE: readCommand(
     3,
     (args, keys) => range(args, keys, { ...PLAIN, by: 'BYSCORE', isReversed: true }),
     Infinity,
   ),
-  ZRANGEBYLEX: reads(3, (args, keys) => range(args, keys, { ...PLAIN, by: 'BYLEX' }), Infinity),
-  ZREVRANGEBYLEX: reads(
+  ZRANGEBYLEX: readCommand(
+    3,
+    (args, keys) => range(args, keys, { ...PLAIN, by: 'BYLEX' }),
+    Infinity,
+  ),
+  ZREVRANGEBYLEX: readCommand(
     3,
     (args, keys) => range(args, keys, { ...PLAIN, by: 'BYLEX', isReversed: true }),
     Infinity,
   ),
-  ZRANGESTORE: grows(
+  ZRANGESTORE: allocatingCommand(
     4,
-    ([target, key, from, to, ...words], keys) => {
-      const options = optionsOf(words, PLAIN, ['BYSCORE', 'BYLEX', 'REV']);
+    ([target, key, from, to, ...tokens], keys) => {
+      const options = parseRangeOptions(tokens, PLAIN, ['BYSCORE', 'BYLEX', 'REV']);
       if ('error' in options) return options;
       if (options.withScores) return SYNTAX;
-      const choose = chooser(from!, to!, options);
+      const choose = createSelector(from!, to!, options);
       if (typeof choose !== 'function') return choose;
-      const source = membersOf(keys, key!);
+      const source = getMembers(keys, key!);
       if (source === null) return WRONG_TYPE;
       const members = choose(source).toSorted(byRank);
       if (members.length > 0) keys.store(target!, { kind: 'sorted-set', members }, null);
@@ -56,43 +72,47 @@ export const sortedSetRangeVerbs: Readonly<Record<string, Verb>> = {
     },
     Infinity,
   ),
-  ZCOUNT: counting('BYSCORE'),
-  ZLEXCOUNT: counting('BYLEX'),
-  ZREMRANGEBYRANK: removing('RANK'),
-  ZREMRANGEBYSCORE: removing('BYSCORE'),
-  ZREMRANGEBYLEX: removing('BYLEX'),
+  ZCOUNT: createCountCommand('BYSCORE'),
+  ZLEXCOUNT: createCountCommand('BYLEX'),
+  ZREMRANGEBYRANK: createRemoveCommand('RANK'),
+  ZREMRANGEBYSCORE: createRemoveCommand('BYSCORE'),
+  ZREMRANGEBYLEX: createRemoveCommand('BYLEX'),
 };
 
 function range(
-  [key, from, to, ...words]: readonly string[],
+  [key, from, to, ...tokens]: readonly string[],
   keys: KeyAccess,
   fixed: Options,
   more: readonly string[] = [],
 ): Reply {
-  const options = optionsOf(words, fixed, more);
+  const options = parseRangeOptions(tokens, fixed, more);
   if ('error' in options) return options;
-  const choose = chooser(from!, to!, options);
+  const choose = createSelector(from!, to!, options);
   if (typeof choose !== 'function') return choose;
-  return onSet(keys, key!, [], (members) => told(choose(members), options.withScores));
+  return withSortedSet(keys, key!, [], (members) =>
+    formatMembers(choose(members), options.withScores),
+  );
 }
 
-export function told(members: Members, withScores: boolean): Reply {
-  return members.flatMap(([member, score]) => (withScores ? [member, floatText(score)] : [member]));
+export function formatMembers(members: Members, withScores: boolean): Reply {
+  return members.flatMap(([member, score]) =>
+    withScores ? [member, formatFloat(score)] : [member],
+  );
 }
 
-function counting(by: By): Verb {
-  return reads(3, ([key, from, to], keys) => {
-    const choose = chooser(from!, to!, { ...PLAIN, by });
+function createCountCommand(by: By): CommandHandler {
+  return readCommand(3, ([key, from, to], keys) => {
+    const choose = createSelector(from!, to!, { ...PLAIN, by });
     if (typeof choose !== 'function') return choose;
-    return onSet(keys, key!, 0, (members) => choose(members).length);
+    return withSortedSet(keys, key!, 0, (members) => choose(members).length);
   });
 }
 
-function removing(by: By): Verb {
-  return writes(3, ([key, from, to], keys) => {
-    const choose = chooser(from!, to!, { ...PLAIN, by });
+function createRemoveCommand(by: By): CommandHandler {
+  return writeCommand(3, ([key, from, to], keys) => {
+    const choose = createSelector(from!, to!, { ...PLAIN, by });
     if (typeof choose !== 'function') return choose;
-    return onSet(keys, key!, 0, (members) => {
+    return withSortedSet(keys, key!, 0, (members) => {
       const gone = new Set(choose(members));
       if (gone.size > 0)
         storeMembers(
@@ -106,23 +126,23 @@ function removing(by: By): Verb {
   });
 }
 
-function optionsOf(
-  words: readonly string[],
+function parseRangeOptions(
+  tokens: readonly string[],
   fixed: Options,
   more: readonly string[],
 ): Options | ErrorReply {
   let options = fixed;
-  for (let at = 0; at < words.length; at += 1) {
-    const word = words[at]!.toUpperCase();
-    if (word === 'WITHSCORES') options = { ...options, withScores: true };
-    else if (word === 'LIMIT' && at + 2 < words.length) {
-      const [offset, count] = [integerOf(words[at + 1]!), integerOf(words[at + 2]!)];
+  for (let i = 0; i < tokens.length; i += 1) {
+    const token = tokens[i]!.toUpperCase();
+    if (token === 'WITHSCORES') options = { ...options, withScores: true };
+    else if (token === 'LIMIT' && i + 2 < tokens.length) {
+      const [offset, count] = [parseInteger(tokens[i + 1]!), parseInteger(tokens[i + 2]!)];
       if (offset === null || count === null) return NOT_INTEGER;
       options = { ...options, limit: [Number(offset), Number(count)] };
-      at += 2;
-    } else if (!more.includes(word)) return SYNTAX;
-    else if (word === 'REV') options = { ...options, isReversed: true };
-    else options = { ...options, by: word as By };
+      i += 2;
+    } else if (!more.includes(token)) return SYNTAX;
+    else if (token === 'REV') options = { ...options, isReversed: true };
+    else options = { ...options, by: token as By };
   }
   if (options.limit !== null && options.by === 'RANK')
     return error(
@@ -134,18 +154,18 @@ function optionsOf(
 }
 
 /** A reversed range lists its upper bound first. */
-function chooser(
+function createSelector(
   from: string,
   to: string,
   { by, isReversed, limit }: Options,
-): Choose | ErrorReply {
+): Selector | ErrorReply {
   if (by === 'RANK') {
     if (!isInteger(from) || !isInteger(to)) return NOT_INTEGER;
     return (members) =>
       slice(isReversed ? members.toReversed() : members, Number(from), Number(to));
   }
-  const [least, greatest] = isReversed ? [to, from] : [from, to];
-  const fits = by === 'BYSCORE' ? byScore(least, greatest) : byWord(least, greatest);
+  const [min, max] = isReversed ? [to, from] : [from, to];
+  const fits = by === 'BYSCORE' ? createScoreFilter(min, max) : createLexFilter(min, max);
   if (typeof fits !== 'function') return fits;
   return (members) => {
     const found = members.filter(fits);
@@ -157,34 +177,35 @@ function chooser(
   };
 }
 
-type Fits = (member: Members[number]) => boolean;
+type MemberFilter = (member: Members[number]) => boolean;
 
-function byScore(least: string, greatest: string): Fits | ErrorReply {
-  const [low, high] = [boundOf(least), boundOf(greatest)];
+function createScoreFilter(min: string, max: string): MemberFilter | ErrorReply {
+  const [low, high] = [parseScoreBound(min), parseScoreBound(max)];
   if (low === null || high === null) return error('ERR min or max is not a float');
   return ([, score]) =>
     (low.isOpen ? score > low.score : score >= low.score) &&
     (high.isOpen ? score < high.score : score <= high.score);
 }
 
-function boundOf(text: string): { readonly score: number; readonly isOpen: boolean } | null {
+function parseScoreBound(
+  text: string,
+): { readonly score: number; readonly isOpen: boolean } | null {
   const isOpen = text.startsWith('(');
   const score = strtod(isOpen ? text.slice(1) : text);
   return score === null || Number.isNaN(score) ? null : { score, isOpen };
 }
 
-function byWord(least: string, greatest: string): Fits | ErrorReply {
-  if (![least, greatest].every((text) => /^(?:[-+]$|[[(])/.test(text)))
+function createLexFilter(min: string, max: string): MemberFilter | ErrorReply {
+  if (![min, max].every((text) => /^(?:[-+]$|[[(])/.test(text)))
     return error('ERR min or max not valid string range item');
-  const compare = (word: string, bound: string): number => {
+  const compare = (token: string, bound: string): number => {
     if (bound === '-') return 1;
-    return bound === '+' ? -1 : compareBytes(word, bound.slice(1));
+    return bound === '+' ? -1 : compareBytes(token, bound.slice(1));
   };
   return ([member]) => {
-    const [low, high] = [compare(member, least), compare(member, greatest)];
+    const [low, high] = [compare(member, min), compare(member, max)];
     return (
-      (least.startsWith('[') ? low >= 0 : low > 0) &&
-      (greatest.startsWith('[') ? high <= 0 : high < 0)
+      (min.startsWith('[') ? low >= 0 : low > 0) && (max.startsWith('[') ? high <= 0 : high < 0)
     );
   };
 }

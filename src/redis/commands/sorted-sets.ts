@@ -1,72 +1,78 @@
-import { floatText, strtod } from '../floats.ts';
-import type { KeyAccess, Verb } from '../key-access.ts';
+import { formatFloat, strtod } from '../floats.ts';
+import type { KeyAccess, CommandHandler } from '../key-access.ts';
 import { error, NIL, type ErrorReply, type Reply } from '../reply.ts';
-import { byRank, membersOf, onSet, storeMembers, type Members } from './sorted-set-members.ts';
+import {
+  byRank,
+  getMembers,
+  withSortedSet,
+  storeMembers,
+  type Members,
+} from './sorted-set-members.ts';
 import { zadd } from './zadd.ts';
 import { scan } from './cursor.ts';
-import { draw } from './drawing.ts';
+import { sample } from './sampling.ts';
 import { NOT_POSITIVE, SYNTAX, WRONG_TYPE } from '../errors.ts';
-import { integerOf } from '../integers.ts';
-import { firstOf } from './lists.ts';
-import { told } from './sorted-set-ranges.ts';
-import { grows, reads, writes } from './verb.ts';
+import { parseInteger } from '../integers.ts';
+import { parseMultiPop } from './lists.ts';
+import { formatMembers } from './sorted-set-ranges.ts';
+import { allocatingCommand, readCommand, writeCommand } from './define-command.ts';
 
 /** Sorted set commands other than the range commands. */
-export const sortedSetVerbs: Readonly<Record<string, Verb>> = {
-  ZADD: { arity: [3, Infinity], needsFile: true, grows: true, run: zadd },
-  ZREM: { arity: [2, Infinity], needsFile: true, run: zrem },
+export const sortedSetCommands: Readonly<Record<string, CommandHandler>> = {
+  ZADD: { arity: [3, Infinity], needsPersistence: true, grows: true, run: zadd },
+  ZREM: { arity: [2, Infinity], needsPersistence: true, run: zrem },
   ZCARD: {
     arity: [1, 1],
-    needsFile: false,
-    run: ([key], keys) => onSet(keys, key!, 0, ({ length }) => length),
+    needsPersistence: false,
+    run: ([key], keys) => withSortedSet(keys, key!, 0, ({ length }) => length),
   },
-  ZSCORE: { arity: [2, 2], needsFile: false, run: zscore },
+  ZSCORE: { arity: [2, 2], needsPersistence: false, run: zscore },
   ZINCRBY: {
     arity: [3, 3],
-    needsFile: true,
+    needsPersistence: true,
     grows: true,
     run: ([key, ...pair], keys) => zadd([key!, 'INCR', ...pair], keys),
   },
-  ZRANK: reads(2, ([key, member], keys) => rank(keys, key!, member!, false)),
-  ZREVRANK: reads(2, ([key, member], keys) => rank(keys, key!, member!, true)),
-  ZMSCORE: reads(
+  ZRANK: readCommand(2, ([key, member], keys) => rank(keys, key!, member!, false)),
+  ZREVRANK: readCommand(2, ([key, member], keys) => rank(keys, key!, member!, true)),
+  ZMSCORE: readCommand(
     2,
     ([key, ...names], keys) =>
-      onSet(
+      withSortedSet(
         keys,
         key!,
         names.map(() => NIL),
         (members) => {
           const scores = new Map(members);
-          return names.map((name) => (scores.has(name) ? floatText(scores.get(name)!) : NIL));
+          return names.map((name) => (scores.has(name) ? formatFloat(scores.get(name)!) : NIL));
         },
       ),
     Infinity,
   ),
-  ZPOPMIN: writes(1, (args, keys) => zpop(args, keys, 'MIN'), Infinity),
-  ZPOPMAX: writes(1, (args, keys) => zpop(args, keys, 'MAX'), Infinity),
-  ZMPOP: writes(3, zmpop, Infinity),
-  ZRANDMEMBER: reads(1, zrandmember, Infinity),
-  ZSCAN: reads(
+  ZPOPMIN: writeCommand(1, (args, keys) => zpop(args, keys, 'MIN'), Infinity),
+  ZPOPMAX: writeCommand(1, (args, keys) => zpop(args, keys, 'MAX'), Infinity),
+  ZMPOP: writeCommand(3, zmpop, Infinity),
+  ZRANDMEMBER: readCommand(1, zrandmember, Infinity),
+  ZSCAN: readCommand(
     2,
-    ([key, ...words], keys) => {
-      const members = membersOf(keys, key!);
+    ([key, ...tokens], keys) => {
+      const members = getMembers(keys, key!);
       if (members === null) return WRONG_TYPE;
       const scores = new Map(members);
-      return scan(words, [...scores.keys()], (name) => [name, floatText(scores.get(name)!)]);
+      return scan(tokens, [...scores.keys()], (name) => [name, formatFloat(scores.get(name)!)]);
     },
     Infinity,
   ),
-  ZUNION: joined('UNION'),
-  ZINTER: joined('INTER'),
-  ZDIFF: joined('DIFF'),
-  ZUNIONSTORE: storing('UNION'),
-  ZINTERSTORE: storing('INTER'),
-  ZDIFFSTORE: storing('DIFF'),
+  ZUNION: createSetOperation('UNION'),
+  ZINTER: createSetOperation('INTER'),
+  ZDIFF: createSetOperation('DIFF'),
+  ZUNIONSTORE: createStoreOperation('UNION'),
+  ZINTERSTORE: createStoreOperation('INTER'),
+  ZDIFFSTORE: createStoreOperation('DIFF'),
 };
 
 function zrem([key, ...members]: readonly string[], keys: KeyAccess): Reply {
-  return onSet(keys, key!, 0, (before) => {
+  return withSortedSet(keys, key!, 0, (before) => {
     const rest = before.filter(([member]) => !members.includes(member));
     storeMembers(keys, key!, rest, before);
     return before.length - rest.length;
@@ -74,17 +80,17 @@ function zrem([key, ...members]: readonly string[], keys: KeyAccess): Reply {
 }
 
 function zscore([key, member]: readonly string[], keys: KeyAccess): Reply {
-  return onSet(keys, key!, NIL, (members) => {
+  return withSortedSet(keys, key!, NIL, (members) => {
     const score = new Map(members).get(member!);
-    return score === undefined ? NIL : floatText(score);
+    return score === undefined ? NIL : formatFloat(score);
   });
 }
 
 function rank(keys: KeyAccess, key: string, member: string, isReversed: boolean): Reply {
-  return onSet(keys, key, NIL, (members) => {
-    const at = members.findIndex(([name]) => name === member);
-    if (at < 0) return NIL;
-    return isReversed ? members.length - 1 - at : at;
+  return withSortedSet(keys, key, NIL, (members) => {
+    const i = members.findIndex(([name]) => name === member);
+    if (i < 0) return NIL;
+    return isReversed ? members.length - 1 - i : i;
   });
 }
 
@@ -100,25 +106,25 @@ function take(keys: KeyAccess, key: string, members: Members, count: number, end
 
 function zpop([key, text, ...more]: readonly string[], keys: KeyAccess, end: End): Reply {
   if (more.length > 0) return SYNTAX;
-  const count = text === undefined ? 1n : integerOf(text);
+  const count = text === undefined ? 1n : parseInteger(text);
   if (count === null || count < 0n) return NOT_POSITIVE;
-  return onSet(keys, key!, [], (members) =>
-    told(take(keys, key!, members, Number(count), end), true),
+  return withSortedSet(keys, key!, [], (members) =>
+    formatMembers(take(keys, key!, members, Number(count), end), true),
   );
 }
 
 /** `ZMPOP numkeys key... MIN|MAX [COUNT n]` pops from the first non-empty key. */
-function zmpop([text, ...words]: readonly string[], keys: KeyAccess): Reply {
-  const asked = firstOf(text!, words);
-  if ('error' in asked) return asked;
-  const end = asked.side.toUpperCase();
+function zmpop([text, ...tokens]: readonly string[], keys: KeyAccess): Reply {
+  const request = parseMultiPop(text!, tokens);
+  if ('error' in request) return request;
+  const end = request.side.toUpperCase();
   if (end !== 'MIN' && end !== 'MAX') return SYNTAX;
-  for (const name of asked.names) {
-    const members = membersOf(keys, name);
+  for (const name of request.names) {
+    const members = getMembers(keys, name);
     if (members === null) return WRONG_TYPE;
     if (members.length === 0) continue;
-    const taken = take(keys, name, members, asked.count, end);
-    return [name, taken.map(([member, score]) => [member, floatText(score)])];
+    const taken = take(keys, name, members, request.count, end);
+    return [name, taken.map(([member, score]) => [member, formatFloat(score)])];
   }
   return NIL;
 }
@@ -126,36 +132,36 @@ function zmpop([text, ...words]: readonly string[], keys: KeyAccess): Reply {
 function zrandmember([key, count, ...options]: readonly string[], keys: KeyAccess): Reply {
   const withScores = options[0]?.toUpperCase() === 'WITHSCORES';
   if (options.length > 1 || (options.length === 1 && !withScores)) return SYNTAX;
-  return onSet(keys, key!, count === undefined ? NIL : [], (members) => {
-    if (count === undefined) return members[keys.below(members.length)]![0];
-    const drawn = draw(members, count, keys);
-    return 'error' in drawn ? drawn : told(drawn, withScores);
+  return withSortedSet(keys, key!, count === undefined ? NIL : [], (members) => {
+    if (count === undefined) return members[keys.randomInt(members.length)]![0];
+    const sampled = sample(members, count, keys);
+    return 'error' in sampled ? sampled : formatMembers(sampled, withScores);
   });
 }
 
-type Way = 'UNION' | 'INTER' | 'DIFF';
+type SetOperation = 'UNION' | 'INTER' | 'DIFF';
 
-interface Joining {
+interface JoinResult {
   readonly members: Members;
   readonly withScores: boolean;
 }
 
-function joined(way: Way): Verb {
-  return reads(
+function createSetOperation(operation: SetOperation): CommandHandler {
+  return readCommand(
     2,
-    (words, keys) => {
-      const result = join(way, words, keys);
-      return 'error' in result ? result : told(result.members, result.withScores);
+    (tokens, keys) => {
+      const result = join(operation, tokens, keys);
+      return 'error' in result ? result : formatMembers(result.members, result.withScores);
     },
     Infinity,
   );
 }
 
-function storing(way: Way): Verb {
-  return grows(
+function createStoreOperation(operation: SetOperation): CommandHandler {
+  return allocatingCommand(
     3,
-    ([target, ...words], keys) => {
-      const result = join(way, words, keys);
+    ([target, ...tokens], keys) => {
+      const result = join(operation, tokens, keys);
       if ('error' in result) return result;
       if (result.withScores) return SYNTAX;
       const { members } = result;
@@ -175,61 +181,61 @@ const AGGREGATES: Readonly<Record<string, (a: number, b: number) => number>> = {
 };
 
 function join(
-  way: Way,
-  [text, ...words]: readonly string[],
+  operation: SetOperation,
+  [text, ...tokens]: readonly string[],
   keys: KeyAccess,
-): Joining | ErrorReply {
-  const count = integerOf(text!);
+): JoinResult | ErrorReply {
+  const count = parseInteger(text!);
   if (count === null) return error('ERR value is not an integer or out of range');
   if (count < 1n)
-    return error(`ERR at least 1 input key is needed for 'z${way.toLowerCase()}' command`);
-  if (count > words.length) return SYNTAX;
-  const names = words.slice(0, Number(count));
-  const found = names.map((name) => scoresOf(keys, name));
+    return error(`ERR at least 1 input key is needed for 'z${operation.toLowerCase()}' command`);
+  if (count > tokens.length) return SYNTAX;
+  const names = tokens.slice(0, Number(count));
+  const found = names.map((name) => getScores(keys, name));
   if (found.includes(null)) return WRONG_TYPE;
   let weights = names.map(() => 1);
   let aggregate = AGGREGATES['SUM']!;
   let withScores = false;
-  const rest = words.slice(names.length);
-  for (let at = 0; at < rest.length; at += 1) {
-    const word = rest[at]!.toUpperCase();
-    const chosen = AGGREGATES[rest[at + 1]?.toUpperCase() ?? ''];
-    if (word === 'WITHSCORES') withScores = true;
-    else if (word === 'AGGREGATE' && way !== 'DIFF' && chosen !== undefined) {
+  const rest = tokens.slice(names.length);
+  for (let i = 0; i < rest.length; i += 1) {
+    const token = rest[i]!.toUpperCase();
+    const chosen = AGGREGATES[rest[i + 1]?.toUpperCase() ?? ''];
+    if (token === 'WITHSCORES') withScores = true;
+    else if (token === 'AGGREGATE' && operation !== 'DIFF' && chosen !== undefined) {
       aggregate = chosen;
-      at += 1;
-    } else if (word === 'WEIGHTS' && way !== 'DIFF' && at + names.length < rest.length) {
-      weights = rest.slice(at + 1, at + 1 + names.length).map((weight) => strtod(weight) ?? NaN);
+      i += 1;
+    } else if (token === 'WEIGHTS' && operation !== 'DIFF' && i + names.length < rest.length) {
+      weights = rest.slice(i + 1, i + 1 + names.length).map((weight) => strtod(weight) ?? NaN);
       if (weights.some(Number.isNaN)) return error('ERR weight value is not a float');
-      at += names.length;
+      i += names.length;
     } else return SYNTAX;
   }
-  const sets = (found as readonly Scores[]).map((scores, at) => weighted(scores, weights[at]!));
-  return { members: joinAll(way, sets, aggregate), withScores };
+  const sets = (found as readonly Scores[]).map((scores, i) => applyWeight(scores, weights[i]!));
+  return { members: joinAll(operation, sets, aggregate), withScores };
 }
 
 type Scores = ReadonlyMap<string, number>;
 
 function joinAll(
-  way: Way,
+  operation: SetOperation,
   [first, ...others]: readonly Scores[],
   aggregate: (a: number, b: number) => number,
 ): Members {
   const result = new Map(first);
   for (const scores of others) {
-    if (way === 'UNION')
+    if (operation === 'UNION')
       for (const [member, score] of scores)
         result.set(member, result.has(member) ? aggregate(result.get(member)!, score) : score);
     else
       for (const [member, score] of result)
-        if (scores.has(member) !== (way === 'INTER')) result.delete(member);
-        else if (way === 'INTER') result.set(member, aggregate(score, scores.get(member)!));
+        if (scores.has(member) !== (operation === 'INTER')) result.delete(member);
+        else if (operation === 'INTER') result.set(member, aggregate(score, scores.get(member)!));
   }
   return [...result].sort(byRank);
 }
 
 /** The members of a plain set have score 1. */
-function scoresOf(keys: KeyAccess, key: string): Scores | null {
+function getScores(keys: KeyAccess, key: string): Scores | null {
   const value = keys.get(key);
   if (value === undefined) return new Map();
   if (typeof value === 'string') return null;
@@ -237,7 +243,7 @@ function scoresOf(keys: KeyAccess, key: string): Scores | null {
   return value.kind === 'sorted-set' ? new Map(value.members) : null;
 }
 
-function weighted(scores: Scores, weight: number): Scores {
+function applyWeight(scores: Scores, weight: number): Scores {
   return weight === 1
     ? scores
     : new Map([...scores].map(([member, score]) => [member, score * weight || 0]));

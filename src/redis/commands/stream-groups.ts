@@ -1,6 +1,6 @@
 import { NOT_INTEGER, SYNTAX, WRONG_TYPE, notModelled, wrongArity } from '../errors.ts';
-import { integerOf } from '../integers.ts';
-import type { KeyAccess, Verb } from '../key-access.ts';
+import { parseInteger } from '../integers.ts';
+import type { KeyAccess, CommandHandler } from '../key-access.ts';
 import { NIL, OK, error } from '../reply.ts';
 import type { ErrorReply, Reply } from '../reply.ts';
 import {
@@ -8,30 +8,30 @@ import {
   INVALID_ID,
   LAST,
   between,
-  boundOf,
+  parseIdBound,
   compareIds,
-  countOf,
+  parseCount,
   entryReply,
-  idOf,
-  idText,
-  placeOf,
+  parseStreamId,
+  formatStreamId,
+  lowerBound,
 } from './stream-ids.ts';
-import { lagOf } from './stream-lag.ts';
-import { EMPTY_STREAM, streamOf } from './streams.ts';
+import { computeLag } from './stream-lag.ts';
+import { EMPTY_STREAM, getStream } from './streams.ts';
 import type { PendingEntry, StreamGroup, StreamId, StreamValue } from '../value.ts';
-import { reads, writes } from './verb.ts';
+import { readCommand, writeCommand } from './define-command.ts';
 
 /** Consumer group commands, which track and transfer the ownership of pending entries. */
-export const streamGroupVerbs: Readonly<Record<string, Verb>> = {
-  XGROUP: writes(1, xgroup, Infinity),
-  XACK: writes(3, xack, Infinity),
-  XPENDING: reads(2, xpending, Infinity),
-  XCLAIM: writes(5, xclaim, Infinity),
-  XAUTOCLAIM: writes(5, xautoclaim, Infinity),
-  XINFO: reads(1, xinfo, Infinity),
+export const streamGroupCommands: Readonly<Record<string, CommandHandler>> = {
+  XGROUP: writeCommand(1, xgroup, Infinity),
+  XACK: writeCommand(3, xack, Infinity),
+  XPENDING: readCommand(2, xpending, Infinity),
+  XCLAIM: writeCommand(5, xclaim, Infinity),
+  XAUTOCLAIM: writeCommand(5, xautoclaim, Infinity),
+  XINFO: readCommand(1, xinfo, Infinity),
 };
 
-export function groupOf(stream: StreamValue | undefined, name: string): StreamGroup | undefined {
+export function findGroup(stream: StreamValue | undefined, name: string): StreamGroup | undefined {
   return stream?.groups.find((group) => group.name === name);
 }
 
@@ -41,7 +41,7 @@ export function withGroup(stream: StreamValue, group: StreamGroup): StreamValue 
 }
 
 /** Returns a copy of the group with the consumer's last-seen time updated, adding it if needed. */
-export function seenBy(group: StreamGroup, name: string, nowMs: number): StreamGroup {
+export function touchConsumer(group: StreamGroup, name: string, nowMs: number): StreamGroup {
   const consumers = byName([...without(group.consumers, name), { name, seenMs: nowMs }]);
   return { ...group, consumers };
 }
@@ -59,46 +59,46 @@ function noGroup(key: string, name: string): ErrorReply {
 }
 
 function xgroup([sub, key, name, ...args]: readonly string[], keys: KeyAccess): Reply {
-  const word = sub!.toUpperCase();
-  const least = { CREATE: 1, SETID: 1, DESTROY: 0, CREATECONSUMER: 1, DELCONSUMER: 1 }[word];
-  if (least === undefined)
-    return word === 'HELP'
+  const token = sub!.toUpperCase();
+  const minArgs = { CREATE: 1, SETID: 1, DESTROY: 0, CREATECONSUMER: 1, DELCONSUMER: 1 }[token];
+  if (minArgs === undefined)
+    return token === 'HELP'
       ? notModelled('XGROUP HELP')
       : error(`ERR unknown subcommand '${sub!.slice(0, 128)}'. Try XGROUP HELP.`);
-  if (key === undefined || name === undefined || args.length < least)
-    return wrongArity(`xgroup|${word.toLowerCase()}`);
-  const stream = streamOf(keys, key);
+  if (key === undefined || name === undefined || args.length < minArgs)
+    return wrongArity(`xgroup|${token.toLowerCase()}`);
+  const stream = getStream(keys, key);
   if (stream === null) return WRONG_TYPE;
-  if (word === 'CREATE') return createGroup(keys, key, name, args, stream);
+  if (token === 'CREATE') return createGroup(keys, key, name, args, stream);
   if (stream === undefined)
     return error(
       'ERR The XGROUP subcommand requires the key to exist. Note that for CREATE you may want to use the MKSTREAM option to create an empty stream automatically.',
     );
-  const group = groupOf(stream, name);
-  if (word === 'DESTROY') {
+  const group = findGroup(stream, name);
+  if (token === 'DESTROY') {
     if (group === undefined) return 0;
     keys.put(key, { ...stream, groups: without(stream.groups, name) });
     return 1;
   }
   if (group === undefined)
     return error(`NOGROUP No such consumer group '${name}' for key name '${key}'`);
-  const [given] = args;
-  if (word === 'SETID') {
-    const last = given === '$' ? stream.last : idOf(given!);
+  const [firstArg] = args;
+  if (token === 'SETID') {
+    const last = firstArg === '$' ? stream.last : parseStreamId(firstArg!);
     if (last === null) return INVALID_ID;
     keys.put(key, withGroup(stream, { ...group, last, read: null }));
     return OK;
   }
-  const isKnown = group.consumers.some((consumer) => consumer.name === given);
-  if (word === 'CREATECONSUMER') {
-    if (!isKnown) keys.put(key, withGroup(stream, seenBy(group, given!, keys.nowMs)));
+  const isKnown = group.consumers.some((consumer) => consumer.name === firstArg);
+  if (token === 'CREATECONSUMER') {
+    if (!isKnown) keys.put(key, withGroup(stream, touchConsumer(group, firstArg!, keys.nowMs)));
     return isKnown ? 0 : 1;
   }
-  const pending = group.pending.filter(({ consumer }) => consumer !== given);
+  const pending = group.pending.filter(({ consumer }) => consumer !== firstArg);
   if (isKnown)
     keys.put(
       key,
-      withGroup(stream, { ...group, pending, consumers: without(group.consumers, given!) }),
+      withGroup(stream, { ...group, pending, consumers: without(group.consumers, firstArg!) }),
     );
   return group.pending.length - pending.length;
 }
@@ -107,52 +107,52 @@ function createGroup(
   keys: KeyAccess,
   key: string,
   name: string,
-  [idWord, ...options]: readonly string[],
+  [idArg, ...options]: readonly string[],
   stream: StreamValue | undefined,
 ): Reply {
-  let makes = false;
+  let createsStream = false;
   let read: number | null = null;
-  for (let at = 0; at < options.length; at += 1) {
-    const option = options[at]!.toUpperCase();
-    if (option === 'MKSTREAM') makes = true;
-    else if (option === 'ENTRIESREAD' && options[at + 1] !== undefined) {
-      const count = integerOf(options[at + 1]!);
+  for (let i = 0; i < options.length; i += 1) {
+    const option = options[i]!.toUpperCase();
+    if (option === 'MKSTREAM') createsStream = true;
+    else if (option === 'ENTRIESREAD' && options[i + 1] !== undefined) {
+      const count = parseInteger(options[i + 1]!);
       if (count === null) return NOT_INTEGER;
       read = count < 0n ? null : Number(count);
-      at += 1;
+      i += 1;
     } else return SYNTAX;
   }
-  if (stream === undefined && !makes)
+  if (stream === undefined && !createsStream)
     return error(
       'ERR The XGROUP subcommand requires the key to exist. Note that for CREATE you may want to use the MKSTREAM option to create an empty stream automatically.',
     );
-  const there = stream ?? EMPTY_STREAM;
-  const last = idWord === '$' ? there.last : idOf(idWord!);
+  const target = stream ?? EMPTY_STREAM;
+  const last = idArg === '$' ? target.last : parseStreamId(idArg!);
   if (last === null) return INVALID_ID;
-  if (groupOf(there, name) !== undefined)
+  if (findGroup(target, name) !== undefined)
     return error('BUSYGROUP Consumer Group name already exists');
-  keys.put(key, withGroup(there, { name, last, read, consumers: [], pending: [] }));
+  keys.put(key, withGroup(target, { name, last, read, consumers: [], pending: [] }));
   return OK;
 }
 
-function xack([key, name, ...words]: readonly string[], keys: KeyAccess): Reply {
-  const ids = words.map((word) => idOf(word));
-  const stream = streamOf(keys, key!);
+function xack([key, name, ...tokens]: readonly string[], keys: KeyAccess): Reply {
+  const ids = tokens.map((token) => parseStreamId(token));
+  const stream = getStream(keys, key!);
   if (stream === null) return WRONG_TYPE;
-  const group = groupOf(stream, name!);
+  const group = findGroup(stream, name!);
   if (stream === undefined || group === undefined) return 0;
   if (ids.includes(null)) return INVALID_ID;
-  const done = new Set(ids.map((id) => idText(id!)));
-  const pending = group.pending.filter(({ id }) => !done.has(idText(id)));
+  const done = new Set(ids.map((id) => formatStreamId(id!)));
+  const pending = group.pending.filter(({ id }) => !done.has(formatStreamId(id)));
   if (pending.length < group.pending.length)
     keys.put(key!, withGroup(stream, { ...group, pending }));
   return group.pending.length - pending.length;
 }
 
-function xpending([key, name, ...words]: readonly string[], keys: KeyAccess): Reply {
-  const hasIdle = words[0]?.toUpperCase() === 'IDLE';
-  const idleMs = hasIdle ? integerOf(words[1] ?? '') : 0n;
-  const [from, to, text, consumer, ...more] = hasIdle ? words.slice(2) : words;
+function xpending([key, name, ...tokens]: readonly string[], keys: KeyAccess): Reply {
+  const hasIdle = tokens[0]?.toUpperCase() === 'IDLE';
+  const idleMs = hasIdle ? parseInteger(tokens[1] ?? '') : 0n;
+  const [from, to, text, consumer, ...more] = hasIdle ? tokens.slice(2) : tokens;
   if (idleMs === null) return NOT_INTEGER;
   if (
     more.length > 0 ||
@@ -160,13 +160,13 @@ function xpending([key, name, ...words]: readonly string[], keys: KeyAccess): Re
     (hasIdle && from === undefined)
   )
     return SYNTAX;
-  const [first, last] = [boundOf(from ?? '-', 'from'), boundOf(to ?? '+', 'to')];
-  const count = countOf(text ?? '0');
+  const [first, last] = [parseIdBound(from ?? '-', 'from'), parseIdBound(to ?? '+', 'to')];
+  const count = parseCount(text ?? '0');
   if (count === null) return NOT_INTEGER;
   if (first === null || last === null) return INVALID_ID;
-  const stream = streamOf(keys, key!);
+  const stream = getStream(keys, key!);
   if (stream === null) return WRONG_TYPE;
-  const group = groupOf(stream, name!);
+  const group = findGroup(stream, name!);
   if (group === undefined) return noGroup(key!, name!);
   if (from === undefined) return summary(group);
   return between(group.pending, first, last)
@@ -174,7 +174,7 @@ function xpending([key, name, ...words]: readonly string[], keys: KeyAccess): Re
     .filter(({ deliveredMs }) => keys.nowMs - deliveredMs >= Number(idleMs))
     .slice(0, count)
     .map((entry) => [
-      idText(entry.id),
+      formatStreamId(entry.id),
       entry.consumer,
       Math.max(0, keys.nowMs - entry.deliveredMs),
       entry.deliveries,
@@ -188,8 +188,8 @@ function summary({ pending, consumers }: StreamGroup): Reply {
     .filter(([, count]) => count > 0);
   return [
     pending.length,
-    idText(pending[0]!.id),
-    idText(pending.at(-1)!.id),
+    formatStreamId(pending[0]!.id),
+    formatStreamId(pending.at(-1)!.id),
     counts.map(([name, count]) => [name, String(count)]),
   ];
 }
@@ -202,22 +202,24 @@ interface ClaimOptions {
   readonly last: StreamId;
 }
 
-function xclaim([key, name, consumer, idle, ...words]: readonly string[], keys: KeyAccess): Reply {
-  const stream = streamOf(keys, key!);
+function xclaim([key, name, consumer, idle, ...tokens]: readonly string[], keys: KeyAccess): Reply {
+  const stream = getStream(keys, key!);
   if (stream === null) return WRONG_TYPE;
-  const group = groupOf(stream, name!);
+  const group = findGroup(stream, name!);
   if (stream === undefined || group === undefined) return noGroup(key!, name!);
-  const idleMs = integerOf(idle!);
+  const idleMs = parseInteger(idle!);
   if (idleMs === null) return error('ERR Invalid min-idle-time argument for XCLAIM');
-  const firstOption = words.findIndex((word) => idOf(word) === null);
-  const ids = (firstOption < 0 ? words : words.slice(0, firstOption)).map((word) => idOf(word)!);
-  const options = claimOptions(firstOption < 0 ? [] : words.slice(firstOption), keys.nowMs);
+  const firstOption = tokens.findIndex((token) => parseStreamId(token) === null);
+  const ids = (firstOption < 0 ? tokens : tokens.slice(0, firstOption)).map((token) =>
+    parseStreamId(token)!,
+  );
+  const options = parseClaimOptions(firstOption < 0 ? [] : tokens.slice(firstOption), keys.nowMs);
   if ('error' in options) return options;
   if (ids.length === 0) return INVALID_ID;
   return claim(keys, key!, stream, group, consumer!, ids, Number(idleMs), options).claimed;
 }
 
-function claimOptions(words: readonly string[], nowMs: number): ClaimOptions | ErrorReply {
+function parseClaimOptions(tokens: readonly string[], nowMs: number): ClaimOptions | ErrorReply {
   let options: ClaimOptions = {
     deliveredMs: nowMs,
     deliveries: null,
@@ -225,23 +227,23 @@ function claimOptions(words: readonly string[], nowMs: number): ClaimOptions | E
     justIds: false,
     last: FIRST,
   };
-  for (let at = 0; at < words.length; at += 1) {
-    const word = words[at]!.toUpperCase();
-    if (word === 'FORCE') options = { ...options, isForced: true };
-    else if (word === 'JUSTID') options = { ...options, justIds: true };
+  for (let i = 0; i < tokens.length; i += 1) {
+    const token = tokens[i]!.toUpperCase();
+    if (token === 'FORCE') options = { ...options, isForced: true };
+    else if (token === 'JUSTID') options = { ...options, justIds: true };
     else {
-      at += 1;
-      const value = words[at];
-      if (value === undefined || !['IDLE', 'TIME', 'RETRYCOUNT', 'LASTID'].includes(word))
-        return error(`ERR Unrecognized XCLAIM option '${words[at - 1]!}'`);
-      const last = word === 'LASTID' ? idOf(value) : FIRST;
+      i += 1;
+      const value = tokens[i];
+      if (value === undefined || !['IDLE', 'TIME', 'RETRYCOUNT', 'LASTID'].includes(token))
+        return error(`ERR Unrecognized XCLAIM option '${tokens[i - 1]!}'`);
+      const last = token === 'LASTID' ? parseStreamId(value) : FIRST;
       if (last === null) return INVALID_ID;
-      const number = word === 'LASTID' ? 0n : integerOf(value);
-      if (number === null) return error(`ERR Invalid ${word} option argument for XCLAIM`);
-      if (word === 'LASTID') options = { ...options, last };
-      else if (word === 'RETRYCOUNT') options = { ...options, deliveries: Number(number) };
+      const number = token === 'LASTID' ? 0n : parseInteger(value);
+      if (number === null) return error(`ERR Invalid ${token} option argument for XCLAIM`);
+      if (token === 'LASTID') options = { ...options, last };
+      else if (token === 'RETRYCOUNT') options = { ...options, deliveries: Number(number) };
       else {
-        const deliveredMs = word === 'IDLE' ? nowMs - Number(number) : Number(number);
+        const deliveredMs = token === 'IDLE' ? nowMs - Number(number) : Number(number);
         options = { ...options, deliveredMs: Math.min(nowMs, Math.max(0, deliveredMs)) };
       }
     }
@@ -267,14 +269,14 @@ function claim(
   const deleted: string[] = [];
   let pending: readonly PendingEntry[] = group.pending;
   for (const id of ids) {
-    const at = placeOf(pending, id);
-    const known = pending[at];
+    const i = lowerBound(pending, id);
+    const known = pending[i];
     const isPending = known !== undefined && compareIds(known.id, id) === 0;
     const [entry] = between(stream.entries, id, id);
     if (entry === undefined) {
       if (isPending) {
-        pending = pending.toSpliced(at, 1);
-        deleted.push(idText(id));
+        pending = pending.toSpliced(i, 1);
+        deleted.push(formatStreamId(id));
       }
       continue;
     }
@@ -287,77 +289,77 @@ function claim(
       deliveredMs: options.deliveredMs,
       deliveries: options.deliveries ?? (options.justIds ? before : before + 1),
     };
-    pending = pending.toSpliced(at, isPending ? 1 : 0, next);
-    claimed.push(options.justIds ? idText(id) : entryReply(entry));
+    pending = pending.toSpliced(i, isPending ? 1 : 0, next);
+    claimed.push(options.justIds ? formatStreamId(id) : entryReply(entry));
   }
   const last = compareIds(options.last, group.last) > 0 ? options.last : group.last;
   const next = { ...group, pending, last };
   // A consumer is created only if it claims at least one entry.
-  const seen = claimed.length > 0 ? seenBy(next, consumer, keys.nowMs) : next;
+  const seen = claimed.length > 0 ? touchConsumer(next, consumer, keys.nowMs) : next;
   keys.put(key, withGroup(stream, seen));
   return { claimed, deleted };
 }
 
 function xautoclaim(
-  [key, name, consumer, idle, start, ...words]: readonly string[],
+  [key, name, consumer, idle, start, ...tokens]: readonly string[],
   keys: KeyAccess,
 ): Reply {
-  const idleMs = integerOf(idle!);
+  const idleMs = parseInteger(idle!);
   if (idleMs === null) return error('ERR Invalid min-idle-time argument for XAUTOCLAIM');
-  const from = boundOf(start!, 'from');
+  const from = parseIdBound(start!, 'from');
   if (from === null) return INVALID_ID;
   let count = 100;
   let justIds = false;
-  for (let at = 0; at < words.length; at += 1) {
-    const word = words[at]!.toUpperCase();
-    if (word === 'JUSTID') justIds = true;
-    else if (word === 'COUNT' && words[at + 1] !== undefined) {
-      at += 1;
-      const most = integerOf(words[at]!);
-      if (most === null) return NOT_INTEGER;
-      if (most < 1n) return error('ERR COUNT must be > 0');
-      count = Number(most);
+  for (let i = 0; i < tokens.length; i += 1) {
+    const token = tokens[i]!.toUpperCase();
+    if (token === 'JUSTID') justIds = true;
+    else if (token === 'COUNT' && tokens[i + 1] !== undefined) {
+      i += 1;
+      const limit = parseInteger(tokens[i]!);
+      if (limit === null) return NOT_INTEGER;
+      if (limit < 1n) return error('ERR COUNT must be > 0');
+      count = Number(limit);
     } else return SYNTAX;
   }
-  const stream = streamOf(keys, key!);
+  const stream = getStream(keys, key!);
   if (stream === null) return WRONG_TYPE;
-  const group = groupOf(stream, name!);
+  const group = findGroup(stream, name!);
   if (stream === undefined || group === undefined) return noGroup(key!, name!);
   const ahead = between(group.pending, from, LAST);
   // Redis examines at most 10 pending entries per requested entry.
-  const looked = ahead.slice(0, count * 10);
+  const examined = ahead.slice(0, count * 10);
   const ids: StreamId[] = [];
-  let next: StreamId = looked.length < ahead.length ? ahead[looked.length]!.id : FIRST;
-  for (const [at, entry] of looked.entries()) {
+  let next: StreamId = examined.length < ahead.length ? ahead[examined.length]!.id : FIRST;
+  for (const [i, entry] of examined.entries()) {
     if (ids.length === count) {
-      next = looked[at]!.id;
+      next = examined[i]!.id;
       break;
     }
-    const isThere = between(stream.entries, entry.id, entry.id).length > 0;
-    if (!isThere || keys.nowMs - entry.deliveredMs >= Number(idleMs)) ids.push(entry.id);
+    const exists = between(stream.entries, entry.id, entry.id).length > 0;
+    if (!exists || keys.nowMs - entry.deliveredMs >= Number(idleMs)) ids.push(entry.id);
   }
-  const options = claimOptions(justIds ? ['JUSTID'] : [], keys.nowMs) as ClaimOptions;
+  const options = parseClaimOptions(justIds ? ['JUSTID'] : [], keys.nowMs) as ClaimOptions;
   const { claimed, deleted } = claim(
     ...([keys, key!, stream, group, consumer!, ids, Number(idleMs), options] as const),
   );
-  return [idText(next), claimed, deleted];
+  return [formatStreamId(next), claimed, deleted];
 }
 
 function xinfo([sub, key, name]: readonly string[], keys: KeyAccess): Reply {
-  const word = sub!.toUpperCase();
-  if (!['STREAM', 'GROUPS', 'CONSUMERS'].includes(word))
-    return word === 'HELP'
+  const token = sub!.toUpperCase();
+  if (!['STREAM', 'GROUPS', 'CONSUMERS'].includes(token))
+    return token === 'HELP'
       ? notModelled('XINFO HELP')
       : error(`ERR unknown subcommand '${sub!.slice(0, 128)}'. Try XINFO HELP.`);
-  if (key === undefined || (word === 'CONSUMERS' && name === undefined))
-    return wrongArity(`xinfo|${word.toLowerCase()}`);
-  const stream = streamOf(keys, key);
+  if (key === undefined || (token === 'CONSUMERS' && name === undefined))
+    return wrongArity(`xinfo|${token.toLowerCase()}`);
+  const stream = getStream(keys, key);
   if (stream === null) return WRONG_TYPE;
   if (stream === undefined) return error('ERR no such key');
-  if (word === 'GROUPS') return stream.groups.map((group) => groupInfo(stream, group));
-  if (word === 'STREAM')
+  if (token === 'GROUPS') return stream.groups.map((group) => groupInfo(stream, group));
+  if (token === 'STREAM')
     return name === undefined ? streamInfo(stream) : notModelled('XINFO STREAM FULL');
-  const group = groupOf(stream, name!);
+  const group = findGroup(stream, name!);
   if (group === undefined)
     return error(`NOGROUP No such consumer group '${name!}' for key name '${key}'`);
   return group.consumers.map((consumer) => [
@@ -380,11 +382,11 @@ function groupInfo(stream: StreamValue, group: StreamGroup): Reply {
     'pending',
     pending.length,
     'last-delivered-id',
-    idText(last),
+    formatStreamId(last),
     'entries-read',
     read,
     'lag',
-    lagOf(stream, group),
+    computeLag(stream, group),
   ];
 }
 
@@ -398,13 +400,13 @@ function streamInfo({ entries, last, deleted, added, groups }: StreamValue): Rep
     'radix-tree-nodes',
     Math.ceil(entries.length / 100) + 1,
     'last-generated-id',
-    idText(last),
+    formatStreamId(last),
     'max-deleted-entry-id',
-    idText(deleted),
+    formatStreamId(deleted),
     'entries-added',
     added,
     'recorded-first-entry-id',
-    idText(first?.id ?? FIRST),
+    formatStreamId(first?.id ?? FIRST),
     'groups',
     groups.length,
     'first-entry',

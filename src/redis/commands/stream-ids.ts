@@ -1,4 +1,4 @@
-import { integerOf } from '../integers.ts';
+import { parseInteger } from '../integers.ts';
 import { error } from '../reply.ts';
 import type { StreamEntry, StreamId } from '../value.ts';
 
@@ -7,7 +7,7 @@ export const FIRST: StreamId = [0, 0];
 /** Upper bound of all stream IDs. */
 export const LAST: StreamId = [18_446_744_073_709_551_616, 18_446_744_073_709_551_616];
 
-export function idText([ms, seq]: StreamId): string {
+export function formatStreamId([ms, seq]: StreamId): string {
   return `${BigInt(ms)}-${BigInt(seq)}`;
 }
 
@@ -20,31 +20,31 @@ export function idAfter([ms, seq]: StreamId): StreamId {
 }
 
 /** Parses `<ms>-<seq>`, or `<ms>` with `missingSeq` as the sequence. Returns null if invalid. */
-export function idOf(text: string, missingSeq = 0): StreamId | null {
+export function parseStreamId(text: string, missingSeq = 0): StreamId | null {
   const [ms, seq, ...more] = text.split('-');
-  const parts = [partOf(ms!), seq === undefined ? missingSeq : partOf(seq)];
+  const parts = [parseIdPart(ms!), seq === undefined ? missingSeq : parseIdPart(seq)];
   return more.length > 0 || parts.includes(null) ? null : (parts as unknown as StreamId);
 }
 
-function partOf(text: string): number | null {
+function parseIdPart(text: string): number | null {
   if (!/^\d{1,20}$/.test(text)) return null;
   const value = BigInt(text);
   return value < 1n << 64n ? Number(value) : null;
 }
 
 /** Parses a range bound: `-`, `+`, an ID, or `(` followed by an ID for an exclusive bound. */
-export function boundOf(text: string, end: 'from' | 'to'): StreamId | null {
+export function parseIdBound(text: string, end: 'from' | 'to'): StreamId | null {
   if (text === '-') return FIRST;
   if (text === '+') return LAST;
   const isOpen = text.startsWith('(');
-  const id = idOf(isOpen ? text.slice(1) : text, end === 'from' ? 0 : LAST[1]);
+  const id = parseStreamId(isOpen ? text.slice(1) : text, end === 'from' ? 0 : LAST[1]);
   if (id === null || !isOpen) return id;
   if (end === 'from') return idAfter(id);
   return id[1] > 0 ? [id[0], id[1] - 1] : [id[0] - 1, LAST[1]];
 }
 
 /** Returns the index of the first item whose ID is >= `id`. */
-export function placeOf(items: readonly { readonly id: StreamId }[], id: StreamId): number {
+export function lowerBound(items: readonly { readonly id: StreamId }[], id: StreamId): number {
   let [low, high] = [0, items.length];
   while (low < high) {
     const middle = (low + high) >> 1;
@@ -59,14 +59,14 @@ export function between<T extends { readonly id: StreamId }>(
   from: StreamId,
   to: StreamId,
 ): readonly T[] {
-  return items.slice(placeOf(items, from), placeOf(items, idAfter(to)));
+  return items.slice(lowerBound(items, from), lowerBound(items, idAfter(to)));
 }
 
 export function entryReply({ id, words }: StreamEntry): readonly [string, readonly string[]] {
-  return [idText(id), words];
+  return [formatStreamId(id), words];
 }
 
-export function countOf(text: string): number | null {
-  const count = integerOf(text);
+export function parseCount(text: string): number | null {
+  const count = parseInteger(text);
   return count === null ? null : Math.max(0, Number(count));
 }

@@ -24,19 +24,19 @@ function hasHoleAfter({ entries, deleted }: StreamValue, id: StreamId): boolean 
 }
 
 /** Returns the group's `entries-read` counter after these entries are delivered to it. */
-export function readAfter(
+export function countEntriesRead(
   stream: StreamValue,
   { read }: StreamGroup,
-  given: readonly { readonly id: StreamId }[],
+  delivered: readonly { readonly id: StreamId }[],
 ): number | null {
   let count = read;
-  for (const { id } of given)
+  for (const { id } of delivered)
     count = count !== null && !hasHoleAfter(stream, id) ? count + 1 : countUpTo(stream, id);
   return count;
 }
 
 /** Returns the number of entries not yet delivered to the group, or null if it is unknown. */
-export function lagOf(stream: StreamValue, { read, last }: StreamGroup): number | null {
+export function computeLag(stream: StreamValue, { read, last }: StreamGroup): number | null {
   if (stream.added === 0) return 0;
   const count = read !== null && !hasHoleAfter(stream, last) ? read : countUpTo(stream, last);
   return count === null ? null : stream.added - count;

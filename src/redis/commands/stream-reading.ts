@@ -1,22 +1,22 @@
 import { NOT_INTEGER, SYNTAX, WRONG_TYPE } from '../errors.ts';
-import type { KeyAccess, Verb } from '../key-access.ts';
+import type { KeyAccess, CommandHandler } from '../key-access.ts';
 import { NIL, error } from '../reply.ts';
 import type { ErrorReply, Reply } from '../reply.ts';
 import {
   INVALID_ID,
   LAST,
   between,
-  countOf,
+  parseCount,
   entryReply,
   idAfter,
-  idOf,
-  idText,
+  parseStreamId,
+  formatStreamId,
 } from './stream-ids.ts';
-import { groupOf, seenBy, withGroup } from './stream-groups.ts';
-import { readAfter } from './stream-lag.ts';
-import { streamOf } from './streams.ts';
+import { findGroup, touchConsumer, withGroup } from './stream-groups.ts';
+import { countEntriesRead } from './stream-lag.ts';
+import { getStream } from './streams.ts';
 import type { PendingEntry, StreamGroup, StreamId, StreamValue } from '../value.ts';
-import { reads, writes } from './verb.ts';
+import { readCommand, writeCommand } from './define-command.ts';
 
 /** Parsed arguments of XREAD and XREADGROUP. */
 export interface StreamRequest {
@@ -29,20 +29,20 @@ export interface StreamRequest {
 }
 
 /** These commands never block. A server that supports blocking reruns them when data arrives. */
-export const streamReadingVerbs: Readonly<Record<string, Verb>> = {
-  XREAD: reads(
+export const streamReadCommands: Readonly<Record<string, CommandHandler>> = {
+  XREAD: readCommand(
     3,
-    (words, keys) => {
-      const request = streamRequest('xread', words);
+    (args, keys) => {
+      const request = parseStreamRequest('xread', args);
       if ('error' in request) return request;
       return readAll(request, (key, id) => readNew(keys, key, id, request.count));
     },
     Infinity,
   ),
-  XREADGROUP: writes(
+  XREADGROUP: writeCommand(
     6,
-    (words, keys) => {
-      const request = streamRequest('xreadgroup', words);
+    (args, keys) => {
+      const request = parseStreamRequest('xreadgroup', args);
       if ('error' in request) return request;
       return readAll(request, (key, id) => readAsGroup(keys, key, id, request));
     },
@@ -50,8 +50,11 @@ export const streamReadingVerbs: Readonly<Record<string, Verb>> = {
   ),
 };
 
-export function streamRequest(verb: string, words: readonly string[]): StreamRequest | ErrorReply {
-  const isGroup = verb === 'xreadgroup';
+export function parseStreamRequest(
+  commandName: string,
+  args: readonly string[],
+): StreamRequest | ErrorReply {
+  const isGroup = commandName === 'xreadgroup';
   let request: StreamRequest = {
     count: Infinity,
     blockMs: null,
@@ -59,41 +62,41 @@ export function streamRequest(verb: string, words: readonly string[]): StreamReq
     acknowledges: false,
     streams: [],
   };
-  for (let at = 0; at < words.length; at += 1) {
-    const word = words[at]!.toUpperCase();
-    const value = words[at + 1];
-    if (word === 'STREAMS') {
-      const rest = words.slice(at + 1);
+  for (let i = 0; i < args.length; i += 1) {
+    const arg = args[i]!.toUpperCase();
+    const value = args[i + 1];
+    if (arg === 'STREAMS') {
+      const rest = args.slice(i + 1);
       const half = rest.length / 2;
       if (half === 0 || !Number.isInteger(half))
         return error(
-          `ERR Unbalanced '${verb}' list of streams: for each stream key an ID or '${isGroup ? '>' : '$'}' must be specified.`,
+          `ERR Unbalanced '${commandName}' list of streams: for each stream key an ID or '${isGroup ? '>' : '$'}' must be specified.`,
         );
-      const streams = rest.slice(0, half).map((key, place) => [key, rest[half + place]!] as const);
+      const streams = rest.slice(0, half).map((key, index) => [key, rest[half + index]!] as const);
       if (isGroup && request.group === null)
         return error('ERR Missing GROUP option for XREADGROUP');
       return { ...request, streams };
     }
-    if (word === 'NOACK' && isGroup) {
+    if (arg === 'NOACK' && isGroup) {
       request = { ...request, acknowledges: true };
       continue;
     }
     if (value === undefined) return SYNTAX;
-    if (word === 'GROUP' && isGroup && at + 2 < words.length) {
-      request = { ...request, group: [value, words[at + 2]!] };
-      at += 2;
+    if (arg === 'GROUP' && isGroup && i + 2 < args.length) {
+      request = { ...request, group: [value, args[i + 2]!] };
+      i += 2;
       continue;
     }
-    const number = countOf(value);
-    if (word === 'COUNT') {
+    const number = parseCount(value);
+    if (arg === 'COUNT') {
       if (number === null) return NOT_INTEGER;
       request = { ...request, count: number || Infinity };
-    } else if (word === 'BLOCK') {
+    } else if (arg === 'BLOCK') {
       if (number === null) return error('ERR timeout is not an integer or out of range');
       if (value.startsWith('-')) return error('ERR timeout is negative');
       request = { ...request, blockMs: number };
     } else return SYNTAX;
-    at += 1;
+    i += 1;
   }
   return SYNTAX;
 }
@@ -116,17 +119,17 @@ function readAll(
 function readNew(
   keys: KeyAccess,
   key: string,
-  word: string,
+  arg: string,
   count: number,
 ): readonly Reply[] | ErrorReply | null {
-  const stream = streamOf(keys, key);
+  const stream = getStream(keys, key);
   if (stream === null) return WRONG_TYPE;
-  if (word === '>')
+  if (arg === '>')
     return error(
       'ERR The > ID can be specified only when calling XREADGROUP using the GROUP <group> <consumer> option.',
     );
-  const after = word === '$' ? null : idOf(word);
-  if (after === null && word !== '$') return INVALID_ID;
+  const after = arg === '$' ? null : parseStreamId(arg);
+  if (after === null && arg !== '$') return INVALID_ID;
   if (stream === undefined || after === null) return null;
   const entries = between(stream.entries, idAfter(after), LAST).slice(0, count);
   return entries.length === 0 ? null : entries.map(entryReply);
@@ -135,24 +138,24 @@ function readNew(
 function readAsGroup(
   keys: KeyAccess,
   key: string,
-  word: string,
+  arg: string,
   { group: names, count, acknowledges }: StreamRequest,
 ): readonly Reply[] | ErrorReply | null {
   const [name, consumer] = names!;
-  const stream = streamOf(keys, key);
+  const stream = getStream(keys, key);
   if (stream === null) return WRONG_TYPE;
-  const group = groupOf(stream, name);
+  const group = findGroup(stream, name);
   if (stream === undefined || group === undefined)
     return error(
       `NOGROUP No such key '${key}' or consumer group '${name}' in XREADGROUP with GROUP option`,
     );
-  if (word === '$')
+  if (arg === '$')
     return error(
       'ERR The $ ID is meaningless in the context of XREADGROUP: you want to read the history of this consumer by specifying a proper ID, or use the > ID to get new messages. The $ ID would just return an empty result set.',
     );
-  const after = word === '>' ? null : idOf(word);
-  if (after === null && word !== '>') return INVALID_ID;
-  const known = seenBy(group, consumer, keys.nowMs);
+  const after = arg === '>' ? null : parseStreamId(arg);
+  if (after === null && arg !== '>') return INVALID_ID;
+  const known = touchConsumer(group, consumer, keys.nowMs);
   if (after !== null) {
     keys.put(key, withGroup(stream, known));
     return history(stream, known, consumer, after, count);
@@ -162,7 +165,7 @@ function readAsGroup(
     if (known.consumers.length !== group.consumers.length) keys.put(key, withGroup(stream, known));
     return null;
   }
-  const given: readonly PendingEntry[] = entries.map(({ id }) => {
+  const delivered: readonly PendingEntry[] = entries.map(({ id }) => {
     return { id, consumer, deliveredMs: keys.nowMs, deliveries: 1 };
   });
   keys.put(
@@ -170,8 +173,8 @@ function readAsGroup(
     withGroup(stream, {
       ...known,
       last: entries.at(-1)!.id,
-      read: readAfter(stream, group, entries),
-      pending: acknowledges ? known.pending : [...known.pending, ...given],
+      read: countEntriesRead(stream, group, entries),
+      pending: acknowledges ? known.pending : [...known.pending, ...delivered],
     }),
   );
   return entries.map(entryReply);
@@ -188,5 +191,5 @@ function history(
   return between(pending, idAfter(after), LAST)
     .filter((entry) => entry.consumer === consumer)
     .slice(0, count)
-    .map(({ id }) => [idText(id), between(entries, id, id)[0]?.words ?? NIL]);
+    .map(({ id }) => [formatStreamId(id), between(entries, id, id)[0]?.words ?? NIL]);
 }

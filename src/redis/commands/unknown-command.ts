@@ -1,7 +1,7 @@
 import { notModelled } from '../errors.ts';
 import { error } from '../reply.ts';
 import type { ErrorReply } from '../reply.ts';
-import { byteLength, firstBytes } from '../../util/utf8.ts';
+import { byteLength, truncateToBytes } from '../../util/utf8.ts';
 
 /** Commands of Redis 7.0.15 (COMMAND LIST) that the simulated server does not implement. */
 const NOT_MODELLED = new Set(
@@ -22,21 +22,21 @@ const NOT_MODELLED = new Set(
  * Maximum number of bytes of the command name, and of all arguments together, that Redis echoes in
  * the error.
  */
-const MOST_BYTES = 128;
+const MAX_ECHOED_BYTES = 128;
 
 /**
  * Returns a "not simulated" error for a real Redis command, and Redis' own error for any other
  * name.
  */
-export function unknownCommand(verb: string, args: readonly string[]): ErrorReply {
-  if (NOT_MODELLED.has(verb.toLowerCase())) return notModelled(verb.toUpperCase());
+export function unknownCommand(commandName: string, args: readonly string[]): ErrorReply {
+  if (NOT_MODELLED.has(commandName.toLowerCase())) return notModelled(commandName.toUpperCase());
   let shown = '';
   for (const arg of args) {
-    const left = MOST_BYTES - byteLength(shown);
+    const left = MAX_ECHOED_BYTES - byteLength(shown);
     if (left <= 0) break;
-    shown += `'${firstBytes(untilNul(arg), left)}' `;
+    shown += `'${truncateToBytes(untilNul(arg), left)}' `;
   }
-  const name = firstBytes(untilNul(verb), MOST_BYTES);
+  const name = truncateToBytes(untilNul(commandName), MAX_ECHOED_BYTES);
   // A line break would terminate the RESP error reply.
   return error(
     `ERR unknown command '${name}', with args beginning with: ${shown}`.replace(/[\r\n]/g, ' '),

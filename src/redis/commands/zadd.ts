@@ -1,9 +1,9 @@
 import { NAN_SCORE, NOT_FLOAT, SYNTAX, WRONG_TYPE } from '../errors.ts';
-import { floatOf, floatText } from '../floats.ts';
+import { parseScore, formatFloat } from '../floats.ts';
 import type { KeyAccess } from '../key-access.ts';
 import { NIL, error } from '../reply.ts';
 import type { ErrorReply, Reply } from '../reply.ts';
-import { membersOf, storeMembers } from './sorted-set-members.ts';
+import { getMembers, storeMembers } from './sorted-set-members.ts';
 
 type Options = ReadonlySet<string>;
 
@@ -13,21 +13,21 @@ const OPTIONS = ['NX', 'XX', 'GT', 'LT', 'CH', 'INCR'];
  * Implements ZADD, and ZINCRBY through the INCR option. Scores are validated before the key is
  * read.
  */
-export function zadd([key, ...words]: readonly string[], keys: KeyAccess): Reply {
-  const first = words.findIndex((word) => !OPTIONS.includes(word.toUpperCase()));
+export function zadd([key, ...args]: readonly string[], keys: KeyAccess): Reply {
+  const first = args.findIndex((arg) => !OPTIONS.includes(arg.toUpperCase()));
   const options = new Set(
-    (first < 0 ? words : words.slice(0, first)).map((word) => word.toUpperCase()),
+    (first < 0 ? args : args.slice(0, first)).map((arg) => arg.toUpperCase()),
   );
-  const pairs = first < 0 ? [] : words.slice(first);
+  const pairs = first < 0 ? [] : args.slice(first);
   if (pairs.length === 0 || pairs.length % 2 !== 0) return SYNTAX;
-  const clash = clashOf(options, pairs.length / 2);
-  if (clash !== null) return clash;
-  const added = Array.from({ length: pairs.length / 2 }, (_, at) => ({
-    score: floatOf(pairs[2 * at]!),
-    member: pairs[2 * at + 1]!,
+  const conflict = findOptionConflict(options, pairs.length / 2);
+  if (conflict !== null) return conflict;
+  const added = Array.from({ length: pairs.length / 2 }, (_, i) => ({
+    score: parseScore(pairs[2 * i]!),
+    member: pairs[2 * i + 1]!,
   }));
   if (added.some(({ score }) => score === null)) return NOT_FLOAT;
-  const before = membersOf(keys, key!);
+  const before = getMembers(keys, key!);
   if (before === null) return WRONG_TYPE;
 
   const scores = new Map(before);
@@ -45,11 +45,11 @@ export function zadd([key, ...words]: readonly string[], keys: KeyAccess): Reply
     scores.set(member, last === 0 ? 0 : last);
   }
   storeMembers(keys, key!, [...scores], before);
-  if (options.has('INCR')) return last === null ? NIL : floatText(last);
+  if (options.has('INCR')) return last === null ? NIL : formatFloat(last);
   return options.has('CH') ? changed : scores.size - before.length;
 }
 
-function clashOf(options: Options, pairs: number): ErrorReply | null {
+function findOptionConflict(options: Options, pairs: number): ErrorReply | null {
   const [nx, xx, gt, lt] = OPTIONS.map((name) => options.has(name)) as [
     boolean,
     boolean,
@@ -69,6 +69,7 @@ function nextScore(options: Options, score: number, current: number | undefined)
   if (current === undefined) return options.has('XX') ? null : score;
   if (options.has('NX')) return null;
   const next = options.has('INCR') ? current + score : score;
-  const refused = (options.has('LT') && next >= current) || (options.has('GT') && next <= current);
-  return refused ? null : next;
+  const isSkipped =
+    (options.has('LT') && next >= current) || (options.has('GT') && next <= current);
+  return isSkipped ? null : next;
 }

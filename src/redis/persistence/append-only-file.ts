@@ -13,7 +13,7 @@ const FLUSH_TIMER = 'aof-flush';
 /** Interval of the background flush, from Redis' `hz 10`. */
 const FLUSH_EVERY_US = 100_000;
 /** Maximum time in seconds for which `everysec` buffers changes while an fsync is in progress. */
-const POSTPONED_AT_MOST_S = 2;
+const MAX_POSTPONE_S = 2;
 
 /**
  * Redis' append-only file (AOF).
@@ -55,7 +55,7 @@ export class AppendOnlyFile {
   /**
    * With `everysec`, writes fail with MISCONF from a failed fsync until the next successful one.
    */
-  refuses = false;
+  rejectsWrites = false;
 
   constructor(env: NodeEnv, mode: AofMode) {
     this.#env = env;
@@ -92,13 +92,13 @@ export class AppendOnlyFile {
   }
 
   /** Calls `sendReply` immediately or, with `always`, once all earlier writes are durable. */
-  whenSafe(answer: () => void): void {
+  whenSafe(sendReply: () => void): void {
     if (this.#mode !== 'always' || (!this.#dirty && this.#waiting.length === 0)) {
-      answer();
+      sendReply();
       return;
     }
     if (this.#dirty) this.#sync();
-    this.#waiting.push({ token: this.#nextToken - 1, answer });
+    this.#waiting.push({ token: this.#nextToken - 1, answer: sendReply });
   }
 
   /**
@@ -106,7 +106,7 @@ export class AppendOnlyFile {
    * fails.
    */
   close(end: () => void): void {
-    this.#empty();
+    this.#flushBuffer();
     if (!this.#dirty && !this.#syncing) {
       end();
       return;
@@ -126,7 +126,7 @@ export class AppendOnlyFile {
     if (this.#end !== null && token >= this.#end.token) this.#end.act();
     this.#syncing = false;
     if (this.#mode !== 'always') {
-      this.refuses = error !== null;
+      this.rejectsWrites = error !== null;
       return;
     }
     if (error !== null) this.#env.exit('a sync failed, and appendfsync is always');
@@ -137,7 +137,7 @@ export class AppendOnlyFile {
   /** Writes the buffer, and starts an fsync if the last one was due in an earlier second. */
   #everySecond(): void {
     if (this.#syncing && (this.#buffer.length === 0 || this.#mayPostpone())) return;
-    this.#empty();
+    this.#flushBuffer();
     if (!this.#dirty || this.#nowS() <= this.#lastSyncS) return;
     this.#lastSyncS = this.#nowS();
     if (!this.#syncing) this.#sync();
@@ -149,11 +149,11 @@ export class AppendOnlyFile {
    */
   #mayPostpone(): boolean {
     this.#postponedS ??= this.#nowS();
-    return this.#nowS() - this.#postponedS < POSTPONED_AT_MOST_S;
+    return this.#nowS() - this.#postponedS < MAX_POSTPONE_S;
   }
 
   /** Moves the buffered changes to the page cache. */
-  #empty(): void {
+  #flushBuffer(): void {
     for (const effects of this.#buffer) this.#append(effects);
     this.#buffer = [];
     this.#postponedS = null;

@@ -59,7 +59,7 @@ export class Snapshots {
   #save: Save | null = null;
   #nextToken = 1;
   /** True if the last snapshot failed. */
-  refuses = false;
+  rejectsWrites = false;
 
   constructor(env: NodeEnv, options: SnapshotOptions, entries: () => Entries) {
     this.#env = env;
@@ -80,7 +80,7 @@ export class Snapshots {
   }
 
   changed(effect: Effect, before: StoredValue | undefined): void {
-    this.changes += changesOf(effect, before);
+    this.changes += countChanges(effect, before);
   }
 
   /** Runs one iteration of Redis' `serverCron`. */
@@ -90,7 +90,7 @@ export class Snapshots {
     const isDue = this.#options.points.some(
       ({ afterS, changes }) => this.changes >= changes && nowS - this.#lastSavedS > afterS,
     );
-    const mayTry = !this.refuses || nowS - this.#lastTriedS > RETRY_AFTER_S;
+    const mayTry = !this.rejectsWrites || nowS - this.#lastTriedS > RETRY_AFTER_S;
     if (isDue && mayTry) this.#begin(null);
   }
 
@@ -121,7 +121,7 @@ export class Snapshots {
       return false;
     }
     this.#save = null;
-    this.refuses = error !== null;
+    this.rejectsWrites = error !== null;
     if (error !== null) return save.thenEnd !== null;
     this.changes -= save.changes;
     this.#lastSavedS = this.#nowS();
@@ -158,27 +158,27 @@ export class Snapshots {
  * Returns the amount that an effect adds to Redis' `dirty` counter. Expiries and evictions do not
  * count.
  */
-export function changesOf(effect: Effect, before: StoredValue | undefined): number {
-  if (effect.op === 'set') return changesBetween(before?.value, effect.value);
+export function countChanges(effect: Effect, before: StoredValue | undefined): number {
+  if (effect.op === 'set') return countDifferences(before?.value, effect.value);
   return effect.why === 'expired' || effect.why === 'evicted' ? 0 : 1;
 }
 
 /** Each list item, set member and hash field counts as one change. */
-function changesBetween(before: Value | undefined, after: Value): number {
+function countDifferences(before: Value | undefined, after: Value): number {
   if (typeof after === 'string') return 1;
   if (after.kind === 'list') {
     const had = before === undefined ? 0 : (listItems(before)?.length ?? 0);
     return Math.max(1, Math.abs(after.items.length - had));
   }
   if (after.kind === 'stream') return 1;
-  const earlier = partsOf(before);
-  const next = partsOf(after);
+  const earlier = toElementMap(before);
+  const next = toElementMap(after);
   const changed = [...next].filter(([part, value]) => earlier.get(part) !== value).length;
   const gone = [...earlier.keys()].filter((part) => !next.has(part)).length;
   return Math.max(1, changed + gone);
 }
 
-function partsOf(value: Value | undefined): ReadonlyMap<string, unknown> {
+function toElementMap(value: Value | undefined): ReadonlyMap<string, unknown> {
   if (typeof value !== 'object') return new Map();
   if (value.kind === 'sorted-set') return new Map(value.members);
   if (value.kind === 'hash') return new Map(value.fields);

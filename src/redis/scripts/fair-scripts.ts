@@ -48,7 +48,7 @@ export const fairScripts: Readonly<Record<string, Script>> = {
     const [lock] = keys;
     if (call('GET', lock!) !== value) return 0;
     call('PEXPIRE', lock!, ttlMs!);
-    queueOf(call, keys, waitMs, timeMs).chain(0);
+    openWaitQueue(call, keys, waitMs, timeMs).chain(0);
     return 1;
   },
 };
@@ -58,7 +58,7 @@ function acquire(
   keys: readonly string[],
   [value, ttlMs, waitMs, timeMs]: readonly string[],
 ): number {
-  const queue = queueOf(call, keys, waitMs, timeMs);
+  const queue = openWaitQueue(call, keys, waitMs, timeMs);
   queue.dropStale();
   const [lock] = keys;
   const holder = call('GET', lock!);
@@ -79,22 +79,22 @@ function release(
   keys: readonly string[],
   [value, waitMs, timeMs]: readonly string[],
 ): number {
-  const queue = queueOf(call, keys, waitMs, timeMs);
+  const queue = openWaitQueue(call, keys, waitMs, timeMs);
   const [lock] = keys;
   if (call('GET', lock!) === value) {
     call('DEL', lock!);
     queue.chain(0);
     return 1;
   }
-  const at = queue.waiters().indexOf(value!);
-  if (at < 0) return 0;
+  const index = queue.waiters().indexOf(value!);
+  if (index < 0) return 0;
   queue.remove(value!);
-  queue.chain(at);
+  queue.chain(index);
   return 1;
 }
 
 /** Returns the operations on a lock's wait queue, valid for one script execution. */
-function queueOf(
+function openWaitQueue(
   call: Call,
   [lock, list, timeouts]: readonly string[],
   waitText: string | undefined,
@@ -140,8 +140,8 @@ function queueOf(
     },
     /** Returns the waiter's 0-based position, appending it to the queue if it is new. */
     join(waiter: string): number {
-      const place = waiters().indexOf(waiter);
-      if (place >= 0) return place;
+      const position = waiters().indexOf(waiter);
+      if (position >= 0) return position;
       const last = call('RPUSH', list!, waiter) as number;
       chain(last - 1);
       return last - 1;

@@ -1,5 +1,5 @@
 import { strtod } from '../floats.ts';
-import { castToInteger, integerReply, smallIntegerOf } from '../integers.ts';
+import { castToInteger, integerReply, parseSmallInteger } from '../integers.ts';
 import type { Reply } from '../reply.ts';
 
 /**
@@ -8,7 +8,7 @@ import type { Reply } from '../reply.ts';
  */
 export function luaNumber(text: string | undefined): number | null {
   if (text === undefined) return null;
-  return smallIntegerOf(text) ?? strtod(text.replace(/^[ \t-\r]+|[ \t-\r]+$/g, ''));
+  return parseSmallInteger(text) ?? strtod(text.replace(/^[ \t-\r]+|[ \t-\r]+$/g, ''));
 }
 
 /** Converts a command's reply for a script. Lua has only doubles, so large integers are rounded. */

@@ -1,5 +1,5 @@
 import { fairScripts } from './fair-scripts.ts';
-import { floatText } from '../floats.ts';
+import { formatFloat } from '../floats.ts';
 import { fromLua, luaNumber, toLua } from './lua-numbers.ts';
 import { setScripts } from './set-scripts.ts';
 import { error, isError } from '../reply.ts';
@@ -45,9 +45,9 @@ const byName: Readonly<Record<string, Script>> = {
       return error(
         `ERR user_script:1: bad argument #${current === null ? 1 : 2} to 'max' (number expected, got nil)`,
       );
-    const greatest = next > current ? next : current;
-    call('SET', key, floatText(greatest));
-    return greatest;
+    const maximum = next > current ? next : current;
+    call('SET', key, formatFloat(maximum));
+    return maximum;
   },
   /** Runs SET NX PX, and returns the remaining TTL in ms if the key exists. Args: value, ttl ms. */
   'try-acquire': (call, [key], [value, ttlMs]) =>
@@ -83,7 +83,7 @@ class ScriptAborted extends Error {
 
 /** Redis words these errors differently for commands that a script calls. */
 const ARITY_PREFIX = 'ERR wrong number of arguments';
-const NO_WORD = error('ERR Lua redis lib command arguments must be strings or integers');
+const INVALID_ARGUMENT = error('ERR Lua redis lib command arguments must be strings or integers');
 const ARITY = error('ERR Wrong number of args calling Redis command from script');
 
 /**
@@ -98,7 +98,8 @@ export function runScript(
 ): Reply {
   const orAbort: Call = (...command) => {
     // The caller omitted a key or an argument.
-    if ((command as readonly unknown[]).includes(undefined)) throw new ScriptAborted(NO_WORD);
+    if ((command as readonly unknown[]).includes(undefined))
+      throw new ScriptAborted(INVALID_ARGUMENT);
     const reply = call(...command);
     if (isError(reply))
       throw new ScriptAborted(reply.error.startsWith(ARITY_PREFIX) ? ARITY : reply);

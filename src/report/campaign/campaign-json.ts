@@ -2,29 +2,29 @@ import type { CampaignComparison } from '../../search/campaign/compare.ts';
 import type { CampaignResult } from '../../search/campaign/campaign.ts';
 import type { RecordedSubject, Subject } from '../../search/documents/document.ts';
 import { summarizeFingerprints } from '../../search/campaign/campaign-inputs.ts';
-import { bucketsOf } from '../../search/campaign/tally.ts';
-import { judgeCampaign, outcomeCounts } from '../../search/campaign/verdict.ts';
-import { summedFigures } from './figure-tally-lines.ts';
-import { ANY_WORD } from '../../protocols/kit/protocol.ts';
-import { fileOfProtocol } from '../../scenario/registry.ts';
-import { reproduceBucket } from './campaign-text.ts';
-import { isInFile, projectPath, scenarioWord } from '../reproduce.ts';
+import { listBuckets } from '../../search/campaign/tally.ts';
+import { evaluateCampaign, countOutcomes } from '../../search/campaign/verdict.ts';
+import { summarizeMetrics } from './metric-summary.ts';
+import { ANY_NAME } from '../../protocols/kit/protocol.ts';
+import { getProtocolFile } from '../../scenario/registry.ts';
+import { formatBucketCommand } from './campaign-text.ts';
+import { isInFile, projectPath, formatScenarioArgument } from '../reproduce.ts';
 
 /**
  * Records what `merge` needs to know about a scenario on a machine that has neither its file nor
  * its protocol's code.
  */
-function recordedSubject({ document, file, protocols, recorded }: Subject): RecordedSubject {
+function recordSubject({ document, file, protocols, recorded }: Subject): RecordedSubject {
   if (recorded !== undefined) return recorded;
-  const word = scenarioWord(document.name, file, projectPath);
+  const word = formatScenarioArgument(document.name, file, projectPath);
   const protocol = protocols[document.protocol];
-  const code = fileOfProtocol(document.protocol);
+  const code = getProtocolFile(document.protocol);
   if (protocol === undefined || code === null) return { word };
   return {
     word,
     protocol: {
       ...(isInFile(code, file) ? {} : { file: projectPath(code) }),
-      ...(protocol.marks === ANY_WORD ? {} : { marks: protocol.marks }),
+      ...(protocol.marks === ANY_NAME ? {} : { marks: protocol.marks }),
       asksItself: protocol.asksItself === true,
     },
   };
@@ -33,13 +33,13 @@ function recordedSubject({ document, file, protocols, recorded }: Subject): Reco
 /**
  * Converts a campaign to the JSON format in docs/reference/output.md. Seeds and hashes are strings.
  */
-export function campaignJson(
+export function serializeCampaign(
   result: CampaignResult,
   requireCoverage: boolean,
   comparison: CampaignComparison | null = null,
 ): Record<string, unknown> {
   const { tally, header, plan } = result;
-  const { verdict, reasons, missed } = judgeCampaign(result, requireCoverage);
+  const { verdict, reasons, missed } = evaluateCampaign(result, requireCoverage);
   return {
     format: 'splitbrain-fuzz/1',
     splitbrain: header.splitbrain,
@@ -50,7 +50,7 @@ export function campaignJson(
     subjects: result.subjects.map((subject) => ({
       file: subject.file,
       document: subject.document,
-      recorded: recordedSubject(subject),
+      recorded: recordSubject(subject),
     })),
     swarm: plan.swarm,
     strategy: plan.strategy,
@@ -60,12 +60,12 @@ export function campaignJson(
     notes: tally.notes ?? [],
     ended: result.ended,
     seeds: tally.runs,
-    ...outcomeCounts(result),
+    ...countOutcomes(result),
     vacuous: tally.vacuous,
     errors: tally.errorCount,
     verified: tally.verified,
     divergences: tally.divergenceCount,
-    buckets: bucketsOf(tally).map((bucket) => ({
+    buckets: listBuckets(tally).map((bucket) => ({
       signature: bucket.signature,
       seed: bucket.seed,
       property: bucket.property,
@@ -74,13 +74,13 @@ export function campaignJson(
       sentence: bucket.sentence,
       hash: bucket.hash,
       events: bucket.events,
-      reproduce: reproduceBucket(result, bucket, projectPath),
+      reproduce: formatBucketCommand(result, bucket, projectPath),
     })),
     ...(plan.known === undefined
       ? {}
       : {
           known: plan.known,
-          knownFailures: bucketsOf({ buckets: tally.known ?? {} }),
+          knownFailures: listBuckets({ buckets: tally.known ?? {} }),
         }),
     coverage: {
       operations: tally.operations,
@@ -90,7 +90,7 @@ export function campaignJson(
       missed,
     },
     properties: tally.verdicts,
-    ...(tally.figures === undefined ? {} : { figures: summedFigures(result) }),
+    ...(tally.figures === undefined ? {} : { figures: summarizeMetrics(result) }),
     pairs: Object.keys(tally.pairs).length,
     sinceNewMs: Math.round(result.sinceNewMs),
     ...(comparison === null ? {} : { comparison }),

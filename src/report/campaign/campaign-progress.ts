@@ -1,8 +1,8 @@
 // This does not use log-update, because redrawing a few lines does not justify its six
 // dependencies.
 import type { CampaignProgress } from '../../search/campaign/campaign.ts';
-import { bucketsOf } from '../../search/campaign/tally.ts';
-import { missedGoals } from '../../search/campaign/verdict.ts';
+import { listBuckets } from '../../search/campaign/tally.ts';
+import { listMissedGoals } from '../../search/campaign/verdict.ts';
 import { formatDuration } from '../text/format.ts';
 import { displayName } from '../../util/aliases.ts';
 
@@ -10,11 +10,17 @@ const BAR = 14;
 const MAX_KINDS = 6;
 
 /** Formats the progress of a campaign as one line, for logs. */
-export function progressLine({ tally, done, total, elapsedMs, workers }: CampaignProgress): string {
-  const share = total === Infinity ? '' : ` / ${total}`;
+export function formatProgressLine({
+  tally,
+  done,
+  total,
+  elapsedMs,
+  workers,
+}: CampaignProgress): string {
+  const fraction = total === Infinity ? '' : ` / ${total}`;
   const kinds = Object.keys(tally.buckets).length;
   return (
-    `${(elapsedMs / 1_000).toFixed(0)} s   ${done}${share} seeds   ${rate(done, elapsedMs)}/s   ` +
+    `${(elapsedMs / 1_000).toFixed(0)} s   ${done}${fraction} seeds   ${formatRate(done, elapsedMs)}/s   ` +
     `${workers} ${workers === 1 ? 'worker' : 'workers'}   ${kinds} distinct failures in ${tally.failed} runs   ${tally.inconclusive} inconclusive`
   );
 }
@@ -24,29 +30,29 @@ export function progressLine({ tally, done, total, elapsedMs, workers }: Campaig
  * number of seeds is fixed. The time since the last new behaviour helps the user decide whether to
  * continue.
  */
-export function progressDisplay(progress: CampaignProgress): string[] {
+export function formatProgressDisplay(progress: CampaignProgress): string[] {
   const { tally, done, total, elapsedMs, workers, subjects, timeMs, sinceNewMs } = progress;
   const seconds = elapsedMs / 1_000;
-  const share = timeMs !== null ? elapsedMs / timeMs : total === Infinity ? 0 : done / total;
+  const fraction = timeMs !== null ? elapsedMs / timeMs : total === Infinity ? 0 : done / total;
   const names = subjects.map(({ document }) => document.name);
-  const what = names.length === 1 ? names[0]! : `${names.length} scenarios`;
+  const title = names.length === 1 ? names[0]! : `${names.length} scenarios`;
   const left =
     timeMs === null && total !== Infinity && done > 0
-      ? `   ${clock((elapsedMs / done) * (total - done))} left`
+      ? `   ${formatElapsed((elapsedMs / done) * (total - done))} left`
       : '';
-  const of = timeMs !== null ? ` / ${clock(timeMs)}` : '';
+  const of = timeMs !== null ? ` / ${formatElapsed(timeMs)}` : '';
   return [
-    `fuzz ${what}  ${bar(share)}  ${clock(elapsedMs)}${of}   ${done}${total === Infinity ? '' : ` / ${total}`} seeds   ${rate(done, elapsedMs)}/s   ${workers} ${workers === 1 ? 'worker' : 'workers'}${left}`,
-    `  virtual  ${formatDuration(tally.virtualUs)} (${short(tally.virtualUs / 1_000 / elapsedMs)}x real)   events ${short(tally.events)} (${short(tally.events / seconds)}/s)   ${operations(progress)}`,
+    `fuzz ${title}  ${formatBar(fraction)}  ${formatElapsed(elapsedMs)}${of}   ${done}${total === Infinity ? '' : ` / ${total}`} seeds   ${formatRate(done, elapsedMs)}/s   ${workers} ${workers === 1 ? 'worker' : 'workers'}${left}`,
+    `  virtual  ${formatDuration(tally.virtualUs)} (${abbreviate(tally.virtualUs / 1_000 / elapsedMs)}x real)   events ${abbreviate(tally.events)} (${abbreviate(tally.events / seconds)}/s)   ${operations(progress)}`,
     `  faults   ${faults(progress)}`,
-    `  ${goals(progress)}   last new behaviour ${clock(sinceNewMs)} ago`,
-    `  failures ${failures(progress)}`,
+    `  ${formatGoals(progress)}   last new behaviour ${formatElapsed(sinceNewMs)} ago`,
+    `  failures ${formatFailures(progress)}`,
     `  inconclusive ${tally.inconclusive}   non-deterministic ${tally.divergenceCount}   not checked ${tally.errorCount}`,
   ];
 }
 
-function bar(share: number): string {
-  const full = Math.min(BAR, Math.max(0, Math.floor(share * BAR)));
+function formatBar(fraction: number): string {
+  const full = Math.min(BAR, Math.max(0, Math.floor(fraction * BAR)));
   return '#'.repeat(full) + '.'.repeat(BAR - full);
 }
 
@@ -57,7 +63,7 @@ function operations({ tally }: CampaignProgress): string {
     sum.fail += fail;
     sum.info += info;
   }
-  return `operations ${short(sum.ok)} ok, ${short(sum.fail)} fail, ${short(sum.info)} unknown`;
+  return `operations ${abbreviate(sum.ok)} ok, ${abbreviate(sum.fail)} fail, ${abbreviate(sum.info)} unknown`;
 }
 
 function faults({ tally }: CampaignProgress): string {
@@ -67,7 +73,7 @@ function faults({ tally }: CampaignProgress): string {
   const shown = kinds
     .filter(([, { bit }]) => bit > 0)
     .slice(0, MAX_KINDS)
-    .map(([kind, { bit }]) => `${displayName(kind)} ${short(bit)}`);
+    .map(([kind, { bit }]) => `${displayName(kind)} ${abbreviate(bit)}`);
   const more = kinds.length - never.length - shown.length;
   return [
     ...shown,
@@ -76,15 +82,15 @@ function faults({ tally }: CampaignProgress): string {
   ].join(', ');
 }
 
-function goals({ tally, subjects }: CampaignProgress): string {
-  const missed = missedGoals({ tally, subjects });
+function formatGoals({ tally, subjects }: CampaignProgress): string {
+  const missed = listMissedGoals({ tally, subjects });
   return missed.length === 0
     ? 'every coverage goal reached'
     : `${missed.length} coverage goals missed (${missed[0]!})`;
 }
 
-function failures({ tally }: CampaignProgress): string {
-  const buckets = bucketsOf(tally);
+function formatFailures({ tally }: CampaignProgress): string {
+  const buckets = listBuckets(tally);
   if (buckets.length === 0) return 'none';
   const shown = buckets
     .slice(0, 2)
@@ -95,12 +101,12 @@ function failures({ tally }: CampaignProgress): string {
   return `${buckets.length} distinct in ${tally.failed} runs   ${shown.join('   ')}`;
 }
 
-function rate(done: number, elapsedMs: number): string {
+function formatRate(done: number, elapsedMs: number): string {
   return (done / (elapsedMs / 1_000)).toFixed(1);
 }
 
 /** Formats a duration as `42s`, `6m12s` or `3h05m`. */
-function clock(ms: number): string {
+function formatElapsed(ms: number): string {
   const seconds = Math.floor(ms / 1_000);
   const two = (value: number): string => String(value).padStart(2, '0');
   if (seconds < 60) return `${seconds}s`;
@@ -109,7 +115,7 @@ function clock(ms: number): string {
 }
 
 /** Abbreviates a count as `412 k` or `1.9 G`. */
-function short(value: number): string {
+function abbreviate(value: number): string {
   if (value < 1_000) return String(Math.round(value));
   const units = ['k', 'M', 'G', 'T'];
   let [left, unit] = [value, -1];

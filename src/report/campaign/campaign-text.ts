@@ -5,27 +5,32 @@
 import type { CampaignComparison } from '../../search/campaign/compare.ts';
 import type { CampaignResult } from '../../search/campaign/campaign.ts';
 import type { Subject } from '../../search/documents/document.ts';
-import { bucketsOf, type Bucket } from '../../search/campaign/tally.ts';
-import { judgeCampaign, markCounts, outcomeCounts } from '../../search/campaign/verdict.ts';
+import { listBuckets, type Bucket } from '../../search/campaign/tally.ts';
+import { evaluateCampaign, countMarks, countOutcomes } from '../../search/campaign/verdict.ts';
 import { COVERAGE, NO_EXCEPTIONS } from '../../scenario/checks/property-names.ts';
 import { formatRequestCounts } from '../../scenario/checks/services/service-summary.ts';
-import { SERVICE_INVARIANTS } from '../../scenario/checks/services/service-watch.ts';
+import { SERVICE_INVARIANTS } from '../../scenario/checks/services/service-monitor.ts';
 import { listCampaignCaveats } from './campaign-notes.ts';
-import { figureTallyLines } from './figure-tally-lines.ts';
+import { formatMetricTable } from './metric-summary.ts';
 import {
-  counted,
-  grouped,
+  formatCount,
+  formatNumber,
   wrapMessage,
   formatDuration,
   paint,
-  verdictSign,
+  getVerdictSign,
   wrap,
   SHORT_HASH_DIGITS,
   type Style,
 } from '../text/format.ts';
 import { formatNotes, listCampaignNotes } from '../text/note-lines.ts';
-import { projectPath, protocolOption, scenarioWord, type PathStyle } from '../reproduce.ts';
-import { shellWord } from '../reproduce-words.ts';
+import {
+  projectPath,
+  formatProtocolOption,
+  formatScenarioArgument,
+  type PathFormatter,
+} from '../reproduce.ts';
+import { quoteShellArgument } from '../replay-command.ts';
 import { alignLeft, formatTable } from '../../util/text/table.ts';
 import { displayName } from '../../util/aliases.ts';
 import { formatFailureName } from '../text/verdict-text.ts';
@@ -36,7 +41,7 @@ const WIDTH = 100;
 /**
  * Formats the result of a campaign. The last line is always `N passed, N failed, N inconclusive`.
  */
-export function campaignText(
+export function formatCampaign(
   result: CampaignResult,
   style: Style,
   requireCoverage: boolean,
@@ -44,45 +49,47 @@ export function campaignText(
   hasState = true,
 ): string[] {
   const { tally } = result;
-  const judgement = judgeCampaign(result, requireCoverage);
+  const outcome = evaluateCampaign(result, requireCoverage);
   const lines: string[] = [];
-  for (const bucket of bucketsOf(tally)) lines.push(...bucketText(result, bucket, style), '');
-  lines.push(...tallyText(result, style));
-  if (comparison !== null) lines.push(...comparisonText(comparison));
-  if (judgement.missed.length > 0) {
+  for (const bucket of listBuckets(tally)) lines.push(...formatBucket(result, bucket, style), '');
+  lines.push(...formatTally(result, style));
+  if (comparison !== null) lines.push(...formatComparison(comparison));
+  if (outcome.missed.length > 0) {
     lines.push('', `  Coverage goals missed${requireCoverage ? '' : ' (not required)'}`);
-    for (const goal of judgement.missed) lines.push(`    ${goal}`);
+    for (const goal of outcome.missed) lines.push(`    ${goal}`);
   }
-  lines.push(...knownText(result));
+  lines.push(...formatKnownFailures(result));
   const notes = [...listCampaignNotes(tally), ...listCampaignCaveats(result)];
   if (notes.length > 0) lines.push('', ...formatNotes(notes, style));
-  if (judgement.reasons.length > 0) {
+  if (outcome.reasons.length > 0) {
     lines.push('');
-    for (const reason of judgement.reasons)
-      lines.push(...wrap(`  ${signOf(judgement.verdict, style)} ${reason}`, WIDTH, '      '));
+    for (const reason of outcome.reasons)
+      lines.push(
+        ...wrap(`  ${formatVerdictSign(outcome.verdict, style)} ${reason}`, WIDTH, '      '),
+      );
   }
   const more = result.tally.divergenceCount - result.tally.divergences.length;
   if (more > 0) lines.push(`    and ${more} more non-deterministic runs`);
-  if (result.ended !== 'complete') lines.push('', `  ${endText(result, hasState)}`);
-  lines.push('', campaignSummary(result));
+  if (result.ended !== 'complete') lines.push('', `  ${formatEndReason(result, hasState)}`);
+  lines.push('', formatCampaignSummary(result));
   return lines;
 }
 
-export function campaignSummary(result: Pick<CampaignResult, 'tally' | 'subjects'>): string {
+export function formatCampaignSummary(result: Pick<CampaignResult, 'tally' | 'subjects'>): string {
   const { tally } = result;
   const errors = tally.errorCount === 0 ? '' : `, ${tally.errorCount} not checked`;
-  const { passed, failed, inconclusive } = outcomeCounts(result);
+  const { passed, failed, inconclusive } = countOutcomes(result);
   return `${passed} passed, ${failed} failed, ${inconclusive} inconclusive${errors}`;
 }
 
-function signOf(verdict: string, style: Style): string {
+function formatVerdictSign(verdict: string, style: Style): string {
   if (verdict === 'nondeterministic') return '! NON-DETERMINISTIC ';
   return verdict === 'violated'
-    ? verdictSign(style, 'violated')
-    : verdictSign(style, 'inconclusive');
+    ? getVerdictSign(style, 'violated')
+    : getVerdictSign(style, 'inconclusive');
 }
 
-function endText(result: CampaignResult, hasState: boolean): string {
+function formatEndReason(result: CampaignResult, hasState: boolean): string {
   const done = `${result.seedsDone}${result.seedsAsked === Infinity ? '' : ` of ${result.seedsAsked}`} seeds`;
   if (result.ended === 'time') return `Reached the time limit after ${done}.`;
   if (result.ended === 'state-file')
@@ -90,15 +97,15 @@ function endText(result: CampaignResult, hasState: boolean): string {
   return `Interrupted after ${done}${hasState ? '; continue with --resume' : ''}.`;
 }
 
-function bucketText(result: CampaignResult, bucket: Bucket, style: Style): string[] {
-  const head = `${verdictSign(style, 'violated')} ${bucket.scenario}: ${formatFailureName(bucket.signature, bucket.sentence)}`;
+function formatBucket(result: CampaignResult, bucket: Bucket, style: Style): string[] {
+  const head = `${getVerdictSign(style, 'violated')} ${bucket.scenario}: ${formatFailureName(bucket.signature, bucket.sentence)}`;
   const facts = `${bucket.count} of ${result.tally.runs} runs   shortest: seed ${bucket.seed}, ${bucket.events} events, trace ${bucket.hash.slice(0, 8)}`;
   return [
     paint(style, 'red', head),
     ...wrapMessage(bucket.sentence, WIDTH - 4).map((line) => `    ${line}`.trimEnd()),
     paint(style, 'dim', `    ${facts}`),
-    `    Reproduce   ${reproduceBucket(result, bucket)}`,
-    `    Shrink      ${shrinkCommand(result, bucket)}`,
+    `    Reproduce   ${formatBucketCommand(result, bucket)}`,
+    `    Shrink      ${formatShrinkCommand(result, bucket)}`,
   ];
 }
 
@@ -106,67 +113,75 @@ function bucketText(result: CampaignResult, bucket: Bucket, style: Style): strin
  * Returns the command that replays the shortest run of a failure bucket. `formatPath` formats its
  * file paths.
  */
-export function reproduceBucket(
+export function formatBucketCommand(
   result: CampaignResult,
   bucket: Bucket,
-  written: PathStyle = projectPath,
+  formatPath: PathFormatter = projectPath,
 ): string {
-  return `npx splitbrain replay ${wordsOf(result, bucket, written)} --expect ${bucket.hash.slice(0, SHORT_HASH_DIGITS)}`;
+  return `npx splitbrain replay ${formatRunArguments(result, bucket, formatPath)} --expect ${bucket.hash.slice(0, SHORT_HASH_DIGITS)}`;
 }
 
-function shrinkCommand(result: CampaignResult, bucket: Bucket): string {
-  return `npx splitbrain shrink ${wordsOf(result, bucket, projectPath)}`;
+function formatShrinkCommand(result: CampaignResult, bucket: Bucket): string {
+  return `npx splitbrain shrink ${formatRunArguments(result, bucket, projectPath)}`;
 }
 
-function wordsOf(
+function formatRunArguments(
   { plan, subjects }: CampaignResult,
   { scenario, seed }: Bucket,
-  written: PathStyle,
+  formatPath: PathFormatter,
 ): string {
   const subject = subjects.find(({ document }) => document.name === scenario);
-  const { word, option } = namesOf(scenario, subject, written);
+  const { word, option } = getScenarioArguments(scenario, subject, formatPath);
   const flags = [
     ...(plan.swarm ? ['--swarm'] : []),
     ...(plan.strategy === 'random' ? [] : ['--strategy', plan.strategy]),
   ];
-  return [shellWord(word), '--seed', shellWord(seed), ...flags].join(' ') + option;
+  return (
+    [quoteShellArgument(word), '--seed', quoteShellArgument(seed), ...flags].join(' ') + option
+  );
 }
 
 /**
  * Returns the command-line argument that identifies a scenario, and any option that it needs (with
  * a leading space).
  */
-function namesOf(
+function getScenarioArguments(
   scenario: string,
   subject: Subject | undefined,
-  written: PathStyle,
+  formatPath: PathFormatter,
 ): { readonly word: string; readonly option: string } {
   const file = subject?.file ?? null;
   const protocol = subject?.document.protocol ?? '';
   if (subject?.recorded !== undefined) {
     // The campaign ran on another machine. The paths that it recorded are valid in every checkout
     // of the project.
-    const { word, protocol: own } = subject.recorded;
-    return { word, option: own?.file === undefined ? '' : ` --protocol ${shellWord(own.file)}` };
+    const { word, protocol: recordedProtocol } = subject.recorded;
+    return {
+      word,
+      option:
+        recordedProtocol?.file === undefined
+          ? ''
+          : ` --protocol ${quoteShellArgument(recordedProtocol.file)}`,
+    };
   }
   return {
-    word: scenarioWord(scenario, file, written),
-    option: protocolOption(protocol, file, written),
+    word: formatScenarioArgument(scenario, file, formatPath),
+    option: formatProtocolOption(protocol, file, formatPath),
   };
 }
 
-function tallyText(result: CampaignResult, style: Style): string[] {
+function formatTally(result: CampaignResult, style: Style): string[] {
   const { tally, elapsedMs, workers } = result;
   const rate = (result.seedsDone - result.resumed) / (elapsedMs / 1_000);
   const lines = [
-    `  ${tally.runs} ${tally.runs === 1 ? 'run' : 'runs'} in ${(elapsedMs / 1_000).toFixed(1)} s (${rate.toFixed(1)} seeds/s, ${counted(workers, 'worker')})   ` +
-      `${formatDuration(tally.virtualUs)} virtual   ${grouped(tally.events)} events`,
-    `  determinism check: ${counted(tally.verified, 'run')} repeated, ${tally.divergenceCount} diverged`,
+    `  ${tally.runs} ${tally.runs === 1 ? 'run' : 'runs'} in ${(elapsedMs / 1_000).toFixed(1)} s (${rate.toFixed(1)} seeds/s, ${formatCount(workers, 'worker')})   ` +
+      `${formatDuration(tally.virtualUs)} virtual   ${formatNumber(tally.events)} events`,
+    `  determinism check: ${formatCount(tally.verified, 'run')} repeated, ${tally.divergenceCount} diverged`,
   ];
   const pairs = Object.keys(tally.pairs).length;
   lines.push(
     `  last new behaviour ${(result.sinceNewMs / 1_000).toFixed(1)} s before the end (${pairs} distinct pairs of marks, faults, outcomes and verdicts)`,
-    ...propertyTable(result),
+    ...formatPropertyCounts(result),
   );
   const requests = tally.requests === undefined ? '' : formatRequestCounts(tally.requests);
   if (requests !== '') lines.push('', `  responses      ${requests}`);
@@ -199,10 +214,10 @@ function tallyText(result: CampaignResult, style: Style): string[] {
       ...formatCounts(['faults', 'scheduled', 'injected', 'effective', 'total effect'], rows),
     );
   }
-  const marks = markCounts(result);
+  const marks = countMarks(result);
   if (marks.length > 0)
     lines.push('', `  marks          ${marks.map(([mark, runs]) => `${mark} ${runs}`).join(', ')}`);
-  lines.push(...figureTallyLines(result));
+  lines.push(...formatMetricTable(result));
   return lines;
 }
 
@@ -210,36 +225,36 @@ function tallyText(result: CampaignResult, style: Style): string[] {
  * Formats one row for each property that did not pass in every run, and one line for all the
  * others.
  */
-function propertyTable({ tally, subjects }: CampaignResult): string[] {
+function formatPropertyCounts({ tally, subjects }: CampaignResult): string[] {
   const rows = Object.entries(tally.verdicts);
   if (rows.length === 0) return [];
   const never = rows.filter(([, { notJudged = 0 }]) => notJudged === tally.runs);
   const isPlain = ([, verdicts]: (typeof rows)[number]): boolean =>
     Object.keys(verdicts).every((verdict) => verdict === 'holds');
-  const told = rows.filter((row) => !isPlain(row) && !never.includes(row));
-  const nameOf = ([name]: (typeof rows)[number]): string =>
+  const listed = rows.filter((row) => !isPlain(row) && !never.includes(row));
+  const getName = ([name]: (typeof rows)[number]): string =>
     subjects.length === 1 ? name.slice(name.indexOf('/') + 1) : name;
-  const names = told.map(nameOf).map(displayName);
-  const others = rows.length - told.length - never.length;
-  const excused = told.some(([, { notJudged = 0 }]) => notJudged > 0);
+  const names = listed.map(getName).map(displayName);
+  const others = rows.length - listed.length - never.length;
+  const hasUnchecked = listed.some(([, { notJudged = 0 }]) => notJudged > 0);
   const head = ['properties', 'passed', 'violated', 'inconclusive', 'not exercised'];
-  if (excused) head.push('not checked');
-  const counts = told.map(([, verdicts], index) => {
+  if (hasUnchecked) head.push('not checked');
+  const counts = listed.map(([, verdicts], index) => {
     const { holds = 0, violated = 0, inconclusive = 0, vacuous = 0, notJudged = 0 } = verdicts;
     const cells = [names[index]!, holds - notJudged, violated, inconclusive, vacuous];
-    return excused ? [...cells, notJudged] : cells;
+    return hasUnchecked ? [...cells, notJudged] : cells;
   });
   const lines = ['', ...formatCounts(head, counts)];
   if (others > 0)
     lines.push(
-      `    ${counted(others, `${told.length > 0 ? 'other ' : ''}property`, `${told.length > 0 ? 'other ' : ''}properties`)} passed in every run`,
+      `    ${formatCount(others, `${listed.length > 0 ? 'other ' : ''}property`, `${listed.length > 0 ? 'other ' : ''}properties`)} passed in every run`,
     );
-  if (Object.keys(tally.operations).length === 0 && isOnlyServices(rows.map(nameOf)))
+  if (Object.keys(tally.operations).length === 0 && isOnlyServices(rows.map(getName)))
     lines.push('    responses were not checked: the clients do not call `record()`');
   if (never.length > 0)
     lines.push(
       ...wrap(
-        `${never.map(nameOf).map(displayName).join(', ')}: not checked in any run; \`splitbrain run -v\` shows why`,
+        `${never.map(getName).map(displayName).join(', ')}: not checked in any run; \`splitbrain run -v\` shows why`,
         WIDTH - 4,
         '  ',
       ).map((line) => `    ${line}`),
@@ -253,7 +268,7 @@ function isOnlyServices(properties: readonly string[]): boolean {
   return properties.length === known.length && known.every((name) => properties.includes(name));
 }
 
-function comparisonText({ appeared, ongoing, gone }: CampaignComparison): string[] {
+function formatComparison({ appeared, ongoing, gone }: CampaignComparison): string[] {
   const kinds = (names: readonly string[], word: string): string[] =>
     names.map((name) => `    ${alignLeft(word, 8)} ${displayName(name)}`);
   const all = [...kinds(appeared, 'new'), ...kinds(ongoing, 'ongoing'), ...kinds(gone, 'gone')];
@@ -264,9 +279,9 @@ function comparisonText({ appeared, ongoing, gone }: CampaignComparison): string
  * Lists the known failures from the corpus and whether each occurred. A failure that did not occur
  * is not necessarily fixed.
  */
-function knownText({ tally, plan: { known = [] } }: CampaignResult): string[] {
+function formatKnownFailures({ tally, plan: { known = [] } }: CampaignResult): string[] {
   if (known.length === 0) return [];
-  const seen = bucketsOf({ buckets: tally.known ?? {} });
+  const seen = listBuckets({ buckets: tally.known ?? {} });
   const unseen = known.filter(({ signature }) => seen.every((one) => one.signature !== signature));
   return [
     '',

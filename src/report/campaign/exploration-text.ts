@@ -1,17 +1,17 @@
 import { describeBounds } from '../../search/explore/bounds.ts';
-import type { ExploredViolation, Exploring } from '../../search/explore/explore.ts';
+import type { ExploredViolation, ExploreProgress } from '../../search/explore/explore.ts';
 import type { SmallWorld } from '../../search/explore/small-world.ts';
 import type { ScenarioNotes } from '../../search/documents/write-scenario.ts';
-import { counted, paint, verdictSign, wrapMessage, type Style } from '../text/format.ts';
-import { projectPath, protocolOption } from '../reproduce.ts';
-import { shellWord } from '../reproduce-words.ts';
+import { formatCount, paint, getVerdictSign, wrapMessage, type Style } from '../text/format.ts';
+import { projectPath, formatProtocolOption } from '../reproduce.ts';
+import { quoteShellArgument } from '../replay-command.ts';
 import { displayName } from '../../util/aliases.ts';
 
 /** The result of a finished exploration. */
-export interface ToldExploration {
+export interface ExplorationReport {
   readonly world: SmallWorld;
   readonly end: 'covered' | 'violated' | 'states' | 'time' | 'interrupted';
-  readonly reached: Exploring;
+  readonly reached: ExploreProgress;
   readonly elapsedMs: number;
   /** The scenario file that was written for each violation. */
   readonly files: readonly string[];
@@ -20,28 +20,28 @@ export interface ToldExploration {
 const WIDTH = 100;
 
 /** Formats the states visited, the violations found, and whether the search was exhaustive. */
-export function explorationText(told: ToldExploration, style: Style): string[] {
-  const { world, reached, files } = told;
+export function formatExploration(report: ExplorationReport, style: Style): string[] {
+  const { world, reached, files } = report;
   const { document } = world.subject;
   const { servers, clients } = world.exploration.scenario;
   const bug = document.bug === undefined ? '' : `, bug ${[document.bug].flat().join(' + ')}`;
   const lines = [
-    `${document.name}${bug}: ${counted(servers.length, 'server')}, ${counted(clients.length, 'client')}, within ${describeBounds(world.exploration.bounds)}`,
+    `${document.name}${bug}: ${formatCount(servers.length, 'server')}, ${formatCount(clients.length, 'client')}, within ${describeBounds(world.exploration.bounds)}`,
     '',
   ];
   for (const [index, violation] of reached.violations.entries())
-    lines.push(...violationLines(violation, files[index]!, document.protocol, style), '');
+    lines.push(...formatViolation(violation, files[index]!, document.protocol, style), '');
   lines.push(
-    `  ${counted(reached.states, 'distinct state')}, ${counted(reached.transitions, 'step')}, longest path ${counted(reached.depth, 'step')}`,
-    ...cutLines(reached).map((line) => `  ${line}`),
-    `  ${rate(told)} steps/s; ${replayShare(reached)} steps replayed per new step to restore states`,
+    `  ${formatCount(reached.states, 'distinct state')}, ${formatCount(reached.transitions, 'step')}, longest path ${formatCount(reached.depth, 'step')}`,
+    ...formatCutoffs(reached).map((line) => `  ${line}`),
+    `  ${rate(report)} steps/s; ${formatReplayRatio(reached)} steps replayed per new step to restore states`,
     '',
-    conclusion(told, style),
+    formatConclusion(report, style),
   );
   return lines;
 }
 
-function violationLines(
+function formatViolation(
   violation: ExploredViolation,
   file: string,
   protocol: string,
@@ -52,34 +52,34 @@ function violationLines(
     paint(
       style,
       'red',
-      `${verdictSign(style, 'violated')} ${displayName(property)} violated in ${counted(path.length, 'step')}`,
+      `${getVerdictSign(style, 'violated')} ${displayName(property)} violated in ${formatCount(path.length, 'step')}`,
     ),
     ...wrapMessage(sentence, WIDTH - 2).map((line) => `  ${line}`),
     `  Written to  ${file}`,
-    `  Reproduce   npx splitbrain run ${shellWord(projectPath(file))} -v${protocolOption(protocol, file)}`,
+    `  Reproduce   npx splitbrain run ${quoteShellArgument(projectPath(file))} -v${formatProtocolOption(protocol, file)}`,
   ];
 }
 
-function cutLines({ ends, cutByDepth, cutByMessages, frontier }: Exploring): string[] {
+function formatCutoffs({ ends, cutByDepth, cutByMessages, frontier }: ExploreProgress): string[] {
   return [
-    `${counted(ends, 'terminal state')} (no further step is possible within the bounds)`,
+    `${formatCount(ends, 'terminal state')} (no further step is possible within the bounds)`,
     ...(cutByDepth > 0
-      ? [`${counted(cutByDepth, 'state')} not expanded: depth limit reached`]
+      ? [`${formatCount(cutByDepth, 'state')} not expanded: depth limit reached`]
       : []),
     ...(cutByMessages > 0
-      ? [`${counted(cutByMessages, 'state')} not expanded: too many messages in flight`]
+      ? [`${formatCount(cutByMessages, 'state')} not expanded: too many messages in flight`]
       : []),
-    ...(frontier > 0 ? [`${counted(frontier, 'state')} not expanded yet`] : []),
+    ...(frontier > 0 ? [`${formatCount(frontier, 'state')} not expanded yet`] : []),
   ];
 }
 
-function conclusion({ end, reached }: ToldExploration, style: Style): string {
+function formatConclusion({ end, reached }: ExplorationReport, style: Style): string {
   const found = reached.violations.length;
   if (reached.transitions === 0)
     return 'nothing was checked: these bounds allow no step. Widen --bounds';
   switch (end) {
     case 'covered':
-      return `${paint(style, 'green', verdictSign(style, 'holds'))} covered: every state within these bounds was visited, and no property is violated${lost(reached)}`;
+      return `${paint(style, 'green', getVerdictSign(style, 'holds'))} covered: every state within these bounds was visited, and no property is violated${formatCollisionRisk(reached)}`;
     case 'violated':
       return reached.frontier === 0
         ? `covered: every state within these bounds was visited; ${found} ${found === 1 ? 'property is' : 'properties are'} violated`
@@ -94,7 +94,7 @@ function conclusion({ end, reached }: ToldExploration, style: Style): string {
 }
 
 /** States are compared by hash, so a collision could have hidden a state. */
-function lost({ states }: Exploring): string {
+function formatCollisionRisk({ states }: ExploreProgress): string {
   return ` (probability of a state hash collision: below ${collisionBound(states)})`;
 }
 
@@ -106,16 +106,16 @@ function collisionBound(states: number): string {
   return bound === 0 ? '1e-15' : bound.toExponential(0);
 }
 
-function rate({ reached, elapsedMs }: ToldExploration): number {
+function rate({ reached, elapsedMs }: ExplorationReport): number {
   return Math.round((reached.transitions * 1_000) / Math.max(1, elapsedMs));
 }
 
-function replayShare({ replayed, transitions }: Exploring): string {
+function formatReplayRatio({ replayed, transitions }: ExploreProgress): string {
   return (replayed / Math.max(1, transitions)).toFixed(1);
 }
 
-export function explorationJson(told: ToldExploration): Record<string, unknown> {
-  const { world, end, reached, elapsedMs, files } = told;
+export function serializeExploration(report: ExplorationReport): Record<string, unknown> {
+  const { world, end, reached, elapsedMs, files } = report;
   const { violations, ...counts } = reached;
   return {
     scenario: world.subject.document.name,
@@ -126,7 +126,7 @@ export function explorationJson(told: ToldExploration): Record<string, unknown> 
     end,
     covered: reached.frontier === 0 && (end === 'covered' || end === 'violated'),
     ...counts,
-    stepsPerSecond: rate(told),
+    stepsPerSecond: rate(report),
     elapsedMs: Math.round(elapsedMs),
     violations: violations.map(({ property, sentence, path }, index) => ({
       property,
@@ -138,7 +138,7 @@ export function explorationJson(told: ToldExploration): Record<string, unknown> 
 }
 
 /** Returns the header comments for the scenario file that reproduces a violation. */
-export function storyNotes(violation: ExploredViolation, bounds: string): ScenarioNotes {
+export function createViolationNotes(violation: ExploredViolation, bounds: string): ScenarioNotes {
   return {
     head: [
       `Violates ${displayName(violation.property)} in ${violation.path.length} steps.`,

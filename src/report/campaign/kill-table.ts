@@ -1,10 +1,14 @@
-import type { HuntSummary, ZooBug, ZooResult } from '../../search/mutants/zoo.ts';
-import { paint, verdictSign, type Style } from '../text/format.ts';
+import type {
+  SearchSummary,
+  MutantResult,
+  MutationTestResult,
+} from '../../search/mutants/mutation-testing.ts';
+import { paint, getVerdictSign, type Style } from '../text/format.ts';
 import { formatTable } from '../../util/text/table.ts';
 import { displayName } from '../../util/aliases.ts';
 
 /** Returns whether a search or the bug's dedicated scenario detected it. */
-export function isFound(bug: ZooBug): boolean {
+export function isFound(bug: MutantResult): boolean {
   return bug.hunts.some(({ foundIn }) => foundIn > 0) || (bug.scripted?.by ?? null) !== null;
 }
 
@@ -12,13 +16,13 @@ export function isFound(bug: ZooBug): boolean {
  * Formats the mutation testing results: the property that caught each bug, the seeds that it took,
  * and whether the client history alone would have revealed it.
  */
-export function killTable(result: ZooResult, style: Style): string[] {
-  const rows = result.bugs.map((bug) => bugCells(bug, style));
+export function formatKillTable(result: MutationTestResult, style: Style): string[] {
+  const rows = result.bugs.map((bug) => formatBugRow(bug, style));
   const head = [
     '',
     'bug',
     'rarity',
-    ...(result.bugs[0]?.hunts ?? []).map(headOf),
+    ...(result.bugs[0]?.hunts ?? []).map(formatHeader),
     'caught by',
     'history only',
     'dedicated scenario',
@@ -32,13 +36,13 @@ export function killTable(result: ZooResult, style: Style): string[] {
   lines.push('', `${found} of ${result.bugs.length} bugs found`);
   for (const [index, { strategy }] of (result.bugs[0]?.hunts ?? []).entries())
     lines.push(
-      `  ${strategyLine(
+      `  ${formatStrategy(
         strategy,
         result.bugs.map(({ hunts }) => hunts[index]!),
       )}`,
     );
   const blackBox = result.bugs.flatMap(({ blackBox: one }) => (one === null ? [] : [one]));
-  if (blackBox.length > 0) lines.push(`  ${strategyLine('random, history only', blackBox)}`);
+  if (blackBox.length > 0) lines.push(`  ${formatStrategy('random, history only', blackBox)}`);
   lines.push(
     `correct code: ${correct.falseAlarms} false alarms in ${correct.seeds} seeds`,
     ...Object.entries(correct.alarmSeeds).map(
@@ -49,23 +53,23 @@ export function killTable(result: ZooResult, style: Style): string[] {
   return lines;
 }
 
-function headOf({ strategy }: HuntSummary): string {
+function formatHeader({ strategy }: SearchSummary): string {
   return `${strategy}: seeds`;
 }
 
-function bugCells(bug: ZooBug, style: Style): string[] {
+function formatBugRow(bug: MutantResult, style: Style): string[] {
   const { definition, hunts, blackBox, scripted } = bug;
-  const by = hunts.find((hunt) => hunt.by !== null)?.by ?? scripted?.by ?? '';
+  const by = hunts.find((search) => search.by !== null)?.by ?? scripted?.by ?? '';
   const expected = by === '' || definition.caughtBy.includes(by) ? '' : ' (unexpected)';
   return [
-    verdictSign(style, isFound(bug) ? 'holds' : 'violated'),
+    getVerdictSign(style, isFound(bug) ? 'holds' : 'violated'),
     definition.id,
     definition.rarity,
-    ...hunts.map(huntCell),
+    ...hunts.map(formatSearchCell),
     `${displayName(by)}${expected}`,
     blackBox === null
       ? ''
-      : `${huntCell(blackBox)}${blackBox.by === null ? '' : ` ${displayName(blackBox.by)}`}`,
+      : `${formatSearchCell(blackBox)}${blackBox.by === null ? '' : ` ${displayName(blackBox.by)}`}`,
     scripted === null ? '' : `${scripted.scenario}: ${displayName(scripted.by ?? 'not caught')}`,
   ];
 }
@@ -74,23 +78,23 @@ function bugCells(bug: ZooBug, style: Style): string[] {
  * Formats the median seed count: `17`, or `17 (2 of 3)` if only some searches found the bug.
  * Returns `-` if none found it, and an empty string if none ran.
  */
-function huntCell({ foundIn, repeats, seeds }: HuntSummary): string {
+function formatSearchCell({ foundIn, repeats, seeds }: SearchSummary): string {
   if (repeats === 0) return '';
   if (foundIn === 0) return '-';
   return foundIn === repeats ? String(seeds) : `${seeds} (${foundIn} of ${repeats})`;
 }
 
-function strategyLine(name: string, hunts: readonly HuntSummary[]): string {
+function formatStrategy(name: string, hunts: readonly SearchSummary[]): string {
   const searches = hunts.reduce((sum, { repeats }) => sum + repeats, 0);
   const found = hunts.reduce((sum, { foundIn }) => sum + foundIn, 0);
   const bugs = hunts.filter(({ foundIn }) => foundIn > 0).length;
-  const seeds = hunts.reduce((sum, hunt) => sum + hunt.seeds, 0);
+  const seeds = hunts.reduce((sum, search) => sum + search.seeds, 0);
   const seconds = hunts.reduce((sum, { milliseconds }) => sum + milliseconds, 0) / 1_000;
   return `${name}: ${bugs} bugs found, in ${found} of ${searches} searches; sum of medians: ${seeds} seeds, ${seconds.toFixed(1)} CPU s`;
 }
 
 /** Converts the results to the JSON format in docs/reference/output.md. */
-export function zooJson(result: ZooResult): Record<string, unknown> {
+export function serializeMutationResults(result: MutationTestResult): Record<string, unknown> {
   return {
     bugs: result.bugs.map((bug) => {
       const best = bug.hunts.find(({ foundIn }) => foundIn > 0);

@@ -1,13 +1,13 @@
 import type { Likelihood, LikelihoodPoint } from '../../search/shrink/likelihood.ts';
 import { describeRow } from '../text/describe-row.ts';
-import { grouped, paint, visible, type Style } from '../text/format.ts';
+import { formatNumber, paint, visible, type Style } from '../text/format.ts';
 import type { RecordedRun } from '../trace/recorded-run.ts';
 import { displayName } from '../../util/aliases.ts';
 
 const BAR = 40;
 
 /** Formats the failure probability at each branch point, and the events at its largest increase. */
-export function* likelihoodText(
+export function* formatLikelihood(
   run: RecordedRun,
   property: string,
   { points, jump }: Likelihood,
@@ -22,7 +22,7 @@ export function* likelihoodText(
     const timeUs = event === 0 ? 0 : result.trace.row(result.trace.firstRowOf(event)).timeUs;
     const isJump = point === jump?.after;
     const mark = isJump ? (style.ascii ? ' <' : ' ◄') : '';
-    const line = `${grouped(event).padStart(8)}  ${(timeUs / 1_000_000).toFixed(6).padStart(9)} s  ${percent(point).padStart(6)}  ${bar(point, style)}${mark}`;
+    const line = `${formatNumber(event).padStart(8)}  ${(timeUs / 1_000_000).toFixed(6).padStart(9)} s  ${formatPercent(point).padStart(6)}  ${formatBar(point, style)}${mark}`;
     yield isJump ? paint(style, 'bold', line) : line;
   }
   if (jump === null) {
@@ -32,7 +32,7 @@ export function* likelihoodText(
   }
   const { before, after } = jump;
   if (!finished) yield 'Incomplete: this is the largest rise among the points measured so far.';
-  yield `The largest rise, from ${percent(before)} to ${percent(after)}, occurs at ${before.event + 1 === after.event ? `event ${after.event}` : `events ${before.event + 1} to ${after.event}`}:`;
+  yield `The largest rise, from ${formatPercent(before)} to ${formatPercent(after)}, occurs at ${before.event + 1 === after.event ? `event ${after.event}` : `events ${before.event + 1} to ${after.event}`}:`;
   const { trace } = result;
   for (
     let index = trace.firstRowOf(before.event + 1), shown = 0;
@@ -44,10 +44,10 @@ export function* likelihoodText(
   }
 }
 
-function percent({ failed, runs }: LikelihoodPoint): string {
+function formatPercent({ failed, runs }: LikelihoodPoint): string {
   return `${Math.round((failed * 100) / runs)}%`;
 }
 
-function bar({ failed, runs }: LikelihoodPoint, { ascii }: Style): string {
+function formatBar({ failed, runs }: LikelihoodPoint, { ascii }: Style): string {
   return (ascii ? '#' : '█').repeat(Math.round((failed * BAR) / runs));
 }

@@ -4,29 +4,29 @@ import type { ScenarioNotes } from '../../search/documents/write-scenario.ts';
 import { compileDocument, withDocument } from '../../search/documents/document.ts';
 import type { Fault } from '../../sim/faults/fault.ts';
 import { describeFault } from '../text/describe-fault.ts';
-import { wrapMessage, paint, verdictSign, wrap, type Style } from '../text/format.ts';
+import { wrapMessage, paint, getVerdictSign, wrap, type Style } from '../text/format.ts';
 import { displayName } from '../../util/aliases.ts';
 import { formatFailureName } from '../text/verdict-text.ts';
 import { formatFaultReport } from '../text/fault-lines.ts';
 import { measureWidest } from '../../util/text/table.ts';
-import { shortTime } from '../text/measure-lines.ts';
+import { formatShortDuration } from '../text/store-metrics.ts';
 
 const WIDTH = 100;
 
 /** Formats the result of shrinking. `moreTime` is the flag that raises the time limit. */
-export function shrinkText(shrunk: ShrunkRun, style: Style, moreTime: string): string[] {
+export function formatShrinkResult(shrunk: ShrunkRun, style: Style, moreTime: string): string[] {
   const { failure, subject, seed } = shrunk;
   const name = subject.document.name;
   const lines = [
     paint(
       style,
       'red',
-      `${verdictSign(style, 'violated')} ${name}: ${formatFailureName(failure.signature, failure.sentence)}`,
+      `${getVerdictSign(style, 'violated')} ${name}: ${formatFailureName(failure.signature, failure.sentence)}`,
     ) + paint(style, 'dim', `   seed ${seed}   trace ${shrunk.hash.slice(0, 8)}`),
     '',
     ...wrapMessage(failure.sentence, WIDTH - 2).map((line) => `  ${line}`.trimEnd()),
     '',
-    ...shrinkStory(shrunk),
+    ...formatShrunkRun(shrunk),
   ];
   const unfinished =
     shrunk.minimal && shrunk.explained
@@ -43,16 +43,16 @@ export function shrinkText(shrunk: ShrunkRun, style: Style, moreTime: string): s
  * Formats the shrunk run, whether each of its faults is required, and where the nearest passing run
  * diverges.
  */
-export function shrinkStory(shrunk: ShrunkRun): string[] {
+export function formatShrunkRun(shrunk: ShrunkRun): string[] {
   const { before, after, subject } = shrunk;
   const sizes = (['faults', 'operations', 'clients', 'servers', 'events'] as const)
     .filter((key) => key === 'events' || key === 'faults' || before[key] !== after[key])
     .map((key) => `${key} ${before[key]} -> ${after[key]}`);
   const { faults } = compileDocument(withDocument(subject, shrunk.document));
-  return storyOf(sizes, faults, shrunk);
+  return formatFindings(sizes, faults, shrunk);
 }
 
-function storyOf(
+function formatFindings(
   sizes: readonly string[],
   schedule: readonly Fault[],
   {
@@ -62,35 +62,35 @@ function storyOf(
     reports = [],
   }: Pick<ShrinkFindings, 'necessity' | 'twin' | 'minimal' | 'reports'>,
 ): string[] {
-  const lines = indented(`Smallest failing run   ${sizes.join(', ')}`, 2);
+  const lines = wrapIndented(`Smallest failing run   ${sizes.join(', ')}`, 2);
   const idWidth = measureWidest(schedule.map(({ id }) => id));
   for (const fault of schedule) {
     const report = reports.find(({ id }) => id === fault.id);
-    if (report === undefined) lines.push(...indented(describeFault(fault), 4));
+    if (report === undefined) lines.push(...wrapIndented(describeFault(fault), 4));
     else lines.push(...formatFaultReport(fault, report, idWidth, WIDTH));
     const entry = necessity.find(({ id }) => id === fault.id);
     if (entry !== undefined)
-      lines.push(...listNecessity(entry).flatMap((text) => indented(text, 8)));
+      lines.push(...listNecessity(entry).flatMap((text) => wrapIndented(text, 8)));
   }
   if (!minimal) lines.push('    (shrinking stopped early, so a smaller run may exist)');
   if (twin !== null) {
     lines.push(
       '',
-      ...indented(
+      ...wrapIndented(
         `Nearest passing run (${twin.difference}): first difference at event ${twin.event}`,
         2,
       ),
-      ...indented(
+      ...wrapIndented(
         `failing: ${twin.failing}${twin.source === null ? '' : `   at ${twin.source}`}`,
         4,
       ),
-      ...indented(`passing: ${twin.passing}`, 4),
+      ...wrapIndented(`passing: ${twin.passing}`, 4),
     );
   }
   return lines;
 }
 
-function indented(text: string, columns: number): string[] {
+function wrapIndented(text: string, columns: number): string[] {
   const margin = ' '.repeat(columns);
   return wrap(text, WIDTH - columns, '  ').map((line) => margin + line);
 }
@@ -105,7 +105,7 @@ const NOT_NEEDED = {
  * Explains whether the failure needs this fault, and the range of timings for which it still
  * occurs.
  */
-export function necessityText(fault: FaultNecessity): string {
+export function describeNecessity(fault: FaultNecessity): string {
   return listNecessity(fault).join(' ');
 }
 
@@ -119,11 +119,11 @@ function listNecessity(fault: FaultNecessity): string[] {
     ? `Required: the run passes without this fault.${others}`
     : NOT_NEEDED[unproven ?? 'same'];
   // Each range was measured with the other timings unchanged, so each gets its own sentence.
-  return [need, ...slack.map((range) => `Still fails if it ${slackText(range)}.`)];
+  return [need, ...slack.map((range) => `Still fails if it ${describeSlack(range)}.`)];
 }
 
-function slackText({ of, fromUs, toUs, passesBelowUs, passesAboveUs }: Slack): string {
-  const [from, to] = [fromUs, toUs].map(shortTime) as [string, string];
+function describeSlack({ of, fromUs, toUs, passesBelowUs, passesAboveUs }: Slack): string {
+  const [from, to] = [fromUs, toUs].map(formatShortDuration) as [string, string];
   const pick = (start: string, length: string): string =>
     of === 'at'
       ? `starts ${start}`
@@ -136,7 +136,7 @@ function slackText({ of, fromUs, toUs, passesBelowUs, passesAboveUs }: Slack): s
 }
 
 /** Returns the comments for the shrunk scenario file. */
-export function shrinkNotes(shrunk: ShrunkRun): ScenarioNotes {
+export function createShrinkNotes(shrunk: ShrunkRun): ScenarioNotes {
   const { subject, seed, failure, before, after, twin } = shrunk;
   return {
     head: [
@@ -155,12 +155,12 @@ export function shrinkNotes(shrunk: ShrunkRun): ScenarioNotes {
           ]
         : []),
     ],
-    faults: new Map(shrunk.necessity.map((fault) => [fault.id, necessityText(fault)])),
+    faults: new Map(shrunk.necessity.map((fault) => [fault.id, describeNecessity(fault)])),
   };
 }
 
 /** Converts the result to JSON. Seeds and hashes are strings. */
-export function shrinkJson(shrunk: ShrunkRun, file: string): Record<string, unknown> {
+export function serializeShrinkResult(shrunk: ShrunkRun, file: string): Record<string, unknown> {
   return {
     scenario: shrunk.subject.document.name,
     seed: shrunk.seed,

@@ -4,7 +4,7 @@
 /**
  * A run of `length` equal items that starts at index `a` in one list and at index `b` in the other.
  */
-export interface Stretch {
+export interface Match {
   readonly a: number;
   readonly b: number;
   readonly length: number;
@@ -16,10 +16,10 @@ export interface Stretch {
  * same order in both lists is kept, and each anchor is extended in both directions while the lists
  * agree.
  */
-export function align(a: readonly string[], b: readonly string[]): Stretch[] {
-  const stretches: Stretch[] = [];
+export function align(a: readonly string[], b: readonly string[]): Match[] {
+  const stretches: Match[] = [];
   let [endA, endB] = [0, 0];
-  for (const anchor of longestRising(anchorsOf(a, b))) {
+  for (const anchor of findLongestIncreasing(findAnchors(a, b))) {
     if (anchor.a < endA || anchor.b < endB) continue;
     let [startA, startB] = [anchor.a, anchor.b];
     while (startA > endA && startB > endB && a[startA - 1] === b[startB - 1]) {
@@ -45,9 +45,9 @@ interface Anchor {
 }
 
 /** Returns the anchors, sorted by their index in `a`. */
-function anchorsOf(a: readonly string[], b: readonly string[]): Anchor[] {
-  const onceInB = once(b);
-  return [...once(a)]
+function findAnchors(a: readonly string[], b: readonly string[]): Anchor[] {
+  const onceInB = indexUniqueItems(b);
+  return [...indexUniqueItems(a)]
     .flatMap(([item, index]) => {
       const other = onceInB.get(item);
       return other === undefined ? [] : [{ a: index, b: other }];
@@ -55,7 +55,7 @@ function anchorsOf(a: readonly string[], b: readonly string[]): Anchor[] {
     .sort((left, right) => left.a - right.a);
 }
 
-function once(items: readonly string[]): Map<string, number> {
+function indexUniqueItems(items: readonly string[]): Map<string, number> {
   const first = new Map<string, number>();
   const more = new Set<string>();
   for (const [index, item] of items.entries()) {
@@ -67,7 +67,7 @@ function once(items: readonly string[]): Map<string, number> {
 }
 
 /** Finds the longest subsequence with increasing `b`, by patience sorting. */
-function longestRising(anchors: readonly Anchor[]): Anchor[] {
+function findLongestIncreasing(anchors: readonly Anchor[]): Anchor[] {
   const piles: number[] = [];
   const before = new Int32Array(anchors.length).fill(-1);
   for (const [index, { b }] of anchors.entries()) {

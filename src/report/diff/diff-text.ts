@@ -1,21 +1,21 @@
 import { describeRow } from '../text/describe-row.ts';
 import {
   clip,
-  counted,
+  formatCount,
   formatDuration,
-  grouped,
+  formatNumber,
   paint,
   visible,
   wrap,
   type Style,
 } from '../text/format.ts';
-import { rowContext } from '../show/row-context.ts';
-import { spansOf } from '../trace/fault-spans.ts';
+import { createRowContext } from '../show/row-context.ts';
+import { collectSpans } from '../trace/fault-spans.ts';
 import type { RecordedRun } from '../trace/recorded-run.ts';
 import { alignLeft } from '../../util/text/table.ts';
-import { figureDifferenceLines } from './figure-diff.ts';
+import { formatMetricDiff } from './metric-diff.ts';
 import type { RowPair, RowStretch, RunDiff } from './run-diff.ts';
-import { whatDiffers } from './what-differs.ts';
+import { summarizeDiff } from './diff-summary.ts';
 import { displayName } from '../../util/aliases.ts';
 import { formatVerdict } from '../text/verdict-text.ts';
 
@@ -26,41 +26,45 @@ export interface DiffTextOptions {
   readonly lines: number;
 }
 
-const SENTENCE = 100;
-const BEFORE = 3;
+const MAX_SUMMARY_WIDTH = 100;
+const CONTEXT_ROWS = 3;
 const MAX_OPERATIONS = 12;
 /** Shorter matches are likely to be coincidences. */
 const MIN_STRETCH = 4;
 const MAX_STRETCHES = 8;
 
 /** Formats the output of `splitbrain diff` for two runs that differ. */
-export function* diffText(
+export function* formatDiff(
   a: RecordedRun,
   b: RecordedRun,
   diff: RunDiff,
   options: DiffTextOptions,
 ): Generator<string> {
   const { style } = options;
-  yield `A  ${headline(a)}`;
-  yield `B  ${headline(b)}`;
+  yield `A  ${formatHeadline(a)}`;
+  yield `B  ${formatHeadline(b)}`;
   yield '';
-  for (const line of wrap(whatDiffers(a.result, b.result), Math.min(SENTENCE, options.width), ''))
+  for (const line of wrap(
+    summarizeDiff(a.result, b.result),
+    Math.min(MAX_SUMMARY_WIDTH, options.width),
+    '',
+  ))
     yield paint(style, 'bold', visible(line));
   yield '';
-  yield* scheduleLines(diff, style);
-  yield* verdictLines(diff, style);
-  yield* figureDifferenceLines(a.result.figures, b.result.figures);
-  yield* operationLines(diff, style);
+  yield* formatScheduleDiff(diff, style);
+  yield* formatVerdictDiff(diff, style);
+  yield* formatMetricDiff(a.result.figures, b.result.figures);
+  yield* formatOperationDiff(diff, style);
   yield* new SideBySide(a, b, options).lines(diff);
-  yield* stretchLines(a, b, diff);
+  yield* formatLaterMatches(a, b, diff);
 }
 
-function headline({ result }: RecordedRun): string {
+function formatHeadline({ result }: RecordedRun): string {
   const { scenario, seed, hash, events, virtualUs } = result;
-  return `${scenario.name}   seed ${visible(seed)}   trace ${hash.slice(0, 8)}   ${counted(events, 'event')}   ${formatDuration(virtualUs)} virtual`;
+  return `${scenario.name}   seed ${visible(seed)}   trace ${hash.slice(0, 8)}   ${formatCount(events, 'event')}   ${formatDuration(virtualUs)} virtual`;
 }
 
-function* scheduleLines(diff: RunDiff, style: Style): Generator<string> {
+function* formatScheduleDiff(diff: RunDiff, style: Style): Generator<string> {
   if (diff.scheduleOnlyA.length + diff.scheduleOnlyB.length === 0) {
     yield 'The faults are the same.';
     return;
@@ -71,7 +75,7 @@ function* scheduleLines(diff: RunDiff, style: Style): Generator<string> {
     yield paint(style, 'green', `  + only B  ${visible(line)}`);
 }
 
-function* verdictLines({ verdicts }: RunDiff, style: Style): Generator<string> {
+function* formatVerdictDiff({ verdicts }: RunDiff, style: Style): Generator<string> {
   if (verdicts.length === 0) {
     yield 'The verdicts are the same.';
     return;
@@ -85,21 +89,21 @@ function* verdictLines({ verdicts }: RunDiff, style: Style): Generator<string> {
     );
 }
 
-function* operationLines(diff: RunDiff, style: Style): Generator<string> {
+function* formatOperationDiff(diff: RunDiff, style: Style): Generator<string> {
   const { operations, operationCounts } = diff;
   const [countA, countB] = operationCounts;
   if (operations.length === 0)
     yield countA === countB
       ? 'The operations and their results are the same.'
-      : `The first ${counted(Math.min(countA, countB), 'operation')} are the same; A has ${grouped(countA)}, B ${grouped(countB)}.`;
+      : `The first ${formatCount(Math.min(countA, countB), 'operation')} are the same; A has ${formatNumber(countA)}, B ${formatNumber(countB)}.`;
   else
-    yield `Operations (A has ${grouped(countA)}, B has ${grouped(countB)}; ${counted(operations.length, 'differs', 'differ')}):`;
+    yield `Operations (A has ${formatNumber(countA)}, B has ${formatNumber(countB)}; ${formatCount(operations.length, 'differs', 'differ')}):`;
   for (const { operation, a, b } of operations.slice(0, MAX_OPERATIONS)) {
     yield paint(style, 'red', `  - #${operation}  ${visible(a)}`);
     yield paint(style, 'green', `  + #${operation}  ${visible(b)}`);
   }
   if (operations.length > MAX_OPERATIONS)
-    yield `  (and ${grouped(operations.length - MAX_OPERATIONS)} more: --json lists all)`;
+    yield `  (and ${formatNumber(operations.length - MAX_OPERATIONS)} more: --json lists all)`;
 }
 
 /**
@@ -121,20 +125,21 @@ class SideBySide {
 
   *lines({ first, firstActing, equalEvents, stretches }: RunDiff): Generator<string> {
     const start = Math.max(first.a, first.b);
-    const from = Math.max(0, start - BEFORE);
+    const from = Math.max(0, start - CONTEXT_ROWS);
     yield '';
-    yield `Identical up to event ${grouped(equalEvents)}. First difference:`;
+    yield `Identical up to event ${formatNumber(equalEvents)}. First difference:`;
     for (let index = from; index < start; index += 1) yield this.#line({ a: index, b: index }, ' ');
     let left = this.#options.lines;
     for (const stretch of stretches) {
-      for (const pair of pairsOf(stretch)) {
+      for (const pair of pairRows(stretch)) {
         if (left === 0) break;
         left -= 1;
         const sign = pair.a < 0 ? '>' : pair.b < 0 ? '<' : stretch.equal ? '=' : '|';
         yield this.#line(pair, sign);
       }
     }
-    if (left === 0) yield `  (${counted(this.#options.lines, 'line')} shown: --lines shows more)`;
+    if (left === 0)
+      yield `  (${formatCount(this.#options.lines, 'line')} shown: --lines shows more)`;
     if (firstActing === null || (firstActing.a === first.a && firstActing.b === first.b)) return;
     yield 'First difference in the behaviour of a node:';
     yield this.#line(firstActing, '|');
@@ -150,26 +155,26 @@ class SideBySide {
   #cell(run: RecordedRun, index: number): string {
     if (index < 0) return '';
     const row = run.result.trace.row(index);
-    const words = visible(describeRow(row, run.names, this.#contextOf(run)));
+    const text = visible(describeRow(row, run.names, this.#getContext(run)));
     const time = (row.timeUs / 1_000_000).toFixed(6);
     return clip(
-      `${String(row.event).padStart(6)} ${time} ${words}`,
+      `${String(row.event).padStart(6)} ${time} ${text}`,
       this.#column,
       this.#options.style,
     );
   }
 
-  readonly #contexts = new Map<RecordedRun, ReturnType<typeof rowContext>>();
+  readonly #contexts = new Map<RecordedRun, ReturnType<typeof createRowContext>>();
 
-  #contextOf(run: RecordedRun): ReturnType<typeof rowContext> {
-    const known = this.#contexts.get(run) ?? rowContext(run, spansOf(run), false);
+  #getContext(run: RecordedRun): ReturnType<typeof createRowContext> {
+    const known = this.#contexts.get(run) ?? createRowContext(run, collectSpans(run), false);
     this.#contexts.set(run, known);
     return known;
   }
 }
 
 /** Pairs up the rows of a range. In a range that differs, one side may be longer. */
-function* pairsOf({ a, b }: RowStretch): Generator<RowPair> {
+function* pairRows({ a, b }: RowStretch): Generator<RowPair> {
   const [lengthA, lengthB] = [a[1] - a[0], b[1] - b[0]];
   for (let index = 0; index < Math.max(lengthA, lengthB); index += 1)
     yield {
@@ -179,24 +184,24 @@ function* pairsOf({ a, b }: RowStretch): Generator<RowPair> {
 }
 
 /** Lists the later ranges in which the two runs match again. */
-function* stretchLines(a: RecordedRun, b: RecordedRun, diff: RunDiff): Generator<string> {
-  const again = diff.stretches.filter(
+function* formatLaterMatches(a: RecordedRun, b: RecordedRun, diff: RunDiff): Generator<string> {
+  const matches = diff.stretches.filter(
     (stretch) => stretch.equal && stretch.a[1] - stretch.a[0] >= MIN_STRETCH,
   );
   yield '';
-  if (again.length === 0) {
+  if (matches.length === 0) {
     yield 'The runs have no long matching section after that.';
     return;
   }
-  const rows = again.reduce((sum, stretch) => sum + stretch.a[1] - stretch.a[0], 0);
-  yield `Later sections that match except for timing (${counted(rows, 'row')} in ${counted(again.length, 'section')}):`;
-  for (const stretch of again.slice(0, MAX_STRETCHES)) {
+  const rows = matches.reduce((sum, stretch) => sum + stretch.a[1] - stretch.a[0], 0);
+  yield `Later sections that match except for timing (${formatCount(rows, 'row')} in ${formatCount(matches.length, 'section')}):`;
+  for (const stretch of matches.slice(0, MAX_STRETCHES)) {
     const [eventA, eventB] = [
       a.result.trace.row(stretch.a[0]),
       b.result.trace.row(stretch.b[0]),
     ].map((row) => row.event);
-    yield `  ${counted(stretch.a[1] - stretch.a[0], 'row')} from event ${grouped(eventA!)} of A, ${grouped(eventB!)} of B`;
+    yield `  ${formatCount(stretch.a[1] - stretch.a[0], 'row')} from event ${formatNumber(eventA!)} of A, ${formatNumber(eventB!)} of B`;
   }
-  if (again.length > MAX_STRETCHES)
-    yield `  (and ${grouped(again.length - MAX_STRETCHES)} more: --json lists all)`;
+  if (matches.length > MAX_STRETCHES)
+    yield `  (and ${formatNumber(matches.length - MAX_STRETCHES)} more: --json lists all)`;
 }

@@ -8,8 +8,8 @@ import * as Kind from '../../sim/engine/event-kind.ts';
 import type { TraceRow } from '../../sim/engine/trace.ts';
 import type { Fault } from '../../sim/faults/fault.ts';
 import { describeFaultExactly } from '../text/describe-fault.ts';
-import { outcomeText, requestText } from '../../history/formats/operation-text.ts';
-import { operationRows } from '../trace/operation-rows.ts';
+import { formatOutcome, formatRequest } from '../../history/formats/operation-text.ts';
+import { findOperationRows } from '../trace/operation-rows.ts';
 import type { RecordedRun } from '../trace/recorded-run.ts';
 import { align } from './align.ts';
 
@@ -63,7 +63,7 @@ export interface RunDiff {
 export function diffRuns(a: RecordedRun, b: RecordedRun): RunDiff | null {
   const divergence = firstDivergence(a.result.trace, b.result.trace);
   if (divergence === null) return null;
-  const start = firstRowOf(divergence.left ?? divergence.right, a, b);
+  const start = findFirstDifferentRow(divergence.left ?? divergence.right, a, b);
   const first = {
     a: divergence.left === null ? -1 : start,
     b: divergence.right === null ? -1 : start,
@@ -72,11 +72,11 @@ export function diffRuns(a: RecordedRun, b: RecordedRun): RunDiff | null {
     equalEvents: divergence.event - 1,
     first,
     firstActing: firstActing(a, b),
-    ...scheduleDiff(a.result.schedule, b.result.schedule),
-    verdicts: verdictDiff(a, b),
-    operations: operationDiff(a, b),
+    ...diffSchedules(a.result.schedule, b.result.schedule),
+    verdicts: diffVerdicts(a, b),
+    operations: diffOperations(a, b),
     operationCounts: [a.result.history.length, b.result.history.length],
-    stretches: stretchesFrom(start, a, b),
+    stretches: alignRowsFrom(start, a, b),
   };
 }
 
@@ -84,11 +84,14 @@ export function diffRuns(a: RecordedRun, b: RecordedRun): RunDiff | null {
  * Returns the index of the first differing row. It is the same in both runs, because their prefixes
  * are equal.
  */
-function firstRowOf(row: TraceRow | null, a: RecordedRun, b: RecordedRun): number {
+function findFirstDifferentRow(row: TraceRow | null, a: RecordedRun, b: RecordedRun): number {
   const [left, right] = [a.result.trace, b.result.trace];
-  const least = Math.min(left.keptRows(), right.keptRows());
+  const commonRows = Math.min(left.keptRows(), right.keptRows());
   let index = Math.min(left.firstRowOf(row!.event), right.firstRowOf(row!.event));
-  while (index < least && keyOf(left.row(index), a, true) === keyOf(right.row(index), b, true))
+  while (
+    index < commonRows &&
+    getRowKey(left.row(index), a, true) === getRowKey(right.row(index), b, true)
+  )
     index += 1;
   return index;
 }
@@ -97,7 +100,7 @@ function firstRowOf(row: TraceRow | null, a: RecordedRun, b: RecordedRun): numbe
  * Returns a comparison key from the row's kind, nodes and payload digest. `timed` adds its event
  * number and time.
  */
-function keyOf(row: TraceRow, { names }: RecordedRun, timed: boolean): string {
+function getRowKey(row: TraceRow, { names }: RecordedRun, timed: boolean): string {
   const { kind, node, peer, digest, a } = row;
   const reason = kind === Kind.DROP ? a : '';
   const when = timed ? `${row.event} ${row.timeUs} ${row.draws} ${a}` : '';
@@ -105,7 +108,7 @@ function keyOf(row: TraceRow, { names }: RecordedRun, timed: boolean): string {
 }
 
 function firstActing(a: RecordedRun, b: RecordedRun): RowPair | null {
-  const [left, right] = [new Acts(a), new Acts(b)];
+  const [left, right] = [new NodeRows(a), new NodeRows(b)];
   for (;;) {
     const pair = { a: left.next(), b: right.next() };
     if (pair.a < 0 && pair.b < 0) return null;
@@ -114,7 +117,7 @@ function firstActing(a: RecordedRun, b: RecordedRun): RowPair | null {
 }
 
 /** Iterates over the rows that belong to a node. */
-class Acts {
+class NodeRows {
   key = '';
   readonly #run: RecordedRun;
   #index = -1;
@@ -128,14 +131,14 @@ class Acts {
     for (this.#index += 1; this.#index < trace.keptRows(); this.#index += 1) {
       const row = trace.row(this.#index);
       if (row.node < 0) continue;
-      this.key = `${keyOf(row, this.#run, false)} ${row.timeUs}`;
+      this.key = `${getRowKey(row, this.#run, false)} ${row.timeUs}`;
       return this.#index;
     }
     return -1;
   }
 }
 
-function scheduleDiff(
+function diffSchedules(
   a: readonly Fault[],
   b: readonly Fault[],
 ): Pick<RunDiff, 'scheduleOnlyA' | 'scheduleOnlyB'> {
@@ -146,7 +149,7 @@ function scheduleDiff(
   };
 }
 
-function verdictDiff(a: RecordedRun, b: RecordedRun): VerdictDifference[] {
+function diffVerdicts(a: RecordedRun, b: RecordedRun): VerdictDifference[] {
   const [left, right] = [a, b].map(
     ({ result }) => new Map(result.properties.map(({ name, verdict }) => [name, verdict])),
   );
@@ -160,8 +163,8 @@ function verdictDiff(a: RecordedRun, b: RecordedRun): VerdictDifference[] {
   });
 }
 
-function operationDiff(a: RecordedRun, b: RecordedRun): OperationDifference[] {
-  const [left, right] = [operationTexts(a), operationTexts(b)];
+function diffOperations(a: RecordedRun, b: RecordedRun): OperationDifference[] {
+  const [left, right] = [formatOperations(a), formatOperations(b)];
   return left.slice(0, right.length).flatMap((text, operation) => {
     const other = right[operation]!;
     return text === other ? [] : [{ operation, a: text, b: other }];
@@ -169,20 +172,20 @@ function operationDiff(a: RecordedRun, b: RecordedRun): OperationDifference[] {
 }
 
 /** Formats each operation of the history as `c2 read x: ok -> 1`. */
-function operationTexts({ result, names }: RecordedRun): string[] {
-  return operationRows(result.trace).map(({ node, completeRow }, index) => {
+function formatOperations({ result, names }: RecordedRun): string[] {
+  return findOperationRows(result.trace).map(({ node, completeRow }, index) => {
     const operation = result.history.operation(index);
-    const learned = completeRow < 0 ? 'no response' : outcomeText(operation);
-    return `${names[node] ?? ''} ${requestText(operation)}: ${learned}`;
+    const outcome = completeRow < 0 ? 'no response' : formatOutcome(operation);
+    return `${names[node] ?? ''} ${formatRequest(operation)}: ${outcome}`;
   });
 }
 
-function stretchesFrom(start: number, a: RecordedRun, b: RecordedRun): RowStretch[] {
+function alignRowsFrom(start: number, a: RecordedRun, b: RecordedRun): RowStretch[] {
   const [left, right] = [a, b].map((run) => {
     const { trace } = run.result;
     const keys: string[] = [];
     for (let index = start; index < trace.keptRows(); index += 1)
-      keys.push(keyOf(trace.row(index), run, false));
+      keys.push(getRowKey(trace.row(index), run, false));
     return keys;
   });
   const stretches: RowStretch[] = [];

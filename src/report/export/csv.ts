@@ -1,11 +1,11 @@
 import * as Kind from '../../sim/engine/event-kind.ts';
 import { describeAction, describeMoment } from '../text/describe-fault.ts';
 import { describeRow } from '../text/describe-row.ts';
-import { spreadsheetText } from '../../util/text/plain-text.ts';
-import { rowContext } from '../show/row-context.ts';
+import { escapeForSpreadsheet } from '../../util/text/plain-text.ts';
+import { createRowContext } from '../show/row-context.ts';
 import { Causes } from '../trace/causes.ts';
 import { SpanLog } from '../trace/fault-spans.ts';
-import { metricsOf } from '../trace/metrics.ts';
+import { computeMetrics } from '../trace/metrics.ts';
 import type { RecordedRun, RunRows } from '../trace/recorded-run.ts';
 import type { ExportOptions } from './exporter.ts';
 
@@ -13,17 +13,17 @@ type Cell = string | number | null;
 type Table = Generator<readonly Cell[]>;
 
 /** Writes one table of a run as CSV (RFC 4180) with a header row. Payloads are not truncated. */
-export function csv(run: RecordedRun, { table }: ExportOptions): Generator<string> {
-  return linesOf(TABLES[table](run));
+export function exportCsv(run: RecordedRun, { table }: ExportOptions): Generator<string> {
+  return formatRecords(TABLES[table](run));
 }
 
 /** Writes the events table. The run may still be in progress. */
-export function eventsCsv(run: RunRows): Generator<string> {
-  return linesOf(events(run));
+export function exportEventsCsv(run: RunRows): Generator<string> {
+  return formatRecords(events(run));
 }
 
-function* linesOf(table: Table): Generator<string> {
-  for (const record of table) yield `${record.map((cell) => csvCell(cell)).join(',')}\r\n`;
+function* formatRecords(table: Table): Generator<string> {
+  for (const record of table) yield `${record.map((cell) => formatCsvCell(cell)).join(',')}\r\n`;
 }
 
 const TABLES: Readonly<Record<ExportOptions['table'], (run: RecordedRun) => Table>> = {
@@ -34,8 +34,8 @@ const TABLES: Readonly<Record<ExportOptions['table'], (run: RecordedRun) => Tabl
   faults,
 };
 
-export function csvCell(cell: Cell): string {
-  const text = typeof cell === 'string' ? spreadsheetText(cell) : String(cell ?? '');
+export function formatCsvCell(cell: Cell): string {
+  const text = typeof cell === 'string' ? escapeForSpreadsheet(cell) : String(cell ?? '');
   return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }
 
@@ -55,12 +55,12 @@ function* events(run: RunRows): Table {
   const { trace } = run.result;
   const causes = new Causes(run);
   const spans = new SpanLog();
-  const context = rowContext(run, spans, false);
+  const context = createRowContext(run, spans, false);
   for (const index of run.rows()) {
     const row = trace.row(index);
     spans.note(index, row);
-    const cause = causes.causeOf(index);
-    const operation = causes.operationOf(index);
+    const cause = causes.findCause(index);
+    const operation = causes.findOperation(index);
     yield [
       index,
       row.event,
@@ -153,7 +153,7 @@ function* metrics(run: RecordedRun): Table {
     'leaders',
     'faults',
   ];
-  for (const bucket of metricsOf(run))
+  for (const bucket of computeMetrics(run))
     yield [
       bucket.fromUs,
       bucket.toUs,

@@ -1,13 +1,13 @@
 import type { Operation } from '../../history/history.ts';
-import { askersOf, clientOf } from '../../scenario/run/client-names.ts';
+import { listRecordingNodes, getClientName } from '../../scenario/run/client-names.ts';
 import { describeRow } from '../text/describe-row.ts';
-import { clip, counted } from '../text/format.ts';
-import { rowContext } from '../show/row-context.ts';
+import { clip, formatCount } from '../text/format.ts';
+import { createRowContext } from '../show/row-context.ts';
 import { Causes } from '../trace/causes.ts';
-import { spansOf } from '../trace/fault-spans.ts';
+import { collectSpans } from '../trace/fault-spans.ts';
 import type { RecordedRun } from '../trace/recorded-run.ts';
-import { tellingProperty } from '../trace/violation-row.ts';
-import { witnessEdges, witnessWithSources } from '../trace/witness-edges.ts';
+import { findMainViolation } from '../trace/violation-row.ts';
+import { findWitnessEdges, witnessWithSources } from '../trace/witness-edges.ts';
 import type { ExportOptions } from './exporter.ts';
 
 /** Graphviz can draw thousands of nodes, but a larger graph is unreadable. */
@@ -18,12 +18,12 @@ const MAX_TEXT = 60;
  * Writes a Graphviz graph of the causal past of an event, the operations of a violation, or the
  * role transitions of the servers.
  */
-export function* dot(run: RecordedRun, options: ExportOptions): Generator<string> {
+export function* exportDot(run: RecordedRun, options: ExportOptions): Generator<string> {
   const { scenario, seed, hash } = run.result;
-  yield `digraph ${quoted(options.graph)} {\n`;
-  yield `  label=${quoted(`${scenario.name}, seed ${seed}, trace ${hash}`)};\n`;
-  if (options.graph === 'cone') yield* cone(run, options);
-  else if (options.graph === 'anomaly') yield* anomaly(run, options);
+  yield `digraph ${quote(options.graph)} {\n`;
+  yield `  label=${quote(`${scenario.name}, seed ${seed}, trace ${hash}`)};\n`;
+  if (options.graph === 'cone') yield* drawCausalCone(run, options);
+  else if (options.graph === 'anomaly') yield* drawAnomaly(run, options);
   else yield* states(run);
   yield '}\n';
 }
@@ -31,33 +31,33 @@ export function* dot(run: RecordedRun, options: ExportOptions): Generator<string
 /**
  * Draws the causal past of an event: the rows that precede it through program order or messages.
  */
-function* cone(run: RecordedRun, { row, max, note }: ExportOptions): Generator<string> {
+function* drawCausalCone(run: RecordedRun, { row, max, note }: ExportOptions): Generator<string> {
   const { trace } = run.result;
   const start = row >= 0 ? row : trace.keptRows() - 1;
   const limit = max ?? MAX_NODES;
-  const { rows, edges, left } = pastOf(run, start, limit);
+  const { rows, edges, left } = findCausalPast(run, start, limit);
   if (left > 0) {
     note(
-      `dot: showing the last ${limit} rows that precede event ${trace.row(start).event}; ${counted(left, 'earlier row')} omitted`,
+      `dot: showing the last ${limit} rows that precede event ${trace.row(start).event}; ${formatCount(left, 'earlier row')} omitted`,
     );
-    yield `  left [shape=note, label=${quoted(`${counted(left, 'earlier row')} omitted`)}];\n`;
+    yield `  left [shape=note, label=${quote(`${formatCount(left, 'earlier row')} omitted`)}];\n`;
   }
   yield '  rankdir=LR;\n  node [shape=record, fontsize=10];\n';
-  const context = rowContext(run, spansOf(run), false);
+  const context = createRowContext(run, collectSpans(run), false);
   const byNode = new Map<number, number[]>();
   for (const index of rows) {
     const { node } = trace.row(index);
     byNode.set(node, [...(byNode.get(node) ?? []), index]);
   }
-  for (const [node, own] of byNode) {
-    yield `  subgraph ${quoted(`cluster_${run.names[node] ?? 'world'}`)} {\n    label=${quoted(run.names[node] ?? 'simulator')};\n`;
-    for (const index of own) {
+  for (const [node, nodeRows] of byNode) {
+    yield `  subgraph ${quote(`cluster_${run.names[node] ?? 'world'}`)} {\n    label=${quote(run.names[node] ?? 'simulator')};\n`;
+    for (const index of nodeRows) {
       const { event, timeUs } = trace.row(index);
       const text = clip(describeRow(trace.row(index), run.names, context).trim(), MAX_TEXT, {
         ascii: false,
       });
-      const label = `{${recordText(`${event}`)}|${recordText(`${(timeUs / 1_000_000).toFixed(6)} s`)}|${recordText(text)}}`;
-      yield `    r${index} [label=${quoted(label, true)}${index === start ? ', penwidth=3' : ''}];\n`;
+      const label = `{${escapeRecordText(`${event}`)}|${escapeRecordText(`${(timeUs / 1_000_000).toFixed(6)} s`)}|${escapeRecordText(text)}}`;
+      yield `    r${index} [label=${quote(label, true)}${index === start ? ', penwidth=3' : ''}];\n`;
     }
     yield '  }\n';
   }
@@ -76,37 +76,37 @@ interface Edge {
  * Collects at most `max` rows of the causal past of `start`, preferring the most recent. `left`
  * counts the omitted rows.
  */
-function pastOf(
+function findCausalPast(
   run: RecordedRun,
   start: number,
   max: number,
 ): { rows: readonly number[]; edges: readonly Edge[]; left: number } {
   const { trace } = run.result;
   const causes = new Causes(run);
-  const before = previousOfNode(run, start);
+  const before = indexPreviousRows(run, start);
   const inPast = new Set([start]);
   const rows: number[] = [];
   const edges: Edge[] = [];
   for (let index = start; index >= 0; index -= 1) {
     if (!inPast.has(index)) continue;
     rows.push(index);
-    const cause = causes.causeOf(index);
+    const cause = causes.findCause(index);
     const previous = before[index]!;
     if (cause >= 0) edges.push({ from: cause, to: index, how: 'cause' });
     if (previous >= 0 && previous !== cause && trace.row(index).node >= 0)
       edges.push({ from: previous, to: index, how: 'node' });
     for (const edge of [cause, previous]) if (edge >= 0) inPast.add(edge);
   }
-  const kept = rows.slice(0, max);
-  const shown = new Set(kept);
+  const shownRows = rows.slice(0, max);
+  const shown = new Set(shownRows);
   return {
-    rows: kept.reverse(),
+    rows: shownRows.reverse(),
     edges: edges.filter(({ from, to }) => shown.has(from) && shown.has(to)),
-    left: rows.length - kept.length,
+    left: rows.length - shownRows.length,
   };
 }
 
-function previousOfNode({ result: { trace } }: RecordedRun, last: number): Int32Array {
+function indexPreviousRows({ result: { trace } }: RecordedRun, last: number): Int32Array {
   const previous = new Int32Array(last + 1).fill(-1);
   const latest = new Map<number, number>();
   for (let index = 0; index <= last; index += 1) {
@@ -118,25 +118,30 @@ function previousOfNode({ result: { trace } }: RecordedRun, last: number): Int32
 }
 
 /** Draws the operations of a violation and their ordering constraints, in the style of Elle. */
-function* anomaly(run: RecordedRun, { note }: ExportOptions): Generator<string> {
+function* drawAnomaly(run: RecordedRun, { note }: ExportOptions): Generator<string> {
   const { history, properties } = run.result;
-  const operations = witnessWithSources(history, tellingProperty(properties)?.operations ?? []);
+  const operations = witnessWithSources(history, findMainViolation(properties)?.operations ?? []);
   if (operations.length === 0) note('dot: this run has no violation that involves operations');
   yield '  rankdir=LR;\n  node [shape=record];\n  edge [fontsize=10];\n';
   for (const operation of operations)
-    yield `  op${operation.index} [label=${quoted(operationRecord(run, operation), true)}];\n`;
-  for (const { from, to, kind, reason } of witnessEdges(operations))
-    yield `  op${from} -> op${to} [label=${quoted(kind)}, tooltip=${quoted(reason)}];\n`;
+    yield `  op${operation.index} [label=${quote(operationRecord(run, operation), true)}];\n`;
+  for (const { from, to, kind, reason } of findWitnessEdges(operations))
+    yield `  op${from} -> op${to} [label=${quote(kind)}, tooltip=${quote(reason)}];\n`;
 }
 
 function operationRecord({ result: { scenario } }: RecordedRun, operation: Operation): string {
   const { index, process, f, key, input, output, status } = operation;
-  const asked = [f, key, input]
+  const request = [f, key, input]
     .filter((part) => part !== undefined && part !== null)
     .map((part) => (typeof part === 'string' ? part : JSON.stringify(part)));
-  const learned = (output ?? null) === null ? status : `${status} ${JSON.stringify(output)}`;
-  const cells = [`#${index}`, clientOf(process, askersOf(scenario)), asked.join(' '), learned];
-  return cells.map((cell) => recordText(clip(cell, MAX_TEXT, { ascii: false }))).join('|');
+  const response = (output ?? null) === null ? status : `${status} ${JSON.stringify(output)}`;
+  const cells = [
+    `#${index}`,
+    getClientName(process, listRecordingNodes(scenario)),
+    request.join(' '),
+    response,
+  ];
+  return cells.map((cell) => escapeRecordText(clip(cell, MAX_TEXT, { ascii: false }))).join('|');
 }
 
 /** Draws the role transitions of the servers, with their counts. */
@@ -148,24 +153,24 @@ function* states(run: RecordedRun): Generator<string> {
     roles.add(last);
     for (const { state } of run.states.changesOf(node)) {
       if (state.role === last) continue;
-      const change = `${quoted(last)} -> ${quoted(state.role)}`;
+      const change = `${quote(last)} -> ${quote(state.role)}`;
       counts.set(change, (counts.get(change) ?? 0) + 1);
       roles.add(state.role);
       last = state.role;
     }
   }
   yield '  node [shape=ellipse];\n';
-  for (const role of roles) yield `  ${quoted(role)};\n`;
-  for (const [change, count] of counts) yield `  ${change} [label=${quoted(`${count}x`)}];\n`;
+  for (const role of roles) yield `  ${quote(role)};\n`;
+  for (const [change, count] of counts) yield `  ${change} [label=${quote(`${count}x`)}];\n`;
 }
 
 /** Quotes a DOT string. If `record` is set, backslashes are record escapes and are kept. */
-function quoted(text: string, record = false): string {
+function quote(text: string, record = false): string {
   const escaped = record ? text : text.replaceAll('\\', '\\\\');
   return `"${escaped.replaceAll('"', '\\"').replace(/[\u0000-\u001f\u007f]+/g, ' ')}"`;
 }
 
 /** Escapes the characters that separate the cells of a record. */
-function recordText(text: string): string {
+function escapeRecordText(text: string): string {
   return text.replace(/[\\|{}<>]/g, (character) => `\\${character}`);
 }

@@ -1,7 +1,7 @@
 import { INFO, type History, type Operation } from '../../history/history.ts';
-import { eventsInOrder } from '../../history/formats/write-jsonl.ts';
-import { describeFaultBegun } from '../text/describe-fault.ts';
-import { spansOf, type FaultSpan } from '../trace/fault-spans.ts';
+import { listEventsInOrder } from '../../history/formats/write-jsonl.ts';
+import { describeStartedFault } from '../text/describe-fault.ts';
+import { collectSpans, type FaultSpan } from '../trace/fault-spans.ts';
 import type { RecordedRun } from '../trace/recorded-run.ts';
 
 interface Entry {
@@ -15,7 +15,7 @@ interface Entry {
  * unknown outcome never acts again. Values become `jepsen.independent` tuples if there are several
  * keys or if the operations need a key. The first line holds the options for `splitbrain check`.
  */
-export function* edn(run: RecordedRun): Generator<string> {
+export function* exportEdn(run: RecordedRun): Generator<string> {
   const { history } = run.result;
   const { keys } = history.columns;
   const tupled = keys.length > 1 || (keys.length === 1 && needsKeys(history.columns.functions));
@@ -45,7 +45,7 @@ function* entriesInOrder(run: RecordedRun, tupled: boolean): Generator<Entry> {
   const { history } = run.result;
   const floating = nemesisEntries(run);
   const ordered: number[] = [];
-  for (const event of eventsInOrder(history)) {
+  for (const event of listEventsInOrder(history)) {
     const isInfo = (event & 1) === 1 && history.columns.status[event >> 1] === INFO;
     if (isInfo) floating.push(clientEntry(history, event, tupled));
     else ordered.push(event);
@@ -65,12 +65,12 @@ function clientEntry(history: History, event: number, tupled: boolean): Entry {
   const isInvoke = (event & 1) === 0;
   return {
     timeUs: isInvoke ? operation.invokeTimeUs : operation.completeTimeUs,
-    fields: fieldsOf(operation, isInvoke, tupled),
+    fields: formatFields(operation, isInvoke, tupled),
   };
 }
 
 /** As in Jepsen's clients, a response without a value repeats the value of the request. */
-function fieldsOf(operation: Operation, isInvoke: boolean, tupled: boolean): string[] {
+function formatFields(operation: Operation, isInvoke: boolean, tupled: boolean): string[] {
   const { process, status, f, key, input, output, error } = operation;
   const value = (isInvoke ? input : (output ?? input)) ?? null;
   return [
@@ -83,19 +83,22 @@ function fieldsOf(operation: Operation, isInvoke: boolean, tupled: boolean): str
 }
 
 function nemesisEntries(run: RecordedRun): Entry[] {
-  const moments = spansOf(run).faults.flatMap((span) => [
+  const edges = collectSpans(run).faults.flatMap((span) => [
     { timeUs: span.startUs, word: 'start', span },
     ...(span.endUs === null ? [] : [{ timeUs: span.endUs, word: 'stop', span }]),
   ]);
-  return moments.map(({ timeUs, word, span }) => ({ timeUs, fields: nemesisFields(word, span) }));
+  return edges.map(({ timeUs, word: edge, span }) => ({
+    timeUs,
+    fields: nemesisFields(edge, span),
+  }));
 }
 
-function nemesisFields(word: string, { fault, targets }: FaultSpan): string[] {
+function nemesisFields(edge: string, { fault, targets }: FaultSpan): string[] {
   return [
     ':process :nemesis',
     ':type :info',
-    `:f ${keyword(`${word}-${fault.action.kind}`)}`,
-    `:value ${writeEdn(describeFaultBegun({ fault, targets }))}`,
+    `:f ${keyword(`${edge}-${fault.action.kind}`)}`,
+    `:value ${writeEdn(describeStartedFault({ fault, targets }))}`,
   ];
 }
 

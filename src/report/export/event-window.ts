@@ -10,7 +10,7 @@ export interface RowWindow {
  * Selects at most `max` rows, aligned to event boundaries. Three quarters of the window precede
  * `row`, because they show its causes. If `row` is negative, the window starts at the first row.
  */
-export function windowAround(trace: Trace, row: number, max: number): RowWindow {
+export function selectWindow(trace: Trace, row: number, max: number): RowWindow {
   const rows = trace.keptRows();
   if (rows <= max) return { from: 0, to: rows };
   const ideal = row < 0 ? 0 : Math.max(0, row - Math.floor((max * 3) / 4));

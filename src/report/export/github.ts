@@ -1,14 +1,14 @@
 import type { CampaignResult } from '../../search/campaign/campaign.ts';
-import { bucketsOf } from '../../search/campaign/tally.ts';
-import { judgeCampaign } from '../../search/campaign/verdict.ts';
-import { campaignSummary, reproduceBucket } from '../campaign/campaign-text.ts';
+import { listBuckets } from '../../search/campaign/tally.ts';
+import { evaluateCampaign } from '../../search/campaign/verdict.ts';
+import { formatCampaignSummary, formatBucketCommand } from '../campaign/campaign-text.ts';
 import { listCampaignNotes } from '../text/note-lines.ts';
 import { sharedPath } from '../reproduce.ts';
 import {
-  markdownCode,
-  markdownText,
-  workflowMessage,
-  workflowParameter,
+  formatMarkdownCode,
+  escapeMarkdown,
+  escapeWorkflowMessage,
+  escapeWorkflowParameter,
 } from '../../util/text/plain-text.ts';
 import { formatFailureName } from '../text/verdict-text.ts';
 
@@ -19,21 +19,24 @@ const MAX_ANNOTATIONS = 10;
  * Returns a GitHub Actions `::error` command for each failure bucket, attached to the scenario
  * file.
  */
-export function githubAnnotations(result: CampaignResult, requireCoverage: boolean): string[] {
-  const buckets = bucketsOf(result.tally);
+export function formatGithubAnnotations(
+  result: CampaignResult,
+  requireCoverage: boolean,
+): string[] {
+  const buckets = listBuckets(result.tally);
   const shown = buckets.length > MAX_ANNOTATIONS ? MAX_ANNOTATIONS - 1 : buckets.length;
   const lines = buckets.slice(0, shown).map((bucket) => {
     const subject = result.subjects.find(({ document }) => document.name === bucket.scenario);
     const file = subject === undefined ? null : repositoryPath(subject.file);
-    const place = file === null ? '' : `file=${workflowParameter(file)},`;
-    const message = `${bucket.sentence}\n${bucket.count} of ${result.tally.runs} runs\n${reproduceBucket(result, bucket, sharedPath)}`;
-    return `::error ${place}title=${workflowParameter(formatFailureName(bucket.signature, bucket.sentence))}::${workflowMessage(message)}`;
+    const fileParameter = file === null ? '' : `file=${escapeWorkflowParameter(file)},`;
+    const message = `${bucket.sentence}\n${bucket.count} of ${result.tally.runs} runs\n${formatBucketCommand(result, bucket, sharedPath)}`;
+    return `::error ${fileParameter}title=${escapeWorkflowParameter(formatFailureName(bucket.signature, bucket.sentence))}::${escapeWorkflowMessage(message)}`;
   });
   if (buckets.length > shown)
     lines.push(`::error::${buckets.length - shown} more distinct failures are in the job summary`);
-  const { reasons, verdict } = judgeCampaign(result, requireCoverage);
+  const { reasons, verdict } = evaluateCampaign(result, requireCoverage);
   if (buckets.length === 0 && verdict !== 'passed')
-    lines.push(`::error title=${verdict}::${workflowMessage(reasons.join('\n'))}`);
+    lines.push(`::error title=${verdict}::${escapeWorkflowMessage(reasons.join('\n'))}`);
   return lines;
 }
 
@@ -53,17 +56,17 @@ function repositoryPath(file: string): string | null {
 }
 
 /** Returns the Markdown for the job summary. */
-export function githubSummary(result: CampaignResult, requireCoverage: boolean): string {
+export function formatGithubSummary(result: CampaignResult, requireCoverage: boolean): string {
   const { tally, header } = result;
-  const { reasons } = judgeCampaign(result, requireCoverage);
-  const rows = bucketsOf(tally).map(
+  const { reasons } = evaluateCampaign(result, requireCoverage);
+  const rows = listBuckets(tally).map(
     (bucket) =>
-      `| ${markdownText(formatFailureName(bucket.signature, bucket.sentence))} | ${markdownText(bucket.scenario)} | ${bucket.count} | ${markdownText(bucket.seed)} | ${markdownCode(reproduceBucket(result, bucket, sharedPath))} |`,
+      `| ${escapeMarkdown(formatFailureName(bucket.signature, bucket.sentence))} | ${escapeMarkdown(bucket.scenario)} | ${bucket.count} | ${escapeMarkdown(bucket.seed)} | ${formatMarkdownCode(formatBucketCommand(result, bucket, sharedPath))} |`,
   );
   return [
-    `### splitbrain fuzz: ${campaignSummary(result)}`,
+    `### splitbrain fuzz: ${formatCampaignSummary(result)}`,
     '',
-    `Seeds ${markdownText(header.seeds)}${header.shard === null ? '' : `, shard ${header.shard}`}; determinism check: ${tally.verified} runs repeated, ${tally.divergenceCount} diverged.`,
+    `Seeds ${escapeMarkdown(header.seeds)}${header.shard === null ? '' : `, shard ${header.shard}`}; determinism check: ${tally.verified} runs repeated, ${tally.divergenceCount} diverged.`,
     '',
     ...(rows.length === 0
       ? []
@@ -73,8 +76,8 @@ export function githubSummary(result: CampaignResult, requireCoverage: boolean):
           ...rows,
         ]),
     '',
-    ...reasons.map((reason) => `- ${markdownText(reason)}`),
-    ...listCampaignNotes(tally).map((note) => `- Note: ${markdownText(note)}`),
+    ...reasons.map((reason) => `- ${escapeMarkdown(reason)}`),
+    ...listCampaignNotes(tally).map((note) => `- Note: ${escapeMarkdown(note)}`),
     '',
   ].join('\n');
 }

@@ -4,7 +4,7 @@ import * as Kind from '../../sim/engine/event-kind.ts';
 import { describeRow } from '../text/describe-row.ts';
 import { programData, type PlainData } from '../../protocols/kit/program-data.ts';
 import type { RecordedRun } from '../trace/recorded-run.ts';
-import { grouped } from '../text/format.ts';
+import { formatNumber } from '../text/format.ts';
 import type { ExportOptions } from './exporter.ts';
 
 /** Each state contains every server, so a longer trace quickly grows to gigabytes. */
@@ -17,7 +17,7 @@ const VARS = ['event', 'nowUs', 'action', 'status', 'role', 'state', 'inFlight']
  * consists of the public fields of its program. Integers are written as `#bigint`, as Quint does.
  * The run is executed again to inspect the programs.
  */
-export function* itf(run: RecordedRun, options: ExportOptions): Generator<string> {
+export function* exportItf(run: RecordedRun, options: ExportOptions): Generator<string> {
   const { scenario, seed, hash, events } = run.result;
   const meta = {
     format: 'ITF',
@@ -26,7 +26,7 @@ export function* itf(run: RecordedRun, options: ExportOptions): Generator<string
     description: `splitbrain: ${scenario.name}, seed ${seed}, trace ${hash}, ${events} events`,
   };
   yield `{"#meta":${JSON.stringify(meta)},"vars":${JSON.stringify(VARS)},"states":[`;
-  const states = globalStates(run, shownEvents(run, options));
+  const states = globalStates(run, selectEvents(run, options));
   for (const [index, state] of states.entries())
     yield `${index === 0 ? '\n' : ',\n'}{"#meta":{"index":${index}},${state}}`;
   yield '\n]}\n';
@@ -36,7 +36,7 @@ export function* itf(run: RecordedRun, options: ExportOptions): Generator<string
  * Returns the first and last event to export: all of them, or the window that ends at the focused
  * row or starts at event 1.
  */
-function shownEvents(
+function selectEvents(
   { result: { events, trace } }: RecordedRun,
   { max, row, note }: ExportOptions,
 ): readonly [number, number] {
@@ -44,7 +44,7 @@ function shownEvents(
   if (events <= count) return [1, events];
   const last = row < 0 ? count : Math.max(count, trace.row(row).event);
   note(
-    `itf: exported events ${grouped(last - count + 1)} to ${grouped(last)} of ${grouped(events)}; raise --max for more`,
+    `itf: exported events ${formatNumber(last - count + 1)} to ${formatNumber(last)} of ${formatNumber(events)}; raise --max for more`,
   );
   return [last - count + 1, last];
 }
@@ -62,13 +62,13 @@ function globalStates(run: RecordedRun, [first, last]: readonly [number, number]
     trace: 'events',
     untilEvent: last,
     prepare: (world) => {
-      watchEvents(world, run, first, (state) => states.push(state));
+      observeEvents(world, run, first, (state) => states.push(state));
     },
   });
   return states;
 }
 
-function watchEvents(
+function observeEvents(
   world: World,
   run: RecordedRun,
   fromEvent: number,
@@ -77,7 +77,7 @@ function watchEvents(
   const { simulation, servers } = world;
   const { trace, hosts } = simulation;
   const roles = servers.map(() => 'down');
-  const texts = servers.map(() => JSON.stringify(NOTHING));
+  const texts = servers.map(() => JSON.stringify(EMPTY_TUPLE));
   let [seen, inFlight] = [0, 0];
   const observer = simulation.observer ?? {};
   const onEvent = observer.onEvent?.bind(observer);
@@ -91,7 +91,7 @@ function watchEvents(
       const { program, status } = hosts[node]!;
       const down = program === null || status === 'down';
       roles[node] = down ? 'down' : world.scenario.protocol.view.role(program);
-      texts[node] = JSON.stringify(itfValue(programData(program)));
+      texts[node] = JSON.stringify(toItfValue(programData(program)));
     }
     onEvent?.(event);
     if (event < fromEvent) return;
@@ -119,15 +119,15 @@ function bigint(value: number): string {
 }
 
 /** ITF has no null and Quint rejects one, so the empty tuple represents a missing value. */
-const NOTHING = { '#tup': [] };
+const EMPTY_TUPLE = { '#tup': [] };
 
 /** Converts plain data to ITF. Non-integer numbers become strings, because ITF has none. */
-function itfValue(value: PlainData): unknown {
-  if (value === null) return NOTHING;
+function toItfValue(value: PlainData): unknown {
+  if (value === null) return EMPTY_TUPLE;
   if (typeof value === 'number')
     return Number.isInteger(value) ? { '#bigint': String(value) } : String(value);
   if (typeof value !== 'object') return value;
-  if (Array.isArray(value)) return value.map((item: PlainData) => itfValue(item));
+  if (Array.isArray(value)) return value.map((item: PlainData) => toItfValue(item));
   const fields = Object.entries(value as Readonly<Record<string, PlainData>>);
-  return { '#map': fields.map(([name, field]) => [name, itfValue(field)]) };
+  return { '#map': fields.map(([name, field]) => [name, toItfValue(field)]) };
 }

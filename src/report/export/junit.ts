@@ -1,8 +1,8 @@
 // This needs no XML library: the file has a few fixed elements and only requires escaping.
 import type { CampaignResult } from '../../search/campaign/campaign.ts';
-import { bucketsOf, type VerdictCounts } from '../../search/campaign/tally.ts';
-import { judgeCampaign } from '../../search/campaign/verdict.ts';
-import { reproduceBucket } from '../campaign/campaign-text.ts';
+import { listBuckets, type VerdictCounts } from '../../search/campaign/tally.ts';
+import { evaluateCampaign } from '../../search/campaign/verdict.ts';
+import { formatBucketCommand } from '../campaign/campaign-text.ts';
 import { listCampaignNotes } from '../text/note-lines.ts';
 import { sharedPath } from '../reproduce.ts';
 import { displayName } from '../../util/aliases.ts';
@@ -12,10 +12,10 @@ import { displayName } from '../../util/aliases.ts';
  * determinism and coverage of the campaign. Seeds do not get cases, because CI pages cannot display
  * 100,000 of them.
  */
-export function junitXml(result: CampaignResult, requireCoverage: boolean): string {
+export function formatJunitXml(result: CampaignResult, requireCoverage: boolean): string {
   const { tally, header, elapsedMs } = result;
-  const suites = header.scenarios.map((scenario) => suiteXml(result, scenario));
-  const { own } = judgeCampaign(result, requireCoverage);
+  const suites = header.scenarios.map((scenario) => formatSuite(result, scenario));
+  const { campaignReasons: own } = evaluateCampaign(result, requireCoverage);
   const bad = own.length > 0;
   const notes = listCampaignNotes(tally).map((note) => `Note: ${note}`);
   suites.push(
@@ -36,12 +36,12 @@ export function junitXml(result: CampaignResult, requireCoverage: boolean): stri
   );
 }
 
-function suiteXml(result: CampaignResult, scenario: string): string {
+function formatSuite(result: CampaignResult, scenario: string): string {
   const { tally, header, elapsedMs } = result;
   const properties = Object.entries(tally.verdicts).filter(([name]) =>
     name.startsWith(`${scenario}/`),
   );
-  const buckets = bucketsOf(tally).filter((bucket) => bucket.scenario === scenario);
+  const buckets = listBuckets(tally).filter((bucket) => bucket.scenario === scenario);
   // Every scenario runs the same seeds and every run checks all properties, so the time is divided
   // evenly.
   const suiteMs = elapsedMs / header.scenarios.length;
@@ -55,15 +55,15 @@ function suiteXml(result: CampaignResult, scenario: string): string {
       const body = failed
         .map(
           (bucket) =>
-            `${displayName(bucket.signature)}: ${bucket.count} runs\n${bucket.sentence}\nshortest: seed ${bucket.seed}, trace ${bucket.hash}\nReproduce   ${reproduceBucket(result, bucket, sharedPath)}`,
+            `${displayName(bucket.signature)}: ${bucket.count} runs\n${bucket.sentence}\nshortest: seed ${bucket.seed}, trace ${bucket.hash}\nReproduce   ${formatBucketCommand(result, bucket, sharedPath)}`,
         )
         .join('\n\n');
       return `${open}\n      <failure message="${attribute(failed[0]!.sentence)}">${text(body)}</failure>\n    </testcase>`;
     }
-    const why = whySkipped(verdicts);
-    if (why === null) return `${open}</testcase>`;
+    const reason = getSkipReason(verdicts);
+    if (reason === null) return `${open}</testcase>`;
     skipped += 1;
-    return `${open}\n      <skipped message="${why}"/>\n    </testcase>`;
+    return `${open}\n      <skipped message="${reason}"/>\n    </testcase>`;
   });
   const failures = new Set(buckets.map(({ property }) => property)).size;
   return (
@@ -75,7 +75,7 @@ function suiteXml(result: CampaignResult, scenario: string): string {
 }
 
 /** Returns null if at least one run checked the property. */
-function whySkipped(verdicts: VerdictCounts): string | null {
+function getSkipReason(verdicts: VerdictCounts): string | null {
   const { holds = 0, notJudged = 0, violated = 0, inconclusive = 0 } = verdicts;
   if (holds === notJudged && notJudged > 0) return 'not checked in any run';
   if (holds + violated > 0) return null;

@@ -1,32 +1,36 @@
 import { PLAIN } from '../text/format.ts';
-import { markdownCode, markdownText, terminalText } from '../../util/text/plain-text.ts';
-import { reproduceWords } from '../reproduce-words.ts';
+import {
+  formatMarkdownCode,
+  escapeMarkdown,
+  escapeForTerminal,
+} from '../../util/text/plain-text.ts';
+import { formatReplayCommand } from '../replay-command.ts';
 import { sharedReproduceCommand } from '../reproduce.ts';
-import { runText } from '../text/run-text.ts';
+import { formatRun } from '../text/run-text.ts';
 import type { RecordedRun } from '../trace/recorded-run.ts';
 import type { ExportOptions, ProjectCode } from './exporter.ts';
-import { mermaid } from './mermaid.ts';
+import { exportMermaid } from './mermaid.ts';
 
 /**
  * Writes a bug report to paste into an issue: the failure, a sequence diagram, the faults, and the
  * scenario and command that reproduce the run on another machine.
  */
-export function* markdown(run: RecordedRun, options: ExportOptions): Generator<string> {
+export function* exportMarkdown(run: RecordedRun, options: ExportOptions): Generator<string> {
   const { result } = run;
   const { scenarioText, project } = options;
   const file = scenarioFileName(result.scenario.name, project);
   const command =
     scenarioText === null
       ? sharedReproduceCommand(result)
-      : reproduceWords(file, result.seed, [], result.hash);
-  yield `# ${markdownText(result.scenario.name)}: ${markdownText(result.scenario.title)}\n\n`;
-  yield* fenced('text', `${runText(result, PLAIN, false, command).join('\n')}\n`);
+      : formatReplayCommand(file, result.seed, [], result.hash);
+  yield `# ${escapeMarkdown(result.scenario.name)}: ${escapeMarkdown(result.scenario.title)}\n\n`;
+  yield* writeCodeBlock('text', `${formatRun(result, PLAIN, false, command).join('\n')}\n`);
   yield '\n## What happened\n\n';
-  yield* fenced('mermaid', [...mermaid(run, options)].join(''));
+  yield* writeCodeBlock('mermaid', [...exportMermaid(run, options)].join(''));
   yield '\n## Faults\n\n';
   yield result.schedule.length === 0
     ? 'None.\n'
-    : [...fenced('json', `${JSON.stringify(result.schedule, null, 2)}\n`)].join('');
+    : [...writeCodeBlock('json', `${JSON.stringify(result.schedule, null, 2)}\n`)].join('');
   yield '\n## Reproduce\n\n';
   if (scenarioText !== null) {
     if (project !== undefined) yield projectNote(project);
@@ -39,8 +43,8 @@ export function* markdown(run: RecordedRun, options: ExportOptions): Generator<s
       );
     yield 'Then run it with Node.js 20.19 or newer:\n\n';
   }
-  yield* fenced('sh', `${command}\n`);
-  yield `\nseed ${markdownCode(result.seed)}, trace \`${result.hash}\`, ${result.events} events\n`;
+  yield* writeCodeBlock('sh', `${command}\n`);
+  yield `\nseed ${formatMarkdownCode(result.seed)}, trace \`${result.hash}\`, ${result.events} events\n`;
 }
 
 function scenarioFileName(name: string, project: ProjectCode | undefined): string {
@@ -52,19 +56,19 @@ function scenarioFileName(name: string, project: ProjectCode | undefined): strin
 function projectNote({ file, isGenerated }: ProjectCode): string {
   const where = isGenerated
     ? ''
-    : `, in the directory where the path ${markdownCode(file)} is valid`;
+    : `, in the directory where the path ${formatMarkdownCode(file)} is valid`;
   return `This run needs the project's code. Use a checkout of the same revision with its dependencies installed${where}.\n\n`;
 }
 
 function* yamlFile(introduction: string, file: string, text: string): Generator<string> {
-  yield `${introduction} ${markdownCode(file)}:\n\n`;
-  yield* fenced('yaml', `${text.trimEnd()}\n`);
+  yield `${introduction} ${formatMarkdownCode(file)}:\n\n`;
+  yield* writeCodeBlock('yaml', `${text.trimEnd()}\n`);
   yield '\n';
 }
 
 /** Writes a code block whose fence is longer than any run of backticks in the text. */
-function* fenced(language: string, written: string): Generator<string> {
-  const text = terminalText(written, false);
+function* writeCodeBlock(language: string, written: string): Generator<string> {
+  const text = escapeForTerminal(written, false);
   const longest = Math.max(2, ...[...text.matchAll(/`+/g)].map(([ticks]) => ticks.length));
   const fence = '`'.repeat(longest + 1);
   yield `${fence}${language}\n${text}${fence}\n`;

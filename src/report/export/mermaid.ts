@@ -1,16 +1,16 @@
 import * as Kind from '../../sim/engine/event-kind.ts';
 import type { TraceRow } from '../../sim/engine/trace.ts';
-import { definitionOf } from '../../sim/faults/fault-kinds.ts';
-import { describeFaultBegun } from '../text/describe-fault.ts';
+import { getFaultDefinition } from '../../sim/faults/fault-kinds.ts';
+import { describeStartedFault } from '../text/describe-fault.ts';
 import { describeRow } from '../text/describe-row.ts';
-import { clip, counted } from '../text/format.ts';
-import { rowContext } from '../show/row-context.ts';
-import { belongsToStory } from '../text/story.ts';
+import { clip, formatCount } from '../text/format.ts';
+import { createRowContext } from '../show/row-context.ts';
+import { isTimelineRow } from '../text/timeline.ts';
 import { Causes } from '../trace/causes.ts';
-import { spansOf, type FaultSpan } from '../trace/fault-spans.ts';
+import { collectSpans, type FaultSpan } from '../trace/fault-spans.ts';
 import type { RecordedRun } from '../trace/recorded-run.ts';
-import { tellingProperty } from '../trace/violation-row.ts';
-import { whyOf } from '../trace/why.ts';
+import { findMainViolation } from '../trace/violation-row.ts';
+import { traceCausalChain } from '../trace/causal-chain.ts';
 import type { ExportOptions } from './exporter.ts';
 
 /**
@@ -27,15 +27,18 @@ const MAX_TEXT = 80;
  * the causal chain of the violation. Without a violation it shows the first messages. Partitions
  * are shaded, dropped messages end in a cross, and a final note counts the omitted rows.
  */
-export function* mermaid(run: RecordedRun, { max, row, note }: ExportOptions): Generator<string> {
+export function* exportMermaid(
+  run: RecordedRun,
+  { max, row, note }: ExportOptions,
+): Generator<string> {
   let [messages, notes] = [max ?? MAX_MESSAGES, MAX_NOTES];
-  let diagram = diagramOf(run, row, messages, notes);
+  let diagram = buildDiagram(run, row, messages, notes);
   // An explicit `--max` is respected. The default is halved until the diagram is small enough to
   // render.
   while (max === null && diagram.text.length > MAX_CHARACTERS && messages + notes > 2) {
     messages = Math.ceil(messages / 2);
     notes = Math.ceil(notes / 2);
-    diagram = diagramOf(run, row, messages, notes);
+    diagram = buildDiagram(run, row, messages, notes);
   }
   if (diagram.left !== null) note(`mermaid: ${diagram.left}`);
   if (diagram.text.length > MAX_CHARACTERS)
@@ -51,8 +54,8 @@ interface Diagram {
   readonly left: string | null;
 }
 
-function diagramOf(run: RecordedRun, row: number, messages: number, notes: number): Diagram {
-  const chosen = chosenRows(run, row, messages, notes);
+function buildDiagram(run: RecordedRun, row: number, messages: number, notes: number): Diagram {
+  const chosen = selectRows(run, row, messages, notes);
   const { scenario, seed, hash } = run.result;
   const lines = [
     'sequenceDiagram\n',
@@ -62,14 +65,14 @@ function diagramOf(run: RecordedRun, row: number, messages: number, notes: numbe
   ];
   if (chosen.allMessages === chosen.messages && chosen.allNotes === chosen.notes)
     return { text: lines.join(''), left: null };
-  const left = `shown: ${chosen.messages} of ${counted(chosen.allMessages, 'message')}, ${chosen.notes} of ${counted(chosen.allNotes, 'other step')}`;
+  const left = `shown: ${chosen.messages} of ${formatCount(chosen.allMessages, 'message')}, ${chosen.notes} of ${formatCount(chosen.allNotes, 'other step')}`;
   return {
-    text: `${lines.join('')}  Note over ${everybody(run)}: ${escapeText(left)}\n`,
+    text: `${lines.join('')}  Note over ${formatAllParticipants(run)}: ${escapeText(left)}\n`,
     left,
   };
 }
 
-interface Chosen {
+interface Selection {
   readonly rows: readonly number[];
   readonly messages: number;
   readonly allMessages: number;
@@ -83,39 +86,40 @@ function isMessage({ kind }: TraceRow): boolean {
 }
 
 function isNote(row: TraceRow): boolean {
-  return belongsToStory(row) || row.kind === Kind.CLOCK;
+  return isTimelineRow(row) || row.kind === Kind.CLOCK;
 }
 
-function chosenRows(run: RecordedRun, row: number, max: number, maxNotes: number): Chosen {
+function selectRows(run: RecordedRun, row: number, max: number, maxNotes: number): Selection {
   const { trace } = run.result;
   const causes = new Causes(run);
-  const wanted = new Set(tellingProperty(run.result.properties)?.operations ?? []);
-  const chain = new Set(row < 0 ? [] : whyOf(run, row).steps.map((step) => step.row));
-  const told: number[] = [];
+  const wanted = new Set(findMainViolation(run.result.properties)?.operations ?? []);
+  const chain = new Set(row < 0 ? [] : traceCausalChain(run, row).steps.map((step) => step.row));
+  const relevant: number[] = [];
   const others: number[] = [];
   const notes: number[] = [];
   for (let index = 0; index < trace.keptRows(); index += 1) {
     const current = trace.row(index);
     if (isNote(current)) notes.push(index);
     if (!isMessage(current)) continue;
-    const matters = chain.has(index) || wanted.has(causes.operationOf(index));
-    (matters ? told : others).push(index);
+    const matters = chain.has(index) || wanted.has(causes.findOperation(index));
+    (matters ? relevant : others).push(index);
   }
-  const all = [...told, ...others];
+  const all = [...relevant, ...others];
   // If not all messages fit, show the last relevant ones, or the first ones if none is relevant.
-  const shown = all.length <= max ? all : told.length > 0 ? told.slice(-max) : others.slice(0, max);
-  const nearest = notes.length <= maxNotes ? notes : nearestTo(notes, shown, maxNotes);
+  const shown =
+    all.length <= max ? all : relevant.length > 0 ? relevant.slice(-max) : others.slice(0, max);
+  const nearest = notes.length <= maxNotes ? notes : selectNearestNotes(notes, shown, maxNotes);
   return {
     rows: [...shown, ...nearest].sort((a, b) => a - b),
     messages: shown.length,
-    allMessages: told.length + others.length,
+    allMessages: relevant.length + others.length,
     notes: nearest.length,
     allNotes: notes.length,
   };
 }
 
 /** Selects `count` notes, centred on the first message shown. */
-function nearestTo(
+function selectNearestNotes(
   notes: readonly number[],
   shown: readonly number[],
   count: number,
@@ -127,21 +131,21 @@ function nearestTo(
 
 class Sequence {
   readonly #run: RecordedRun;
-  readonly #chosen: Chosen;
+  readonly #chosen: Selection;
   readonly #cuts: readonly FaultSpan[];
 
-  constructor(run: RecordedRun, chosen: Chosen) {
+  constructor(run: RecordedRun, chosen: Selection) {
     this.#run = run;
     this.#chosen = chosen;
-    this.#cuts = spansOf(run).faults.filter(
-      ({ fault }) => definitionOf(fault.action.kind).on === 'links',
+    this.#cuts = collectSpans(run).faults.filter(
+      ({ fault }) => getFaultDefinition(fault.action.kind).on === 'links',
     );
   }
 
   /** One shaded block covers all overlapping partitions, because Mermaid blocks must nest. */
   *lines(): Generator<string> {
     const { trace } = this.#run.result;
-    const context = rowContext(this.#run, spansOf(this.#run), false);
+    const context = createRowContext(this.#run, collectSpans(this.#run), false);
     let shaded = false;
     for (const index of this.#chosen.rows) {
       const row = trace.row(index);
@@ -164,10 +168,10 @@ class Sequence {
     const lost = kind === Kind.DROP;
     const [from, to] = lost ? [node, peer] : [peer, node];
     const { type, ...fields } = payload as { readonly type: string };
-    const told = Object.entries(fields)
+    const relevant = Object.entries(fields)
       .filter(([, value]) => value === null || typeof value !== 'object')
       .map(([name, value]) => `${name}=${JSON.stringify(value)}`);
-    const text = clip([type, ...told].join(' '), MAX_TEXT, { ascii: false });
+    const text = clip([type, ...relevant].join(' '), MAX_TEXT, { ascii: false });
     const why = lost ? ` (dropped: ${Kind.DROP_REASONS[a] ?? '?'})` : '';
     return `  p${from}${lost ? '--x' : '->>'}p${to}: ${escapeText(text + why)}\n`;
   }
@@ -178,15 +182,15 @@ class Sequence {
       return `  Note over p${row.node}: ${escapeText(clip(text, MAX_TEXT * 2, { ascii: false }))}\n`;
     const begun =
       row.kind === Kind.FAULT_START
-        ? (row.payload as Parameters<typeof describeFaultBegun>[0])
+        ? (row.payload as Parameters<typeof describeStartedFault>[0])
         : null;
     const targets = begun?.targets.map((name) => names.indexOf(name)) ?? [];
-    const over = targets.length === 1 ? `p${targets[0]!}` : everybody(this.#run);
+    const over = targets.length === 1 ? `p${targets[0]!}` : formatAllParticipants(this.#run);
     return `  Note over ${over}: ${escapeText(clip(text, MAX_TEXT * 2, { ascii: false }))}\n`;
   }
 }
 
-function everybody({ names }: RecordedRun): string {
+function formatAllParticipants({ names }: RecordedRun): string {
   return names.length === 1 ? 'p0' : `p0,p${names.length - 1}`;
 }
 

@@ -2,11 +2,11 @@ import { createHash } from 'node:crypto';
 
 import * as Kind from '../../sim/engine/event-kind.ts';
 import type { TraceRow } from '../../sim/engine/trace.ts';
-import { describeFaultBegun } from '../text/describe-fault.ts';
+import { describeStartedFault } from '../text/describe-fault.ts';
 import { describeRow } from '../text/describe-row.ts';
 import { Causes } from '../trace/causes.ts';
-import { spansOf, type FaultSpan } from '../trace/fault-spans.ts';
-import { operationRows, type OperationRows } from '../trace/operation-rows.ts';
+import { collectSpans, type FaultSpan } from '../trace/fault-spans.ts';
+import { findOperationRows, type OperationRows } from '../trace/operation-rows.ts';
 import type { RecordedRun } from '../trace/recorded-run.ts';
 
 /**
@@ -32,7 +32,7 @@ const SPANS_PER_LINE = 500;
  * parent is that event's cause, and overlapping faults are span events. Ids are derived from the
  * trace hash and the row index, so they are stable and unique to the run.
  */
-export function* otlp(run: RecordedRun): Generator<string> {
+export function* exportOtlp(run: RecordedRun): Generator<string> {
   const { scenario, seed, hash } = run.result;
   const writer = new SpanWriter(run);
   for (const [node, name] of run.names.entries()) {
@@ -62,7 +62,7 @@ export function* otlp(run: RecordedRun): Generator<string> {
 class SpanWriter {
   readonly #run: RecordedRun;
   /** A key that is unique to this run. */
-  readonly #own: string;
+  readonly #runKey: string;
   readonly #causes: Causes;
   readonly #operations: readonly OperationRows[];
   readonly #rowsOfNode: readonly number[][];
@@ -71,11 +71,11 @@ class SpanWriter {
   constructor(run: RecordedRun) {
     this.#run = run;
     const { scenario, seed, hash } = run.result;
-    this.#own = `${scenario.name}/${seed}/${hash}`;
+    this.#runKey = `${scenario.name}/${seed}/${hash}`;
     this.#causes = new Causes(run);
-    this.#operations = operationRows(run.result.trace);
+    this.#operations = findOperationRows(run.result.trace);
     this.#rowsOfNode = this.#handledRows();
-    this.#faults = spansOf(run).faults;
+    this.#faults = collectSpans(run).faults;
   }
 
   /** Returns, for each node, the events that belong to an operation. */
@@ -85,7 +85,7 @@ class SpanWriter {
     for (let index = 0; index < trace.keptRows(); index += 1) {
       const { kind, node } = trace.row(index);
       if (node < 0 || kind >= Kind.FIRST_INNER_KIND) continue;
-      if (this.#causes.operationOf(index) >= 0) rows[node]!.push(index);
+      if (this.#causes.findOperation(index) >= 0) rows[node]!.push(index);
     }
     return rows;
   }
@@ -106,8 +106,8 @@ class SpanWriter {
       spanId: this.#spanId(invokeRow),
       name: key === undefined ? f : `${f} ${typeof key === 'string' ? key : JSON.stringify(key)}`,
       kind: SPAN.client,
-      startTimeUnixNano: nanos(startUs),
-      endTimeUnixNano: nanos(endUs),
+      startTimeUnixNano: toUnixNanos(startUs),
+      endTimeUnixNano: toUnixNanos(endUs),
       attributes: [
         text('splitbrain.client', names[result.trace.row(invokeRow).node] ?? ''),
         { key: 'splitbrain.operation', value: { intValue: String(index) } },
@@ -122,39 +122,39 @@ class SpanWriter {
     return this.#faults
       .filter((span) => span.startUs <= endUs && (span.endUs ?? Infinity) >= startUs)
       .map(({ fault, targets, ...span }) => ({
-        timeUnixNano: nanos(Math.max(span.startUs, startUs)),
+        timeUnixNano: toUnixNanos(Math.max(span.startUs, startUs)),
         name: `fault ${fault.id}`,
-        attributes: [text('splitbrain.fault', describeFaultBegun({ fault, targets }))],
+        attributes: [text('splitbrain.fault', describeStartedFault({ fault, targets }))],
       }));
   }
 
   #handler(index: number): unknown {
     const { result, names } = this.#run;
     const row = result.trace.row(index);
-    const what = describeRow(row, names).trim();
-    const time = nanos(row.timeUs);
+    const description = describeRow(row, names).trim();
+    const time = toUnixNanos(row.timeUs);
     return {
-      traceId: this.#traceId(this.#causes.operationOf(index)),
+      traceId: this.#traceId(this.#causes.findOperation(index)),
       spanId: this.#spanId(index),
-      parentSpanId: this.#spanId(this.#parentOf(index)),
-      name: nameOf(row),
+      parentSpanId: this.#spanId(this.#findParent(index)),
+      name: getSpanName(row),
       kind: row.kind === Kind.DELIVER ? SPAN.consumer : SPAN.internal,
       startTimeUnixNano: time,
       endTimeUnixNano: time,
       attributes: [
-        text('splitbrain.what', what),
+        text('splitbrain.what', description),
         { key: 'splitbrain.event', value: { intValue: String(row.event) } },
       ],
     };
   }
 
   /** Returns the row of the parent span: the causing event, or else the operation's invocation. */
-  #parentOf(index: number): number {
+  #findParent(index: number): number {
     const { trace } = this.#run.result;
-    const operation = this.#causes.operationOf(index);
+    const operation = this.#causes.findOperation(index);
     const { invokeRow, node } = this.#operations[operation]!;
-    for (let at = this.#causes.causeOf(index); at >= 0; at = this.#causes.causeOf(at)) {
-      if (this.#causes.operationOf(at) !== operation) return invokeRow;
+    for (let at = this.#causes.findCause(index); at >= 0; at = this.#causes.findCause(at)) {
+      if (this.#causes.findOperation(at) !== operation) return invokeRow;
       const row = trace.row(at);
       if (row.kind === Kind.INVOKE && row.node === node) return at;
       if (row.kind < Kind.FIRST_INNER_KIND && row.node >= 0) return at;
@@ -163,15 +163,15 @@ class SpanWriter {
   }
 
   #traceId(operation: number): string {
-    return digest(`${this.#own}/operation/${operation}`, 32);
+    return digest(`${this.#runKey}/operation/${operation}`, 32);
   }
 
   #spanId(row: number): string {
-    return digest(`${this.#own}/row/${row}`, 16);
+    return digest(`${this.#runKey}/row/${row}`, 16);
   }
 }
 
-function nameOf({ kind, payload }: TraceRow): string {
+function getSpanName({ kind, payload }: TraceRow): string {
   return kind === Kind.DELIVER
     ? (payload as { readonly type: string }).type
     : (Kind.KIND_NAMES[kind] ?? '?');
@@ -181,7 +181,7 @@ function text(key: string, value: string): Attribute {
   return { key, value: { stringValue: value } };
 }
 
-function nanos(us: number): string {
+function toUnixNanos(us: number): string {
   return String(EPOCH_NS + BigInt(us) * 1_000n);
 }
 

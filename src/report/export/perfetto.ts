@@ -1,12 +1,12 @@
 import type { OperationRequest, Outcome } from '../../protocols/kit/protocol.ts';
 import * as Kind from '../../sim/engine/event-kind.ts';
 import type { TraceRow } from '../../sim/engine/trace.ts';
-import { describeFaultBegun } from '../text/describe-fault.ts';
+import { describeStartedFault } from '../text/describe-fault.ts';
 import { describeRow, operationText, learnedText, type RowContext } from '../text/describe-row.ts';
-import { rowContext } from '../show/row-context.ts';
+import { createRowContext } from '../show/row-context.ts';
 import { Causes } from '../trace/causes.ts';
-import { spansOf, type RunSpans } from '../trace/fault-spans.ts';
-import { metricsOf } from '../trace/metrics.ts';
+import { collectSpans, type RunSpans } from '../trace/fault-spans.ts';
+import { computeMetrics } from '../trace/metrics.ts';
 import type { RecordedRun } from '../trace/recorded-run.ts';
 
 /** The thread ids of a node's tracks. */
@@ -22,10 +22,10 @@ type Fields = Readonly<Record<string, unknown>>;
  * 1 µs slices. Messages are flows, and dropped messages are instants. Operations and faults can
  * overlap, so they are async slices.
  */
-export function* perfetto(run: RecordedRun): Generator<string> {
+export function* exportPerfetto(run: RecordedRun): Generator<string> {
   const { scenario, seed, hash } = run.result;
-  const about = JSON.stringify({ scenario: scenario.name, seed, trace: hash });
-  yield `{"displayTimeUnit":"ms","otherData":${about},"traceEvents":[\n`;
+  const metadata = JSON.stringify({ scenario: scenario.name, seed, trace: hash });
+  yield `{"displayTimeUnit":"ms","otherData":${metadata},"traceEvents":[\n`;
   let first = true;
   for (const event of new ChromeTrace(run).events()) {
     yield `${first ? '' : ',\n'}${JSON.stringify(event)}`;
@@ -46,8 +46,8 @@ class ChromeTrace {
   constructor(run: RecordedRun) {
     this.#run = run;
     this.#causes = new Causes(run);
-    this.#spans = spansOf(run);
-    this.#context = rowContext(run, this.#spans, false);
+    this.#spans = collectSpans(run);
+    this.#context = createRowContext(run, this.#spans, false);
     this.#endUs = run.result.virtualUs;
   }
 
@@ -79,7 +79,7 @@ class ChromeTrace {
   *#states(): Generator<Fields> {
     const { states, names } = this.#run;
     for (const node of names.keys()) {
-      const place = { pid: node + 1, tid: TRACKS.state };
+      const track = { pid: node + 1, tid: TRACKS.state };
       const changes = states.changesOf(node);
       for (const [index, { timeUs, state }] of changes.entries()) {
         const endUs = changes[index + 1]?.timeUs ?? this.#endUs;
@@ -88,19 +88,19 @@ class ChromeTrace {
           name: state.role,
           cat: 'state',
           ts: timeUs,
-          ...place,
+          ...track,
           args: { state: state.text },
         };
-        yield { ph: 'E', ts: endUs, ...place };
+        yield { ph: 'E', ts: endUs, ...track };
       }
     }
   }
 
   *#outages(): Generator<Fields> {
     for (const { node, kind, startUs, endUs } of this.#spans.nodes) {
-      const place = { pid: node + 1, tid: TRACKS.process };
-      yield { ph: 'B', name: kind, cat: 'outage', ts: startUs, ...place };
-      yield { ph: 'E', ts: endUs ?? this.#endUs, ...place };
+      const track = { pid: node + 1, tid: TRACKS.process };
+      yield { ph: 'B', name: kind, cat: 'outage', ts: startUs, ...track };
+      yield { ph: 'E', ts: endUs ?? this.#endUs, ...track };
     }
   }
 
@@ -113,7 +113,7 @@ class ChromeTrace {
         name,
         ts: startUs,
         ...common,
-        args: { what: describeFaultBegun({ fault, targets }) },
+        args: { what: describeStartedFault({ fault, targets }) },
       };
       yield { ph: 'e', name, ts: endUs ?? this.#endUs, ...common };
     }
@@ -132,7 +132,7 @@ class ChromeTrace {
       last.set(name, text);
       yield { ph: 'C', name, ts, pid: WORLD_PID, tid: 0, args };
     }
-    for (const { toUs, ...bucket } of metricsOf(this.#run)) {
+    for (const { toUs, ...bucket } of computeMetrics(this.#run)) {
       const ts = Math.min(toUs, this.#endUs);
       const { sent, delivered, lost, ok, fail, info } = bucket;
       yield* counter('messages', ts, { sent, delivered, lost });
@@ -181,24 +181,24 @@ class ChromeTrace {
 
   *#event(index: number, row: TraceRow): Generator<Fields> {
     if (row.node < 0) return;
-    const moment = `${row.node} ${row.timeUs}`;
+    const sliceKey = `${row.node} ${row.timeUs}`;
     // A send needs its own slice only if its node has none at this time, as during a client
     // invocation.
-    if (row.kind === Kind.SEND && this.#sliced.has(moment)) return;
+    if (row.kind === Kind.SEND && this.#sliced.has(sliceKey)) return;
     const what = describeRow(row, this.#run.names, this.#context).trim();
-    const place = { ts: row.timeUs, pid: row.node + 1, tid: TRACKS.events };
+    const track = { ts: row.timeUs, pid: row.node + 1, tid: TRACKS.events };
     if (row.kind >= Kind.FIRST_INNER_KIND && row.kind !== Kind.SEND) {
-      yield { ph: 'i', s: 't', name: what, cat: Kind.KIND_NAMES[row.kind] ?? '?', ...place };
+      yield { ph: 'i', s: 't', name: what, cat: Kind.KIND_NAMES[row.kind] ?? '?', ...track };
       return;
     }
-    this.#sliced.add(moment);
+    this.#sliced.add(sliceKey);
     const args = { event: row.event, what };
     yield {
       ph: 'X',
       dur: 1,
-      name: nameOf(row),
+      name: getSliceName(row),
       cat: Kind.KIND_NAMES[row.kind] ?? '?',
-      ...place,
+      ...track,
       args,
     };
     if (row.kind === Kind.DELIVER) yield* this.#flow(index, row);
@@ -206,8 +206,8 @@ class ChromeTrace {
 
   /** Yields the arrow from the sending event to the receiving event. */
   *#flow(index: number, row: TraceRow): Generator<Fields> {
-    const send = this.#run.result.trace.row(this.#causes.sendOf(index));
-    const common = { name: nameOf(row), cat: 'message', id: index };
+    const send = this.#run.result.trace.row(this.#causes.findSend(index));
+    const common = { name: getSliceName(row), cat: 'message', id: index };
     yield { ph: 's', ts: send.timeUs, pid: send.node + 1, tid: TRACKS.events, ...common };
     yield { ph: 'f', bp: 'e', ts: row.timeUs, pid: row.node + 1, tid: TRACKS.events, ...common };
   }
@@ -217,7 +217,7 @@ function operationFields({ node }: Pick<TraceRow, 'node'>, id: number): Fields {
   return { cat: 'operation', id, pid: node + 1, tid: TRACKS.events };
 }
 
-function nameOf({ kind, payload }: TraceRow): string {
+function getSliceName({ kind, payload }: TraceRow): string {
   if (kind === Kind.DELIVER) return (payload as { readonly type: string }).type;
   if (kind === Kind.SEND) return `send ${(payload as { readonly type: string }).type}`;
   return kind === Kind.TIMER ? `timer ${String(payload)}` : (Kind.KIND_NAMES[kind] ?? '?');

@@ -1,8 +1,8 @@
 import { NEVER, type Operation } from '../../history/history.ts';
-import { askersOf, clientOf } from '../../scenario/run/client-names.ts';
-import { definitionOf } from '../../sim/faults/fault-kinds.ts';
-import { describeFaultBegun } from '../text/describe-fault.ts';
-import { spansOf } from '../trace/fault-spans.ts';
+import { listRecordingNodes, getClientName } from '../../scenario/run/client-names.ts';
+import { getFaultDefinition } from '../../sim/faults/fault-kinds.ts';
+import { describeStartedFault } from '../text/describe-fault.ts';
+import { collectSpans } from '../trace/fault-spans.ts';
 import type { RecordedRun } from '../trace/recorded-run.ts';
 
 /**
@@ -16,13 +16,13 @@ const NEVER_RETURNS = '9223372036854775807';
  * those of `Annotation`. `Call` and `Return` are positions in the total order of invocations and
  * responses, so events in the same microsecond keep their order. `Metadata` has the times in µs.
  */
-export function* porcupine(run: RecordedRun): Generator<string> {
+export function* exportPorcupine(run: RecordedRun): Generator<string> {
   const { history, scenario } = run.result;
   const ids = new Map(history.columns.processes.map((process, index) => [process, index]));
   yield '{"operations":[';
   for (let index = 0; index < history.length; index += 1) {
     const operation = history.operation(index);
-    const client = clientOf(operation.process, askersOf(scenario));
+    const client = getClientName(operation.process, listRecordingNodes(scenario));
     yield `${index === 0 ? '\n' : ',\n'}${operationJson(operation, ids.get(operation.process)!, client)}`;
   }
   yield '\n],"annotations":[';
@@ -58,14 +58,14 @@ const COLORS = { network: '#D55E00', node: '#E69F00' } as const;
 /** Yields an annotation for each fault, spanning the positions during which it was active. */
 function* annotations(run: RecordedRun): Generator<string> {
   const positionAt = positionsByTime(run);
-  for (const { fault, targets, startUs, endUs } of spansOf(run).faults) {
-    const { on } = definitionOf(fault.action.kind);
+  for (const { fault, targets, startUs, endUs } of collectSpans(run).faults) {
+    const { on } = getFaultDefinition(fault.action.kind);
     yield JSON.stringify({
       Tag: 'faults',
       Start: positionAt(startUs),
       End: positionAt(endUs ?? Infinity),
       Description: `${fault.id}: ${fault.action.kind}`,
-      Details: describeFaultBegun({ fault, targets }),
+      Details: describeStartedFault({ fault, targets }),
       BackgroundColor: COLORS[on === 'links' || on === 'messages' ? 'network' : 'node'],
     });
   }
@@ -76,15 +76,15 @@ function* annotations(run: RecordedRun): Generator<string> {
  */
 function positionsByTime({ result: { history } }: RecordedRun): (timeUs: number) => number {
   const { invoke, complete, invokeTimeUs, completeTimeUs } = history.columns;
-  const moments: { readonly timeUs: number; readonly position: number }[] = [];
+  const events: { readonly timeUs: number; readonly position: number }[] = [];
   for (let index = 0; index < history.length; index += 1) {
-    moments.push({ timeUs: invokeTimeUs[index]!, position: invoke[index]! });
+    events.push({ timeUs: invokeTimeUs[index]!, position: invoke[index]! });
     if (complete[index]! < NEVER)
-      moments.push({ timeUs: completeTimeUs[index]!, position: complete[index]! });
+      events.push({ timeUs: completeTimeUs[index]!, position: complete[index]! });
   }
-  moments.sort((a, b) => a.position - b.position);
+  events.sort((a, b) => a.position - b.position);
   return (timeUs) => {
-    const next = moments.find((moment) => moment.timeUs >= timeUs);
-    return next?.position ?? (moments.at(-1)?.position ?? 0) + 1;
+    const next = events.find((event) => event.timeUs >= timeUs);
+    return next?.position ?? (events.at(-1)?.position ?? 0) + 1;
   };
 }

@@ -1,10 +1,10 @@
-import { verdictWord, type RunResult } from '../../scenario/run/run-result.ts';
+import { getVerdictLabel, type RunResult } from '../../scenario/run/run-result.ts';
 import { summarizeServices } from '../../scenario/checks/services/service-summary.ts';
-import { evidence } from '../text/evidence-lines.ts';
+import { listEvidence } from '../text/evidence-lines.ts';
 import { projectPath, reproduceCommand } from '../reproduce.ts';
 
 /** Converts a run to the JSON format in docs/reference/output.md. Seeds and hashes are strings. */
-export function runJson(
+export function serializeRun(
   result: RunResult,
   reproduce: string = reproduceCommand(result, [], projectPath),
 ): Record<string, unknown> {
@@ -19,7 +19,7 @@ export function runJson(
       name: property.name,
       // For compatibility, a skipped property keeps the verdict `holds`. Its `judged` field is
       // false.
-      verdict: property.procedure === 'none' ? verdictWord(property) : property.verdict,
+      verdict: property.procedure === 'none' ? getVerdictLabel(property) : property.verdict,
       judged: property.notJudged === undefined,
       ...(property.notJudged === undefined ? {} : { notJudged: property.notJudged }),
       declared: property.declared,
@@ -32,7 +32,7 @@ export function runJson(
       ...(property.event === null ? {} : { event: property.event }),
       procedure: property.procedure,
     })),
-    evidence: evidence(result),
+    evidence: listEvidence(result),
     figures: Object.fromEntries(result.figures.map(({ name, value }) => [name, value])),
     operations: Object.fromEntries(result.operations),
     ...(services === null ? {} : { services }),

@@ -1,11 +1,11 @@
 import * as Kind from '../../sim/engine/event-kind.ts';
 import { describeRow } from '../text/describe-row.ts';
-import { counted, grouped, visible } from '../text/format.ts';
-import { rowContext } from '../show/row-context.ts';
+import { formatCount, formatNumber, visible } from '../text/format.ts';
+import { createRowContext } from '../show/row-context.ts';
 import { Causes } from '../trace/causes.ts';
-import { spansOf } from '../trace/fault-spans.ts';
+import { collectSpans } from '../trace/fault-spans.ts';
 import type { RecordedRun } from '../trace/recorded-run.ts';
-import { windowAround } from './event-window.ts';
+import { selectWindow } from './event-window.ts';
 import type { ExportOptions } from './exporter.ts';
 
 /**
@@ -28,7 +28,7 @@ const DELIMITER = '^=== (?<trace>.*) ===$';
  * event increments its host's clock and merges the clock of its cause, such as the send of a
  * delivery or the fault behind a crash. `other` adds a second run for comparison.
  */
-export function* shiviz(run: RecordedRun, options: ExportOptions): Generator<string> {
+export function* exportShiviz(run: RecordedRun, options: ExportOptions): Generator<string> {
   yield `${PARSER}\n${DELIMITER}\n`;
   yield* execution(run, options, options.row, 'run');
   if (options.other !== null) yield* execution(options.other, options, -1, 'compared with');
@@ -38,29 +38,29 @@ function* execution(
   run: RecordedRun,
   { max, note }: ExportOptions,
   row: number,
-  word: string,
+  label: string,
 ): Generator<string> {
   const { trace, scenario, seed, events } = run.result;
-  const { from, to } = windowAround(trace, row, max ?? MAX_EVENTS);
+  const { from, to } = selectWindow(trace, row, max ?? MAX_EVENTS);
   const rows = trace.keptRows();
-  const some = to - from < rows;
-  const part = some
-    ? `, rows ${grouped(from + 1)} to ${grouped(to)} of ${grouped(rows)}`
-    : `, ${counted(events, 'event')}`;
-  if (some)
+  const isPartial = to - from < rows;
+  const part = isPartial
+    ? `, rows ${formatNumber(from + 1)} to ${formatNumber(to)} of ${formatNumber(rows)}`
+    : `, ${formatCount(events, 'event')}`;
+  if (isPartial)
     note(
-      `shiviz: exported rows ${grouped(from + 1)} to ${grouped(to)} of ${grouped(rows)}; raise --max for more (ShiViz is slow above ${grouped(MAX_EVENTS)})`,
+      `shiviz: exported rows ${formatNumber(from + 1)} to ${formatNumber(to)} of ${formatNumber(rows)}; raise --max for more (ShiViz is slow above ${formatNumber(MAX_EVENTS)})`,
     );
-  yield `=== ${word} ${visible(`${scenario.name} seed ${seed}`)}${part} ===\n`;
-  const clocks = new Clocks([...run.names.map(hostName), WORLD]);
+  yield `=== ${label} ${visible(`${scenario.name} seed ${seed}`)}${part} ===\n`;
+  const clocks = new VectorClocks([...run.names.map(hostName), WORLD]);
   const causes = new Causes(run);
-  const context = rowContext(run, spansOf(run), false);
+  const context = createRowContext(run, collectSpans(run), false);
   for (let index = from; index < to; index += 1) {
     const current = trace.row(index);
     // No node observes that the network drops or duplicates a message.
     const isNetwork = current.kind === Kind.DROP || current.kind === Kind.DUPLICATE;
     const host = current.node < 0 || isNetwork ? run.names.length : current.node;
-    const cause = causes.causeOf(index);
+    const cause = causes.findCause(index);
     const clock = clocks.tick(host, index, cause >= from ? cause : -1);
     const text = visible(describeRow(current, run.names, context).trim());
     const time = (current.timeUs / 1_000_000).toFixed(6);
@@ -74,7 +74,7 @@ function hostName(name: string): string {
 }
 
 /** Computes vector clocks, and stores the clock of each row because a later row may merge it. */
-class Clocks {
+class VectorClocks {
   readonly hosts: readonly string[];
   readonly #now: number[][];
   readonly #ofRow = new Map<number, readonly number[]>();

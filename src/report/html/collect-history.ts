@@ -1,14 +1,14 @@
 import type { History } from '../../history/history.ts';
 import { isStoreModel } from '../../scenario/metrics/by-operation.ts';
-import { PLAIN, verdictSign, wrap } from '../text/format.ts';
-import { operationLines } from '../text/operation-lines.ts';
-import { shellWord } from '../reproduce-words.ts';
+import { PLAIN, getVerdictSign, wrap } from '../text/format.ts';
+import { formatOperations } from '../text/operation-lines.ts';
+import { quoteShellArgument } from '../replay-command.ts';
 import { formatVerdict } from '../text/verdict-text.ts';
 import { collectOperations } from './operation-data.ts';
-import { collectOrders, leftOut, modelData } from './order-data.ts';
+import { collectOrders, listOmissions, collectModel } from './order-data.ts';
 import type { NodeData, RunData } from './report-data.ts';
 import { collectTransactions } from './transaction-data.ts';
-import { valueList } from './value-list.ts';
+import { createValueList } from './value-list.ts';
 
 /** The result of checking a history. */
 export interface HistoryVerdict {
@@ -32,7 +32,7 @@ const MAX_OPERATIONS = 8;
 export function collectHistory(
   history: History,
   name: string,
-  judged: HistoryVerdict,
+  result: HistoryVerdict,
   path: string = name,
 ): RunData {
   const { processes } = history.columns;
@@ -42,14 +42,14 @@ export function collectHistory(
     null,
     (process) => processes.indexOf(process),
     new Map(),
-    isStoreModel(judged.model),
+    isStoreModel(result.model),
   );
-  const { model, core } = judged;
+  const { model, core } = result;
   const { orders, culprit } = collectOrders(history, model, core);
-  const none = valueList([]);
+  const none = createValueList([]);
   const times = operations.flatMap(({ completeUs }) => (completeUs === null ? [] : [completeUs]));
   const virtualUs = times.reduce((last, us) => Math.max(last, us), 0);
-  const verdict = judged.verdict === 'not judged' ? 'inconclusive' : judged.verdict;
+  const verdict = result.verdict === 'not judged' ? 'inconclusive' : result.verdict;
   return {
     head: {
       scenario: name,
@@ -65,18 +65,18 @@ export function collectHistory(
       virtualUs,
       healUs: null,
       nodes,
-      text: textOf(history, name, judged, core),
-      reproduce: `npx splitbrain check ${shellWord(path)}${model === null ? '' : ` --model ${model}`}`,
+      text: formatHistorySummary(history, name, result, core),
+      reproduce: `npx splitbrain check ${quoteShellArgument(path)}${model === null ? '' : ` --model ${model}`}`,
       properties: [
         {
-          name: judged.consistency,
+          name: result.consistency,
           verdict,
           declared: 'holds',
-          sentence: judged.summary,
-          because: judged.because,
+          sentence: result.summary,
+          because: result.because,
           operations: core,
           event: null,
-          procedure: judged.procedure,
+          procedure: result.procedure,
         },
       ],
       told: verdict === 'holds' ? -1 : 0,
@@ -85,14 +85,14 @@ export function collectHistory(
       faults: [],
       operations,
       clocks: [],
-      model: modelData(history, model),
+      model: collectModel(history, model),
       orders,
       transactions: collectTransactions(history),
       schedule: { yaml: '', shrunk: null, command: '' },
       messages: { sent: 0, delivered: 0, lost: 0 },
       looks: [],
       places: [],
-      left: leftOut(history, model),
+      left: listOmissions(history, model),
       rowsInRun: 0,
     },
     rows: {
@@ -117,16 +117,16 @@ export function collectHistory(
   };
 }
 
-function textOf(
+function formatHistorySummary(
   history: History,
   name: string,
   { verdict, consistency, summary, because }: HistoryVerdict,
   core: readonly number[],
 ): string[] {
-  const head = `${verdictSign(PLAIN, verdict)} ${name} › ${consistency} ${verdict === 'not judged' ? 'not checked' : formatVerdict(verdict)}   ${history.length} operations`;
+  const head = `${getVerdictSign(PLAIN, verdict)} ${name} › ${consistency} ${verdict === 'not judged' ? 'not checked' : formatVerdict(verdict)}   ${history.length} operations`;
   if (verdict === 'holds') return [head];
   const shown = core.slice(0, MAX_OPERATIONS).map((index) => history.operation(index));
-  const rows = shown.length === 0 ? [] : ['', ...operationLines(shown, [])];
+  const rows = shown.length === 0 ? [] : ['', ...formatOperations(shown, [])];
   return [
     head,
     '',

@@ -1,20 +1,28 @@
 import { CONSISTENCIES } from '../../checker/consistency/lattice/consistency.ts';
-import { modelOf } from '../../protocols/kit/protocol.ts';
-import { faultEntry } from '../../scenario/spec/write-fault.ts';
+import { getModel } from '../../protocols/kit/protocol.ts';
+import { toFaultEntry } from '../../scenario/spec/write-fault.ts';
 import { writeScenario } from '../../search/documents/write-scenario.ts';
-import { askersOf, clientOf, namedByClient } from '../../scenario/run/client-names.ts';
-import { dividedRequests } from '../../scenario/metrics/by-operation.ts';
-import { figureText } from '../../scenario/metrics/figure-text.ts';
-import { figureTableOf, isStore, storeRun } from '../../scenario/metrics/run-figures.ts';
+import {
+  listRecordingNodes,
+  getClientName,
+  withClientNames,
+} from '../../scenario/run/client-names.ts';
+import { listPartitionedRequests } from '../../scenario/metrics/by-operation.ts';
+import { formatMetric } from '../../scenario/metrics/format-metric.ts';
+import {
+  listMetricDefinitions,
+  isStore,
+  createStoreRun,
+} from '../../scenario/metrics/run-metrics.ts';
 import { LINEARIZABLE } from '../../scenario/checks/property-names.ts';
-import { outcomeOf, type PropertyResult, type RunResult } from '../../scenario/run/run-result.ts';
+import { getOutcome, type PropertyResult, type RunResult } from '../../scenario/run/run-result.ts';
 import { PLAIN } from '../text/format.ts';
-import { runText, toldProperties } from '../text/run-text.ts';
+import { formatRun, selectReportedProperties } from '../text/run-text.ts';
 import { collectFaults } from './fault-data.ts';
 import { collectOperations } from './operation-data.ts';
-import { collectOrders, leftOut, modelData } from './order-data.ts';
+import { collectOrders, listOmissions, collectModel } from './order-data.ts';
 import type {
-  FigureData,
+  MetricData,
   NodeData,
   OperationData,
   OverrunData,
@@ -23,13 +31,13 @@ import type {
 } from './report-data.ts';
 import { collectRows } from './row-columns.ts';
 import type { RunProbe } from './run-probe.ts';
-import type { RowPlaces } from './source-places.ts';
+import type { RowLocations } from './source-locations.ts';
 import { collectTransactions } from './transaction-data.ts';
 
 export interface CollectOptions {
   /** The command that reproduces the run. */
   readonly reproduce: string;
-  readonly places?: RowPlaces;
+  readonly places?: RowLocations;
   /** The command that shrinks the fault schedule. */
   readonly shrinkCommand?: string;
   /**
@@ -48,23 +56,24 @@ export function collectRun(result: RunResult, probe: RunProbe, options: CollectO
     ...scenario.clients.map((name) => ({ name, kind: 'client' as const })),
   ];
   const { rows, payloads } = collectRows({ result }, options.places?.rows ?? []);
-  const history = namedByClient(result.history, askersOf(scenario));
+  const history = withClientNames(result.history, listRecordingNodes(scenario));
   const measured = isStore(scenario.protocol);
   const operations = collectOperations(
     result.history,
     trace,
-    (process) => nodes.findIndex(({ name }) => name === clientOf(process, askersOf(scenario))),
-    measured ? dividedRequests(storeRun(result.world, result.history)) : new Map(),
+    (process) =>
+      nodes.findIndex(({ name }) => name === getClientName(process, listRecordingNodes(scenario))),
+    measured ? listPartitionedRequests(createStoreRun(result.world, result.history)) : new Map(),
     measured,
   );
   const { properties } = result;
-  const [told] = toldProperties(properties, outcomeOf(properties));
-  const clientsSaw =
-    told !== undefined && isConsistency(told)
-      ? told
+  const [primary] = selectReportedProperties(properties, getOutcome(properties));
+  const consistencyResult =
+    primary !== undefined && isConsistency(primary)
+      ? primary
       : properties.find(({ name }) => name === LINEARIZABLE);
-  const core = clientsSaw?.verdict === 'violated' ? clientsSaw.operations : [];
-  const { orders, culprit } = collectOrders(history, modelOf(scenario.protocol), core);
+  const core = consistencyResult?.verdict === 'violated' ? consistencyResult.operations : [];
+  const { orders, culprit } = collectOrders(history, getModel(scenario.protocol), core);
   const head: RunHead = {
     scenario: scenario.name,
     title: scenario.title,
@@ -74,32 +83,35 @@ export function collectRun(result: RunResult, probe: RunProbe, options: CollectO
     bug: scenario.bug,
     seed: result.seed,
     hash: result.hash,
-    outcome: options.nondeterminism === undefined ? outcomeOf(properties) : 'nondeterministic',
+    outcome: options.nondeterminism === undefined ? getOutcome(properties) : 'nondeterministic',
     events: result.events,
     virtualUs: result.virtualUs,
     healUs: result.virtualUs >= scenario.durationUs ? scenario.durationUs : null,
     nodes,
-    text: [...(options.nondeterminism ?? []), ...runText(result, PLAIN, false, options.reproduce)],
+    text: [
+      ...(options.nondeterminism ?? []),
+      ...formatRun(result, PLAIN, false, options.reproduce),
+    ],
     reproduce: options.reproduce,
     properties: properties.map((property) => withOpenOperations(property, result, operations)),
-    told: told === undefined ? -1 : properties.indexOf(told),
-    culprit: told !== undefined && told !== clientsSaw ? null : culprit,
-    violationRow: violationRow(result, told, operations[culprit ?? -1]?.completeRow ?? -1),
+    told: primary === undefined ? -1 : properties.indexOf(primary),
+    culprit: primary !== undefined && primary !== consistencyResult ? null : culprit,
+    violationRow: findViolationRow(result, primary, operations[culprit ?? -1]?.completeRow ?? -1),
     faults: collectFaults(result),
     operations,
     clocks: probe.clocks,
-    model: modelData(result.history, modelOf(scenario.protocol)),
+    model: collectModel(result.history, getModel(scenario.protocol)),
     orders,
     transactions: collectTransactions(history),
     schedule: {
-      yaml: result.schedule.length === 0 ? '' : scheduleYaml(result),
+      yaml: result.schedule.length === 0 ? '' : formatScheduleYaml(result),
       shrunk: null,
       command: options.shrinkCommand ?? '',
     },
     messages: result.messages,
     looks: probe.looks,
     places: options.places?.names ?? [],
-    left: leftOut(history, modelOf(scenario.protocol)),
+    left: listOmissions(history, getModel(scenario.protocol)),
     rowsInRun: trace.rows,
     ...(scenario.workload?.arrivals === undefined ? {} : { isUnderLoad: true as const }),
     moments: result.world.required.moments.map(({ event, timeUs, text }) => ({
@@ -107,14 +119,14 @@ export function collectRun(result: RunResult, probe: RunProbe, options: CollectO
       timeUs,
       text,
     })),
-    overruns: overrunsOf(result),
-    figures: figureData(result),
+    overruns: findLockOverruns(result),
+    figures: collectMetrics(result),
     series: result.world.series(),
   };
   return { head, rows, payloads, states: probe.states() };
 }
 
-function overrunsOf({ world, virtualUs }: RunResult): OverrunData[] {
+function findLockOverruns({ world, virtualUs }: RunResult): OverrunData[] {
   const { holds = [] } = world.lockTimeline() ?? {};
   return holds
     .map(({ client, grantEndUs, beliefEndUs }) => ({
@@ -125,11 +137,11 @@ function overrunsOf({ world, virtualUs }: RunResult): OverrunData[] {
     .filter(({ fromUs, toUs }) => fromUs < toUs);
 }
 
-function figureData({ figures, scenario }: RunResult): FigureData[] {
-  const table = figureTableOf(scenario.protocol);
+function collectMetrics({ figures, scenario }: RunResult): MetricData[] {
+  const table = listMetricDefinitions(scenario.protocol);
   return figures.map((figure) => ({
     name: figure.name,
-    value: figureText(figure),
+    value: formatMetric(figure),
     sentence: table.find(({ name }) => name === figure.name)?.sentence ?? '',
   }));
 }
@@ -155,8 +167,8 @@ function withOpenOperations(
   return { ...property, operations: open.map(({ index }) => index) };
 }
 
-function scheduleYaml({ schedule }: RunResult): string {
-  return writeScenario({ faults: schedule.map(faultEntry) });
+function formatScheduleYaml({ schedule }: RunResult): string {
+  return writeScenario({ faults: schedule.map(toFaultEntry) });
 }
 
 function isConsistency({ name }: PropertyResult): boolean {
@@ -164,12 +176,12 @@ function isConsistency({ name }: PropertyResult): boolean {
 }
 
 /** Returns the row at which the report opens, or -1 if nothing was violated. */
-function violationRow(
+function findViolationRow(
   { trace }: RunResult,
-  told: PropertyResult | undefined,
+  primary: PropertyResult | undefined,
   culpritRow: number,
 ): number {
-  if (told === undefined || told.verdict === 'holds') return -1;
-  if (isConsistency(told) && culpritRow >= 0) return culpritRow;
-  return told.event === null ? -1 : trace.firstRowOf(told.event);
+  if (primary === undefined || primary.verdict === 'holds') return -1;
+  if (isConsistency(primary) && culpritRow >= 0) return culpritRow;
+  return primary.event === null ? -1 : trace.firstRowOf(primary.event);
 }

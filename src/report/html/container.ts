@@ -1,4 +1,4 @@
-import { packedColumns, type JsonTableHead } from './json-table.ts';
+import { countPackedColumns, type JsonTableHead } from './json-table.ts';
 import { packJson } from './pack-json.ts';
 import {
   REPORT_FORMAT,
@@ -94,8 +94,7 @@ function packRun({ head, rows, payloads, states }: RunData, blocks: Uint8Array[]
 export function unpackReport(bytes: Uint8Array): ReportData {
   if (bytes.length < HEADER_BYTES) throw new Error('The report data is truncated.');
   const jsonLength = new DataView(bytes.buffer, bytes.byteOffset).getUint32(0);
-  if (HEADER_BYTES + jsonLength > bytes.length)
-    throw new Error('The report data is truncated.');
+  if (HEADER_BYTES + jsonLength > bytes.length) throw new Error('The report data is truncated.');
   const json = new TextDecoder().decode(bytes.subarray(HEADER_BYTES, HEADER_BYTES + jsonLength));
   const packed = JSON.parse(json) as Omit<ReportData, 'runs' | 'format'> & {
     readonly format: string;
@@ -146,7 +145,7 @@ function unpackRun({ head, tables, parts }: PackedRun, reader: PartReader): RunD
   const json = (table: JsonTableHead): ValueList => {
     const literals = texts();
     // Decode lazily on the first access, so that the diagram can be drawn first.
-    const packed = Array.from({ length: packedColumns(table) }, () => {
+    const packed = Array.from({ length: countPackedColumns(table) }, () => {
       const part = queue.shift()!;
       return { count: part.count, bytes: reader.take(part) };
     });

@@ -1,10 +1,10 @@
 import type { RunResult } from '../../scenario/run/run-result.ts';
 import * as Kind from '../../sim/engine/event-kind.ts';
 import type { Fault, FaultBegun } from '../../sim/faults/fault.ts';
-import { definitionOf } from '../../sim/faults/fault-kinds.ts';
+import { getFaultDefinition } from '../../sim/faults/fault-kinds.ts';
 import type { Cuts } from '../../sim/network/partition.ts';
 import {
-  describeFaultBegun,
+  describeStartedFault,
   describeFaultExactly,
   describeFault,
   describeTotalEffect,
@@ -18,7 +18,7 @@ const MAX_LABELED_TARGETS = 2;
 /** Returns each fault of the run's schedule with its actual start, end, targets and effect. */
 export function collectFaults({ schedule, faults, trace, scenario }: RunResult): FaultData[] {
   const names = [...scenario.servers, ...scenario.clients];
-  const edges = faultEdges(trace);
+  const edges = findFaultEdges(trace);
   const reports = new Map(faults.map((report) => [report.id, report]));
   return schedule.map((fault): FaultData => {
     const report = reports.get(fault.id);
@@ -26,7 +26,7 @@ export function collectFaults({ schedule, faults, trace, scenario }: RunResult):
     const begun = report !== undefined && report.startUs !== null;
     const links = edges.links.get(fault.id) ?? [];
     const text = begun
-      ? describeFaultBegun({ fault, targets: report.targets })
+      ? describeStartedFault({ fault, targets: report.targets })
       : describeFault(fault);
     const effect = report?.effect ?? 0;
     return {
@@ -42,7 +42,10 @@ export function collectFaults({ schedule, faults, trace, scenario }: RunResult):
       endRow: edges.end.get(fault.id) ?? -1,
       targets,
       links,
-      sides: definitionOf(fault.action.kind).on === 'links' ? sidesOf(links, targets) : [],
+      sides:
+        getFaultDefinition(fault.action.kind).on === 'links'
+          ? findPartitionSides(links, targets)
+          : [],
       effect,
       effectText: effect === 0 ? 'no effect' : describeTotalEffect(fault.action.kind, effect),
     };
@@ -61,7 +64,7 @@ interface Edges {
   readonly links: ReadonlyMap<string, Cuts>;
 }
 
-function faultEdges(trace: RunResult['trace']): Edges {
+function findFaultEdges(trace: RunResult['trace']): Edges {
   const start = new Map<string, number>();
   const links = new Map<string, Cuts>();
   const end = new Map<string, number>();
@@ -77,19 +80,20 @@ function faultEdges(trace: RunResult['trace']): Edges {
 }
 
 /** Returns the sides of a partition, or an empty list if the cuts leave the nodes connected. */
-function sidesOf(links: Cuts, targets: readonly number[]): number[][] {
+function findPartitionSides(links: Cuts, targets: readonly number[]): number[][] {
   const cut = new Set(links.map(([from, to]) => `${from} ${to}`));
-  const hear = (a: number, b: number): boolean => !cut.has(`${a} ${b}`) || !cut.has(`${b} ${a}`);
-  const left = new Set([...targets, ...links.flat()]);
+  const canReach = (a: number, b: number): boolean =>
+    !cut.has(`${a} ${b}`) || !cut.has(`${b} ${a}`);
+  const unassigned = new Set([...targets, ...links.flat()]);
   const sides: number[][] = [];
-  for (const first of left) {
+  for (const first of unassigned) {
     const side = [first];
-    left.delete(first);
+    unassigned.delete(first);
     for (const node of side)
-      for (const other of left)
-        if (hear(node, other)) {
+      for (const other of unassigned)
+        if (canReach(node, other)) {
           side.push(other);
-          left.delete(other);
+          unassigned.delete(other);
         }
     sides.push(side);
   }

@@ -24,14 +24,14 @@ export const MIXED = -1;
 /**
  * Each table column is packed as three: its tags, its values, and the literals that it introduces.
  */
-export function packedColumns({ tags }: JsonTableHead): number {
+export function countPackedColumns({ tags }: JsonTableHead): number {
   return tags.length * 3;
 }
 
 /**
  * Returns the number of columns of a shape. Lists and pairs have an extra first column of lengths.
  */
-export function columnCount(shape: Shape): number {
+export function countColumns(shape: Shape): number {
   if (shape === LIST) return 2;
   return shape === PAIRS ? 3 : shape.length;
 }

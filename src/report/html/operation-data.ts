@@ -1,7 +1,7 @@
 import { STATUS_NAMES, type History } from '../../history/history.ts';
-import { readsOf, type DividedRequest } from '../../scenario/metrics/by-operation.ts';
+import { listMeasuredReads, type PartitionedRequest } from '../../scenario/metrics/by-operation.ts';
 import type { Trace } from '../../sim/engine/trace.ts';
-import { operationRows } from '../trace/operation-rows.ts';
+import { findOperationRows } from '../trace/operation-rows.ts';
 import type { OperationData } from './report-data.ts';
 
 /**
@@ -11,12 +11,12 @@ export function collectOperations(
   history: History,
   trace: Trace | null,
   nodeOf: (process: number | string) => number,
-  divided: ReadonlyMap<number, DividedRequest> = new Map(),
+  divided: ReadonlyMap<number, PartitionedRequest> = new Map(),
   isStore = false,
 ): OperationData[] {
-  const reads = isStore ? readsOf(history) : [];
+  const reads = isStore ? listMeasuredReads(history) : [];
   const staleUs = new Map(reads.map(({ read, stale }) => [read, stale?.ageUs ?? 0]));
-  const rows = trace === null ? [] : operationRows(trace);
+  const rows = trace === null ? [] : findOperationRows(trace);
   return history.operations().map((operation): OperationData => {
     const { index, invokeTimeUs, completeTimeUs, complete } = operation;
     return {

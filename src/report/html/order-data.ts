@@ -10,7 +10,7 @@ import type { ModelData, OrderData } from './report-data.ts';
  * Longer histories get no linearization order, because finding one costs as much as the check
  * itself.
  */
-const MOST_ORDERED_OPERATIONS = 20_000;
+const MAX_ORDERED_OPERATIONS = 20_000;
 
 export interface HistoryOrders {
   readonly orders: readonly OrderData[];
@@ -20,7 +20,7 @@ export interface HistoryOrders {
 /**
  * Returns the data that the page needs to replay the model, or null if it is not a built-in model.
  */
-export function modelData(history: History, model: string | Model | null): ModelData | null {
+export function collectModel(history: History, model: string | Model | null): ModelData | null {
   if (typeof model !== 'string' || !MODELS.some(({ name }) => name === model)) return null;
   const { initial, nilRead, casFail } = history.dialect;
   return { name: model, initial, nilRead, casFail };
@@ -36,21 +36,21 @@ export function collectOrders(
   model: string | Model | null,
   core: readonly number[],
 ): HistoryOrders {
-  const culprit = core.length === 0 ? null : lastAnswered(history, core);
-  if (model === null || history.length === 0 || history.length > MOST_ORDERED_OPERATIONS)
+  const culprit = core.length === 0 ? null : findLastCompleted(history, core);
+  if (model === null || history.length === 0 || history.length > MAX_ORDERED_OPERATIONS)
     return { orders: [], culprit };
-  const kept = culprit === null ? allOf(history) : beforeCulprit(history, culprit);
-  if (kept.length === 0) return { orders: [], culprit };
-  const verdict = check(part(history, kept, culprit), { model, witness: true });
+  const selected = culprit === null ? listIndexes(history) : listBeforeCulprit(history, culprit);
+  if (selected.length === 0) return { orders: [], culprit };
+  const verdict = check(selectOperations(history, selected, culprit), { model, witness: true });
   const { certificate } = verdict;
   if (certificate?.kind !== 'order') return { orders: [], culprit };
   const orders = certificate.orders
     .filter((order) => order.length > 0)
-    .map((order) => order.map((index) => kept[index]!))
+    .map((order) => order.map((index) => selected[index]!))
     .map((order): OrderData => {
       const key = history.columns.key[order[0]!]!;
       return {
-        object: key === NO_KEY ? null : keyText(history.columns.keys[key]),
+        object: key === NO_KEY ? null : formatKey(history.columns.keys[key]),
         order,
         complete: culprit === null,
       };
@@ -59,19 +59,19 @@ export function collectOrders(
 }
 
 /** Returns a note for the reader if the history is too long to show a linearization. */
-export function leftOut({ length }: History, model: string | Model | null): string[] {
-  return model === null || length <= MOST_ORDERED_OPERATIONS
+export function listOmissions({ length }: History, model: string | Model | null): string[] {
+  return model === null || length <= MAX_ORDERED_OPERATIONS
     ? []
     : [
-        `linearization not shown: the history has ${length} operations, and the limit is ${MOST_ORDERED_OPERATIONS}`,
+        `linearization not shown: the history has ${length} operations, and the limit is ${MAX_ORDERED_OPERATIONS}`,
       ];
 }
 
-function keyText(key: unknown): string {
+function formatKey(key: unknown): string {
   return typeof key === 'string' ? key : canonicalJson(key);
 }
 
-function lastAnswered({ columns }: History, core: readonly number[]): number {
+function findLastCompleted({ columns }: History, core: readonly number[]): number {
   return core.reduce((last, index) => {
     const [a, b] = [columns.complete[last]!, columns.complete[index]!];
     if (a === NEVER) return index;
@@ -79,13 +79,13 @@ function lastAnswered({ columns }: History, core: readonly number[]): number {
   });
 }
 
-function allOf(history: History): number[] {
+function listIndexes(history: History): number[] {
   return Array.from({ length: history.length }, (_, index) => index);
 }
 
-function beforeCulprit(history: History, culprit: number): number[] {
+function listBeforeCulprit(history: History, culprit: number): number[] {
   const end = history.columns.complete[culprit]!;
-  return allOf(history).filter(
+  return listIndexes(history).filter(
     (index) => index !== culprit && history.columns.invoke[index]! < end,
   );
 }
@@ -94,27 +94,32 @@ function beforeCulprit(history: History, culprit: number): number[] {
  * Returns a history of the selected operations. Those that completed after the culprit get an
  * unknown outcome.
  */
-function part(
+function selectOperations(
   { columns, dialect }: History,
-  kept: readonly number[],
+  selected: readonly number[],
   culprit: number | null,
 ): History {
   const end = culprit === null ? NEVER : columns.complete[culprit]!;
-  const open = kept.map((index) => columns.complete[index]! > end && columns.status[index] === 0);
-  const ints = (column: Int32Array): Int32Array => Int32Array.from(kept, (index) => column[index]!);
+  const open = selected.map(
+    (index) => columns.complete[index]! > end && columns.status[index] === 0,
+  );
+  const ints = (column: Int32Array): Int32Array =>
+    Int32Array.from(selected, (index) => column[index]!);
   const floats = (column: Float64Array): Float64Array =>
-    Float64Array.from(kept, (index) => column[index]!);
+    Float64Array.from(selected, (index) => column[index]!);
   const cut: HistoryColumns = {
     ...columns,
     process: ints(columns.process),
-    f: Uint16Array.from(kept, (index) => columns.f[index]!),
+    f: Uint16Array.from(selected, (index) => columns.f[index]!),
     key: ints(columns.key),
     input: ints(columns.input),
-    output: Int32Array.from(kept, (index, at) => (open[at]! ? ABSENT : columns.output[index]!)),
-    status: Uint8Array.from(kept, (index, at) => (open[at]! ? INFO : columns.status[index]!)),
-    error: Uint16Array.from(kept, (index) => columns.error[index]!),
+    output: Int32Array.from(selected, (index, at) => (open[at]! ? ABSENT : columns.output[index]!)),
+    status: Uint8Array.from(selected, (index, at) => (open[at]! ? INFO : columns.status[index]!)),
+    error: Uint16Array.from(selected, (index) => columns.error[index]!),
     invoke: ints(columns.invoke),
-    complete: Int32Array.from(kept, (index, at) => (open[at]! ? NEVER : columns.complete[index]!)),
+    complete: Int32Array.from(selected, (index, at) =>
+      open[at]! ? NEVER : columns.complete[index]!,
+    ),
     invokeTimeUs: floats(columns.invokeTimeUs),
     completeTimeUs: floats(columns.completeTimeUs),
     timeRestUs: undefined,
@@ -122,7 +127,7 @@ function part(
     writtenTimes:
       columns.writtenTimes === undefined
         ? undefined
-        : kept.flatMap((index) => columns.writtenTimes!.slice(2 * index, 2 * index + 2)),
+        : selected.flatMap((index) => columns.writtenTimes!.slice(2 * index, 2 * index + 2)),
     invokeLine: ints(columns.invokeLine),
     completeLine: ints(columns.completeLine),
   };

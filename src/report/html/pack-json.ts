@@ -1,7 +1,7 @@
 // This columnar format stores the values of each field together, which compresses better than plain
 // JSON.
 import {
-  columnCount,
+  countColumns,
   INTEGER_TAG,
   type JsonTableHead,
   LIST,
@@ -21,7 +21,7 @@ const MAX_INTEGER = 2 ** 50;
 const MIN_SHAPE_USES = 8;
 /** A row and its tag are cached as one number, which requires `tag < MAX_TAGS`. */
 const MAX_TAGS = 2 ** 16;
-const NO_PLACE = -1;
+const NOT_STORED = -1;
 
 export interface PackedJson {
   readonly head: JsonTableHead;
@@ -42,16 +42,16 @@ export function packJson(list: ValueList): PackedJson {
 /**
  * A trie node for a sequence of object keys. The trie avoids building a string for each key set.
  */
-class Keys {
+class KeyTrie {
   /** Number of objects that have exactly these keys. */
   uses = 0;
   rows: Rows | null = null;
-  readonly #next = new Map<string, Keys>();
+  readonly #next = new Map<string, KeyTrie>();
 
-  and(key: string): Keys {
+  child(key: string): KeyTrie {
     let next = this.#next.get(key);
     if (next === undefined) {
-      next = new Keys();
+      next = new KeyTrie();
       this.#next.set(key, next);
     }
     return next;
@@ -62,7 +62,7 @@ class Keys {
  * A growable list of numbers in the narrowest typed array that fits. A long run has millions of
  * them.
  */
-class Numbers {
+class NumberList {
   count = 0;
   #values: Int32Array | Float64Array = new Int32Array(8);
 
@@ -72,9 +72,9 @@ class Numbers {
 
   push(value: number): void {
     const isWide = value !== (value | 0) && this.#values instanceof Int32Array;
-    const room = this.#values.length;
-    if (isWide || this.count === room) {
-      const size = this.count === room ? room * 2 : room;
+    const capacity = this.#values.length;
+    if (isWide || this.count === capacity) {
+      const size = this.count === capacity ? capacity * 2 : capacity;
       const before = this.#values;
       this.#values =
         isWide || before instanceof Float64Array ? new Float64Array(size) : new Int32Array(size);
@@ -90,14 +90,14 @@ class Numbers {
 
 /** One table column, which stores a tag and a value for each cell. */
 class Column {
-  readonly values = new Numbers();
+  readonly values = new NumberList();
   /**
    * Lists and pairs get separate tables per column, because different fields hold different data.
    */
   readonly rows: { list: Rows | null; pairs: Rows | null } = { list: null, pairs: null };
   #first = INTEGER_TAG;
   /** Per-cell tags, or null as long as every cell has the tag of the first. */
-  #tags: Numbers | null = null;
+  #tags: NumberList | null = null;
 
   /** The tag shared by all cells, or {@link MIXED}. */
   get tag(): number {
@@ -112,7 +112,7 @@ class Column {
     const { count } = this.values;
     if (count === 0) this.#first = tag;
     if (this.#tags === null && tag !== this.#first) {
-      this.#tags = new Numbers();
+      this.#tags = new NumberList();
       for (let index = 0; index < count; index += 1) this.#tags.push(this.#first);
     }
     this.#tags?.push(tag);
@@ -125,7 +125,7 @@ class Column {
    * literal is encoded as 0 if it is new, and otherwise as 1 plus its distance from the newest
    * literal.
    */
-  *coded(): Generator<ArrayLike<number>> {
+  *encode(): Generator<ArrayLike<number>> {
     yield this.#tags?.all() ?? [];
     const last: number[] = [];
     const fresh: number[] = [];
@@ -149,7 +149,7 @@ class Column {
 }
 
 /** A stack of cells that are not yet in a column. The cells of the current row are on top. */
-class LooseCells {
+class CellStack {
   count = 0;
   readonly tags: number[] = [];
   readonly values: number[] = [];
@@ -176,14 +176,14 @@ class Rows {
     this.shape = shape;
     this.tag = tag;
     this.#isMany = shape === LIST || shape === PAIRS;
-    this.columns = Array.from({ length: columnCount(shape) }, () => new Column());
+    this.columns = Array.from({ length: countColumns(shape) }, () => new Column());
   }
 
   /**
    * Returns the index of the row that consists of the cells from `start` on, adding it if it is
    * new.
    */
-  rowOf(cells: LooseCells, start: number): number {
+  internRow(cells: CellStack, start: number): number {
     const { tags, values, count } = cells;
     let hash = 0;
     for (let at = start; at < count; at += 1) {
@@ -195,7 +195,7 @@ class Rows {
       if (this.#isRow(row, cells, start)) return row;
     const row = this.#before.push(newest) - 1;
     this.#newest.set(hash, row);
-    this.#keep(cells, start);
+    this.#appendRow(cells, start);
     return row;
   }
 
@@ -203,7 +203,7 @@ class Rows {
    * Compares a stored row with the cells. Lists of different lengths already differ in the first
    * cell.
    */
-  #isRow(row: number, { tags, values }: LooseCells, start: number): boolean {
+  #isRow(row: number, { tags, values }: CellStack, start: number): boolean {
     let at = start;
     for (let index = 0; index < this.columns.length; index += 1) {
       const column = this.columns[index]!;
@@ -216,7 +216,7 @@ class Rows {
     return true;
   }
 
-  #keep({ tags, values }: LooseCells, start: number): void {
+  #appendRow({ tags, values }: CellStack, start: number): void {
     if (this.#isMany) this.#starts.push(this.columns[1]!.values.count);
     let at = start;
     for (let index = 0; index < this.columns.length; index += 1) {
@@ -228,12 +228,12 @@ class Rows {
 }
 
 class Table {
-  readonly #keys = new Keys();
+  readonly #keys = new KeyTrie();
   readonly #rows: Rows[] = [];
   readonly #roots = new Column();
   readonly #literals = new TextBlockBuilder();
   readonly #literalIndex = new Map<unknown, number>();
-  readonly #cells = new LooseCells();
+  readonly #cells = new CellStack();
   /** Caches the row and tag of each object, because many messages share the same log entries. */
   readonly #known = new Map<object, number>();
 
@@ -247,8 +247,8 @@ class Table {
       return;
     }
     if (this.#known.has(value)) return;
-    this.#known.set(value, NO_PLACE);
-    this.#keysOf(Object.keys(value)).uses += 1;
+    this.#known.set(value, NOT_STORED);
+    this.#findKeySet(Object.keys(value)).uses += 1;
     for (const item of Object.values(value)) this.countKeys(item);
   }
 
@@ -269,13 +269,13 @@ class Table {
   }
 
   #writeObject(value: Readonly<Record<string, unknown>>, column: Column): void {
-    const known = this.#known.get(value) ?? NO_PLACE;
-    if (known !== NO_PLACE) {
+    const known = this.#known.get(value) ?? NOT_STORED;
+    if (known !== NOT_STORED) {
       this.#cells.add(known % MAX_TAGS, Math.floor(known / MAX_TAGS));
       return;
     }
     const names = Object.keys(value);
-    const keys = this.#keysOf(names);
+    const keys = this.#findKeySet(names);
     if (names.length === 0 || keys.uses < MIN_SHAPE_USES) {
       this.#writeMany(PAIRS, column, [names, Object.values(value)]);
       return;
@@ -304,15 +304,15 @@ class Table {
 
   /** Replaces the cells of a finished row on the stack with a reference to that row. */
   #endRow(rows: Rows, start: number): number {
-    const row = rows.rowOf(this.#cells, start);
+    const row = rows.internRow(this.#cells, start);
     this.#cells.count = start;
     this.#cells.add(rows.tag, row);
     return row;
   }
 
-  #keysOf(names: readonly string[]): Keys {
+  #findKeySet(names: readonly string[]): KeyTrie {
     let keys = this.#keys;
-    for (const name of names) keys = keys.and(name);
+    for (const name of names) keys = keys.child(name);
     return keys;
   }
 
@@ -337,13 +337,13 @@ class Table {
       shapes: this.#rows.map(({ shape }) => shape),
       tags: all.map(({ tag }) => tag),
     };
-    return { head, literals: this.#literals.build(), columns: codedOf(all) };
+    return { head, literals: this.#literals.build(), columns: encodeColumns(all) };
   }
 }
 
 /**
  * Encodes columns lazily, because encoding all at once would need as much memory as the run itself.
  */
-function* codedOf(columns: readonly Column[]): Generator<ArrayLike<number>> {
-  for (const column of columns) yield* column.coded();
+function* encodeColumns(columns: readonly Column[]): Generator<ArrayLike<number>> {
+  for (const column of columns) yield* column.encode();
 }

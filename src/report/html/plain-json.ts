@@ -3,8 +3,8 @@
  * rejects or empties (bigint, symbol, Map, Set), and these become strings, objects or lists.
  * Returns the value itself if it is already plain.
  */
-export function plainJson(value: unknown): unknown {
-  return isPlain(value) ? value : (converted(value) ?? null);
+export function toPlainJson(value: unknown): unknown {
+  return isPlain(value) ? value : (convertToJson(value) ?? null);
 }
 
 function isPlain(value: unknown): boolean {
@@ -19,7 +19,7 @@ function isPlain(value: unknown): boolean {
   return true;
 }
 
-function converted(value: unknown): unknown {
+function convertToJson(value: unknown): unknown {
   const text = JSON.stringify(value, (_, inner: unknown) => {
     if (typeof inner === 'bigint' || typeof inner === 'symbol') return String(inner);
     if (inner instanceof Map) return Object.fromEntries(inner as Map<string, unknown>);

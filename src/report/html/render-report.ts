@@ -11,8 +11,8 @@ import { packReport } from './container.ts';
 import type { ReportData } from './report-data.ts';
 
 /** Placeholders for the data and the title. Each occurs once in a template. */
-const DATA_PLACE = '@@splitbrain-report-data@@';
-const TITLE_PLACE = '@@splitbrain-report-title@@';
+const DATA_PLACEHOLDER = '@@splitbrain-report-data@@';
+const TITLE_PLACEHOLDER = '@@splitbrain-report-title@@';
 
 /** Thrown when the page templates are missing because the checkout has not been built. */
 export class PageMissingError extends Error {
@@ -32,7 +32,7 @@ export function renderReport(report: ReportData): string {
   const title = escapeHtml(report.title);
   // Neither base64 nor escaped text can close its HTML element. The replacer functions keep `$` in
   // the title from being read as a replacement pattern.
-  return template.replace(DATA_PLACE, () => data).replace(TITLE_PLACE, () => title);
+  return template.replace(DATA_PLACEHOLDER, () => data).replace(TITLE_PLACEHOLDER, () => title);
 }
 
 function readTemplate(name: string): string {

@@ -1,4 +1,4 @@
-import type { DividedRequest } from '../../scenario/metrics/by-operation.ts';
+import type { PartitionedRequest } from '../../scenario/metrics/by-operation.ts';
 import type { FigureSeries } from '../../protocols/kit/protocol.ts';
 import type { LaneTone } from '../../protocols/kit/lane.ts';
 import type { PropertyVerdict, RunOutcome } from '../../scenario/run/run-result.ts';
@@ -70,7 +70,7 @@ export interface StateColumns {
   readonly deltas: ValueList;
 }
 
-export interface Look {
+export interface LaneAppearance {
   readonly tone: LaneTone | 'down';
   readonly role: string;
   readonly label: string;
@@ -151,7 +151,7 @@ export interface OperationData {
    * For a request sent during a partition, the side it went to and its outcome when the partition
    * ended.
    */
-  readonly divided?: DividedRequest;
+  readonly divided?: PartitionedRequest;
 }
 
 /** The offset and drift of a node's wall clock relative to true time, from `timeUs` on. */
@@ -225,7 +225,7 @@ export interface ScheduleData {
   readonly command: string;
 }
 
-interface MomentData {
+interface KeyEventData {
   readonly row: number;
   readonly timeUs: number;
   readonly text: string;
@@ -240,7 +240,7 @@ export interface OverrunData {
   readonly toUs: number;
 }
 
-export interface FigureData {
+export interface MetricData {
   readonly name: string;
   /** The formatted value, including its unit. */
   readonly value: string;
@@ -292,7 +292,7 @@ export interface RunHead {
   readonly transactions: TransactionsData | null;
   readonly schedule: ScheduleData;
   readonly messages: { readonly sent: number; readonly delivered: number; readonly lost: number };
-  readonly looks: readonly Look[];
+  readonly looks: readonly LaneAppearance[];
   /** Source locations, such as `protocols/consensus/raft/raft.ts:88`. */
   readonly places: readonly string[];
   /** Notes on the parts of the run that were omitted from the file. Empty if it is complete. */
@@ -300,11 +300,11 @@ export interface RunHead {
   /** True for an open-loop workload, whose report opens on the metrics tab. */
   readonly isUnderLoad?: true;
   /** The key events that the scenario's `require:` list matched, in time order. */
-  readonly moments?: readonly MomentData[];
+  readonly moments?: readonly KeyEventData[];
   /** Present for lock protocols. */
   readonly overruns?: readonly OverrunData[];
   /** The metrics of the run, each with its description. */
-  readonly figures?: readonly FigureData[];
+  readonly figures?: readonly MetricData[];
   /** Per-node time series that the protocol recorded. */
   readonly series?: readonly FigureSeries[];
   /** The number of rows in the run, including any that were omitted from the file. */

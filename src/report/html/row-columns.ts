@@ -1,8 +1,8 @@
 import type { RecordedRun } from '../trace/recorded-run.ts';
-import { toldPayload } from '../text/segment-text.ts';
+import { toStoredPayload } from '../text/segment-text.ts';
 import { Causes } from '../trace/causes.ts';
 import type { RowColumns } from './report-data.ts';
-import { valueList, type ValueList } from './value-list.ts';
+import { createValueList, type ValueList } from './value-list.ts';
 
 export interface CollectedRows {
   readonly rows: RowColumns;
@@ -44,9 +44,9 @@ export function collectRows(
     rows.draws[index] = row.draws;
     rows.payload[index] = payloads.indexOf(row.payload);
     rows.place[index] = places[index] ?? -1;
-    rows.cause[index] = causes.causeOf(index);
+    rows.cause[index] = causes.findCause(index);
   }
-  return { rows, payloads: valueList(payloads.values) };
+  return { rows, payloads: createValueList(payloads.values) };
 }
 
 /** Stores each payload object once and assigns it an index. */
@@ -59,6 +59,6 @@ class PayloadTable {
     const known = this.#indexes.get(payload);
     if (known !== undefined) return known;
     this.#indexes.set(payload, this.values.length);
-    return this.values.push(toldPayload(payload)) - 1;
+    return this.values.push(toStoredPayload(payload)) - 1;
   }
 }

@@ -5,7 +5,7 @@ import type { RowColumns } from './report-data.ts';
 const AS_CAUSE = 0;
 const NEXT_NEW = 1;
 const NONE = 2;
-const GIVEN = 3;
+const INDEX_OFFSET = 3;
 
 type Coded = Pick<RowColumns, 'node' | 'peer' | 'a' | 'cause' | 'payload'>;
 
@@ -29,7 +29,7 @@ export function toResiduals(rows: RowColumns): Coded {
           ? NEXT_NEW
           : payload < 0
             ? NONE
-            : payload + GIVEN;
+            : payload + INDEX_OFFSET;
     return payload;
   });
 }
@@ -51,7 +51,7 @@ export function fromResiduals(rows: RowColumns): void {
           ? newest + 1
           : code === NONE
             ? -1
-            : code - GIVEN;
+            : code - INDEX_OFFSET;
     return payload[row];
   });
 }
@@ -81,14 +81,14 @@ function convert(
   };
   let newest = -1;
   for (let row = 0; row < count; row += 1) {
-    const payload = code(coded, row, guessOf(rows, row), newest);
+    const payload = code(coded, row, predictRow(rows, row), newest);
     if (payload > newest) newest = payload;
   }
   return coded;
 }
 
 /** Predicts a row from its cause, which comes earlier and is therefore already decoded. */
-function guessOf({ kind, node, peer, a, payload, cause }: RowColumns, row: number): Guess {
+function predictRow({ kind, node, peer, a, payload, cause }: RowColumns, row: number): Guess {
   const from = cause[row]!;
   if (from < 0) return { node: 0, peer: -1, a: 0, payload: -1 };
   if (kind[from] !== Kind.SEND) return { node: node[from]!, peer: -1, a: 0, payload: -1 };

@@ -1,9 +1,9 @@
 import type { LaneReader, LaneState } from '../../protocols/kit/lane.ts';
 import type { World } from '../../scenario/run/world.ts';
 import * as Kind from '../../sim/engine/event-kind.ts';
-import type { ClockPoint, Look, StateColumns } from './report-data.ts';
-import { SeenFields } from './seen-fields.ts';
-import { valueList } from './value-list.ts';
+import type { ClockPoint, LaneAppearance, StateColumns } from './report-data.ts';
+import { FieldTracker } from './field-tracker.ts';
+import { createValueList } from './value-list.ts';
 
 const DRIFT_BASE_US = 1_000_000;
 
@@ -14,13 +14,13 @@ const DRIFT_BASE_US = 1_000_000;
  */
 export class RunProbe {
   readonly clocks: ClockPoint[] = [];
-  readonly looks: Look[] = [];
-  readonly #lookNumbers = new Map<string, number>();
-  readonly #fields: SeenFields[] = [];
+  readonly looks: LaneAppearance[] = [];
+  readonly #appearanceIndexes = new Map<string, number>();
+  readonly #fields: FieldTracker[] = [];
   readonly #current: number[] = [];
   readonly #rows: number[] = [];
   readonly #nodes: number[] = [];
-  readonly #stateLooks: number[] = [];
+  readonly #stateAppearances: number[] = [];
   readonly #deltas: unknown[] = [];
   readonly #touched = new Set<number>();
   readonly #clockChanged = new Set<number>();
@@ -33,11 +33,11 @@ export class RunProbe {
     this.#world = world;
     const { simulation, scenario } = world;
     this.#read = scenario.protocol.lane?.() ?? null;
-    this.#down = this.#lookNumber({ tone: 'down', role: 'down', label: '' });
+    this.#down = this.#internAppearance({ tone: 'down', role: 'down', label: '' });
     for (const { id } of simulation.hosts) {
-      this.#fields[id] = new SeenFields();
+      this.#fields[id] = new FieldTracker();
       this.#current[id] = this.#down;
-      this.#noteClock(id);
+      this.#recordClock(id);
     }
     const { trace } = simulation;
     const record = trace.record.bind(trace);
@@ -50,7 +50,7 @@ export class RunProbe {
     simulation.observer = {
       ...observer,
       onEvent: (event) => {
-        this.#note();
+        this.#recordChanges();
         observer.onEvent?.(event);
       },
     };
@@ -61,19 +61,19 @@ export class RunProbe {
     return {
       row: Int32Array.from(this.#rows),
       node: Int16Array.from(this.#nodes),
-      look: Int32Array.from(this.#stateLooks),
-      deltas: valueList(this.#deltas),
+      look: Int32Array.from(this.#stateAppearances),
+      deltas: createValueList(this.#deltas),
     };
   }
 
-  #note(): void {
-    for (const node of this.#touched) this.#noteState(node);
+  #recordChanges(): void {
+    for (const node of this.#touched) this.#recordState(node);
     this.#touched.clear();
-    for (const node of this.#clockChanged) this.#noteClock(node);
+    for (const node of this.#clockChanged) this.#recordClock(node);
     this.#clockChanged.clear();
   }
 
-  #noteState(node: number): void {
+  #recordState(node: number): void {
     const { simulation } = this.#world!;
     const { program, status } = simulation.hosts[node]!;
     const up = program !== null && status !== 'down';
@@ -81,30 +81,30 @@ export class RunProbe {
     const look =
       state === null
         ? this.#down
-        : isLook(this.looks[this.#current[node]!]!, state)
+        : hasAppearance(this.looks[this.#current[node]!]!, state)
           ? this.#current[node]!
-          : this.#lookNumber(state);
+          : this.#internAppearance(state);
     const delta = state === null ? null : this.#fields[node]!.change(state);
     if (delta === null && look === this.#current[node]) return;
     this.#current[node] = look;
     this.#rows.push(simulation.trace.rows - 1);
     this.#nodes.push(node);
-    this.#stateLooks.push(look);
+    this.#stateAppearances.push(look);
     this.#deltas.push(delta ?? {});
   }
 
-  #lookNumber({ tone, role, label }: Look): number {
+  #internAppearance({ tone, role, label }: LaneAppearance): number {
     const name = JSON.stringify([tone, role, label]);
-    let number = this.#lookNumbers.get(name);
+    let number = this.#appearanceIndexes.get(name);
     if (number === undefined) {
       number = this.looks.length;
       this.looks.push({ tone, role, label });
-      this.#lookNumbers.set(name, number);
+      this.#appearanceIndexes.set(name, number);
     }
     return number;
   }
 
-  #noteClock(node: number): void {
+  #recordClock(node: number): void {
     const { nowUs, hosts } = this.#world!.simulation;
     const { clock } = hosts[node]!;
     const reading = clock.wallUs(nowUs);
@@ -116,7 +116,7 @@ export class RunProbe {
   }
 }
 
-function isLook(look: Look, { tone, role, label }: Look): boolean {
+function hasAppearance(look: LaneAppearance, { tone, role, label }: LaneAppearance): boolean {
   return look.tone === tone && look.role === role && look.label === label;
 }
 

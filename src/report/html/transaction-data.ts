@@ -1,7 +1,7 @@
 import { checkAll } from '../../checker/consistency/lattice/check-all.ts';
 import { analyseTransactions } from '../../checker/transactions/analysis.ts';
-import { anomalyOf, titled } from '../../checker/transactions/anomaly-words.ts';
-import { ISOLATION_LEVELS, IsolationJudge } from '../../checker/transactions/isolation.ts';
+import { describeCycleAnomaly, addTitle } from '../../checker/transactions/describe-anomaly.ts';
+import { ISOLATION_LEVELS, IsolationChecker } from '../../checker/transactions/isolation.ts';
 import { factText } from '../../checker/verdict/fact.ts';
 import type { History } from '../../history/history.ts';
 import type { CycleData, TransactionsData } from './report-data.ts';
@@ -14,21 +14,24 @@ export function collectTransactions(history: History): TransactionsData | null {
   if (history.length === 0 || !functions.every((f) => f === 'txn' || f === '')) return null;
   const analysis = analyseTransactions(history);
   if (analysis.kind === 'not judged') return null;
-  const { dependencies, words } = analysis;
+  const { dependencies, formatter: words } = analysis;
   const lists = analysis.kind === 'list-append';
-  const cycles = new IsolationJudge(dependencies).cycles.map((cycle): CycleData => {
-    const { name, sentence, because } = anomalyOf(cycle, words, lists);
+  const cycles = new IsolationChecker(dependencies).cycles.map((cycle): CycleData => {
+    const { name, sentence, because } = describeCycleAnomaly(cycle, words, lists);
     const ids = [...new Set(cycle.edges.flatMap(({ from, to }) => [from, to]))];
     return {
       name,
       sentence,
       because,
-      transactions: ids.map((id) => ({ operation: words.operation(id), text: words.whole(id) })),
+      transactions: ids.map((id) => ({
+        operation: words.operation(id),
+        text: words.formatTransaction(id),
+      })),
       edges: cycle.edges.map((edge) => ({
         from: ids.indexOf(edge.from),
         to: ids.indexOf(edge.to),
         type: edge.type,
-        because: factText(words.because(edge, lists)),
+        because: factText(words.explainEdge(edge, lists)),
       })),
     };
   });
@@ -41,7 +44,7 @@ export function collectTransactions(history: History): TransactionsData | null {
     })),
     cycles,
     others: dependencies.anomalies.map((direct) => {
-      const { sentence, because } = titled(direct);
+      const { sentence, because } = addTitle(direct);
       return { sentence, because };
     }),
   };

@@ -1,5 +1,5 @@
 import {
-  columnCount,
+  countColumns,
   INTEGER_TAG,
   type JsonTableHead,
   LIST,
@@ -30,7 +30,8 @@ export function unpackJson(
   return {
     count,
     at: (index) => {
-      if (index >= count) throw new RangeError(`index ${index} is out of range for a list of ${count} values`);
+      if (index >= count)
+        throw new RangeError(`index ${index} is out of range for a list of ${count} values`);
       table ??= new PackedTable(head, literals, next);
       return table.root(index);
     },
@@ -52,7 +53,7 @@ class PackedTable {
     this.#literals = literals;
     this.#roots = column();
     this.#rows = shapes.map(
-      (shape) => new Rows(shape, Array.from({ length: columnCount(shape) }, column)),
+      (shape) => new Rows(shape, Array.from({ length: countColumns(shape) }, column)),
     );
   }
 

@@ -1,4 +1,4 @@
-import { plainJson } from './plain-json.ts';
+import { toPlainJson } from './plain-json.ts';
 
 /** An indexed list of JSON values that are computed on access. */
 export interface ValueList {
@@ -8,13 +8,15 @@ export interface ValueList {
 }
 
 /** Wraps an array as a {@link ValueList}, converting each value to plain JSON on access. */
-export function valueList(values: readonly unknown[]): ValueList {
+export function createValueList(values: readonly unknown[]): ValueList {
   return {
     count: values.length,
     at: (index) => {
       if (index >= values.length)
-        throw new RangeError(`index ${index} is out of range for a list of ${values.length} values`);
-      return plainJson(values[index]);
+        throw new RangeError(
+          `index ${index} is out of range for a list of ${values.length} values`,
+        );
+      return toPlainJson(values[index]);
     },
   };
 }

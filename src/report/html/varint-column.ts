@@ -54,7 +54,9 @@ export function decodeColumn(
     let byte: number;
     do {
       if (at >= bytes.length)
-        throw new RangeError(`column is truncated: expected ${into.length} numbers, found ${index}`);
+        throw new RangeError(
+          `column is truncated: expected ${into.length} numbers, found ${index}`,
+        );
       byte = bytes[at++]!;
       value += (byte & 0x7f) * scale;
       scale *= 0x80;

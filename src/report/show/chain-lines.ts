@@ -1,14 +1,14 @@
 import type { Scenario } from '../../scenario/scenario.ts';
 import { clip, PLAIN } from '../text/format.ts';
-import { story } from '../text/story.ts';
+import { formatTimeline } from '../text/timeline.ts';
 import { recordRun } from '../trace/recorded-run.ts';
-import { tellingProperty, violationRow } from '../trace/violation-row.ts';
-import { whyOf } from '../trace/why.ts';
-import { mentionLines } from './mention-lines.ts';
-import { whyLines } from './why-lines.ts';
+import { findMainViolation, findViolationRow } from '../trace/violation-row.ts';
+import { traceCausalChain } from '../trace/causal-chain.ts';
+import { formatMentions } from './mention-lines.ts';
+import { formatCausalChain } from './why-lines.ts';
 
 /** A shorter chain does not explain a violation. */
-const TELLING_STEPS = 3;
+const MIN_STEPS = 3;
 const MAX_LINES = 24;
 
 /**
@@ -17,23 +17,27 @@ const MAX_LINES = 24;
  * quoted in its message, or else the end of the timeline. Returns no lines if there is nothing to
  * show.
  */
-export function chainLines(scenario: Scenario, seed: string, width: number): readonly string[] {
+export function formatViolationCauses(
+  scenario: Scenario,
+  seed: string,
+  width: number,
+): readonly string[] {
   const run = recordRun(scenario, { seed });
-  const row = violationRow(run);
+  const row = findViolationRow(run);
   if (row < 0) return [];
-  const why = whyOf(run, row);
-  if (why.steps.length >= TELLING_STEPS)
+  const why = traceCausalChain(run, row);
+  if (why.steps.length >= MIN_STEPS)
     return [
       '  Causal chain (most recent first)',
-      ...[...whyLines(run, why, { style: PLAIN, width, whole: false })]
+      ...[...formatCausalChain(run, why, { style: PLAIN, width, whole: false })]
         .slice(0, MAX_LINES)
         .map((line) => (line.startsWith(' ') ? line : `  ${line}`)),
     ];
-  const { sentence } = tellingProperty(run.result.properties)!;
-  const mentions = mentionLines(run, sentence, width);
+  const { sentence: message } = findMainViolation(run.result.properties)!;
+  const mentions = formatMentions(run, message, width);
   if (mentions.length > 0) return mentions;
-  const lines = [...story(run.result, PLAIN, Infinity)]
+  const lines = [...formatTimeline(run.result, PLAIN, Infinity)]
     .slice(-MAX_LINES)
     .map((line) => clip(line, width, PLAIN));
-  return lines.length < TELLING_STEPS ? [] : ['  Last events', ...lines];
+  return lines.length < MIN_STEPS ? [] : ['  Last events', ...lines];
 }

@@ -45,9 +45,9 @@ const LANES = {
 const BANDS = { off: [' ', ' '], start: ['╥', 'v'], on: ['║', '!'], end: ['╨', '^'] } as const;
 
 /** Returns the legend for the header of a listing. */
-export function legend({ ascii }: Style): string[] {
+export function formatLegend({ ascii }: Style): string[] {
   const pick = (sign: Sign): string => sign[ascii ? 1 : 0];
-  const one = (kind: number, words: string): string => `${pick(SIGNS[kind]!)} ${words}`;
+  const one = (kind: number, label: string): string => `${pick(SIGNS[kind]!)} ${label}`;
   return [
     `lanes ${pick(LANES.leader)} leader  ${pick(LANES.up)} up  ${pick(LANES.paused)} paused  blank down`,
     `${pick(BANDS.on)} fault`,

@@ -1,14 +1,14 @@
 import { formatDuration } from '../../scenario/spec/units.ts';
 import type { TraceRow } from '../../sim/engine/trace.ts';
 import type { RowContext } from '../text/describe-row.ts';
-import { faultsBehind, type RunSpans } from '../trace/fault-spans.ts';
+import { findDroppingFaults, type RunSpans } from '../trace/fault-spans.ts';
 import type { ClockChange, RunRows } from '../trace/recorded-run.ts';
 
 /**
  * Provides the details that a row does not store: the fault that dropped a message, and the state
  * of a clock.
  */
-export function rowContext(
+export function createRowContext(
   run: Pick<RunRows, 'clocks'>,
   spans: RunSpans,
   whole: boolean,
@@ -17,8 +17,8 @@ export function rowContext(
   let known = 0;
   return {
     whole,
-    lostTo: (row) =>
-      faultsBehind(spans, row)
+    droppedBy: (row) =>
+      findDroppingFaults(spans, row)
         .map(({ fault }) => fault.id)
         .join(' or '),
     clock: ({ event, node }: TraceRow) => {
@@ -27,13 +27,13 @@ export function rowContext(
         clocks.set(`${change.event} ${change.node}`, change);
       }
       const change = clocks.get(`${event} ${node}`);
-      return change === undefined ? '' : clockText(change);
+      return change === undefined ? '' : describeClock(change);
     },
   };
 }
 
 /** Describes a clock, for example as `now 5 s ahead of true time, drifting`. */
-export function clockText({ offsetUs, offRate }: ClockChange): string {
+export function describeClock({ offsetUs, offRate }: ClockChange): string {
   const offset =
     offsetUs === 0
       ? 'now at true time'

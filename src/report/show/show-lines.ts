@@ -7,22 +7,22 @@ import type { TraceRow } from '../../sim/engine/trace.ts';
 import { describeRow, type RowContext } from '../text/describe-row.ts';
 import {
   clip,
-  counted,
+  formatCount,
   formatDuration,
-  grouped,
+  formatNumber,
   paint,
   visible,
-  wrapBeside,
+  wrapAfterLabel,
   wrapEntries,
   type Style,
 } from '../text/format.ts';
-import { belongsToStory, foldedRows } from '../text/story.ts';
+import { isTimelineRow, findFoldedRows } from '../text/timeline.ts';
 import { Causes } from '../trace/causes.ts';
-import { spansOf } from '../trace/fault-spans.ts';
+import { collectSpans } from '../trace/fault-spans.ts';
 import type { RecordedRun } from '../trace/recorded-run.ts';
 import { measureWidth } from '../../util/text/table.ts';
-import { LaneBoard, legend } from './lane-board.ts';
-import { clockText, rowContext } from './row-context.ts';
+import { LaneBoard, formatLegend } from './lane-board.ts';
+import { describeClock, createRowContext } from './row-context.ts';
 
 /** The kind of the lines that show a server's new state. These lines are not trace rows. */
 export const STATE_KIND = 'state';
@@ -38,7 +38,7 @@ export interface ShowFilter {
   /** Shows only the rows caused by the operation with this history index. Null shows all rows. */
   readonly operation: number | null;
   /** Shows only the timeline: routine traffic is counted instead of listed. */
-  readonly story: boolean;
+  readonly timeline: boolean;
 }
 
 export interface ShowOptions {
@@ -53,7 +53,7 @@ export interface ShowOptions {
  * Formats a run as a header, one line for each row and server state change, and a footer that
  * counts the omitted rows.
  */
-export function* showLines(
+export function* formatListing(
   run: RecordedRun,
   filter: ShowFilter,
   options: ShowOptions,
@@ -62,7 +62,7 @@ export function* showLines(
 }
 
 /** Formats the rows and state changes of one event, without header or footer. */
-export function* eventLines(
+export function* formatEvent(
   run: RecordedRun,
   event: number,
   options: ShowOptions,
@@ -73,7 +73,7 @@ export function* eventLines(
     nodes: null,
     kinds: null,
     operation: null,
-    story: false,
+    timeline: false,
   };
   yield* new Listing(run, filter, options).rows();
 }
@@ -97,11 +97,11 @@ class Listing {
     this.#run = run;
     this.#filter = filter;
     this.#options = options;
-    const spans = spansOf(run);
+    const spans = collectSpans(run);
     this.#board = new LaneBoard(run, spans, options.style);
-    this.#context = rowContext(run, spans, options.whole);
+    this.#context = createRowContext(run, spans, options.whole);
     this.#causes = new Causes(run);
-    this.#folded = filter.story ? foldedRows(run.result.trace) : new Set();
+    this.#folded = filter.timeline ? findFoldedRows(run.result.trace) : new Set();
     this.#nextChange = run.result.scenario.servers.map(() => 0);
   }
 
@@ -125,7 +125,7 @@ class Listing {
       if (index + 1 === rows || trace.row(index + 1).event !== row.event)
         yield* this.#stateChanges(index, row);
     }
-    if (this.#filter.story) yield* this.#gap();
+    if (this.#filter.timeline) yield* this.#gap();
   }
 
   *#head(): Generator<string> {
@@ -134,44 +134,44 @@ class Listing {
     const facts = [
       `seed ${visible(result.seed)}`,
       `trace ${result.hash}`,
-      counted(result.events, 'event'),
+      formatCount(result.events, 'event'),
       `${formatDuration(result.virtualUs)} virtual`,
     ];
     const { name } = result.scenario;
     const [first = '', ...more] = wrapEntries([name, ...facts], this.#options.width);
     yield paint(style, 'bold', name) + first.slice(name.length);
     yield* more;
-    yield* wrapEntries(legend(style), this.#options.width);
+    yield* wrapEntries(formatLegend(style), this.#options.width);
     for (const change of clocks.filter(({ event }) => event === 0))
-      yield `clock of ${names[change.node] ?? ''}: ${clockText(change)}`;
+      yield `clock of ${names[change.node] ?? ''}: ${describeClock(change)}`;
     yield `${'event'.padStart(7)}  ${'time'.padStart(11)}  ${this.#board.heads()}  details`;
   }
 
   *#row(index: number, row: TraceRow): Generator<string> {
     if (!this.#isWanted(index, row)) {
-      const word = Kind.KIND_NAMES[row.kind] ?? '?';
-      this.#hidden.set(word, (this.#hidden.get(word) ?? 0) + 1);
+      const kindName = Kind.KIND_NAMES[row.kind] ?? '?';
+      this.#hidden.set(kindName, (this.#hidden.get(kindName) ?? 0) + 1);
       return;
     }
-    if (this.#filter.story) yield* this.#gap();
+    if (this.#filter.timeline) yield* this.#gap();
     this.#shown += 1;
-    const words = describeRow(row, this.#run.names, this.#context);
-    yield* this.#line(row, this.#board.columns(index, row), words, colorOf(row.kind));
+    const description = describeRow(row, this.#run.names, this.#context);
+    yield* this.#line(row, this.#board.columns(index, row), description, getColor(row.kind));
   }
 
   #isWanted(index: number, row: TraceRow): boolean {
-    const { nodes, kinds, operation, story } = this.#filter;
+    const { nodes, kinds, operation, timeline: story } = this.#filter;
     const { names } = this.#run;
     const involved = [names[row.node], names[row.peer]];
     if (nodes !== null && !involved.some((name) => nodes.has(name ?? ''))) return false;
     if (kinds !== null && !kinds.has(Kind.KIND_NAMES[row.kind] ?? '')) return false;
-    if (operation !== null && this.#causes.operationOf(index) !== operation) return false;
+    if (operation !== null && this.#causes.findOperation(index) !== operation) return false;
     if (this.#folded.has(index)) return false;
-    return !story || belongsToStory(row) || row.kind === Kind.CLOCK;
+    return !story || isTimelineRow(row) || row.kind === Kind.CLOCK;
   }
 
   *#stateChanges(index: number, row: TraceRow): Generator<string> {
-    const { nodes, kinds, operation, story, from } = this.#filter;
+    const { nodes, kinds, operation, timeline: story, from } = this.#filter;
     const { states, names } = this.#run;
     const style = this.#options.style;
     for (let node = 0; node < this.#nextChange.length; node += 1) {
@@ -188,28 +188,28 @@ class Listing {
       if (story && (changes[at - 1]?.state.role ?? role) === role) continue;
       if (story) yield* this.#gap();
       this.#shownStates += 1;
-      const words = `  ${style.ascii ? '=>' : '⇒'} ${name}: ${text}`;
-      yield* this.#line(row, this.#board.stateColumns(index, row.event, node), words, 'cyan');
+      const description = `  ${style.ascii ? '=>' : '⇒'} ${name}: ${text}`;
+      yield* this.#line(row, this.#board.stateColumns(index, row.event, node), description, 'cyan');
     }
   }
 
   *#line(
     { event, timeUs }: TraceRow,
     columns: string,
-    words: string,
+    description: string,
     color: Parameters<typeof paint>[1] | null,
   ): Generator<string> {
     const { style, width } = this.#options;
     const time = (timeUs / 1_000_000).toFixed(6);
     const before = `${String(event).padStart(7)}  ${time.padStart(9)} s  `;
-    const beside = before.length + measureWidth(this.#board.heads()) + 2;
+    const textColumn = before.length + measureWidth(this.#board.heads()) + 2;
     // The timeline wraps its text. If the lanes leave too little room, the text goes below them.
-    const isBelow = this.#filter.story && width - beside < MIN_WORDS;
-    const left = isBelow ? before.length : beside;
-    const room = Math.max(width - left, MIN_WORDS);
-    const text = visible(words);
+    const isBelow = this.#filter.timeline && width - textColumn < MIN_TEXT_WIDTH;
+    const left = isBelow ? before.length : textColumn;
+    const room = Math.max(width - left, MIN_TEXT_WIDTH);
+    const text = visible(description);
     const indent = ' '.repeat(text.length - text.trimStart().length);
-    const lines = this.#filter.story ? wrapBeside(indent, text.trimStart(), room) : [text];
+    const lines = this.#filter.timeline ? wrapAfterLabel(indent, text.trimStart(), room) : [text];
     const shown = lines.map((line) => clip(line, room, style));
     if (shown.some((line, at) => line !== lines[at])) this.#cut += 1;
     if (isBelow) yield `${before}${columns}`.trimEnd();
@@ -224,17 +224,17 @@ class Listing {
     if (this.#hidden.size === 0) return;
     const parts = [...this.#hidden]
       .sort(([, a], [, b]) => b - a)
-      .map(([word, count]) => `${grouped(count)} ${word}`);
+      .map(([kindName, count]) => `${formatNumber(count)} ${kindName}`);
     this.#hidden = new Map();
     const { style } = this.#options;
     const label = `${' '.repeat(22)}${style.ascii ? ':' : '⋮'} `;
-    for (const line of wrapBeside(label, parts.join(', '), this.#options.width))
+    for (const line of wrapAfterLabel(label, parts.join(', '), this.#options.width))
       yield paint(style, 'dim', line);
   }
 
   *#foot(): Generator<string> {
     const rows = this.#run.result.trace.keptRows();
-    const { from, to, nodes, kinds, operation, story } = this.#filter;
+    const { from, to, nodes, kinds, operation, timeline: story } = this.#filter;
     const filters = [
       from > 0 || to !== Infinity ? `events ${from} to ${to === Infinity ? 'the end' : to}` : '',
       nodes === null ? '' : `node ${[...nodes].join(' ')}`,
@@ -249,18 +249,20 @@ class Listing {
       .map((_, node) => this.#run.states.changesOf(node).length)
       .reduce((sum, changes) => sum + changes, 0);
     const parts = [
-      `${grouped(this.#shown)} of ${counted(rows, 'row')}`,
-      ...(states === 0 ? [] : [`${grouped(this.#shownStates)} of ${counted(states, 'state')}`]),
+      `${formatNumber(this.#shown)} of ${formatCount(rows, 'row')}`,
+      ...(states === 0
+        ? []
+        : [`${formatNumber(this.#shownStates)} of ${formatCount(states, 'state')}`]),
     ];
     yield `shown: ${parts.join(', ')}${chosen}`;
     if (this.#cut > 0)
-      yield `${counted(this.#cut, 'line')} truncated at ${this.#options.width} columns: --width 0 prints them in full`;
+      yield `${formatCount(this.#cut, 'line')} truncated at ${this.#options.width} columns: --width 0 prints them in full`;
   }
 }
 
-const MIN_WORDS = 24;
+const MIN_TEXT_WIDTH = 24;
 
-function colorOf(kind: number): Parameters<typeof paint>[1] | null {
+function getColor(kind: number): Parameters<typeof paint>[1] | null {
   switch (kind) {
     case Kind.DROP:
     case Kind.CRASH:

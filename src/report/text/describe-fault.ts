@@ -11,10 +11,10 @@ import {
   type TargetSelector,
   type Trigger,
 } from '../../sim/faults/fault.ts';
-import { definitionOf } from '../../sim/faults/fault-kinds.ts';
+import { getFaultDefinition } from '../../sim/faults/fault-kinds.ts';
 import { writeDuration } from '../../scenario/spec/units.ts';
-import { tellValue } from '../../scenario/spec/write-values.ts';
-import { counted } from './format.ts';
+import { formatValue } from '../../scenario/spec/write-values.ts';
+import { formatCount } from './format.ts';
 
 interface DescribeOptions {
   /** The nodes that the selectors resolved to, once the fault has started. */
@@ -25,30 +25,31 @@ interface DescribeOptions {
 
 /** Describes a planned fault in the imperative: `kill a random server`. */
 export function describeAction(action: FaultAction, options: DescribeOptions = {}): string {
-  return definitionOf(action.kind).words(formatKeys(action, options), action);
+  return getFaultDefinition(action.kind).words(formatKeys(action, options), action);
 }
 
 /** Describes what a started fault did: `isolated n1 (the leader): 3 messages dropped`. */
 export function describeOutcome(action: FaultAction, report: FaultReport): string {
-  const { describePast, effectUnit } = definitionOf(action.kind);
+  const { describePast, effectUnit } = getFaultDefinition(action.kind);
   const text = describePast(formatKeys(action, { resolved: report }), action, report);
   if (effectUnit === undefined) return text;
   const [noun, participle] = effectUnit(action);
-  return `${text}: ${counted(report.effect, noun)} ${participle}`;
+  return `${text}: ${formatCount(report.effect, noun)} ${participle}`;
 }
 
 /** Formats the summed effect counter of one fault kind with its unit: `36 messages dropped`. */
 export function describeTotalEffect(kind: string, count: number): string {
-  const { effectUnit } = (definitionOf(kind as FaultKind) as FaultDefinition | undefined) ?? {};
-  if (effectUnit === undefined) return `${counted(count, 'node')} hit`;
+  const { effectUnit } =
+    (getFaultDefinition(kind as FaultKind) as FaultDefinition | undefined) ?? {};
+  if (effectUnit === undefined) return `${formatCount(count, 'node')} hit`;
   const [noun, participle] = effectUnit();
-  return `${counted(count, noun)} ${participle}`;
+  return `${formatCount(count, noun)} ${participle}`;
 }
 
 function formatKeys(action: FaultAction, options: DescribeOptions): Record<string, string> {
   const fields = action as unknown as Readonly<Record<string, unknown>>;
   return Object.fromEntries(
-    Object.entries(definitionOf(action.kind).keys).map(([name, key]) => [
+    Object.entries(getFaultDefinition(action.kind).keys).map(([name, key]) => [
       name,
       formatKey(key, fields[key.field], options),
     ]),
@@ -62,7 +63,7 @@ function formatKey(key: FaultKey, value: unknown, { resolved, exact }: DescribeO
   }
   if (key.type === 'duration' || key.type === 'change') return formatTime(value as number, exact);
   if (key.type === 'chance' && exact !== true) return formatProbability(value as number);
-  return tellValue(key, value);
+  return formatValue(key, value);
 }
 
 /** Names the nodes that were hit if they are known, and otherwise describes the selector. */
@@ -84,7 +85,7 @@ function describeSelector(selector: TargetSelector): string {
     case 'random':
     case 'random-clients': {
       const noun = selector.kind === 'random' ? 'random server' : 'random client';
-      return selector.count === 1 ? `a ${noun}` : counted(selector.count, noun);
+      return selector.count === 1 ? `a ${noun}` : formatCount(selector.count, noun);
     }
     case 'minority':
     case 'majority':
@@ -111,17 +112,17 @@ function describeTrigger(trigger: Trigger): string {
   switch (trigger.kind) {
     case 'mark': {
       const where = Object.entries(trigger.where).map(([key, value]) => ` ${key}=${String(value)}`);
-      return `${trigger.node ?? 'a node'} marks ${trigger.mark}${where.join('')}${times(trigger.nth)}`;
+      return `${trigger.node ?? 'a node'} marks ${trigger.mark}${where.join('')}${formatOccurrence(trigger.nth)}`;
     }
     case 'message': {
       const from = trigger.from === null ? '' : ` from ${trigger.from}`;
       const to = trigger.to === null ? '' : ` to ${trigger.to}`;
-      return `${trigger.type}${from}${to} is ${trigger.on}${times(trigger.nth)}`;
+      return `${trigger.type}${from}${to} is ${trigger.on}${formatOccurrence(trigger.nth)}`;
     }
     case 'request': {
       const to = trigger.to === null ? '' : ` to ${trigger.to}`;
       const from = trigger.from === null ? '' : ` from ${trigger.from}`;
-      return `${trigger.request}${from}${to} is ${trigger.on}${times(trigger.nth)}`;
+      return `${trigger.request}${from}${to} is ${trigger.on}${formatOccurrence(trigger.nth)}`;
     }
     case 'event':
       return `event ${trigger.event} is reached`;
@@ -132,12 +133,12 @@ function describeTrigger(trigger: Trigger): string {
   }
 }
 
-function times(nth: number): string {
-  return nth === 1 ? '' : ` for the ${ordinal(nth)} time`;
+function formatOccurrence(nth: number): string {
+  return nth === 1 ? '' : ` for the ${formatOrdinal(nth)} time`;
 }
 
 /** Formats `1st`, `2nd`, `3rd`, `4th`, `11th`. */
-function ordinal(count: number): string {
+function formatOrdinal(count: number): string {
   const isTeen = Math.floor(count / 10) % 10 === 1;
   return `${count}${(isTeen ? undefined : ['th', 'st', 'nd', 'rd'][count % 10]) ?? 'th'}`;
 }
@@ -159,7 +160,7 @@ export function describeFaultExactly(fault: Fault): string {
 }
 
 /** Like {@link describeFault}, but names the nodes that the target resolved to. */
-export function describeFaultBegun({
+export function describeStartedFault({
   fault,
   targets,
 }: Pick<FaultBegun, 'fault' | 'targets'>): string {
@@ -179,7 +180,7 @@ function formatFault(fault: Fault, options: DescribeOptions): string {
 }
 
 function describeEnd({ end, action }: Fault, exact = false): string {
-  const { atOnce = false, takesDown = false } = definitionOf(action.kind);
+  const { atOnce = false, takesDown = false } = getFaultDefinition(action.kind);
   if (end === null) return atOnce && !takesDown ? '' : 'until all faults end';
   if ('until' in end)
     return `until ${describeMoment(end.until, exact).replace(/^(?:at|when) /, '')}`;

@@ -1,25 +1,25 @@
-import { outcomeText, requestText } from '../../history/formats/operation-text.ts';
+import { formatOutcome, formatRequest } from '../../history/formats/operation-text.ts';
 import type { OperationRequest, Outcome } from '../../protocols/kit/protocol.ts';
 import type { Message } from '../../sim/engine/env.ts';
 import * as Kind from '../../sim/engine/event-kind.ts';
 import type { TraceRow } from '../../sim/engine/trace.ts';
 import type { Fault, FaultBegun } from '../../sim/faults/fault.ts';
-import { describeFaultBegun } from './describe-fault.ts';
-import { counted, formatDuration } from './format.ts';
-import { formatEndpoints, lineText, segmentText } from './segment-text.ts';
+import { describeStartedFault } from './describe-fault.ts';
+import { formatCount, formatDuration } from './format.ts';
+import { formatEndpoints, formatSourceLine, summarizeSegment } from './segment-text.ts';
 
 /** Optional details that a row does not store itself. */
 export interface RowContext {
   /** Prints payload fields without shortening them. */
   readonly whole?: boolean;
   /** Returns the ids of the faults that could have dropped a message. */
-  readonly lostTo?: (row: TraceRow) => string;
+  readonly droppedBy?: (row: TraceRow) => string;
   /** Describes a node's clock after a change, such as `now 5 s ahead of true time`. */
   readonly clock?: (row: TraceRow) => string;
 }
 
 /** Marks that read as "n1 has acquired". All other marks read as "n1 is leader". */
-const DONE: ReadonlySet<string> = new Set(
+const ACTION_MARKS: ReadonlySet<string> = new Set(
   'acquired claimed committed decided discarded downgraded ended evicted lost prewritten released reread'.split(
     ' ',
   ),
@@ -39,7 +39,7 @@ export function describeRow(
       return row.a > 1 ? `${node} restarts (incarnation ${row.a})` : `${node} starts`;
     case Kind.DELIVER: {
       const [from, to] = formatEndpoints(row.payload, peer, node) ?? [];
-      const message = messageText(row.payload, whole);
+      const message = formatMessage(row.payload, whole);
       return to === undefined
         ? `${node} receives ${message} from ${peer}`
         : `${to} <- ${from!}  ${message}`;
@@ -47,11 +47,11 @@ export function describeRow(
     case Kind.SEND: {
       const text =
         formatSegment(row, node, peer, whole) ??
-        `${node} sends ${messageText(row.payload, whole)} to ${peer}`;
-      return `  ${text}${lineText(row.payload)}`;
+        `${node} sends ${formatMessage(row.payload, whole)} to ${peer}`;
+      return `  ${text}${formatSourceLine(row.payload)}`;
     }
     case Kind.DROP:
-      return `  dropped (${Kind.DROP_REASONS[row.a] ?? '?'}${commaBefore(context.lostTo?.(row))}): ${formatTransfer(row, node, peer, whole)}`;
+      return `  dropped (${Kind.DROP_REASONS[row.a] ?? '?'}${prefixComma(context.droppedBy?.(row))}): ${formatTransfer(row, node, peer, whole)}`;
     case Kind.DUPLICATE:
       return `  duplicated: ${formatTransfer(row, node, peer, whole)}`;
     case Kind.TIMER:
@@ -64,7 +64,7 @@ export function describeRow(
       return row.payload === 'heal' ? 'all faults are healed' : String(row.payload);
     case Kind.MARK: {
       const { name, detail } = row.payload as { name: string; detail: Record<string, unknown> };
-      return `  ${node} ${DONE.has(name) ? 'has' : 'is'} ${name}${fieldsText(detail, whole)}`;
+      return `  ${node} ${ACTION_MARKS.has(name) ? 'has' : 'is'} ${name}${formatFields(detail, whole)}`;
     }
     case Kind.PRINT:
       return `  ${node} prints: ${String(row.payload)}`;
@@ -81,15 +81,15 @@ export function describeRow(
       return `  ${node} goes down (${String(row.payload)})`;
     case Kind.POWER_LOSS:
       if (row.a === Kind.DISK_RESTORED) return `  ${node} has its disk restored from a backup`;
-      return `  ${node} loses ${row.a < 0 ? 'its whole disk' : counted(row.a, 'unsynced write')}`;
+      return `  ${node} loses ${row.a < 0 ? 'its whole disk' : formatCount(row.a, 'unsynced write')}`;
     case Kind.PAUSE:
       return `  ${node} is paused`;
     case Kind.RESUME:
-      return `  ${node} resumes (${counted(row.a, 'event')} queued)`;
+      return `  ${node} resumes (${formatCount(row.a, 'event')} queued)`;
     case Kind.CLOCK:
-      return `  ${node}'s clock changes${commaBefore(context.clock?.(row))}`;
+      return `  ${node}'s clock changes${prefixComma(context.clock?.(row))}`;
     case Kind.FAULT_START:
-      return `  fault starts: ${describeFaultBegun(row.payload as FaultBegun)}`;
+      return `  fault starts: ${describeStartedFault(row.payload as FaultBegun)}`;
     case Kind.FAULT_END:
       return `  fault ends: ${(row.payload as Fault).id}`;
     case Kind.INVOKE:
@@ -108,7 +108,7 @@ export function describeRow(
 
 /** Formats the request of an operation: `write x 1`. */
 export function operationText({ f, key, value }: OperationRequest): string {
-  return requestText({ f, key, input: value });
+  return formatRequest({ f, key, input: value });
 }
 
 /** Formats the outcome of an operation: `ok -> 1`. */
@@ -116,7 +116,7 @@ export function learnedText(
   { f, key, value }: OperationRequest,
   { type, value: output, error }: Outcome,
 ): string {
-  return outcomeText({ f, key, input: value, status: type, output, error: error ?? null });
+  return formatOutcome({ f, key, input: value, status: type, output, error: error ?? null });
 }
 
 /** Formats a TCP segment as `api1 -> redis:6379  FIN`. Returns null for any other message. */
@@ -124,34 +124,34 @@ function formatSegment(row: TraceRow, from: string, to: string, whole: boolean):
   const endpoints = formatEndpoints(row.payload, from, to);
   return endpoints === null
     ? null
-    : `${endpoints.join(' -> ')}  ${messageText(row.payload, whole)}`;
+    : `${endpoints.join(' -> ')}  ${formatMessage(row.payload, whole)}`;
 }
 
 function formatTransfer(row: TraceRow, from: string, to: string, whole: boolean): string {
   return (
     formatSegment(row, from, to, whole) ??
-    `${messageText(row.payload, whole)} from ${from} to ${to}`
+    `${formatMessage(row.payload, whole)} from ${from} to ${to}`
   );
 }
 
-function commaBefore(text: string | undefined): string {
+function prefixComma(text: string | undefined): string {
   return text === undefined || text === '' ? '' : `, ${text}`;
 }
 
 /** Formats a message as `AppendEntries term=2 entries=[3]`. */
-function messageText(payload: unknown, whole = false): string {
+function formatMessage(payload: unknown, whole = false): string {
   if (payload === undefined) return 'a message';
-  const segment = whole ? null : segmentText(payload);
+  const segment = whole ? null : summarizeSegment(payload);
   if (segment !== null) return segment;
   const { type, ...fields } = payload as Message & Record<string, unknown>;
-  return `${type}${fieldsText(fields, whole)}`;
+  return `${type}${formatFields(fields, whole)}`;
 }
 
 const MAX_FIELD_CHARACTERS = 40;
 
-function fieldsText(fields: Readonly<Record<string, unknown>>, whole: boolean): string {
-  const said = Object.entries(fields).filter(([, value]) => value !== undefined);
-  const parts = said.map(([name, value]) => {
+function formatFields(fields: Readonly<Record<string, unknown>>, whole: boolean): string {
+  const defined = Object.entries(fields).filter(([, value]) => value !== undefined);
+  const parts = defined.map(([name, value]) => {
     if (whole) return `${name}=${JSON.stringify(value)}`;
     const text =
       Array.isArray(value) && value.some((item) => typeof item === 'object')

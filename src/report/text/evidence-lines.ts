@@ -1,39 +1,50 @@
-import { askedOperations } from '../../scenario/checks/asked-operations.ts';
+import { countInvocations } from '../../scenario/checks/operation-counts.ts';
 import {
   formatRequestCounts,
   summarizeServices,
 } from '../../scenario/checks/services/service-summary.ts';
-import { ANSWERED } from '../../scenario/checks/services/service-watch.ts';
+import { RESPONSES_METRIC } from '../../scenario/checks/services/service-monitor.ts';
 import type { RunResult } from '../../scenario/run/run-result.ts';
-import { clip, counted, grouped, textWidth, visible, wrapBeside, type Style } from './format.ts';
+import {
+  clip,
+  formatCount,
+  formatNumber,
+  getTextWidth,
+  visible,
+  wrapAfterLabel,
+  type Style,
+} from './format.ts';
 import { displayName } from '../../util/aliases.ts';
 
 const WIDTH = 100;
 /** With more faults than this, they are counted by kind instead of named. */
-const MOST_NAMED = 3;
+const MAX_NAMED_FAULTS = 3;
 
 /**
  * Lists the evidence that a passing run tested something: successful operations, responses,
  * effective faults and satisfied `require:` conditions.
  */
-export function evidence(result: RunResult): string[] {
-  return evidenceWith(result, result.world.required.found());
+export function listEvidence(result: RunResult): string[] {
+  return collectEvidence(result, result.world.required.summarize());
 }
 
-function evidenceWith(result: RunResult, found: readonly string[]): string[] {
-  const required = requiredText(result, found);
-  return [workText(result), answersText(result), faultText(result), required].filter(
-    (text) => text !== '',
-  );
+function collectEvidence(result: RunResult, found: readonly string[]): string[] {
+  const required = summarizeRequirements(result, found);
+  return [
+    summarizeOperations(result),
+    summarizeResponses(result),
+    summarizeFaults(result),
+    required,
+  ].filter((text) => text !== '');
 }
 
 /**
  * Formats {@link listEvidence} for a terminal. Required events are left out, because the key events
  * list them.
  */
-export function evidenceLines(result: RunResult, style: Style, verbose: boolean): string[] {
-  const [work = '', ...rest] = evidenceWith(result, result.world.required.foundStates());
-  const width = textWidth(style, WIDTH);
+export function formatEvidence(result: RunResult, style: Style, verbose: boolean): string[] {
+  const [work = '', ...rest] = collectEvidence(result, result.world.required.summarizeStates());
+  const width = getTextWidth(style, WIDTH);
   const lines: string[] = [];
   let line = work;
   for (const text of rest)
@@ -46,39 +57,45 @@ export function evidenceLines(result: RunResult, style: Style, verbose: boolean)
     .filter((text) => text !== '')
     .flatMap((text) =>
       verbose || style.width !== undefined
-        ? wrapBeside('    ', visible(text), verbose && style.width === undefined ? Infinity : width)
+        ? wrapAfterLabel(
+            '    ',
+            visible(text),
+            verbose && style.width === undefined ? Infinity : width,
+          )
         : [`    ${clip(visible(text), width - 4, style)}`],
     );
 }
 
 /** Returns, for example, `41 of 43 operations succeeded (20 read, 21 write), 12 during faults`. */
-function workText({ history, scenario, operations }: RunResult): string {
-  const asked = [...askedOperations(history, scenario.durationUs)];
-  const sum = (of: 'asked' | 'done'): number => asked.reduce((all, [, one]) => all + one[of], 0);
-  if (sum('asked') === 0) return '';
-  const done = asked
-    .filter(([, one]) => one.done > 0)
-    .map(([f, one]) => `${grouped(one.done)} ${f}`);
+function summarizeOperations({ history, scenario, operations }: RunResult): string {
+  const counts = [...countInvocations(history, scenario.durationUs)];
+  const sum = (of: 'invoked' | 'succeeded'): number =>
+    counts.reduce((all, [, one]) => all + one[of], 0);
+  if (sum('invoked') === 0) return '';
+  const done = counts
+    .filter(([, one]) => one.succeeded > 0)
+    .map(([f, one]) => `${formatNumber(one.succeeded)} ${f}`);
   const underFaults = [...operations.values()].reduce((all, one) => all + one.okDuringFaults, 0);
   const each = done.length === 0 ? '' : ` (${done.join(', ')})`;
   const during = underFaults === 0 ? '' : `, ${underFaults} during faults`;
-  return `${grouped(sum('done'))} of ${counted(sum('asked'), 'operation')} succeeded${each}${during}`;
+  return `${formatNumber(sum('succeeded'))} of ${formatCount(sum('invoked'), 'operation')} succeeded${each}${during}`;
 }
 
 /**
  * Returns, for example, `31 responses (2xx: 28, 5xx: 3)`. It is empty for a run without services.
  */
-function answersText({ figures, world }: RunResult): string {
+function summarizeResponses({ figures, world }: RunResult): string {
   const summary = summarizeServices(world.simulation);
-  const figure = figures.find(({ name }) => name === ANSWERED);
+  const metric = figures.find(({ name }) => name === RESPONSES_METRIC);
   if (summary === null) return '';
   const counts = formatRequestCounts(summary);
   const responses = Object.values(summary.responses).reduce((sum, count) => sum + count, 0);
   // The metric also covers protocols other than HTTP.
-  const answered = responses > 0 ? responses : (figure?.value ?? 0);
-  if (answered > 0) return `${counted(answered, 'response')}${counts === '' ? '' : ` (${counts})`}`;
+  const answered = responses > 0 ? responses : (metric?.value ?? 0);
+  if (answered > 0)
+    return `${formatCount(answered, 'response')}${counts === '' ? '' : ` (${counts})`}`;
   if (counts !== '') return `no responses (${counts})`;
-  if (figure === undefined) return '';
+  if (metric === undefined) return '';
   return 'no responses: `splitbrain show last --timeline` shows the logs of the services';
 }
 
@@ -86,25 +103,30 @@ function answersText({ figures, world }: RunResult): string {
 export function formatResponseLines(result: RunResult, style: Style): string[] {
   const summary = summarizeServices(result.world.simulation);
   if (summary === null || formatRequestCounts(summary) === '') return [];
-  return wrapBeside('    ', answersText(result), textWidth(style, WIDTH));
+  return wrapAfterLabel('    ', summarizeResponses(result), getTextWidth(style, WIDTH));
 }
 
 /** Returns, for example, `1 of 2 faults had an effect: cut (isolate n2)`. */
-function faultText({ faults }: RunResult): string {
-  const bit = faults.filter(({ effect }) => effect > 0);
+function summarizeFaults({ faults }: RunResult): string {
+  const effective = faults.filter(({ effect }) => effect > 0);
   if (faults.length === 0) return '';
-  if (bit.length === 0) return `${counted(faults.length, 'fault')} had no effect`;
+  if (effective.length === 0) return `${formatCount(faults.length, 'fault')} had no effect`;
   const kinds = new Map<string, number>();
-  for (const { kind } of bit) kinds.set(kind, (kinds.get(kind) ?? 0) + 1);
-  const told =
-    bit.length <= MOST_NAMED
-      ? bit.map(({ id, kind, targets }) => `${id} (${[displayName(kind), ...targets].join(' ')})`)
+  for (const { kind } of effective) kinds.set(kind, (kinds.get(kind) ?? 0) + 1);
+  const names =
+    effective.length <= MAX_NAMED_FAULTS
+      ? effective.map(
+          ({ id, kind, targets }) => `${id} (${[displayName(kind), ...targets].join(' ')})`,
+        )
       : [...kinds].map(([kind, count]) => `${count} ${displayName(kind)}`);
-  const of = bit.length === faults.length ? '' : `${bit.length} of `;
-  return `${of}${counted(faults.length, 'fault')} had an effect: ${told.join(', ')}`;
+  const of = effective.length === faults.length ? '' : `${effective.length} of `;
+  return `${of}${formatCount(faults.length, 'fault')} had an effect: ${names.join(', ')}`;
 }
 
-function requiredText({ scenario, operations }: RunResult, required: readonly string[]): string {
+function summarizeRequirements(
+  { scenario, operations }: RunResult,
+  required: readonly string[],
+): string {
   const served = scenario.requireOkDuringFaults.map(
     (f) => `${operations.get(f)?.okDuringFaults ?? 0} ${f} during faults`,
   );

@@ -1,9 +1,9 @@
 import type { RunResult } from '../../scenario/run/run-result.ts';
-import { definitionOf } from '../../sim/faults/fault-kinds.ts';
+import { getFaultDefinition } from '../../sim/faults/fault-kinds.ts';
 import type { Fault, FaultReport } from '../../sim/faults/fault.ts';
 import { alignLeft, measureWidest } from '../../util/text/table.ts';
 import { describeAction, describeMoment, describeOutcome } from './describe-fault.ts';
-import { counted, textWidth, wrapBeside, type Style } from './format.ts';
+import { formatCount, getTextWidth, wrapAfterLabel, type Style } from './format.ts';
 
 const WIDTH = 100;
 const MAX_FAULTS = 8;
@@ -18,13 +18,13 @@ export interface Cutoff {
  * Lists the faults that may have caused a failure. Unless `verbose` is set, faults that had no
  * effect or started after the cutoff are only counted.
  */
-export function faultLines(
+export function formatFaults(
   result: RunResult,
   cutoff: Cutoff,
   style: Style,
   verbose: boolean,
 ): string[] {
-  const width = textWidth(style, WIDTH);
+  const width = getTextWidth(style, WIDTH);
   const reports = new Map(result.faults.map((report) => [report.id, report]));
   const all = result.schedule.map((fault) => ({ fault, report: reports.get(fault.id) }));
   const effective = all.filter(({ report }) => hadEffect(report));
@@ -42,9 +42,9 @@ export function faultLines(
   ] as const;
   const counts = omitted
     .filter(([count]) => count > 0)
-    .map(([count, noun, text]) => `${counted(count, noun)} ${text}`);
+    .map(([count, noun, text]) => `${formatCount(count, noun)} ${text}`);
   const hint = `(-v lists ${all.length - shown.length === 1 ? 'it' : 'them'})`;
-  return [...lines, ...wrapBeside('    ', `${counts.join(', ')} ${hint}`, width)];
+  return [...lines, ...wrapAfterLabel('    ', `${counts.join(', ')} ${hint}`, width)];
 }
 
 /** Formats one fault as its id, the time in which it was active, and what it did. */
@@ -55,7 +55,7 @@ export function formatFaultReport(
   width: number,
 ): string[] {
   const head = `    ${alignLeft(fault.id, idWidth)}  ${alignLeft(formatSpan(report), 17)}  `;
-  return wrapBeside(head, describeReport(fault, report), width);
+  return wrapAfterLabel(head, describeReport(fault, report), width);
 }
 
 function describeReport({ start, action }: Fault, report: FaultReport | undefined): string {
@@ -67,7 +67,7 @@ function describeReport({ start, action }: Fault, report: FaultReport | undefine
     return `${describeAction(action, { resolved: report })}${trigger}: no effect${reason}`;
   }
   const restarted =
-    definitionOf(action.kind).takesDown === true &&
+    getFaultDefinition(action.kind).takesDown === true &&
     report.effect > 0 &&
     report.startUs === report.endUs;
   return `${describeOutcome(action, report)}${restarted ? ', with an immediate restart' : ''}${trigger}`;
@@ -77,7 +77,7 @@ function describeReport({ start, action }: Fault, report: FaultReport | undefine
 function hadEffect(report: FaultReport | undefined): boolean {
   if (report === undefined) return false;
   const { kind, effect, targets } = report;
-  return effect > 0 || (definitionOf(kind).holdsTargets === true && targets.length > 0);
+  return effect > 0 || (getFaultDefinition(kind).holdsTargets === true && targets.length > 0);
 }
 
 function startedAfter({ startUs, startEvent }: FaultReport, { timeUs, event }: Cutoff): boolean {

@@ -22,8 +22,8 @@ const MAX_WIDTH = 140;
 const MIN_WIDTH = 40;
 
 /** Returns the terminal width clamped to a readable range, or `fallback` without a terminal. */
-export function textWidth({ width }: Style, usual: number): number {
-  return width === undefined ? usual : Math.min(MAX_WIDTH, Math.max(MIN_WIDTH, width));
+export function getTextWidth({ width }: Style, fallback: number): number {
+  return width === undefined ? fallback : Math.min(MAX_WIDTH, Math.max(MIN_WIDTH, width));
 }
 
 export const PLAIN: Style = { color: false, ascii: false };
@@ -44,7 +44,7 @@ const VERDICT_SIGNS: Readonly<Record<string, readonly [sign: string, ascii: stri
   'not judged': ['–', '-'],
 };
 
-export function verdictSign(style: Style, verdict: string): string {
+export function getVerdictSign(style: Style, verdict: string): string {
   const [sign, ascii] = VERDICT_SIGNS[verdict] ?? ['!', '!'];
   return style.ascii ? ascii : sign;
 }
@@ -59,13 +59,13 @@ export function clip(text: string, width: number, { ascii }: Pick<Style, 'ascii'
 }
 
 /** Formats a count as `12,345`, regardless of the locale. */
-export function grouped(count: number): string {
+export function formatNumber(count: number): string {
   return String(count).replace(/\B(?=(\d{3})+(?!\d))/g, ',');
 }
 
 /** Formats a count with its noun: `1 row`, `2,000 rows`. */
-export function counted(count: number, one: string, many = `${one}s`): string {
-  return `${grouped(count)} ${count === 1 ? one : many}`;
+export function formatCount(count: number, one: string, many = `${one}s`): string {
+  return `${formatNumber(count)} ${count === 1 ? one : many}`;
 }
 
 /** Packs entries side by side into lines, without breaking an entry. */
@@ -80,7 +80,7 @@ export function wrapEntries(entries: readonly string[], width: number): string[]
 }
 
 /** Wraps text after a label, with a hanging indent as wide as the label. */
-export function wrapBeside(label: string, text: string, width: number): string[] {
+export function wrapAfterLabel(label: string, text: string, width: number): string[] {
   const labelWidth = measureWidth(label);
   const [first = '', ...rest] = wrap(text, width - labelWidth, '');
   return [label + first, ...rest.map((line) => ' '.repeat(labelWidth) + line)].map((line) =>

@@ -4,10 +4,10 @@ import { formatDuration } from '../../scenario/spec/units.ts';
 import { COMPLETE, INVOKE } from '../../sim/engine/event-kind.ts';
 import type { NodeId } from '../../sim/engine/env.ts';
 import { alignLeft, measureWidest } from '../../util/text/table.ts';
-import { textWidth, wrapEntries, type Style } from './format.ts';
+import { getTextWidth, wrapEntries, type Style } from './format.ts';
 
 /** The width of the time axis when there is no terminal. */
-const USUAL_COLUMNS = 72;
+const DEFAULT_COLUMNS = 72;
 const MAX_KEYS = 3;
 const WRITES = { applied: 'w', harmful: 'X', refused: 'r' } as const;
 const LEGEND = [
@@ -29,26 +29,26 @@ interface Span {
  * wrote. It needs a run with a recorded trace, and returns no lines if the protocol is not a lock
  * service.
  */
-export function lockPicture(result: RunResult, style: Style): string[] {
+export function drawLockTimeline(result: RunResult, style: Style): string[] {
   const timeline = result.world.lockTimeline();
   if (timeline === null || timeline.holds.length === 0) return [];
   const keys = [...new Set(timeline.holds.map(({ key }) => key))];
-  const lines = keys.slice(0, MAX_KEYS).flatMap((key) => keyLines(result, timeline, key, style));
+  const lines = keys.slice(0, MAX_KEYS).flatMap((key) => drawLock(result, timeline, key, style));
   if (keys.length > MAX_KEYS) lines.push(`  (and ${keys.length - MAX_KEYS} more locks)`);
-  return [...lines, ...legendLines(style), ''].map((line) =>
+  return [...lines, ...formatLegend(style), ''].map((line) =>
     style.ascii ? line.replaceAll('·', '.') : line,
   );
 }
 
-function legendLines(style: Style): string[] {
-  const width = style.width === undefined ? Infinity : textWidth(style, 0) - 2;
+function formatLegend(style: Style): string[] {
+  const width = style.width === undefined ? Infinity : getTextWidth(style, 0) - 2;
   const entries = LEGEND.map((text) => text.replace('.', '·'));
   return wrapEntries(entries, width).map((line) => `  ${line}`);
 }
 
-function keyLines(result: RunResult, timeline: LockTimeline, key: string, style: Style): string[] {
+function drawLock(result: RunResult, timeline: LockTimeline, key: string, style: Style): string[] {
   const names = [...result.scenario.servers, ...result.scenario.clients];
-  const waits = waitingFor(result, timeline, key);
+  const waits = findWaits(result, timeline, key);
   const holds = timeline.holds.filter((hold) => hold.key === key);
   const clients = [...new Set([...waits.keys(), ...holds.map(({ client }) => client)])].sort(
     (a, b) => a - b,
@@ -61,7 +61,7 @@ function keyLines(result: RunResult, timeline: LockTimeline, key: string, style:
     clients.map((client) => names[client]!),
     6,
   );
-  const columns = textWidth(style, USUAL_COLUMNS + width + 4) - width - 4;
+  const columns = getTextWidth(style, DEFAULT_COLUMNS + width + 4) - width - 4;
   const scale = new Scale(fromUs, result.virtualUs, columns);
   const lines = [alignLeft(`  lock ${key}`, width + 4) + scale.heading()];
   for (const client of clients) {
@@ -80,7 +80,7 @@ function keyLines(result: RunResult, timeline: LockTimeline, key: string, style:
         scale.put(row, write.atUs, WRITES[write.outcome]);
     lines.push(`  ${alignLeft(names[client]!, width)}  ${row.join('').trimEnd()}`);
   }
-  const faults = faultRow(result, scale);
+  const faults = drawFaultRow(result, scale);
   if (faults !== '') lines.push(`  ${alignLeft('faults', width)}  ${faults}`);
   return [...lines, ''];
 }
@@ -88,18 +88,18 @@ function keyLines(result: RunResult, timeline: LockTimeline, key: string, style:
 /**
  * Returns each client's waits for a lock: from the invocation until it holds the lock or gives up.
  */
-function waitingFor(
+function findWaits(
   result: RunResult,
   { holds }: LockTimeline,
   key: string,
 ): ReadonlyMap<NodeId, readonly Span[]> {
   const waits = new Map<NodeId, Span[]>();
-  const asked = new Map<NodeId, number>();
+  const requestedAt = new Map<NodeId, number>();
   const { trace } = result;
   const end = (client: NodeId, timeUs: number): void => {
-    const sinceUs = asked.get(client);
+    const sinceUs = requestedAt.get(client);
     if (sinceUs === undefined) return;
-    asked.delete(client);
+    requestedAt.delete(client);
     const hold = holds.find(
       (one) => one.client === client && one.key === key && one.fromUs >= sinceUs,
     );
@@ -109,14 +109,14 @@ function waitingFor(
   for (let index = 0; index < trace.keptRows(); index += 1) {
     const { kind, node, timeUs, payload } = trace.row(index);
     if (kind === INVOKE && (payload as { key?: unknown } | undefined)?.key === key)
-      asked.set(node, timeUs);
+      requestedAt.set(node, timeUs);
     else if (kind === COMPLETE) end(node, timeUs);
   }
-  for (const client of [...asked.keys()]) end(client, result.virtualUs);
+  for (const client of [...requestedAt.keys()]) end(client, result.virtualUs);
   return waits;
 }
 
-function faultRow(result: RunResult, scale: Scale): string {
+function drawFaultRow(result: RunResult, scale: Scale): string {
   const row = scale.row();
   for (const { startUs, endUs } of result.faults)
     if (startUs !== null)
@@ -157,7 +157,7 @@ class Scale {
   }
 
   #column(us: number): number {
-    const share = (us - this.#fromUs) / (this.#toUs - this.#fromUs);
-    return Math.min(this.#columns - 1, Math.max(0, Math.floor(share * this.#columns)));
+    const fraction = (us - this.#fromUs) / (this.#toUs - this.#fromUs);
+    return Math.min(this.#columns - 1, Math.max(0, Math.floor(fraction * this.#columns)));
   }
 }

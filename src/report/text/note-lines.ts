@@ -1,12 +1,12 @@
 import type { LimitTally } from '../../search/campaign/limit-tally.ts';
-import { paint, textWidth, visible, wrap, type Style } from './format.ts';
+import { paint, getTextWidth, visible, wrap, type Style } from './format.ts';
 
 const WIDTH = 100;
 
 /** Formats the caveats of a run or a campaign for the terminal. */
 export function formatNotes(messages: readonly string[], style: Style): string[] {
   return messages.flatMap((message) =>
-    wrap(`Note: ${visible(message)}`, textWidth(style, WIDTH) - 4, '  ').map(
+    wrap(`Note: ${visible(message)}`, getTextWidth(style, WIDTH) - 4, '  ').map(
       (line) => `    ${paint(style, 'yellow', line)}`,
     ),
   );

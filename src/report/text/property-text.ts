@@ -1,9 +1,9 @@
-import { askersOf } from '../../scenario/run/client-names.ts';
+import { listRecordingNodes } from '../../scenario/run/client-names.ts';
 import { STACK_FRAME, type PropertyResult, type RunResult } from '../../scenario/run/run-result.ts';
-import { asSentence } from '../../util/text/plain-text.ts';
-import { fact, factText, reasonLine } from '../../checker/verdict/fact.ts';
-import { paint, textWidth, wrap, wrapMessage, type Style } from './format.ts';
-import { operationLines } from './operation-lines.ts';
+import { capitalizeUnlessName } from '../../util/text/plain-text.ts';
+import { fact, factText, formatReason } from '../../checker/verdict/fact.ts';
+import { paint, getTextWidth, wrap, wrapMessage, type Style } from './format.ts';
+import { formatOperations } from './operation-lines.ts';
 import { displayName } from '../../util/aliases.ts';
 
 const WIDTH = 100;
@@ -15,25 +15,27 @@ const MIN_REASONS = 4;
  * Formats a property in full: its message, the operations of its witness, and its reasons. The
  * reasons are truncated to fit `maxLines`.
  */
-export function propertyText(
+export function formatProperty(
   result: RunResult,
   property: PropertyResult,
   style: Style,
-  room: number,
+  maxLines: number,
 ): string[] {
-  const sentence = sentenceLines(result, property, style).map((line) => paint(style, 'bold', line));
+  const sentence = wrapPropertyMessage(result, property, style).map((line) =>
+    paint(style, 'bold', line),
+  );
   const lines = ['', ...sentence];
-  const shown = property.operations.slice(0, room === Infinity ? undefined : MAX_OPERATIONS);
+  const shown = property.operations.slice(0, maxLines === Infinity ? undefined : MAX_OPERATIONS);
   if (shown.length > 0) {
     const operations = shown.map((index) => result.history.operation(index));
-    lines.push('', ...operationLines(operations, askersOf(result.scenario)));
+    lines.push('', ...formatOperations(operations, listRecordingNodes(result.scenario)));
     if (property.operations.length > shown.length)
       lines.push(`    (and ${property.operations.length - shown.length} more operations)`);
   }
-  const reasons = reasonLines(property, style);
+  const reasons = formatReasons(property, style);
   if (reasons.length === 0) return lines;
   if (property.operations.length > 0) reasons.unshift('  Why no valid order exists:');
-  const left = Math.max(MIN_REASONS, room - lines.length - 1);
+  const left = Math.max(MIN_REASONS, maxLines - lines.length - 1);
   lines.push('', ...reasons.slice(0, reasons.length > left ? left - 1 : left));
   if (reasons.length > left)
     lines.push(`    (and ${reasons.length - left + 1} more lines: -v shows them)`);
@@ -41,34 +43,38 @@ export function propertyText(
 }
 
 /** Formats only the message of a property, truncated to about two lines. */
-export function propertyLine(result: RunResult, property: PropertyResult, style: Style): string[] {
-  const width = textWidth(style, WIDTH);
-  const most = Math.ceil((MAX_OTHER_LINES * WIDTH) / width);
-  const lines = sentenceLines(result, property, style);
-  if (lines.length <= most) return lines;
-  const last = lines[most - 1]!;
+export function formatPropertyBriefly(
+  result: RunResult,
+  property: PropertyResult,
+  style: Style,
+): string[] {
+  const width = getTextWidth(style, WIDTH);
+  const lineLimit = Math.ceil((MAX_OTHER_LINES * WIDTH) / width);
+  const lines = wrapPropertyMessage(result, property, style);
+  if (lines.length <= lineLimit) return lines;
+  const last = lines[lineLimit - 1]!;
   const whole = last.length <= width - 4 ? last : last.slice(0, width - 4).replace(/ \S*$/, '');
-  return [...lines.slice(0, most - 1), `${whole} ...`];
+  return [...lines.slice(0, lineLimit - 1), `${whole} ...`];
 }
 
-function sentenceLines(result: RunResult, property: PropertyResult, style: Style): string[] {
+function wrapPropertyMessage(result: RunResult, property: PropertyResult, style: Style): string[] {
   return wrapMessage(
-    `${labelOf(property)}${sentenceOf(result, property)}`.trim(),
-    textWidth(style, WIDTH) - 2,
+    `${formatLabel(property)}${getMessage(result, property)}`.trim(),
+    getTextWidth(style, WIDTH) - 2,
   ).map((line) => `  ${line}`.trimEnd());
 }
 
 /** Returns the message unchanged, unless it follows a full stop and must be capitalized. */
-function sentenceOf(
+function getMessage(
   { scenario }: RunResult,
   { verdict, declared, sentence }: PropertyResult,
 ): string {
   if (verdict !== 'violated' || declared !== 'violated') return sentence;
   const faults = scenario.faults.map(({ id }) => id);
-  return asSentence(sentence, [...scenario.servers, ...scenario.clients, ...faults]);
+  return capitalizeUnlessName(sentence, [...scenario.servers, ...scenario.clients, ...faults]);
 }
 
-function labelOf({ verdict, name: storedName, declared }: PropertyResult): string {
+function formatLabel({ verdict, name: storedName, declared }: PropertyResult): string {
   const name = displayName(storedName);
   if (verdict === 'holds')
     return `The scenario expects ${name} to be violated, but it passed in this run. `;
@@ -78,12 +84,14 @@ function labelOf({ verdict, name: storedName, declared }: PropertyResult): strin
 }
 
 /** Formats the reasons as a list. Stack frames are not wrapped. */
-function reasonLines({ reasons, because }: PropertyResult, style: Style): string[] {
+function formatReasons({ reasons, because }: PropertyResult, style: Style): string[] {
   const facts = reasons ?? because.map((line) => fact`${line}`);
   return facts.flatMap((reason) =>
     reason.kind === STACK_FRAME
-      ? [`    ${frame(factText(reason))}`]
-      : wrap(reasonLine(reason), textWidth(style, WIDTH) - 4, '  ').map((part) => `    ${part}`),
+      ? [`    ${shortenFrame(factText(reason))}`]
+      : wrap(formatReason(reason), getTextWidth(style, WIDTH) - 4, '  ').map(
+          (part) => `    ${part}`,
+        ),
   );
 }
 
@@ -91,15 +99,15 @@ function reasonLines({ reasons, because }: PropertyResult, style: Style): string
  * Shortens a stack frame to {@link WIDTH} columns by removing the URL scheme, the working
  * directory, and then the start of the path.
  */
-function frame(line: string): string {
-  const short = line.replace('file://', '').replace(`${workingFolder()}/`, '');
-  const tooMuch = short.length + 4 - WIDTH;
-  if (tooMuch <= 0) return short;
+function shortenFrame(line: string): string {
+  const short = line.replace('file://', '').replace(`${getWorkingDirectory()}/`, '');
+  const excess = short.length + 4 - WIDTH;
+  if (excess <= 0) return short;
   const path = Math.max(short.indexOf('(') + 1, 3);
-  return `${short.slice(0, path)}...${short.slice(path + tooMuch + 3)}`;
+  return `${short.slice(0, path)}...${short.slice(path + excess + 3)}`;
 }
 
 /** A report can rerun its simulation in a browser, which has no working directory. */
-function workingFolder(): string {
+function getWorkingDirectory(): string {
   return typeof process === 'undefined' ? '' : process.cwd();
 }

@@ -6,34 +6,34 @@
 import { FULLY_SIMULATED } from '../../scenario/checks/property-names.ts';
 import {
   isFailure,
-  outcomeOf,
-  verdictWord,
+  getOutcome,
+  getVerdictLabel,
   type PropertyResult,
   type RunOutcome,
   type RunResult,
 } from '../../scenario/run/run-result.ts';
-import { chartLines } from './chart-lines.ts';
-import { evidenceLines, formatResponseLines } from './evidence-lines.ts';
-import { faultLines, type Cutoff } from './fault-lines.ts';
+import { formatCharts } from './chart-lines.ts';
+import { formatEvidence, formatResponseLines } from './evidence-lines.ts';
+import { formatFaults, type Cutoff } from './fault-lines.ts';
 import {
-  counted,
+  formatCount,
   formatDuration,
   paint,
   SHORT_HASH_DIGITS,
-  textWidth,
-  verdictSign,
+  getTextWidth,
+  getVerdictSign,
   visible,
   wrap,
-  wrapBeside,
+  wrapAfterLabel,
   type Style,
 } from './format.ts';
-import { measureLines } from './measure-lines.ts';
-import { momentLines } from './moment-lines.ts';
+import { formatStoreMetrics } from './store-metrics.ts';
+import { formatKeyEvents } from './key-events.ts';
 import { formatNotes } from './note-lines.ts';
-import { propertyTable } from './property-table.ts';
-import { propertyText, propertyLine } from './property-text.ts';
+import { formatPropertyTable } from './property-table.ts';
+import { formatProperty, formatPropertyBriefly } from './property-text.ts';
 import { reproduceCommand } from '../reproduce.ts';
-import { figureText } from '../../scenario/metrics/figure-text.ts';
+import { formatMetric } from '../../scenario/metrics/format-metric.ts';
 import { formatTable } from '../../util/text/table.ts';
 import { displayName } from '../../util/aliases.ts';
 import { formatFailureName, formatVerdict } from './verdict-text.ts';
@@ -59,90 +59,98 @@ const EXPECTED_FAILURE = { sign: 'expected failure', color: 'cyan' } as const;
  * Lines have at most 100 columns, except for the `Reproduce` line. `verbose` lists every property
  * and fault.
  */
-export function runText(
+export function formatRun(
   result: RunResult,
   style: Style,
   verbose: boolean,
   reproduce: string = reproduceCommand(result),
 ): string[] {
-  const { story, again } = runStory(result, style, verbose, reproduce);
+  const { body: story, reproduceLines: again } = formatRunParts(result, style, verbose, reproduce);
   return [...story, ...again];
 }
 
 /**
  * Like {@link formatRun}, but returns the `Reproduce` line separately. A run that passed has none.
  */
-export function runStory(
+export function formatRunParts(
   result: RunResult,
   style: Style,
   verbose: boolean,
   reproduce: string,
-): { readonly story: readonly string[]; readonly again: readonly string[] } {
+): { readonly body: readonly string[]; readonly reproduceLines: readonly string[] } {
   const { properties } = result;
-  const outcome = outcomeOf(properties);
-  const lines = headlines(result, outcome, style);
-  const passed = properties.filter((one) => verdictWord(one) === 'holds' && !isFailure(one));
-  const measured = measureLines(result, outcome === 'passed');
-  const figures = figureLines(result, verbose);
+  const outcome = getOutcome(properties);
+  const lines = formatHeadline(result, outcome, style);
+  const passed = properties.filter((one) => getVerdictLabel(one) === 'holds' && !isFailure(one));
+  const measured = formatStoreMetrics(result, outcome === 'passed');
+  const figures = formatMetrics(result, verbose);
   const context = [
     ...(outcome === 'passed'
-      ? [...evidenceLines(result, style, verbose), ...momentLines(result, style, verbose)]
+      ? [...formatEvidence(result, style, verbose), ...formatKeyEvents(result, style, verbose)]
       : formatResponseLines(result, style)),
-    ...(verbose ? [] : excusedLines(properties, style)),
+    ...(verbose ? [] : formatUncheckedProperties(properties, style)),
     ...formatNotes(
       result.notes.map(({ message }) => message),
       style,
     ),
     ...measured,
     ...(verbose ? [] : figures),
-    ...chartLines(result, style),
+    ...formatCharts(result, style),
   ];
   if (outcome === 'passed') lines.push(...context);
-  const told = toldProperties(properties, outcome);
-  const [main, ...others] = told;
+  const reported = selectReportedProperties(properties, outcome);
+  const [main, ...others] = reported;
   // The full tables come last, because a reader first wants to know what went wrong.
   const table = verbose
-    ? [...(figures.length > 0 ? ['', ...figures] : []), '', ...propertyTable(properties, style)]
+    ? [
+        ...(figures.length > 0 ? ['', ...figures] : []),
+        '',
+        ...formatPropertyTable(properties, style),
+      ]
     : [];
   if (main === undefined) {
     const names = verbose ? '' : listNames(passed);
-    if (names !== '') lines.push(...wrapBeside('    checked: ', names, textWidth(style, WIDTH)));
-    return { story: [...lines, ...table], again: [] };
+    if (names !== '')
+      lines.push(...wrapAfterLabel('    checked: ', names, getTextWidth(style, WIDTH)));
+    return { body: [...lines, ...table], reproduceLines: [] };
   }
   const tail = others
     .slice(0, verbose ? Infinity : MAX_OTHERS)
-    .flatMap((other) => ['', ...propertyLine(result, other, style)]);
+    .flatMap((other) => ['', ...formatPropertyBriefly(result, other, style)]);
   if (others.length > MAX_OTHERS && !verbose)
     tail.push(`  (and ${others.length - MAX_OTHERS} more: -v lists them)`);
   if (outcome !== 'passed') {
     if (!verbose) context.push(...formatOthersPassed(result, passed, style));
     if (context.length > 0) tail.push('', '  Run summary', ...context);
-    const faults = faultLines(result, findCutoff(result, told), style, verbose);
+    const faults = formatFaults(result, findCutoff(result, reported), style, verbose);
     if (faults.length > 0) tail.push('', '  Injected faults', ...faults);
     tail.push(...table, '');
   } else tail.push(...table);
   const again = outcome === 'passed' ? [] : [`  Reproduce   ${reproduce}`];
   const room = verbose ? Infinity : MAX_LINES - lines.length - tail.length - again.length;
-  return { story: [...lines, ...propertyText(result, main, style, room), ...tail], again };
+  return {
+    body: [...lines, ...formatProperty(result, main, style, room), ...tail],
+    reproduceLines: again,
+  };
 }
 
 /**
  * Returns the properties to report, most informative first. A broken invariant can explain a
  * liveness failure, but not the reverse.
  */
-export function toldProperties(
+export function selectReportedProperties(
   properties: readonly PropertyResult[],
   outcome: RunOutcome,
 ): readonly PropertyResult[] {
   if (outcome === 'passed') return properties.filter(({ verdict }) => verdict === 'violated');
   const limit = properties.find(({ name }) => name === FULLY_SIMULATED);
   if (limit !== undefined) return [...properties.filter((property) => isFailure(property)), limit];
-  const told = properties.filter(
+  const reported = properties.filter(
     (property) => isFailure(property) || !['holds', 'violated'].includes(property.verdict),
   );
   const rank = (property: PropertyResult): number =>
     !isFailure(property) ? 3 : property.name === 'liveness' ? 2 : property.event === null ? 1 : 0;
-  return told
+  return reported
     .map((property, index) => ({ property, index }))
     .sort((a, b) => rank(a.property) - rank(b.property) || a.index - b.index)
     .map(({ property }) => property);
@@ -151,29 +159,29 @@ export function toldProperties(
 /**
  * Formats the headline as one line that tools can match, unless the terminal is too narrow for it.
  */
-function headlines(result: RunResult, outcome: RunOutcome, style: Style): string[] {
-  const width = textWidth(style, WIDTH);
+function formatHeadline(result: RunResult, outcome: RunOutcome, style: Style): string[] {
+  const width = getTextWidth(style, WIDTH);
   const isExpectedFailure =
     outcome === 'passed' && result.properties.some(({ verdict }) => verdict === 'violated');
   const { sign, color } = isExpectedFailure ? EXPECTED_FAILURE : OUTCOMES[outcome];
   const separator = style.ascii ? '>' : '›';
-  const what = `${verdictSign(style, sign)} ${result.scenario.name} ${separator} ${outcomeWords(result, outcome)}`;
+  const title = `${getVerdictSign(style, sign)} ${result.scenario.name} ${separator} ${describeOutcome(result, outcome)}`;
   const trace = `trace ${result.hash.slice(0, SHORT_HASH_DIGITS)}`;
   const facts = [`seed ${visible(result.seed)}`, `${formatDuration(result.virtualUs)} virtual`];
-  const line = (all: readonly string[]): string => [what, ...all].join('   ');
+  const line = (all: readonly string[]): string => [title, ...all].join('   ');
   const long = [...facts, `${result.events} ${result.events === 1 ? 'event' : 'events'}`, trace];
   const chosen = line(long).length <= width ? long : [...facts, trace];
   if (style.width === undefined || line(chosen).length <= width)
-    return [`${paint(style, color, what)}   ${paint(style, 'dim', chosen.join('   '))}`];
+    return [`${paint(style, color, title)}   ${paint(style, 'dim', chosen.join('   '))}`];
   return [
-    ...wrap(what, width, '    ').map((part) => paint(style, color, part)),
+    ...wrap(title, width, '    ').map((part) => paint(style, color, part)),
     ...wrap(chosen.join('   '), width - 4, '').map((part) => `    ${paint(style, 'dim', part)}`),
   ];
 }
 
-function outcomeWords({ properties, unsupported }: RunResult, outcome: RunOutcome): string {
+function describeOutcome({ properties, unsupported }: RunResult, outcome: RunOutcome): string {
   if (outcome === 'failed')
-    return toldProperties(properties, outcome)
+    return selectReportedProperties(properties, outcome)
       .filter((property) => isFailure(property))
       .map(({ name, declared, sentence }) =>
         declared === 'holds'
@@ -190,11 +198,13 @@ function outcomeWords({ properties, unsupported }: RunResult, outcome: RunOutcom
       .join(', ');
   const violated = properties.filter(({ verdict }) => verdict === 'violated');
   return violated.length === 0
-    ? holdingText(properties.filter((property) => verdictWord(property) === 'holds').length)
+    ? formatPassedCount(
+        properties.filter((property) => getVerdictLabel(property) === 'holds').length,
+      )
     : `expected failure: ${violated.map(({ name }) => displayName(name)).join(', ')} violated`;
 }
 
-const holdingText = (count: number): string =>
+const formatPassedCount = (count: number): string =>
   count === 1 ? '1 property passed' : `all ${count} properties passed`;
 
 function listNames(properties: readonly PropertyResult[]): string {
@@ -208,24 +218,24 @@ function formatOthersPassed(
   style: Style,
 ): string[] {
   if (passed.length === 0) return [];
-  const count = counted(passed.length, 'other property', 'other properties');
+  const count = formatCount(passed.length, 'other property', 'other properties');
   const until = virtualUs < scenario.durationUs ? ' until the run stopped' : '';
   const names = listNames(passed);
   const text = `${count} passed${until}${names === '' ? '' : `: ${names}`}`;
-  return wrap(text, textWidth(style, WIDTH) - 4, '  ').map((line) => `    ${line}`);
+  return wrap(text, getTextWidth(style, WIDTH) - 4, '  ').map((line) => `    ${line}`);
 }
 
 /**
  * Lists the properties that this run was exempt from. They do not fail it, but the user should
  * know.
  */
-function excusedLines(properties: readonly PropertyResult[], style: Style): string[] {
+function formatUncheckedProperties(properties: readonly PropertyResult[], style: Style): string[] {
   return properties.flatMap(({ name, notJudged, procedure }) =>
     notJudged === undefined || procedure !== 'none'
       ? []
       : wrap(
           `${displayName(name).replace(/izable$/, 'izability')} not checked: ${notJudged}`,
-          textWidth(style, WIDTH) - 4,
+          getTextWidth(style, WIDTH) - 4,
           '',
         ).map((line) => `    ${line}`),
   );
@@ -245,9 +255,9 @@ function findCutoff({ history }: RunResult, reported: readonly PropertyResult[])
 }
 
 /** Formats the metrics that the scenario requires, or every metric if `all` is set. */
-function figureLines({ figures, scenario }: RunResult, all: boolean): string[] {
-  const asked = Object.keys(scenario.required.figures);
-  const shown = figures.filter(({ name }) => all || asked.includes(name));
-  const rows = shown.map((figure) => [displayName(figure.name), figureText(figure)]);
+function formatMetrics({ figures, scenario }: RunResult, all: boolean): string[] {
+  const required = Object.keys(scenario.required.figures);
+  const shown = figures.filter(({ name }) => all || required.includes(name));
+  const rows = shown.map((metric) => [displayName(metric.name), formatMetric(metric)]);
   return formatTable(rows, { indent: 4 });
 }

@@ -14,7 +14,7 @@ export class Causes {
    */
   readonly #operations: number[] = [];
   /** The pending operation of each client. */
-  readonly #asked = new Map<number, number>();
+  readonly #pendingByClient = new Map<number, number>();
   #invoked = 0;
 
   constructor({ result: { trace, scenario } }: Pick<RunRows, 'result'>) {
@@ -24,16 +24,16 @@ export class Causes {
   }
 
   /** Returns the row that caused this one, or -1 if it comes directly from the scenario. */
-  causeOf(index: number): number {
+  findCause(index: number): number {
     const row = this.#trace.row(index);
     switch (row.kind) {
       case Kind.DELIVER:
       case Kind.DROP:
-        return this.sendOf(index);
+        return this.findSend(index);
       case Kind.TIMER:
       case Kind.WAKE:
       case Kind.SYNCED:
-        return this.#actOf(row.cause);
+        return this.#findSchedulingRow(row.cause);
       case Kind.CONTROL:
       case Kind.START:
         return row.cause;
@@ -43,7 +43,7 @@ export class Causes {
   }
 
   /** Returns the send row of a delivery, drop or duplicate, or -1 for any other row. */
-  sendOf(index: number): number {
+  findSend(index: number): number {
     const row = this.#trace.row(index);
     if (row.kind === Kind.DELIVER) return this.#original(row.cause);
     if (row.kind === Kind.DUPLICATE) return this.#original(index);
@@ -58,20 +58,20 @@ export class Causes {
 
   /** Duplicates are recorded directly after their send. */
   #original(index: number): number {
-    let at = index;
-    while (this.#trace.row(at).kind === Kind.DUPLICATE) at -= 1;
-    return at;
+    let current = index;
+    while (this.#trace.row(current).kind === Kind.DUPLICATE) current -= 1;
+    return current;
   }
 
   /** Returns the history index of the operation that a row belongs to, or -1. */
-  operationOf(index: number): number {
+  findOperation(index: number): number {
     while (this.#operations.length <= index) this.#findNextOperation();
     return this.#operations[index]!;
   }
 
   /** Returns the cause of a row that is not the first of its event. */
   #withinEvent(index: number, row: TraceRow): number {
-    if (row.kind === Kind.DUPLICATE) return this.sendOf(index);
+    if (row.kind === Kind.DUPLICATE) return this.findSend(index);
     const head = row.cause;
     if (head < 0) return head;
     for (let before = index - 1; before > head; before -= 1) {
@@ -86,11 +86,12 @@ export class Causes {
    * A timer's recorded cause may be a send or a drop. The real cause is the event that produced
    * that row.
    */
-  #actOf(index: number): number {
+  #findSchedulingRow(index: number): number {
     if (index < 0) return index;
     const row = this.#trace.row(index);
-    const isTrace = row.kind === Kind.SEND || row.kind === Kind.DUPLICATE || row.kind === Kind.DROP;
-    return isTrace ? this.#withinEvent(index, { ...row, kind: Kind.SEND }) : index;
+    const isMessageRow =
+      row.kind === Kind.SEND || row.kind === Kind.DUPLICATE || row.kind === Kind.DROP;
+    return isMessageRow ? this.#withinEvent(index, { ...row, kind: Kind.SEND }) : index;
   }
 
   /**
@@ -102,16 +103,17 @@ export class Causes {
     const index = this.#operations.length;
     const { kind, node } = this.#trace.row(index);
     if (kind === Kind.INVOKE) {
-      this.#asked.set(node, this.#invoked);
+      this.#pendingByClient.set(node, this.#invoked);
       this.#invoked += 1;
     }
     let operation = -1;
-    if (this.#clients.has(node) && kind !== Kind.DROP) operation = this.#asked.get(node) ?? -1;
+    if (this.#clients.has(node) && kind !== Kind.DROP)
+      operation = this.#pendingByClient.get(node) ?? -1;
     else if (kind !== Kind.TIMER && kind !== Kind.WAKE && kind !== Kind.CONTROL) {
-      const cause = this.causeOf(index);
+      const cause = this.findCause(index);
       if (cause >= 0) operation = this.#operations[cause]!;
     }
     this.#operations.push(operation);
-    if (kind === Kind.COMPLETE) this.#asked.delete(node);
+    if (kind === Kind.COMPLETE) this.#pendingByClient.delete(node);
   }
 }

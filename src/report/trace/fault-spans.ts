@@ -1,7 +1,7 @@
 import * as Kind from '../../sim/engine/event-kind.ts';
 import type { TraceRow } from '../../sim/engine/trace.ts';
 import type { Fault, FaultBegun } from '../../sim/faults/fault.ts';
-import { mayHaveTaken } from '../../sim/faults/lost-message.ts';
+import { mayHaveDropped } from '../../sim/faults/lost-message.ts';
 import type { Cuts } from '../../sim/network/partition.ts';
 import type { RecordedRun } from './recorded-run.ts';
 
@@ -43,11 +43,11 @@ export interface RunSpans {
    * Returns a small superset of the faults active at an event. A long run has thousands of faults
    * in total.
    */
-  readonly faultsAbout: (event: number) => readonly FaultSpan[];
+  readonly faultsNear: (event: number) => readonly FaultSpan[];
 }
 
 /** Faults are indexed in blocks of this many events. */
-const STRETCH_EVENTS = 1024;
+const BLOCK_EVENTS = 1024;
 
 /** Builds the intervals incrementally from rows, which must be passed in order. */
 export class SpanLog implements RunSpans {
@@ -55,11 +55,11 @@ export class SpanLog implements RunSpans {
   readonly nodes: NodeSpan[] = [];
   healUs: number | null = null;
   readonly #open = new Map<string, FaultSpan | NodeSpan>();
-  readonly #stretches: FaultSpan[][] = [];
+  readonly #blocks: FaultSpan[][] = [];
 
   note(index: number, row: TraceRow): void {
     const { kind, node } = row;
-    const stretch = this.#stretchOf(row.event);
+    const block = this.#getBlock(row.event);
     const started = {
       startRow: index,
       startEvent: row.event,
@@ -71,32 +71,32 @@ export class SpanLog implements RunSpans {
       const { fault, targets, links } = row.payload as FaultBegun;
       const span: FaultSpan = { fault, targets, links, ...started };
       this.faults.push(span);
-      stretch.push(span);
+      block.push(span);
       this.#open.set(`fault ${fault.id}`, span);
     } else if (kind === Kind.FAULT_END) this.#end(`fault ${(row.payload as Fault).id}`, row);
     else if (kind === Kind.CRASH || kind === Kind.PAUSE) {
-      const word = kind === Kind.CRASH ? 'down' : 'paused';
-      if (word === 'down') this.#end(`paused ${node}`, row);
-      const span: NodeSpan = { node, kind: word, ...started };
+      const state = kind === Kind.CRASH ? 'down' : 'paused';
+      if (state === 'down') this.#end(`paused ${node}`, row);
+      const span: NodeSpan = { node, kind: state, ...started };
       this.nodes.push(span);
-      this.#open.set(`${word} ${node}`, span);
+      this.#open.set(`${state} ${node}`, span);
     } else if (kind === Kind.RESUME) this.#end(`paused ${node}`, row);
     else if (kind === Kind.START) this.#end(`down ${node}`, row);
     else if (kind === Kind.CONTROL && row.payload === 'heal') this.healUs = row.timeUs;
   }
 
-  faultsAbout(event: number): readonly FaultSpan[] {
-    return this.#stretches[Math.floor(event / STRETCH_EVENTS)] ?? [];
+  faultsNear(event: number): readonly FaultSpan[] {
+    return this.#blocks[Math.floor(event / BLOCK_EVENTS)] ?? [];
   }
 
   /**
    * Returns the index block of an event. A new block starts with the faults that are still active.
    */
-  #stretchOf(event: number): FaultSpan[] {
-    const number = Math.floor(event / STRETCH_EVENTS);
-    while (this.#stretches.length <= number)
-      this.#stretches.push([...this.#open.values()].filter((span) => 'fault' in span));
-    return this.#stretches[number]!;
+  #getBlock(event: number): FaultSpan[] {
+    const number = Math.floor(event / BLOCK_EVENTS);
+    while (this.#blocks.length <= number)
+      this.#blocks.push([...this.#open.values()].filter((span) => 'fault' in span));
+    return this.#blocks[number]!;
   }
 
   #end(key: string, { event, timeUs }: TraceRow): void {
@@ -108,14 +108,14 @@ export class SpanLog implements RunSpans {
   }
 }
 
-export function spansOf({ result: { trace } }: Pick<RecordedRun, 'result'>): RunSpans {
+export function collectSpans({ result: { trace } }: Pick<RecordedRun, 'result'>): RunSpans {
   const spans = new SpanLog();
   for (let index = 0; index < trace.keptRows(); index += 1) spans.note(index, trace.row(index));
   return spans;
 }
 
 /** Returns the active faults that could have dropped a message. There is usually exactly one. */
-export function faultsBehind(spans: RunSpans, lost: TraceRow): readonly FaultSpan[] {
+export function findDroppingFaults(spans: RunSpans, lost: TraceRow): readonly FaultSpan[] {
   const message = {
     from: lost.node,
     to: lost.peer,
@@ -123,11 +123,11 @@ export function faultsBehind(spans: RunSpans, lost: TraceRow): readonly FaultSpa
     reason: Kind.DROP_REASONS[lost.a] ?? '',
   };
   return spans
-    .faultsAbout(lost.event)
+    .faultsNear(lost.event)
     .filter(
       ({ fault, links, startEvent, endEvent }) =>
         startEvent <= lost.event &&
         (endEvent === null || endEvent >= lost.event) &&
-        mayHaveTaken(fault.action, links, message),
+        mayHaveDropped(fault.action, links, message),
     );
 }

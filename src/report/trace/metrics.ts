@@ -1,6 +1,6 @@
 import { FAIL, OK } from '../../history/history.ts';
 import * as Kind from '../../sim/engine/event-kind.ts';
-import { spansOf } from './fault-spans.ts';
+import { collectSpans } from './fault-spans.ts';
 import type { RecordedRun } from './recorded-run.ts';
 
 /** The metrics of one interval of virtual time. */
@@ -32,7 +32,7 @@ const BUCKETS = 200;
 const MIN_BUCKET_US = 1_000;
 
 /** Divides a run into about {@link BUCKETS} equal intervals and computes the metrics of each. */
-export function metricsOf(run: RecordedRun): readonly MetricsBucket[] {
+export function computeMetrics(run: RecordedRun): readonly MetricsBucket[] {
   const { virtualUs } = run.result;
   const widthUs = Math.max(MIN_BUCKET_US, Math.ceil((virtualUs + 1) / BUCKETS));
   const count = Math.floor(virtualUs / widthUs) + 1;
@@ -44,11 +44,11 @@ export function metricsOf(run: RecordedRun): readonly MetricsBucket[] {
   countMessages(run, bucketAt);
   countOperations(run, bucketAt);
   let inFlight = 0;
-  const spans = spansOf(run);
+  const spans = collectSpans(run);
   for (const bucket of buckets) {
     inFlight += bucket.inFlight;
     bucket.inFlight = inFlight;
-    bucket.leaders = leadersAt(run, bucket.toUs);
+    bucket.leaders = countLeadersAt(run, bucket.toUs);
     bucket.faults = spans.faults.filter(
       ({ startUs, endUs }) => startUs < bucket.toUs && (endUs ?? Infinity) >= bucket.toUs,
     ).length;
@@ -98,12 +98,12 @@ function countOperations(
   }
   for (const [bucket, list] of latencies) {
     list.sort((a, b) => a - b);
-    const quantile = (share: number): number => list[Math.ceil(share * list.length) - 1]!;
+    const quantile = (fraction: number): number => list[Math.ceil(fraction * list.length) - 1]!;
     bucket.latencyUs = { p50: quantile(0.5), p99: quantile(0.99), max: quantile(1) };
   }
 }
 
-function leadersAt({ result, states }: RecordedRun, timeUs: number): number {
+function countLeadersAt({ result, states }: RecordedRun, timeUs: number): number {
   return result.scenario.servers.filter((_, node) => {
     const before = states.changesOf(node).findLast((change) => change.timeUs < timeUs);
     return before?.state.role === 'leader';

@@ -10,7 +10,7 @@ export interface OperationRows {
 }
 
 /** Returns the rows of every operation, in history order. */
-export function operationRows(trace: Trace): readonly OperationRows[] {
+export function findOperationRows(trace: Trace): readonly OperationRows[] {
   const operations: OperationRows[] = [];
   // A client may have several operations open. Both rows of one carry the same token.
   const open = new Map<string, OperationRows>();

@@ -1,7 +1,7 @@
 // Overview: Trace analysis that the text views, the exporters and the HTML report share.
 // `recordRun()` executes a scenario with a full trace and samples the server states. `causes.ts`
-// and `why.ts` derive happens-before links and causal chains from it, `fault-spans.ts` the fault
-// intervals, and `metrics.ts` time series.
+// and `causal-chain.ts` derive happens-before links and causal chains from it, `fault-spans.ts` the
+// fault intervals, and `metrics.ts` time series.
 
 import type { RunResult } from '../../scenario/run/run-result.ts';
 import { runScenario, type RunOptions } from '../../scenario/run/run.ts';
@@ -53,14 +53,14 @@ export function recordRun(
     trace: 'full',
     prepare: (world) => {
       options.prepare?.(world);
-      watchRun(world, clocks, states);
+      observeRun(world, clocks, states);
     },
   });
   const { trace } = result;
-  return { result, names: namesOf(scenario), states, clocks, rows: () => rowsFrom(trace, 0) };
+  return { result, names: listNodeNames(scenario), states, clocks, rows: () => rowsFrom(trace, 0) };
 }
 
-export function namesOf({ servers, clients }: Scenario): readonly string[] {
+export function listNodeNames({ servers, clients }: Scenario): readonly string[] {
   return [...servers, ...clients];
 }
 
@@ -70,7 +70,7 @@ export function* rowsFrom(trace: Trace, first: number): Generator<number> {
 }
 
 /** Records clock changes and, optionally, server states, because the trace contains neither. */
-export function watchRun(world: World, clocks: ClockChange[], states: StateLog | null): void {
+export function observeRun(world: World, clocks: ClockChange[], states: StateLog | null): void {
   const { simulation, scenario } = world;
   const { trace, hosts } = simulation;
   const { view } = scenario.protocol;

@@ -1,12 +1,14 @@
 import { isFailure, type PropertyResult } from '../../scenario/run/run-result.ts';
-import { operationRows } from './operation-rows.ts';
+import { findOperationRows } from './operation-rows.ts';
 import type { RecordedRun } from './recorded-run.ts';
 
 /**
  * Returns the violation to explain, preferring an unexpected one. It must have an event or
  * operations.
  */
-export function tellingProperty(properties: readonly PropertyResult[]): PropertyResult | undefined {
+export function findMainViolation(
+  properties: readonly PropertyResult[],
+): PropertyResult | undefined {
   const located = ({ event, operations }: PropertyResult): boolean =>
     event !== null || operations.length > 0;
   const violated = properties.filter(({ verdict }) => verdict === 'violated');
@@ -17,10 +19,10 @@ export function tellingProperty(properties: readonly PropertyResult[]): Property
 }
 
 /** Returns the row at which an invariant broke or the last violating operation completed, or -1. */
-export function violationRow({ result }: Pick<RecordedRun, 'result'>): number {
-  const property = tellingProperty(result.properties);
+export function findViolationRow({ result }: Pick<RecordedRun, 'result'>): number {
+  const property = findMainViolation(result.properties);
   if (property === undefined) return -1;
   if (property.event !== null) return result.trace.firstRowOf(property.event);
-  const rows = operationRows(result.trace);
+  const rows = findOperationRows(result.trace);
   return Math.max(-1, ...property.operations.map((index) => rows[index]?.completeRow ?? -1));
 }

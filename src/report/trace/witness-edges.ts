@@ -22,7 +22,7 @@ export function witnessWithSources(
   const found = new Set(indexes);
   for (let index = 0; index < history.length && reads.length > 0; index += 1) {
     const { f, key, input } = history.operation(index);
-    if (f === 'write' && reads.some((read) => read.key === key && same(read.output, input)))
+    if (f === 'write' && reads.some((read) => read.key === key && isSameValue(read.output, input)))
       found.add(index);
   }
   return [...found].sort((a, b) => a - b).map((index) => history.operation(index));
@@ -32,7 +32,7 @@ export function witnessWithSources(
  * Returns the ordering constraints of a witness: the transitive reduction of the real-time order,
  * and the read/write dependencies. A cycle among them proves that no valid order exists.
  */
-export function witnessEdges(operations: readonly Operation[]): WitnessEdge[] {
+export function findWitnessEdges(operations: readonly Operation[]): WitnessEdge[] {
   const ended = (a: Operation, b: Operation): boolean => a.complete < b.invoke;
   const edges: WitnessEdge[] = [];
   for (const a of operations)
@@ -48,7 +48,7 @@ export function witnessEdges(operations: readonly Operation[]): WitnessEdge[] {
     }
   for (const read of operations.filter(({ f, status }) => f === 'read' && status === 'ok')) {
     const writes = operations.filter(({ f, key }) => f === 'write' && key === read.key);
-    const source = writes.find(({ input }) => same(input, read.output));
+    const source = writes.find(({ input }) => isSameValue(input, read.output));
     if (source !== undefined)
       edges.push({
         from: source.index,
@@ -70,6 +70,6 @@ export function witnessEdges(operations: readonly Operation[]): WitnessEdge[] {
   return edges;
 }
 
-function same(a: unknown, b: unknown): boolean {
+function isSameValue(a: unknown, b: unknown): boolean {
   return JSON.stringify(a) === JSON.stringify(b);
 }

@@ -4,7 +4,7 @@ import { READS } from '../../checker/recognition/independent-keys.ts';
 import { readValues } from '../../checker/recognition/read-values.ts';
 import type { History } from '../../history/history.ts';
 import type { RunNote, SimulatorLimits } from '../../sim/engine/limits.ts';
-import type { Judgement } from './judgement.ts';
+import type { CheckResult } from './check-result.ts';
 
 /** The kind of the note that names an inferred model. */
 export const INFERRED_MODEL = 'inferred-model';
@@ -16,18 +16,18 @@ const QUERIES = [...READS, 'contains', 'length', 'peek', 'dequeue', 'poll', 'pop
 const WRITES = ['add', 'write', 'put', 'set', 'append', 'insert', 'enqueue', 'push', 'transfer'];
 
 /** Checks a history against the model that `splitbrain check` would choose for it. */
-export function judgeWithInferredModel<Level>(
+export function checkWithInferredModel<Level>(
   history: History,
   levels: readonly Level[],
-  judgeWith: (model: string) => ReadonlyMap<Level, Judgement>,
+  checkWith: (model: string) => ReadonlyMap<Level, CheckResult>,
   limits: SimulatorLimits,
-): ReadonlyMap<Level, Judgement> {
+): ReadonlyMap<Level, CheckResult> {
   const names = listOperations(history);
   let problem = `no model has the operations ${names}`;
   try {
     const choice = chooseModel(readValues(history).history);
     if (choice !== undefined) {
-      const verdicts = judgeWith(choice.model);
+      const verdicts = checkWith(choice.model);
       if (hasRead(history) || [...verdicts.values()].some(isConclusive)) {
         const message = `No \`model\` is set, so the operations (${names}) were checked as \`${choice.model}\`. If that is wrong, set another model or ${OPT_OUT}.`;
         limits.note({ kind: INFERRED_MODEL, message });
@@ -38,11 +38,11 @@ export function judgeWithInferredModel<Level>(
     if (!(error instanceof CheckError)) throw error;
     problem = `they do not fit the model that their names suggest (${error.message.split('\n')[0]!})`;
   }
-  const unchecked = judgeUnchecked(history, problem, limits);
+  const unchecked = reportUnchecked(history, problem, limits);
   return new Map(levels.map((level) => [level, unchecked]));
 }
 
-function judgeUnchecked(history: History, problem: string, limits: SimulatorLimits): Judgement {
+function reportUnchecked(history: History, problem: string, limits: SimulatorLimits): CheckResult {
   if (!hasRead(history)) {
     limits.note(createUncheckedNote(history, 'the history contains no read'));
     return { verdict: 'holds', notJudged: 'the history contains no read', procedure: 'not asked' };
@@ -63,7 +63,7 @@ export function createUncheckedNote(history: History, reason: string): RunNote {
   return { kind: UNCHECKED_HISTORY, message };
 }
 
-function isConclusive({ verdict, notJudged, failure }: Judgement): boolean {
+function isConclusive({ verdict, notJudged, failure }: CheckResult): boolean {
   return verdict === 'vacuous' ? failure !== undefined : notJudged === undefined;
 }
 

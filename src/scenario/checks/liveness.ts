@@ -1,14 +1,14 @@
-import { modelOf } from '../../protocols/kit/protocol.ts';
+import { getModel } from '../../protocols/kit/protocol.ts';
 import type { ClientDriver } from '../run/client-driver.ts';
-import { askedLevels, CONVERGENCE, judgeLevels } from '../compile/consistency-levels.ts';
-import { quorumCoreText } from '../compile/quorum-core.ts';
+import { listCheckedLevels, CONVERGENCE, checkLevels } from '../compile/consistency-levels.ts';
+import { formatQuorumCore } from '../compile/quorum-core.ts';
 import { formatDuration } from '../spec/units.ts';
 import { keyName } from '../../protocols/kit/key-value.ts';
 import type { Scenario } from '../scenario.ts';
 import type { World } from '../run/world.ts';
 
 /** The interval at which pending work is polled. */
-const LOOK_AGAIN_US = 10_000;
+const POLL_INTERVAL_US = 10_000;
 
 /**
  * The liveness phase. After all faults are healed, each client reads each key until it gets a
@@ -34,8 +34,8 @@ export class LivenessPhase {
     this.#world = world;
     this.boundUs = boundUs;
     this.#idleUs = idleUs;
-    this.#mustConverge = askedLevels(world.scenario).includes(CONVERGENCE);
-    this.#keys = keysOf(world.scenario);
+    this.#mustConverge = listCheckedLevels(world.scenario).includes(CONVERGENCE);
+    this.#keys = listKeys(world.scenario);
   }
 
   /** Returns the names of the clients that have not been served yet. */
@@ -89,8 +89,8 @@ export class LivenessPhase {
     const { simulation } = this.#world;
     this.servedAfterUs = simulation.nowUs - this.#begunUs;
     this.#whenFinished(() => {
-      if (this.#mustConverge) this.#readUntilConverged(LOOK_AGAIN_US);
-      else this.#rest();
+      if (this.#mustConverge) this.#readUntilConverged(POLL_INTERVAL_US);
+      else this.#beginIdle();
     });
   }
 
@@ -98,7 +98,7 @@ export class LivenessPhase {
   #readUntilConverged(pauseUs: number): void {
     const { simulation } = this.#world;
     this.#readAll(() => {
-      if (hasConverged(this.#world)) this.#rest();
+      if (hasConverged(this.#world)) this.#beginIdle();
       else
         simulation.control(simulation.nowUs + pauseUs, 'replicas differ', () => {
           this.#readUntilConverged(2 * pauseUs);
@@ -111,12 +111,12 @@ export class LivenessPhase {
     const { simulation } = this.#world;
     if (this.#world.unfinished().length === 0) then();
     else
-      simulation.control(simulation.nowUs + LOOK_AGAIN_US, 'unfinished work', () => {
+      simulation.control(simulation.nowUs + POLL_INTERVAL_US, 'unfinished work', () => {
         this.#whenFinished(then);
       });
   }
 
-  #rest(): void {
+  #beginIdle(): void {
     const { simulation } = this.#world;
     this.#settled = true;
     if (this.#idleUs === 0) {
@@ -144,10 +144,10 @@ export class LivenessPhase {
   }
 
   /** Describes the result: `every client was served within 312 ms of the heal (bound 5 s)`. */
-  sentence(): string {
+  describe(): string {
     const { core, scenario } = this.#world;
     const bound = formatDuration(this.boundUs);
-    const healed = core === null ? '' : ` of ${quorumCoreText(core, scenario.servers)}`;
+    const healed = core === null ? '' : ` of ${formatQuorumCore(core, scenario.servers)}`;
     if (this.servedAfterUs !== null)
       return `every client was served within ${formatDuration(this.servedAfterUs)} of the heal${healed} (bound ${bound})`;
     const waiting = this.waiting().join(', ');
@@ -158,18 +158,18 @@ export class LivenessPhase {
 }
 
 /** Lists every key that the workload or the script may have written. */
-function keysOf({ workload, script }: Scenario): readonly string[] {
-  const drawn =
+function listKeys({ workload, script }: Scenario): readonly string[] {
+  const generated =
     workload === null ? [] : Array.from({ length: workload.keys }, (_, k) => keyName(k));
   const scripted = script.flatMap((step) => (step.key === null ? [] : [step.key]));
-  const keys = [...new Set([...drawn, ...scripted])];
+  const keys = [...new Set([...generated, ...scripted])];
   return keys.length === 0 ? [keyName(0)] : keys;
 }
 
 /** Returns true if the last reads agree on each key's value, or if that cannot be determined. */
 function hasConverged({ scenario, history, quietAfter }: World): boolean {
-  const model = modelOf(scenario.protocol);
+  const model = getModel(scenario.protocol);
   if (model === null) return true;
   const question = { model, levels: [CONVERGENCE], quietAfter } as const;
-  return judgeLevels(history.build(), question).get(CONVERGENCE)?.verdict !== 'violated';
+  return checkLevels(history.build(), question).get(CONVERGENCE)?.verdict !== 'violated';
 }

@@ -1,6 +1,6 @@
 import {
   CONSISTENCY_LEVELS,
-  consistencyNamed,
+  findConsistency,
   isConsistencyLevel,
 } from '../../checker/consistency/lattice/consistency.ts';
 
@@ -11,12 +11,12 @@ export const LIVENESS = 'liveness';
 export const QUORUM_COMMITS = 'quorum-commits';
 export const ENDS = 'ends';
 export const NO_EXCEPTIONS = 'no-exceptions';
-export const FAULTS_BITE = 'faults-bite';
+export const FAULTS_TOOK_EFFECT = 'faults-bite';
 export const COVERAGE = 'coverage';
 
 export const BUG_ACTS = 'bug-acts';
 
-export const AS_TOLD = 'as-told';
+export const EXPECTATIONS_MET = 'as-told';
 
 /**
  * Present, and inconclusive, only in a run that used an unsupported feature. It cannot be declared.
@@ -24,7 +24,7 @@ export const AS_TOLD = 'as-told';
 export const FULLY_SIMULATED = 'fully-simulated';
 
 /** The description of each built-in property, for `splitbrain list` and the reference. */
-export const BUILT_IN_MEANINGS: Readonly<Record<string, string>> = {
+export const BUILT_IN_DESCRIPTIONS: Readonly<Record<string, string>> = {
   [LINEARIZABLE]:
     'Each operation appears to take effect atomically, at one point between its invocation and its response.',
   [CHECKERS_AGREE]:
@@ -34,16 +34,16 @@ export const BUILT_IN_MEANINGS: Readonly<Record<string, string>> = {
     'During faults, a quorum that no fault affects commits within the stated bound.',
   [ENDS]: 'The run finishes before it reaches `maxEvents`.',
   [NO_EXCEPTIONS]: 'No node throws an uncaught exception.',
-  [FAULTS_BITE]:
+  [FAULTS_TOOK_EFFECT]:
     'Every scheduled fault has an effect; otherwise the run is inconclusive. `mayMiss: true` exempts a fault.',
   [BUG_ACTS]: 'The planted bug changes the run; otherwise the run is inconclusive.',
   [COVERAGE]:
     'Some requests succeed, including those in `require.okDuringFaults`; otherwise the run is inconclusive.',
-  [AS_TOLD]:
+  [EXPECTATIONS_MET]:
     "The operation outcomes, events, states and metrics match the scenario's `require` section.",
 };
 
-export const BUILT_IN_PROPERTIES: readonly string[] = Object.keys(BUILT_IN_MEANINGS);
+export const BUILT_IN_PROPERTIES: readonly string[] = Object.keys(BUILT_IN_DESCRIPTIONS);
 
 /** The properties that a scenario may declare with any protocol. */
 export const DECLARABLE_PROPERTIES: readonly string[] = [
@@ -53,7 +53,7 @@ export const DECLARABLE_PROPERTIES: readonly string[] = [
 /**
  * Resolves an alias of a consistency level, as `splitbrain check` does. Other names are unchanged.
  */
-export function propertyNamed(name: string): string {
-  const level = consistencyNamed(name);
+export function resolvePropertyName(name: string): string {
+  const level = findConsistency(name);
   return level !== undefined && isConsistencyLevel(level) ? level : name;
 }

@@ -25,7 +25,7 @@ export type RequiredOutcome =
   | { readonly type: 'ok'; readonly answer: unknown };
 
 /** Inclusive bounds for a metric, in the metric's unit. */
-export interface RequiredFigure {
+export interface RequiredMetric {
   readonly atLeast: number;
   readonly atMost: number;
   /** Set if the bounds were written as durations, which only suit a metric that is a time. */
@@ -40,5 +40,5 @@ export interface Requirements {
   /** The required prefix of each server's state description at the end of the fault phase. */
   readonly states: Readonly<Record<string, string>>;
   /** The bounds, by metric name. These metrics are printed with the result. */
-  readonly figures: Readonly<Record<string, RequiredFigure>>;
+  readonly figures: Readonly<Record<string, RequiredMetric>>;
 }

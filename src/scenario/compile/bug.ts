@@ -20,11 +20,11 @@ export function compileBug(
         suggest(id, known),
       );
   if (ids.length > 1 && ids.every((id) => known.includes(id)))
-    refuseConflict(ids, protocol, problems);
+    checkConflicts(ids, protocol, problems);
   return ids.join('+');
 }
 
-function refuseConflict(
+function checkConflicts(
   ids: readonly string[],
   protocol: ProtocolDefinition,
   problems: Problems,

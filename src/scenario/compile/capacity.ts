@@ -1,10 +1,10 @@
 import { suggest } from '../../util/nearest.ts';
-import { isWordOf, type ProtocolDefinition } from '../../protocols/kit/protocol.ts';
+import { acceptsName, type ProtocolDefinition } from '../../protocols/kit/protocol.ts';
 import type { Capacity, ServiceTime } from '../../sim/capacity/capacity.ts';
 import type { CapacityEntry, ServiceEntry, StationEntry } from '../spec/capacity-schema.ts';
 import { compileLatency } from './network.ts';
 import type { Problems } from '../spec/problems.ts';
-import type { Path } from '../spec/source-map.ts';
+import type { Path } from '../spec/yaml-source.ts';
 import { parseDurationUs } from '../spec/units.ts';
 
 /** Compiles the `capacity` section to one capacity for each server and each node that it names. */
@@ -31,12 +31,12 @@ export function compileCapacity(
     );
   const capacities = new Map<string, Capacity>();
   if (isForServers) for (const name of servers) capacities.set(name, { service: null, ...shared });
-  for (const [name, own] of Object.entries(named)) {
+  for (const [name, entry] of Object.entries(named)) {
     if (!known.includes(name))
       problems.add(['capacity', 'nodes'], `unknown node "${name}"`, suggest(name, known), name);
-    if (own === 'none') capacities.delete(name);
+    if (entry === 'none') capacities.delete(name);
     else {
-      const station = compiler.station(own, ['capacity', 'nodes', name]);
+      const station = compiler.station(entry, ['capacity', 'nodes', name]);
       capacities.set(name, { service: null, ...shared, ...station });
     }
   }
@@ -72,7 +72,7 @@ class StationCompiler {
     const { name, messageTypes } = this.#protocol;
     return Object.fromEntries(
       Object.entries(entries).map(([type, time]) => {
-        if (!isWordOf(messageTypes, type))
+        if (!acceptsName(messageTypes, type))
           this.#problems.add(
             path,
             `${name} has no message type "${type}"`,

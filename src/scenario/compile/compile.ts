@@ -4,15 +4,15 @@
 // the user sees every error with its line at once. service-file.ts does the same for services
 // files.
 
-import { ANY_WORD, type ProtocolDefinition } from '../../protocols/kit/protocol.ts';
+import { ANY_NAME, type ProtocolDefinition } from '../../protocols/kit/protocol.ts';
 import type { Fault } from '../../sim/faults/fault.ts';
-import { reportCircles } from './circles.ts';
+import { reportTriggerCycles } from './trigger-cycles.ts';
 import { compileBug } from './bug.ts';
 import { compileCapacity } from './capacity.ts';
 import { compileConfig } from './config.ts';
 import { FaultCompiler } from './faults.ts';
 import { compileIdle } from './idle.ts';
-import { MomentCompiler } from './moment.ts';
+import { StartConditionCompiler } from './start-condition.ts';
 import { compileLiveness } from './liveness.ts';
 import { compileQuorumCommits } from './quorum-commits.ts';
 import { compileNemesis } from './nemesis.ts';
@@ -21,16 +21,16 @@ import type { NumericSpec } from '../spec/older-spellings.ts';
 import { resolveDefaultProfile, splitFaults } from '../spec/split-faults.ts';
 import { compileRequire } from './require.ts';
 import { checkWorkloadValues, compileWorkload } from './workload.ts';
-import { TARGET_WORDS, type Names } from './target.ts';
-import { nearestWord, suggest } from '../../util/nearest.ts';
-import { OWN_WORDS, Problems } from '../spec/problems.ts';
-import { DECLARABLE_PROPERTIES, propertyNamed } from '../checks/property-names.ts';
-import { recoveryBound, surroundingsOf } from './recovery-bound.ts';
-import { figureNamesOf } from '../metrics/run-figures.ts';
+import { TARGET_KEYWORDS, type Names } from './target.ts';
+import { findNearest, suggest } from '../../util/nearest.ts';
+import { PARSE_OPTIONS, Problems } from '../spec/problems.ts';
+import { DECLARABLE_PROPERTIES, resolvePropertyName } from '../checks/property-names.ts';
+import { computeRecoveryBound, createRecoveryContext } from './recovery-bound.ts';
+import { listMetricNames } from '../metrics/run-metrics.ts';
 import type { Declared, Scenario, ScriptStep } from '../scenario.ts';
 import { scenarioSchema, type ScenarioFile, type WrittenScenario } from '../spec/schema.ts';
-import { keysAt } from '../spec/schema-keys.ts';
-import { isMapping, YamlSource, type Path } from '../spec/source-map.ts';
+import { listKeysAt } from '../spec/schema-keys.ts';
+import { isMapping, YamlSource, type Path } from '../spec/yaml-source.ts';
 import { parseDurationUs } from '../spec/units.ts';
 import { toStoredNames } from '../spec/stored-names.ts';
 import { displayName } from '../../util/aliases.ts';
@@ -61,7 +61,7 @@ export function compileScenario(
  * Validates a scenario's text and returns it in the stored form.
  * @throws ScenarioError as {@link compileScenario} does.
  */
-export function checkedDocument(
+export function toCheckedDocument(
   text: string,
   file: string,
   protocols: Readonly<Record<string, ProtocolDefinition>>,
@@ -78,9 +78,9 @@ function compileText(
 ): { readonly document: ScenarioFile; readonly scenario: Scenario } {
   const source = new YamlSource(text, file);
   const problems = new Problems(file, source, hasLines);
-  refuseWhatIsNoMapping(source.value, problems);
-  const parsed = scenarioSchema.safeParse(source.value, OWN_WORDS);
-  problems.addSchemaIssues(parsed.error?.issues ?? [], keysAt);
+  checkIsMapping(source.value, problems);
+  const parsed = scenarioSchema.safeParse(source.value, PARSE_OPTIONS);
+  problems.addSchemaIssues(parsed.error?.issues ?? [], listKeysAt);
   problems.throwIfAny();
   const protocol = findProtocol(parsed.data!.protocol, protocols, problems);
   // The parsed copy has its keys in the order of the schema; the document keeps the user's order.
@@ -128,7 +128,7 @@ function findProtocol(
     problems.add(
       ['protocol'],
       `unknown protocol "${name}"`,
-      (nearestWord(name, known) === null
+      (findNearest(name, known) === null
         ? 'load the file that defines it with --protocol <file>; '
         : '') + suggest(name, known),
     );
@@ -138,14 +138,14 @@ function findProtocol(
 
 /** Reports node names that a scenario file could not refer to. */
 export function checkNodeNames({ topology }: ScenarioFile, problems: Problems): void {
-  const servers = names(topology.servers, 'n');
-  const clients = names(topology.clients ?? 0, 'c');
+  const servers = expandNames(topology.servers, 'n');
+  const clients = expandNames(topology.clients ?? 0, 'c');
   const seen = new Set<string>();
   for (const [key, list] of Object.entries({ servers, clients }))
     for (const [index, name] of list.entries()) {
       if (seen.has(name))
         problems.add(['topology', key, index], `two nodes are named "${name}"`, 'rename one');
-      if (TARGET_WORDS.includes(name))
+      if (TARGET_KEYWORDS.includes(name))
         problems.add(
           ['topology', key, index],
           `"${name}" is reserved as a fault target keyword`,
@@ -155,7 +155,7 @@ export function checkNodeNames({ topology }: ScenarioFile, problems: Problems): 
     }
 }
 
-function refuseWhatIsNoMapping(value: unknown, problems: Problems): void {
+function checkIsMapping(value: unknown, problems: Problems): void {
   if (isMapping(value)) return;
   problems.add(
     [],
@@ -189,8 +189,8 @@ class Compilation {
     const file = this.#file;
     const protocol = this.#protocol;
     const numeric = this.#numeric;
-    const servers = names(file.topology.servers, 'n');
-    const clients = names(file.topology.clients ?? 0, 'c');
+    const servers = expandNames(file.topology.servers, 'n');
+    const clients = expandNames(file.topology.clients ?? 0, 'c');
     const durationUs = numeric.durationUs ?? parseDurationUs(file.duration);
     if (durationUs === 0 && (file.workload ?? file.nemesis) !== undefined)
       this.#problems.add(
@@ -211,14 +211,14 @@ class Compilation {
         .filter((fault) => fault.for === undefined && fault.until === undefined)
         .map((fault) => fault.id),
       // Self-driven clients have no script, so triggers refer to their operations by name.
-      stepIds: protocol.asksItself === true ? ANY_WORD : stepIds,
+      stepIds: protocol.asksItself === true ? ANY_NAME : stepIds,
       marks: protocol.marks,
       messageTypes: protocol.messageTypes,
-      figures: figureNamesOf(protocol),
+      figures: listMetricNames(protocol),
       maxEvents,
       endUs: durationUs,
     };
-    const moments = new MomentCompiler(known, this.#problems);
+    const moments = new StartConditionCompiler(known, this.#problems);
     const compiler = new FaultCompiler(known, this.#problems, moments);
     const faults = entries.map((entry, index) => compiler.fault(entry, ['faults', index]));
     const steps = script.map((step, index): ScriptStep => {
@@ -226,14 +226,14 @@ class Compilation {
       this.#checkNode(step.client, [...path, 'client'], clients, 'client');
       return {
         id: stepIds[index]!,
-        start: moments.moment(step, path, stepIds[index]!),
+        start: moments.compile(step, path, stepIds[index]!),
         client: step.client,
         f: step.do,
         key: step.key ?? 'x',
         value: step.value ?? null,
       };
     });
-    reportCircles(faults, steps, this.#problems);
+    reportTriggerCycles(faults, steps, this.#problems);
     this.#checkIds(stepIds, faults);
     const config = compileConfig(file, protocol, known, this.#problems);
     this.#checkOperations(protocol, config);
@@ -246,8 +246,8 @@ class Compilation {
     );
     const disk = compileDisk(file.disk ?? {}, { ...DEFAULT_DISK, ...numeric.disk }, this.#problems);
     const profiles = [network, ...links.map(({ profile }) => profile)];
-    const around = surroundingsOf(file, servers.length, clients, profiles, disk);
-    const recovery = recoveryBound(protocol, config, around);
+    const context = createRecoveryContext(file, servers.length, clients, profiles, disk);
+    const recovery = computeRecoveryBound(protocol, config, context);
     return {
       name: file.name,
       title: file.title,
@@ -279,7 +279,7 @@ class Compilation {
       durationUs,
       ...compileLiveness(file.liveness, protocol, config, servers, recovery, this.#problems),
       recovery,
-      mayLose: around.mayLose,
+      mayLose: context.mayLose,
       quorumCommitsUs: compileQuorumCommits(
         file.liveness,
         protocol,
@@ -301,26 +301,26 @@ class Compilation {
         config === null ? [] : (protocol.fatal?.(config) ?? []),
         this.#problems,
       ),
-      requireOkDuringFaults: this.#required(protocol),
+      requireOkDuringFaults: this.#compileOkDuringFaults(protocol),
       required: compileRequire(file.require ?? {}, known, this.#problems, file.liveness !== 'none'),
-      declared: this.#declared(protocol),
+      declared: this.#compileDeclarations(protocol),
       warnings: this.#problems.warnings,
     };
   }
 
-  #required(protocol: ProtocolDefinition): readonly string[] {
+  #compileOkDuringFaults(protocol: ProtocolDefinition): readonly string[] {
     const required = this.#file.require?.okDuringFaults ?? [];
     for (const [index, f] of required.entries())
       this.#checkOperation(f, ['require', 'okDuringFaults', index], protocol);
     return required;
   }
 
-  #declared(protocol: ProtocolDefinition): Scenario['declared'] {
+  #compileDeclarations(protocol: ProtocolDefinition): Scenario['declared'] {
     const invariants = protocol.invariants.map((invariant) => invariant.name);
     const known = [...DECLARABLE_PROPERTIES, ...invariants];
     const declared: Record<string, Declared> = {};
     for (const [written, verdict] of Object.entries(this.#file.properties ?? {})) {
-      const name = invariants.includes(written) ? written : propertyNamed(written);
+      const name = invariants.includes(written) ? written : resolvePropertyName(written);
       const problem = !known.includes(name)
         ? {
             message: `unknown property "${written}"`,
@@ -362,18 +362,19 @@ class Compilation {
     const { script = [], workload } = this.#file;
     const check = (f: string, path: Path, key?: string): void => {
       this.#checkOperation(f, path, protocol, key);
-      const unfit = config === null ? null : (protocol.unfit?.(config, f) ?? null);
-      if (unfit !== null) this.#problems.add(path, unfit.reason, unfit.fix, key);
+      const invalid = config === null ? null : (protocol.unfit?.(config, f) ?? null);
+      if (invalid !== null) this.#problems.add(path, invalid.reason, invalid.fix, key);
     };
     for (const [index, step] of script.entries()) {
       check(step.do, ['script', index, 'do']);
-      const unfit = protocol.unfitKey?.(step.key ?? '') ?? null;
-      if (unfit !== null) this.#problems.add(['script', index, 'key'], unfit.reason, unfit.fix);
+      const invalid = protocol.unfitKey?.(step.key ?? '') ?? null;
+      if (invalid !== null)
+        this.#problems.add(['script', index, 'key'], invalid.reason, invalid.fix);
       if (!protocol.operations.includes(step.do)) continue;
-      const misfit = protocol.unfitValue?.(step.do, step.key ?? 'x', step.value) ?? null;
-      if (misfit === null) continue;
-      const { path, reason, fix, key } = misfit;
-      this.#problems[misfit.ignored === true ? 'warn' : 'add'](
+      const invalidValue = protocol.unfitValue?.(step.do, step.key ?? 'x', step.value) ?? null;
+      if (invalidValue === null) continue;
+      const { path, reason, fix, key } = invalidValue;
+      this.#problems[invalidValue.ignored === true ? 'warn' : 'add'](
         ['script', index, 'value', ...path],
         reason,
         fix,
@@ -394,7 +395,7 @@ class Compilation {
   }
 }
 
-function names(entry: number | readonly string[], prefix: string): readonly string[] {
+function expandNames(entry: number | readonly string[], prefix: string): readonly string[] {
   return typeof entry === 'number'
     ? Array.from({ length: entry }, (_, index) => `${prefix}${index + 1}`)
     : entry;

@@ -3,7 +3,7 @@ import { ConfigError, type ProtocolDefinition } from '../../protocols/kit/protoc
 import type { Names } from './target.ts';
 import type { Problems } from '../spec/problems.ts';
 import type { ScenarioFile } from '../spec/schema.ts';
-import { isShipped } from '../registry.ts';
+import { isBuiltIn } from '../registry.ts';
 import { displayConfigKeys } from '../../util/aliases.ts';
 
 /**
@@ -42,7 +42,7 @@ export function compileConfig(
     return protocol.parseConfig(section, names.servers.length);
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
-    const display = isShipped(protocol) ? displayConfigKeys : String;
+    const display = isBuiltIn(protocol) ? displayConfigKeys : String;
     problems.add(
       ['config'],
       display(error.message),

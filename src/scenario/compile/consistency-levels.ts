@@ -9,8 +9,13 @@ import { impliedBy } from '../../checker/consistency/lattice/implications.ts';
 import type { ModelVerdict } from '../../checker/consistency/lattice/model-verdict.ts';
 import type { Model } from '../../checker/models/model.ts';
 import type { History } from '../../history/history.ts';
-import { tell } from '../../checker/verdict/fact.ts';
-import { judgementOf, untested, WHOSE_BUDGET, type Judgement } from '../checks/judgement.ts';
+import { renderViolation } from '../../checker/verdict/fact.ts';
+import {
+  toCheckResult,
+  reportUntested,
+  BUDGET_ADVICE,
+  type CheckResult,
+} from '../checks/check-result.ts';
 import { LINEARIZABLE } from '../checks/property-names.ts';
 import type { Scenario } from '../scenario.ts';
 
@@ -28,12 +33,12 @@ const RUN_BUDGET = { saturationWork: 5_000_000, searchStates: 5_000, pairingWork
 /**
  * The levels that linearizability implies. Convergence is excluded because it needs its own reads.
  */
-const FOLLOWING: ReadonlySet<Consistency> = new Set(
+const IMPLIED_LEVELS: ReadonlySet<Consistency> = new Set(
   impliedBy(LINEARIZABLE).filter((level) => level !== CONVERGENCE),
 );
 
 /** Returns the consistency levels that the protocol guarantees with this configuration. */
-export function promisedLevels({ protocol, config }: Scenario): readonly Consistency[] {
+export function listGuaranteedLevels({ protocol, config }: Scenario): readonly Consistency[] {
   return protocol.promises?.(config) ?? [LINEARIZABLE];
 }
 
@@ -41,15 +46,15 @@ export function promisedLevels({ protocol, config }: Scenario): readonly Consist
  * Returns the levels to check, strongest first: those guaranteed and those that the scenario
  * declares.
  */
-export function askedLevels(scenario: Scenario): readonly Consistency[] {
-  const asked = new Set<string>([
-    ...promisedLevels(scenario),
+export function listCheckedLevels(scenario: Scenario): readonly Consistency[] {
+  const wanted = new Set<string>([
+    ...listGuaranteedLevels(scenario),
     ...Object.keys(scenario.declared).filter((name) => isConsistencyLevel(name)),
   ]);
-  return CONSISTENCIES.filter((level) => asked.has(level));
+  return CONSISTENCIES.filter((level) => wanted.has(level));
 }
 
-export interface LevelsQuestion {
+export interface LevelsQuery {
   readonly model: string | Model;
   readonly levels: readonly Consistency[];
   /**
@@ -63,44 +68,44 @@ export interface LevelsQuestion {
  * Checks a history as `splitbrain check --consistency` does, but skips the levels that a
  * linearizable history implies.
  */
-export function judgeLevels(
+export function checkLevels(
   history: History,
-  { model, levels, quietAfter }: LevelsQuestion,
-): Map<Consistency, Judgement> {
-  const found = new Map<Consistency, Judgement>();
+  { model, levels, quietAfter }: LevelsQuery,
+): Map<Consistency, CheckResult> {
+  const found = new Map<Consistency, CheckResult>();
   if (levels.includes(LINEARIZABLE)) {
-    const verdict = judgementOf(check(history, { model }));
+    const verdict = toCheckResult(check(history, { model }));
     found.set(LINEARIZABLE, verdict);
     if (verdict.verdict === 'holds') {
       const procedure = `implied by ${LINEARIZABLE}`;
       const implied = verdict.notJudged === undefined ? { ...verdict, procedure } : verdict;
-      for (const level of levels) if (FOLLOWING.has(level)) found.set(level, implied);
+      for (const level of levels) if (IMPLIED_LEVELS.has(level)) found.set(level, implied);
     }
   }
   if (levels.includes(CONVERGENCE) && quietAfter === null)
     found.set(CONVERGENCE, notJudged('it needs reads after the faults end, and the run has none'));
-  const left = levels.filter((level) => !found.has(level));
-  if (left.length === 0) return found;
+  const remaining = levels.filter((level) => !found.has(level));
+  if (remaining.length === 0) return found;
   const { verdicts } = checkAll(history, {
     model,
-    only: left,
+    only: remaining,
     memoryBudget: RUN_BUDGET,
     ...(quietAfter === null ? {} : { quietFrom: quietAfter - 1 }),
   });
-  for (const verdict of verdicts) found.set(verdict.consistency, levelJudgement(verdict));
+  for (const verdict of verdicts) found.set(verdict.consistency, toLevelResult(verdict));
   return found;
 }
 
-function notJudged(reason: string): Judgement {
+function notJudged(reason: string): CheckResult {
   return { verdict: 'holds', notJudged: reason, procedure: 'not asked' };
 }
 
-function levelJudgement(judged: ModelVerdict): Judgement {
-  const { verdict, anomaly, reasons, core, procedure, summary, reason = '' } = judged;
+function toLevelResult(modelVerdict: ModelVerdict): CheckResult {
+  const { verdict, anomaly, reasons, core, procedure, summary, reason = '' } = modelVerdict;
   if (verdict === 'not judged') return notJudged(reason);
   if (anomaly !== undefined)
-    return { verdict, ...tell(anomaly, reasons), operations: core, procedure };
+    return { verdict, ...renderViolation(anomaly, reasons), operations: core, procedure };
   if (verdict === 'holds')
-    return untested(judged) ?? { verdict, procedure, notes: judged.notes ?? [] };
-  return { verdict, sentence: summary, because: [WHOSE_BUDGET], procedure };
+    return reportUntested(modelVerdict) ?? { verdict, procedure, notes: modelVerdict.notes ?? [] };
+  return { verdict, sentence: summary, because: [BUDGET_ADVICE], procedure };
 }

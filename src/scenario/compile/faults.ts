@@ -1,11 +1,11 @@
 import type { Fault, FaultAction, FaultEnd } from '../../sim/faults/fault.ts';
-import { definitionOf } from '../../sim/faults/fault-kinds.ts';
-import type { MomentCompiler } from './moment.ts';
+import { getFaultDefinition } from '../../sim/faults/fault-kinds.ts';
+import type { StartConditionCompiler } from './start-condition.ts';
 import { readValue } from '../spec/read-values.ts';
 import { adviseAdding, type Names } from './target.ts';
 import type { Problems } from '../spec/problems.ts';
 import type { FaultEntry } from '../spec/schema.ts';
-import type { Path } from '../spec/source-map.ts';
+import type { Path } from '../spec/yaml-source.ts';
 import { parseDurationUs } from '../spec/units.ts';
 import { displayName } from '../../util/aliases.ts';
 
@@ -15,9 +15,9 @@ const COMMON_KEYS = new Set(['id', 'at', 'when', 'after', 'for', 'until', 'kind'
 export class FaultCompiler {
   readonly #names: Names;
   readonly #problems: Problems;
-  readonly #moments: MomentCompiler;
+  readonly #moments: StartConditionCompiler;
 
-  constructor(names: Names, problems: Problems, moments: MomentCompiler) {
+  constructor(names: Names, problems: Problems, moments: StartConditionCompiler) {
     this.#names = names;
     this.#problems = problems;
     this.#moments = moments;
@@ -27,14 +27,14 @@ export class FaultCompiler {
     this.#checkKeys(entry, path);
     if (entry.for !== undefined && entry.until !== undefined)
       this.#problems.add(path, 'has both `for` and `until`', 'keep one of them', 'until');
-    const start = this.#moments.moment(entry, path, entry.id);
+    const start = this.#moments.compile(entry, path, entry.id);
     let end: FaultEnd = null;
     if (entry.for !== undefined) end = { forUs: parseDurationUs(entry.for) };
     else if (typeof entry.until === 'string')
       end = { until: { atUs: parseDurationUs(entry.until) } };
     else if (entry.until !== undefined)
-      end = { until: this.#moments.moment(entry.until, [...path, 'until'], entry.id) };
-    const fault = { id: entry.id, start, end, action: this.#action(entry, path) };
+      end = { until: this.#moments.compile(entry.until, [...path, 'until'], entry.id) };
+    const fault = { id: entry.id, start, end, action: this.#compileAction(entry, path) };
     this.#checkLength(fault, path);
     return fault;
   }
@@ -42,7 +42,7 @@ export class FaultCompiler {
   #checkLength({ start, end, action }: Fault, path: Path): void {
     if (end === null) return;
     if ('forUs' in end) {
-      if (end.forUs === 0 && definitionOf(action.kind).atOnce !== true)
+      if (end.forUs === 0 && getFaultDefinition(action.kind).atOnce !== true)
         this.#problems.add(
           path,
           'the fault lasts 0s, so it can have no effect',
@@ -59,7 +59,7 @@ export class FaultCompiler {
   }
 
   #checkKeys(entry: FaultEntry, path: Path): void {
-    const { keys, oneOf, leastServers = 1 } = definitionOf(entry.kind);
+    const { keys, oneOf, leastServers = 1 } = getFaultDefinition(entry.kind);
     const allowed = Object.keys(keys);
     for (const key of Object.keys(entry))
       if (!COMMON_KEYS.has(key) && !allowed.includes(key))
@@ -99,18 +99,18 @@ export class FaultCompiler {
   /**
    * If a required key is missing, {@link #checkKeys} has reported it and the result is never used.
    */
-  #action(entry: FaultEntry, path: Path): FaultAction {
+  #compileAction(entry: FaultEntry, path: Path): FaultAction {
     const beginsUs = entry.at === undefined ? this.#names.endUs : parseDurationUs(entry.at);
     const written = entry as Readonly<Record<string, unknown>>;
-    const fields = Object.entries(definitionOf(entry.kind).keys).map(([name, key]) => {
-      const place = {
+    const fields = Object.entries(getFaultDefinition(entry.kind).keys).map(([name, key]) => {
+      const context = {
         path: [...path, name],
         names: this.#names,
         problems: this.#problems,
         beginsUs,
       };
       const value = written[name];
-      return [key.field, value === undefined ? key.fallback : readValue(key, value, place)];
+      return [key.field, value === undefined ? key.fallback : readValue(key, value, context)];
     });
     return { kind: entry.kind, ...Object.fromEntries(fields) } as FaultAction;
   }

@@ -60,11 +60,11 @@ function compileHeal(
     return { kind: 'all' };
   }
   // The config is null if it was invalid, which has already been reported.
-  const excuse = config === null ? null : (protocol.core.excuse?.(config) ?? null);
-  if (excuse !== null)
+  const exemption = config === null ? null : (protocol.core.excuse?.(config) ?? null);
+  if (exemption !== null)
     problems.add(
       ['liveness', 'heal'],
-      `a quorum alone is not guaranteed to recover: ${excuse}`,
+      `a quorum alone is not guaranteed to recover: ${exemption}`,
       'write `heal: all`, or change this setting in `config`',
     );
   if (!named) return { kind: 'quorum-core' };

@@ -1,7 +1,7 @@
 import {
   NEMESIS_KINDS,
   NEMESIS_PROFILES,
-  touchesClients,
+  affectsClients,
   type NemesisProfile,
 } from '../../sim/faults/nemesis-profile.ts';
 import type { Problems } from '../spec/problems.ts';
@@ -14,11 +14,11 @@ import { adviseAdding } from './target.ts';
  * Removes the fault kinds that the protocol cannot tolerate from the weights, unless that would
  * leave none.
  */
-export function survived(
+export function omitUntolerated(
   weights: NemesisProfile['weights'],
-  fatal: readonly string[],
+  untolerated: readonly string[],
 ): NemesisProfile['weights'] {
-  const rest = Object.entries(weights).filter(([kind]) => !fatal.includes(kind));
+  const rest = Object.entries(weights).filter(([kind]) => !untolerated.includes(kind));
   return rest.length === 0 ? weights : Object.fromEntries(rest);
 }
 
@@ -27,7 +27,7 @@ export function compileNemesis(
   nemesis: ScenarioFile['nemesis'],
   clients: readonly string[],
   durationUs: number,
-  fatal: readonly string[],
+  untolerated: readonly string[],
   problems: Pick<Problems, 'add'>,
 ): Scenario['nemesis'] {
   if (nemesis === undefined) return null;
@@ -50,18 +50,18 @@ export function compileNemesis(
   };
   const [gapMinUs, gapMaxUs] = range('gap', [base.gapMinUs, base.gapMaxUs]);
   const [forMinUs, forMaxUs] = range('for', [base.forMinUs, base.forMaxUs]);
-  const weights = entry.weights ?? survived(base.weights, fatal);
+  const weights = entry.weights ?? omitUntolerated(base.weights, untolerated);
   if (Object.values(weights).every((weight) => weight === 0))
     problems.add(
       ['nemesis', 'weights'],
       'all weights are 0',
       'give at least one fault kind a positive weight',
     );
-  const ofClients = NEMESIS_KINDS.find((kind) => touchesClients(kind) && weights[kind]);
-  if (clients.length === 0 && ofClients !== undefined)
+  const clientKind = NEMESIS_KINDS.find((kind) => affectsClients(kind) && weights[kind]);
+  if (clients.length === 0 && clientKind !== undefined)
     problems.add(
       ['nemesis'],
-      `the profile includes ${ofClients}, but there are no clients`,
+      `the profile includes ${clientKind}, but there are no clients`,
       `use only fault kinds that target servers, or ${adviseAdding('clients')}`,
     );
   const fromUs = entry.from === undefined ? 0 : parseDurationUs(entry.from);

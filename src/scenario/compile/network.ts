@@ -5,7 +5,7 @@ import { suggest } from '../../util/nearest.ts';
 import type { Scenario } from '../scenario.ts';
 import type { Problems } from '../spec/problems.ts';
 import type { LatencyEntry, LinkEntry, ScenarioFile } from '../spec/schema.ts';
-import type { Path } from '../spec/source-map.ts';
+import type { Path } from '../spec/yaml-source.ts';
 import { parseDurationUs, parsePercentPpm } from '../spec/units.ts';
 
 /** Compiles a latency, and reports a range whose ends are swapped. */
@@ -14,19 +14,19 @@ export function compileLatency(
   path: Path = [],
   problems?: Problems,
 ): LatencyModel {
-  const complain = (message: string): void => {
+  const report = (message: string): void => {
     problems?.add(path, message, 'put the smaller value first');
   };
   if (typeof entry === 'string') return { kind: 'constant', us: parseDurationUs(entry) };
   if (Array.isArray(entry)) {
     const [minUs, maxUs] = [parseDurationUs(entry[0]), parseDurationUs(entry[1])];
-    if (minUs > maxUs) complain(`the range [${entry[0]}, ${entry[1]}] is reversed`);
+    if (minUs > maxUs) report(`the range [${entry[0]}, ${entry[1]}] is reversed`);
     return { kind: 'uniform', minUs, maxUs };
   }
   if ('exponential' in entry) {
     const { min = '0us', mean } = entry.exponential;
     const [minUs, meanUs] = [parseDurationUs(min), parseDurationUs(mean)];
-    if (meanUs < minUs) complain(`the mean ${mean} is below the minimum ${min}`);
+    if (meanUs < minUs) report(`the mean ${mean} is below the minimum ${min}`);
     return { kind: 'exponential', minUs, meanUs };
   }
   if ('lognormal' in entry)
@@ -97,7 +97,7 @@ export function compileLink(
 ): LinkProfile {
   const ppm = (text: string | undefined): number | undefined =>
     text === undefined ? undefined : parsePercentPpm(text);
-  const own = {
+  const settings = {
     latency:
       entry.latency === undefined
         ? undefined
@@ -118,8 +118,10 @@ export function compileLink(
     bytesPerSecond: entry.bytesPerSecond,
     queueLimitBytes: entry.queueBytes,
   };
-  const said = Object.fromEntries(Object.entries(own).filter(([, value]) => value !== undefined));
-  const link: LinkProfile = { ...base, ...said };
+  const specified = Object.fromEntries(
+    Object.entries(settings).filter(([, value]) => value !== undefined),
+  );
+  const link: LinkProfile = { ...base, ...specified };
   if (entry.reorderBy !== undefined && link.reorderPpm === undefined)
     problems?.warn(
       [...path, 'reorderBy'],

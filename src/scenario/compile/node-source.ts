@@ -1,6 +1,6 @@
 import type { Recorder } from '../../protocols/kit/protocol.ts';
 import type { NodeEnv, NodeProgram } from '../../sim/engine/env.ts';
-import { isCalled } from '../../sim/engine/node-env.ts';
+import { matchesNodeName } from '../../sim/engine/node-env.ts';
 
 /** Creates the program of a node. Client nodes use `record` to add operations to the history. */
 export type NodeBuilder = (env: NodeEnv, record: Recorder) => NodeProgram;
@@ -9,7 +9,7 @@ export type NodeBuilder = (env: NodeEnv, record: Recorder) => NodeProgram;
 export type ClusterBuilder = NodeBuilder & { readonly members: number };
 
 /** Marks the builder as a cluster if the server's options ask for more than one member. */
-export function clusterOf(
+export function withMembers(
   build: NodeBuilder,
   { members = 1 }: { readonly members?: number },
 ): NodeBuilder | ClusterBuilder {
@@ -23,20 +23,20 @@ export type NodeSource = NodeBuilder | (new (env: NodeEnv, record: Recorder) => 
 export type NodeSources = Readonly<Record<string, NodeSource | readonly [NodeSource, number]>>;
 
 /** Returns one builder for each node, by name, in the order of the node ids. */
-export function nodeBuilders(nodes: NodeSources): Record<string, NodeBuilder> {
+export function createBuilders(nodes: NodeSources): Record<string, NodeBuilder> {
   const all: Record<string, NodeBuilder> = {};
   for (const [name, entry] of Object.entries(nodes)) {
     if (typeof entry === 'function') {
-      all[name] = builderOf(entry);
+      all[name] = toBuilder(entry);
       continue;
     }
     const [source, count] = entry;
-    for (let number = 1; number <= count; number += 1) all[`${name}${number}`] = builderOf(source);
+    for (let number = 1; number <= count; number += 1) all[`${name}${number}`] = toBuilder(source);
   }
   return all;
 }
 
-function builderOf(source: NodeSource): NodeBuilder {
+function toBuilder(source: NodeSource): NodeBuilder {
   const isClass = /^class\b/.test(Function.prototype.toString.call(source));
   return isClass
     ? (env, record) => new (source as new (e: NodeEnv, r: Recorder) => NodeProgram)(env, record)
@@ -44,30 +44,31 @@ function builderOf(source: NodeSource): NodeBuilder {
 }
 
 /** Returns the node names in the order of the node ids. */
-export function nodeNamesOf(nodes: NodeSources): string[] {
-  return Object.keys(nodeBuilders(nodes));
+export function listNodeNames(nodes: NodeSources): string[] {
+  return Object.keys(createBuilders(nodes));
 }
 
 /** Expands the names in `clients` to node names. @throws RangeError for an unknown name. */
-export function clientNamesOf(nodes: NodeSources, clients: readonly string[]): string[] {
+export function listClientNames(nodes: NodeSources, clients: readonly string[]): string[] {
   return clients.flatMap((name) => {
     const entry = nodes[name];
     if (entry === undefined)
       throw new RangeError(
         `clients: '${name}' is not one of the nodes (${Object.keys(nodes).join(', ')})`,
       );
-    return nodeNamesOf({ [name]: entry });
+    return listNodeNames({ [name]: entry });
   });
 }
 
 /**
  * Returns the running programs with this name, or this name and a number: `c` matches c1, c2, ...
  */
-export function programsNamed<T extends NodeProgram>(
+export function findPrograms<T extends NodeProgram>(
   running: ReadonlyMap<string, NodeProgram>,
   name: string,
 ): T[] {
   const found: T[] = [];
-  for (const [own, program] of running) if (isCalled(own, name)) found.push(program as T);
+  for (const [nodeName, program] of running)
+    if (matchesNodeName(nodeName, name)) found.push(program as T);
   return found;
 }

@@ -1,10 +1,10 @@
 import type { ProtocolDefinition } from '../../protocols/kit/protocol.ts';
-import { longestLatencyUs } from '../../sim/network/longest-latency.ts';
+import { getMaxLatencyUs } from '../../sim/network/max-latency.ts';
 import type { LinkProfile } from '../../sim/network/link.ts';
 import type { DiskOptions } from '../../sim/storage/disk-array.ts';
 import type { Problems } from '../spec/problems.ts';
-import { WORKING_LOSS_PPM } from '../checks/quorum-watch.ts';
-import { longestJourneyUs } from './recovery-bound.ts';
+import { MAX_HEALTHY_LOSS_PPM } from '../checks/quorum-monitor.ts';
+import { computeMaxDelayUs } from './recovery-bound.ts';
 import type { ScenarioFile } from '../spec/schema.ts';
 
 const PATH = ['liveness', 'duringFaults'] as const;
@@ -22,27 +22,27 @@ export function compileQuorumCommits(
   problems: Problems,
 ): number | null {
   if (typeof entry !== 'object' || entry.duringFaults !== true) return null;
-  const refuse = (reason: string, fix: string): null => {
+  const reject = (reason: string, fix: string): null => {
     problems.add([...PATH], reason, fix);
     return null;
   };
   const { core } = protocol;
   if (core?.commits === undefined)
-    return refuse(
+    return reject(
       `${protocol.name} does not define a commit bound for a quorum`,
       'remove `duringFaults`',
     );
-  const unbounded = networks.map(networkExcuse).find((reason) => reason !== null);
+  const unbounded = networks.map(explainUnboundedDelay).find((reason) => reason !== null);
   if (unbounded !== undefined)
-    return refuse(unbounded, 'remove `duringFaults`, or remove this setting from `network`');
+    return reject(unbounded, 'remove `duringFaults`, or remove this setting from `network`');
   // The config is null if it was invalid, which has already been reported.
   if (config === null) return null;
-  const messageUs = Math.max(...networks.map(longestJourneyUs));
-  const syncUs = longestLatencyUs(disk.syncLatency);
-  const excuse = core.excuse?.(config) ?? core.commits.excuse(config, messageUs, syncUs);
-  if (excuse !== null)
-    return refuse(
-      `commit time is unbounded during faults: ${excuse}`,
+  const messageUs = Math.max(...networks.map(computeMaxDelayUs));
+  const syncUs = getMaxLatencyUs(disk.syncLatency);
+  const exemption = core.excuse?.(config) ?? core.commits.excuse(config, messageUs, syncUs);
+  if (exemption !== null)
+    return reject(
+      `commit time is unbounded during faults: ${exemption}`,
       'remove `duringFaults`, or change this setting in `config`, `network` or `disk`',
     );
   return core.commits.boundUs(config, messageUs, syncUs);
@@ -52,11 +52,11 @@ export function compileQuorumCommits(
  * Returns the reason why delivery on this link has no time bound, or null. A link with 100% loss is
  * not used at all.
  */
-function networkExcuse({ lossPpm = 0, burst, bytesPerSecond }: LinkProfile): string | null {
+function explainUnboundedDelay({ lossPpm = 0, burst, bytesPerSecond }: LinkProfile): string | null {
   if (burst !== undefined) return 'bursts of packet loss can last longer than any bound';
   if (bytesPerSecond !== undefined)
     return 'a link with limited bandwidth can queue messages for longer than any bound';
-  if (lossPpm > WORKING_LOSS_PPM && lossPpm < 1_000_000)
+  if (lossPpm > MAX_HEALTHY_LOSS_PPM && lossPpm < 1_000_000)
     return `a link with ${lossPpm / 10_000}% loss can drop every retry within any bound`;
   return null;
 }

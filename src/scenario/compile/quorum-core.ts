@@ -21,7 +21,7 @@ export interface QuorumCore {
  * "Simulation testing for liveness", 2023). It uses a separate random stream, so a scenario that
  * lists the same core has the same trace hash. Returns null if all servers are healed.
  */
-export function quorumCoreOf(scenario: Scenario, seed: string): QuorumCore | null {
+export function selectQuorumCore(scenario: Scenario, seed: string): QuorumCore | null {
   const { heal, servers, protocol, config } = scenario;
   if (heal.kind === 'all') return null;
   if (heal.kind === 'core') return { core: heal.core, left: heal.left };
@@ -37,25 +37,25 @@ export function quorumCoreOf(scenario: Scenario, seed: string): QuorumCore | nul
   const left: Partial<Record<string, LeftState>> = {};
   // If a partly connected server could depose every leader, isolate it. Otherwise the core could
   // not be required to make progress.
-  const asItWas = protocol.core!.disturbed?.(config) === true ? 'cut' : null;
+  const fallback = protocol.core!.disturbed?.(config) === true ? 'cut' : null;
   for (const id of ids) {
-    const state = stream.pick([...LEFT_STATES, null]) ?? asItWas;
+    const state = stream.pick([...LEFT_STATES, null]) ?? fallback;
     if (!core.has(id) && state !== null) left[servers[id]!] = state;
   }
   return { core: ids.filter((id) => core.has(id)).map((id) => servers[id]!), left };
 }
 
 /** Returns the permanent faults that start at the heal, one for each server in `left`. */
-export function lastingFaults({ left }: QuorumCore, nowUs: number): Fault[] {
+export function createPermanentFaults({ left }: QuorumCore, nowUs: number): Fault[] {
   return Object.entries(left).map(([name, state]) => ({
     id: `left-${name}`,
     start: { atUs: nowUs },
     end: null,
-    action: actionOf(state!, name),
+    action: createAction(state!, name),
   }));
 }
 
-function actionOf(state: LeftState, name: string): FaultAction {
+function createAction(state: LeftState, name: string): FaultAction {
   const target = { kind: 'nodes', names: [name] } as const;
   switch (state) {
     case 'cut':
@@ -68,7 +68,7 @@ function actionOf(state: LeftState, name: string): FaultAction {
 }
 
 /** Returns the nodes whose faults end: the core and all clients. */
-export function healedNodes(
+export function listHealedNodes(
   { core }: QuorumCore,
   scenario: Scenario,
   servers: readonly NodeId[],
@@ -77,17 +77,17 @@ export function healedNodes(
   return new Set([...servers.filter((id) => core.includes(scenario.servers[id]!)), ...clients]);
 }
 
-const WORDS: Readonly<Record<LeftState, string>> = {
+const STATE_LABELS: Readonly<Record<LeftState, string>> = {
   cut: 'isolated',
   down: 'down',
   paused: 'paused',
 };
 
 /** Formats a core: `n1, n3 and n4 (not healed: n2 isolated, n5 unchanged)`. */
-export function quorumCoreText({ core, left }: QuorumCore, servers: readonly string[]): string {
+export function formatQuorumCore({ core, left }: QuorumCore, servers: readonly string[]): string {
   const outside = servers
     .filter((name) => !core.includes(name))
-    .map((name) => `${name} ${left[name] === undefined ? 'unchanged' : WORDS[left[name]]}`);
+    .map((name) => `${name} ${left[name] === undefined ? 'unchanged' : STATE_LABELS[left[name]]}`);
   const healed =
     core.length === 1 ? core[0]! : `${core.slice(0, -1).join(', ')} and ${core.at(-1)!}`;
   return outside.length === 0 ? healed : `${healed} (not healed: ${outside.join(', ')})`;

@@ -1,44 +1,44 @@
-import type { ProtocolDefinition, Surroundings, Wait } from '../../protocols/kit/protocol.ts';
+import type { ProtocolDefinition, RecoveryContext, Wait } from '../../protocols/kit/protocol.ts';
 import type { LinkProfile } from '../../sim/network/link.ts';
-import { longestLatencyUs } from '../../sim/network/longest-latency.ts';
+import { getMaxLatencyUs } from '../../sim/network/max-latency.ts';
 import type { DiskOptions } from '../../sim/storage/disk-array.ts';
 import type { RecoveryBound } from '../scenario.ts';
 import type { ScenarioFile } from '../spec/schema.ts';
 import { writeDuration } from '../spec/units.ts';
 
 /** The minimum default liveness bound. It covers the delays that a protocol does not list. */
-const LEAST_US = 5_000_000;
+const MIN_BOUND_US = 5_000_000;
 const SECOND_US = 1_000_000;
 /** The network hops and disk syncs allowed for one read that waits for nothing else. */
-const WAYS = 8;
+const HOPS = 8;
 const SYNCS = 4;
 
 /** Collects the inputs of the recovery bound. Each client reads each key that the scenario uses. */
-export function surroundingsOf(
+export function createRecoveryContext(
   { workload, script = [] }: Pick<ScenarioFile, 'workload' | 'script'>,
   servers: number,
   clients: readonly string[],
   networks: readonly LinkProfile[],
   disk: Pick<DiskOptions, 'syncLatency'>,
-): Surroundings {
+): RecoveryContext {
   const scripted = new Set(script.map(({ key }) => key ?? 'x'));
-  const drawn = workload === undefined ? 0 : (workload.keys ?? 1);
+  const generated = workload === undefined ? 0 : (workload.keys ?? 1);
   return {
     servers,
     clients,
-    keys: Math.max(1, drawn + scripted.size),
-    messageUs: Math.max(...networks.map(longestJourneyUs)),
-    syncUs: longestLatencyUs(disk.syncLatency),
+    keys: Math.max(1, generated + scripted.size),
+    messageUs: Math.max(...networks.map(computeMaxDelayUs)),
+    syncUs: getMaxLatencyUs(disk.syncLatency),
     mayLose: networks.some(mayLose),
   };
 }
 
-export function longestJourneyUs({
+export function computeMaxDelayUs({
   latency,
   reorderPpm = 0,
   reorderByUs = 10_000,
 }: LinkProfile): number {
-  return longestLatencyUs(latency) + (reorderPpm > 0 ? reorderByUs : 0);
+  return getMaxLatencyUs(latency) + (reorderPpm > 0 ? reorderByUs : 0);
 }
 
 /** Returns true if the link can drop messages at random. A link with 100% loss is not random. */
@@ -51,26 +51,26 @@ function mayLose({ lossPpm = 0, burst, bytesPerSecond }: LinkProfile): boolean {
 /**
  * Adds up the protocol's timeouts and the time for the final reads, rounded up to whole seconds.
  */
-export function recoveryBound(
+export function computeRecoveryBound(
   protocol: ProtocolDefinition,
   config: unknown,
-  around: Surroundings,
+  context: RecoveryContext,
 ): RecoveryBound {
   // The config is null if it was invalid, which has already been reported.
-  const told = config === null ? [] : (protocol.recovery?.(config, around) ?? []);
-  const waits = told.filter(({ us, times }) => us * times > 0);
-  const reads = Math.max(1, around.clients.length) * around.keys;
-  const travelUs = reads * (WAYS * around.messageUs + SYNCS * around.syncUs);
+  const listed = config === null ? [] : (protocol.recovery?.(config, context) ?? []);
+  const waits = listed.filter(({ us, times }) => us * times > 0);
+  const reads = Math.max(1, context.clients.length) * context.keys;
+  const travelUs = reads * (HOPS * context.messageUs + SYNCS * context.syncUs);
   const sumUs = waits.reduce((sum, { us, times }) => sum + us * times, travelUs);
   return {
-    boundUs: Math.max(LEAST_US, Math.ceil(sumUs / SECOND_US) * SECOND_US),
+    boundUs: Math.max(MIN_BOUND_US, Math.ceil(sumUs / SECOND_US) * SECOND_US),
     basis: [...waits]
       .sort((a, b) => b.us * b.times - a.us * a.times)
-      .map(waitText)
+      .map(formatWait)
       .join(', '),
   };
 }
 
-function waitText({ name, us, times }: Wait): string {
+function formatWait({ name, us, times }: Wait): string {
   return `${times === 1 ? '' : `${times} x `}${name} ${writeDuration(us)}`;
 }

@@ -1,15 +1,15 @@
 import type { Names } from './target.ts';
 import { suggest } from '../../util/nearest.ts';
-import { isWordOf } from '../../protocols/kit/protocol.ts';
+import { acceptsName } from '../../protocols/kit/protocol.ts';
 import type { Problems } from '../spec/problems.ts';
 import type {
   RequiredEvent,
-  RequiredFigure,
+  RequiredMetric,
   RequiredOutcome,
   Requirements,
 } from '../checks/requirements.ts';
-import type { RequireEntry, RequiredEventEntry, RequiredFigureEntry } from '../spec/schema.ts';
-import type { Path } from '../spec/source-map.ts';
+import type { RequireEntry, RequiredEventEntry, RequiredMetricEntry } from '../spec/schema.ts';
+import type { Path } from '../spec/yaml-source.ts';
 import { parseDurationUs } from '../spec/units.ts';
 import { displayName } from '../../util/aliases.ts';
 
@@ -22,19 +22,24 @@ export function compileRequire(
   problems: Problems,
   liveness: boolean,
 ): Requirements {
-  const known = (
+  const checkName = (
     path: Path,
     noun: string,
-    word: string,
-    words: readonly string[],
+    value: string,
+    candidates: readonly string[],
     key?: string,
   ): void => {
-    if (!isWordOf(words, word))
-      problems.add(path, `unknown ${noun} "${word}"`, suggest(word, words.map(displayName)), key);
+    if (!acceptsName(candidates, value))
+      problems.add(
+        path,
+        `unknown ${noun} "${value}"`,
+        suggest(value, candidates.map(displayName)),
+        key,
+      );
   };
   const outcomes: Record<string, RequiredOutcome> = {};
   for (const [id, outcome] of Object.entries(entry.outcomes ?? {})) {
-    known(['require', 'outcomes'], 'scripted operation', id, names.stepIds, id);
+    checkName(['require', 'outcomes'], 'scripted operation', id, names.stepIds, id);
     outcomes[id] =
       typeof outcome === 'string' ? { type: outcome } : { type: 'ok', answer: outcome.ok };
     if (outcome === 'unanswered' && liveness)
@@ -48,49 +53,49 @@ export function compileRequire(
     const path: Path = ['require', 'events', index];
     const nodes = [...names.servers, ...names.clients];
     for (const key of ['node', 'from', 'to'] as const) {
-      const word = (event as Readonly<Record<string, unknown>>)[key];
-      if (typeof word === 'string') known([...path, key], 'node', word, nodes);
+      const value = (event as Readonly<Record<string, unknown>>)[key];
+      if (typeof value === 'string') checkName([...path, key], 'node', value, nodes);
     }
-    if ('mark' in event) known([...path, 'mark'], 'mark', event.mark, names.marks);
-    else known([...path, 'message'], 'message type', event.message, names.messageTypes);
-    return requiredEvent(event, path, problems);
+    if ('mark' in event) checkName([...path, 'mark'], 'mark', event.mark, names.marks);
+    else checkName([...path, 'message'], 'message type', event.message, names.messageTypes);
+    return compileEvent(event, path, problems);
   });
   for (const name of Object.keys(entry.states ?? {}))
-    known(['require', 'states'], 'server', name, names.servers, name);
-  const figures: Record<string, RequiredFigure> = {};
-  for (const [name, figure] of Object.entries(entry.figures ?? {})) {
-    known(['require', 'figures'], 'metric', name, names.figures, name);
-    figures[name] = requiredFigure(figure, ['require', 'figures', name], problems);
+    checkName(['require', 'states'], 'server', name, names.servers, name);
+  const figures: Record<string, RequiredMetric> = {};
+  for (const [name, metric] of Object.entries(entry.figures ?? {})) {
+    checkName(['require', 'figures'], 'metric', name, names.figures, name);
+    figures[name] = compileMetricBounds(metric, ['require', 'figures', name], problems);
   }
   return { outcomes, events, states: entry.states ?? {}, figures };
 }
 
-function requiredFigure(
-  { atLeast, atMost }: RequiredFigureEntry,
+function compileMetricBounds(
+  { atLeast, atMost }: RequiredMetricEntry,
   path: Path,
   problems: Problems,
-): RequiredFigure {
+): RequiredMetric {
   const isTime = typeof atLeast === 'string' || typeof atMost === 'string';
-  const figure: RequiredFigure = {
-    atLeast: valueOf(atLeast ?? 0),
-    atMost: valueOf(atMost ?? Infinity),
+  const metric: RequiredMetric = {
+    atLeast: parseBound(atLeast ?? 0),
+    atMost: parseBound(atMost ?? Infinity),
     ...(isTime ? { isTime } : {}),
   };
-  if (figure.atLeast > figure.atMost)
+  if (metric.atLeast > metric.atMost)
     problems.add(
       path,
       `atLeast (${String(atLeast)}) is greater than atMost (${String(atMost)})`,
       'lower `atLeast` or raise `atMost`',
       'atLeast',
     );
-  return figure;
+  return metric;
 }
 
-function valueOf(bound: number | string): number {
+function parseBound(bound: number | string): number {
   return typeof bound === 'number' ? bound : parseDurationUs(bound);
 }
 
-function requiredEvent(entry: RequiredEventEntry, path: Path, problems: Problems): RequiredEvent {
+function compileEvent(entry: RequiredEventEntry, path: Path, problems: Problems): RequiredEvent {
   const { times } = entry;
   if (times !== undefined && (entry.atLeast !== undefined || entry.atMost !== undefined))
     problems.add(

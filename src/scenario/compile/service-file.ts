@@ -5,27 +5,27 @@ import { suggest } from '../../util/nearest.ts';
 import { SERVERS } from '../../services/servers/catalogue.ts';
 import { ROUTE } from '../../services/servers/http/routes.ts';
 import { MAX_SERVERS } from './check-services.ts';
-import { createSimulation, type OwnSimulation } from '../spec/own-simulation.ts';
-import { OWN_WORDS, Problems } from '../spec/problems.ts';
-import { keysAt } from '../spec/schema-keys.ts';
+import { createSimulation, type SimulationModule } from '../spec/define-simulation.ts';
+import { PARSE_OPTIONS, Problems } from '../spec/problems.ts';
+import { listKeysAt } from '../spec/schema-keys.ts';
 import { findUnsupportedVariables } from '../checks/services/service-environment.ts';
-import { serverNamed, takenByClient, type Service } from '../spec/services.ts';
+import { createServerBuilder, findClientCollision, type Service } from '../spec/services.ts';
 import { serviceSchema, type ServiceEntry, type ServiceFile } from '../spec/service-schema.ts';
-import { isMapping, YamlSource, type Path } from '../spec/source-map.ts';
+import { isMapping, YamlSource, type Path } from '../spec/yaml-source.ts';
 import { CHECK_ALIASES, SERVER_ALIASES, omitOldNames, toStoredKeys } from '../../util/aliases.ts';
 import type { NodeBuilder } from './node-source.ts';
 
-const CLIENT_DECIDES = 'send the requests from the file in `clients.entry`';
+const CLIENT_ADVICE = 'send the requests from the file in `clients.entry`';
 
 /** The fix to suggest for each scenario key that a services file does not support. */
-const INSTEAD: Readonly<Record<string, string>> = {
+const UNSUPPORTED_KEY_ADVICE: Readonly<Record<string, string>> = {
   protocol: 'remove it: `services` defines what runs',
   topology: 'remove it: `services` and `clients` define the nodes',
   config: 'configure a service through its `env` or `argv`',
   capacity:
     'simulate processing time with a timer in the service, or put a `gateway` with `maxConcurrency` in front of it',
-  workload: CLIENT_DECIDES,
-  script: CLIENT_DECIDES,
+  workload: CLIENT_ADVICE,
+  script: CLIENT_ADVICE,
 };
 
 /**
@@ -33,12 +33,16 @@ const INSTEAD: Readonly<Record<string, string>> = {
  * @param hasLines False if the text was generated, so errors cannot refer to lines of `file`.
  * @throws ScenarioError with every problem and its position.
  */
-export function simulationOfFile(text: string, file: string, hasLines = true): OwnSimulation {
+export function compileServicesFile(text: string, file: string, hasLines = true): SimulationModule {
   const source = new YamlSource(text, file);
   const problems = new Problems(file, source, hasLines);
-  const parsed = serviceSchema.safeParse(source.value, OWN_WORDS);
+  const parsed = serviceSchema.safeParse(source.value, PARSE_OPTIONS);
   const issues = parsed.error?.issues ?? [];
-  problems.addSchemaIssues(issues, (path) => keysAt(path, serviceSchema), INSTEAD);
+  problems.addSchemaIssues(
+    issues,
+    (path) => listKeysAt(path, serviceSchema),
+    UNSUPPORTED_KEY_ADVICE,
+  );
   problems.throwIfAny();
   const { name, title, services, clients, model, promises, expectedStatuses, ...spec } =
     toStoredKeys(parsed.data!, CHECK_ALIASES, (message, fix, key) => {
@@ -59,14 +63,16 @@ export function simulationOfFile(text: string, file: string, hasLines = true): O
       nodeCount === 0 ? 'add one: api: { entry: ./server.js }' : 'lower `replicas` or `members`',
     );
   const taken =
-    clients === undefined ? undefined : takenByClient(Object.keys(services), clients.count ?? 1);
+    clients === undefined
+      ? undefined
+      : findClientCollision(Object.keys(services), clients.count ?? 1);
   if (taken !== undefined)
     problems.add(['services', taken], `"${taken}" is reserved for a client`, 'rename the service');
   problems.throwIfAny();
   const checks = { model: model === 'none' ? null : model, promises, expectedStatuses };
   const definition = { name, ...written, ...withoutUndefined({ title, ...checks }) };
   const made = createSimulation(definition, spec, problems);
-  const protocol = { ...made.protocol, name: protocolNameOf(name, file) };
+  const protocol = { ...made.protocol, name: chooseProtocolName(name, file) };
   return { protocol, scenario: { ...made.scenario, protocol: protocol.name } };
 }
 
@@ -78,42 +84,44 @@ function countNodes(entry: ServiceEntry): number {
 }
 
 /** Matches the copy of `shop.yaml` that `--set` writes: `shop-4bc32617.yaml`. */
-const CHANGED = /^(.+)-[\da-f]{8}\.ya?ml$/i;
+const CHANGED_COPY = /^(.+)-[\da-f]{8}\.ya?ml$/i;
 
 /**
  * A `--set` copy keeps the scenario's name but needs its own protocol name, because a command may
  * load both.
  */
-function protocolNameOf(name: string, file: string): string {
+function chooseProtocolName(name: string, file: string): string {
   const copy = basename(file);
-  return CHANGED.exec(copy)?.[1] === name ? copy.replace(/\.ya?ml$/i, '') : name;
+  return CHANGED_COPY.exec(copy)?.[1] === name ? copy.replace(/\.ya?ml$/i, '') : name;
 }
 
 /** Rewrites the relative paths of a services file for a move from the folder `from` to `to`. */
-export function movedServices(
+export function relocateServices(
   document: Readonly<Record<string, unknown>>,
   from: string,
   to: string,
 ): Record<string, unknown> {
-  const moved = (path: unknown): unknown =>
+  const relocate = (path: unknown): unknown =>
     typeof path === 'string' && path !== '' ? relative(to, resolve(from, path)) : path;
-  const movedEntry = (written: unknown): unknown =>
+  const relocateEntry = (written: unknown): unknown =>
     isMapping(written) && 'entry' in written
-      ? { ...written, entry: moved(written['entry']) }
+      ? { ...written, entry: relocate(written['entry']) }
       : written;
-  const movedServer = (written: unknown): unknown =>
+  const relocateServer = (written: unknown): unknown =>
     !isMapping(written) || 'entry' in written
-      ? movedEntry(written)
+      ? relocateEntry(written)
       : mapValues(written, (options, name) =>
           isMapping(options)
-            ? mapValues(options, (value, key) => (isFile(name, key, value) ? moved(value) : value))
+            ? mapValues(options, (value, key) =>
+                isFile(name, key, value) ? relocate(value) : value,
+              )
             : options,
         );
   const { services, clients } = document;
   return {
     ...document,
-    ...(isMapping(services) ? { services: mapValues(services, movedServer) } : {}),
-    ...(clients === undefined ? {} : { clients: movedEntry(clients) }),
+    ...(isMapping(services) ? { services: mapValues(services, relocateServer) } : {}),
+    ...(clients === undefined ? {} : { clients: relocateEntry(clients) }),
   };
 }
 
@@ -153,7 +161,7 @@ class ServiceReader {
   }
 
   #service(written: ServiceEntry, path: Path): Service | NodeBuilder {
-    if (typeof written === 'string') return serverNamed(written, {});
+    if (typeof written === 'string') return createServerBuilder(written, {});
     if (isProgram(written)) {
       const { entry, replicas, env = {}, argv } = written;
       for (const { variable, message, fix } of findUnsupportedVariables(env))
@@ -178,11 +186,11 @@ class ServiceReader {
     const stored = toStoredKeys(options, SERVER_ALIASES, (message, fix, key) => {
       this.#problems.add([...path, name], message, fix, key);
     });
-    return serverNamed(name, this.#withFiles(name, stored, path));
+    return createServerBuilder(name, this.#resolveFiles(name, stored, path));
   }
 
   /** Resolves the file paths in a server's options relative to the scenario file. */
-  #withFiles(name: string, options: Readonly<Record<string, unknown>>, path: Path): object {
+  #resolveFiles(name: string, options: Readonly<Record<string, unknown>>, path: Path): object {
     return mapValues(options, (value, key) =>
       isFile(name, key, value) ? this.file(String(value), [...path, name, key]) : value,
     );

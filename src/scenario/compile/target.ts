@@ -2,7 +2,7 @@ import type { TargetSelector } from '../../sim/faults/fault.ts';
 import { suggest } from '../../util/nearest.ts';
 import type { Problems } from '../spec/problems.ts';
 import type { TargetEntry } from '../spec/schema.ts';
-import type { Path } from '../spec/source-map.ts';
+import type { Path } from '../spec/yaml-source.ts';
 
 /** The names that a scenario may refer to, and the limits of its run. */
 export interface Names {
@@ -24,7 +24,7 @@ export interface Names {
 }
 
 /** The keywords that select fault targets. They cannot be node names. */
-export const TARGET_WORDS: readonly string[] = [
+export const TARGET_KEYWORDS: readonly string[] = [
   'leader',
   'follower',
   'candidate',
@@ -46,26 +46,26 @@ export function compileTarget(
 ): TargetSelector {
   const { servers, clients } = names;
   const all = [...servers, ...clients];
-  const place = [...path, key];
+  const targetPath = [...path, key];
   if (Array.isArray(entry)) {
     for (const [index, name] of entry.entries())
       if (!all.includes(name))
-        problems.add([...place, index], `unknown node "${name}"`, suggest(name, all));
+        problems.add([...targetPath, index], `unknown node "${name}"`, suggest(name, all));
     return { kind: 'nodes', names: entry };
   }
   const random = /^random (\d+)( clients?)?$/.exec(entry);
   if (random !== null) {
     const count = Number(random[1]);
-    const [kind, pool, word, suffix] =
+    const [kind, pool, noun, suffix] =
       random[2] === undefined
         ? (['random', servers, 'servers', ''] as const)
         : (['random-clients', clients, 'clients', ' clients'] as const);
     if (count < 1 || count > pool.length)
       problems.add(
-        place,
-        `"${entry}" is out of range: the scenario has ${pool.length} ${word}`,
+        targetPath,
+        `"${entry}" is out of range: the scenario has ${pool.length} ${noun}`,
         pool.length === 0
-          ? adviseAdding(word)
+          ? adviseAdding(noun)
           : `write random 1${suffix} to random ${pool.length}${suffix}`,
       );
     return { kind, count };
@@ -78,18 +78,18 @@ export function compileTarget(
     case 'minority':
       if (servers.length < 3)
         problems.add(
-          place,
+          targetPath,
           `a minority needs at least 3 servers, and there are ${servers.length}`,
           `list the servers by name, or ${adviseAdding('servers')}`,
         );
       return { kind: 'minority' };
     case 'followers':
       if (servers.length < 2)
-        problems.add(place, 'a single server has no followers', adviseAdding('servers'));
+        problems.add(targetPath, 'a single server has no followers', adviseAdding('servers'));
       return { kind: 'followers' };
     case 'clients':
       if (clients.length === 0)
-        problems.add(place, 'there are no clients', adviseAdding('clients'));
+        problems.add(targetPath, 'there are no clients', adviseAdding('clients'));
       return { kind: 'clients' };
     case 'servers':
     case 'majority':
@@ -99,9 +99,9 @@ export function compileTarget(
   }
   if (!all.includes(entry))
     problems.add(
-      place,
+      targetPath,
       `"${entry}" is neither a node nor a target keyword`,
-      suggest(entry, [...all, ...TARGET_WORDS, 'random 1']),
+      suggest(entry, [...all, ...TARGET_KEYWORDS, 'random 1']),
     );
   return { kind: 'nodes', names: [entry] };
 }

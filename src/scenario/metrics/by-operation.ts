@@ -1,11 +1,11 @@
-import { memoryOf } from '../../checker/consistency/causal/memory-of-history.ts';
+import { toMemory } from '../../checker/consistency/causal/memory-of-history.ts';
 import {
-  measuredReads,
+  measureReads,
   type MeasuredRead,
 } from '../../checker/consistency/convergence/stale-reads.ts';
 import type { History } from '../../history/history.ts';
-import type { DividedSpan } from '../../sim/network/sides.ts';
-import { clientRequests, isRead, type ClientRequest, type Ending } from './request.ts';
+import type { PartitionPeriod } from '../../sim/network/sides.ts';
+import { listClientRequests, isRead, type ClientRequest, type RequestOutcome } from './request.ts';
 import type { StoreRun } from './store-run.ts';
 
 /** Returns true for the models whose reads and writes have store metrics. */
@@ -16,41 +16,41 @@ export function isStoreModel(model: string | null): boolean {
 /**
  * Returns the reads whose writer is known. Compare-and-set operations also read, but are excluded.
  */
-export function readsOf(history: History): MeasuredRead[] {
-  const reading = memoryOf(history);
+export function listMeasuredReads(history: History): MeasuredRead[] {
+  const reading = toMemory(history);
   if (reading.kind !== 'memory') return [];
-  return [...measuredReads(history, reading.memory)].filter(({ read }) => isRead(history, read));
+  return [...measureReads(history, reading.memory)].filter(({ read }) => isRead(history, read));
 }
 
 /** The side of a partition that a request went to: the one with the most servers, or any other. */
 export type RequestSide = 'larger' | 'smaller';
 
 /** Returns the side of the partition that handled a request, or null if that is unknown. */
-export function sideOfRequest(
+export function findRequestSide(
   { process, index }: Pick<ClientRequest, 'process' | 'index'>,
-  { sides }: DividedSpan,
-  { nodeOf, partners }: Pick<StoreRun, 'nodeOf' | 'partners'>,
+  { sides }: PartitionPeriod,
+  { nodeOf, peers: partners }: Pick<StoreRun, 'nodeOf' | 'peers'>,
 ): RequestSide | null {
-  const own = sides[nodeOf(process)];
+  const clientSide = sides[nodeOf(process)];
   // A client that reaches both sides counts for the side of the server that it last talked to.
-  const side = own === 'both' ? sides[partners[index] ?? -1] : own;
+  const side = clientSide === 'both' ? sides[partners[index] ?? -1] : clientSide;
   return side === 'larger' || side === 'smaller' ? side : null;
 }
 
 /** The result of a request that was sent during a partition. */
-export interface DividedRequest {
+export interface PartitionedRequest {
   readonly side: RequestSide;
   /** The request's outcome as of the end of the partition. */
-  readonly ending: Ending;
+  readonly ending: RequestOutcome;
 }
 
 /** Returns the requests that were sent during a partition, by operation index. */
-export function dividedRequests(run: StoreRun): ReadonlyMap<number, DividedRequest> {
-  const found = new Map<number, DividedRequest>();
-  for (const request of clientRequests(run.history, run.askedUntilUs, run.clientDied)) {
-    const { index, askedUs, endedUs, ending } = request;
-    const span = run.divided.find(({ startUs, endUs }) => askedUs >= startUs && askedUs < endUs);
-    const side = span === undefined ? null : sideOfRequest(request, span, run);
+export function listPartitionedRequests(run: StoreRun): ReadonlyMap<number, PartitionedRequest> {
+  const found = new Map<number, PartitionedRequest>();
+  for (const request of listClientRequests(run.history, run.workloadEndUs, run.crashError)) {
+    const { index, sentUs: askedUs, endedUs, outcome: ending } = request;
+    const span = run.partitions.find(({ startUs, endUs }) => askedUs >= startUs && askedUs < endUs);
+    const side = span === undefined ? null : findRequestSide(request, span, run);
     if (span === undefined || side === null) continue;
     found.set(index, { side, ending: endedUs <= span.endUs ? ending : 'unanswered' });
   }

@@ -1,20 +1,20 @@
 import type { History } from '../../history/history.ts';
-import type { DividedSpan } from '../../sim/network/sides.ts';
+import type { PartitionPeriod } from '../../sim/network/sides.ts';
 
 /** The inputs of the store metrics. */
 export interface StoreRun {
   readonly history: History;
   /** The end of the workload: the end of the fault phase, or of the run if that came first. */
-  readonly askedUntilUs: number;
+  readonly workloadEndUs: number;
   readonly endUs: number;
   /** The start of the first fault that had an effect, or Infinity if none did. */
-  readonly calmUntilUs: number;
+  readonly firstFaultUs: number;
   /** The periods in which the servers were partitioned. */
-  readonly divided: readonly DividedSpan[];
+  readonly partitions: readonly PartitionPeriod[];
   /** Maps a process in the history to its node id. */
   readonly nodeOf: (process: number | string) => number;
   /** The server that each operation last talked to, or undefined if that is unknown. */
-  readonly partners: readonly (number | undefined)[];
+  readonly peers: readonly (number | undefined)[];
   /** The error that the history records for a request whose client crashed. */
-  readonly clientDied: string;
+  readonly crashError: string;
 }

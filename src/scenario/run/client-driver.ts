@@ -7,9 +7,9 @@ import type {
 } from '../../protocols/kit/protocol.ts';
 import { COMPLETE, INVOKE } from '../../sim/engine/event-kind.ts';
 import type { NodeHost } from '../../sim/engine/node-host.ts';
-import { Numbered } from '../../sim/engine/numbered.ts';
+import { SequenceMap } from '../../sim/engine/sequence-map.ts';
 import type { Simulation } from '../../sim/engine/simulation.ts';
-import type { HistoryValues } from '../spec/told-value.ts';
+import type { HistoryValues } from '../spec/history-values.ts';
 import type { OperationSource, WorkloadState } from './workload.ts';
 
 /** The error of an operation whose client crashed. Its outcome is unknown. */
@@ -26,7 +26,7 @@ export interface DriverListener {
     id: string | null,
     operation: OperationRequest,
     process: number,
-    told: unknown,
+    recordedValue: unknown,
   ): void;
   readonly values: HistoryValues;
   onComplete(
@@ -44,7 +44,7 @@ interface Job {
   readonly id: string | null;
   readonly then: ((outcome: Outcome) => void) | null;
   /** The job's token and process number, or null until it is recorded in the history. */
-  asked: { readonly token: number; readonly process: number } | null;
+  invocation: { readonly token: number; readonly process: number } | null;
 }
 
 /** The outcome of an operation that was still queued at the end. It definitely had no effect. */
@@ -66,17 +66,17 @@ export class ClientDriver {
   readonly #listener: DriverListener;
   readonly #shared: WorkloadState;
   readonly #processStep: number;
-  readonly #atATime: number;
+  readonly #maxConcurrency: number;
   #nextProcess: number;
   /** The process numbers that are free to be reused. */
-  readonly #resting: number[] = [];
+  readonly #freeProcesses: number[] = [];
   #source: OperationSource | null = null;
   #queue: Job[] = [];
   /** The pending operations, by token. */
-  readonly #underWay = new Numbered<Job>();
+  readonly #pending = new SequenceMap<Job>();
   /** The label of this driver's events in the trace. */
   readonly #label: string;
-  readonly #takeTurn = (): void => {
+  readonly #onTimer = (): void => {
     this.#next();
   };
   #token = 0;
@@ -92,7 +92,7 @@ export class ClientDriver {
     process: number,
     processStep: number,
     listener: DriverListener,
-    atATime = 1,
+    maxConcurrency = 1,
   ) {
     this.host = host;
     this.#label = `client ${host.name}`;
@@ -101,19 +101,19 @@ export class ClientDriver {
     this.#shared = shared;
     this.#nextProcess = process;
     this.#processStep = processStep;
-    this.#atATime = atATime;
+    this.#maxConcurrency = maxConcurrency;
     this.#listener = listener;
   }
 
   /** True if no operation is pending or queued. */
   get idle(): boolean {
-    return this.#underWay.size === 0 && this.#queue.length === 0;
+    return this.#pending.size === 0 && this.#queue.length === 0;
   }
 
   /** Starts generating operations from `source`. */
   startWorkload(source: OperationSource): void {
     this.#source = source;
-    this.#later(source.thinkUs());
+    this.#scheduleNext(source.thinkUs());
   }
 
   /** Stops generating operations. Queued ones are still performed. */
@@ -125,35 +125,35 @@ export class ClientDriver {
   clearQueue(): void {
     const waiting = this.#queue;
     this.#queue = [];
-    for (const job of waiting) if (job.asked !== null) this.#end(job, NEVER_SENT);
+    for (const job of waiting) if (job.invocation !== null) this.#end(job, NEVER_SENT);
   }
 
   /** Queues an operation. It is recorded as invoked when the client starts it. */
   submit(operation: OperationRequest, id: string | null, then: Job['then'] = null): void {
-    this.#queue.push({ operation, id, then, asked: null });
+    this.#queue.push({ operation, id, then, invocation: null });
     this.#next();
   }
 
   /** Queues an open-loop operation. It is recorded as invoked now, even if the client is busy. */
   arrive(operation: OperationRequest): void {
-    const job: Job = { operation, id: null, then: null, asked: null };
-    this.#ask(job);
+    const job: Job = { operation, id: null, then: null, invocation: null };
+    this.#recordInvocation(job);
     this.#queue.push(job);
     this.#next();
   }
 
   /** Records the outcome of the pending operation with this token. */
   complete(token: number, outcome: Outcome): void {
-    const job = this.#underWay.take(token);
+    const job = this.#pending.take(token);
     if (job === undefined) return;
     this.#end(job, outcome);
     job.then?.(outcome);
-    if (this.#queue.length > 0) this.#later(0);
-    else if (this.#source !== null) this.#later(this.#source.thinkUs());
+    if (this.#queue.length > 0) this.#scheduleNext(0);
+    else if (this.#source !== null) this.#scheduleNext(this.#source.thinkUs());
   }
 
-  #end({ operation, id, asked }: Job, outcome: Outcome): void {
-    const { token, process } = asked!;
+  #end({ operation, id, invocation }: Job, outcome: Outcome): void {
+    const { token, process } = invocation!;
     const { simulation } = this.host;
     simulation.record(
       COMPLETE,
@@ -171,8 +171,8 @@ export class ClientDriver {
       outcome.error ?? undefined,
     );
     if (outcome.place !== undefined) this.#history.putAt(index, outcome.place);
-    if (outcome.type !== 'info') this.#resting.push(process);
-    this.#remember(operation, outcome);
+    if (outcome.type !== 'info') this.#freeProcesses.push(process);
+    this.#updateLastSeen(operation, outcome);
     this.#listener.onComplete(this.host, id, operation, outcome, process);
   }
 
@@ -181,22 +181,22 @@ export class ClientDriver {
    * it.
    */
   readonly record: Recorder = (f, key = null, value = null) => {
-    const [current] = this.#underWay.entries();
+    const [current] = this.#pending.entries();
     if (current !== undefined)
       throw new Error(
         `${this.host.name} recorded ${f} while its ${current[1].operation.f} was still pending. A client runs one operation at a time: complete the first one, or use more clients`,
       );
     // A model may use keys that are not strings, and the history accepts any key.
     const operation = { f, key: key as string | null, value };
-    const token = this.#begin({ operation, id: null, then: null, asked: null });
+    const token = this.#begin({ operation, id: null, then: null, invocation: null });
     const unsuccessful =
       (type: 'fail' | 'info') =>
       (error?: string): void => {
         this.complete(token, error === undefined ? { type } : { type, error });
       };
     return {
-      ok: (learned) => {
-        this.complete(token, { type: 'ok', value: learned });
+      ok: (result) => {
+        this.complete(token, { type: 'ok', value: result });
       },
       fail: unsuccessful('fail'),
       info: unsuccessful('info'),
@@ -205,21 +205,21 @@ export class ClientDriver {
 
   /** Completes the pending operations of a crashed client with an unknown outcome. */
   onCrash(): void {
-    for (const [token] of this.#underWay.entries())
+    for (const [token] of this.#pending.entries())
       this.complete(token, { type: 'info', error: CLIENT_CRASHED });
   }
 
-  #later(delayUs: number): void {
-    this.#simulation.control(this.#simulation.nowUs + delayUs, this.#label, this.#takeTurn);
+  #scheduleNext(delayUs: number): void {
+    this.#simulation.control(this.#simulation.nowUs + delayUs, this.#label, this.#onTimer);
   }
 
   #next(): void {
-    if (this.#underWay.size >= this.#atATime) return;
+    if (this.#pending.size >= this.#maxConcurrency) return;
     if (this.host.status !== 'up') {
-      if (this.#queue.length > 0 || this.#source !== null) this.#later(RETRY_US);
+      if (this.#queue.length > 0 || this.#source !== null) this.#scheduleNext(RETRY_US);
       return;
     }
-    const job = this.#queue.shift() ?? this.#draw();
+    const job = this.#queue.shift() ?? this.#generate();
     if (job === null) return;
     const token = this.#begin(job);
     this.host.act(() => {
@@ -229,35 +229,38 @@ export class ClientDriver {
 
   /** Marks the job as pending. From now on, it may take effect. */
   #begin(job: Job): number {
-    const { token } = job.asked ?? this.#ask(job);
-    this.#underWay.set(token, job);
+    const { token } = job.invocation ?? this.#recordInvocation(job);
+    this.#pending.set(token, job);
     return token;
   }
 
-  #ask(job: Job): { readonly token: number } {
+  #recordInvocation(job: Job): { readonly token: number } {
     this.#token += 1;
-    const asked = { token: this.#token, process: this.#resting.pop() ?? this.#newProcess() };
-    job.asked = asked;
+    const invocation = {
+      token: this.#token,
+      process: this.#freeProcesses.pop() ?? this.#newProcess(),
+    };
+    job.invocation = invocation;
     const { operation } = job;
     const { simulation } = this.host;
     simulation.record(
       INVOKE,
       this.host.id,
       -1,
-      asked.token,
+      invocation.token,
       simulation.digester.of(operation),
       operation,
     );
-    const told = this.#listener.values.select(operation);
+    const recordedValue = this.#listener.values.select(operation);
     this.#history.invoke(
-      asked.process,
+      invocation.process,
       operation.f,
       operation.key ?? undefined,
-      told,
+      recordedValue,
       simulation.nowUs,
     );
-    this.#listener.onInvoke(this.host, job.id, operation, asked.process, told);
-    return asked;
+    this.#listener.onInvoke(this.host, job.id, operation, invocation.process, recordedValue);
+    return invocation;
   }
 
   #newProcess(): number {
@@ -266,16 +269,16 @@ export class ClientDriver {
     return process;
   }
 
-  #draw(): Job | null {
+  #generate(): Job | null {
     const operation = this.#source?.next() ?? null;
     if (operation === null) {
       this.#source = null;
       return null;
     }
-    return { operation, id: null, then: null, asked: null };
+    return { operation, id: null, then: null, invocation: null };
   }
 
-  #remember(operation: OperationRequest, outcome: Outcome): void {
+  #updateLastSeen(operation: OperationRequest, outcome: Outcome): void {
     const { lastSeen } = this.#shared;
     if (lastSeen === null || outcome.type !== 'ok' || operation.key === null) return;
     const { f, key, value } = operation;

@@ -5,7 +5,7 @@ import type { Scenario } from '../scenario.ts';
  * Returns the nodes that can record operations, in the order of their first process numbers: the
  * clients, and also the servers of a self-driven protocol.
  */
-export function askersOf({ protocol, clients, servers }: Scenario): readonly string[] {
+export function listRecordingNodes({ protocol, clients, servers }: Scenario): readonly string[] {
   return protocol.asksItself === true ? [...clients, ...servers] : clients;
 }
 
@@ -13,14 +13,14 @@ export function askersOf({ protocol, clients, servers }: Scenario): readonly str
  * Returns the client that a process number belongs to. Client i starts as process i, and adds
  * `clients.length` after each unknown outcome.
  */
-export function clientOf(process: number | string, clients: readonly string[]): string {
+export function getClientName(process: number | string, clients: readonly string[]): string {
   const name = typeof process === 'number' ? clients[process % clients.length] : undefined;
   return name ?? String(process);
 }
 
 /** Returns the history with client names in place of process numbers, for readable explanations. */
-export function namedByClient(history: History, clients: readonly string[]): History {
+export function withClientNames(history: History, clients: readonly string[]): History {
   const { columns, dialect } = history;
-  const processes = columns.processes.map((process) => clientOf(process, clients));
+  const processes = columns.processes.map((process) => getClientName(process, clients));
   return new History({ ...columns, processes }, dialect);
 }

@@ -13,8 +13,8 @@ export class OpenWorkload {
   readonly #arrivals: Arrivals;
   readonly #source: OperationSource;
   readonly #drivers: readonly ClientDriver[];
-  #turn = 0;
-  #isOver = false;
+  #arrivalCount = 0;
+  #isStopped = false;
 
   constructor(
     simulation: Simulation,
@@ -29,21 +29,21 @@ export class OpenWorkload {
   }
 
   /** Schedules the next arrival. */
-  goOn(): void {
+  scheduleNext(): void {
     const atUs = this.#arrivals.nextUs();
     if (atUs === Infinity) return;
-    this.#simulation.control(atUs, 'arrival', this.#arrives);
+    this.#simulation.control(atUs, 'arrival', this.#onArrival);
   }
 
-  readonly #arrives = (): void => {
-    if (this.#isOver) return;
-    const driver = this.#drivers[this.#turn % this.#drivers.length]!;
-    this.#turn += 1;
+  readonly #onArrival = (): void => {
+    if (this.#isStopped) return;
+    const driver = this.#drivers[this.#arrivalCount % this.#drivers.length]!;
+    this.#arrivalCount += 1;
     driver.arrive(this.#source.next()!);
-    this.goOn();
+    this.scheduleNext();
   };
 
   stop(): void {
-    this.#isOver = true;
+    this.#isStopped = true;
   }
 }

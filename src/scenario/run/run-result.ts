@@ -89,7 +89,7 @@ export type RunOutcome = 'passed' | 'failed' | 'inconclusive';
  * A run passes if each verdict is as declared. An expected violation that does not occur is a
  * failure.
  */
-export function outcomeOf(properties: readonly PropertyResult[]): RunOutcome {
+export function getOutcome(properties: readonly PropertyResult[]): RunOutcome {
   if (properties.some((property) => isFailure(property))) return 'failed';
   return properties.some(({ verdict }) => verdict === 'inconclusive' || verdict === 'vacuous')
     ? 'inconclusive'
@@ -99,7 +99,7 @@ export function outcomeOf(properties: readonly PropertyResult[]): RunOutcome {
 /**
  * Returns the verdict, or `not judged` (the JSON value) for a property that was skipped or exempt.
  */
-export function verdictWord({ verdict, notJudged }: PropertyResult): string {
+export function getVerdictLabel({ verdict, notJudged }: PropertyResult): string {
   return notJudged === undefined ? verdict : 'not judged';
 }
 

@@ -1,19 +1,19 @@
 // Overview: This folder executes a compiled scenario. world.ts builds the nodes, network, disks,
-// faults and clients on one discrete-event simulation, and run-under-way.ts drives it through the
+// faults and clients on one discrete-event simulation, and active-run.ts drives it through the
 // fault, liveness and idle phases. client-driver.ts records the client history. run.ts and
 // simulate.ts are the public entry points.
 
-import { inHostTurn } from '../../sim/engine/promise-jobs.ts';
+import { onNextMacrotask } from '../../sim/engine/promise-jobs.ts';
 import type { TraceLevel } from '../../sim/engine/trace.ts';
 import type { Fault } from '../../sim/faults/fault.ts';
-import { BugTwins } from '../checks/bug-twins.ts';
+import { ControlRuns } from '../checks/control-runs.ts';
 import {
-  judgeExitsAfterRestart,
+  checkExitsAfterRestart,
   listExitsAfterRestart,
 } from '../checks/services/restarted-workers.ts';
-import { MeasuredRun } from '../metrics/run-figures.ts';
+import { MeasuredRun } from '../metrics/run-metrics.ts';
 import type { RunResult } from './run-result.ts';
-import { RunUnderWay } from './run-under-way.ts';
+import { ActiveRun } from './active-run.ts';
 import type { Scenario } from '../scenario.ts';
 import type { World } from './world.ts';
 
@@ -69,21 +69,21 @@ export interface RunOptions {
  * const { outcome } = evaluate(runScenario(scenario, { seed: '1' }));
  */
 export function runScenario(scenario: Scenario, options: RunOptions): RunResult {
-  const run = new RunUnderWay(scenario, options);
+  const run = new ActiveRun(scenario, options);
   run.advance(Infinity);
-  const judging = judgeRestarts(run.finish(), options);
-  let step = judging.next();
-  while (step.done !== true) step = judging.next();
-  const twins = new BugTwins(step.value, options);
-  while (!twins.advance());
-  return withOwnFigures(twins.judged());
+  const restartCheck = checkRestarts(run.finish(), options);
+  let step = restartCheck.next();
+  while (step.done !== true) step = restartCheck.next();
+  const controlRuns = new ControlRuns(step.value, options);
+  while (!controlRuns.advance());
+  return withEnumerableMetrics(controlRuns.getResult());
 }
 
 /** Makes `figures` an own enumerable property, so that spreading the result copies it. */
-function withOwnFigures(result: RunResult): RunResult {
+function withEnumerableMetrics(result: RunResult): RunResult {
   const measured = new MeasuredRun(result.world, result.history);
   Object.defineProperty(result, MEASURED, { value: measured, configurable: true });
-  return Object.defineProperty(result, 'figures', OWN_FIGURES);
+  return Object.defineProperty(result, 'figures', METRICS_DESCRIPTOR);
 }
 
 const MEASURED = Symbol('measured');
@@ -91,7 +91,7 @@ const MEASURED = Symbol('measured');
  * All results share this getter. V8 allocates getters in the old generation, so one for each result
  * would keep its world alive until a full collection.
  */
-const OWN_FIGURES: PropertyDescriptor = {
+const METRICS_DESCRIPTOR: PropertyDescriptor = {
   get(this: { readonly [MEASURED]: MeasuredRun }) {
     return this[MEASURED].figures;
   },
@@ -103,14 +103,14 @@ const OWN_FIGURES: PropertyDescriptor = {
 const STEP_EVENTS = 20_000;
 
 /** Repeats the seed without faults if only that can decide `service-recovers`. */
-function* judgeRestarts(result: RunResult, options: RunOptions): Generator<NextStep, RunResult> {
-  const isAsked =
+function* checkRestarts(result: RunResult, options: RunOptions): Generator<NextStep, RunResult> {
+  const isEnabled =
     options.judgeRestarts !== false && result.events < (options.untilEvent ?? Infinity);
-  const exits = isAsked ? listExitsAfterRestart(result) : [];
+  const exits = isEnabled ? listExitsAfterRestart(result) : [];
   if (exits.length === 0) return result;
-  const faultFree = new RunUnderWay(result.scenario, { seed: options.seed, schedule: [] });
+  const faultFree = new ActiveRun(result.scenario, { seed: options.seed, schedule: [] });
   for (let events = STEP_EVENTS; !faultFree.advance(events); events += STEP_EVENTS) yield 'events';
-  const violation = judgeExitsAfterRestart(exits, faultFree.world);
+  const violation = checkExitsAfterRestart(exits, faultFree.world);
   if (violation === null) return result;
   const properties = result.properties.map((old) =>
     old.name === violation.name ? violation : old,
@@ -122,10 +122,10 @@ function* judgeRestarts(result: RunResult, options: RunOptions): Generator<NextS
 export type NextStep = 'events' | 'verdicts';
 
 /** Runs work that may block the thread for a long time. Returns null if the work was aborted. */
-export type Hold = <T>(work: () => T) => { readonly value: T } | null;
+export type BlockingRunner = <T>(work: () => T) => { readonly value: T } | null;
 
 /** Runs the work to completion. */
-export const holdOn: Hold = (work) => ({ value: work() });
+export const runToCompletion: BlockingRunner = (work) => ({ value: work() });
 
 /**
  * Like {@link runScenario}, as a generator. The caller can do other work between steps, or abandon
@@ -135,14 +135,14 @@ export function* runInSteps(
   scenario: Scenario,
   options: RunOptions,
 ): Generator<NextStep, RunResult> {
-  const run = new RunUnderWay(scenario, options);
+  const run = new ActiveRun(scenario, options);
   for (let events = STEP_EVENTS; !run.advance(events); events += STEP_EVENTS) yield 'events';
   yield 'verdicts';
   const result = run.finish();
   yield 'events';
-  const twins = new BugTwins(yield* judgeRestarts(result, options), options);
-  while (!twins.advance()) yield 'events';
-  return twins.judged();
+  const controlRuns = new ControlRuns(yield* checkRestarts(result, options), options);
+  while (!controlRuns.advance()) yield 'events';
+  return controlRuns.getResult();
 }
 
 /**
@@ -150,22 +150,22 @@ export function* runInSteps(
  * run. Returns null if `isWanted` returns false before a step. The final checks cannot yield, so
  * they run through `runBlocking`.
  */
-export async function runScenarioInTurns(
+export async function runScenarioAsync(
   scenario: Scenario,
   options: RunOptions,
   isWanted: (next: NextStep) => boolean,
-  hold: Hold = holdOn,
+  runBlocking: BlockingRunner = runToCompletion,
 ): Promise<RunResult | null> {
   const steps = runInSteps(scenario, options);
   let next: NextStep | null = null;
   for (;;) {
-    const held = await inHostTurn(() => {
+    const outcome = await onNextMacrotask(() => {
       if (next !== null && !isWanted(next)) return null;
-      const call = next === 'verdicts' ? hold : holdOn;
+      const call = next === 'verdicts' ? runBlocking : runToCompletion;
       return call(() => steps.next());
     });
-    if (held === null) return null;
-    if (held.value.done === true) return withOwnFigures(held.value.value);
-    next = held.value.value;
+    if (outcome === null) return null;
+    if (outcome.value.done === true) return withEnumerableMetrics(outcome.value.value);
+    next = outcome.value.value;
   }
 }

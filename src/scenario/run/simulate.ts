@@ -3,10 +3,10 @@ import { factText } from '../../checker/verdict/fact.ts';
 import type { NodeProgram } from '../../sim/engine/env.ts';
 import type { TraceLevel } from '../../sim/engine/trace.ts';
 import { checkKeys, type KeySet } from '../../util/check-keys.ts';
-import { ENDS, FAULTS_BITE } from '../checks/property-names.ts';
+import { ENDS, FAULTS_TOOK_EFFECT } from '../checks/property-names.ts';
 import type { NodeSources } from '../compile/node-source.ts';
 import { addMapView, type OlderSpec } from '../spec/older-spellings.ts';
-import { nodesProtocol, rulesOfRun } from '../spec/own-simulation.ts';
+import { createNodesProtocol, instantiateRules } from '../spec/define-simulation.ts';
 import type { Rule, Rules, RunningSimulation } from '../spec/rules.ts';
 import {
   compileProgram,
@@ -17,8 +17,8 @@ import {
   type EntryPoint,
 } from '../spec/program-spec.ts';
 import type { SimulationSpec } from '../spec/simulation-spec.ts';
-import { outcomeOf, type RunResult } from './run-result.ts';
-import { runScenario, runScenarioInTurns, type RunOptions } from './run.ts';
+import { getOutcome, type RunResult } from './run-result.ts';
+import { runScenario, runScenarioAsync, type RunOptions } from './run.ts';
 import type { Scenario } from '../scenario.ts';
 import { UnsupportedFeatureError } from './unsupported-feature-error.ts';
 
@@ -124,7 +124,7 @@ export function simulate(options: SimulateOptions): SimulatedRun {
 export async function simulateAsync(options: SimulateOptions): Promise<SimulatedRun> {
   const scenario = compileOptions(options);
   const runOptions = createRunOptions(scenario, options);
-  return finishRun((await runScenarioInTurns(scenario, runOptions, () => true))!);
+  return finishRun((await runScenarioAsync(scenario, runOptions, () => true))!);
 }
 
 function createRunOptions(scenario: Scenario, { trace = 'events' }: SimulateOptions): RunOptions {
@@ -142,25 +142,25 @@ function compileOptions(options: SimulateOptions): Scenario {
     );
   };
   const program = { name: 'simulate', nodes, clients, always: createRules, eventually };
-  const complete = withProgramDefaults(spec, rulesOfRun(eventually));
+  const complete = withProgramDefaults(spec, instantiateRules(eventually));
   const document = createDocument(program, complete, problems);
-  return compileProgram(document, nodesProtocol(program), problems, numeric);
+  return compileProgram(document, createNodesProtocol(program), problems, numeric);
 }
 
 /** Adds a note for each setting that had no effect, and for a run that `maxEvents` cut short. */
 function finishRun(result: RunResult): SimulatedRun {
   const caveats = result.properties
-    .filter(({ name, verdict }) => [ENDS, FAULTS_BITE].includes(name) && verdict !== 'holds')
+    .filter(({ name, verdict }) => [ENDS, FAULTS_TOOK_EFFECT].includes(name) && verdict !== 'holds')
     .map(({ name, sentence }) => ({ kind: name, message: sentence }));
   const notes = [...result.notes, ...listWarnings(result.scenario), ...caveats];
-  return { ...simulatedRun(result), notes };
+  return { ...toSimulatedRun(result), notes };
 }
 
 /** Converts a scenario's result to the result of {@link simulate}. */
-export function simulatedRun(result: RunResult): SimulatedRun {
+export function toSimulatedRun(result: RunResult): SimulatedRun {
   const { scenario, hash, events, virtualUs, history, failures, faults, trace, world } = result;
   const { properties, unsupported, notes } = result;
-  if (unsupported.length > 0 && outcomeOf(properties) !== 'failed')
+  if (unsupported.length > 0 && getOutcome(properties) !== 'failed')
     throw new UnsupportedFeatureError(unsupported);
   const violation = world.violations.find(
     ({ invariant }) =>

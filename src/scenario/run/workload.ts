@@ -25,7 +25,7 @@ interface Choices {
 /** Caches the choices, which are the same for all clients and all runs of a scenario. */
 const choicesByPlan = new WeakMap<WorkloadPlan, Choices>();
 
-function choicesOf(plan: WorkloadPlan): Choices {
+function getChoices(plan: WorkloadPlan): Choices {
   let choices = choicesByPlan.get(plan);
   if (choices === undefined) {
     const { keys, skew = 0, mix } = plan;
@@ -49,7 +49,7 @@ export class OperationSource {
   /** The distribution of keys, or null if it is uniform. */
   readonly #popularity: Popularity | null;
   readonly #valueOf: ProtocolDefinition['valueFor'];
-  #drawn = 0;
+  #generated = 0;
 
   /** @param valueOf The protocol's value generator. By default, values are numbers. */
   constructor(
@@ -62,7 +62,7 @@ export class OperationSource {
     this.#valueOf = valueOf;
     this.#state = state;
     this.#stream = stream;
-    const { keys, popularity, bag } = choicesOf(plan);
+    const { keys, popularity, bag } = getChoices(plan);
     this.#keys = keys;
     this.#popularity = popularity;
     this.#bag = bag;
@@ -70,8 +70,8 @@ export class OperationSource {
 
   /** Returns the next operation, or null once the client has reached `workload.operations`. */
   next(): OperationRequest | null {
-    if (this.#drawn >= this.#plan.operations) return null;
-    this.#drawn += 1;
+    if (this.#generated >= this.#plan.operations) return null;
+    this.#generated += 1;
     const f = this.#stream.pick(this.#bag);
     const key =
       this.#popularity === null
@@ -79,7 +79,7 @@ export class OperationSource {
         : this.#keys[this.#popularity.draw(this.#stream)]!;
     const value =
       this.#valueOf === undefined
-        ? this.#valueFor(f, key)
+        ? this.#generateValue(f, key)
         : this.#valueOf(f, key, this.#keys, this.#stream);
     return { f, key, value };
   }
@@ -88,7 +88,7 @@ export class OperationSource {
     return this.#stream.between(this.#plan.thinkMinUs, this.#plan.thinkMaxUs);
   }
 
-  #valueFor(f: string, key: string): unknown {
+  #generateValue(f: string, key: string): unknown {
     switch (f) {
       case 'read':
       case 'delete':

@@ -1,4 +1,4 @@
-import { modelOf } from '../../protocols/kit/protocol.ts';
+import { getModel } from '../../protocols/kit/protocol.ts';
 import { HistoryBuilder } from '../../history/history-builder.ts';
 import { ValueTable } from '../../history/value-table.ts';
 import { Arrivals } from '../../resilience/arrivals.ts';
@@ -25,28 +25,28 @@ import { TriggerHub } from '../../sim/faults/trigger-hub.ts';
 import { Network } from '../../sim/network/network.ts';
 import { DiskArray } from '../../sim/storage/disk-array.ts';
 import { ClientDriver, type DriverListener } from './client-driver.ts';
-import { askersOf } from './client-names.ts';
-import { withDrawnFaults } from '../compile/drawn-faults.ts';
-import { askedLevels } from '../compile/consistency-levels.ts';
-import { Excuses } from '../checks/excuses.ts';
+import { listRecordingNodes } from './client-names.ts';
+import { createFaultSchedule } from '../compile/random-faults.ts';
+import { listCheckedLevels } from '../compile/consistency-levels.ts';
+import { Exemptions } from '../checks/exemptions.ts';
 import { HistoryFollower } from '../checks/history-follower.ts';
 import {
-  healedNodes,
-  lastingFaults,
-  quorumCoreOf,
+  listHealedNodes,
+  createPermanentFaults,
+  selectQuorumCore,
   type QuorumCore,
 } from '../compile/quorum-core.ts';
-import { momentText } from './moments.ts';
+import { formatCompletion } from './key-events.ts';
 import { OpenWorkload } from './open-workload.ts';
-import { OwnRoles } from '../compile/own-roles.ts';
+import { RoleTracker } from '../compile/role-tracker.ts';
 import { LINEARIZABLE } from '../checks/property-names.ts';
-import { QuorumWatch } from '../checks/quorum-watch.ts';
-import { isShipped } from '../registry.ts';
-import { RequestPartners } from '../checks/services/request-partners.ts';
-import { RequirementWatch } from '../checks/requirement-watch.ts';
-import { isStore } from '../metrics/run-figures.ts';
+import { QuorumMonitor } from '../checks/quorum-monitor.ts';
+import { isBuiltIn } from '../registry.ts';
+import { RequestPeers } from '../checks/services/request-peers.ts';
+import { RequirementMonitor } from '../checks/requirement-monitor.ts';
+import { isStore } from '../metrics/run-metrics.ts';
 import type { Scenario } from '../scenario.ts';
-import { HistoryValues } from '../spec/told-value.ts';
+import { HistoryValues } from '../spec/history-values.ts';
 import { OperationSource, type WorkloadState } from './workload.ts';
 
 export interface WorldOptions {
@@ -94,9 +94,9 @@ export class World {
   readonly core: QuorumCore | null;
   readonly history: HistoryBuilder;
   readonly violations: LocatedViolation[] = [];
-  readonly excuses: Excuses = new Excuses(this);
+  readonly excuses: Exemptions = new Exemptions(this);
   readonly operations = new Map<string, OperationCount>();
-  readonly required: RequirementWatch;
+  readonly required: RequirementMonitor;
   readonly logs: { readonly event: number; readonly node: NodeId; readonly text: string }[] = [];
   /**
    * The event at which the history stopped being linearizable. Null if it did not, or if there is
@@ -116,22 +116,22 @@ export class World {
   /** The protocol's monitor, or null if invariants are turned off. */
   readonly monitor: unknown;
   /** Checks that an undisturbed quorum makes progress. Null without `liveness.duringFaults`. */
-  readonly quorumWatch: QuorumWatch | null;
+  readonly quorumWatch: QuorumMonitor | null;
   /** Tracks which server handled each request. Null unless the store metrics need it. */
-  readonly partners?: RequestPartners | null;
+  readonly partners?: RequestPeers | null;
   readonly #hub: TriggerHub;
   #openWorkload: OpenWorkload | null = null;
   /** The driver of each node that can record operations: the clients, and self-driven servers. */
-  readonly #asking = new Map<NodeId, ClientDriver>();
+  readonly #driversByNode = new Map<NodeId, ClientDriver>();
   /** The roles of user-defined nodes. Null if the protocol reports roles itself. */
-  readonly roles: OwnRoles | null;
+  readonly roles: RoleTracker | null;
 
   constructor(scenario: Scenario, options: WorldOptions) {
     this.scenario = scenario;
     const { verdictsOnly = false } = options;
-    const model = modelOf(scenario.protocol);
+    const model = getModel(scenario.protocol);
     this.history = new HistoryBuilder(undefined, new ValueTable(model !== null || !verdictsOnly));
-    this.required = new RequirementWatch(scenario.required, () => ({
+    this.required = new RequirementMonitor(scenario.required, () => ({
       event: this.simulation.trace.events,
       timeUs: this.simulation.nowUs,
     }));
@@ -139,7 +139,7 @@ export class World {
     const simulation = new Simulation({
       seed: options.seed,
       ties: scenario.ties,
-      guard: isShipped(scenario.protocol) ? 'globals' : true,
+      guard: isBuiltIn(scenario.protocol) ? 'globals' : true,
       hashContents: !verdictsOnly,
       trace: options.trace === 'off' && causes ? 'events' : options.trace,
     });
@@ -149,22 +149,22 @@ export class World {
     const monitor = options.invariants ? this.#createMonitor() : null;
     this.monitor = monitor;
     // With concurrent requests from one client, a message cannot be attributed to a request.
-    const asksOneByOne = scenario.workload?.arrivals === undefined;
-    this.partners = isStore(scenario.protocol) && asksOneByOne ? new RequestPartners() : null;
-    const guesses = scenario.workload?.mix.some(({ f }) => f === 'cas') === true;
-    const shared: WorkloadState = { nextValue: 0, lastSeen: guesses ? new Map() : null };
+    const isClosedLoop = scenario.workload?.arrivals === undefined;
+    this.partners = isStore(scenario.protocol) && isClosedLoop ? new RequestPeers() : null;
+    const usesCas = scenario.workload?.mix.some(({ f }) => f === 'cas') === true;
+    const shared: WorkloadState = { nextValue: 0, lastSeen: usesCas ? new Map() : null };
     for (const name of scenario.servers) this.#addServer(name, shared);
     // Stopping early would hide a later violation of another level.
-    const levels = askedLevels(scenario);
+    const levels = listCheckedLevels(scenario);
     const follows = options.stopAtViolation && levels.length === 1 && levels[0] === LINEARIZABLE;
     this.follower = follows && model !== null ? new HistoryFollower(model) : null;
     this.drivers = scenario.clients.map((name) => this.#addClient(name, shared));
-    this.roles = scenario.protocol.asksItself === true ? new OwnRoles(simulation.hosts) : null;
+    this.roles = scenario.protocol.asksItself === true ? new RoleTracker(simulation.hosts) : null;
     this.network = new Network(simulation, {
       profile: scenario.network,
       links: scenario.links.map(({ from, to, profile }) => ({
-        from: this.#idOf(from),
-        to: this.#idOf(to),
+        from: this.#findNodeId(from),
+        to: this.#findNodeId(to),
         profile,
       })),
       freezeMessages: options.freeze,
@@ -173,16 +173,16 @@ export class World {
     this.stations = buildStations(
       simulation,
       new Map(
-        Object.entries(scenario.capacity ?? {}).map(([name, one]) => [this.#idOf(name), one]),
+        Object.entries(scenario.capacity ?? {}).map(([name, one]) => [this.#findNodeId(name), one]),
       ),
     );
     this.#hub = new TriggerHub((node) => simulation.nameOf(node));
-    this.quorumWatch = this.#watchQuorum();
+    this.quorumWatch = this.#createQuorumMonitor();
     this.#observe();
     this.#setClocks();
-    this.schedule = options.schedule ?? withDrawnFaults(scenario, simulation);
-    this.core = quorumCoreOf(scenario, options.seed);
-    this.faults = new FaultEngine(this.#faultWorld(), this.#hub, this.schedule);
+    this.schedule = options.schedule ?? createFaultSchedule(scenario, simulation);
+    this.core = selectQuorumCore(scenario, options.seed);
+    this.faults = new FaultEngine(this.#createFaultWorld(), this.#hub, this.schedule);
     for (const host of simulation.hosts) simulation.start(host.id, 0);
     this.faults.arm();
     this.#scheduleScript();
@@ -197,15 +197,15 @@ export class World {
       config,
       (id) => simulation.nameOf(id),
       (violation) => {
-        this.#violated(violation);
+        this.#reportViolation(violation);
       },
       () => simulation.nowUs,
       simulation.streams.seed,
     );
   }
 
-  #violated(violation: InvariantViolation): void {
-    if (this.excuses.cover(violation.invariant)) return;
+  #reportViolation(violation: InvariantViolation): void {
+    if (this.excuses.tryExempt(violation.invariant)) return;
     if (this.violations.some(({ invariant }) => invariant === violation.invariant)) return;
     const { simulation } = this;
     this.violations.push({
@@ -274,7 +274,8 @@ export class World {
     if (monitor === null) return;
     protocol.onEnd?.(monitor);
     if (protocol.judgeEnd === undefined || this.endedAtViolation) return;
-    for (const violation of protocol.judgeEnd(monitor, this.ended())) this.#violated(violation);
+    for (const violation of protocol.judgeEnd(monitor, this.ended()))
+      this.#reportViolation(violation);
   }
 
   /** Returns the data of the finished run. */
@@ -296,7 +297,7 @@ export class World {
 
   /** Reports the pending work as violations, when the liveness bound has expired. */
   reportUnfinished(): void {
-    for (const violation of this.unfinished()) this.#violated(violation);
+    for (const violation of this.unfinished()) this.#reportViolation(violation);
   }
 
   #addServer(name: string, shared: WorkloadState): void {
@@ -309,10 +310,12 @@ export class World {
         servers: this.servers,
         monitor: this.monitor,
         bug: scenario.bug,
-        ...(protocol.asksItself === true ? { record: this.#asking.get(host.id)!.record } : {}),
+        ...(protocol.asksItself === true
+          ? { record: this.#driversByNode.get(host.id)!.record }
+          : {}),
       }),
     );
-    if (protocol.asksItself === true) this.#driverOf(host, shared);
+    if (protocol.asksItself === true) this.#createDriver(host, shared);
   }
 
   #addClient(name: string, shared: WorkloadState): ClientDriver {
@@ -330,31 +333,33 @@ export class World {
         record: (f, key, value) => driver.record(f, key, value),
       }),
     );
-    const driver = this.#driverOf(host, shared);
+    const driver = this.#createDriver(host, shared);
     return driver;
   }
 
-  #driverOf(host: NodeHost, shared: WorkloadState): ClientDriver {
+  #createDriver(host: NodeHost, shared: WorkloadState): ClientDriver {
     const { scenario } = this;
-    const askers = askersOf(scenario);
-    const first = askers.indexOf(host.name);
-    const ownName = ({ f }: OperationRequest): string | null =>
+    const recorders = listRecordingNodes(scenario);
+    const first = recorders.indexOf(host.name);
+    const getTriggerName = ({ f }: OperationRequest): string | null =>
       scenario.protocol.asksItself === true ? f : null;
     const listener: DriverListener = {
-      onInvoke: (client, id, operation, process, told) => {
-        this.partners?.begins(client.id, this.history.length - 1);
-        this.follower?.invoke(process, operation, told);
-        const known = id ?? ownName(operation);
+      onInvoke: (client, id, operation, process, recordedValue) => {
+        this.partners?.onInvoke(client.id, this.history.length - 1);
+        this.follower?.invoke(process, operation, recordedValue);
+        const known = id ?? getTriggerName(operation);
         if (known !== null) this.#hub.onOperation(known, 'invoke');
       },
       values: new HistoryValues(scenario.protocol),
       onComplete: (client, id, operation, outcome, process) => {
-        this.partners?.ends(client.id);
+        this.partners?.onComplete(client.id);
         this.#count(operation, outcome);
         this.#follow(process, outcome);
         if (id !== null)
-          this.required.onOutcome(id, outcome, () => momentText(client.name, operation, outcome));
-        const known = id ?? ownName(operation);
+          this.required.onOutcome(id, outcome, () =>
+            formatCompletion(client.name, operation, outcome),
+          );
+        const known = id ?? getTriggerName(operation);
         if (known !== null) this.#hub.onOperation(known, 'complete');
       },
     };
@@ -363,26 +368,26 @@ export class World {
       this.history,
       shared,
       first,
-      askers.length,
+      recorders.length,
       listener,
       scenario.protocol.operationsAtATime,
     );
-    this.#asking.set(host.id, driver);
+    this.#driversByNode.set(host.id, driver);
     return driver;
   }
 
-  #watchQuorum(): QuorumWatch | null {
+  #createQuorumMonitor(): QuorumMonitor | null {
     const { protocol, config, quorumCommitsUs } = this.scenario;
     const { core } = protocol;
     if (quorumCommitsUs === null || core?.commits === undefined) return null;
     const { servers, network, disks } = this;
-    return new QuorumWatch(
+    return new QuorumMonitor(
       core,
       core.commits,
       quorumCommitsUs,
       { config, servers, hosts: this.simulation.hosts, network, disks },
       (violation) => {
-        this.#violated(violation);
+        this.#reportViolation(violation);
       },
     );
   }
@@ -417,36 +422,37 @@ export class World {
     const roles = this.roles;
     const { simulation, required, quorumWatch, monitor, partners } = this;
     const { protocol } = this.scenario;
-    const watches = monitor !== null && protocol.onEvent !== undefined;
-    const watched = this.scenario.required.events.length > 0;
+    const hasEventHook = monitor !== null && protocol.onEvent !== undefined;
+    const hasRequiredEvents = this.scenario.required.events.length > 0;
     const nameOf = (node: NodeId): string => simulation.nameOf(node);
     simulation.observer = {
       onMark: (node, name, detail) => {
         roles?.mark(node, name);
         hub.onMark(node, name, detail);
-        if (watched) required.onMark(nameOf(node), name, detail);
+        if (hasRequiredEvents) required.onMark(nameOf(node), name, detail);
       },
       onSend: (from, to, message) => {
         hub.onSend(from, to, message);
-        partners?.talks(from, to);
-        if (watched) required.onMessage('sent', nameOf(from), nameOf(to), message.type, message);
+        partners?.onMessage(from, to);
+        if (hasRequiredEvents)
+          required.onMessage('sent', nameOf(from), nameOf(to), message.type, message);
       },
       onDeliver: (from, to, message) => {
-        roles?.heard(to);
+        roles?.onDeliver(to);
         hub.onDeliver(from, to, message);
-        partners?.talks(to, from);
-        if (watched)
+        partners?.onMessage(to, from);
+        if (hasRequiredEvents)
           required.onMessage('delivered', nameOf(from), nameOf(to), message.type, message);
       },
       onEvent: (event) => {
         hub.onEvent(event);
-        if (watches) protocol.onEvent!(monitor);
+        if (hasEventHook) protocol.onEvent!(monitor);
         if (quorumWatch !== null && !this.faults.healed) quorumWatch.onEvent(simulation.nowUs);
       },
       onNodeChange: (node, change) => {
         if (this.monitor !== null)
           this.scenario.protocol.onNodeChange?.(this.monitor, node, change);
-        if (change === 'crash') this.#asking.get(node)?.onCrash();
+        if (change === 'crash') this.#driversByNode.get(node)?.onCrash();
       },
       onLog: (node, text) => {
         this.logs.push({ event: simulation.trace.events, node, text });
@@ -456,18 +462,18 @@ export class World {
 
   #setClocks(): void {
     for (const { node, offsetUs, driftPpm } of this.scenario.clocks) {
-      const { clock } = this.simulation.hosts[this.#idOf(node)]!;
+      const { clock } = this.simulation.hosts[this.#findNodeId(node)]!;
       clock.step(offsetUs);
       if (driftPpm !== 0) clock.setDrift(driftPpm, 0);
     }
   }
 
-  #faultWorld(): FaultWorld {
+  #createFaultWorld(): FaultWorld {
     const { simulation, network, disks, servers, scenario } = this;
     const { view } = scenario.protocol;
-    const ask = <T>(node: NodeId, question: 'role' | 'rank', down: T): T => {
+    const queryView = <T>(node: NodeId, member: 'role' | 'rank', down: T): T => {
       const { program, status } = simulation.hosts[node]!;
-      return program === null || status === 'down' ? down : (view[question](program) as T);
+      return program === null || status === 'down' ? down : (view[member](program) as T);
     };
     return {
       simulation,
@@ -478,8 +484,8 @@ export class World {
       ...(scenario.protocol.asksItself === true
         ? { linked: simulation.hosts.map(({ id }) => id) }
         : {}),
-      roleOf: (node) => this.roles?.roleOf(node) ?? ask(node, 'role', ''),
-      rankOf: (node) => this.roles?.rankOf(node) ?? ask(node, 'rank', -1),
+      roleOf: (node) => this.roles?.roleOf(node) ?? queryView(node, 'role', ''),
+      rankOf: (node) => this.roles?.rankOf(node) ?? queryView(node, 'rank', -1),
     };
   }
 
@@ -497,17 +503,22 @@ export class World {
     const { workload, protocol } = this.scenario;
     if (workload === null) return;
     const { streams } = this.simulation;
-    const sourceOf = (whose: string): OperationSource =>
-      new OperationSource(workload, shared, streams.get(`workload/${whose}`), protocol.valueFor);
+    const createSource = (streamName: string): OperationSource =>
+      new OperationSource(
+        workload,
+        shared,
+        streams.get(`workload/${streamName}`),
+        protocol.valueFor,
+      );
     if (workload.arrivals !== undefined) {
       const arrivals = new Arrivals(workload.arrivals, streams.get('workload/arrivals'));
-      const source = sourceOf('operations');
+      const source = createSource('operations');
       this.#openWorkload = new OpenWorkload(this.simulation, arrivals, source, this.drivers);
-      this.#openWorkload.goOn();
+      this.#openWorkload.scheduleNext();
       return;
     }
     for (const driver of this.drivers) {
-      const source = sourceOf(`${driver.host.name}/operations`);
+      const source = createSource(`${driver.host.name}/operations`);
       this.simulation.control(workload.fromUs, `workload ${driver.host.name}`, () => {
         driver.startWorkload(source);
       });
@@ -545,8 +556,8 @@ export class World {
     }
     const clients = this.drivers.map((driver) => driver.host.id);
     this.faults.healAmong(
-      healedNodes(core, scenario, servers, clients),
-      lastingFaults(core, simulation.nowUs),
+      listHealedNodes(core, scenario, servers, clients),
+      createPermanentFaults(core, simulation.nowUs),
     );
   }
 
@@ -556,7 +567,7 @@ export class World {
       this.required.onHeal(this.simulation.nameOf(node), this.describe(node));
   }
 
-  #idOf(name: string): NodeId {
+  #findNodeId(name: string): NodeId {
     return this.simulation.hosts.findIndex((host) => host.name === name);
   }
 }

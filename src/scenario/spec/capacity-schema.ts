@@ -1,9 +1,9 @@
 import { z } from 'zod';
 
-import { count, duration, latency, nodeName, word } from './schema-values.ts';
+import { count, duration, latency, nodeName, anyText } from './schema-values.ts';
 
 const SERVICE = 'expected a service time: 2ms, exponential, {list: [2ms, 5ms]}, or none';
-const LINE = 'expected a queue length: a whole number of 0 or more';
+const QUEUE_LENGTH = 'expected a queue length: a whole number of 0 or more';
 const serviceTime = z
   .union(
     [
@@ -21,12 +21,12 @@ const station = {
   slots: count.describe('messages processed concurrently; default 1').optional(),
   service: serviceTime.optional(),
   messages: z
-    .record(word, serviceTime)
+    .record(anyText, serviceTime)
     .describe('service times by message type, overriding `service`')
     .optional(),
   queue: z
-    .int(LINE)
-    .nonnegative(LINE)
+    .int(QUEUE_LENGTH)
+    .nonnegative(QUEUE_LENGTH)
     .describe('maximum queue length; further messages are dropped; default: unlimited')
     .optional(),
   discipline: z.enum(['fifo', 'lifo']).describe('queue order: fifo (default) or lifo').optional(),

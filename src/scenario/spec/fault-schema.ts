@@ -25,11 +25,11 @@ const WRITTEN = {
   chance: values.percent,
   ppm: values.ppm,
   latency: values.latency,
-  'message type': values.word,
-  'message types': values.words,
+  'message type': values.anyText,
+  'message types': values.textList,
   count: values.count,
   factor: values.factor,
-  text: values.word,
+  text: values.anyText,
 } satisfies Readonly<Record<keyof KeyValues, z.ZodType>>;
 
 /** The type of each fault parameter as a scenario file writes it. */
@@ -46,7 +46,7 @@ type TypeOf<Name> = {
 type KeyShape = { [Name in KeyName]: z.ZodOptional<(typeof WRITTEN)[TypeOf<Name>]> };
 
 /** Returns the parameters of all fault kinds. Each description lists its meaning for each kind. */
-export function faultKeyShape(): KeyShape {
+export function createFaultKeyShape(): KeyShape {
   const shape: Record<string, z.ZodType> = {};
   for (const [, { keys }] of FAULT_DEFINITIONS)
     for (const [name, { type }] of Object.entries(keys))
@@ -55,12 +55,13 @@ export function faultKeyShape(): KeyShape {
 }
 
 function describeKey(name: string, written: z.ZodType): string {
-  const kindsOf = new Map<string, FaultKind[]>();
+  const kindsByDescription = new Map<string, FaultKind[]>();
   for (const [kind, { keys }] of FAULT_DEFINITIONS) {
     const says = keys[name]?.says;
-    if (says !== undefined) kindsOf.set(says, [...(kindsOf.get(says) ?? []), kind]);
+    if (says !== undefined)
+      kindsByDescription.set(says, [...(kindsByDescription.get(says) ?? []), kind]);
   }
-  const meanings = [...kindsOf].map(
+  const meanings = [...kindsByDescription].map(
     ([says, kinds]) => `${kinds.map(displayName).join(', ')}: ${says}`,
   );
   return [...meanings, written.description ?? ''].join('\n').trim();

@@ -1,13 +1,13 @@
 import { z } from 'zod';
 
 import {
-  meaningOf,
+  describeRow,
   type ConfigRow,
   type ConfigTable,
 } from '../../protocols/kit/config/config-table.ts';
 import { PROTOCOLS } from '../registry.ts';
 import { CONFIG_ALIASES, displayConfigKeys, toCurrentName } from '../../util/aliases.ts';
-import { isMapping } from './source-map.ts';
+import { isMapping } from './yaml-source.ts';
 import { scenarioSchema } from './schema.ts';
 import { serviceSchema } from './service-schema.ts';
 
@@ -15,21 +15,21 @@ import { serviceSchema } from './service-schema.ts';
  * Returns the JSON Schema (draft 2020-12) for editors. A file either has `services`, or names a
  * protocol, which determines the keys of `config`.
  */
-export function scenarioJsonSchema(): unknown {
+export function createScenarioJsonSchema(): unknown {
   return {
     $schema: 'https://json-schema.org/draft/2020-12/schema',
     if: { type: 'object', required: ['services'] },
-    then: schemaOf(serviceSchema),
-    else: { ...schemaOf(scenarioSchema), allOf: configsOfProtocols() },
+    then: toJsonSchema(serviceSchema),
+    else: { ...toJsonSchema(scenarioSchema), allOf: listConfigSchemas() },
   };
 }
 
-function schemaOf(shape: z.ZodType): object {
+function toJsonSchema(shape: z.ZodType): object {
   const schema = z.toJSONSchema(shape, { io: 'input', unrepresentable: 'any' });
   return Object.fromEntries(Object.entries(schema).filter(([key]) => key !== '$schema'));
 }
 
-function configsOfProtocols(): object[] {
+function listConfigSchemas(): object[] {
   return Object.values(PROTOCOLS).flatMap(({ name, configTable }) =>
     configTable === undefined
       ? []
@@ -38,7 +38,7 @@ function configsOfProtocols(): object[] {
             if: { properties: { protocol: { const: name } }, required: ['protocol'] },
             then: {
               type: 'object',
-              properties: { config: addConfigAliases(configSchema(configTable)) },
+              properties: { config: addConfigAliases(createConfigSchema(configTable)) },
             },
           },
         ],
@@ -59,8 +59,10 @@ function addConfigAliases(schema: unknown): unknown {
   return Object.fromEntries(entries);
 }
 
-function configSchema(table: ConfigTable): object {
-  const properties = Object.entries(table).map(([key, row]) => [key, keySchema(row)] as const);
+function createConfigSchema(table: ConfigTable): object {
+  const properties = Object.entries(table).map(
+    ([key, row]) => [key, createKeySchema(row)] as const,
+  );
   return {
     type: 'object',
     properties: Object.fromEntries(properties),
@@ -72,6 +74,6 @@ function configSchema(table: ConfigTable): object {
  * The default is part of the description, because some editors do not show `default`, and some
  * defaults are prose.
  */
-function keySchema(row: ConfigRow): object {
-  return { description: `${meaningOf(row)} Default: ${row.preset}`, ...row.schema };
+function createKeySchema(row: ConfigRow): object {
+  return { description: `${describeRow(row)} Default: ${row.preset}`, ...row.schema };
 }

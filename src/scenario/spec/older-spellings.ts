@@ -12,13 +12,13 @@ import { suggest } from '../../util/nearest.ts';
 import { DEFAULT_DISK, DEFAULT_LINK } from '../compile/network.ts';
 import type { Scenario } from '../scenario.ts';
 import type { RunningSimulation } from './rules.ts';
-import { OWN_WORDS, type Problems } from './problems.ts';
-import { keysAt } from './schema-keys.ts';
+import { PARSE_OPTIONS, type Problems } from './problems.ts';
+import { listKeysAt } from './schema-keys.ts';
 import type { ScenarioFile } from './schema.ts';
 import type { SimulationSpec } from './simulation-spec.ts';
-import { isMapping } from './source-map.ts';
-import { faultEntry } from './write-fault.ts';
-import { capacityEntry, diskEntry, linkEntry } from './write-values.ts';
+import { isMapping } from './yaml-source.ts';
+import { toFaultEntry } from './write-fault.ts';
+import { toCapacityEntry, toDiskEntry, toLinkEntry } from './write-values.ts';
 
 /** @deprecated Use the scenario notation: `{ latency: '5ms', loss: '1%' }`. */
 type NumericNetwork = Partial<LinkProfile>;
@@ -153,8 +153,8 @@ export function splitOlderSpellings(
   }
   if (olderKeys.includes('seed') && typeof options['seed'] === 'number')
     current['seed'] = String(options['seed']);
-  const issues = numericSchema.safeParse(numeric, OWN_WORDS).error?.issues ?? [];
-  problems.addSchemaIssues(issues, (path) => keysAt(path, numericSchema));
+  const issues = numericSchema.safeParse(numeric, PARSE_OPTIONS).error?.issues ?? [];
+  problems.addSchemaIssues(issues, (path) => listKeysAt(path, numericSchema));
   return { current, numeric };
 }
 
@@ -236,14 +236,14 @@ export function writeNumericSpec(
   document: ScenarioFile,
   { network, disk, capacity, faults = [] }: NumericSpec,
 ): ScenarioFile {
-  const entries = faults.map((fault) => ({ ...faultEntry(fault), mayMiss: true }));
+  const entries = faults.map((fault) => ({ ...toFaultEntry(fault), mayMiss: true }));
   return {
     ...document,
     ...(network && {
-      network: { ...linkEntry({ ...DEFAULT_LINK, ...network }), ...document.network },
+      network: { ...toLinkEntry({ ...DEFAULT_LINK, ...network }), ...document.network },
     }),
-    ...(disk && { disk: { ...diskEntry({ ...DEFAULT_DISK, ...disk }), ...document.disk } }),
-    ...(capacity && { capacity: capacityEntry(capacity) }),
+    ...(disk && { disk: { ...toDiskEntry({ ...DEFAULT_DISK, ...disk }), ...document.disk } }),
+    ...(capacity && { capacity: toCapacityEntry(capacity) }),
     ...(entries.length > 0 && { faults: [...(document.faults ?? []), ...entries] }),
   };
 }

@@ -1,14 +1,14 @@
 import type { z } from 'zod';
 
 import { describeValue } from '../../util/check-keys.ts';
-import { meantDuration } from '../../protocols/kit/config/duration-hint.ts';
+import { guessDuration } from '../../protocols/kit/config/duration-hint.ts';
 import { suggest } from '../../util/nearest.ts';
 import { omitOldNames } from '../../util/aliases.ts';
 import { matchSpelling } from './stored-names.ts';
-import { plainName } from './plain-name.ts';
+import { slugify } from './slugify.ts';
 import { ScenarioError, type ScenarioProblem } from './scenario-error.ts';
 import { DURATION, FAULTS, PERCENT, PLAIN_NAME, SIGNED_DURATION } from './schema-values.ts';
-import { isMapping, pathText, type Path, type YamlSource } from './source-map.ts';
+import { isMapping, formatPath, type Path, type YamlSource } from './yaml-source.ts';
 
 /** The checked value, and the text that it was parsed from, if there is one. */
 type Source = Pick<YamlSource, 'value'> & Partial<YamlSource>;
@@ -30,22 +30,22 @@ export class Problems {
   }
 
   add(path: Path, message: string, fix: string, key?: string): void {
-    this.#found.push(this.#problem(path, message, fix, key));
+    this.#found.push(this.#createProblem(path, message, fix, key));
   }
 
   warn(path: Path, message: string, fix: string, key?: string): void {
-    this.warnings.push(this.#problem(path, message, fix, key));
+    this.warnings.push(this.#createProblem(path, message, fix, key));
   }
 
-  #problem(path: Path, message: string, fix: string, key?: string): ScenarioProblem {
+  #createProblem(path: Path, message: string, fix: string, key?: string): ScenarioProblem {
     const { value } = this.#source;
     const stored = findWrittenPath(value, path);
     const fullPath = matchSpelling(value, key === undefined ? stored : [...stored, key]);
     const written = fullPath.slice(0, stored.length);
     const writtenKey = key === undefined ? undefined : String(fullPath.at(-1));
-    const place =
+    const position =
       (this.#hasLines ? this.#source.locate?.(written, writtenKey) : null) ?? WHOLE_FILE;
-    return { ...place, path: pathText(fullPath), message, fix };
+    return { ...position, path: formatPath(fullPath), message, fix };
   }
 
   /**
@@ -58,8 +58,8 @@ export class Problems {
     keysAt: (path: Path) => readonly string[],
     instead: Readonly<Record<string, string>> = {},
   ): void {
-    for (const issue of issues.flatMap((one) => this.#meant(one))) {
-      const path = pathOf(issue);
+    for (const issue of issues.flatMap((one) => this.#narrowUnion(one))) {
+      const path = getIssuePath(issue);
       if (issue.code === 'unrecognized_keys')
         for (const key of issue.keys) {
           const advice = path.length === 0 && Object.hasOwn(instead, key) ? instead[key]! : null;
@@ -82,24 +82,27 @@ export class Problems {
    * Narrows a union error to the alternative that the user meant: the only one whose keys match
    * those written.
    */
-  #meant(issue: z.core.$ZodIssue): readonly z.core.$ZodIssue[] {
+  #narrowUnion(issue: z.core.$ZodIssue): readonly z.core.$ZodIssue[] {
     if (issue.code !== 'invalid_union') return [issue];
     const forms = issue.errors.map((form) =>
       form.map((inner) => ({ ...inner, path: [...issue.path, ...inner.path] })),
     );
     if (issue.message === FAULTS) {
-      const value = valueAt(this.#source.value, pathOf(issue));
+      const value = getValueAt(this.#source.value, getIssuePath(issue));
       const form = Array.isArray(value) ? forms[0] : isMapping(value) ? forms.at(-1) : undefined;
-      return form?.flatMap((inner) => this.#meant(inner)) ?? [issue];
+      return form?.flatMap((inner) => this.#narrowUnion(inner)) ?? [issue];
     }
     const depth = issue.path.length;
-    const meant = forms.filter((form) =>
+    const candidates = forms.filter((form) =>
       form.every(
         (inner) =>
-          inner.path.length > depth && valueAt(this.#source.value, pathOf(inner)) !== undefined,
+          inner.path.length > depth &&
+          getValueAt(this.#source.value, getIssuePath(inner)) !== undefined,
       ),
     );
-    return meant.length === 1 ? meant[0]!.flatMap((inner) => this.#meant(inner)) : [issue];
+    return candidates.length === 1
+      ? candidates[0]!.flatMap((inner) => this.#narrowUnion(inner))
+      : [issue];
   }
 
   #addKeyIssue(path: Path, key: string, known: readonly string[]): void {
@@ -116,9 +119,9 @@ export class Problems {
   }
 
   #addValueIssue(issue: z.core.$ZodIssue, path: Path): void {
-    const value = valueAt(this.#source.value, path);
+    const value = getValueAt(this.#source.value, path);
     if (value === undefined) {
-      this.add(path, `missing: ${expectation(issue)}`, 'add this key');
+      this.add(path, `missing: ${describeExpected(issue)}`, 'add this key');
       return;
     }
     const digits = typeof value === 'number' ? this.#source.sourceText?.(path) : undefined;
@@ -126,8 +129,8 @@ export class Problems {
     const got = written.length > MAX_SHOWN ? `${written.slice(0, MAX_SHOWN - 3)}...` : written;
     this.add(
       path,
-      `${expectation(issue)} (got ${got})`,
-      fixFor(issue, value, written, this.#source.usualUnit?.(path) ?? 'ms'),
+      `${describeExpected(issue)} (got ${got})`,
+      suggestFix(issue, value, written, this.#source.usualUnit?.(path) ?? 'ms'),
     );
   }
 
@@ -146,7 +149,7 @@ export class Problems {
 /** Maps a path in the stored form of a scenario to the place where the user wrote that setting. */
 function findWrittenPath(written: unknown, path: Path): Path {
   const [first, ...rest] = path;
-  const has = (...keys: Path): boolean => valueAt(written, keys) !== undefined;
+  const has = (...keys: Path): boolean => getValueAt(written, keys) !== undefined;
   if (first === 'nemesis' && !has('nemesis') && has('faults')) return ['faults', ...rest];
   if (first === 'faults' && typeof rest[0] === 'number' && has('faults', 'scheduled'))
     return ['faults', 'scheduled', ...rest];
@@ -157,7 +160,7 @@ function findWrittenPath(written: unknown, path: Path): Path {
 const WHOLE_FILE = { line: 0, column: 0 };
 const MAX_SHOWN = 60;
 
-const TYPE_WORDS: Readonly<Record<string, string>> = {
+const TYPE_LABELS: Readonly<Record<string, string>> = {
   string: 'text',
   object: 'a mapping (key: value)',
   record: 'a mapping (key: value)',
@@ -169,29 +172,29 @@ const TYPE_WORDS: Readonly<Record<string, string>> = {
 };
 
 /** The `safeParse` options, with default messages for schemas that have none. */
-export const OWN_WORDS: z.core.ParseContext<z.core.$ZodIssue> = {
+export const PARSE_OPTIONS: z.core.ParseContext<z.core.$ZodIssue> = {
   // Compiling a parser for each object schema takes longer than validating one file without.
   jitless: true,
   error(issue) {
     if (issue.code === 'invalid_type')
-      return `expected ${TYPE_WORDS[issue.expected] ?? issue.expected}`;
+      return `expected ${TYPE_LABELS[issue.expected] ?? issue.expected}`;
     return issue.code === 'too_small' ? `expected at least ${String(issue.minimum)}` : undefined;
   },
 };
 
-function expectation(issue: z.core.$ZodIssue): string {
+function describeExpected(issue: z.core.$ZodIssue): string {
   return issue.code === 'invalid_value'
     ? `expected one of ${omitOldNames(issue.values.map(String)).join(', ')}`
     : issue.message;
 }
 
 /** Suggests a valid name for an invalid one. */
-function nameFix(written: string): string {
-  const name = plainName(written);
+function suggestName(written: string): string {
+  const name = slugify(written);
   return name === '' ? 'write a name such as my-scenario' : `write ${name}`;
 }
 
-function fixFor(
+function suggestFix(
   issue: z.core.$ZodIssue,
   value: unknown,
   written: string,
@@ -200,15 +203,15 @@ function fixFor(
   if (value === null) return 'the value is empty: write a value, or remove the key';
   if (issue.code === 'invalid_value' && typeof value === 'string')
     return suggest(value, omitOldNames(issue.values.map(String)));
-  const words = wordsIn(issue);
-  if (typeof value === 'string' && words.length > 0) return suggest(value, words);
+  const keywords = listKeywords(issue);
+  if (typeof value === 'string' && keywords.length > 0) return suggest(value, keywords);
   if (typeof value !== 'object' && wantsDuration(issue))
-    return durationFix(value, issue.message === SIGNED_DURATION, usualUnit);
+    return suggestDuration(value, issue.message === SIGNED_DURATION, usualUnit);
   if (issue.message === PERCENT && typeof value === 'number')
-    return `write it with a percent sign, such as ${value > 0 && value < 1 ? trimmed(value * 100) : written}%`;
+    return `write it with a percent sign, such as ${value > 0 && value < 1 ? formatNumber(value * 100) : written}%`;
   if (issue.code === 'invalid_type' && issue.expected === 'string' && typeof value === 'number')
     return `write "${written}" in quotes`;
-  if (issue.message === PLAIN_NAME) return nameFix(written);
+  if (issue.message === PLAIN_NAME) return suggestName(written);
   if (issue.code === 'too_big' && issue.origin === 'string')
     return 'shorten it, and move the details to the title or the claim';
   // The message already explains the fix.
@@ -216,11 +219,11 @@ function fixFor(
 }
 
 /** Lists the keywords that a union accepts. */
-function wordsIn(issue: z.core.$ZodIssue): string[] {
+function listKeywords(issue: z.core.$ZodIssue): string[] {
   if (issue.code !== 'invalid_union') return [];
   const whole = issue.errors.flat().filter(({ path }) => path.length === 0);
   return whole.flatMap((inner) =>
-    inner.code === 'invalid_value' ? inner.values.map(String) : wordsIn(inner),
+    inner.code === 'invalid_value' ? inner.values.map(String) : listKeywords(inner),
   );
 }
 
@@ -234,29 +237,29 @@ function wantsDuration(issue: z.core.$ZodIssue): boolean {
   return issue.message === DURATION || issue.message === SIGNED_DURATION;
 }
 
-function durationFix(value: unknown, signed: boolean, usualUnit: string): string {
+function suggestDuration(value: unknown, signed: boolean, usualUnit: string): string {
   const isNegative = typeof value === 'number' ? value < 0 : String(value).startsWith('-');
   if (isNegative && !signed) return 'this duration cannot be negative';
   const size = !isNegative ? value : typeof value === 'number' ? -value : String(value).slice(1);
-  const meant = meantDuration(typeof size === 'number' ? `${size}${usualUnit}` : size);
+  const candidates = guessDuration(typeof size === 'number' ? `${size}${usualUnit}` : size);
   const sign = isNegative ? '-' : '';
-  if (meant !== null)
-    return `write ${typeof value === 'number' ? 'the unit: ' : ''}${sign}${meant}`;
+  if (candidates !== null)
+    return `write ${typeof value === 'number' ? 'the unit: ' : ''}${sign}${candidates}`;
   if (typeof value === 'number') return 'write a number with its unit, such as 5s';
   if (typeof value === 'string' && /\d/.test(value))
     return 'use one of the units us, ms, s and m, directly after the number';
   return 'write a duration';
 }
 
-function trimmed(value: number): string {
+function formatNumber(value: number): string {
   return String(Number(value.toPrecision(6)));
 }
 
-function pathOf(issue: z.core.$ZodIssue): Path {
+function getIssuePath(issue: z.core.$ZodIssue): Path {
   return issue.path.filter((part) => typeof part !== 'symbol');
 }
 
-function valueAt(root: unknown, path: Path): unknown {
+function getValueAt(root: unknown, path: Path): unknown {
   let value = root;
   for (const part of path) {
     if (typeof value !== 'object' || value === null) return undefined;

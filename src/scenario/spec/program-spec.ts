@@ -6,15 +6,15 @@ import { describeValue } from '../../util/check-keys.ts';
 import type { ProtocolDefinition } from '../../protocols/kit/protocol.ts';
 import type { RunNote } from '../../sim/engine/limits.ts';
 import { compileSpec } from '../compile/compile.ts';
-import { clientNamesOf, nodeNamesOf } from '../compile/node-source.ts';
+import { listClientNames, listNodeNames } from '../compile/node-source.ts';
 import type { Scenario } from '../scenario.ts';
 import { toStoredNames } from './stored-names.ts';
 import { applyNumericSpec, splitOlderSpellings, type NumericSpec } from './older-spellings.ts';
-import { OWN_WORDS, Problems } from './problems.ts';
-import { keysAt } from './schema-keys.ts';
+import { PARSE_OPTIONS, Problems } from './problems.ts';
+import { listKeysAt } from './schema-keys.ts';
 import type { ScenarioFile } from './schema.ts';
-import type { NodesOfServices, ServiceOptions } from './services.ts';
-import { isMapping, type Path } from './source-map.ts';
+import type { ServiceNodes, ServiceOptions } from './services.ts';
+import { isMapping, type Path } from './yaml-source.ts';
 import { specShape, type WrittenSpec } from './spec-schema.ts';
 import { resolveDefaultProfile, splitFaults } from './split-faults.ts';
 
@@ -60,9 +60,9 @@ export function parseSpec(entry: EntryPoint, options: unknown): ParsedSpec {
   const { current, numeric } = splitOlderSpellings(written, entry.olderKeys, problems);
   const listKeys = (path: Path): readonly string[] => [
     ...(path.length === 0 ? Object.keys(entry.keys) : []),
-    ...keysAt(path, strictSpec),
+    ...listKeysAt(path, strictSpec),
   ];
-  const issues = strictSpec.safeParse(current, OWN_WORDS).error?.issues ?? [];
+  const issues = strictSpec.safeParse(current, PARSE_OPTIONS).error?.issues ?? [];
   problems.addSchemaIssues(issues, listKeys, entry.advice);
   problems.throwIfAny();
   return { spec: current, numeric, problems };
@@ -90,7 +90,7 @@ export function withProgramDefaults(spec: WrittenSpec, eventualRules: object): C
 }
 
 /** The nodes of a program, under the name of their protocol. */
-interface Program extends NodesOfServices, Pick<ServiceOptions, 'services'> {
+interface Program extends ServiceNodes, Pick<ServiceOptions, 'services'> {
   readonly name: string;
   readonly title?: string | undefined;
 }
@@ -104,8 +104,8 @@ export function createDocument(
   spec: CompleteSpec,
   problems: Problems,
 ): ScenarioFile {
-  const clients = clientNamesOf(nodes, clientKeys);
-  const names = nodeNamesOf(nodes);
+  const clients = listClientNames(nodes, clientKeys);
+  const names = listNodeNames(nodes);
   const servers = names.filter((node) => !clients.includes(node));
   if (names.slice(servers.length).some((node) => !clients.includes(node)))
     throw new RangeError(

@@ -2,17 +2,17 @@ import { z } from 'zod';
 
 import type { FaultKey, KeyValues } from '../../sim/faults/fault-keys.ts';
 import { suggest } from '../../util/nearest.ts';
-import { isWordOf } from '../../protocols/kit/protocol.ts';
+import { acceptsName } from '../../protocols/kit/protocol.ts';
 import { compileLatency } from '../compile/network.ts';
 import { compileTarget, type Names } from '../compile/target.ts';
 import type { WrittenValues } from './fault-schema.ts';
 import type { Problems } from './problems.ts';
-import type { Path } from './source-map.ts';
+import type { Path } from './yaml-source.ts';
 import * as stored from './stored-values.ts';
 import { DURATION_PATTERN, parseDurationUs, parsePercentPpm } from './units.ts';
 
 /** The context for reading one fault parameter from a scenario file. */
-export interface ValuePlace {
+export interface ValueContext {
   /** The path of the value in the file. */
   readonly path: Path;
   readonly names: Names;
@@ -31,7 +31,7 @@ interface Reader<Value, Written> {
   /** The schema of the value in `schedule.json`. */
   readonly stored: z.ZodType;
   /** Converts the value from the scenario notation, and reports it if it is invalid. */
-  readonly read: (written: Written, place: ValuePlace) => Value;
+  readonly read: (written: Written, context: ValueContext) => Value;
   readonly nodes?: (value: Value) => readonly NamedNode[];
 }
 
@@ -45,7 +45,7 @@ const READERS: {
       compileTarget(written, names, problems, path.slice(0, -1), path.at(-1)!),
     nodes: (target) =>
       target.kind === 'nodes'
-        ? target.names.map((name, at) => ({ name, path: ['names', at] }))
+        ? target.names.map((name, index) => ({ name, path: ['names', index] }))
         : [],
   },
   node: {
@@ -56,12 +56,12 @@ const READERS: {
   groups: {
     stored: z.array(stored.names),
     read: readGroups,
-    nodes: namesInLists,
+    nodes: listNestedNames,
   },
   links: {
     stored: z.array(z.tuple([z.string(), z.string()])),
     read: readLinks,
-    nodes: namesInLists,
+    nodes: listNestedNames,
   },
   duration: { stored: stored.us, read: parseDurationUs },
   change: { stored: z.int(), read: parseDurationUs },
@@ -78,45 +78,45 @@ const READERS: {
   },
   'message type': {
     stored: z.string(),
-    read: (type, place) => readMessageType(type, place.path, place),
+    read: (type, context) => readMessageType(type, context.path, context),
   },
   'message types': {
     stored: stored.names.nullable(),
-    read: (types, place) =>
-      types.map((type, at) => readMessageType(type, [...place.path, at], place)),
+    read: (types, context) =>
+      types.map((type, index) => readMessageType(type, [...context.path, index], context)),
   },
   count: { stored: stored.nth, read: (count) => count },
   factor: { stored: z.int().min(2), read: (factor) => factor },
   text: { stored: z.string(), read: (text) => text },
 };
 
-function readerOf({ type }: FaultKey): Reader<unknown, unknown> {
+function getReader({ type }: FaultKey): Reader<unknown, unknown> {
   // The cast is safe because callers pass the value that belongs to this key.
   return READERS[type] as Reader<unknown, unknown>;
 }
 
-export function storedForm(key: FaultKey): z.ZodType {
-  return readerOf(key).stored;
+export function getStoredSchema(key: FaultKey): z.ZodType {
+  return getReader(key).stored;
 }
 
-export function readValue(key: FaultKey, written: unknown, place: ValuePlace): unknown {
-  return readerOf(key).read(written, place);
+export function readValue(key: FaultKey, written: unknown, context: ValueContext): unknown {
+  return getReader(key).read(written, context);
 }
 
-export function nodesIn(key: FaultKey, value: unknown): readonly NamedNode[] {
-  return readerOf(key).nodes?.(value) ?? [];
+export function listNodes(key: FaultKey, value: unknown): readonly NamedNode[] {
+  return getReader(key).nodes?.(value) ?? [];
 }
 
-function namesInLists(lists: readonly (readonly string[])[]): readonly NamedNode[] {
-  return lists.flatMap((list, at) =>
-    list.map((name, position) => ({ name, path: [at, position] })),
+function listNestedNames(lists: readonly (readonly string[])[]): readonly NamedNode[] {
+  return lists.flatMap((list, index) =>
+    list.map((name, position) => ({ name, path: [index, position] })),
   );
 }
 
 /** Reads the sender or receiver of a single message, which must be exactly one node. */
 function readNode(
   written: string | readonly string[],
-  { path, names, problems }: ValuePlace,
+  { path, names, problems }: ValueContext,
 ): string {
   const known = [...names.servers, ...names.clients];
   if (typeof written === 'string' && known.includes(written)) return written;
@@ -128,7 +128,7 @@ function readNode(
   return '';
 }
 
-function readGroups(groups: string[][], { path, names, problems }: ValuePlace): string[][] {
+function readGroups(groups: string[][], { path, names, problems }: ValueContext): string[][] {
   const seen = new Set<string>();
   for (const [index, group] of groups.entries()) {
     compileTarget(group, names, problems, path, index);
@@ -147,7 +147,7 @@ function readGroups(groups: string[][], { path, names, problems }: ValuePlace): 
 
 function readLinks(
   links: [string, string][],
-  { path, names, problems }: ValuePlace,
+  { path, names, problems }: ValueContext,
 ): [string, string][] {
   for (const [index, pair] of links.entries()) {
     compileTarget(pair, names, problems, path, index);
@@ -164,13 +164,13 @@ function readLinks(
 /** Reads the time of a disk backup, which must be before the fault that restores it. */
 function readEarlierTime(
   written: string | readonly string[],
-  { path, problems, beginsUs }: ValuePlace,
+  { path, problems, beginsUs }: ValueContext,
 ): number {
-  const refuse = (message: string, fix: string): void => {
+  const reject = (message: string, fix: string): void => {
     problems.add(path.slice(0, -1), message, fix, String(path.at(-1)));
   };
   if (typeof written !== 'string' || !DURATION_PATTERN.test(written)) {
-    refuse(
+    reject(
       `expected the time of the backup to restore, got "${String(written)}"`,
       'write a time, such as to: 2s',
     );
@@ -178,15 +178,15 @@ function readEarlierTime(
   }
   const timeUs = parseDurationUs(written);
   if (timeUs >= beginsUs)
-    refuse(
+    reject(
       `the backup at ${written} does not exist yet when this fault starts`,
       'use an earlier backup, or start the fault later',
     );
   return timeUs;
 }
 
-function readMessageType(type: string, path: Path, { names, problems }: ValuePlace): string {
-  if (!isWordOf(names.messageTypes, type))
+function readMessageType(type: string, path: Path, { names, problems }: ValueContext): string {
+  if (!acceptsName(names.messageTypes, type))
     problems.add(path, `unknown message type "${type}"`, suggest(type, names.messageTypes));
   return type;
 }

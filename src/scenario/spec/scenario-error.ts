@@ -14,13 +14,13 @@ export interface ScenarioProblem {
 }
 
 /** Formats a problem as `file:line:column: path: message`, with the fix on a second line. */
-export function problemText(
+export function formatProblem(
   file: string,
   { line, column, path, message, fix }: ScenarioProblem,
 ): string {
-  const place = line > 0 ? `${file}:${line}:${column}` : file;
+  const location = line > 0 ? `${file}:${line}:${column}` : file;
   const where = path === '' ? '' : `${path}: `;
-  return `${place}: ${where}${message}${fix === '' ? '' : `\n    fix: ${fix}`}`;
+  return `${location}: ${where}${message}${fix === '' ? '' : `\n    fix: ${fix}`}`;
 }
 
 /**
@@ -32,7 +32,7 @@ export class ScenarioError extends Error {
   readonly problems: readonly ScenarioProblem[];
 
   constructor(file: string, problems: readonly ScenarioProblem[]) {
-    super(problems.map((problem) => problemText(file, problem)).join('\n'));
+    super(problems.map((problem) => formatProblem(file, problem)).join('\n'));
     this.name = 'ScenarioError';
     this.file = file;
     this.problems = problems;

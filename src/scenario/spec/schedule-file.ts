@@ -1,12 +1,12 @@
 import { z } from 'zod';
 
 import type { Fault } from '../../sim/faults/fault.ts';
-import { definitionOf, FAULT_DEFINITIONS } from '../../sim/faults/fault-kinds.ts';
+import { getFaultDefinition, FAULT_DEFINITIONS } from '../../sim/faults/fault-kinds.ts';
 import { suggest } from '../../util/nearest.ts';
-import { nodesIn, storedForm, type NamedNode } from './read-values.ts';
-import { OWN_WORDS, Problems } from './problems.ts';
+import { listNodes, getStoredSchema, type NamedNode } from './read-values.ts';
+import { PARSE_OPTIONS, Problems } from './problems.ts';
 import type { Scenario } from '../scenario.ts';
-import { YamlSource } from './source-map.ts';
+import { YamlSource } from './yaml-source.ts';
 import { nth, us } from './stored-values.ts';
 
 const trigger = z.discriminatedUnion('kind', [
@@ -51,7 +51,7 @@ const moment = z.union(
 const [first, ...others] = FAULT_DEFINITIONS.map(([kind, { keys }]) =>
   z.strictObject({
     kind: z.literal(kind),
-    ...Object.fromEntries(Object.values(keys).map((key) => [key.field, storedForm(key)])),
+    ...Object.fromEntries(Object.values(keys).map((key) => [key.field, getStoredSchema(key)])),
   }),
 );
 const action = z.discriminatedUnion('kind', [first!, ...others]);
@@ -78,7 +78,7 @@ const schedule = z.array(
 export function parseSchedule(text: string, file: string, scenario: Scenario): readonly Fault[] {
   const source = new YamlSource(text, file);
   const problems = new Problems(file, source);
-  const parsed = schedule.safeParse(source.value, OWN_WORDS);
+  const parsed = schedule.safeParse(source.value, PARSE_OPTIONS);
   if (!parsed.success) problems.addSchemaIssues(parsed.error.issues, () => []);
   problems.throwIfAny();
   const faults = parsed.data as readonly Fault[];
@@ -88,7 +88,7 @@ export function parseSchedule(text: string, file: string, scenario: Scenario): r
     if (seen.has(fault.id))
       problems.add([index, 'id'], `the id "${fault.id}" is used twice`, 'rename one');
     seen.add(fault.id);
-    for (const { name, path } of namedNodes(fault))
+    for (const { name, path } of listNamedNodes(fault))
       if (!known.includes(name))
         problems.add([index, 'action', ...path], `unknown node "${name}"`, suggest(name, known));
   }
@@ -97,9 +97,12 @@ export function parseSchedule(text: string, file: string, scenario: Scenario): r
 }
 
 /** Lists the node names in a fault's action, each with its path. */
-function namedNodes({ action }: Fault): NamedNode[] {
+function listNamedNodes({ action }: Fault): NamedNode[] {
   const fields = action as unknown as Readonly<Record<string, unknown>>;
-  return Object.values(definitionOf(action.kind).keys).flatMap((key) =>
-    nodesIn(key, fields[key.field]).map(({ name, path }) => ({ name, path: [key.field, ...path] })),
+  return Object.values(getFaultDefinition(action.kind).keys).flatMap((key) =>
+    listNodes(key, fields[key.field]).map(({ name, path }) => ({
+      name,
+      path: [key.field, ...path],
+    })),
   );
 }

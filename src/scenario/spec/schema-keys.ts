@@ -1,5 +1,5 @@
 import { scenarioSchema } from './schema.ts';
-import type { Path } from './source-map.ts';
+import type { Path } from './yaml-source.ts';
 
 interface SchemaNode {
   readonly _zod: {
@@ -17,7 +17,7 @@ interface SchemaNode {
 }
 
 /** Lists the keys that a schema accepts at a path, for suggestions in errors. */
-export function keysAt(path: Path, schema: SchemaNode = scenarioSchema): readonly string[] {
+export function listKeysAt(path: Path, schema: SchemaNode = scenarioSchema): readonly string[] {
   let nodes: SchemaNode[] = [schema];
   for (const part of path)
     nodes = nodes.flatMap(unwrap).flatMap((node) => {
@@ -29,7 +29,7 @@ export function keysAt(path: Path, schema: SchemaNode = scenarioSchema): readonl
     ...new Set(
       nodes
         .flatMap(unwrap)
-        .flatMap(({ _zod: { def } }) => Object.keys(def.shape ?? namedKeys(def.keyType))),
+        .flatMap(({ _zod: { def } }) => Object.keys(def.shape ?? getEnumKeys(def.keyType))),
     ),
   ];
 }
@@ -41,7 +41,7 @@ function unwrap(node: SchemaNode): SchemaNode[] {
   return [node];
 }
 
-function namedKeys(keyType: SchemaNode['_zod']['def']['keyType']): object {
+function getEnumKeys(keyType: SchemaNode['_zod']['def']['keyType']): object {
   const def = keyType?._zod.def;
   return def !== undefined && 'entries' in def ? (def.entries as object) : {};
 }

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-import { DURATION_PATTERN, LONGEST_US } from '../../protocols/kit/config/durations.ts';
+import { DURATION_PATTERN, MAX_DURATION_US } from '../../protocols/kit/config/durations.ts';
 import { parseDurationUs, PERCENT_PATTERN, SIGNED_DURATION_PATTERN } from './units.ts';
 
 // The schemas of the basic values in a scenario file. `problems.ts` compares an error with the
@@ -16,23 +16,23 @@ export const FAULTS =
 const NAME = 'expected a name: a letter, then letters, digits, - or _';
 
 /** Accepts text that is not a duration at all, because the pattern check reports that. */
-function isShort(text: string): boolean {
-  return !SIGNED_DURATION_PATTERN.test(text) || Math.abs(parseDurationUs(text)) <= LONGEST_US;
+function isWithinMaxDuration(text: string): boolean {
+  return !SIGNED_DURATION_PATTERN.test(text) || Math.abs(parseDurationUs(text)) <= MAX_DURATION_US;
 }
 
-function isShare(text: string): boolean {
+function isAtMost100Percent(text: string): boolean {
   return !PERCENT_PATTERN.test(text) || Number(text.slice(0, -1)) <= 100;
 }
 
 export const duration = z
   .string(DURATION)
   .regex(DURATION_PATTERN, DURATION)
-  .refine(isShort, TOO_LONG)
+  .refine(isWithinMaxDuration, TOO_LONG)
   .describe('a duration: 500us, 150ms, 2s, 1m');
 export const signedDuration = z
   .string(SIGNED_DURATION)
   .regex(SIGNED_DURATION_PATTERN, SIGNED_DURATION)
-  .refine(isShort, TOO_LONG)
+  .refine(isWithinMaxDuration, TOO_LONG)
   .describe('a positive or negative duration: -2s');
 export const durationRange = z
   .tuple([duration, duration], 'expected a range of two durations: [min, max]')
@@ -40,7 +40,7 @@ export const durationRange = z
 export const percent = z
   .string(PERCENT)
   .regex(PERCENT_PATTERN, PERCENT)
-  .refine(isShare, 'expected a percentage of at most 100%')
+  .refine(isAtMost100Percent, 'expected a percentage of at most 100%')
   .describe('a percentage: 5%');
 export const nodeName = z.string(NAME).regex(/^[A-Za-z][A-Za-z0-9_-]*$/, NAME);
 export const id = nodeName.describe('an id, unique among the faults and steps of this file');
@@ -87,8 +87,8 @@ export const factor = z.int(FACTOR).min(2, FACTOR);
 export const groups = z.array(z.array(nodeName).min(1)).min(2);
 export const links = z.array(z.tuple([nodeName, nodeName]));
 export const times = z.array(duration);
-export const word = z.string();
-export const words = z.array(word).min(1);
+export const anyText = z.string();
+export const textList = z.array(anyText).min(1);
 
 export type LatencyEntry = z.infer<typeof latency>;
 export type TargetEntry = z.infer<typeof target>;

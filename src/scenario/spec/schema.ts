@@ -26,7 +26,7 @@ import {
 } from './spec-schema.ts';
 
 /** The name becomes a file name, and file systems allow at most 255 characters. */
-const LONGEST_NAME = 255;
+const MAX_NAME_LENGTH = 255;
 const SERVERS = 'expected the number of servers (1 to 64), or their names';
 const CLIENTS = 'expected the number of clients (0 to 512), or their names';
 
@@ -117,10 +117,10 @@ const requiredEvent = z.union(
 );
 const BOUND = 'expected a whole number, or a duration: 7, 150ms';
 const bound = z.union([z.int(BOUND).nonnegative(BOUND), duration], BOUND);
-const requiredFigure = z
+const requiredMetric = z
   .strictObject({ atLeast: bound.optional(), atMost: bound.optional() })
   .describe('inclusive bounds of a metric; without bounds it is only printed');
-const metricBounds = z.record(z.string(), requiredFigure);
+const metricBounds = z.record(z.string(), requiredMetric);
 const OUTCOME = 'expected ok, fail, info, unanswered, or {ok: the returned value}';
 const required = z
   .strictObject({
@@ -167,7 +167,7 @@ export const scenarioSchema = z
     name: z
       .string()
       .regex(/^[a-z0-9][a-z0-9-]*$/, PLAIN_NAME)
-      .max(LONGEST_NAME, `expected a name of at most ${LONGEST_NAME} characters`)
+      .max(MAX_NAME_LENGTH, `expected a name of at most ${MAX_NAME_LENGTH} characters`)
       .describe('the name used on the command line: lower-case letters, digits and -'),
     title: z.string().describe('a one-line summary for lists and reports'),
     claim: z.string().describe('a description of what the scenario demonstrates').optional(),
@@ -243,7 +243,7 @@ export type WrittenScenario = z.infer<typeof scenarioSchema>;
 export type ScenarioFile = Omit<WrittenScenario, 'faults'> & { faults?: FaultEntry[] | undefined };
 export type RequireEntry = z.infer<typeof required>;
 export type RequiredEventEntry = z.infer<typeof requiredEvent>;
-export type RequiredFigureEntry = z.infer<typeof requiredFigure>;
+export type RequiredMetricEntry = z.infer<typeof requiredMetric>;
 export type StepEntry = z.infer<typeof step>;
 export type { LatencyEntry, TargetEntry } from './schema-values.ts';
 export type { FaultEntry, LinkEntry, MomentEntry, TriggerEntry } from './spec-schema.ts';

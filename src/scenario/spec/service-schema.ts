@@ -8,8 +8,8 @@ import { scenarioSchema } from './schema.ts';
 import { count, nodeName } from './schema-values.ts';
 import { specSchema } from './spec-schema.ts';
 
-const SHARE = 'expected a fraction from 0 to 1, such as 0.1';
-const share = z.number(SHARE).min(0, SHARE).max(1, SHARE);
+const FRACTION = 'expected a fraction from 0 to 1, such as 0.1';
+const share = z.number(FRACTION).min(0, FRACTION).max(1, FRACTION);
 const MILLISECONDS = 'expected milliseconds, or a range: [5, 50]';
 const milliseconds = z.number(MILLISECONDS).nonnegative(MILLISECONDS);
 const TEXT = 'expected text';
@@ -31,7 +31,7 @@ const WRITTEN = {
   times: z.union([milliseconds, z.tuple([milliseconds, milliseconds])], MILLISECONDS),
 } satisfies Readonly<Record<Exclude<OptionType, readonly string[]>, z.ZodType>>;
 
-const answer = z
+const response = z
   .strictObject({
     status: count.optional(),
     headers: z.record(z.string(), z.string(TEXT)).optional(),
@@ -39,7 +39,7 @@ const answer = z
   })
   .describe('the response to this route; default: status 200 and no body');
 
-function optionSchema(type: OptionType): z.ZodType {
+function createOptionSchema(type: OptionType): z.ZodType {
   return typeof type === 'string' ? WRITTEN[type] : z.enum(type);
 }
 
@@ -47,9 +47,11 @@ const names = Object.keys(SERVERS);
 const SERVER = `expected { entry: ./server.js }, or a server: ${names.join(', ')}`;
 const servers = Object.entries(SERVERS).map(([name, { says, options, hasRoutes }]) => {
   const shape = Object.fromEntries(
-    Object.entries(options).map(([key, type]) => [key, optionSchema(type).optional()] as const),
+    Object.entries(options).map(
+      ([key, type]) => [key, createOptionSchema(type).optional()] as const,
+    ),
   );
-  const settings = hasRoutes === true ? z.object(shape).catchall(answer) : z.strictObject(shape);
+  const settings = hasRoutes === true ? z.object(shape).catchall(response) : z.strictObject(shape);
   return z.strictObject({ [name]: settings.describe(says) });
 });
 

@@ -9,12 +9,12 @@ import type { Server } from '../../services/servers/server.ts';
 import type { NodeEnv } from '../../sim/engine/env.ts';
 import type { Watchdog } from '../../sim/engine/ports.ts';
 import { checkServices } from '../compile/check-services.ts';
-import { clusterOf } from '../compile/node-source.ts';
+import { withMembers } from '../compile/node-source.ts';
 import type { NodeBuilder, NodeSource, NodeSources } from '../compile/node-source.ts';
-import type { DoneRequest } from '../checks/services/done-twice.ts';
+import type { HandledRequest } from '../checks/services/duplicate-effects.ts';
 import { ServiceActivity, type ServiceSetup } from '../checks/services/service-activity.ts';
 import { listIgnoredSettings } from '../checks/services/service-environment.ts';
-import type { Kernel, Watched } from '../checks/services/service-watch.ts';
+import type { Kernel, MonitoredNodes } from '../checks/services/service-monitor.ts';
 import { parseDurationUs } from './units.ts';
 import { UnsupportedFeatureError } from '../run/unsupported-feature-error.ts';
 
@@ -73,45 +73,45 @@ export interface ClientFile {
 }
 
 /** Services and clients converted to plain nodes, with the clients last. */
-export interface NodesOfServices {
+export interface ServiceNodes {
   readonly nodes: NodeSources;
   readonly clients: readonly string[];
   /** The nodes for the service monitor. It is missing if there are no services. */
-  readonly watched?: Watched;
+  readonly watched?: MonitoredNodes;
 }
 
 const CLIENT = 'client';
 
-type Inside = typeof import('../../services/runtime/inside.ts');
+type ServiceRuntime = typeof import('../../services/runtime/index.ts');
 
-let inside: Inside | null = null;
+let runtime: ServiceRuntime | null = null;
 // This state is per thread, like the module cache.
 const loading: Promise<void>[] = [];
 
 /**
  * Await this before running a simulation with services, because their runtime is loaded on demand.
  */
-export async function servicesReady(): Promise<void> {
+export async function waitForServices(): Promise<void> {
   await Promise.all(loading);
 }
 
 /** Returns the service runtime, or null if it has not been loaded. */
-export function insideOfServices(): Inside | null {
-  return inside;
+export function getServiceRuntime(): ServiceRuntime | null {
+  return runtime;
 }
 
 /**
  * Creates the watchdog for a new run, or returns null if the service runtime has not been loaded.
  */
-export function watchdogForServices(): Watchdog | null {
-  return inside?.serviceWatchdog() ?? null;
+export function createServiceWatchdog(): Watchdog | null {
+  return runtime?.createServiceWatchdog() ?? null;
 }
 
-function loadInside(): void {
+function loadRuntime(): void {
   if (loading.length > 0) return;
   loading.push(
-    import('../../services/runtime/inside.ts').then((loaded) => {
-      inside = loaded;
+    import('../../services/runtime/index.ts').then((loaded) => {
+      runtime = loaded;
     }, rejectRuntime),
   );
 }
@@ -129,8 +129,8 @@ function rejectRuntime(error: unknown): never {
 }
 
 /** Creates the builder of a server from the catalogue, and starts loading its code. */
-export function serverNamed(name: string, options: object): NodeBuilder {
-  loadInside();
+export function createServerBuilder(name: string, options: object): NodeBuilder {
+  loadRuntime();
   let server: Server | null = null;
   loading.push(
     SERVERS[name]!.load().then((make) => {
@@ -138,49 +138,54 @@ export function serverNamed(name: string, options: object): NodeBuilder {
     }),
   );
   const builder: NodeBuilder = (env) => {
-    const machines = inside!.machinesOf(env);
-    return server!(machines, env, (start) => inside!.serviceProcess(machines, env, start));
+    const machines = runtime!.getMachines(env);
+    return server!(machines, env, (start) => runtime!.startServiceProcess(machines, env, start));
   };
   if (SERVERS[name]!.hasRoutes === true)
     Object.defineProperty(builder, 'requests', {
       get: () => (server as { readonly requests?: unknown } | null)?.requests ?? [],
     });
-  return clusterOf(builder, options);
+  return withMembers(builder, options);
 }
 
-export function nodesOfServices(options: ServiceOptions): NodesOfServices {
+export function createServiceNodes(options: ServiceOptions): ServiceNodes {
   checkServices(options);
   const { services = {}, nodes = {} } = options;
-  const { client, clients } = askersIn(options);
+  const { client, clients } = resolveClients(options);
   const names = [...Object.keys(services), ...Object.keys(nodes)];
   const taken =
     client === undefined
       ? undefined
-      : takenByClient(names, typeof clients === 'number' ? clients : 1);
+      : findClientCollision(names, typeof clients === 'number' ? clients : 1);
   if (taken !== undefined)
     throw new TypeError(`"${taken}" is reserved for a client: rename the service`);
-  if (Object.keys(services).length > 0 || client !== undefined) loadInside();
+  if (Object.keys(services).length > 0 || client !== undefined) loadRuntime();
   const setup = createSetup(options, client !== undefined);
   const started = Object.entries(services).map(([name, source]) => {
     if (typeof source === 'function')
       return [name, 'members' in source ? ([source, source.members] as const) : source] as const;
     if (isCounted(source)) return [name, source];
     const { replicas } = source;
-    const node = nodeOf(name, source, setup);
+    const node = createServiceBuilder(name, source, setup);
     return [name, replicas === undefined ? node : ([node, replicas] as const)];
   });
-  const asking =
+  const clientNodes =
     client === undefined
       ? {}
-      : { [CLIENT]: [clientOf(client, setup), typeof clients === 'number' ? clients : 1] as const };
+      : {
+          [CLIENT]: [
+            createClientBuilder(client, setup),
+            typeof clients === 'number' ? clients : 1,
+          ] as const,
+        };
   const clientNames = [
     ...(typeof clients === 'number' ? [] : clients),
     ...(client === undefined ? [] : [CLIENT]),
   ];
-  const watched = watchedOf(services, clientNames);
+  const watched = listMonitoredNodes(services, clientNames);
   return {
     ...(watched === null ? {} : { watched }),
-    nodes: { ...(Object.fromEntries(started) as NodeSources), ...nodes, ...asking },
+    nodes: { ...(Object.fromEntries(started) as NodeSources), ...nodes, ...clientNodes },
     clients: clientNames,
   };
 }
@@ -198,17 +203,17 @@ function createSetup(
 }
 
 /** Returns the first name that collides with one of `count` clients. */
-export function takenByClient(names: readonly string[], count: number): string | undefined {
+export function findClientCollision(names: readonly string[], count: number): string | undefined {
   return names.find(
     (name) => name === CLIENT || (/^client[1-9]\d*$/.test(name) && Number(name.slice(6)) <= count),
   );
 }
 
 /** Lists the nodes for the service monitor, or returns null if there are no user services. */
-function watchedOf(
+function listMonitoredNodes(
   services: NonNullable<ServiceOptions['services']>,
   clients: readonly string[],
-): Watched | null {
+): MonitoredNodes | null {
   const programs = Object.entries(services).flatMap(([name, source]) => {
     if (typeof source === 'function' || isCounted(source)) return [];
     const { replicas } = source;
@@ -226,26 +231,26 @@ function isCounted(source: object): source is readonly [NodeSource, number] {
   return Array.isArray(source);
 }
 
-function hasRecords(source: object): source is { readonly requests: readonly DoneRequest[] } {
+function hasRecords(source: object): source is { readonly requests: readonly HandledRequest[] } {
   return 'requests' in source;
 }
 
 /** Returns the TCP stack and file system of a node, for the service monitor. */
-export function kernelOf(env: NodeEnv): Kernel {
-  const { tcp, files } = inside!.machinesOf(env);
+export function getKernel(env: NodeEnv): Kernel {
+  const { tcp, files } = runtime!.getMachines(env);
   return { tcp: tcp.machineOf(env.id), files: files.machineOf(env.id) };
 }
 
 type Body = (client: ServiceClient, open: (file: string) => unknown) => Promise<void>;
 
 /** Resolves the client code, which is a function or a file that exports one. */
-function askersIn({ client, clients = client === undefined ? [] : 1 }: ServiceOptions): {
+function resolveClients({ client, clients = client === undefined ? [] : 1 }: ServiceOptions): {
   readonly client?: Body;
   readonly clients: number | readonly string[];
 } {
   if (typeof clients === 'object' && 'entry' in clients) {
     const { entry, count = 1 } = clients;
-    return { client: clientIn(pathOf(entry)), clients: count };
+    return { client: loadClientFile(resolveEntry(entry)), clients: count };
   }
   return client === undefined ? { clients } : { client, clients };
 }
@@ -254,35 +259,35 @@ function askersIn({ client, clients = client === undefined ? [] : 1 }: ServiceOp
  * Loads the file inside the simulated client, so the modules that it imports also use simulated
  * time.
  */
-function clientIn(file: string): Body {
-  return async (doors, open) => {
+function loadClientFile(file: string): Body {
+  return async (context, open) => {
     const exported = (await open(file)) as { readonly client?: unknown };
     if (typeof exported.client !== 'function')
       throw new TypeError(
         `${relative(process.cwd(), file)} does not export a function \`client\`: add \`export async function client({ http, record, wait }) { ... }\``,
       );
-    await (exported.client as (client: ServiceClient) => Promise<void>)(doors);
+    await (exported.client as (client: ServiceClient) => Promise<void>)(context);
   };
 }
 
 /** Starts recording the node's activity, and returns the simulated machines. */
 function registerNode(env: NodeEnv, role: 'client' | 'service', setup: ServiceSetup): Machines {
-  const machines = inside!.machinesOf(env);
-  const activity = inside!.getActivity(machines.tcp.machineOf(env.id));
+  const machines = runtime!.getMachines(env);
+  const activity = runtime!.getActivity(machines.tcp.machineOf(env.id));
   ServiceActivity.register(machines.tcp, activity, role, setup);
   return machines;
 }
 
-function pathOf(entry: string | URL): string {
+function resolveEntry(entry: string | URL): string {
   return entry instanceof URL ? fileURLToPath(entry) : resolve(entry);
 }
 
-function nodeOf(
+function createServiceBuilder(
   name: string,
   { entry, env = {}, argv = [] }: Service,
   setup: ServiceSetup,
 ): NodeBuilder {
-  const file = pathOf(entry);
+  const file = resolveEntry(entry);
   const ignored = listIgnoredSettings(env);
   return (node) => {
     const machines = registerNode(node, 'service', setup);
@@ -291,13 +296,13 @@ function nodeOf(
         kind: 'ignored-setting',
         message: `These settings of ${name} have no effect in a simulation: ${ignored.join(', ')}.`,
       });
-    return inside!.serviceProcess(machines, node, { entry: file, env, argv });
+    return runtime!.startServiceProcess(machines, node, { entry: file, env, argv });
   };
 }
 
-function clientOf(body: Body, setup: ServiceSetup): NodeBuilder {
+function createClientBuilder(body: Body, setup: ServiceSetup): NodeBuilder {
   return (env, record) =>
-    inside!.clientProcess(registerNode(env, 'client', setup), env, body, (http) => ({
+    runtime!.createClientProcess(registerNode(env, 'client', setup), env, body, (http) => ({
       id: Number(env.name.slice(CLIENT.length)) - 1,
       http,
       record,

@@ -5,7 +5,7 @@ import { NEMESIS_KINDS, NEMESIS_PROFILES } from '../../sim/faults/nemesis-profil
 import { LEFT_STATES } from '../scenario.ts';
 import { FAULT_ALIASES, displayName } from '../../util/aliases.ts';
 import { capacitySchema } from './capacity-schema.ts';
-import { faultKeyShape } from './fault-schema.ts';
+import { createFaultKeyShape } from './fault-schema.ts';
 import {
   count,
   duration,
@@ -134,7 +134,7 @@ const fault = z.strictObject({
     .describe(
       FAULT_DEFINITIONS.map(([kind, { says }]) => `${displayName(kind)}: ${says}`).join('\n'),
     ),
-  ...faultKeyShape(),
+  ...createFaultKeyShape(),
   mayMiss: z
     .boolean()
     .describe(

@@ -2,7 +2,7 @@
 // scheduled faults (`faults`) apart from the profile (`nemesis`), which is also the older spelling.
 import type { Problems } from './problems.ts';
 import type { ScenarioFile } from './schema.ts';
-import { isMapping, type Path } from './source-map.ts';
+import { isMapping, type Path } from './yaml-source.ts';
 import type { FaultEntry, ScheduledFault, WrittenSpec } from './spec-schema.ts';
 import { matchSpelling } from './stored-names.ts';
 

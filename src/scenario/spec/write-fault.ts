@@ -1,31 +1,31 @@
 import type { Fault, FaultAction, Moment, Trigger } from '../../sim/faults/fault.ts';
-import { definitionOf } from '../../sim/faults/fault-kinds.ts';
+import { getFaultDefinition } from '../../sim/faults/fault-kinds.ts';
 import type { FaultEntry, MomentEntry } from './schema.ts';
 import { writeDuration } from './units.ts';
 import { writeValue } from './write-values.ts';
 
 /** Converts a fault to the scenario notation. Compiling the result gives the same fault. */
-export function faultEntry(fault: Fault): FaultEntry {
+export function toFaultEntry(fault: Fault): FaultEntry {
   const end =
     fault.end === null
       ? {}
       : 'forUs' in fault.end
         ? { for: writeDuration(fault.end.forUs) }
-        : { until: untilEntry(fault.end.until) };
-  return { id: fault.id, ...momentEntry(fault.start), ...actionEntry(fault.action), ...end };
+        : { until: toUntilEntry(fault.end.until) };
+  return { id: fault.id, ...toMomentEntry(fault.start), ...toActionEntry(fault.action), ...end };
 }
 
-function untilEntry(moment: Moment): string | MomentEntry {
-  return 'atUs' in moment ? writeDuration(moment.atUs) : momentEntry(moment);
+function toUntilEntry(moment: Moment): string | MomentEntry {
+  return 'atUs' in moment ? writeDuration(moment.atUs) : toMomentEntry(moment);
 }
 
-function momentEntry(moment: Moment): MomentEntry {
+function toMomentEntry(moment: Moment): MomentEntry {
   if ('atUs' in moment) return { at: writeDuration(moment.atUs) };
   const after = moment.delayUs === 0 ? {} : { after: writeDuration(moment.delayUs) };
-  return { when: triggerEntry(moment.when), ...after };
+  return { when: toTriggerEntry(moment.when), ...after };
 }
 
-function triggerEntry(trigger: Trigger): NonNullable<MomentEntry['when']> {
+function toTriggerEntry(trigger: Trigger): NonNullable<MomentEntry['when']> {
   const nth = (count: number): { nth?: number } => (count === 1 ? {} : { nth: count });
   const named = <K extends string>(key: K, name: string | null): Partial<Record<K, string>> =>
     name === null ? {} : ({ [key]: name } as Record<K, string>);
@@ -68,9 +68,9 @@ function triggerEntry(trigger: Trigger): NonNullable<MomentEntry['when']> {
   }
 }
 
-function actionEntry(action: FaultAction): Omit<FaultEntry, 'id'> {
+function toActionEntry(action: FaultAction): Omit<FaultEntry, 'id'> {
   const fields = action as unknown as Readonly<Record<string, unknown>>;
-  const written = Object.entries(definitionOf(action.kind).keys).flatMap(([name, key]) => {
+  const written = Object.entries(getFaultDefinition(action.kind).keys).flatMap(([name, key]) => {
     const value = writeValue(key, fields[key.field]);
     return value === undefined ? [] : [[name, value] as const];
   });

@@ -10,67 +10,69 @@ import type { LinkEntry, ScenarioFile } from './schema.ts';
 import type { LatencyEntry, TargetEntry } from './schema-values.ts';
 import { writeDuration, writePercent } from './units.ts';
 
-interface Form<Value, Written> {
+interface ValueWriter<Value, Written> {
   /** Converts the value to the scenario notation. `read-values.ts` has the inverse. */
   readonly write: (value: NonNullable<Value>) => Written;
   /** Formats the value for messages. Defaults to the scenario notation. */
-  readonly tell?: (value: Value) => string;
+  readonly format?: (value: Value) => string;
 }
 
 /** The writer and formatter for each parameter type. */
-const FORMS: { readonly [Type in keyof KeyValues]: Form<KeyValues[Type], WrittenValues[Type]> } = {
-  target: { write: targetEntry, tell: (target) => [targetEntry(target)].flat().join(', ') },
-  node: { write: itself },
+const WRITERS: {
+  readonly [Type in keyof KeyValues]: ValueWriter<KeyValues[Type], WrittenValues[Type]>;
+} = {
+  target: { write: toTargetEntry, format: (target) => [toTargetEntry(target)].flat().join(', ') },
+  node: { write: identity },
   groups: {
     write: (groups) => groups.map((group) => [...group]),
-    tell: (groups) => groups.map((group) => `{${group.join(' ')}}`).join(' | '),
+    format: (groups) => groups.map((group) => `{${group.join(' ')}}`).join(' | '),
   },
   links: {
     write: (links) => links.map(([a, b]) => [a, b]),
-    tell: (links) => links.map(([a, b]) => `${a}-${b}`).join(' '),
+    format: (links) => links.map(([a, b]) => `${a}-${b}`).join(' '),
   },
   duration: { write: writeDuration },
   change: { write: writeDuration },
   'earlier time': { write: writeDuration },
   times: {
     write: (times) => times.map(writeDuration),
-    tell: (times) => times.map(writeDuration).join(', '),
+    format: (times) => times.map(writeDuration).join(', '),
   },
   chance: { write: writePercent },
-  ppm: { write: itself },
-  latency: { write: latencyEntry, tell: () => '' },
-  'message type': { write: itself },
+  ppm: { write: identity },
+  latency: { write: toLatencyEntry, format: () => '' },
+  'message type': { write: identity },
   'message types': {
     write: (types) => [...types],
-    tell: (types) => types?.join(', ') ?? 'all messages',
+    format: (types) => types?.join(', ') ?? 'all messages',
   },
-  count: { write: itself },
-  factor: { write: itself },
-  text: { write: itself },
+  count: { write: identity },
+  factor: { write: identity },
+  text: { write: identity },
 };
 
-function itself<Value>(value: Value): Value {
+function identity<Value>(value: Value): Value {
   return value;
 }
 
-function formOf({ type }: FaultKey): Form<unknown, unknown> {
+function getWriter({ type }: FaultKey): ValueWriter<unknown, unknown> {
   // The cast is safe because callers pass the value that belongs to this key.
-  return FORMS[type] as Form<unknown, unknown>;
+  return WRITERS[type] as ValueWriter<unknown, unknown>;
 }
 
 /** Returns undefined for a default value, which the file can omit. A target is always written. */
 export function writeValue(key: FaultKey, value: unknown): unknown {
-  const goesWithoutSaying = value === key.fallback && key.type !== 'target';
-  return goesWithoutSaying ? undefined : formOf(key).write(value!);
+  const isDefault = value === key.fallback && key.type !== 'target';
+  return isDefault ? undefined : getWriter(key).write(value!);
 }
 
-export function tellValue(key: FaultKey, value: unknown): string {
-  const { tell, write } = formOf(key);
+export function formatValue(key: FaultKey, value: unknown): string {
+  const { format: tell, write } = getWriter(key);
   return tell === undefined ? String(write(value!)) : tell(value);
 }
 
 /** Converts a target to the scenario notation. */
-function targetEntry(target: TargetSelector): TargetEntry {
+function toTargetEntry(target: TargetSelector): TargetEntry {
   switch (target.kind) {
     case 'nodes':
       return target.names.length === 1 ? target.names[0]! : [...target.names];
@@ -93,19 +95,19 @@ function targetEntry(target: TargetSelector): TargetEntry {
  * Converts a link to the notation of the `network` section. Compiling the result gives the same
  * link.
  */
-export function linkEntry(link: LinkProfile): LinkEntry {
+export function toLinkEntry(link: LinkProfile): LinkEntry {
   const { burst, latency, lossPpm, duplicatePpm, reorderPpm, reorderByUs, fifo } = link;
   const { bytesPerSecond, queueLimitBytes } = link;
-  return said({
-    latency: latencyEntry(latency),
-    loss: percentEntry(lossPpm),
+  return omitUndefined({
+    latency: toLatencyEntry(latency),
+    loss: toPercentEntry(lossPpm),
     burst: burst && {
       enter: writePercent(burst.enterPpm),
       exit: writePercent(burst.exitPpm),
       loss: writePercent(burst.lossPpm),
     },
-    duplicate: percentEntry(duplicatePpm),
-    reorder: percentEntry(reorderPpm),
+    duplicate: toPercentEntry(duplicatePpm),
+    reorder: toPercentEntry(reorderPpm),
     reorderBy: reorderByUs === undefined ? undefined : writeDuration(reorderByUs),
     fifo,
     bytesPerSecond,
@@ -114,19 +116,26 @@ export function linkEntry(link: LinkProfile): LinkEntry {
 }
 
 /** Converts disk options to the notation of the `disk` section. */
-export function diskEntry(disk: DiskOptions): NonNullable<ScenarioFile['disk']> {
+export function toDiskEntry(disk: DiskOptions): NonNullable<ScenarioFile['disk']> {
   const { syncLatency, unsynced, tornPpm } = disk;
-  return said({ sync: latencyEntry(syncLatency), unsynced, torn: percentEntry(tornPpm) });
+  return omitUndefined({
+    sync: toLatencyEntry(syncLatency),
+    unsynced,
+    torn: toPercentEntry(tornPpm),
+  });
 }
 
 /** Converts capacities to the notation of the `capacity` section. */
-export function capacityEntry(capacities: Readonly<Record<string, Capacity>>): CapacityEntry {
+export function toCapacityEntry(capacities: Readonly<Record<string, Capacity>>): CapacityEntry {
   const nodes = Object.entries(capacities).map(([name, one]) => {
     const { slots, service, messages, queue, discipline, maxWaitUs } = one;
-    const byType = Object.entries(messages ?? {}).map(([type, time]) => [type, serviceEntry(time)]);
-    const station = said({
+    const byType = Object.entries(messages ?? {}).map(([type, time]) => [
+      type,
+      toServiceEntry(time),
+    ]);
+    const station = omitUndefined({
       slots,
-      service: serviceEntry(service),
+      service: toServiceEntry(service),
       messages: messages && (Object.fromEntries(byType) as Record<string, ServiceEntry>),
       queue: queue === Infinity ? undefined : queue,
       discipline,
@@ -137,22 +146,22 @@ export function capacityEntry(capacities: Readonly<Record<string, Capacity>>): C
   return { nodes: Object.fromEntries(nodes) };
 }
 
-function serviceEntry(time: ServiceTime | null): ServiceEntry {
+function toServiceEntry(time: ServiceTime | null): ServiceEntry {
   if (time === null) return 'none';
-  return time.kind === 'list' ? { list: time.us.map(writeDuration) } : latencyEntry(time);
+  return time.kind === 'list' ? { list: time.us.map(writeDuration) } : toLatencyEntry(time);
 }
 
-function percentEntry(ppm: number | undefined): string | undefined {
+function toPercentEntry(ppm: number | undefined): string | undefined {
   return ppm === undefined ? undefined : writePercent(ppm);
 }
 
-function said<Entry extends object>(entry: Entry): Entry {
+function omitUndefined<Entry extends object>(entry: Entry): Entry {
   return Object.fromEntries(
     Object.entries(entry).filter(([, value]) => value !== undefined),
   ) as Entry;
 }
 
-function latencyEntry(model: LatencyModel): LatencyEntry {
+function toLatencyEntry(model: LatencyModel): LatencyEntry {
   switch (model.kind) {
     case 'constant':
       return writeDuration(model.us);
@@ -170,8 +179,8 @@ function latencyEntry(model: LatencyModel): LatencyEntry {
       return {
         bimodal: {
           // The notation allows only constants and ranges here, so the casts are safe.
-          fast: latencyEntry(model.fast) as string | [string, string],
-          slow: latencyEntry(model.slow) as string | [string, string],
+          fast: toLatencyEntry(model.fast) as string | [string, string],
+          slow: toLatencyEntry(model.slow) as string | [string, string],
           slowShare: writePercent(model.slowPpm),
         },
       };

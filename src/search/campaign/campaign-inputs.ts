@@ -7,7 +7,7 @@ import {
   type HostInput,
   type InputKind,
 } from '../../sim/guard/host-inputs.ts';
-import { fileOfProtocol } from '../../scenario/registry.ts';
+import { getProtocolFile } from '../../scenario/registry.ts';
 import type { Subject } from '../documents/document.ts';
 
 /**
@@ -31,7 +31,7 @@ export function findInputBase(subjects: readonly Subject[]): string | null {
 
 /** Returns the modules and service files that define the scenarios' protocols. */
 export function listCodeFiles(subjects: readonly Subject[]): string[] {
-  return subjects.flatMap(({ document }) => fileOfProtocol(document.protocol) ?? []);
+  return subjects.flatMap(({ document }) => getProtocolFile(document.protocol) ?? []);
 }
 
 export function toFingerprints(inputs: readonly HostInput[], base: string): InputFingerprints {
@@ -91,12 +91,12 @@ export function findDifferingInputs(one: InputFingerprints, other: InputFingerpr
 
 /** Keeps `fuzz --json` short: an installed package is represented by its package.json. */
 export function summarizeFingerprints(fingerprints: InputFingerprints): InputFingerprints {
-  const kept = Object.entries(fingerprints).filter(([key, fingerprint]) => {
+  const included = Object.entries(fingerprints).filter(([key, fingerprint]) => {
     const { kind, path } = parseKey(key);
     if (!path.split('/').includes('node_modules')) return true;
     return kind === 'content' && fingerprint !== MISSING && basename(path) === 'package.json';
   });
-  return Object.fromEntries(kept.sort(([a], [b]) => (a < b ? -1 : 1)));
+  return Object.fromEntries(included.sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
 export function formatInputList(items: readonly string[]): string {

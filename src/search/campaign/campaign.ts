@@ -5,14 +5,14 @@
 
 import { createHash } from 'node:crypto';
 
-import type { Hold } from '../../scenario/run/run.ts';
+import type { BlockingRunner } from '../../scenario/run/run.ts';
 import { compileDocument, type Subject } from '../documents/document.ts';
-import { leftOfLineage } from '../strategies/lineage.ts';
+import { countRemainingInLineage } from '../strategies/lineage.ts';
 import { createPool, workerCount, type Pool } from '../pool/pool.ts';
 import type { SeedsPart } from '../pool/tasks.ts';
 import { findInputBase, type InputFingerprints } from './campaign-inputs.ts';
-import { DEFAULT_PLAN, type RunPlan } from './one-run.ts';
-import { Ledger, type CampaignHeader } from './ledger.ts';
+import { DEFAULT_PLAN, type RunPlan } from './seed-runner.ts';
+import { CampaignState, type CampaignHeader } from './campaign-state.ts';
 import { CampaignError, shardSeeds, type SeedList, type Shard } from './seeds.ts';
 import { StateLock } from './state-lock.ts';
 import type { Tally } from './tally.ts';
@@ -36,7 +36,7 @@ export interface CampaignOptions {
   /**
    * Wraps blocking work in this thread, so that a signal can interrupt it. By default it cannot.
    */
-  readonly hold?: Hold;
+  readonly hold?: BlockingRunner;
   /** Called a few times per second. */
   readonly onProgress?: (progress: CampaignProgress) => void;
 }
@@ -104,7 +104,7 @@ export async function runCampaign(options: CampaignOptions): Promise<CampaignRes
   if (options.subjects.length === 0)
     throw new CampaignError('a campaign needs at least one scenario');
   for (const subject of options.subjects) compileDocument(subject);
-  const header = headerOf(options, plan, seeds, shard);
+  const header = createHeader(options, plan, seeds, shard);
   const stateFile = options.stateFile ?? null;
   // A device such as /dev/null can have many writers, so it is not locked.
   const lock =
@@ -127,11 +127,17 @@ async function runLocked(
   options: CampaignOptions,
   { plan, seeds, header, stateFile }: Prepared,
 ): Promise<CampaignResult> {
-  const ledger = new Ledger(stateFile, header, options.resume ?? false, [digestOf(options, plan)]);
-  const pool = createPool({ subjects: options.subjects, plan }, workersFor(options), options.hold);
-  const drive = new Drive(options, seeds, ledger, pool);
+  const stateStore = new CampaignState(stateFile, header, options.resume ?? false, [
+    computeDigest(options, plan),
+  ]);
+  const pool = createPool(
+    { subjects: options.subjects, plan },
+    chooseWorkerCount(options),
+    options.hold,
+  );
+  const dispatcher = new Dispatcher(options, seeds, stateStore, pool);
   try {
-    await drive.run();
+    await dispatcher.run();
   } finally {
     await pool.close();
   }
@@ -139,26 +145,26 @@ async function runLocked(
     header,
     subjects: options.subjects,
     plan,
-    tally: ledger.tally,
-    seedsDone: ledger.done.size,
+    tally: stateStore.tally,
+    seedsDone: stateStore.done.size,
     seedsAsked: seeds.count,
-    ended: drive.ended,
-    elapsedMs: drive.elapsedMs(),
+    ended: dispatcher.ended,
+    elapsedMs: dispatcher.elapsedMs(),
     workers: pool.size,
-    resumed: drive.resumed,
-    sinceNewMs: drive.sinceNewMs(),
-    stateError: drive.stateError,
+    resumed: dispatcher.resumed,
+    sinceNewMs: dispatcher.sinceNewMs(),
+    stateError: dispatcher.stateError,
     replacedWorkers: pool.replacedWorkers,
-    ...(header.inputBase === undefined ? {} : { inputs: ledger.inputs }),
-    hasUnknownInputs: ledger.hasUnknownInputs,
+    ...(header.inputBase === undefined ? {} : { inputs: stateStore.inputs }),
+    hasUnknownInputs: stateStore.hasUnknownInputs,
   };
 }
 
-function workersFor({ workers, seeds }: CampaignOptions): number {
+function chooseWorkerCount({ workers, seeds }: CampaignOptions): number {
   return workers === 0 ? 0 : Math.min(workerCount(workers ?? null), Math.max(1, seeds.count));
 }
 
-function headerOf(
+function createHeader(
   options: CampaignOptions,
   plan: RunPlan,
   seeds: SeedList,
@@ -170,7 +176,7 @@ function headerOf(
     splitbrain: options.version ?? '',
     // `verifyPercent` is 100 in CI but changes no run. Leaving it out lets a CI campaign be resumed
     // locally.
-    digest: digestOf(options, { ...plan, verifyPercent: DEFAULT_PLAN.verifyPercent }),
+    digest: computeDigest(options, { ...plan, verifyPercent: DEFAULT_PLAN.verifyPercent }),
     scenarios: options.subjects.map(({ document }) => document.name),
     seeds: seeds.text,
     shard: shard === null ? null : `${shard.index}/${shard.of}`,
@@ -178,18 +184,18 @@ function headerOf(
   };
 }
 
-function digestOf({ subjects }: CampaignOptions, plan: RunPlan): string {
-  const about = JSON.stringify([subjects.map(({ document }) => document), plan]);
-  return createHash('sha256').update(about).digest('hex').slice(0, 16);
+function computeDigest({ subjects }: CampaignOptions, plan: RunPlan): string {
+  const identity = JSON.stringify([subjects.map(({ document }) => document), plan]);
+  return createHash('sha256').update(identity).digest('hex').slice(0, 16);
 }
 
 /**
  * Hands seeds to the pool until they run out, the time limit is reached, or the user interrupts.
  */
-class Drive {
+class Dispatcher {
   readonly #options: CampaignOptions;
   readonly #seeds: SeedList;
-  readonly #ledger: Ledger;
+  readonly #state: CampaignState;
   readonly #pool: Pool;
   readonly #startMs = performance.now();
   readonly resumed: number;
@@ -201,12 +207,12 @@ class Drive {
   #newAtMs = performance.now();
   #stop: () => void = () => undefined;
 
-  constructor(options: CampaignOptions, seeds: SeedList, ledger: Ledger, pool: Pool) {
+  constructor(options: CampaignOptions, seeds: SeedList, stateStore: CampaignState, pool: Pool) {
     this.#options = options;
     this.#seeds = seeds;
-    this.#ledger = ledger;
+    this.#state = stateStore;
     this.#pool = pool;
-    this.resumed = ledger.done.size;
+    this.resumed = stateStore.done.size;
   }
 
   elapsedMs(): number {
@@ -222,8 +228,8 @@ class Drive {
     const stopped = new Promise<void>((resolve) => {
       this.#stop = resolve;
     });
-    const end = (how: CampaignResult['ended']): void => {
-      this.ended = how;
+    const end = (reason: CampaignResult['ended']): void => {
+      this.ended = reason;
       this.#stop();
     };
     const onAbort = (): void => {
@@ -236,18 +242,18 @@ class Drive {
             end('time');
           }, timeMs);
     const ticker = setInterval(() => {
-      this.#tellProgress();
+      this.#reportProgress();
     }, PROGRESS_MS);
     signal?.addEventListener('abort', onAbort);
     if (signal?.aborted === true) onAbort();
     try {
       this.#write(() => {
-        this.#ledger.open();
+        this.#state.open();
       });
-      const lanes = Array.from({ length: this.#pool.size }, () => this.#lane());
-      await Promise.race([Promise.all(lanes), stopped]);
+      const workerLoops = Array.from({ length: this.#pool.size }, () => this.#feedWorker());
+      await Promise.race([Promise.all(workerLoops), stopped]);
       this.#write(() => {
-        this.#ledger.flush();
+        this.#state.flush();
       });
     } finally {
       clearInterval(ticker);
@@ -257,9 +263,9 @@ class Drive {
   }
 
   /** Feeds one worker with tasks until none is left. */
-  async #lane(): Promise<void> {
+  async #feedWorker(): Promise<void> {
     for (;;) {
-      const range = this.ended === 'complete' ? this.#take() : null;
+      const range = this.ended === 'complete' ? this.#takeRange() : null;
       if (range === null) return;
       const [from, to] = range;
       const seeds = Array.from({ length: to - from }, (_, offset) => this.#seeds.at(from + offset));
@@ -272,14 +278,18 @@ class Drive {
     }
   }
 
-  #take(): readonly [number, number] | null {
+  #takeRange(): readonly [number, number] | null {
     const left = this.#seeds.count - this.#next;
-    const share = Math.ceil(left / (2 * this.#pool.size));
+    const fairCount = Math.ceil(left / (2 * this.#pool.size));
     const count = Math.max(
       1,
-      Math.min(MAX_TASK_SEEDS, share, Math.floor(TASK_MS / this.#millisecondsPerSeed)),
+      Math.min(MAX_TASK_SEEDS, fairCount, Math.floor(TASK_MS / this.#millisecondsPerSeed)),
     );
-    const range = this.#ledger.done.gap(this.#next, this.#whole(count), this.#seeds.count);
+    const range = this.#state.done.findGap(
+      this.#next,
+      this.#alignToLineage(count),
+      this.#seeds.count,
+    );
     this.#next = range === null ? this.#seeds.count : range[1];
     return range;
   }
@@ -288,31 +298,31 @@ class Drive {
    * A guided lineage goes to one worker, because a second worker would have to rerun its earlier
    * seeds.
    */
-  #whole(count: number): number {
+  #alignToLineage(count: number): number {
     if (this.#options.plan?.strategy !== 'guided' || this.#next >= this.#seeds.count) return count;
-    return leftOfLineage(this.#seeds.at(this.#next));
+    return countRemainingInLineage(this.#seeds.at(this.#next));
   }
 
   #onPart({ from, to, tally, inputs }: SeedsPart): void {
     if (this.ended !== 'complete') return;
-    const { pairs } = this.#ledger.tally;
+    const { pairs } = this.#state.tally;
     if (Object.keys(tally.pairs).some((pair) => pairs[pair] === undefined))
       this.#newAtMs = performance.now();
     this.#write(() => {
-      this.#ledger.add(from, to, tally, inputs);
+      this.#state.add(from, to, tally, inputs);
     });
-    this.#tellProgress();
+    this.#reportProgress();
   }
 
   /** A timer also calls this, so that progress is reported during a long run. */
-  #tellProgress(): void {
+  #reportProgress(): void {
     const { onProgress } = this.#options;
     const nowMs = performance.now();
     if (onProgress === undefined || nowMs < this.#progressAtMs) return;
     this.#progressAtMs = nowMs + PROGRESS_MS;
     onProgress({
-      tally: this.#ledger.tally,
-      done: this.#ledger.done.size,
+      tally: this.#state.tally,
+      done: this.#state.done.size,
       total: this.#seeds.count,
       elapsedMs: this.elapsedMs(),
       workers: this.#pool.size,

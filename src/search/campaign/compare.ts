@@ -1,5 +1,5 @@
 import type { CampaignResult } from './campaign.ts';
-import { bucketsOf, type Tally } from './tally.ts';
+import { listBuckets, type Tally } from './tally.ts';
 
 /**
  * Compares the failures of a campaign with those of the previous one, by scenario and signature.
@@ -15,8 +15,8 @@ export function compareCampaigns(
   previous: Tally,
   { tally, ended }: Pick<CampaignResult, 'tally' | 'ended'>,
 ): CampaignComparison {
-  const before = namesOf(previous);
-  const now = namesOf(tally);
+  const before = listFailureNames(previous);
+  const now = listFailureNames(tally);
   return {
     appeared: now.filter((name) => !before.includes(name)),
     ongoing: now.filter((name) => before.includes(name)),
@@ -24,6 +24,6 @@ export function compareCampaigns(
   };
 }
 
-function namesOf(tally: Tally): string[] {
-  return bucketsOf(tally).map(({ scenario, signature }) => `${scenario}: ${signature}`);
+function listFailureNames(tally: Tally): string[] {
+  return listBuckets(tally).map(({ scenario, signature }) => `${scenario}: ${signature}`);
 }

@@ -1,5 +1,5 @@
 import { isConsistencyLevel } from '../../checker/consistency/lattice/consistency.ts';
-import { UNTESTED_HISTORY } from '../../scenario/checks/judge-history.ts';
+import { UNTESTED_HISTORY } from '../../scenario/checks/history-checks.ts';
 import { COVERAGE } from '../../scenario/checks/property-names.ts';
 import type { PropertyResult, RunResult } from '../../scenario/run/run-result.ts';
 import { checkServiceCoverage } from '../../scenario/checks/services/service-coverage.ts';

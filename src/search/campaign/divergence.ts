@@ -16,36 +16,36 @@ export function* findDivergence(
   first: RunResult,
   invariants: boolean,
 ): Generator<unknown, string | null> {
-  const again = (trace: 'off' | 'events'): Generator<unknown, RunResult> =>
+  const rerun = (trace: 'off' | 'events'): Generator<unknown, RunResult> =>
     runInSteps(scenario, { seed: first.seed, trace, invariants, judgeBug: false });
-  const second = yield* again('off');
+  const second = yield* rerun('off');
   if (second.hash === first.hash) return null;
-  const [left, right] = [yield* again('events'), yield* again('events')];
+  const [left, right] = [yield* rerun('events'), yield* rerun('events')];
   const divergence = firstDivergence(left.trace, right.trace);
   const names = [...scenario.servers, ...scenario.clients];
-  const where =
+  const details =
     divergence === null
       ? `the hashes were ${first.hash} and ${second.hash}, but later runs agree (${left.hash}). Likely cause: an earlier run left state outside the nodes, such as a module variable or a cache.`
-      : `${divergenceText(divergence, names)}. Likely cause: ${suspect(divergence)}`;
-  return `two runs of ${scenario.name} seed ${first.seed} differ: ${where}`;
+      : `${formatDivergence(divergence, names)}. Likely cause: ${guessCause(divergence)}`;
+  return `two runs of ${scenario.name} seed ${first.seed} differ: ${details}`;
 }
 
 /** Describes the first event at which two runs differ, and what each run did there. */
-export function divergenceText(
+export function formatDivergence(
   { event, left, right }: Divergence,
   names: readonly string[],
 ): string {
-  return `first divergent event ${event}: ${rowText(left, names)}; the other run: ${rowText(right, names)}`;
+  return `first divergent event ${event}: ${formatTraceRow(left, names)}; the other run: ${formatTraceRow(right, names)}`;
 }
 
-export function rowText(row: TraceRow | null, names: readonly string[]): string {
+export function formatTraceRow(row: TraceRow | null, names: readonly string[]): string {
   if (row === null) return 'had ended';
   const node = row.node < 0 ? 'the simulator' : (names[row.node] ?? `node ${row.node}`);
   const peer = row.peer < 0 ? '' : ` (peer ${names[row.peer] ?? String(row.peer)})`;
   return `${node} ${KIND_NAMES[row.kind] ?? `kind ${row.kind}`}${peer} at ${formatDuration(row.timeUs)}`;
 }
 
-function suspect({ left, right }: Divergence): string {
+function guessCause({ left, right }: Divergence): string {
   if (left !== null && right !== null && left.draws !== right.draws)
     return 'one run had drawn more random numbers, so a draw depends on something other than the seed.';
   if (left !== null && right !== null && left.digest !== right.digest && left.kind === right.kind)

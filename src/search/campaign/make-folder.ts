@@ -11,16 +11,16 @@ export function makeFolder(path: string): void {
   } catch (error) {
     // On a read-only file system, a recursive mkdir reports ENOENT. Repeat the failing step to get
     // the real error.
-    if ((error as NodeJS.ErrnoException).code === 'ENOENT') mkdirSync(firstMissing(path));
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') mkdirSync(findFirstMissing(path));
     throw error;
   }
 }
 
-function firstMissing(path: string): string {
-  const above = dirname(path);
-  return above === path || statSync(above, { throwIfNoEntry: false }) !== undefined
+function findFirstMissing(path: string): string {
+  const parent = dirname(path);
+  return parent === path || statSync(parent, { throwIfNoEntry: false }) !== undefined
     ? path
-    : firstMissing(above);
+    : findFirstMissing(parent);
 }
 
 /** Returns false for a dangling or circular symbolic link. */

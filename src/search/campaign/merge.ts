@@ -4,7 +4,7 @@ import { PROTOCOLS } from '../../scenario/registry.ts';
 import type { RecordedSubject, ScenarioDocument } from '../documents/document.ts';
 import type { CampaignResult } from './campaign.ts';
 import { findDifferingInputs, formatInputList, type InputFingerprints } from './campaign-inputs.ts';
-import { DEFAULT_PLAN } from './one-run.ts';
+import { DEFAULT_PLAN } from './seed-runner.ts';
 import { STRATEGIES, CampaignError, parseShard } from './seeds.ts';
 import { emptyTally, mergeTally, type Tally } from './tally.ts';
 
@@ -82,10 +82,10 @@ export function parseShardResult(text: string, file: string): ShardResult {
  * Sums the results of disjoint shards.
  * @throws CampaignError if they overlap, or come from different campaigns or different code.
  */
-export function mergeShards(shards: readonly Named[]): MergedShards {
+export function mergeShards(shards: readonly ShardFile[]): MergedShards {
   const { result: first, file: firstFile } = shards[0]!;
   const tally = emptyTally();
-  const seen: Named[] = [];
+  const seen: ShardFile[] = [];
   for (const { file, result } of shards) {
     for (const key of ['digest', 'splitbrain'] as const)
       if (result[key] !== first[key])
@@ -93,7 +93,7 @@ export function mergeShards(shards: readonly Named[]): MergedShards {
           `${file} and ${firstFile} come from different campaigns: ${key} ${result[key]} and ${first[key]}`,
         );
     for (const earlier of seen) requireSameCode(earlier, { file, result });
-    const other = overlapping(seen, result);
+    const other = findOverlap(seen, result);
     if (other !== null)
       throw new CampaignError(
         `${file} and ${other} overlap: both contain ${result.shard === null ? '' : `shard ${result.shard}, `}seeds ${result.seedRange}. Each seed may be counted only once`,
@@ -103,15 +103,15 @@ export function mergeShards(shards: readonly Named[]): MergedShards {
   }
   const results = shards.map(({ result }) => result);
   return {
-    result: sumOf(results, tally),
-    missing: missingShards(results),
+    result: buildMergedResult(results, tally),
+    missing: listMissingShards(results),
     unfinished: shards
       .filter(({ result }) => result.ended === 'interrupted' || result.ended === 'state-file')
       .map(({ file }) => file),
   };
 }
 
-function requireSameCode(one: Named, other: Named): void {
+function requireSameCode(one: ShardFile, other: ShardFile): void {
   const paths = findDifferingInputs(one.result.inputs ?? {}, other.result.inputs ?? {});
   if (paths.length > 0)
     throw new CampaignError(
@@ -133,7 +133,7 @@ function mergeInputs(
 }
 
 /** Builds the result that one machine would have produced for all the seeds. */
-function sumOf(results: readonly ShardResult[], tally: Tally): CampaignResult {
+function buildMergedResult(results: readonly ShardResult[], tally: Tally): CampaignResult {
   const first = results[0]!;
   const seeds = Math.round(tally.runs / first.subjects.length);
   return {
@@ -172,18 +172,18 @@ function sumOf(results: readonly ShardResult[], tally: Tally): CampaignResult {
   };
 }
 
-interface Named {
+interface ShardFile {
   readonly file: string;
   readonly result: ShardResult;
 }
 
 /** Returns the file that ran some of the same seeds, or null. */
-function overlapping(seen: readonly Named[], result: ShardResult): string | null {
+function findOverlap(seen: readonly ShardFile[], result: ShardResult): string | null {
   const other = seen.find(
     ({ result: one }) =>
       one.seedRange === result.seedRange ||
       (one.shard !== null && one.shard === result.shard) ||
-      rangesOverlap(boundsOf(one.seedRange), boundsOf(result.seedRange)),
+      rangesOverlap(parseRange(one.seedRange), parseRange(result.seedRange)),
   );
   return other?.file ?? null;
 }
@@ -191,7 +191,7 @@ function overlapping(seen: readonly Named[], result: ShardResult): string | null
 type Bounds = readonly [first: bigint, last: bigint];
 
 /** Parses a numeric range. Returns null for a list of seeds. */
-function boundsOf(key: string): Bounds | null {
+function parseRange(key: string): Bounds | null {
   const match = /^(\d+)\.\.(\d+)$/.exec(key);
   return match === null ? null : [BigInt(match[1]!), BigInt(match[2]!)];
 }
@@ -200,15 +200,15 @@ function rangesOverlap(a: Bounds | null, b: Bounds | null): boolean {
   return a !== null && b !== null && a[0] <= b[1] && b[0] <= a[1];
 }
 
-function missingShards(results: readonly ShardResult[]): string[] {
+function listMissingShards(results: readonly ShardResult[]): string[] {
   const shards = results.flatMap(({ shard }) => (shard === null ? [] : [parseShard(shard, {})]));
   const of = shards[0]?.of ?? 0;
   if (shards.some((shard) => shard.of !== of))
     throw new CampaignError(
       `the shards have different totals, so their seeds overlap: ${shards.map((shard) => `${shard.index}/${shard.of}`).join(', ')}`,
     );
-  const given = new Set(shards.map(({ index }) => index));
+  const present = new Set(shards.map(({ index }) => index));
   return Array.from({ length: of }, (_, index) => index + 1)
-    .filter((index) => !given.has(index))
+    .filter((index) => !present.has(index))
     .map((index) => `${index}/${of}`);
 }

@@ -36,7 +36,7 @@ export class RangeSet {
    * Returns the first range of missing positions in [position, end), up to `count` long, or null if
    * there is none.
    */
-  gap(position: number, count: number, end: number): Range | null {
+  findGap(position: number, count: number, end: number): Range | null {
     let from = position;
     for (const [begin, stop] of this.#ranges) if (from >= begin && from < stop) from = stop;
     if (from >= end) return null;

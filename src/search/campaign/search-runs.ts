@@ -1,14 +1,14 @@
 import { runInSteps, type RunOptions } from '../../scenario/run/run.ts';
 import type { RunResult } from '../../scenario/run/run-result.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { KeptPackages } from '../../scenario/run/kept-packages.ts';
+import { PackageCache } from '../../scenario/run/package-cache.ts';
 
 /**
  * Speeds up a search by caching the npm packages that services load. Any run that will be reported
  * is repeated without the cache.
  */
 export class SearchRuns {
-  readonly #packages = new KeptPackages();
+  readonly #packages = new PackageCache();
 
   /** `matters` returns true for a result that will be reported. */
   *run(
@@ -24,9 +24,9 @@ export class SearchRuns {
         options.prepare?.(world);
       },
     });
-    if (!packages.areUsed || !(packages.areUnproved || matters(found))) return found;
-    const anew = yield* runInSteps(scenario, options);
-    packages.compared(anew.hash === found.hash);
-    return anew;
+    if (!packages.isUsed || !(packages.needsComparison || matters(found))) return found;
+    const uncached = yield* runInSteps(scenario, options);
+    packages.recordComparison(uncached.hash === found.hash);
+    return uncached;
   }
 }

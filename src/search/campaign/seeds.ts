@@ -16,16 +16,16 @@ export interface SeedList {
   readonly text: string;
 }
 
-const WHOLE = /^(0x[0-9a-f]+|\d+)$/i;
+const INTEGER = /^(0x[0-9a-f]+|\d+)$/i;
 /** The distance between the first seeds of two shards in an unbounded campaign. */
-const ENDLESS_SHARD = 1n << 48n;
+const UNBOUNDED_SHARD_STRIDE = 1n << 48n;
 
 /**
  * Parses an inclusive range (`17..40`) or a count (`500` means 1..500). The caller handles `@file`.
  */
 export function parseSeeds(text: string): SeedList {
   const range = text.split('..');
-  if (range.length === 2 && range.every((end) => WHOLE.test(end))) {
+  if (range.length === 2 && range.every((end) => INTEGER.test(end))) {
     const [first, last] = [BigInt(range[0]!), BigInt(range[1]!)];
     if (last < first)
       throw new CampaignError(
@@ -33,7 +33,7 @@ export function parseSeeds(text: string): SeedList {
       );
     return seedRange(first, Number(last - first) + 1);
   }
-  if (range.length === 1 && WHOLE.test(text)) {
+  if (range.length === 1 && INTEGER.test(text)) {
     const count = Number(BigInt(text));
     if (count === 0) throw new CampaignError('--seeds 0: the range is empty; use at least 1 seed');
     return seedRange(1n, count);
@@ -49,7 +49,7 @@ export function endlessSeeds(): SeedList {
 }
 
 /** Parses one seed per line, skipping empty lines and lines that start with #. */
-export function seedsOfLines(text: string, name: string): SeedList {
+export function parseSeedLines(text: string, name: string): SeedList {
   const seeds = text
     .split('\n')
     .map((line) => line.trim())
@@ -99,7 +99,8 @@ export function parseShard(text: string, env: Readonly<Record<string, string | u
 
 /** Returns the contiguous seeds of one shard, which no other shard has. */
 export function shardSeeds(seeds: SeedList, { index, of }: Shard): SeedList {
-  if (seeds.count === Infinity) return seedRange(1n + BigInt(index - 1) * ENDLESS_SHARD, Infinity);
+  if (seeds.count === Infinity)
+    return seedRange(1n + BigInt(index - 1) * UNBOUNDED_SHARD_STRIDE, Infinity);
   const from = Math.floor(((index - 1) * seeds.count) / of);
   const to = Math.floor((index * seeds.count) / of);
   if (from === to)

@@ -25,12 +25,12 @@ export interface Failure {
  * Lists the properties that did not end as expected. The earliest comes first, because it is the
  * most likely cause.
  */
-export function failuresOf(result: RunResult): Failure[] {
+export function listFailures(result: RunResult): Failure[] {
   return result.properties
     .filter((property) => isFailure(property))
     .map((property) => ({
       property: property.name,
-      signature: signatureOf(result, property),
+      signature: buildSignature(result, property),
       sentence: property.sentence,
       event: property.event,
       violated: property.verdict === 'violated',
@@ -39,12 +39,12 @@ export function failuresOf(result: RunResult): Failure[] {
 }
 
 /** Like {@link listFailures}, but lists every violated property, whether expected or not. */
-export function violationsOf(result: RunResult): Failure[] {
+export function listViolations(result: RunResult): Failure[] {
   return result.properties
     .filter(({ verdict }) => verdict === 'violated')
     .map((property) => ({
       property: property.name,
-      signature: signatureOf(result, property),
+      signature: buildSignature(result, property),
       sentence: property.sentence,
       event: property.event,
       violated: true,
@@ -56,28 +56,31 @@ export function violationsOf(result: RunResult): Failure[] {
  * Like {@link listViolations}, but puts unexpected violations first, because they are the ones that
  * fail the run.
  */
-export function failuresFirst(result: RunResult): Failure[] {
-  const failures = failuresOf(result).filter(({ violated }) => violated);
+export function listViolationsByPriority(result: RunResult): Failure[] {
+  const failures = listFailures(result).filter(({ violated }) => violated);
   const failed = new Set(failures.map(({ property }) => property));
-  return [...failures, ...violationsOf(result).filter(({ property }) => !failed.has(property))];
+  return [...failures, ...listViolations(result).filter(({ property }) => !failed.has(property))];
 }
 
 /**
  * The order of properties that are checked after the run. The weakest consistency level comes
  * first, because it has the smallest counterexample.
  */
-const LAST: readonly string[] = [...[...CONSISTENCIES].reverse(), LIVENESS];
+const END_OF_RUN_ORDER: readonly string[] = [...[...CONSISTENCIES].reverse(), LIVENESS];
 
 function rank({ property, event, violated }: Failure): number {
   if (!violated) return Number.MAX_SAFE_INTEGER;
-  return event ?? Number.MAX_SAFE_INTEGER - 1 - LAST.length + LAST.indexOf(property);
+  return (
+    event ??
+    Number.MAX_SAFE_INTEGER - 1 - END_OF_RUN_ORDER.length + END_OF_RUN_ORDER.indexOf(property)
+  );
 }
 
 /**
  * Builds a signature from the property, the anomaly's kind and the names of the operations
  * involved. It never uses the message, so rewording one does not create a new bug.
  */
-function signatureOf({ history }: RunResult, property: PropertyResult): string {
+function buildSignature({ history }: RunResult, property: PropertyResult): string {
   const { name, verdict, operations, anomaly } = property;
   if (verdict !== 'violated') return `${name} (was declared violated)`;
   if (anomaly === undefined || anomaly.kind === name) return name;

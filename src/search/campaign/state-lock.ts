@@ -26,8 +26,8 @@ const REFRESH_MS = 10_000;
  * A process on another machine cannot be probed. Its lock counts as stale if it has not been
  * refreshed for this long.
  */
-const SILENT_MS = 60_000;
-const ownLocks = new Set<string>();
+const STALE_AFTER_MS = 60_000;
+const heldLocks = new Set<string>();
 
 /**
  * A lock file that allows one campaign to write a state file. The lock is valid only while its
@@ -39,7 +39,7 @@ export class StateLock {
 
   private constructor(path: string) {
     this.#path = path;
-    ownLocks.add(resolve(path));
+    heldLocks.add(resolve(path));
     this.#timer = setInterval(() => {
       refresh(path);
     }, REFRESH_MS);
@@ -52,7 +52,11 @@ export class StateLock {
    */
   static take(stateFile: string): StateLock | null {
     const path = `${stateFile}.lock`;
-    const owner: Owner = { pid: process.pid, host: hostname(), started: startOf(process.pid) };
+    const owner: Owner = {
+      pid: process.pid,
+      host: hostname(),
+      started: readStartTime(process.pid),
+    };
     const draft = `${path}.${owner.host}.${owner.pid}`;
     try {
       makeFolder(dirname(path));
@@ -63,8 +67,8 @@ export class StateLock {
     try {
       // Creating a hard link is atomic, and fails if the lock exists.
       for (;;) {
-        if (linked(draft, path)) return new StateLock(path);
-        const holder = holderOf(path);
+        if (tryLink(draft, path)) return new StateLock(path);
+        const holder = findHolder(path);
         if (holder !== null)
           throw new CampaignError(
             `${stateFile} is in use by another campaign, process ${holder.pid}${holder.host === owner.host ? '' : ` on ${holder.host}`}. ` +
@@ -79,37 +83,37 @@ export class StateLock {
 
   release(): void {
     clearInterval(this.#timer);
-    ownLocks.delete(resolve(this.#path));
+    heldLocks.delete(resolve(this.#path));
     rmSync(this.#path, { force: true });
   }
 }
 
-function linked(draft: string, path: string): boolean {
+function tryLink(draft: string, path: string): boolean {
   try {
     linkSync(draft, path);
     return true;
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'EEXIST') return false;
     // The file system has no hard links. Accept the short race between checking and writing.
-    if (holderOf(path) !== null) return false;
+    if (findHolder(path) !== null) return false;
     writeFileSync(path, readFileSync(draft));
     return true;
   }
 }
 
 /** Returns null if the lock is missing or stale. */
-function holderOf(path: string): Owner | null {
+function findHolder(path: string): Owner | null {
   let owner: Owner;
-  let silentMs: number;
+  let ageMs: number;
   try {
     owner = JSON.parse(readFileSync(path, 'utf8')) as Owner;
-    silentMs = Date.now() - statSync(path).mtimeMs;
+    ageMs = Date.now() - statSync(path).mtimeMs;
   } catch {
     return null;
   }
-  if (owner.host !== hostname()) return silentMs < SILENT_MS ? owner : null;
-  if (owner.pid === process.pid) return ownLocks.has(resolve(path)) ? owner : null;
-  return isAlive(owner.pid) && startOf(owner.pid) === owner.started ? owner : null;
+  if (owner.host !== hostname()) return ageMs < STALE_AFTER_MS ? owner : null;
+  if (owner.pid === process.pid) return heldLocks.has(resolve(path)) ? owner : null;
+  return isAlive(owner.pid) && readStartTime(owner.pid) === owner.started ? owner : null;
 }
 
 /** Removes a stale lock by renaming it, so that only one of two competing processes succeeds. */
@@ -120,7 +124,7 @@ function removeStale(path: string, draft: string): void {
     return;
   }
   // Another process may have taken the lock since the check. If so, put it back.
-  if (holderOf(`${draft}.stale`) !== null) linked(`${draft}.stale`, path);
+  if (findHolder(`${draft}.stale`) !== null) tryLink(`${draft}.stale`, path);
   rmSync(`${draft}.stale`, { force: true });
 }
 
@@ -134,7 +138,7 @@ function isAlive(pid: number): boolean {
 }
 
 /** Returns null on systems without /proc. */
-function startOf(pid: number): string | null {
+function readStartTime(pid: number): string | null {
   try {
     const fields = readFileSync(`/proc/${pid}/stat`, 'utf8');
     return fields.slice(fields.lastIndexOf(')') + 2).split(' ')[19] ?? null;

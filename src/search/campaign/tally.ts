@@ -2,10 +2,10 @@ import type { PropertyVerdict, RunResult } from '../../scenario/run/run-result.t
 import { listNotesForSum } from '../../scenario/checks/services/service-notes.ts';
 import { compareText } from '../../util/text/compare.ts';
 import { measureCoverage, mergeCoverage, type CoverageTally } from './coverage-tally.ts';
-import { addFigures, mergeFigures, type FigureTallies } from './figure-tally.ts';
+import { addMetrics, mergeMetrics, type MetricTallies } from './metric-tally.ts';
 import { isKnown, type KnownFailure } from './known-failure.ts';
 import { addLimits, mergeLimits, type LimitTally } from './limit-tally.ts';
-import type { RunReport } from './one-run.ts';
+import type { RunReport } from './seed-runner.ts';
 import type { Failure } from './signature.ts';
 
 /** The failures of one scenario that share a signature. */
@@ -90,11 +90,11 @@ export interface Tally extends LimitTally, CoverageTally {
   /** The hashes of the covered pairs of outcomes (see `PairCoverage`). */
   pairs: Record<string, 1>;
   /** Missing unless the plan collects metrics. */
-  figures?: FigureTallies;
+  figures?: MetricTallies;
 }
 
 /** Maximum number of errors or divergences that are stored. All of them are counted. */
-const KEPT = 10;
+const MAX_EXAMPLES = 10;
 
 export function emptyTally(): Tally {
   return {
@@ -123,7 +123,7 @@ export function emptyTally(): Tally {
 export function addError(tally: Tally, error: RunError): void {
   tally.runs += 1;
   tally.errorCount += 1;
-  keep(tally.errors, [error], runName);
+  addExamples(tally.errors, [error], formatRunName);
 }
 
 export function addOutOfMemory(tally: Tally, run: RunError): void {
@@ -136,10 +136,10 @@ export function addOutOfMemory(tally: Tally, run: RunError): void {
 }
 
 /** Adds an inconclusive run that produced no report. */
-export function addUndecided(tally: Tally, why: RunError): void {
+export function addUndecided(tally: Tally, error: RunError): void {
   tally.runs += 1;
   tally.inconclusive += 1;
-  keep(tally.undecided, [why], runName);
+  addExamples(tally.undecided, [error], formatRunName);
 }
 
 /**
@@ -166,33 +166,37 @@ export function addReport(
   mergeCoverage(tally, measureCoverage(scenario, result));
   addVerdicts(tally.verdicts, scenario, result.properties);
   if (report.figures !== undefined)
-    addFigures((tally.figures ??= {}), scenario, report.seed, report.figures);
+    addMetrics((tally.figures ??= {}), scenario, report.seed, report.figures);
   // Another seed may exercise what this one did not, so that is decided for the whole campaign.
   const undecided = result.properties.find(({ verdict }) => verdict === 'inconclusive');
   const violations = report.failures.filter(({ violated }) => violated);
   const isExpected = ({ signature }: Failure): boolean =>
     isKnown(known, result.scenario, signature);
   for (const failure of violations.filter(isExpected))
-    addBucket((tally.known ??= {}), bucketOf(scenario, report, failure));
-  const blamed = violations.find((failure) => !isExpected(failure));
-  if (blamed !== undefined) {
+    addBucket((tally.known ??= {}), createBucket(scenario, report, failure));
+  const unexpected = violations.find((failure) => !isExpected(failure));
+  if (unexpected !== undefined) {
     tally.failed += 1;
-    addBucket(tally.buckets, bucketOf(scenario, report, blamed));
+    addBucket(tally.buckets, createBucket(scenario, report, unexpected));
   } else if (undecided !== undefined) {
     tally.inconclusive += 1;
     const { name, sentence } = undecided;
-    keep(tally.undecided, [{ scenario, seed: report.seed, name, message: sentence }], runName);
+    addExamples(
+      tally.undecided,
+      [{ scenario, seed: report.seed, name, message: sentence }],
+      formatRunName,
+    );
   } else {
     tally.passed += 1;
     if (outcome === 'inconclusive') tally.vacuous += 1;
   }
   if (report.divergence !== null) {
     tally.divergenceCount += 1;
-    keep(tally.divergences, [report.divergence], (text) => text);
+    addExamples(tally.divergences, [report.divergence], (text) => text);
   }
 }
 
-function bucketOf(
+function createBucket(
   scenario: string,
   { seed, hash, result }: RunReport,
   { signature, property, sentence }: Failure,
@@ -220,18 +224,18 @@ export function mergeTally(total: Tally, part: Tally): void {
   mergeCounts(total.verdicts, part.verdicts);
   for (const bucket of Object.values(part.buckets)) addBucket(total.buckets, bucket);
   for (const bucket of Object.values(part.known ?? {})) addBucket((total.known ??= {}), bucket);
-  keep(total.errors, part.errors, runName);
-  keep(total.undecided, part.undecided, runName);
+  addExamples(total.errors, part.errors, formatRunName);
+  addExamples(total.undecided, part.undecided, formatRunName);
   if (part.outOfMemory !== undefined) {
     total.outOfMemory ??= { runs: 0, first: [] };
     total.outOfMemory.runs += part.outOfMemory.runs;
-    keep(total.outOfMemory.first, part.outOfMemory.first, runName);
+    addExamples(total.outOfMemory.first, part.outOfMemory.first, formatRunName);
   }
   mergeLimits(total, part);
   mergeCoverage(total, part);
   Object.assign(total.pairs, part.pairs);
-  if (part.figures !== undefined) mergeFigures((total.figures ??= {}), part.figures);
-  keep(total.divergences, part.divergences, (text) => text);
+  if (part.figures !== undefined) mergeMetrics((total.figures ??= {}), part.figures);
+  addExamples(total.divergences, part.divergences, (text) => text);
 }
 
 type Counts<Name extends string> = Partial<Record<Name, number>>;
@@ -248,7 +252,7 @@ function addCounts<Name extends string>(sum: Counts<Name>, counts: Counts<Name>)
 }
 
 /** Lists the buckets, most frequent first. */
-export function bucketsOf({ buckets }: Pick<Tally, 'buckets'>): Bucket[] {
+export function listBuckets({ buckets }: Pick<Tally, 'buckets'>): Bucket[] {
   return Object.values(buckets).sort(
     (a, b) =>
       b.count - a.count ||
@@ -300,16 +304,16 @@ function addVerdicts(
   }
 }
 
-function runName({ scenario, seed }: RunError): string {
+function formatRunName({ scenario, seed }: RunError): string {
   return `${scenario} ${seed}`;
 }
 
 /** Keeps the first {@link MAX_EXAMPLES} items by name, so that the merge order does not matter. */
-function keep<T>(list: T[], added: readonly T[], name: (item: T) => string): void {
+function addExamples<T>(list: T[], added: readonly T[], name: (item: T) => string): void {
   if (added.length === 0) return;
   list.push(...added);
   list.sort((a, b) => compareText(name(a), name(b)));
-  list.length = Math.min(list.length, KEPT);
+  list.length = Math.min(list.length, MAX_EXAMPLES);
 }
 
 /** Sorts shorter seeds first, so that 9 comes before 10. */

@@ -1,21 +1,21 @@
-import { ANY_WORD } from '../../protocols/kit/protocol.ts';
-import { FULLY_SIMULATED, propertyNamed } from '../../scenario/checks/property-names.ts';
+import { ANY_NAME } from '../../protocols/kit/protocol.ts';
+import { FULLY_SIMULATED, resolvePropertyName } from '../../scenario/checks/property-names.ts';
 import type { Subject } from '../documents/document.ts';
 import type { CampaignResult } from './campaign.ts';
 import { listCoverageGaps } from './coverage-tally.ts';
-import { UNANSWERED } from './one-run.ts';
+import { UNANSWERED } from './seed-runner.ts';
 import type { Tally } from './tally.ts';
 import { displayName } from '../../util/aliases.ts';
 
 /** The possible results of a campaign, worst first. */
 export type CampaignVerdict = 'nondeterministic' | 'violated' | 'error' | 'inconclusive' | 'passed';
 
-export interface CampaignJudgement {
+export interface CampaignEvaluation {
   readonly verdict: CampaignVerdict;
   /** One message for each problem. */
   readonly reasons: readonly string[];
   /** The reasons other than "N runs violate a property". */
-  readonly own: readonly string[];
+  readonly campaignReasons: readonly string[];
   /** Coverage goals that no run reached. They affect the verdict only if coverage is required. */
   readonly missed: readonly string[];
 }
@@ -24,17 +24,17 @@ export interface CampaignJudgement {
  * Computes a campaign's verdict. If no run exercised a property, the campaign is inconclusive and
  * does not pass.
  */
-export function judgeCampaign(
+export function evaluateCampaign(
   result: Pick<CampaignResult, 'tally' | 'subjects'>,
   requireCoverage: boolean,
-): CampaignJudgement {
+): CampaignEvaluation {
   const { tally } = result;
-  const missed = missedGoals(result);
-  const notFound = declaredNotFound(result).map(
+  const missed = listMissedGoals(result);
+  const notFound = listMissingViolations(result).map(
     ({ scenario, property }) =>
       `${scenario}: ${displayName(property)} is expected to fail, but no run violated it`,
   );
-  const vacuous = vacuousEverywhere(result);
+  const vacuous = describeUnexercised(result);
   const first = [...tally.divergences, ...notFound];
   const failed =
     tally.failed > 0 ? [`${tally.failed} of ${tally.runs} runs violate a property`] : [];
@@ -59,13 +59,13 @@ export function judgeCampaign(
   rest.push(...vacuous);
   if (requireCoverage) rest.push(...missed.map((goal) => `coverage goal missed: ${goal}`));
   return {
-    verdict: worst(),
+    verdict: pickVerdict(),
     reasons: [...first, ...failed, ...rest],
-    own: [...first, ...rest],
+    campaignReasons: [...first, ...rest],
     missed,
   };
 
-  function worst(): CampaignVerdict {
+  function pickVerdict(): CampaignVerdict {
     if (tally.divergenceCount > 0) return 'nondeterministic';
     if (tally.failed > 0 || notFound.length > 0) return 'violated';
     if (tally.errorCount > 0) return 'error';
@@ -85,7 +85,7 @@ function describeOutOfMemory({ outOfMemory, runs }: Tally): string[] {
 }
 
 /** Lists the expected violations that no seed produced. Each one fails its scenario. */
-function declaredNotFound({
+function listMissingViolations({
   tally,
   subjects,
 }: Pick<CampaignResult, 'tally' | 'subjects'>): { scenario: string; property: string }[] {
@@ -98,7 +98,7 @@ function declaredNotFound({
           declared === 'violated' &&
           // A run that stopped at a simulator limit might have shown the violation.
           tally.verdicts[`${name}/${FULLY_SIMULATED}`] === undefined &&
-          (tally.verdicts[`${name}/${propertyNamed(property)}`]?.violated ?? 0) === 0,
+          (tally.verdicts[`${name}/${resolvePropertyName(property)}`]?.violated ?? 0) === 0,
       )
       .map(([property]) => ({ scenario: name, property })),
   );
@@ -108,20 +108,23 @@ function declaredNotFound({
  * Counts outcomes as `run` does. If no run had an expected violation, all runs of that scenario
  * count as failed. If no run exercised a property, they count as inconclusive.
  */
-export function outcomeCounts(
+export function countOutcomes(
   result: Pick<CampaignResult, 'tally' | 'subjects'>,
 ): Record<'passed' | 'failed' | 'inconclusive', number> {
   const { tally } = result;
-  const gone = new Set(declaredNotFound(result).map(({ scenario }) => scenario));
-  if (gone.size > 0) {
+  const failedScenarios = new Set(listMissingViolations(result).map(({ scenario }) => scenario));
+  if (failedScenarios.size > 0) {
     const { passed, failed, inconclusive } = tally;
-    const blamed = [...gone].reduce((sum, scenario) => sum + passedRuns(tally, scenario), 0);
-    const moved = Math.min(passed, blamed);
+    const affectedRuns = [...failedScenarios].reduce(
+      (sum, scenario) => sum + countPassedRuns(tally, scenario),
+      0,
+    );
+    const moved = Math.min(passed, affectedRuns);
     return { passed: passed - moved, failed: failed + moved, inconclusive };
   }
   const { passed, failed, inconclusive, vacuous } = tally;
   const untested = new Map<string, number>();
-  for (const [name, runs] of neverTested(tally)) {
+  for (const [name, runs] of listUnexercised(tally)) {
     const scenario = name.slice(0, name.indexOf('/'));
     untested.set(scenario, Math.max(runs, untested.get(scenario) ?? 0));
   }
@@ -131,16 +134,16 @@ export function outcomeCounts(
 }
 
 /** Counts the runs of a scenario that had no violation. */
-function passedRuns({ verdicts, buckets }: Tally, scenario: string): number {
-  const judged = Object.entries(verdicts).find(([name]) => name.startsWith(`${scenario}/`))?.[1];
-  const { holds = 0, violated = 0, inconclusive = 0, vacuous = 0 } = judged ?? {};
+function countPassedRuns({ verdicts, buckets }: Tally, scenario: string): number {
+  const counts = Object.entries(verdicts).find(([name]) => name.startsWith(`${scenario}/`))?.[1];
+  const { holds = 0, violated = 0, inconclusive = 0, vacuous = 0 } = counts ?? {};
   const failed = Object.values(buckets).filter((bucket) => bucket.scenario === scenario);
   const runs = holds + violated + inconclusive + vacuous;
   return runs - failed.reduce((sum, { count }) => sum + count, 0);
 }
 
 /** Lists the properties that no run exercised, as `scenario/property` with the number of runs. */
-function neverTested(tally: Tally): [name: string, runs: number][] {
+function listUnexercised(tally: Tally): [name: string, runs: number][] {
   // A violation ends a run early, so other properties are not expected to be exercised.
   if (tally.failed > 0) return [];
   const runs = new Map(listCoverageGaps(tally).map((gap) => [gap.name, gap.runs]));
@@ -149,14 +152,14 @@ function neverTested(tally: Tally): [name: string, runs: number][] {
   return [...runs];
 }
 
-function vacuousEverywhere({
+function describeUnexercised({
   tally,
   subjects,
 }: Pick<CampaignResult, 'tally' | 'subjects'>): string[] {
   if (tally.failed > 0) return [];
   if (tally.runs === 0) return ['no run finished'];
   const gaps = listCoverageGaps(tally);
-  const reasons = neverTested(tally).map(([name, runs]) => {
+  const reasons = listUnexercised(tally).map(([name, runs]) => {
     const gap = gaps.find((one) => one.name === name);
     const example = gap === undefined ? '' : `. Seed ${gap.seed}: ${gap.reason}`;
     return `${displayName(name)} was not exercised in any of ${runs} runs${example}`;
@@ -165,7 +168,7 @@ function vacuousEverywhere({
     tally.unsupported === undefined &&
     tally.runs > tally.errorCount + (tally.outOfMemory?.runs ?? 0) &&
     Object.keys(tally.operations).length === 0 &&
-    subjects.some((subject) => !asksItself(subject));
+    subjects.some((subject) => !isSelfDriving(subject));
   if (silent)
     reasons.push(
       `no client sent a request in ${subjects.map(({ document }) => document.name).join(', ')}: add topology.clients and a workload or a script`,
@@ -177,7 +180,7 @@ function vacuousEverywhere({
  * Lists the missed coverage goals. Each fault kind should have an effect in some run, and each
  * operation should succeed, also while a fault is active.
  */
-export function missedGoals({
+export function listMissedGoals({
   tally,
   subjects,
 }: Pick<CampaignResult, 'tally' | 'subjects'>): string[] {
@@ -208,27 +211,27 @@ export function missedGoals({
  * Counts the runs that reached each mark. A count of 0 may be a gap in coverage, or the
  * configuration may rule the mark out.
  */
-export function markCounts({
+export function countMarks({
   tally,
   subjects,
 }: Pick<CampaignResult, 'tally' | 'subjects'>): [mark: string, runs: number][] {
-  const listed = subjects.map((subject) => marksOf(subject));
-  const made = listed.includes(ANY_WORD)
+  const listed = subjects.map((subject) => listMarks(subject));
+  const emitted = listed.includes(ANY_NAME)
     ? Object.keys(tally.marks).sort((a, b) => (a < b ? -1 : 1))
     : [];
-  const marks = new Set([...listed.flat(), ...made]);
+  const marks = new Set([...listed.flat(), ...emitted]);
   return [...marks].map((mark) => [mark, tally.marks[mark] ?? 0]);
 }
 
 /**
  * Returns true if the nodes generate their own requests, so that the scenario needs no workload.
  */
-function asksItself({ document, protocols, recorded }: Subject): boolean {
+function isSelfDriving({ document, protocols, recorded }: Subject): boolean {
   const protocol = protocols[document.protocol] ?? recorded?.protocol;
   // Results from older versions do not record this for a protocol whose code is unavailable.
   return protocol === undefined || protocol.asksItself === true;
 }
 
-function marksOf({ document, protocols, recorded }: Subject): readonly string[] {
-  return (protocols[document.protocol] ?? recorded?.protocol)?.marks ?? ANY_WORD;
+function listMarks({ document, protocols, recorded }: Subject): readonly string[] {
+  return (protocols[document.protocol] ?? recorded?.protocol)?.marks ?? ANY_NAME;
 }

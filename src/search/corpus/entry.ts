@@ -9,7 +9,7 @@ import { runScenario } from '../../scenario/run/run.ts';
 import type { RunResult } from '../../scenario/run/run-result.ts';
 import { compileDocument, type Subject } from '../documents/document.ts';
 import { CampaignError } from '../campaign/seeds.ts';
-import { failuresFirst, failuresOf, violationsOf } from '../campaign/signature.ts';
+import { listViolationsByPriority, listFailures, listViolations } from '../campaign/signature.ts';
 import { displayName } from '../../util/aliases.ts';
 
 export const CORPUS_FORMAT = 'splitbrain-corpus/1';
@@ -62,14 +62,14 @@ export interface CorpusVerdict {
  * Runs a scenario and records its failure.
  * @throws CampaignError if the run passes.
  */
-export function expectationOf(
+export function recordExpectation(
   subject: Subject,
   seed: string,
   expected: Expected,
   version: string,
 ): Expectation {
   const result = runScenario(compileDocument(subject), { seed });
-  const [failure] = failuresFirst(result);
+  const [failure] = listViolationsByPriority(result);
   if (failure === undefined)
     throw new CampaignError(
       `${subject.document.name} seed ${seed} has no violation. A corpus stores failing runs, so add the run before you fix the bug`,
@@ -82,7 +82,7 @@ export function expectationOf(
     property: failure.property,
     signature: failure.signature,
     hash: result.hash,
-    faults: faultsOf(result),
+    faults: summarizeFaults(result),
     operations: result.history.length,
   };
 }
@@ -113,21 +113,21 @@ export function parseExpectation(text: string, file: string): Expectation {
  * nothing is violated. If the changed code takes another path, the entry is `stale` and proves
  * nothing.
  */
-export function verifyEntry(subject: Subject, pinned: Expectation): CorpusVerdict {
-  const result = runScenario(compileDocument(subject), { seed: pinned.seed });
-  const violations = violationsOf(result);
+export function verifyEntry(subject: Subject, recorded: Expectation): CorpusVerdict {
+  const result = runScenario(compileDocument(subject), { seed: recorded.seed });
+  const violations = listViolations(result);
   const verdict = (status: CorpusStatus, asExpected: boolean, sentence: string): CorpusVerdict => ({
     status,
     asExpected,
     sentence,
     result,
   });
-  const same = violations.find(({ signature }) => signature === pinned.signature);
+  const same = violations.find(({ signature }) => signature === recorded.signature);
   if (same !== undefined)
-    return verdict('still failing', pinned.expected === 'violated', same.sentence);
+    return verdict('still failing', recorded.expected === 'violated', same.sentence);
   // Violations that the scenario expects were already in the recorded run, so they do not count as
   // a change.
-  const other = failuresOf(result).find(({ violated }) => violated);
+  const other = listFailures(result).find(({ violated }) => violated);
   if (other !== undefined)
     return verdict(
       'changed',
@@ -140,40 +140,40 @@ export function verifyEntry(subject: Subject, pinned: Expectation): CorpusVerdic
       false,
       result.unsupported.map(({ message }) => message).join(' '),
     );
-  const nothing =
+  const noViolation =
     violations.length === 0 ? 'nothing is violated' : 'only expected violations occur';
-  const gone = storyGone(pinned, result);
-  if (gone !== null)
+  const staleReason = findStaleReason(recorded, result);
+  if (staleReason !== null)
     return verdict(
       'stale',
       false,
-      `${gone}, so it proves nothing that ${nothing}. Find the bug again with fuzz, or remove the entry`,
+      `${staleReason}, so it proves nothing that ${noViolation}. Find the bug again with fuzz, or remove the entry`,
     );
   return verdict(
     'fixed',
-    pinned.expected === 'holds',
-    pinned.expected === 'holds'
-      ? `The same faults hit the same nodes, and ${nothing}`
-      : `The same faults hit the same nodes, and ${nothing}. If you fixed the bug, set "expected": "holds" in the entry's .expect.json. If it is a planted bug, find out why it was missed`,
+    recorded.expected === 'holds',
+    recorded.expected === 'holds'
+      ? `The same faults hit the same nodes, and ${noViolation}`
+      : `The same faults hit the same nodes, and ${noViolation}. If you fixed the bug, set "expected": "holds" in the entry's .expect.json. If it is a planted bug, find out why it was missed`,
   );
 }
 
-function faultsOf(result: RunResult): Expectation['faults'] {
+function summarizeFaults(result: RunResult): Expectation['faults'] {
   return result.faults
     .filter(({ state }) => state !== 'waiting')
     .map(({ id, targets, effect }) => ({ id, targets: [...targets], bit: effect > 0 }));
 }
 
-function storyGone(pinned: Expectation, result: RunResult): string | null {
-  const now = new Map(faultsOf(result).map((fault) => [fault.id, fault]));
-  for (const { id, targets, bit } of pinned.faults) {
+function findStaleReason(recorded: Expectation, result: RunResult): string | null {
+  const now = new Map(summarizeFaults(result).map((fault) => [fault.id, fault]));
+  for (const { id, targets, bit } of recorded.faults) {
     const fault = now.get(id);
     if (fault === undefined) return `${id} no longer starts`;
     if (fault.targets.join() !== targets.join())
       return `${id} now hits ${fault.targets.join(', ') || 'no node'} instead of ${targets.join(', ')}`;
     if (bit && !fault.bit) return `${id} no longer has an effect`;
   }
-  return pinned.operations > 0 && result.history.length === 0
+  return recorded.operations > 0 && result.history.length === 0
     ? 'clients no longer send any request'
     : null;
 }

@@ -6,7 +6,7 @@
 import { parse } from 'yaml';
 
 import type { ProtocolDefinition } from '../../protocols/kit/protocol.ts';
-import { checkedDocument, compileScenario } from '../../scenario/compile/compile.ts';
+import { toCheckedDocument, compileScenario } from '../../scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../scenario/registry.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { ScenarioFile } from '../../scenario/spec/schema.ts';
@@ -48,11 +48,11 @@ export interface RecordedSubject {
  * @throws ScenarioError that lists every problem with its line and column.
  */
 export function readSubject(text: string, file: string, protocols: Protocols = PROTOCOLS): Subject {
-  return { document: checkedDocument(text, file, protocols), file, protocols };
+  return { document: toCheckedDocument(text, file, protocols), file, protocols };
 }
 
 /** Parses YAML without validating it. */
-export function written(text: string): object {
+export function parseUnchecked(text: string): object {
   return parse(text) as object;
 }
 

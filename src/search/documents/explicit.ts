@@ -3,7 +3,7 @@ import type { RunResult } from '../../scenario/run/run-result.ts';
 import type { FaultEntry, StepEntry } from '../../scenario/spec/schema.ts';
 import { writeDuration } from '../../scenario/spec/units.ts';
 import type { ScenarioDocument } from './document.ts';
-import { faultEntry } from '../../scenario/spec/write-fault.ts';
+import { toFaultEntry } from '../../scenario/spec/write-fault.ts';
 import { omit } from './omit.ts';
 
 /**
@@ -16,7 +16,7 @@ export function withExplicitFaults(
 ): ScenarioDocument {
   const rest = omit(document, 'nemesis');
   if (schedule.length === 0) return rest;
-  const faults = schedule.map((fault): FaultEntry => ({ ...faultEntry(fault), mayMiss: true }));
+  const faults = schedule.map((fault): FaultEntry => ({ ...toFaultEntry(fault), mayMiss: true }));
   return { ...rest, faults };
 }
 
@@ -43,12 +43,17 @@ export function withExplicitCore(
  * generate a fault that is impossible in the topology, such as a ring of three servers, which a
  * scenario file would reject.
  */
-export function withBitingFaults(document: ScenarioDocument, result: RunResult): ScenarioDocument {
-  const bitten = new Set(result.faults.filter(({ effect }) => effect > 0).map(({ id }) => id));
-  const biting = result.schedule.filter(({ id }) => bitten.has(id));
-  return biting.length === 0
+export function withEffectiveFaults(
+  document: ScenarioDocument,
+  result: RunResult,
+): ScenarioDocument {
+  const effectiveIds = new Set(
+    result.faults.filter(({ effect }) => effect > 0).map(({ id }) => id),
+  );
+  const effective = result.schedule.filter(({ id }) => effectiveIds.has(id));
+  return effective.length === 0
     ? { ...omit(document, 'nemesis'), faults: [] }
-    : withExplicitFaults(document, biting);
+    : withExplicitFaults(document, effective);
 }
 
 /**
@@ -66,14 +71,14 @@ export function withExplicitOperations(
     ...(document.script ?? []).map((step) => step.id),
     ...(document.faults ?? []).map((fault) => fault.id),
   ]);
-  const steps = drawnOperations(history, scenario.durationUs)
+  const steps = listWorkloadOperations(history, scenario.durationUs)
     .filter((operation) => !isScripted(operation, document.script ?? [], scenario.clients))
     .map((operation): StepEntry => {
       const id = `op${operation.index}`;
       return {
         id: taken.has(id) ? `drawn-${id}` : id,
         at: writeDuration(operation.invokeTimeUs),
-        client: clientOf(operation, scenario.clients),
+        client: getClientName(operation, scenario.clients),
         do: operation.f,
         ...(operation.key === undefined ? {} : { key: operation.key as string }),
         ...(operation.input === undefined || operation.input === null
@@ -88,12 +93,12 @@ export function withExplicitOperations(
  * Returns the operations invoked before the faults healed. The liveness phase generates its own
  * reads.
  */
-function drawnOperations(history: History, durationUs: number): Operation[] {
+function listWorkloadOperations(history: History, durationUs: number): Operation[] {
   return history.operations().filter(({ invokeTimeUs }) => invokeTimeUs < durationUs);
 }
 
 /** With n clients, client i uses the process numbers i, i + n, i + 2n, and so on. */
-export function clientOf({ process }: Operation, clients: readonly string[]): string {
+export function getClientName({ process }: Operation, clients: readonly string[]): string {
   return clients[Number(process) % clients.length]!;
 }
 
@@ -105,7 +110,7 @@ function isScripted(
 ): boolean {
   return script.some(
     (step) =>
-      step.client === clientOf(operation, clients) &&
+      step.client === getClientName(operation, clients) &&
       step.do === operation.f &&
       (step.key ?? 'x') === operation.key &&
       JSON.stringify(step.value ?? null) === JSON.stringify(operation.input ?? null),

@@ -1,8 +1,8 @@
 import { join, resolve, sep } from 'node:path';
 
-import { nearestWord } from '../../util/nearest.ts';
+import { findNearest } from '../../util/nearest.ts';
 import { packagePath } from '../../util/package-paths.ts';
-import { OWN_SCENARIOS, yamlFiles } from './yaml-files.ts';
+import { PROJECT_SCENARIOS, listYamlFiles } from './yaml-files.ts';
 
 /** A scenario file and the names that select it. */
 export interface ScenarioEntry {
@@ -22,12 +22,12 @@ export const BUNDLED: string = packagePath('scenarios');
  * shadow.
  */
 export function listScenarioFiles(): ScenarioEntry[] {
-  const own = resolve(OWN_SCENARIOS);
-  const roots = own === resolve(BUNDLED) ? [BUNDLED] : [own, BUNDLED];
+  const projectFolder = resolve(PROJECT_SCENARIOS);
+  const roots = projectFolder === resolve(BUNDLED) ? [BUNDLED] : [projectFolder, BUNDLED];
   const here = join(process.cwd(), sep);
   const entries = new Map<string, ScenarioEntry>();
   for (const root of roots)
-    for (const file of yamlFiles(root)) {
+    for (const file of listYamlFiles(root)) {
       const below = file.slice(root.length + 1).replace(/\.ya?ml$/i, '');
       const qualifiedName = below.split(sep).join('/');
       if (!entries.has(qualifiedName))
@@ -44,26 +44,26 @@ export function listScenarioFiles(): ScenarioEntry[] {
  * Returns the scenarios that match a name (`showcase`, `raft/showcase`) or a pattern (`raft/*`).
  */
 export function matchName(arg: string, known: readonly ScenarioEntry[]): ScenarioEntry[] {
-  const isMeant = namePattern(arg);
-  return known.filter(({ name, qualifiedName }) => isMeant(name) || isMeant(qualifiedName));
+  const matches = compileNamePattern(arg);
+  return known.filter(({ name, qualifiedName }) => matches(name) || matches(qualifiedName));
 }
 
 /**
  * Only letters, digits and separators are allowed, which excludes patterns and paths of missing
  * files.
  */
-const SHORTER_NAME = /^[\p{L}\p{N}][\p{L}\p{N}/ _-]*$/u;
+const PARTIAL_NAME = /^[\p{L}\p{N}][\p{L}\p{N}/ _-]*$/u;
 const MAX_CANDIDATES = 10;
 
 /** Returns the scenarios whose names contain every word of `arg`, shortest name first. */
 export function matchPartialName(arg: string, known: readonly ScenarioEntry[]): ScenarioEntry[] {
-  if (!SHORTER_NAME.test(arg)) return [];
-  const wordsOf = (name: string): string[] => name.toLowerCase().split(/[^\p{L}\p{N}]+/u);
-  const asked = wordsOf(arg);
+  if (!PARTIAL_NAME.test(arg)) return [];
+  const splitWords = (name: string): string[] => name.toLowerCase().split(/[^\p{L}\p{N}]+/u);
+  const queryWords = splitWords(arg);
   return known
     .filter(({ qualifiedName }) => {
-      const words = new Set(wordsOf(qualifiedName));
-      return asked.every((word) => words.has(word));
+      const words = new Set(splitWords(qualifiedName));
+      return queryWords.every((word) => words.has(word));
     })
     .sort((a, b) => a.qualifiedName.length - b.qualifiedName.length);
 }
@@ -76,30 +76,32 @@ export function describeMismatch(
   matches: readonly ScenarioEntry[],
   known: readonly ScenarioEntry[],
 ): string {
-  return matches.length === 0 ? nothingFound(arg, namesOf(known)) : severalFound(arg, matches);
+  return matches.length === 0
+    ? describeNotFound(arg, listNames(known))
+    : describeAmbiguity(arg, matches);
 }
 
-function severalFound(arg: string, candidates: readonly ScenarioEntry[]): string {
+function describeAmbiguity(arg: string, candidates: readonly ScenarioEntry[]): string {
   const shown = candidates.slice(0, MAX_CANDIDATES).map(({ qualifiedName }) => qualifiedName);
   const more = candidates.length - shown.length;
   const rest = more > 0 ? `\n  and ${more} more: splitbrain list "${arg}"` : '';
   return `"${arg}" matches ${candidates.length} scenarios; choose one:\n  ${shown.join('\n  ')}${rest}`;
 }
 
-function namesOf(entries: readonly ScenarioEntry[]): string[] {
+function listNames(entries: readonly ScenarioEntry[]): string[] {
   return entries.flatMap(({ name, qualifiedName }) => [name, qualifiedName]);
 }
 
 /** Returns the error message for an unknown name, with the closest known name as a suggestion. */
-export function nothingFound(arg: string, words: readonly string[]): string {
-  const nearest = nearestWord(arg, words);
+export function describeNotFound(arg: string, words: readonly string[]): string {
+  const nearest = findNearest(arg, words);
   const hint =
     nearest === null ? '`splitbrain list` shows all scenarios' : `did you mean "${nearest}"?`;
   return `no scenario, file or folder "${arg}": ${hint}`;
 }
 
 /** Returns a matcher for a name, in which `*` matches any text. */
-export function namePattern(pattern: string): (name: string) => boolean {
+export function compileNamePattern(pattern: string): (name: string) => boolean {
   if (!pattern.includes('*')) return (name) => name === pattern;
   const parts = pattern.split('*').map((part) => part.replace(/[.+?^${}()|[\]\\]/g, '\\$&'));
   const expression = new RegExp(`^${parts.join('.*')}$`);

@@ -11,7 +11,7 @@ export interface ScenarioNotes {
 }
 
 /** The order of keys in a written scenario. */
-const ORDER: readonly string[] = [
+const KEY_ORDER: readonly string[] = [
   'name',
   'title',
   'claim',
@@ -54,7 +54,7 @@ export function writeScenario(
   const ordered = Object.fromEntries(
     Object.entries(document)
       .filter(([, value]) => value !== undefined)
-      .sort(([a], [b]) => ORDER.indexOf(a) - ORDER.indexOf(b)),
+      .sort(([a], [b]) => KEY_ORDER.indexOf(a) - KEY_ORDER.indexOf(b)),
   );
   const yaml = new Document(ordered);
   if (notes.head !== undefined)

@@ -40,16 +40,16 @@ export function timerAction(node: number, timer: number): Action {
   return action('timer', (timer << NODE_BITS) | node);
 }
 
-export function kindOf(step: Action): ActionKind {
+export function getActionKind(step: Action): ActionKind {
   return KINDS[step & ((1 << KIND_BITS) - 1)]!;
 }
 
-export function argOf(step: Action): number {
+export function getActionArg(step: Action): number {
   return step >>> KIND_BITS;
 }
 
 /** Unpacks the node and timer index of a timer step. */
-export function timerOf(step: Action): readonly [node: number, timer: number] {
-  const arg = argOf(step);
+export function unpackTimer(step: Action): readonly [node: number, timer: number] {
+  const arg = getActionArg(step);
   return [arg & ((1 << NODE_BITS) - 1), arg >>> NODE_BITS];
 }

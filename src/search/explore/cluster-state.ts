@@ -1,10 +1,17 @@
-import { action, argOf, kindOf, timerAction, timerOf, type Action } from './action.ts';
+import {
+  action,
+  getActionArg,
+  getActionKind,
+  timerAction,
+  unpackTimer,
+  type Action,
+} from './action.ts';
 import type { Bounds } from './bounds.ts';
-import type { Fingerprints, Given } from './causality.ts';
+import type { Fingerprints, InputHash } from './causality.ts';
 import type { StepEffect } from './explored-cluster.ts';
 import type { SentMessage } from './held-messages.ts';
-import type { Seen } from './look.ts';
-import { bagWordA, bagWordB, keyOf, mixA, mixB, mixLanes, mixWord, type Lanes } from './mix.ts';
+import type { Observation } from './observe.ts';
+import { mixItemA, mixItemB, toKey, mixA, mixB, mixPair, mixWord, type HashPair } from './mix.ts';
 import type { StateSpace } from './state-space.ts';
 
 /** How much of each bound a path has used. */
@@ -22,18 +29,18 @@ const NOTHING_USED: Used = {
   duplicates: 0,
 };
 
-const USED_WORDS = Object.fromEntries(
-  Object.keys(NOTHING_USED).map((name, at) => [name, at + 1]),
+const BOUND_IDS = Object.fromEntries(
+  Object.keys(NOTHING_USED).map((name, position) => [name, position + 1]),
 ) as Used;
 
-interface UnderWay {
+interface InFlightMessage {
   readonly fingerprints: Fingerprints;
   /** The message's zero-based position in the order of sending. */
   readonly sequence: number;
   readonly message: SentMessage;
 }
 
-const NOTHING: Lanes = { a: 0, b: 0 };
+const EMPTY_HASH: HashPair = { a: 0, b: 0 };
 
 /**
  * The explorer's model of a cluster after a path: the bounds used, each node's inputs, the messages
@@ -45,30 +52,30 @@ export class ClusterState {
   /** The node that received an input in the latest step, or -1. */
   actor = -1;
   /** The hash of that input. */
-  #input: Lanes = NOTHING;
+  #input: HashPair = EMPTY_HASH;
   /** The effects of the latest step, or null if it had none. */
   #effect: StepEffect | null = null;
   /** Null until the cluster has been observed in this state. */
-  seen: Seen | null = null;
+  observation: Observation | null = null;
   readonly #space: StateSpace;
   #used: Used;
-  #usedLanes: Lanes;
+  #usedHash: HashPair;
   /** The number of operations that each client has started. */
   #begun: readonly number[];
-  readonly #given: Given[];
+  readonly #inputHashes: InputHash[];
   /**
    * For each node, a hash of the contents of its inputs and of what it could read from the monitor
    * at each one. It stays constant if the protocol does not declare what servers read.
    */
-  readonly #inputs: Lanes[];
+  readonly #inputs: HashPair[];
   /**
    * A hash of the order of client invocations and responses. It is part of the state, because
    * consistency depends on that order.
    */
-  #story: Lanes;
+  #clientOrder: HashPair;
   /** Like `#clientOrder`, but also covers each client's inputs up to that point. */
-  #history: Lanes;
-  readonly #underWay: UnderWay[];
+  #history: HashPair;
+  readonly #inFlight: InFlightMessage[];
   #sent: number;
 
   /**
@@ -80,25 +87,25 @@ export class ClusterState {
     if (before === null) {
       this.steps = 0;
       this.#used = NOTHING_USED;
-      this.#usedLanes = NOTHING;
+      this.#usedHash = EMPTY_HASH;
       this.#begun = space.exploration.operations.map(() => 0);
-      this.#given = space.causality.begin();
-      this.#inputs = this.#given.map((_, node) => ({ a: node + 1, b: node + 1 }));
-      this.#story = NOTHING;
-      this.#history = NOTHING;
-      this.#underWay = [];
+      this.#inputHashes = space.causality.begin();
+      this.#inputs = this.#inputHashes.map((_, node) => ({ a: node + 1, b: node + 1 }));
+      this.#clientOrder = EMPTY_HASH;
+      this.#history = EMPTY_HASH;
+      this.#inFlight = [];
       this.#sent = 0;
       return;
     }
     this.steps = before.steps + 1;
     this.#used = before.#used;
-    this.#usedLanes = before.#usedLanes;
+    this.#usedHash = before.#usedHash;
     this.#begun = before.#begun;
-    this.#given = before.#given.slice();
+    this.#inputHashes = before.#inputHashes.slice();
     this.#inputs = before.#inputs.slice();
-    this.#story = before.#story;
+    this.#clientOrder = before.#clientOrder;
     this.#history = before.#history;
-    this.#underWay = before.#underWay.slice();
+    this.#inFlight = before.#inFlight.slice();
     this.#sent = before.#sent;
   }
 
@@ -111,7 +118,7 @@ export class ClusterState {
    * Returns the successor, without the step's effects. `learned` is what servers can currently read
    * from the monitor.
    */
-  begins(step: Action, learned: number): ClusterState {
+  beginStep(step: Action, learned: number): ClusterState {
     const next = new ClusterState(this.#space, this);
     next.#take(step, learned);
     return next;
@@ -124,7 +131,7 @@ export class ClusterState {
     const { actor } = this;
     if (isTimed && actor >= 0) this.#inputs[actor] = mixWord(this.#inputs[actor]!, this.steps);
     for (const message of sent) this.#send(message);
-    for (const client of completedClients) this.#tell(client, client * 2 + 2);
+    for (const client of completedClients) this.#recordClientEvent(client, client * 2 + 2);
     return this;
   }
 
@@ -138,119 +145,122 @@ export class ClusterState {
       completedClients.length === ended.length &&
       sent.length === expected.length &&
       sent.every(
-        ({ to, message }, at) =>
-          to === expected[at]!.to && message.type === expected[at]!.message.type,
+        ({ to, message }, position) =>
+          to === expected[position]!.to && message.type === expected[position]!.message.type,
       )
     );
   }
 
   #take(step: Action, learned: number): void {
-    const arg = argOf(step);
-    const kind = kindOf(step);
+    const arg = getActionArg(step);
+    const kind = getActionKind(step);
     switch (kind) {
       case 'deliver':
       case 'duplicate': {
-        const index = this.#placeOf(arg);
-        const message = this.#underWay[index]!;
-        if (kind === 'deliver') this.#underWay.splice(index, 1);
+        const index = this.#findInFlight(arg);
+        const message = this.#inFlight[index]!;
+        if (kind === 'deliver') this.#inFlight.splice(index, 1);
         else this.#count('duplicates');
         const { to } = message.message;
-        this.#takes(to, message.message, learned);
-        this.#given[to] = this.#space.causality.receive(this.#given[to]!, message.fingerprints);
+        this.#recordInput(to, message.message, learned);
+        this.#inputHashes[to] = this.#space.causality.receive(
+          this.#inputHashes[to]!,
+          message.fingerprints,
+        );
         return;
       }
       case 'drop':
         this.#count('drops');
-        this.#underWay.splice(this.#placeOf(arg), 1);
+        this.#inFlight.splice(this.#findInFlight(arg), 1);
         return;
       case 'request': {
         this.#count('requests');
         const index = this.#begun[arg]!;
         this.#begun = this.#begun.map((count, client) => (client === arg ? count + 1 : count));
-        this.#tell(arg, arg * 2 + 1);
-        this.#give(this.#space.servers + arg, 0x7000 + index, learned);
+        this.#recordClientEvent(arg, arg * 2 + 1);
+        this.#applyInput(this.#space.servers + arg, 0x7000 + index, learned);
         return;
       }
       case 'timer': {
-        const [node, timer] = timerOf(step);
-        this.#count(this.#timeoutsOf(node));
-        this.#give(node, 0x1000 + timer, learned);
+        const [node, timer] = unpackTimer(step);
+        this.#count(this.#getTimeoutBound(node));
+        this.#applyInput(node, 0x1000 + timer, learned);
         return;
       }
       case 'wake':
-        this.#count(this.#timeoutsOf(arg));
-        this.#give(arg, 0x2000, learned);
+        this.#count(this.#getTimeoutBound(arg));
+        this.#applyInput(arg, 0x2000, learned);
         return;
       case 'sync':
-        this.#give(arg, 0x3000, learned);
+        this.#applyInput(arg, 0x3000, learned);
         return;
       case 'restart':
-        this.#give(arg, 0x4000, learned);
+        this.#applyInput(arg, 0x4000, learned);
         return;
       case 'kill':
         this.#count('crashes');
-        this.#give(arg, 0x5000, learned);
+        this.#applyInput(arg, 0x5000, learned);
         return;
       case 'power-loss':
         this.#count('powerLosses');
-        this.#give(arg, 0x6000, learned);
+        this.#applyInput(arg, 0x6000, learned);
     }
   }
 
-  #count(what: keyof Used): void {
+  #count(bound: keyof Used): void {
     const used = { ...this.#used };
-    used[what] += 1;
+    used[bound] += 1;
     this.#used = used;
     // Use a sum, so that the order in which the bounds were used does not matter.
-    const { a, b } = this.#usedLanes;
-    const word = USED_WORDS[what];
-    this.#usedLanes = { a: (a + bagWordA(word)) | 0, b: (b + bagWordB(word)) | 0 };
+    const { a, b } = this.#usedHash;
+    const word = BOUND_IDS[bound];
+    this.#usedHash = { a: (a + mixItemA(word)) | 0, b: (b + mixItemB(word)) | 0 };
   }
 
   /** Records an input that is not a message. */
-  #give(node: number, word: number, learned: number): void {
-    this.#takes(node, word, learned);
-    this.#given[node] = this.#space.causality.input(this.#given[node]!, word);
+  #applyInput(node: number, word: number, learned: number): void {
+    this.#recordInput(node, word, learned);
+    this.#inputHashes[node] = this.#space.causality.input(this.#inputHashes[node]!, word);
   }
 
   /**
    * Records an input together with the monitor's data, which the node may read during the event.
    */
-  #takes(node: number, input: SentMessage | number, learned: number): void {
+  #recordInput(node: number, input: SentMessage | number, learned: number): void {
     this.actor = node;
-    const { learns, exploration } = this.#space;
+    const { isCacheable: learns, exploration } = this.#space;
     if (!learns) return;
     this.#input =
       typeof input === 'number' ? { a: input, b: input } : input.decisiveFor(exploration.decisive);
-    this.#inputs[node] = mixWord(mixLanes(this.#inputs[node]!, this.#input), learned);
+    this.#inputs[node] = mixWord(mixPair(this.#inputs[node]!, this.#input), learned);
   }
 
   #send(message: SentMessage): void {
     const { from, to } = message;
-    const sender = this.#given[from]!;
+    const sender = this.#inputHashes[from]!;
     const sent = sender.sent.slice();
     sent[to]! += 1;
-    this.#given[from] = { fingerprints: sender.fingerprints, sent };
-    const fingerprints = this.#space.causality.fingerprintsOf(sender, from, to, sent[to]!);
-    this.#underWay.push({ fingerprints, sequence: this.#sent, message });
+    this.#inputHashes[from] = { fingerprints: sender.fingerprints, sent };
+    const fingerprints = this.#space.causality.fingerprintMessage(sender, from, to, sent[to]!);
+    this.#inFlight.push({ fingerprints, sequence: this.#sent, message });
     this.#sent += 1;
   }
 
-  #tell(client: number, word: number): void {
-    this.#story = mixWord(this.#story, word);
+  #recordClientEvent(client: number, word: number): void {
+    this.#clientOrder = mixWord(this.#clientOrder, word);
     const inputs = this.#inputs[this.#space.servers + client]!;
-    this.#history = mixLanes(mixWord(this.#history, word), inputs);
+    this.#history = mixPair(mixWord(this.#history, word), inputs);
   }
 
   /** Returns the node's input hash under the identity permutation. */
-  #givenTo(node: number): Lanes {
-    const { fingerprints } = this.#given[node]!;
+  #getInputHash(node: number): HashPair {
+    const { fingerprints } = this.#inputHashes[node]!;
     return { a: fingerprints[0]!, b: fingerprints[1]! };
   }
 
-  #placeOf(sequence: number): number {
-    for (let place = 0; place < this.#underWay.length; place += 1)
-      if (this.#underWay[place]!.sequence === sequence) return place;
+  #findInFlight(sequence: number): number {
+    for (let position = 0; position < this.#inFlight.length; position += 1)
+      if (this.#inFlight[position]!.sequence === sequence) return position;
     throw new RangeError(`message ${sequence} is not in flight`);
   }
 
@@ -262,13 +272,13 @@ export class ClusterState {
    * Self-driving nodes send their requests when a wait ends, so their timers do not count as client
    * timeouts.
    */
-  #timeoutsOf(node: number): 'timeouts' | 'clientTimeouts' {
+  #getTimeoutBound(node: number): 'timeouts' | 'clientTimeouts' {
     const { asksItself = false } = this.#space.scenario.protocol;
     return asksItself || this.#isServer(node) ? 'timeouts' : 'clientTimeouts';
   }
 
   /** Returns a hash of everything that determines the node's state. */
-  inputsOf(node: number): Lanes {
+  getInputs(node: number): HashPair {
     return this.#inputs[node]!;
   }
 
@@ -276,54 +286,54 @@ export class ClusterState {
    * Returns a hash of everything that determines the latest step's effects, given the observation
    * before the step.
    */
-  causeIn({ nodes, monitor }: Seen): Lanes {
-    const decisive = nodes[this.actor]!.told?.decisive ?? null;
-    if (decisive !== null) return mixLanes(mixLanes(decisive, this.#input), monitor);
-    const cause = mixLanes(this.#inputs[this.actor]!, monitor);
-    return this.#isServer(this.actor) ? cause : mixLanes(cause, this.#history);
+  hashCause({ nodes, monitor }: Observation): HashPair {
+    const decisive = nodes[this.actor]!.hashes?.decisive ?? null;
+    if (decisive !== null) return mixPair(mixPair(decisive, this.#input), monitor);
+    const cause = mixPair(this.#inputs[this.actor]!, monitor);
+    return this.#isServer(this.actor) ? cause : mixPair(cause, this.#history);
   }
 
   /** Returns a 53-bit hash of the state. */
   key(): number {
-    const { isTold, causality, exploration } = this.#space;
-    const rest = mixLanes(this.#story, this.#usedLanes);
-    if (!isTold) return causality.key(this.#given, this.#underWay, rest);
-    const { nodes, monitor } = this.seen!;
+    const { usesExposedStates: isTold, causality, exploration } = this.#space;
+    const rest = mixPair(this.#clientOrder, this.#usedHash);
+    if (!isTold) return causality.key(this.#inputHashes, this.#inFlight, rest);
+    const { nodes, monitor } = this.observation!;
     let a = mixA(rest.a, monitor.a);
     let b = mixB(rest.b, monitor.b);
     for (let node = 0; node < nodes.length; node += 1) {
-      const lanes = nodes[node]!.told?.state ?? this.#givenTo(node);
-      a = mixA(a, lanes.a);
-      b = mixB(b, lanes.b);
+      const hash = nodes[node]!.hashes?.state ?? this.#getInputHash(node);
+      a = mixA(a, hash.a);
+      b = mixB(b, hash.b);
     }
     // A sum does not depend on order, so equal multisets have equal hashes.
-    let bagA = 0;
-    let bagB = 0;
-    for (const { message } of this.#underWay) {
+    let sumA = 0;
+    let sumB = 0;
+    for (const { message } of this.#inFlight) {
       const content = message.contentFor(exploration.hasher);
-      bagA = (bagA + bagWordA(content.a)) | 0;
-      bagB = (bagB + bagWordB(content.b)) | 0;
+      sumA = (sumA + mixItemA(content.a)) | 0;
+      sumB = (sumB + mixItemB(content.b)) | 0;
     }
-    return keyOf({ a: mixA(a, bagA), b: mixB(b, bagB) });
+    return toKey({ a: mixA(a, sumA), b: mixB(b, sumB) });
   }
 
   /** True if more messages are in flight than the bound allows. */
-  get crowded(): boolean {
-    return this.#underWay.length > this.#space.exploration.bounds.messages;
+  get hasTooManyMessages(): boolean {
+    return this.#inFlight.length > this.#space.exploration.bounds.messages;
   }
 
   /** Lists the steps that the bounds allow next, deliveries first. */
   enabled(): Action[] {
     const { bounds } = this.#space.exploration;
     const used = this.#used;
-    const arriving = this.#arriving();
-    const steps = arriving.map(({ sequence }) => action('deliver', sequence));
+    const deliverable = this.#listDeliverable();
+    const steps = deliverable.map(({ sequence }) => action('deliver', sequence));
     if (used.requests < bounds.requests) this.#addRequests(steps);
-    for (let node = 0; node < this.#space.nodes; node += 1) this.#addOfNode(node, steps);
+    for (let node = 0; node < this.#space.nodes; node += 1) this.#addNodeSteps(node, steps);
     if (used.duplicates < bounds.duplicates)
-      for (const { sequence } of arriving) steps.push(action('duplicate', sequence));
+      for (const { sequence } of deliverable) steps.push(action('duplicate', sequence));
     if (used.drops < bounds.drops)
-      for (const { sequence } of this.#distinct()) steps.push(action('drop', sequence));
+      for (const { sequence } of this.#listDistinct()) steps.push(action('drop', sequence));
     return steps;
   }
 
@@ -331,9 +341,9 @@ export class ClusterState {
    * Lists the deliverable messages. A FIFO link delivers only its oldest one, and a message to a
    * crashed node stays in flight.
    */
-  #arriving(): UnderWay[] {
-    const { nodes } = this.seen!;
-    const up = this.#distinct().filter(({ message }) => nodes[message.to]!.isUp);
+  #listDeliverable(): InFlightMessage[] {
+    const { nodes } = this.observation!;
+    const up = this.#listDistinct().filter(({ message }) => nodes[message.to]!.isUp);
     if (this.#space.scenario.network.fifo !== true) return up;
     return up.filter(({ message: { from, to } }, index) => {
       const before = up.slice(0, index);
@@ -342,10 +352,10 @@ export class ClusterState {
   }
 
   /** Removes duplicates, because identical messages lead to the same state. */
-  #distinct(): UnderWay[] {
-    return this.#underWay.filter(({ fingerprints }, index) => {
+  #listDistinct(): InFlightMessage[] {
+    return this.#inFlight.filter(({ fingerprints }, index) => {
       for (let before = 0; before < index; before += 1) {
-        const other = this.#underWay[before]!.fingerprints;
+        const other = this.#inFlight[before]!.fingerprints;
         if (other[0] === fingerprints[0] && other[1] === fingerprints[1]) return false;
       }
       return true;
@@ -357,22 +367,22 @@ export class ClusterState {
     const { operations } = exploration;
     for (let client = 0; client < operations.length; client += 1)
       if (
-        this.seen!.nodes[servers + client]!.isIdle &&
+        this.observation!.nodes[servers + client]!.isIdle &&
         this.#begun[client]! < operations[client]!.length
       )
         steps.push(action('request', client));
   }
 
-  #addOfNode(node: number, steps: Action[]): void {
+  #addNodeSteps(node: number, steps: Action[]): void {
     const { bounds } = this.#space.exploration;
     const used = this.#used;
-    const { isUp, timers, waits, isSyncing } = this.seen!.nodes[node]!;
+    const { isUp, timers, waits, isSyncing } = this.observation!.nodes[node]!;
     const isServer = this.#isServer(node);
     if (!isUp) {
       if (isServer) steps.push(action('restart', node));
       return;
     }
-    const timeouts = this.#timeoutsOf(node);
+    const timeouts = this.#getTimeoutBound(node);
     if (used[timeouts] < bounds[timeouts]) {
       for (const timer of timers) steps.push(timerAction(node, timer));
       if (waits) steps.push(action('wake', node));

@@ -1,16 +1,16 @@
 import type { OperationRequest } from '../../protocols/kit/protocol.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { Bounds } from './bounds.ts';
-import type { Lanes } from './mix.ts';
+import type { HashPair } from './mix.ts';
 import type { StateHasher } from './state-hasher.ts';
 
 /** Hashes of the server state that a protocol exposes. */
-export interface ToldServer {
-  readonly state: Lanes;
+export interface ServerHashes {
+  readonly state: HashPair;
   /**
    * A hash of everything that determines the server's next actions, or null if only its inputs do.
    */
-  readonly decisive: Lanes | null;
+  readonly decisive: HashPair | null;
 }
 
 /** The input of an exploration: a scenario, a seed, the client operations and the bounds. */
@@ -25,7 +25,7 @@ export interface Exploration {
   /** Hashes the data that determines a node's next actions. */
   readonly decisive: StateHasher;
   /** A cache of server hashes, keyed by the server's input hash. */
-  readonly servers: Map<number, ToldServer>;
+  readonly servers: Map<number, ServerHashes>;
   /** The timer names, in the order in which they were first seen. */
   readonly timers: string[];
 }

@@ -9,7 +9,7 @@ import type { ClusterState } from './cluster-state.ts';
 import type { Exploration } from './exploration.ts';
 import type { FoundViolation } from './explored-cluster.ts';
 import { KeySet } from './key-set.ts';
-import { Diverged, Trail, type Reached } from './trail.ts';
+import { CacheMismatchError, TransitionCache, type Reached } from './transition-cache.ts';
 
 export type SearchOrder = 'breadth-first' | 'depth-first';
 
@@ -29,7 +29,7 @@ export interface ExploredViolation extends FoundViolation {
 }
 
 /** The progress of an exploration. */
-export interface Exploring {
+export interface ExploreProgress {
   /** Number of steps taken, including those that led to a visited state. */
   readonly transitions: number;
   /** Number of distinct states, including the initial one. */
@@ -74,26 +74,26 @@ const hostNowMs = performance.now.bind(performance);
 export function* explore(
   exploration: Exploration,
   options: ExploreOptions,
-): Generator<Exploring, ExploreEnd> {
+): Generator<ExploreProgress, ExploreEnd> {
   try {
-    return yield* progressOf(new Search(exploration, options, false));
+    return yield* runSearch(new Search(exploration, options, false));
   } catch (error) {
-    if (!(error instanceof Diverged)) throw error;
+    if (!(error instanceof CacheMismatchError)) throw error;
     // A cached transition was wrong, so start again without the cache.
-    return yield* progressOf(new Search(exploration, options, true));
+    return yield* runSearch(new Search(exploration, options, true));
   }
 }
 
-function* progressOf(search: Search): Generator<Exploring, ExploreEnd> {
+function* runSearch(search: Search): Generator<ExploreProgress, ExploreEnd> {
   try {
     while (!search.isOver()) {
       search.expandNext();
       if (!search.reportDue()) continue;
-      search.rest();
+      search.suspend();
       yield search.progress();
     }
   } finally {
-    search.rest();
+    search.suspend();
   }
   yield search.progress();
   return search.end();
@@ -102,7 +102,7 @@ function* progressOf(search: Search): Generator<Exploring, ExploreEnd> {
 class Search {
   readonly #exploration: Exploration;
   readonly #options: ExploreOptions;
-  readonly #seen = new KeySet();
+  readonly #visited = new KeySet();
   readonly #violations: ExploredViolation[] = [];
   /** For each state by index, its parent state and the step from that parent. */
   readonly #parents: number[] = [];
@@ -113,7 +113,7 @@ class Search {
    */
   readonly #frontier: { readonly state: number; readonly enabled: readonly Action[] }[] = [];
   #head = 0;
-  readonly #trail: Trail;
+  readonly #cache: TransitionCache;
   #transitions = 0;
   #depth = 0;
   #ends = 0;
@@ -123,11 +123,11 @@ class Search {
   #reportAtMs = hostNowMs() + REPORT_EVERY_MS;
 
   /** If `bypassCache` is set, every step is executed even if its result is cached. */
-  constructor(exploration: Exploration, options: ExploreOptions, executes: boolean) {
+  constructor(exploration: Exploration, options: ExploreOptions, bypassCache: boolean) {
     this.#exploration = exploration;
     this.#options = options;
-    this.#trail = new Trail(exploration, executes);
-    this.#enter(this.#trail.after([]), -1, 0);
+    this.#cache = new TransitionCache(exploration, bypassCache);
+    this.#enter(this.#cache.after([]), -1, 0);
   }
 
   isOver(): boolean {
@@ -146,7 +146,7 @@ class Search {
 
   #full(): boolean {
     const { maxStates } = this.#options;
-    return maxStates !== null && this.#seen.size >= maxStates;
+    return maxStates !== null && this.#visited.size >= maxStates;
   }
 
   #frontierSize(): number {
@@ -165,21 +165,21 @@ class Search {
   }
 
   /** Restores the host's globals until the next step. */
-  rest(): void {
-    this.#trail.rest();
+  suspend(): void {
+    this.#cache.suspend();
   }
 
-  progress(): Exploring {
+  progress(): ExploreProgress {
     return {
       transitions: this.#transitions,
-      states: this.#seen.size,
+      states: this.#visited.size,
       depth: this.#depth,
       frontier: this.#frontierSize(),
       ends: this.#ends,
       cutByDepth: this.#cutByDepth,
       cutByMessages: this.#cutByMessages,
       violations: this.#violations,
-      replayed: this.#trail.replayed,
+      replayed: this.#cache.replayed,
     };
   }
 
@@ -214,15 +214,15 @@ class Search {
   #follow(state: number, path: Action[], step: Action): void {
     this.#transitions += 1;
     path.push(step);
-    const reached = this.#trail.after(path);
+    const reached = this.#cache.after(path);
     path.pop();
     this.#enter(reached, state, step);
   }
 
   #pathTo(state: number): Action[] {
     const path: Action[] = [];
-    for (let at = state; this.#parents[at]! >= 0; at = this.#parents[at]!)
-      path.push(this.#steps[at]!);
+    for (let current = state; this.#parents[current]! >= 0; current = this.#parents[current]!)
+      path.push(this.#steps[current]!);
     return path.reverse();
   }
 
@@ -234,17 +234,17 @@ class Search {
       this.#violations.push({ ...violation, path });
       return;
     }
-    const isNew = this.#seen.add(reached.key());
+    const isNew = this.#visited.add(reached.key());
     if (!isNew && this.#options.prune) return;
-    const enabled = this.#allowed(reached);
+    const enabled = this.#listAllowedSteps(reached);
     if (enabled.length === 0) return;
     const state = this.#parents.push(from) - 1;
     this.#steps.push(step);
     this.#frontier.push({ state, enabled });
   }
 
-  #allowed(reached: ClusterState): readonly Action[] {
-    if (reached.crowded) {
+  #listAllowedSteps(reached: ClusterState): readonly Action[] {
+    if (reached.hasTooManyMessages) {
       this.#cutByMessages += 1;
       return [];
     }

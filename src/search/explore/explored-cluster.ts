@@ -1,14 +1,14 @@
-import { modelOf } from '../../protocols/kit/protocol.ts';
-import { askedLevels, judgeLevels } from '../../scenario/compile/consistency-levels.ts';
+import { getModel } from '../../protocols/kit/protocol.ts';
+import { listCheckedLevels, checkLevels } from '../../scenario/compile/consistency-levels.ts';
 import { NO_EXCEPTIONS } from '../../scenario/checks/property-names.ts';
 import { World } from '../../scenario/run/world.ts';
 import type { NodeHost } from '../../sim/engine/node-host.ts';
-import type { DiskTrouble } from '../../sim/storage/disk-array.ts';
-import { argOf, kindOf, timerOf, type Action } from './action.ts';
+import type { DiskFault } from '../../sim/storage/disk-array.ts';
+import { getActionArg, getActionKind, unpackTimer, type Action } from './action.ts';
 import type { Exploration } from './exploration.ts';
 import { HeldMessages, type SentMessage } from './held-messages.ts';
 import { WorldSnapshots, type WorldSnapshot } from './snapshot/world-snapshots.ts';
-import { learnedFrom, monitorMemoryOf } from './state-space.ts';
+import { readMonitorValue, getMonitorMemory } from './state-space.ts';
 
 /**
  * Simulated time between steps. It is far shorter than any timeout and far longer than an fsync.
@@ -42,7 +42,7 @@ export interface SavedCluster {
   readonly world: WorldSnapshot;
   readonly sent: number;
   readonly begun: readonly number[];
-  readonly stalls: readonly (DiskTrouble | null)[];
+  readonly stalls: readonly (DiskFault | null)[];
 }
 
 const STEP_LABEL = 'explored step';
@@ -59,7 +59,7 @@ export class ExploredCluster {
   readonly #messages: HeldMessages;
   /** The number of operations that each client has started. */
   readonly #begun: number[];
-  readonly #stalls: (DiskTrouble | null)[] = [];
+  readonly #stalls: (DiskFault | null)[] = [];
   /** The number of steps scheduled so far. */
   #steps = 0;
   /** For each node, whether the latest step may have changed it. */
@@ -83,20 +83,20 @@ export class ExploredCluster {
     this.#messages = new HeldMessages(simulation, this.#beginEffect().sent);
     this.#begun = exploration.operations.map(() => 0);
     this.#touched = simulation.hosts.map(() => true);
-    simulation.guard.staysUp = withSnapshots;
+    simulation.guard.staysInstalled = withSnapshots;
     simulation.beforeEvents((slot) => {
       this.#beforeEvent(slot);
     });
-    if (monitorMemoryOf(scenario) !== undefined) this.#watchWallClocks();
+    if (getMonitorMemory(scenario) !== undefined) this.#trackWallClockReads();
     if (bounds.syncs === 1) for (const server of servers) this.#stall(server);
-    for (const step of path) this.#plan(step);
+    for (const step of path) this.#schedule(step);
     this.#run();
   }
 
   /**
    * Detects wall-clock reads, because timestamps make the order of steps on different nodes matter.
    */
-  #watchWallClocks(): void {
+  #trackWallClockReads(): void {
     for (const { clock } of this.world.simulation.hosts) {
       const read = clock.wallUs.bind(clock);
       clock.wallUs = (nowUs) => {
@@ -107,7 +107,7 @@ export class ExploredCluster {
   }
 
   apply(step: Action): void {
-    this.#plan(step);
+    this.#schedule(step);
     this.#run();
   }
 
@@ -133,19 +133,19 @@ export class ExploredCluster {
   }
 
   /** Restores the host's clock and random functions until the next step. */
-  rest(): void {
-    this.world.simulation.guard.takeDown();
+  suspend(): void {
+    this.world.simulation.guard.uninstall();
   }
 
   #beforeEvent(slot: number): void {
     const { queue, hosts } = this.world.simulation;
     const node = queue.node[slot]!;
-    if (node >= 0) this.#changes(node);
+    if (node >= 0) this.#markChanged(node);
     else if ((queue.payload[slot] as { readonly label: string }).label !== STEP_LABEL)
-      for (const { id } of hosts) this.#changes(id);
+      for (const { id } of hosts) this.#markChanged(id);
   }
 
-  #changes(node: number): void {
+  #markChanged(node: number): void {
     this.#touched[node] = true;
     this.#snapshots?.markChanged(node);
   }
@@ -177,18 +177,18 @@ export class ExploredCluster {
         property: NO_EXCEPTIONS,
         sentence: `${this.world.simulation.nameOf(failure.node)} crashed: ${failure.error.message}`,
       };
-    return this.effects.at(-1)!.completedClients.length > 0 ? this.#judgeHistory() : null;
+    return this.effects.at(-1)!.completedClients.length > 0 ? this.#checkHistory() : null;
   }
 
-  #judgeHistory(): FoundViolation | null {
+  #checkHistory(): FoundViolation | null {
     const { scenario } = this.#exploration;
-    const model = modelOf(scenario.protocol);
+    const model = getModel(scenario.protocol);
     if (model === null) return null;
     // A user-defined model is not simulated code, so it may need the host's globals.
-    this.rest();
-    const question = { model, levels: askedLevels(scenario), quietAfter: null };
-    for (const [property, judged] of judgeLevels(this.world.history.build(), question))
-      if (judged.verdict === 'violated') return { property, sentence: judged.sentence ?? '' };
+    this.suspend();
+    const checkOptions = { model, levels: listCheckedLevels(scenario), quietAfter: null };
+    for (const [property, result] of checkLevels(this.world.history.build(), checkOptions))
+      if (result.verdict === 'violated') return { property, sentence: result.sentence ?? '' };
     return null;
   }
 
@@ -197,7 +197,7 @@ export class ExploredCluster {
     return this.world.simulation.trace.hash();
   }
 
-  #plan(step: Action): void {
+  #schedule(step: Action): void {
     this.#steps += 1;
     this.world.simulation.control(this.#steps * STEP_US, STEP_LABEL, () => {
       this.#touched.fill(false);
@@ -207,7 +207,7 @@ export class ExploredCluster {
   }
 
   #beginEffect(): StepEffect {
-    const learned = learnedFrom(this.world.monitor, this.#exploration.scenario);
+    const learned = readMonitorValue(this.world.monitor, this.#exploration.scenario);
     const effect = { learned, sent: [], completedClients: [], isTimed: false };
     this.effects.push(effect);
     return effect;
@@ -221,8 +221,8 @@ export class ExploredCluster {
   }
 
   #take(step: Action): void {
-    const arg = argOf(step);
-    const kind = kindOf(step);
+    const arg = getActionArg(step);
+    const kind = getActionKind(step);
     switch (kind) {
       case 'deliver':
       case 'duplicate':
@@ -234,27 +234,27 @@ export class ExploredCluster {
         this.#request(arg);
         return;
       case 'timer': {
-        const [node, timer] = timerOf(step);
-        this.#changes(node);
+        const [node, timer] = unpackTimer(step);
+        this.#markChanged(node);
         this.#host(node).timers.fireNow(this.#exploration.timers[timer]!);
         return;
       }
       case 'wake':
-        this.#changes(arg);
+        this.#markChanged(arg);
         this.#host(arg).tasks.wakeFirst();
         return;
       case 'sync':
       case 'restart':
       case 'kill':
       case 'power-loss':
-        this.#takeOfServer(kind, arg);
+        this.#takeServerStep(kind, arg);
     }
   }
 
-  #takeOfServer(kind: 'sync' | 'restart' | 'kill' | 'power-loss', server: number): void {
+  #takeServerStep(kind: 'sync' | 'restart' | 'kill' | 'power-loss', server: number): void {
     const { simulation, disks } = this.world;
     const host = this.#host(server);
-    this.#changes(server);
+    this.#markChanged(server);
     switch (kind) {
       case 'sync':
         this.#unstall(server);
@@ -278,7 +278,7 @@ export class ExploredCluster {
 
   #request(client: number): void {
     const driver = this.world.drivers[client]!;
-    this.#changes(driver.host.id);
+    this.#markChanged(driver.host.id);
     const index = this.#begun[client]!;
     this.#begun[client] = index + 1;
     const { operations } = this.#exploration;
@@ -290,7 +290,7 @@ export class ExploredCluster {
   #stall(server: number): void {
     const trouble = { slowdown: 1, failSyncPpm: 0, stalled: true, effect: { count: 0 } };
     this.#stalls[server] = trouble;
-    this.#changes(server);
+    this.#markChanged(server);
     this.world.disks.addTrouble(server, trouble);
   }
 

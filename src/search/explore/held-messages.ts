@@ -2,7 +2,7 @@ import type { Message, NodeId } from '../../sim/engine/env.ts';
 import { DELIVER } from '../../sim/engine/event-kind.ts';
 import type { Transport } from '../../sim/engine/ports.ts';
 import type { Simulation } from '../../sim/engine/simulation.ts';
-import type { Lanes } from './mix.ts';
+import type { HashPair } from './mix.ts';
 import type { StateHasher } from './state-hasher.ts';
 
 /** An immutable record of a sent message. */
@@ -12,8 +12,8 @@ export class SentMessage {
   readonly call: number;
   readonly message: Message;
   /** Computed on first use. */
-  #content: Lanes | null = null;
-  #decisive: Lanes | null = null;
+  #content: HashPair | null = null;
+  #decisive: HashPair | null = null;
 
   constructor(from: NodeId, to: NodeId, call: number, message: Message) {
     this.from = from;
@@ -23,16 +23,16 @@ export class SentMessage {
   }
 
   /** Returns a hash of the contents, the sender and the receiver. */
-  contentFor(hasher: StateHasher): Lanes {
+  contentFor(hasher: StateHasher): HashPair {
     return (this.#content ??= this.#hash(hasher));
   }
 
   /** Like {@link contentFor}, but covers every field that can affect the receiver. */
-  decisiveFor(hasher: StateHasher): Lanes {
+  decisiveFor(hasher: StateHasher): HashPair {
     return (this.#decisive ??= this.#hash(hasher));
   }
 
-  #hash(hasher: StateHasher): Lanes {
+  #hash(hasher: StateHasher): HashPair {
     return hasher.of([this.from, this.to, this.call, this.message]);
   }
 }

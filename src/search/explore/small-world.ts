@@ -10,7 +10,7 @@ import {
 } from '../documents/document.ts';
 import { omit } from '../documents/omit.ts';
 import type { Bounds } from './bounds.ts';
-import { monitorMemoryOf } from './state-space.ts';
+import { getMonitorMemory } from './state-space.ts';
 import { StateHasher } from './state-hasher.ts';
 import type { Exploration } from './exploration.ts';
 import { SYNC_US } from './explored-cluster.ts';
@@ -23,7 +23,7 @@ const NEVER = '1m';
  * Reduces a scenario to its protocol, configuration and bug on `topology`, without timing,
  * randomness or faults. A counterexample is written by adding steps to this document.
  */
-function smallDocument(
+function reduceDocument(
   document: ScenarioDocument,
   topology: ScenarioDocument['topology'],
 ): ScenarioDocument {
@@ -64,25 +64,25 @@ export interface SmallWorld {
  * ones that its workload generates.
  * @throws ScenarioError if the configuration needs more servers.
  */
-export function smallWorld(
+export function createSmallWorld(
   subject: Subject,
   bounds: Bounds,
   size: { readonly servers: number | null; readonly clients: number; readonly seed: string },
 ): SmallWorld {
   const small = withDocument(
     subject,
-    smallDocument(subject.document, smallTopology(subject, bounds, size)),
+    reduceDocument(subject.document, reduceTopology(subject, bounds, size)),
   );
   const scenario = compileDocument(small);
   const { ignored = [], constants = [] } = scenario.protocol.states ?? {};
-  const memory = monitorMemoryOf(scenario);
+  const memory = getMonitorMemory(scenario);
   return {
     subject: small,
     exploration: {
       scenario,
       seed: size.seed,
       bounds,
-      operations: operationsOf(subject, scenario.clients, bounds.requests, size.seed),
+      operations: generateOperations(subject, scenario.clients, bounds.requests, size.seed),
       hasher: new StateHasher(ignored, constants),
       decisive:
         memory === undefined
@@ -95,21 +95,21 @@ export function smallWorld(
 }
 
 /** Self-driving nodes keep their topology, because it is unknown which nodes they depend on. */
-function smallTopology(
+function reduceTopology(
   { document, protocols }: Subject,
   { requests }: Bounds,
   size: { readonly servers: number | null; readonly clients: number },
 ): ScenarioDocument['topology'] {
   const { topology } = document;
   if (protocols[document.protocol]?.asksItself === true) return topology;
-  const asked = nodeNames(topology.clients, 'c');
+  const clientNames = nodeNames(topology.clients, 'c');
   return {
     servers: size.servers ?? topology.servers,
-    clients: requests === 0 ? 0 : Math.min(size.clients, requests, asked.length),
+    clients: requests === 0 ? 0 : Math.min(size.clients, requests, clientNames.length),
   };
 }
 
-function operationsOf(
+function generateOperations(
   subject: Subject,
   clients: readonly string[],
   requests: number,
@@ -134,10 +134,10 @@ function operationsOf(
         protocol.valueFor,
       ),
   );
-  const drawn = clients.map((): OperationRequest[] => []);
+  const generated = clients.map((): OperationRequest[] => []);
   for (let round = 0; round < requests; round += 1)
-    for (const [client, source] of sources.entries()) drawn[client]!.push(source.next()!);
-  return drawn;
+    for (const [client, source] of sources.entries()) generated[client]!.push(source.next()!);
+  return generated;
 }
 
 function clientIndex(name: string, { document }: Subject): number {

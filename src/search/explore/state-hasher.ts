@@ -1,5 +1,5 @@
 import { INNER_STATE, type WithInnerState } from '../../sim/engine/inner-state.ts';
-import { bagWordA, bagWordB, mixA, mixB, type Lanes } from './mix.ts';
+import { mixItemA, mixItemB, mixA, mixB, type HashPair } from './mix.ts';
 import { findClassFields, type Read } from './snapshot/class-fields.ts';
 
 const scratch = new Float64Array(1);
@@ -8,7 +8,7 @@ const scratchWords = new Int32Array(scratch.buffer);
 type Fields = Readonly<Record<string, unknown>>;
 
 /** The hash of a field's name. */
-interface FieldName extends Lanes {
+interface FieldName extends HashPair {
   readonly isTime: boolean;
 }
 
@@ -24,7 +24,7 @@ interface HashedClass {
   readonly hasInnerState: boolean;
 }
 
-function innerOf(value: object): unknown {
+function readInnerState(value: object): unknown {
   return (value as WithInnerState)[INNER_STATE]();
 }
 
@@ -45,30 +45,30 @@ export type Detail = 'state' | 'decisive' | 'whole';
  */
 export class StateHasher {
   /** True once it has hashed an object of an uninstrumented class, which may have hidden state. */
-  hasMetUnknown = false;
+  sawUnknownClass = false;
   readonly #ignored: ReadonlySet<string>;
   readonly #constants: readonly string[];
   /** The hashes of objects that never change. */
-  readonly #known = new WeakMap<object, Lanes>();
+  readonly #known = new WeakMap<object, HashPair>();
   readonly #detail: Detail;
   /**
    * In `whole` mode, the class instances already hashed for the current value. Many are reachable
    * by several references.
    */
-  #met: object[] = [];
+  #shared: object[] = [];
   /** The hashes of those instances, two numbers each. */
-  readonly #ofMet: number[] = [];
-  readonly #strings = new Map<string, Lanes>();
+  readonly #sharedHashes: number[] = [];
+  readonly #strings = new Map<string, HashPair>();
   readonly #names = new Map<string, FieldName | null>();
   /** Field accessors by prototype. Null marks plain objects and uninstrumented classes. */
   readonly #classes = new Map<object | null, HashedClass | null>();
   /** The stack of objects being hashed, for cycle detection. It is always short. */
-  readonly #open: object[] = [];
+  readonly #stack: object[] = [];
   /**
    * A scratch buffer for the field values of the objects on that stack. `#used` is its current
    * length.
    */
-  readonly #desk: unknown[] = new Array<unknown>(1_024).fill(undefined);
+  readonly #buffer: unknown[] = new Array<unknown>(1_024).fill(undefined);
   #used = 0;
   /** The latest hash. Returning an object for each value would cost more than the hashing. */
   #a = 0;
@@ -87,9 +87,9 @@ export class StateHasher {
     this.#detail = detail;
   }
 
-  of(value: unknown): Lanes {
+  of(value: unknown): HashPair {
     this.#hash(value);
-    if (this.#met.length > 0) this.#met = [];
+    if (this.#shared.length > 0) this.#shared = [];
     return { a: this.#a, b: this.#b };
   }
 
@@ -99,26 +99,26 @@ export class StateHasher {
         this.#hashNumber(value);
         return;
       case 'string':
-        this.#take(this.#ofString(value));
+        this.#setResult(this.#hashString(value));
         return;
       case 'object':
-        if (value === null) this.#take(NULL);
+        if (value === null) this.#setResult(NULL);
         else this.#hashObject(value);
         return;
       case 'boolean':
-        this.#take(value ? TRUE : FALSE);
+        this.#setResult(value ? TRUE : FALSE);
         return;
       case 'bigint':
       case 'symbol':
-        this.#take(this.#ofString(String(value)));
+        this.#setResult(this.#hashString(String(value)));
         return;
       case 'function':
       case 'undefined':
-        this.#take(NULL);
+        this.#setResult(NULL);
     }
   }
 
-  #take({ a, b }: Lanes): void {
+  #setResult({ a, b }: HashPair): void {
     this.#a = a;
     this.#b = b;
   }
@@ -138,21 +138,21 @@ export class StateHasher {
   #hashObject(value: object): void {
     // A fast path, because many collections are empty.
     if (Array.isArray(value) && value.length === 0) {
-      this.#take(EMPTY_SEQUENCE);
+      this.#setResult(EMPTY_SEQUENCE);
       return;
     }
     if (value instanceof Map ? value.size === 0 : value instanceof Set && value.size === 0) {
-      this.#take(EMPTY_BAG);
+      this.#setResult(EMPTY_UNORDERED);
       return;
     }
     // A cyclic reference adds nothing to the hash.
-    const open = this.#open;
-    for (let at = open.length - 1; at >= 0; at -= 1)
-      if (open[at] === value) {
-        this.#take(NULL);
+    const stack = this.#stack;
+    for (let position = stack.length - 1; position >= 0; position -= 1)
+      if (stack[position] === value) {
+        this.#setResult(NULL);
         return;
       }
-    open.push(value);
+    stack.push(value);
     if (Array.isArray(value)) this.#hashSequence(value);
     else {
       const prototype = Object.getPrototypeOf(value) as object | null;
@@ -160,33 +160,33 @@ export class StateHasher {
       else if (prototype === Set.prototype) this.#hashSet(value as ReadonlySet<unknown>);
       else this.#hashInstance(value as Fields, prototype);
     }
-    open.pop();
+    stack.pop();
   }
 
   #hashInstance(value: Fields, prototype: object | null): void {
-    let told = this.#classes.get(prototype);
-    if (told === undefined) {
-      told = this.#classOf(prototype);
-      this.#classes.set(prototype, told);
+    let hashedClass = this.#classes.get(prototype);
+    if (hashedClass === undefined) {
+      hashedClass = this.#describeClass(prototype);
+      this.#classes.set(prototype, hashedClass);
     }
-    if (told !== null && this.#detail === 'whole') this.#hashShared(value, told);
-    else if (told !== null) this.#hashTold(value, told);
+    if (hashedClass !== null && this.#detail === 'whole') this.#hashShared(value, hashedClass);
+    else if (hashedClass !== null) this.#hashClassFields(value, hashedClass);
     else if (isConstant(value, this.#constants)) this.#hashOnce(value);
-    else this.#hashNamed(value, INNER_STATE in value ? innerOf(value) : undefined);
+    else this.#hashNamed(value, INNER_STATE in value ? readInnerState(value) : undefined);
   }
 
-  #hashShared(value: object, told: HashedClass): void {
+  #hashShared(value: object, hashedClass: HashedClass): void {
     // There are few instances, so a linear search is faster than a Map.
-    const met = this.#met.indexOf(value);
-    if (met >= 0) {
-      this.#a = this.#ofMet[2 * met]!;
-      this.#b = this.#ofMet[2 * met + 1]!;
+    const sharedIndex = this.#shared.indexOf(value);
+    if (sharedIndex >= 0) {
+      this.#a = this.#sharedHashes[2 * sharedIndex]!;
+      this.#b = this.#sharedHashes[2 * sharedIndex + 1]!;
       return;
     }
-    this.#hashTold(value, told);
-    const place = this.#met.push(value) - 1;
-    this.#ofMet[2 * place] = this.#a;
-    this.#ofMet[2 * place + 1] = this.#b;
+    this.#hashClassFields(value, hashedClass);
+    const position = this.#shared.push(value) - 1;
+    this.#sharedHashes[2 * position] = this.#a;
+    this.#sharedHashes[2 * position + 1] = this.#b;
   }
 
   #hashOnce(value: Fields): void {
@@ -194,25 +194,25 @@ export class StateHasher {
     if (known === undefined) {
       this.#hashNamed(value, undefined);
       this.#known.set(value, { a: this.#a, b: this.#b });
-    } else this.#take(known);
+    } else this.#setResult(known);
   }
 
   /** Returns null if the fields are not known in advance. */
-  #classOf(prototype: object | null): HashedClass | null {
+  #describeClass(prototype: object | null): HashedClass | null {
     if (prototype === null || prototype === Object.prototype) return null;
     const hasInnerState = INNER_STATE in prototype;
     // If a class exposes its state as `INNER_STATE`, its private fields are skipped.
     const showsPrivate = this.#detail === 'whole' && !hasInnerState;
-    const ofField = (name: string): FieldName | null =>
-      name.startsWith('#') && !showsPrivate ? null : this.#ofName(name);
+    const hashFieldName = (name: string): FieldName | null =>
+      name.startsWith('#') && !showsPrivate ? null : this.#hashName(name);
     const fields = findClassFields(prototype)?.flatMap(
       ({ constants, variables, readConstants, readVariables }): HashedFields[] => [
-        { names: constants.map(ofField), read: readConstants },
-        { names: variables.map(ofField), read: readVariables },
+        { names: constants.map(hashFieldName), read: readConstants },
+        { names: variables.map(hashFieldName), read: readVariables },
       ],
     );
     if (fields === undefined) {
-      this.hasMetUnknown = true;
+      this.sawUnknownClass = true;
       return null;
     }
     return {
@@ -225,23 +225,23 @@ export class StateHasher {
     this.#hash(isTime && typeof value === 'number' ? Number.isFinite(value) : value);
   }
 
-  #hashTold(value: object, { fields, hasInnerState }: HashedClass): void {
+  #hashClassFields(value: object, { fields, hasInnerState }: HashedClass): void {
     let a = 0;
     let b = 0;
     for (const { names, read } of fields) {
-      const contents = this.#desk;
+      const contents = this.#buffer;
       const start = this.#used;
       this.#used = read(value, contents, start);
       for (let index = 0; index < names.length; index += 1) {
         const name = names[index] ?? null;
         if (name === null) continue;
         this.#hashField(name, contents[start + index]);
-        a = (a + bagWordA(mixA(name.a, this.#a))) | 0;
-        b = (b + bagWordB(mixB(name.b, this.#b))) | 0;
+        a = (a + mixItemA(mixA(name.a, this.#a))) | 0;
+        b = (b + mixItemB(mixB(name.b, this.#b))) | 0;
       }
       this.#used = start;
     }
-    this.#hash(hasInnerState ? innerOf(value) : undefined);
+    this.#hash(hasInnerState ? readInnerState(value) : undefined);
     this.#a = mixA(a, this.#a);
     this.#b = mixB(b, this.#b);
   }
@@ -251,11 +251,11 @@ export class StateHasher {
     let b = 0;
     // `for...in` allocates no array of keys.
     for (const name in value) {
-      const lanes = this.#ofName(name);
-      if (lanes === null) continue;
-      this.#hashField(lanes, value[name]);
-      a = (a + bagWordA(mixA(lanes.a, this.#a))) | 0;
-      b = (b + bagWordB(mixB(lanes.b, this.#b))) | 0;
+      const hash = this.#hashName(name);
+      if (hash === null) continue;
+      this.#hashField(hash, value[name]);
+      a = (a + mixItemA(mixA(hash.a, this.#a))) | 0;
+      b = (b + mixItemB(mixB(hash.b, this.#b))) | 0;
     }
     this.#hash(inner);
     this.#a = mixA(a, this.#a);
@@ -271,8 +271,8 @@ export class StateHasher {
       const keyA = this.#a;
       const keyB = this.#b;
       this.#hash(item);
-      a = ((isOrdered ? mixA(a, 1) : a) + bagWordA(mixA(keyA, this.#a))) | 0;
-      b = ((isOrdered ? mixB(b, 1) : b) + bagWordB(mixB(keyB, this.#b))) | 0;
+      a = ((isOrdered ? mixA(a, 1) : a) + mixItemA(mixA(keyA, this.#a))) | 0;
+      b = ((isOrdered ? mixB(b, 1) : b) + mixItemB(mixB(keyB, this.#b))) | 0;
     }
     this.#a = a;
     this.#b = b;
@@ -284,8 +284,8 @@ export class StateHasher {
     let b = 0;
     for (const item of set) {
       this.#hash(item);
-      a = ((isOrdered ? mixA(a, 1) : a) + bagWordA(this.#a)) | 0;
-      b = ((isOrdered ? mixB(b, 1) : b) + bagWordB(this.#b)) | 0;
+      a = ((isOrdered ? mixA(a, 1) : a) + mixItemA(this.#a)) | 0;
+      b = ((isOrdered ? mixB(b, 1) : b) + mixItemB(this.#b)) | 0;
     }
     this.#a = a;
     this.#b = b;
@@ -305,38 +305,38 @@ export class StateHasher {
   }
 
   /** Returns null if the field is ignored. */
-  #ofName(name: string): FieldName | null {
-    let lanes = this.#names.get(name);
-    if (lanes === undefined) {
+  #hashName(name: string): FieldName | null {
+    let hash = this.#names.get(name);
+    if (hash === undefined) {
       const isTime = name.endsWith('Us') && this.#detail !== 'whole';
       const isLeftOut = (isTime && this.#detail === 'state') || this.#ignored.has(name);
-      lanes = isLeftOut ? null : { ...this.#ofString(name), isTime };
-      this.#names.set(name, lanes);
+      hash = isLeftOut ? null : { ...this.#hashString(name), isTime };
+      this.#names.set(name, hash);
     }
-    return lanes;
+    return hash;
   }
 
-  #ofString(text: string): Lanes {
-    let lanes = this.#strings.get(text);
-    if (lanes === undefined) {
+  #hashString(text: string): HashPair {
+    let hash = this.#strings.get(text);
+    if (hash === undefined) {
       let a = 0x811c9dc5 ^ text.length;
       let b = 0x01000193 + text.length;
-      for (let at = 0; at < text.length; at += 1) {
-        a = mixA(a, text.charCodeAt(at));
-        b = mixB(b, text.charCodeAt(at));
+      for (let position = 0; position < text.length; position += 1) {
+        a = mixA(a, text.charCodeAt(position));
+        b = mixB(b, text.charCodeAt(position));
       }
-      lanes = { a, b };
-      this.#strings.set(text, lanes);
+      hash = { a, b };
+      this.#strings.set(text, hash);
     }
-    return lanes;
+    return hash;
   }
 }
 
-const EMPTY_SEQUENCE: Lanes = { a: 0x5b, b: 0x5d };
-const EMPTY_BAG: Lanes = { a: 0, b: 0 };
-const NULL: Lanes = { a: 0x4e554c4c, b: 0x6e756c6c };
-const TRUE: Lanes = { a: 0x74727565, b: 0x65757274 };
-const FALSE: Lanes = { a: 0x66616c73, b: 0x736c6166 };
+const EMPTY_SEQUENCE: HashPair = { a: 0x5b, b: 0x5d };
+const EMPTY_UNORDERED: HashPair = { a: 0, b: 0 };
+const NULL: HashPair = { a: 0x4e554c4c, b: 0x6e756c6c };
+const TRUE: HashPair = { a: 0x74727565, b: 0x65757274 };
+const FALSE: HashPair = { a: 0x66616c73, b: 0x736c6166 };
 
 /** Returns true for a plain object that has a field with one of these names. */
 export function isConstant(object: object, names: readonly string[]): boolean {

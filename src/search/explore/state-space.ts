@@ -1,5 +1,5 @@
 import type { ProtocolDefinition } from '../../protocols/kit/protocol.ts';
-import { isShipped } from '../../scenario/registry.ts';
+import { isBuiltIn } from '../../scenario/registry.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { Causality } from './causality.ts';
 import type { Exploration } from './exploration.ts';
@@ -7,12 +7,12 @@ import type { Exploration } from './exploration.ts';
 /**
  * Returns undefined if the protocol exposes its states, or does not declare its monitor's state.
  */
-export function monitorMemoryOf({ protocol }: Scenario): ProtocolDefinition['monitorMemory'] {
-  return isShipped(protocol) && protocol.states === undefined ? protocol.monitorMemory : undefined;
+export function getMonitorMemory({ protocol }: Scenario): ProtocolDefinition['monitorMemory'] {
+  return isBuiltIn(protocol) && protocol.states === undefined ? protocol.monitorMemory : undefined;
 }
 
 /** Returns the value that nodes can currently read from the monitor. */
-export function learnedFrom(monitor: unknown, { protocol }: Scenario): number {
+export function readMonitorValue(monitor: unknown, { protocol }: Scenario): number {
   return monitor === null
     ? 0
     : ((protocol.states ?? protocol.monitorMemory)?.learned?.(monitor) ?? 0);
@@ -26,14 +26,14 @@ export class StateSpace {
   readonly nodes: number;
   readonly causality: Causality;
   /** True if states are identified by what the protocol exposes, and not by the nodes' inputs. */
-  readonly isTold: boolean;
+  readonly usesExposedStates: boolean;
   /**
    * True if a step's effects depend only on its node's inputs, the values read from the monitor,
    * and the monitor's state.
    */
-  readonly learns: boolean;
+  readonly isCacheable: boolean;
   /** True if a server's exposed state fully determines its next actions. */
-  readonly isDecided: boolean;
+  readonly isStateComplete: boolean;
 
   constructor(exploration: Exploration) {
     const { scenario, bounds } = exploration;
@@ -44,8 +44,9 @@ export class StateSpace {
     this.servers = scenario.servers.length;
     this.nodes = this.servers + scenario.clients.length;
     this.causality = new Causality(this.nodes, this.servers, isSymmetric);
-    this.isTold = states !== undefined && !isSymmetric;
-    this.learns = states?.learned !== undefined || monitorMemoryOf(scenario) !== undefined;
-    this.isDecided = scenario.bug === null && states?.decides?.(scenario.config as never) === true;
+    this.usesExposedStates = states !== undefined && !isSymmetric;
+    this.isCacheable = states?.learned !== undefined || getMonitorMemory(scenario) !== undefined;
+    this.isStateComplete =
+      scenario.bug === null && states?.decides?.(scenario.config as never) === true;
   }
 }

@@ -1,6 +1,6 @@
 import { addOutOfMemory, emptyTally, mergeTally } from '../campaign/tally.ts';
-import { makeAbortedHunt, type HuntTask } from '../mutants/hunt.ts';
-import { describeHeapExhaustion } from './heap-watch.ts';
+import { makeAbortedSearch, type BugSearchTask } from '../mutants/bug-search.ts';
+import { describeHeapExhaustion } from './heap-monitor.ts';
 import type { PoolWorker } from './pool-worker.ts';
 import {
   skipSeeds,
@@ -22,7 +22,7 @@ export async function performWithRecovery(
   onPart: OnPart,
 ): Promise<void> {
   if (task.kind === 'hunt') {
-    await performHunt(worker, task, onPart);
+    await performBugSearch(worker, task, onPart);
     return;
   }
   let rest = task;
@@ -66,9 +66,13 @@ async function performSeed(
   return { from, to: from + 1, tally, inputs };
 }
 
-async function performHunt(worker: PoolWorker, task: HuntTask, onPart: OnPart): Promise<void> {
+async function performBugSearch(
+  worker: PoolWorker,
+  task: BugSearchTask,
+  onPart: OnPart,
+): Promise<void> {
   const part = await performAlone(worker, task);
-  onPart(part ?? makeAbortedHunt(task, describeHeapExhaustion('the search')));
+  onPart(part ?? makeAbortedSearch(task, describeHeapExhaustion('the search')));
 }
 
 /**

@@ -1,6 +1,6 @@
 import type { WorkerLike } from '../../services/threads/isolated-worker.ts';
 import { workerUrl } from '../../util/package-paths.ts';
-import { isOutOfHeap } from './heap-watch.ts';
+import { isOutOfHeap } from './heap-monitor.ts';
 import { startWorker } from './start-worker.ts';
 import type { OnPart, Task, TaskContext } from './tasks.ts';
 

@@ -5,13 +5,13 @@
 import { availableParallelism } from 'node:os';
 
 import { PROTOCOLS } from '../../scenario/registry.ts';
-import { holdOn, type Hold } from '../../scenario/run/run.ts';
-import { inHostTurn } from '../../sim/engine/promise-jobs.ts';
+import { runToCompletion, type BlockingRunner } from '../../scenario/run/run.ts';
+import { onNextMacrotask } from '../../sim/engine/promise-jobs.ts';
 import { RUNS_FROM_SOURCE } from '../../util/package-paths.ts';
 import { performWithRecovery } from './heap-recovery.ts';
 import { PoolWorker } from './pool-worker.ts';
 import {
-  HOLDS,
+  BLOCKING_STEP,
   skipSeeds,
   TaskPerformer,
   type OnPart,
@@ -32,8 +32,8 @@ export interface Pool {
 }
 
 /** Returns the requested number of workers, which defaults to one per core. */
-export function workerCount(asked: number | null): number {
-  return Math.max(1, asked ?? availableParallelism());
+export function workerCount(requested: number | null): number {
+  return Math.max(1, requested ?? availableParallelism());
 }
 
 /**
@@ -41,9 +41,13 @@ export function workerCount(asked: number | null): number {
  * process knows the protocols, or if the sources are not built. `hold` wraps blocking work in this
  * thread.
  */
-export function createPool(context: TaskContext, workers: number, hold: Hold = holdOn): Pool {
-  const own = context.subjects.some(({ protocols }) => protocols !== PROTOCOLS);
-  if (own || RUNS_FROM_SOURCE) return new InlinePool(context, hold, null);
+export function createPool(
+  context: TaskContext,
+  workers: number,
+  hold: BlockingRunner = runToCompletion,
+): Pool {
+  const hasLocalProtocols = context.subjects.some(({ protocols }) => protocols !== PROTOCOLS);
+  if (hasLocalProtocols || RUNS_FROM_SOURCE) return new InlinePool(context, hold, null);
   return workers === 0
     ? new InlinePool(context, hold, new ThreadPool(context, 1))
     : new ThreadPool(context, workers);
@@ -55,13 +59,13 @@ const SLICE_MS = 50;
 class InlinePool implements Pool {
   readonly size = 1;
   readonly #performer: TaskPerformer;
-  readonly #hold: Hold;
+  readonly #hold: BlockingRunner;
   /** Takes over when the heap of this thread is nearly full. */
   readonly #standby: Pool | null;
   #isFull = false;
   #closed = false;
 
-  constructor(context: TaskContext, hold: Hold, standby: Pool | null) {
+  constructor(context: TaskContext, hold: BlockingRunner, standby: Pool | null) {
     this.#performer = new TaskPerformer(context);
     this.#hold = hold;
     this.#standby = standby;
@@ -85,17 +89,17 @@ class InlinePool implements Pool {
       if (this.#closed) return 'ended';
       const endMs = performance.now() + SLICE_MS;
       do {
-        const held = (next === HOLDS ? this.#hold : holdOn)(() => steps.next());
+        const held = (next === BLOCKING_STEP ? this.#hold : runToCompletion)(() => steps.next());
         if (held === null || held.value.done === true) return 'ended';
         next = held.value.value;
-        if (next === undefined || next === HOLDS) continue;
+        if (next === undefined || next === BLOCKING_STEP) continue;
         onPart(next);
         if (this.#standby !== null && heap.isHigh()) return 'heap-high';
       } while (performance.now() < endMs);
       return 'paused';
     };
     for (;;) {
-      const state = await inHostTurn(slice);
+      const state = await onNextMacrotask(slice);
       if (state === 'ended') return null;
       this.#isFull = state === 'heap-high' && (await heap.isNearlyFull());
       if (this.#isFull) return task.kind === 'seeds' ? skipSeeds(task, next as SeedsPart) : null;

@@ -1,7 +1,7 @@
 import { Worker } from 'node:worker_threads';
 
 import { IsolatedWorker, type WorkerLike } from '../../services/threads/isolated-worker.ts';
-import { ownFiles } from './loaded-modules.ts';
+import { listUserModules } from './loaded-modules.ts';
 
 /**
  * Starts a worker and passes it the user's modules as `workerData.modules`. The user's code can
@@ -9,7 +9,7 @@ import { ownFiles } from './loaded-modules.ts';
  * starts faster.
  */
 export function startWorker(url: URL, data: object = {}): WorkerLike {
-  const workerData = { ...data, modules: ownFiles() };
+  const workerData = { ...data, modules: listUserModules() };
   return workerData.modules.length === 0
     ? new Worker(url, { workerData })
     : new IsolatedWorker(url, workerData);

@@ -4,12 +4,12 @@ import { AmbientAccessError } from '../../sim/guard/guard.ts';
 import type { NextStep } from '../../scenario/run/run.ts';
 import type { Subject } from '../documents/document.ts';
 import { recordImportedFiles } from './imported-files.ts';
-import { huntBug, type HuntTask } from '../mutants/hunt.ts';
+import { searchForBug, type BugSearchTask } from '../mutants/bug-search.ts';
 import { listCodeFiles } from '../campaign/campaign-inputs.ts';
-import { SeedRunner, type RunPlan } from '../campaign/one-run.ts';
-import { PairsSeen } from '../campaign/pairs-seen.ts';
+import { SeedRunner, type RunPlan } from '../campaign/seed-runner.ts';
+import { PairCoverage } from '../campaign/pair-coverage.ts';
 import { addError, addReport, addUndecided, emptyTally, type Tally } from '../campaign/tally.ts';
-import { HeapWatch } from './heap-watch.ts';
+import { HeapMonitor } from './heap-monitor.ts';
 
 /** A batch of seeds. Every scenario runs with each seed, in order. */
 export interface SeedsTask {
@@ -21,18 +21,18 @@ export interface SeedsTask {
   readonly subject?: number;
 }
 
-export type Task = SeedsTask | HuntTask;
+export type Task = SeedsTask | BugSearchTask;
 
 export type OnPart = (part: unknown) => void;
 
 /** Yielded before a step that may block the thread for a long time. */
-export const HOLDS = 'verdicts' satisfies NextStep;
+export const BLOCKING_STEP = 'verdicts' satisfies NextStep;
 
 /**
  * Results are accumulated for this long before they are reported, so a killed campaign may lose
  * this much work.
  */
-const GATHER_MS = 100;
+const BATCH_MS = 100;
 
 /** The summed results of the seeds at positions [from, to). */
 export interface SeedsPart {
@@ -56,10 +56,10 @@ export interface TaskContext {
 
 /** Performs the tasks of one campaign, and yields each partial result when it is ready. */
 export class TaskPerformer {
-  readonly heap: HeapWatch = new HeapWatch();
+  readonly heap: HeapMonitor = new HeapMonitor();
   readonly #context: TaskContext;
   readonly #runners: readonly SeedRunner[];
-  readonly #pairsSeen = new PairsSeen();
+  readonly #pairCoverage = new PairCoverage();
   readonly #codeFiles: readonly string[];
   #reportedInputs = 0;
 
@@ -76,7 +76,7 @@ export class TaskPerformer {
    */
   *perform(task: Task): Generator<unknown, void> {
     if (task.kind === 'hunt') {
-      yield* huntBug(task, this.#context.subjects);
+      yield* searchForBug(task, this.#context.subjects);
       return;
     }
     yield* this.#runSeeds(task);
@@ -86,7 +86,7 @@ export class TaskPerformer {
     const end = from + seeds.length;
     for (let first = from; first < end;) {
       const tally = emptyTally();
-      const untilMs = performance.now() + GATHER_MS;
+      const untilMs = performance.now() + BATCH_MS;
       let to = first;
       do {
         yield* this.#runSeed(seeds[to - from]!, tally, subject);
@@ -105,17 +105,21 @@ export class TaskPerformer {
     return added;
   }
 
-  *#runSeed(seed: string, tally: Tally, only?: number): Generator<typeof HOLDS | undefined, void> {
+  *#runSeed(
+    seed: string,
+    tally: Tally,
+    only?: number,
+  ): Generator<typeof BLOCKING_STEP | undefined, void> {
     for (const [index, runner] of this.#runners.entries()) {
       if (only !== undefined && index !== only) continue;
       const { name } = this.#context.subjects[index]!.document;
       try {
-        const steps = runner.inSteps(seed);
+        const steps = runner.runStepwise(seed);
         let step = steps.next();
         for (; step.done !== true; step = steps.next())
-          yield step.value === HOLDS ? HOLDS : undefined;
+          yield step.value === BLOCKING_STEP ? BLOCKING_STEP : undefined;
         addReport(tally, name, step.value, this.#context.plan.known);
-        this.#pairsSeen.addNew(tally, step.value);
+        this.#pairCoverage.addNew(tally, step.value);
       } catch (error) {
         addThrown(tally, name, seed, error as Error);
       }
@@ -128,7 +132,7 @@ export class TaskPerformer {
  * seeds continue.
  */
 function addThrown(tally: Tally, scenario: string, seed: string, error: Error): void {
-  const place = (error.stack ?? '').split('\n')[1]?.trim() ?? '';
+  const topFrame = (error.stack ?? '').split('\n')[1]?.trim() ?? '';
   if (error instanceof AmbientAccessError) {
     tally.runs += 1;
     tally.divergenceCount += 1;
@@ -143,6 +147,6 @@ function addThrown(tally: Tally, scenario: string, seed: string, error: Error): 
     scenario,
     seed,
     name: error.name,
-    message: `${error.message} ${place}`.trim(),
+    message: `${error.message} ${topFrame}`.trim(),
   });
 }

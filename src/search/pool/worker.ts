@@ -3,18 +3,18 @@ import { parentPort, workerData } from 'node:worker_threads';
 import { PROTOCOLS } from '../../scenario/registry.ts';
 import { AmbientGuard } from '../../sim/guard/guard.ts';
 import type { Subject } from '../documents/document.ts';
-import type { RunPlan } from '../campaign/one-run.ts';
-import { loadOwnModule } from '../../testing/modules/own-modules.ts';
+import type { RunPlan } from '../campaign/seed-runner.ts';
+import { loadUserModule } from '../../testing/modules/user-modules.ts';
 import type { WorkerReply } from './pool-worker.ts';
-import { HOLDS, TaskPerformer, type Task } from './tasks.ts';
+import { BLOCKING_STEP, TaskPerformer, type Task } from './tasks.ts';
 
 const { subjects, plan, modules } = workerData as {
   subjects: readonly Omit<Subject, 'protocols'>[];
   plan: RunPlan;
   modules: readonly string[];
 };
-AmbientGuard.stayInPlace();
-for (const file of modules) await loadOwnModule(file);
+AmbientGuard.keepInstalled();
+for (const file of modules) await loadUserModule(file);
 const port = parentPort!;
 const performer = new TaskPerformer({
   subjects: subjects.map((subject) => ({ ...subject, protocols: PROTOCOLS })),
@@ -26,7 +26,7 @@ const reply = (message: WorkerReply): void => {
 
 async function perform(task: Task): Promise<WorkerReply> {
   for (const part of performer.perform(task)) {
-    if (part === undefined || part === HOLDS) continue;
+    if (part === undefined || part === BLOCKING_STEP) continue;
     reply({ part });
     if (performer.heap.isHigh() && (await performer.heap.isNearlyFull())) return { isFull: true };
   }

@@ -54,8 +54,8 @@ export function* likelihoodInSteps(
   const { untilEvent, cuts } = options;
   const known = new Map<number, LikelihoodPoint>();
   const soFar = (): Likelihood => {
-    const points = sorted(known);
-    return { points, jump: largestRise(points) };
+    const points = sortPoints(known);
+    return { points, jump: findLargestRise(points) };
   };
   function* measure(from: number, to: number): Generator<Likelihood, void> {
     for (let cut = 0; cut <= cuts; cut += 1) {
@@ -77,7 +77,7 @@ export function* likelihoodInSteps(
   return soFar();
 }
 
-function sorted(points: ReadonlyMap<number, LikelihoodPoint>): LikelihoodPoint[] {
+function sortPoints(points: ReadonlyMap<number, LikelihoodPoint>): LikelihoodPoint[] {
   return [...points.values()].sort((a, b) => a.event - b.event);
 }
 
@@ -110,14 +110,14 @@ function* failsFrom(
   return properties.some(({ name, verdict }) => name === property && verdict === 'violated');
 }
 
-function largestRise(points: readonly LikelihoodPoint[]): Likelihood['jump'] {
+function findLargestRise(points: readonly LikelihoodPoint[]): Likelihood['jump'] {
   let best: Likelihood['jump'] = null;
-  let most = 0;
+  let maxRise = 0;
   for (const [index, after] of points.slice(1).entries()) {
     const before = points[index]!;
     const rise = after.failed / after.runs - before.failed / before.runs;
-    if (rise <= most) continue;
-    most = rise;
+    if (rise <= maxRise) continue;
+    maxRise = rise;
     best = { before, after };
   }
   return best;

@@ -4,10 +4,10 @@
  */
 export type Search<C, R> = Generator<C, R, boolean>;
 
-export function searchNow<C, R>(search: Search<C, R>, fails: (candidate: C) => boolean): R {
-  let turn = search.next();
-  while (turn.done !== true) turn = search.next(fails(turn.value));
-  return turn.value;
+export function runSearch<C, R>(search: Search<C, R>, fails: (candidate: C) => boolean): R {
+  let step = search.next();
+  while (step.done !== true) step = search.next(fails(step.value));
+  return step.value;
 }
 
 /**
@@ -15,22 +15,25 @@ export function searchNow<C, R>(search: Search<C, R>, fails: (candidate: C) => b
  * 2002). It removes ever smaller chunks until no single item can be removed. `test(items)` is
  * assumed to be true.
  */
-export function minimizeList<T>(items: readonly T[], test: (kept: readonly T[]) => boolean): T[] {
-  return searchNow(minimizing(items), test);
+export function minimizeList<T>(
+  items: readonly T[],
+  test: (remaining: readonly T[]) => boolean,
+): T[] {
+  return runSearch(minimizeStepwise(items), test);
 }
 
 /** The generator form of {@link minimizeList}. */
-function* minimizing<T>(items: readonly T[]): Search<readonly T[], T[]> {
-  let kept = [...items];
-  for (let size = Math.ceil(kept.length / 2); size >= 1 && kept.length > 0;) {
-    const before = kept.length;
-    for (let from = 0; from < kept.length;) {
-      const without = [...kept.slice(0, from), ...kept.slice(from + size)];
-      if (yield without) kept = without;
+function* minimizeStepwise<T>(items: readonly T[]): Search<readonly T[], T[]> {
+  let remaining = [...items];
+  for (let size = Math.ceil(remaining.length / 2); size >= 1 && remaining.length > 0;) {
+    const before = remaining.length;
+    for (let from = 0; from < remaining.length;) {
+      const without = [...remaining.slice(0, from), ...remaining.slice(from + size)];
+      if (yield without) remaining = without;
       else from += size;
     }
     if (size > 1) size >>= 1;
-    else if (kept.length === before) break;
+    else if (remaining.length === before) break;
   }
-  return kept;
+  return remaining;
 }

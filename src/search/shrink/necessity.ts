@@ -2,8 +2,8 @@ import type { FaultEntry } from '../../scenario/spec/schema.ts';
 import { parseDurationUs, writeDuration } from '../../scenario/spec/units.ts';
 import type { ScenarioDocument } from '../documents/document.ts';
 import { withFaults } from './passes.ts';
-import { searchNow, type Search } from './minimize-list.ts';
-import { TimeSpent, type Trials } from './trials.ts';
+import { runSearch, type Search } from './minimize-list.ts';
+import { TimeLimitError, type Trials } from './trials.ts';
 
 /** The range over which one of a fault's times can vary while the run still fails. */
 export interface Slack {
@@ -38,7 +38,7 @@ const OTHER_SEEDS = 20;
 const PRECISION_US = 1_000;
 
 /** The findings for each fault, and whether the analysis finished in time. */
-export interface Explained {
+export interface NecessityAnalysis {
   readonly necessity: readonly FaultNecessity[];
   readonly finished: boolean;
 }
@@ -47,11 +47,11 @@ export interface Explained {
  * Analyses each fault, most useful result first: whether it is required, how other seeds behave,
  * and how far its times can vary. At the time limit it returns the results so far.
  */
-export function necessityOf(
+export function analyzeNecessity(
   document: ScenarioDocument,
   trials: Trials,
   onPart: (necessity: readonly FaultNecessity[]) => void = () => undefined,
-): Explained {
+): NecessityAnalysis {
   const faults = document.faults ?? [];
   const known: FaultNecessity[] = [];
   const without = faults.map((fault) =>
@@ -69,16 +69,16 @@ export function necessityOf(
       known.push({ id, ...need, failWith: 0, failWithout: 0, seedsTried: 0, slack: [] });
     }
     onPart([...known]);
-    if (faults.length > 0) askOtherSeeds(document, without, trials, change, known);
+    if (faults.length > 0) tryOtherSeeds(document, without, trials, change, known);
     onPart([...known]);
     for (const [index, fault] of faults.entries())
       for (const key of ['at', 'after', 'for'] as const) {
-        const slack = slackOf(document, fault, key, trials);
+        const slack = measureSlack(document, fault, key, trials);
         if (slack !== null) change(index, { slack: [...known[index]!.slack, slack] });
       }
     return { necessity: known, finished: true };
   } catch (error) {
-    if (!(error instanceof TimeSpent)) throw error;
+    if (!(error instanceof TimeLimitError)) throw error;
     return { necessity: known, finished: false };
   }
 }
@@ -95,7 +95,7 @@ function checkNeed(
 }
 
 /** Iterates by seed, so that all faults have the same number of samples if time runs out. */
-function askOtherSeeds(
+function tryOtherSeeds(
   document: ScenarioDocument,
   without: readonly ScenarioDocument[],
   trials: Trials,
@@ -135,7 +135,7 @@ export function withFaultTime(
  * Moves one time of a fault in doubling steps until the run passes, and then bisects the boundary.
  * The run failed at every tested point in the returned range, but may pass between them.
  */
-function slackOf(
+function measureSlack(
   document: ScenarioDocument,
   fault: FaultEntry,
   key: Slack['of'],
@@ -147,13 +147,13 @@ function slackOf(
   const endUs = parseDurationUs(document.duration);
   const fails = (us: number): boolean =>
     trials.stillFails(withFaultTime(document, fault.id, key, us));
-  return searchNow(slackAround(key, nowUs, endUs), fails);
+  return runSearch(searchSlack(key, nowUs, endUs), fails);
 }
 
 /** Searches in both directions from the current time, and yields the times to test. */
-function* slackAround(of: Slack['of'], nowUs: number, endUs: number): Search<number, Slack> {
-  const down = yield* edge(nowUs, 0, -1);
-  const up = yield* edge(nowUs, of === 'at' ? endUs - 1 : endUs, 1);
+function* searchSlack(of: Slack['of'], nowUs: number, endUs: number): Search<number, Slack> {
+  const down = yield* findBoundary(nowUs, 0, -1);
+  const up = yield* findBoundary(nowUs, of === 'at' ? endUs - 1 : endUs, 1);
   return {
     of,
     fromUs: down.failsUs,
@@ -163,7 +163,7 @@ function* slackAround(of: Slack['of'], nowUs: number, endUs: number): Search<num
   };
 }
 
-function* edge(
+function* findBoundary(
   startUs: number,
   limitUs: number,
   direction: 1 | -1,

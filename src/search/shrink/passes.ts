@@ -17,15 +17,15 @@ export type Pass = (document: ScenarioDocument, trials: Trials) => ScenarioDocum
 export const withoutAnyFault: Pass = (document, trials) => {
   const { faults = [] } = document;
   if (trials.protocol.asksItself !== true || faults.length === 0) return document;
-  const calm = withFaults(document, []);
-  return trials.fails(calm) ? calm : document;
+  const simplified = withFaults(document, []);
+  return trials.fails(simplified) ? simplified : document;
 };
 
 export const shrinkFaults: Pass = (document, trials) => {
   const { faults } = document;
   if (faults === undefined) return document;
-  const kept = minimizeList(faults, (some) => trials.fails(withFaults(document, some)));
-  return withFaults(document, kept);
+  const remaining = minimizeList(faults, (some) => trials.fails(withFaults(document, some)));
+  return withFaults(document, remaining);
 };
 
 export const shrinkOperations: Pass = (document, trials) => {
@@ -129,17 +129,17 @@ function endingAt(document: ScenarioDocument, endUs: number): ScenarioDocument {
  * not for the timing that it shifts. This pass changes the run without shrinking it, so it is tried
  * only once, at the start.
  */
-export const calmNetwork: Pass = (document, trials) => {
-  const { latency, ...chances } = document.network ?? {};
-  const isCalm = typeof latency === 'string' && Object.keys(chances).length === 0;
-  const network = isCalm ? { latency } : { latency: '5ms' };
-  const calm: ScenarioDocument = { ...omit(document, 'ties'), network, disk: CALM_DISK };
-  if (trials.fails(calm)) return calm;
-  const calmLinks: ScenarioDocument = { ...document, network };
-  return trials.fails(calmLinks) ? calmLinks : document;
+export const removeJitter: Pass = (document, trials) => {
+  const { latency, ...randomSettings } = document.network ?? {};
+  const isConstant = typeof latency === 'string' && Object.keys(randomSettings).length === 0;
+  const network = isConstant ? { latency } : { latency: '5ms' };
+  const simplified: ScenarioDocument = { ...omit(document, 'ties'), network, disk: CONSTANT_DISK };
+  if (trials.fails(simplified)) return simplified;
+  const constantLinks: ScenarioDocument = { ...document, network };
+  return trials.fails(constantLinks) ? constantLinks : document;
 };
 
-const CALM_DISK = { sync: '1ms' };
+const CONSTANT_DISK = { sync: '1ms' };
 
 /**
  * Resets features, links, disks and clocks to their defaults one at a time. A constant latency is

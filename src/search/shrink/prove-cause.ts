@@ -1,7 +1,7 @@
 import type { PropertyResult, RunResult } from '../../scenario/run/run-result.ts';
 import { runScenario } from '../../scenario/run/run.ts';
 import type { Fault } from '../../sim/faults/fault.ts';
-import { violationsOf } from '../campaign/signature.ts';
+import { listViolations } from '../campaign/signature.ts';
 import { classifyRerun, type RerunOutcome } from './rerun-outcome.ts';
 
 /** The result of rerunning a failing seed without one fault at a time. */
@@ -108,7 +108,7 @@ class Reruns {
 
   hasSameSignature(schedule: readonly Fault[]): boolean {
     const findSignature = (result: RunResult): string | undefined =>
-      violationsOf(result).find(({ property }) => property === this.#violation.name)?.signature;
+      listViolations(result).find(({ property }) => property === this.#violation.name)?.signature;
     const rerun = this.#run(schedule);
     return rerun !== null && findSignature(rerun) === findSignature(this.#original);
   }

@@ -12,11 +12,11 @@ export function withoutNode(document: ScenarioDocument, name: string): ScenarioD
   return {
     ...document,
     topology: {
-      servers: asEntry(
+      servers: toTopologyEntry(
         servers.filter((one) => one !== name),
         'n',
       ),
-      clients: asEntry(
+      clients: toTopologyEntry(
         clients.filter((one) => one !== name),
         'c',
       ),
@@ -53,7 +53,7 @@ function livenessWithout(
 }
 
 /** Writes `[n1, n2, n3]` as 3. */
-function asEntry(names: readonly string[], prefix: string): number | string[] {
+function toTopologyEntry(names: readonly string[], prefix: string): number | string[] {
   return names.every((name, index) => name === `${prefix}${index + 1}`) ? names.length : [...names];
 }
 
@@ -61,7 +61,7 @@ function faultWithout(fault: FaultEntry, name: string): FaultEntry[] {
   const isGone = (target: FaultEntry['target']): boolean =>
     target === name || (Array.isArray(target) && target.every((one) => one === name));
   if ([fault.target, fault.from, fault.to].some(isGone)) return [];
-  if (fault.when !== undefined && speaksOf(fault.when, name)) return [];
+  if (fault.when !== undefined && mentionsNode(fault.when, name)) return [];
   const rest = (target: FaultEntry['target']): FaultEntry['target'] =>
     Array.isArray(target) ? target.filter((one) => one !== name) : target;
   const groups = fault.groups
@@ -81,7 +81,7 @@ function faultWithout(fault: FaultEntry, name: string): FaultEntry[] {
   ];
 }
 
-function speaksOf(trigger: TriggerEntry, name: string): boolean {
+function mentionsNode(trigger: TriggerEntry, name: string): boolean {
   return Object.entries(trigger).some(
     ([key, value]) => ['node', 'from', 'to'].includes(key) && value === name,
   );

@@ -1,4 +1,4 @@
-import { AS_TOLD } from '../../scenario/checks/property-names.ts';
+import { EXPECTATIONS_MET } from '../../scenario/checks/property-names.ts';
 import type { PropertyResult, RunResult } from '../../scenario/run/run-result.ts';
 
 /**
@@ -19,11 +19,11 @@ export function classifyRerun(
   if (now?.verdict === 'violated')
     return now.sentence === violation.sentence ? 'same' : 'different';
   // `require:` describes the run with all its faults, so it is expected to fail without one.
-  const before = [...listViolated(original), AS_TOLD];
+  const before = [...listViolated(original), EXPECTATIONS_MET];
   if (listViolated(rerun).some((name) => !before.includes(name))) return 'different';
   const isUndecided = rerun.properties.some(({ verdict }) => verdict === 'inconclusive');
-  const isJudged = now === undefined || (now.verdict === 'holds' && now.notJudged === undefined);
-  return isJudged && !isUndecided ? 'gone' : 'unknown';
+  const isChecked = now === undefined || (now.verdict === 'holds' && now.notJudged === undefined);
+  return isChecked && !isUndecided ? 'gone' : 'unknown';
 }
 
 function listViolated({ properties }: RunResult): string[] {

@@ -3,7 +3,7 @@
 // reruns each candidate. `necessity.ts` and `nearest-passing-run.ts` then explain the result: which
 // faults are required, and where the nearest passing run diverges.
 
-import { propertyNamed } from '../../scenario/checks/property-names.ts';
+import { resolvePropertyName } from '../../scenario/checks/property-names.ts';
 import { runScenario } from '../../scenario/run/run.ts';
 import { isFailure, type RunResult } from '../../scenario/run/run-result.ts';
 import { parseDurationUs } from '../../scenario/spec/units.ts';
@@ -15,17 +15,17 @@ import {
   type Subject,
 } from '../documents/document.ts';
 import {
-  withBitingFaults,
+  withEffectiveFaults,
   withExplicitCore,
   withExplicitFaults,
   withExplicitOperations,
 } from '../documents/explicit.ts';
 import { CampaignError } from '../campaign/seeds.ts';
-import { failuresFirst, type Failure } from '../campaign/signature.ts';
+import { listViolationsByPriority, type Failure } from '../campaign/signature.ts';
 import { displayName } from '../../util/aliases.ts';
-import { necessityOf, type FaultNecessity } from './necessity.ts';
+import { analyzeNecessity, type FaultNecessity } from './necessity.ts';
 import {
-  calmNetwork,
+  removeJitter,
   shrinkConfiguration,
   shrinkDuration,
   shrinkFaults,
@@ -35,12 +35,12 @@ import {
   withoutAnyFault,
   type Pass,
 } from './passes.ts';
-import { withoutOperationsAtOtherMoments } from './other-moments.ts';
+import { dropOperationsByShiftingFaults } from './shift-faults.ts';
 import { shrinkCore } from './shrink-core.ts';
 import { nameTargets, roundTimes } from './simplify.ts';
 import { Trials, type Trial, type TrialLimits } from './trials.ts';
-import { untangle } from './untangle.ts';
-import { nearestTwin, type PassingTwin } from './twin.ts';
+import { resolveDependencies } from './untangle.ts';
+import { findNearestPassingRun, type NearestPassingRun } from './nearest-passing-run.ts';
 
 export interface ShrinkOptions {
   readonly subject: Subject;
@@ -92,7 +92,7 @@ export interface ShrinkFindings {
   readonly reports?: RunResult['faults'];
   /** Details of each fault's effect by fault id, such as the file change at which it struck. */
   readonly words?: Readonly<Record<string, string>>;
-  readonly twin: PassingTwin | null;
+  readonly twin: NearestPassingRun | null;
   /** False if the explanation was not requested or did not finish in time. */
   readonly explained: boolean;
 }
@@ -113,7 +113,7 @@ const MAX_ROUNDS = 8;
 /** Passes that shorten runs come first, and those that only improve readability come last. */
 const PASSES: readonly Pass[] = [
   withoutAnyFault,
-  untangle,
+  resolveDependencies,
   shrinkDuration,
   shrinkCore,
   shrinkConfiguration,
@@ -134,7 +134,7 @@ const PASSES: readonly Pass[] = [
 export function shrink(options: ShrinkOptions): ShrinkResult {
   const { subject, seed } = options;
   const first = runScenario(compileDocument(subject), { seed, schedule: options.schedule ?? null });
-  const violations = failuresFirst(first);
+  const violations = listViolationsByPriority(first);
   const wanted = options.signature ?? null;
   const failure =
     wanted === null
@@ -151,7 +151,7 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
   const maxMs = options.limits?.maxMs ?? DEFAULT_LIMITS.maxMs;
   const limits = { ...DEFAULT_LIMITS, explainMs: maxMs, ...options.limits };
   const whole = withExplicitFaults(subject.document, first.schedule);
-  const before = sizeOf(withExplicitOperations(whole, first), first);
+  const before = measureSize(withExplicitOperations(whole, first), first);
   const unexplained = { necessity: [], twin: null, explained: false };
   const trials = new Trials(
     subject,
@@ -163,12 +163,12 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
     },
     limits,
     (now) => {
-      const found = foundBy(now, now.best, before);
+      const found = collectFindings(now, now.best, before);
       options.onFound?.({ ...found, minimal: false, ...unexplained });
     },
   );
-  let document = calmNetwork(
-    explicitStart(withExplicitCore(subject.document, first), first, trials),
+  let document = removeJitter(
+    makeExplicit(withExplicitCore(subject.document, first), first, trials),
     trials,
   );
   let minimal = false;
@@ -176,22 +176,22 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
     const earlier = JSON.stringify(document);
     for (const pass of PASSES) {
       document = pass(document, trials);
-      options.onStep?.(sizeOf(document, null), trials.runs);
+      options.onStep?.(measureSize(document, null), trials.runs);
     }
     if (JSON.stringify(document) !== earlier) continue;
     // A round without a change has tried to remove every single item.
-    document = withoutOperationsAtOtherMoments(document, trials);
+    document = dropOperationsByShiftingFaults(document, trials);
     minimal = JSON.stringify(document) === earlier && !trials.exhausted;
   }
   trials.beginExplaining();
-  const last = finalTrial(tidied({ ...document, seed }), trials);
+  const last = runFinalTrial(removeEmptySections({ ...document, seed }), trials);
 
   const reports = last.result.faults;
   const details = reports.flatMap(({ id, words }) =>
     words === undefined ? [] : [[id, words] as const],
   );
   const found = {
-    ...foundBy(trials, last, before),
+    ...collectFindings(trials, last, before),
     minimal,
     reports,
     words: Object.fromEntries(details),
@@ -218,20 +218,20 @@ function explain(
   trials: Trials,
   onPart: (necessity: readonly FaultNecessity[]) => void,
 ): Pick<ShrinkFindings, 'necessity' | 'twin' | 'explained'> {
-  const { necessity, finished } = necessityOf(document, trials, onPart);
-  const twin = nearestTwin(document, necessity, trials);
+  const { necessity, finished } = analyzeNecessity(document, trials, onPart);
+  const twin = findNearestPassingRun(document, necessity, trials);
   return { necessity, twin, explained: finished && !trials.isTimeUp };
 }
 
 /** Runs the final form of the document. If no time is left, returns the best trial so far. */
-function finalTrial(document: ScenarioDocument, trials: Trials): Trial {
+function runFinalTrial(document: ScenarioDocument, trials: Trials): Trial {
   const last = trials.run(document);
   if (last === null) return trials.best;
-  const candid = withSeenDeclarations(document, last.result);
-  return candid === document ? last : (trials.run(candid) ?? last);
+  const corrected = dropUnmetExpectations(document, last.result);
+  return corrected === document ? last : (trials.run(corrected) ?? last);
 }
 
-function foundBy(
+function collectFindings(
   trials: Trials,
   { document, failure, result }: Trial,
   before: ShrinkSize,
@@ -242,14 +242,14 @@ function foundBy(
     document,
     hash: result.hash,
     before,
-    after: sizeOf(document, result),
+    after: measureSize(document, result),
     runs: trials.runs,
     elapsedMs: trials.elapsedMs(),
   };
 }
 
 /** Makes the faults and operations explicit, as far as the failure still occurs. */
-function explicitStart(
+function makeExplicit(
   document: ScenarioDocument,
   first: RunResult,
   trials: Trials,
@@ -257,8 +257,8 @@ function explicitStart(
   // If no explicit schedule reproduces the failure, it depends on the nemesis's own random draws,
   // so keep the nemesis.
   const start =
-    [withBitingFaults(document, first), withExplicitFaults(document, first.schedule)].find((one) =>
-      trials.fails(one),
+    [withEffectiveFaults(document, first), withExplicitFaults(document, first.schedule)].find(
+      (one) => trials.fails(one),
     ) ?? document;
   const scripted = withExplicitOperations(start, first);
   return trials.fails(scripted) ? scripted : start;
@@ -267,7 +267,7 @@ function explicitStart(
 /**
  * Removes expected violations that no longer occur, because each would fail the shrunk scenario.
  */
-function withSeenDeclarations(
+function dropUnmetExpectations(
   document: ScenarioDocument,
   { properties }: RunResult,
 ): ScenarioDocument {
@@ -277,14 +277,14 @@ function withSeenDeclarations(
       .map(({ name }) => name),
   );
   if (gone.size === 0) return document;
-  const kept = Object.entries(document.properties ?? {}).filter(
-    ([name]) => !gone.has(name) && !gone.has(propertyNamed(name)),
+  const remaining = Object.entries(document.properties ?? {}).filter(
+    ([name]) => !gone.has(name) && !gone.has(resolvePropertyName(name)),
   );
-  return tidied({ ...document, properties: Object.fromEntries(kept) });
+  return removeEmptySections({ ...document, properties: Object.fromEntries(remaining) });
 }
 
 /** Removes empty sections. */
-function tidied(document: ScenarioDocument): ScenarioDocument {
+function removeEmptySections(document: ScenarioDocument): ScenarioDocument {
   const entries = Object.entries(document as Record<string, unknown>).filter(
     ([, value]) =>
       !(typeof value === 'object' && value !== null && Object.keys(value).length === 0),
@@ -292,7 +292,7 @@ function tidied(document: ScenarioDocument): ScenarioDocument {
   return Object.fromEntries(entries) as unknown as ScenarioDocument;
 }
 
-function sizeOf(document: ScenarioDocument, result: RunResult | null): ShrinkSize {
+function measureSize(document: ScenarioDocument, result: RunResult | null): ShrinkSize {
   const { topology, script, faults = [], nemesis, duration } = document;
   return {
     // If the nemesis still generates the faults, only the run knows their number.

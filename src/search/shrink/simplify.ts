@@ -18,31 +18,31 @@ export const nameTargets: Pass = (document, trials) => {
   const reports = new Map(trial.result.faults.map((report) => [report.id, report]));
   const servers = nodeNames(document.topology.servers, 'n');
   // If the nodes have no leader role, `leader` selects the busiest node, so it is replaced too.
-  const drawn =
-    trial.result.world.roles?.areSaid === false
+  const randomTarget =
+    trial.result.world.roles?.areDeclared === false
       ? /^(?:random \d+|minority|majority|leader)$/
       : /^(?:random \d+|minority|majority)$/;
   return simplifyFaults(document, trials, (fault, attempt) => {
     const report = reports.get(fault.id);
     let current = fault;
-    for (const simpler of simplerFaults(fault, report, servers, drawn))
+    for (const simpler of listSimplerFaults(fault, report, servers, randomTarget))
       if (attempt({ ...current, ...simpler })) current = { ...current, ...simpler };
   });
 };
 
-function simplerFaults(
+function listSimplerFaults(
   fault: FaultEntry,
   report: FaultReport | undefined,
   servers: readonly string[],
-  drawn: RegExp,
+  randomTarget: RegExp,
 ): Partial<FaultEntry>[] {
   const simpler: Partial<FaultEntry>[] = [];
   const targets = report?.targets ?? [];
-  const isDrawn = (target: FaultEntry['target']): boolean =>
-    typeof target === 'string' && drawn.test(target);
+  const isRandom = (target: FaultEntry['target']): boolean =>
+    typeof target === 'string' && randomTarget.test(target);
   const named = targets.length === 1 ? targets[0]! : [...targets];
-  if (targets.length > 0 && isDrawn(fault.target)) simpler.push({ target: named });
-  if (targets.length > 0 && isDrawn(fault.from)) simpler.push({ from: named });
+  if (targets.length > 0 && isRandom(fault.target)) simpler.push({ target: named });
+  if (targets.length > 0 && isRandom(fault.from)) simpler.push({ from: named });
   if (fault.kind === 'halves' && targets.length > 0)
     simpler.push({
       kind: 'partition',
@@ -68,7 +68,7 @@ export const roundTimes: Pass = (document, trials) => {
       if (!change({ for: writeDuration(parseDurationUs(current.for) >> 1) })) break;
     for (const key of ['at', 'for', 'after'] as const) {
       const text = current[key];
-      if (text !== undefined) roundedTexts(text).some((rounded) => change({ [key]: rounded }));
+      if (text !== undefined) listRoundedTimes(text).some((rounded) => change({ [key]: rounded }));
     }
   });
   const { script } = faultsRounded;
@@ -77,7 +77,7 @@ export const roundTimes: Pass = (document, trials) => {
   for (const index of script.keys()) {
     const { at } = script[index]!;
     if (at === undefined) continue;
-    roundedTexts(at).some((rounded) => {
+    listRoundedTimes(at).some((rounded) => {
       const steps = (current.script ?? []).map((step, position) =>
         position === index ? { ...step, at: rounded } : step,
       );
@@ -94,7 +94,7 @@ export const roundTimes: Pass = (document, trials) => {
  * Returns the time rounded down and up to each multiple, stopping at the first multiple that it
  * already fits.
  */
-function roundedTexts(text: string): string[] {
+function listRoundedTimes(text: string): string[] {
   const us = parseDurationUs(text);
   const texts: string[] = [];
   for (const gridUs of GRIDS_US) {

@@ -10,7 +10,7 @@ import {
   type Subject,
 } from '../documents/document.ts';
 import { SearchRuns } from '../campaign/search-runs.ts';
-import { violationsOf, type Failure } from '../campaign/signature.ts';
+import { listViolations, type Failure } from '../campaign/signature.ts';
 import { classifyRerun, type RerunOutcome } from './rerun-outcome.ts';
 
 /** A document that was run. `failure` is null if the target failure did not occur. */
@@ -29,7 +29,7 @@ export interface TrialLimits {
 }
 
 /** Thrown when the time for explaining runs out. The results so far remain valid. */
-export class TimeSpent extends Error {}
+export class TimeLimitError extends Error {}
 
 /**
  * Runs candidate documents with one seed, and checks whether the failure's signature still occurs.
@@ -119,7 +119,7 @@ export class Trials {
     this.runs += 1;
     const result = this.execute(scenario, { seed, untilEvent: this.#maxEvents });
     if (result === null) return null;
-    const failure = violationsOf(result).find(({ signature }) => signature === this.signature);
+    const failure = listViolations(result).find(({ signature }) => signature === this.signature);
     return { document, failure: failure ?? null, result };
   }
 
@@ -144,10 +144,10 @@ export class Trials {
    * @throws TimeLimitError if time runs out first.
    */
   runInTime(document: ScenarioDocument, seed: string = this.seed): Trial | null {
-    if (this.isTimeUp) throw new TimeSpent();
+    if (this.isTimeUp) throw new TimeLimitError();
     const trial = this.run(document, seed);
     // The deadline may have passed during the run.
-    if (trial === null && this.isDeadlinePast()) throw new TimeSpent();
+    if (trial === null && this.isDeadlinePast()) throw new TimeLimitError();
     return trial;
   }
 
@@ -165,7 +165,7 @@ export class Trials {
   execute(scenario: Scenario, options: RunOptions): RunResult | null {
     try {
       const isFound = (run: RunResult): boolean =>
-        violationsOf(run).some(({ signature }) => signature === this.signature);
+        listViolations(run).some(({ signature }) => signature === this.signature);
       const steps = this.#runs.run(scenario, { ...options, judgeBug: false }, isFound);
       for (;;) {
         const step = steps.next();

@@ -2,7 +2,7 @@ import type { MomentEntry } from '../../scenario/spec/schema.ts';
 import type { RunResult } from '../../scenario/run/run-result.ts';
 import { writeDuration } from '../../scenario/spec/units.ts';
 import type { ScenarioDocument } from '../documents/document.ts';
-import { clientOf } from '../documents/explicit.ts';
+import { getClientName } from '../documents/explicit.ts';
 import { omit } from '../documents/omit.ts';
 import type { Pass } from './passes.ts';
 
@@ -11,7 +11,7 @@ import type { Pass } from './passes.ts';
  * two can be removed separately. Triggers on protocol events stay, because they survive code
  * changes better than times.
  */
-export const untangle: Pass = (document, trials) => {
+export const resolveDependencies: Pass = (document, trials) => {
   const trial = trials.run(document);
   if (trial === null) return document;
   let current = document;
@@ -23,7 +23,7 @@ export const untangle: Pass = (document, trials) => {
     if (trials.fails({ ...current, faults })) current = { ...current, faults };
   }
   for (const [index, step] of (document.script ?? []).entries()) {
-    const startUs = invokedAtUs(document, index, trial.result);
+    const startUs = findInvokeTimeUs(document, index, trial.result);
     if (!waitsForAnother(step) || startUs === null) continue;
     const timed = { ...omit(step, 'when', 'after'), at: writeDuration(startUs) };
     const script = current.script!.map((one, at) => (at === index ? timed : one));
@@ -40,18 +40,24 @@ function waitsForAnother({ when }: MomentEntry): boolean {
  * Returns when a scripted step was invoked. The n-th of several identical steps maps to the n-th
  * matching operation.
  */
-function invokedAtUs(document: ScenarioDocument, index: number, result: RunResult): number | null {
+function findInvokeTimeUs(
+  document: ScenarioDocument,
+  index: number,
+  result: RunResult,
+): number | null {
   const { clients } = result.scenario;
-  const like = (step: NonNullable<ScenarioDocument['script']>[number]): string =>
+  const toStepKey = (step: NonNullable<ScenarioDocument['script']>[number]): string =>
     JSON.stringify([step.client, step.do, step.key ?? 'x', step.value ?? null]);
-  const wanted = like(document.script![index]!);
-  const before = document.script!.slice(0, index).filter((step) => like(step) === wanted).length;
+  const wanted = toStepKey(document.script![index]!);
+  const before = document
+    .script!.slice(0, index)
+    .filter((step) => toStepKey(step) === wanted).length;
   const matching = result.history
     .operations()
     .filter(
       (operation) =>
         JSON.stringify([
-          clientOf(operation, clients),
+          getClientName(operation, clients),
           operation.f,
           operation.key,
           operation.input ?? null,

@@ -2,7 +2,7 @@ import type { World } from '../../scenario/run/world.ts';
 import { compareText } from '../../util/text/compare.ts';
 
 /** Number of events between samples. Marks and crashes also trigger a sample. */
-const LOOK_EVERY = 64;
+const SAMPLE_INTERVAL = 64;
 
 /**
  * Collects the abstract states of a run, as its coverage. An abstract state is each server's
@@ -22,50 +22,50 @@ export class AbstractStates {
       ...observer,
       onMark: (node, name, detail) => {
         observer?.onMark?.(node, name, detail);
-        this.#look();
+        this.#sample();
       },
       onNodeChange: (node, change) => {
         observer?.onNodeChange?.(node, change);
-        if (change === 'crash') this.#look();
+        if (change === 'crash') this.#sample();
       },
       onEvent: (event) => {
         observer?.onEvent?.(event);
-        if (event % LOOK_EVERY === 0) this.#look();
+        if (event % SAMPLE_INTERVAL === 0) this.#sample();
       },
     };
   }
 
-  #look(): void {
+  #sample(): void {
     const { simulation, servers, scenario, faults } = this.#world;
     const texts = servers.map((node) => {
       const host = simulation.hosts[node]!;
       if (host.status !== 'up' || host.program === null) return host.status;
       return scenario.protocol.view.describe(host.program);
     });
-    this.#lookForNearMisses();
+    this.#sampleNearMisses();
     // Servers are interchangeable, so their descriptions are sorted.
     this.seen.add(
-      hashOf([...ranked(texts).sort(compareText), `faults ${faults.active}`].join('|')),
+      hashText([...replaceWithRanks(texts).sort(compareText), `faults ${faults.active}`].join('|')),
     );
   }
 
-  #lookForNearMisses(): void {
+  #sampleNearMisses(): void {
     const { simulation, servers, scenario } = this.#world;
-    const look = scenario.protocol.campaign?.nearMisses;
-    if (look === undefined) return;
+    const findNearMisses = scenario.protocol.campaign?.nearMisses;
+    if (findNearMisses === undefined) return;
     const programs = servers.flatMap((node) => simulation.hosts[node]!.program ?? []);
-    const near = look(programs);
+    const near = findNearMisses(programs);
     if (near.length === 0) return;
     const roles = programs.map((program) => scenario.protocol.view.role(program)).sort(compareText);
-    this.nearMisses.add(hashOf([...new Set(near), ...roles].join('|')));
+    this.nearMisses.add(hashText([...new Set(near), ...roles].join('|')));
   }
 }
 
 /** Replaces the n-th number in each text with its rank among the n-th numbers of all texts. */
-function ranked(texts: readonly string[]): string[] {
+function replaceWithRanks(texts: readonly string[]): string[] {
   const numbers = texts.map((text) => (text.match(/\d+/g) ?? []).map(Number));
-  const longest = Math.max(0, ...numbers.map((row) => row.length));
-  const ranks = Array.from({ length: longest }, (_, column) => {
+  const maxColumns = Math.max(0, ...numbers.map((row) => row.length));
+  const ranks = Array.from({ length: maxColumns }, (_, column) => {
     const values = [...new Set(numbers.flatMap((row) => row.slice(column, column + 1)))];
     return values.sort((a, b) => a - b);
   });
@@ -75,9 +75,9 @@ function ranked(texts: readonly string[]): string[] {
   });
 }
 
-function hashOf(text: string): number {
+function hashText(text: string): number {
   let hash = 0x811c9dc5;
-  for (let at = 0; at < text.length; at += 1)
-    hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
+  for (let index = 0; index < text.length; index += 1)
+    hash = Math.imul(hash ^ text.charCodeAt(index), 0x01000193);
   return hash >>> 0;
 }

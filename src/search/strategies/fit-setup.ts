@@ -12,22 +12,22 @@ export function fitSetup(
   protocol: ProtocolDefinition,
 ): ScenarioDocument {
   const servers = nodeNames(document.topology.servers, 'n').length;
-  const { config, parsed } = withoutRefused(document.config ?? {}, setup, protocol, servers);
+  const { config, parsed } = dropRejectedOptions(document.config ?? {}, setup, protocol, servers);
   const fitted = { ...document, config };
   const fits = (f: string): boolean => (protocol.unfit?.(parsed, f) ?? null) === null;
   const other = protocol.operations.find(fits);
   const { workload, script } = document;
   if (other === undefined) return fitted;
-  const instead = (f: string): string => (fits(f) ? f : other);
+  const substitute = (f: string): string => (fits(f) ? f : other);
   const mix: Record<string, number> = {};
   for (const [f, weight] of Object.entries(workload?.mix ?? {}))
-    mix[instead(f)] = (mix[instead(f)] ?? 0) + weight;
+    mix[substitute(f)] = (mix[substitute(f)] ?? 0) + weight;
   return {
     ...fitted,
     ...(workload === undefined ? {} : { workload: { ...workload, mix } }),
     ...(script === undefined
       ? {}
-      : { script: script.map((step) => ({ ...step, do: instead(step.do) })) }),
+      : { script: script.map((step) => ({ ...step, do: substitute(step.do) })) }),
   };
 }
 
@@ -35,13 +35,13 @@ export function fitSetup(
  * Drops the options that the protocol rejects.
  * @throws ConfigError if the error concerns an option of the setup, or a missing one.
  */
-function withoutRefused(
-  written: Readonly<Record<string, unknown>>,
+function dropRejectedOptions(
+  original: Readonly<Record<string, unknown>>,
   setup: Readonly<Record<string, unknown>>,
   protocol: ProtocolDefinition,
   servers: number,
 ): { readonly config: Readonly<Record<string, unknown>>; readonly parsed: unknown } {
-  for (let config = written; ;) {
+  for (let config = original; ;) {
     try {
       return { config, parsed: protocol.parseConfig(config, servers) };
     } catch (error) {

@@ -5,9 +5,9 @@ import type { FaultEntry } from '../../scenario/spec/schema.ts';
 import { parseDurationUs, writeDuration } from '../../scenario/spec/units.ts';
 import { RandomStream } from '../../sim/engine/random.ts';
 import type { ScenarioDocument, Subject } from '../documents/document.ts';
-import { withBitingFaults } from '../documents/explicit.ts';
+import { withEffectiveFaults } from '../documents/explicit.ts';
 import type { AbstractStates } from './abstract-states.ts';
-import { withLastingRequire } from './lasting-require.ts';
+import { withPortableRequire } from './portable-require.ts';
 import { triggeredFault } from './swarm.ts';
 import { omit } from '../documents/omit.ts';
 
@@ -31,7 +31,7 @@ const POOL_SIZE = 64;
 const NEAR_MISS_NOVELTY = 8;
 
 /** The coverage of one run. */
-export type Shown = Pick<AbstractStates, 'seen' | 'nearMisses'>;
+export type RunCoverage = Pick<AbstractStates, 'seen' | 'nearMisses'>;
 
 /**
  * Coverage-guided fuzzing of fault schedules. A run that reaches a new abstract state or near miss
@@ -41,7 +41,7 @@ export type Shown = Pick<AbstractStates, 'seen' | 'nearMisses'>;
  */
 export class GuidedSearch {
   readonly #subject: Subject;
-  readonly #draw: (seed: string) => ScenarioDocument;
+  readonly #generate: (seed: string) => ScenarioDocument;
   readonly #name: string;
   readonly #stream: RandomStream;
   readonly #states = new Set<number>();
@@ -50,9 +50,9 @@ export class GuidedSearch {
   #runs = 0;
 
   /** `generate` returns the document for a fresh run. */
-  constructor(subject: Subject, seed: string, draw: (seed: string) => ScenarioDocument) {
+  constructor(subject: Subject, seed: string, generate: (seed: string) => ScenarioDocument) {
     this.#subject = subject;
-    this.#draw = draw;
+    this.#generate = generate;
     this.#name = seed;
     this.#stream = new RandomStream(seed, 'campaign/guided/choices');
   }
@@ -65,23 +65,27 @@ export class GuidedSearch {
   /**
    * If `fixedSeed` is given, the run uses it. Otherwise a mutated run may keep its parent's seed.
    */
-  next(ownSeed: string | null = null): Candidate {
+  next(fixedSeed: string | null = null): Candidate {
     this.#runs += 1;
-    const seed = ownSeed ?? `${this.#name}-${this.#runs}`;
+    const seed = fixedSeed ?? `${this.#name}-${this.#runs}`;
     if (this.#pool.length === 0 || this.#stream.chance(FRESH_PPM))
-      return { document: this.#draw(seed), seed };
+      return { document: this.#generate(seed), seed };
     const parent = this.#choose();
     const document = this.#mutate(parent.document);
-    const keeps = this.#stream.chance(500_000) && ownSeed === null;
-    return { document, seed: keeps ? parent.seed : seed };
+    const keepsSeed = this.#stream.chance(500_000) && fixedSeed === null;
+    return { document, seed: keepsSeed ? parent.seed : seed };
   }
 
   /** Records the coverage of a candidate's run. */
-  learn({ document, seed }: Candidate, result: RunResult, { seen, nearMisses }: Shown): void {
+  recordCoverage(
+    { document, seed }: Candidate,
+    result: RunResult,
+    { seen, nearMisses }: RunCoverage,
+  ): void {
     const novelty =
       addNew(this.#states, seen) + NEAR_MISS_NOVELTY * addNew(this.#nearMisses, nearMisses);
     if (novelty === 0) return;
-    this.#pool.push({ document: withBitingFaults(document, result), seed, novelty });
+    this.#pool.push({ document: withEffectiveFaults(document, result), seed, novelty });
     if (this.#pool.length > POOL_SIZE)
       this.#pool = this.#pool.sort((a, b) => b.novelty - a.novelty).slice(0, POOL_SIZE >> 1);
   }
@@ -90,7 +94,7 @@ export class GuidedSearch {
    * Generates a fault that is triggered by a protocol event, such as an election or the n-th
    * message of a type.
    */
-  #tiedToEvent(): FaultEntry[] {
+  #createTriggeredFault(): FaultEntry[] {
     const { document, protocols } = this.#subject;
     const { marks = [], messageTypes = [] } = protocols[document.protocol] ?? {};
     if (marks.length + messageTypes.length === 0) return [];
@@ -107,7 +111,7 @@ export class GuidedSearch {
     let faults = document.faults ?? [];
     for (let change = this.#stream.between(1, 3); change > 0; change -= 1)
       faults = this.#change(faults, document);
-    return { ...withLastingRequire(document), faults: renumbered(faults) };
+    return { ...withPortableRequire(document), faults: renumberFaults(faults) };
   }
 
   #change(faults: readonly FaultEntry[], { topology, duration }: ScenarioDocument): FaultEntry[] {
@@ -118,7 +122,7 @@ export class GuidedSearch {
     const donors = isDeepStrictEqual(donor.topology, topology) ? (donor.faults ?? []) : [];
     const at = faults.length === 0 ? 0 : stream.below(faults.length);
     const fault = faults[at];
-    const moment = (): Pick<FaultEntry, 'at'> => ({
+    const pickTime = (): Pick<FaultEntry, 'at'> => ({
       at: writeDuration(1_000 * stream.below(Math.max(1, Math.floor(durationUs / 1_000) - 1))),
     });
     const timeless = omit<FaultEntry, 'when' | 'after'>(
@@ -132,36 +136,36 @@ export class GuidedSearch {
       case 0:
         return faults.filter((_one, index) => index !== at);
       case 1:
-        return replaced({ ...timeless, ...moment() });
+        return replaced({ ...timeless, ...pickTime() });
       case 2:
-        return [...faults, { ...timeless, ...moment() }];
+        return [...faults, { ...timeless, ...pickTime() }];
       case 3:
-        return replaced(stretched(fault!, stream));
+        return replaced(stretchFault(fault!, stream));
       case 4:
         return donors.length === 0 ? [...faults] : [...faults, stream.pick(donors)];
       case 6:
-        return [...faults, ...this.#tiedToEvent()];
+        return [...faults, ...this.#createTriggeredFault()];
       default:
-        return replaced(shifted(fault!, stream, durationUs));
+        return replaced(shiftFault(fault!, stream, durationUs));
     }
   }
 }
 
 /** Adds the items to the set and returns how many were new. */
-function addNew(known: Set<number>, shown: ReadonlySet<number>): number {
+function addNew(known: Set<number>, items: ReadonlySet<number>): number {
   const before = known.size;
-  for (const one of shown) known.add(one);
+  for (const one of items) known.add(one);
   return known.size - before;
 }
 
-function stretched(fault: FaultEntry, stream: RandomStream): FaultEntry {
+function stretchFault(fault: FaultEntry, stream: RandomStream): FaultEntry {
   const factorPercent = stream.pick([25, 50, 200, 400]);
   if (fault.for === undefined) return fault;
   const us = Math.max(1_000, Math.floor((parseDurationUs(fault.for) * factorPercent) / 100));
   return { ...fault, for: writeDuration(us) };
 }
 
-function shifted(fault: FaultEntry, stream: RandomStream, durationUs: number): FaultEntry {
+function shiftFault(fault: FaultEntry, stream: RandomStream, durationUs: number): FaultEntry {
   const byUs = stream.between(-50_000, 50_000);
   if (fault.at === undefined) return fault;
   const us = parseDurationUs(fault.at) + byUs;
@@ -172,6 +176,6 @@ function shifted(fault: FaultEntry, stream: RandomStream, durationUs: number): F
  * Makes the IDs unique. Renaming is safe, because generated triggers never refer to another fault's
  * ID.
  */
-function renumbered(faults: readonly FaultEntry[]): FaultEntry[] {
+function renumberFaults(faults: readonly FaultEntry[]): FaultEntry[] {
   return faults.map((fault, index) => ({ ...fault, id: `g${index + 1}` }));
 }

@@ -9,12 +9,12 @@ import {
 } from '../documents/document.ts';
 import { AbstractStates } from './abstract-states.ts';
 import { GuidedSearch, type Candidate } from './guided.ts';
-import { drawnDocument } from './swarm.ts';
+import { applySwarm } from './swarm.ts';
 
 /** The number of seeds in one guided search: 1..64 form the first lineage, and 65..128 the next. */
 const LINEAGE_SEEDS = 64;
 
-interface Place {
+interface LineagePosition {
   readonly name: string;
   /** The number of earlier runs in the lineage. */
   readonly step: number;
@@ -30,8 +30,8 @@ export class Lineages {
   readonly #swarm: boolean;
   readonly #invariants: boolean;
   #search: GuidedSearch | null = null;
-  #at: Place = { name: '', step: 0 };
-  #given: { readonly seed: string; readonly candidate: Candidate } | null = null;
+  #position: LineagePosition = { name: '', step: 0 };
+  #current: { readonly seed: string; readonly candidate: Candidate } | null = null;
 
   constructor(subject: Subject, swarm: boolean, invariants: boolean) {
     this.#subject = subject;
@@ -40,47 +40,51 @@ export class Lineages {
   }
 
   /** Returns the scenario for a seed. */
-  documentOf(seed: string): ScenarioDocument {
-    if (this.#given?.seed !== seed) this.#given = { seed, candidate: this.#reach(seed) };
-    return this.#given.candidate.document;
+  getDocument(seed: string): ScenarioDocument {
+    if (this.#current?.seed !== seed) this.#current = { seed, candidate: this.#advanceTo(seed) };
+    return this.#current.candidate.document;
   }
 
   /** Records the coverage of this seed's run. */
-  learn(seed: string, result: RunResult, states: AbstractStates): void {
-    if (this.#given?.seed !== seed) return;
-    this.#search!.learn(this.#given.candidate, result, states);
-    this.#given = null;
-    this.#at = { name: this.#at.name, step: this.#at.step + 1 };
+  recordCoverage(seed: string, result: RunResult, states: AbstractStates): void {
+    if (this.#current?.seed !== seed) return;
+    this.#search!.recordCoverage(this.#current.candidate, result, states);
+    this.#current = null;
+    this.#position = { name: this.#position.name, step: this.#position.step + 1 };
   }
 
-  #reach(seed: string): Candidate {
-    const place = placeOf(seed);
-    if (this.#search === null || this.#at.name !== place.name || this.#at.step !== place.step) {
-      this.#search = new GuidedSearch(this.#subject, `lineage-${place.name}`, (own) =>
-        drawnDocument(this.#subject, own, this.#swarm),
+  #advanceTo(seed: string): Candidate {
+    const position = locateSeed(seed);
+    if (
+      this.#search === null ||
+      this.#position.name !== position.name ||
+      this.#position.step !== position.step
+    ) {
+      this.#search = new GuidedSearch(this.#subject, `lineage-${position.name}`, (freshSeed) =>
+        applySwarm(this.#subject, freshSeed, this.#swarm),
       );
-      this.#at = { name: place.name, step: 0 };
-      while (this.#at.step < place.step) this.#repeat(this.#search);
+      this.#position = { name: position.name, step: 0 };
+      while (this.#position.step < position.step) this.#repeat(this.#search);
     }
     return this.#search.next(seed);
   }
 
   /** Reruns an earlier seed of the lineage to rebuild the search's state. */
   #repeat(search: GuidedSearch): void {
-    const { name, step } = this.#at;
+    const { name, step } = this.#position;
     const candidate = search.next(String(Number(name) + step));
-    this.#at = { name, step: step + 1 };
-    const looks: AbstractStates[] = [];
+    this.#position = { name, step: step + 1 };
+    const collectors: AbstractStates[] = [];
     try {
       const result = runScenario(compileDocument(withDocument(this.#subject, candidate.document)), {
         seed: candidate.seed,
         invariants: this.#invariants,
         judgeBug: false,
         prepare: (world: World) => {
-          looks.push(new AbstractStates(world));
+          collectors.push(new AbstractStates(world));
         },
       });
-      for (const states of looks) search.learn(candidate, result, states);
+      for (const states of collectors) search.recordCoverage(candidate, result, states);
     } catch {
       // The error was reported when this seed first ran. It adds no coverage.
     }
@@ -88,13 +92,13 @@ export class Lineages {
 }
 
 /** A lineage is named after its first seed. A non-numeric seed forms a lineage of its own. */
-function placeOf(seed: string): Place {
+function locateSeed(seed: string): LineagePosition {
   if (!/^[1-9]\d{0,14}$/.test(seed)) return { name: seed, step: 0 };
   const step = (Number(seed) - 1) % LINEAGE_SEEDS;
   return { name: String(Number(seed) - step), step };
 }
 
 /** Returns the number of seeds from this one to the end of its lineage. */
-export function leftOfLineage(seed: string): number {
-  return LINEAGE_SEEDS - placeOf(seed).step;
+export function countRemainingInLineage(seed: string): number {
+  return LINEAGE_SEEDS - locateSeed(seed).step;
 }

@@ -4,7 +4,7 @@ import { RandomStream } from '../../sim/engine/random.ts';
 import { NEMESIS_PROFILES, type NemesisKind } from '../../sim/faults/nemesis-profile.ts';
 import { nodeNames, type ScenarioDocument } from '../documents/document.ts';
 import { omit } from '../documents/omit.ts';
-import { withLastingRequire } from './lasting-require.ts';
+import { withPortableRequire } from './portable-require.ts';
 
 /**
  * The number of priority change points per run. PCT targets bugs whose depth is at most this plus
@@ -54,7 +54,7 @@ export function priorityDocument(document: ScenarioDocument, seed: string): Scen
   }
   const nemesis = withoutOrdering(document.nemesis);
   return {
-    ...omit(withLastingRequire(document), 'nemesis'),
+    ...omit(withPortableRequire(document), 'nemesis'),
     ...(nemesis === null ? {} : { nemesis }),
     faults: [...(document.faults ?? []), ...faults],
   };
@@ -62,10 +62,10 @@ export function priorityDocument(document: ScenarioDocument, seed: string): Scen
 
 function withoutOrdering(nemesis: ScenarioDocument['nemesis']): ScenarioDocument['nemesis'] | null {
   if (nemesis === undefined) return null;
-  const own = typeof nemesis === 'string' ? { profile: nemesis } : nemesis;
-  const base = own.weights ?? NEMESIS_PROFILES[own.profile ?? 'default']!.weights;
+  const settings = typeof nemesis === 'string' ? { profile: nemesis } : nemesis;
+  const base = settings.weights ?? NEMESIS_PROFILES[settings.profile ?? 'default']!.weights;
   const weights = Object.fromEntries(
     Object.entries(base).filter(([kind]) => !ORDERING_KINDS.includes(kind as NemesisKind)),
   );
-  return Object.values(weights).every((weight) => weight === 0) ? null : { ...own, weights };
+  return Object.values(weights).every((weight) => weight === 0) ? null : { ...settings, weights };
 }

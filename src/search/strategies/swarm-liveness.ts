@@ -1,6 +1,9 @@
 import type { ProtocolDefinition } from '../../protocols/kit/protocol.ts';
 import { compileLatency, compileLink } from '../../scenario/compile/network.ts';
-import { recoveryBound, surroundingsOf } from '../../scenario/compile/recovery-bound.ts';
+import {
+  computeRecoveryBound,
+  createRecoveryContext,
+} from '../../scenario/compile/recovery-bound.ts';
 import type { LatencyEntry } from '../../scenario/spec/schema.ts';
 import type { RandomStream } from '../../sim/engine/random.ts';
 import { omit } from '../documents/omit.ts';
@@ -11,7 +14,7 @@ import { nodeNames, type ScenarioDocument } from '../documents/document.ts';
  * Keeps the liveness settings that apply to any configuration. The `duringFaults` bound depends on
  * the original one.
  */
-export function lastingLiveness({
+export function getPortableLiveness({
   liveness,
 }: Pick<ScenarioDocument, 'liveness'>): Pick<ScenarioDocument, 'liveness'> {
   if (liveness === undefined) return {};
@@ -28,12 +31,12 @@ export function swarmLiveness(
   protocol: ProtocolDefinition | undefined,
   stream: RandomStream,
 ): Pick<ScenarioDocument, 'liveness'> {
-  const asItIs = lastingLiveness({ liveness });
+  const unchanged = getPortableLiveness({ liveness });
   if (protocol?.core === undefined || liveness === 'none' || typeof liveness === 'object')
-    return asItIs;
+    return unchanged;
   const servers = nodeNames(topology.servers, 'n').length;
-  const excuse = protocol.core.excuse?.(protocol.parseConfig(config, servers)) ?? null;
-  if (excuse !== null || stream.chance(500_000)) return asItIs;
+  const exemption = protocol.core.excuse?.(protocol.parseConfig(config, servers)) ?? null;
+  if (exemption !== null || stream.chance(500_000)) return unchanged;
   return {
     liveness: { ...(liveness === undefined ? {} : { within: liveness }), heal: 'quorum-core' },
   };
@@ -43,7 +46,7 @@ export function swarmLiveness(
  * Adjusts the liveness bound, which was written for the original links, to the generated ones. If
  * responses usually take longer than the clients' timeout, liveness is not checked.
  */
-export function patientLiveness(
+export function adjustLivenessBound(
   document: ScenarioDocument,
   protocol: ProtocolDefinition | undefined,
 ): Pick<ScenarioDocument, 'liveness'> {
@@ -53,7 +56,10 @@ export function patientLiveness(
   if (protocol === undefined || stated === 'none') return {};
   const servers = nodeNames(topology.servers, 'n').length;
   const parsed = protocol.parseConfig(config, servers) as never;
-  if (answersWithinUs !== undefined && answersWithinUs(parsed, servers) < usualAnswerUs(document))
+  if (
+    answersWithinUs !== undefined &&
+    answersWithinUs(parsed, servers) < estimateResponseUs(document)
+  )
     return { liveness: 'none' };
   const neededUs = recoveryUs(document, protocol, parsed, servers);
   if (neededUs === null) return {};
@@ -79,23 +85,23 @@ function recoveryUs(
   }
   const syncLatency = compileLatency(disk?.sync ?? '3ms');
   const links = [compileLink(network)];
-  const around = surroundingsOf(document, servers, clients, links, { syncLatency });
-  return recoveryBound(protocol, config, around).boundUs;
+  const context = createRecoveryContext(document, servers, clients, links, { syncLatency });
+  return computeRecoveryBound(protocol, config, context).boundUs;
 }
 
 /**
  * Estimates an upper bound for most response times: a round trip, plus an fsync that waits for
  * another one.
  */
-function usualAnswerUs({ network, disk }: ScenarioDocument): number {
-  return 2 * usualLatencyUs(network?.latency) + 2 * usualLatencyUs(disk?.sync);
+function estimateResponseUs({ network, disk }: ScenarioDocument): number {
+  return 2 * estimateLatencyUs(network?.latency) + 2 * estimateLatencyUs(disk?.sync);
 }
 
-function usualLatencyUs(latency: LatencyEntry | undefined): number {
+function estimateLatencyUs(latency: LatencyEntry | undefined): number {
   if (latency === undefined) return 0;
   if (typeof latency === 'string') return parseDurationUs(latency);
   if (Array.isArray(latency)) return parseDurationUs(latency[1]);
   if ('exponential' in latency) return 2 * parseDurationUs(latency.exponential.mean);
   if ('lognormal' in latency) return 2 * parseDurationUs(latency.lognormal.median);
-  return usualLatencyUs(latency.bimodal.fast);
+  return estimateLatencyUs(latency.bimodal.fast);
 }

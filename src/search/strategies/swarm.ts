@@ -4,7 +4,7 @@
 // returns an ordinary scenario document, which can be replayed and shrunk.
 
 import type { CampaignHints, ProtocolDefinition } from '../../protocols/kit/protocol.ts';
-import { survived } from '../../scenario/compile/nemesis.ts';
+import { omitUntolerated } from '../../scenario/compile/nemesis.ts';
 import type { FaultEntry, TriggerEntry } from '../../scenario/spec/schema.ts';
 import { writeDuration } from '../../scenario/spec/units.ts';
 import { RandomStream } from '../../sim/engine/random.ts';
@@ -14,8 +14,8 @@ import {
   type NemesisKind,
 } from '../../sim/faults/nemesis-profile.ts';
 import { nodeNames, type ScenarioDocument, type Subject } from '../documents/document.ts';
-import { withLastingRequire } from './lasting-require.ts';
-import { patientLiveness, swarmLiveness } from './swarm-liveness.ts';
+import { withPortableRequire } from './portable-require.ts';
+import { adjustLivenessBound, swarmLiveness } from './swarm-liveness.ts';
 
 type Weights = Partial<Record<NemesisKind, number>>;
 
@@ -31,16 +31,16 @@ export function swarmDocument({ document, protocols }: Subject, seed: string): S
   const protocol = protocols[document.protocol];
   const shape = streams('shape');
   const focus = pickFocus(protocol?.campaign, streams('focus'));
-  const fatal = fatalKinds(document, protocol);
-  const nemesis = swarmNemesis(document, fatal, streams('nemesis'), focus?.kinds ?? null);
+  const untolerated = listUntoleratedKinds(document, protocol);
+  const nemesis = swarmNemesis(document, untolerated, streams('nemesis'), focus?.kinds ?? null);
   const topology = swarmTopology(document, protocol, shape);
   const config = {
     ...document.config,
-    ...drawVariants(protocol?.campaign, streams('config')),
+    ...pickVariants(protocol?.campaign, streams('config')),
     ...focus?.config,
   };
-  const drawn: ScenarioDocument = {
-    ...withLastingRequire(document),
+  const generated: ScenarioDocument = {
+    ...withPortableRequire(document),
     topology,
     config,
     ...swarmLiveness({ ...document, topology }, config, protocol, streams('liveness')),
@@ -62,14 +62,16 @@ export function swarmDocument({ document, protocols }: Subject, seed: string): S
         protocol?.marks ?? [],
         protocol?.messageTypes ?? [],
         streams,
-      ).map((fault) => (isFatal(fault, fatal) ? { ...fault, kind: 'pause' as const } : fault)),
+      ).map((fault) =>
+        isUntolerated(fault, untolerated) ? { ...fault, kind: 'pause' as const } : fault,
+      ),
     ],
   };
-  return { ...drawn, ...patientLiveness(drawn, protocol) };
+  return { ...generated, ...adjustLivenessBound(generated, protocol) };
 }
 
 /** Returns the swarm configuration for a seed, or the unchanged scenario if `swarm` is false. */
-export function drawnDocument(subject: Subject, seed: string, swarm: boolean): ScenarioDocument {
+export function applySwarm(subject: Subject, seed: string, swarm: boolean): ScenarioDocument {
   return swarm ? swarmDocument(subject, seed) : subject.document;
 }
 
@@ -81,7 +83,7 @@ function pickFocus(
   return stream.pick(hints.focuses);
 }
 
-function drawVariants(
+function pickVariants(
   hints: CampaignHints | undefined,
   stream: RandomStream,
 ): Record<string, unknown> {
@@ -97,8 +99,8 @@ function swarmTopology(
   stream: RandomStream,
 ): ScenarioDocument['topology'] {
   const { servers, clients } = document.topology;
-  const drawnServers = stream.pick([3, 3, 4, 5, 5]);
-  const drawnClients = stream.between(2, 6);
+  const randomServers = stream.pick([3, 3, 4, 5, 5]);
+  const randomClients = stream.between(2, 6);
   const named = [
     ...(protocol?.clientConfigKeys ?? []),
     ...Object.keys(protocol?.serverConfigKeys ?? {}),
@@ -110,10 +112,10 @@ function swarmTopology(
     document.clocks === undefined &&
     document.network?.links === undefined;
   return {
-    servers: free && typeof servers === 'number' ? drawnServers : servers,
+    servers: free && typeof servers === 'number' ? randomServers : servers,
     ...(clients === undefined
       ? {}
-      : { clients: free && typeof clients === 'number' && clients > 0 ? drawnClients : clients }),
+      : { clients: free && typeof clients === 'number' && clients > 0 ? randomClients : clients }),
   };
 }
 
@@ -164,7 +166,7 @@ function swarmWorkload(
  * Returns the fault kinds that the configuration is not designed to tolerate. It is empty if the
  * scenario sets its own fault weights.
  */
-function fatalKinds(
+function listUntoleratedKinds(
   { nemesis, config = {}, topology }: ScenarioDocument,
   protocol: ProtocolDefinition | undefined,
 ): readonly string[] {
@@ -172,21 +174,21 @@ function fatalKinds(
   return protocol.fatal(protocol.parseConfig(config, nodeNames(topology.servers, 'n').length));
 }
 
-function isFatal({ kind }: FaultEntry, fatal: readonly string[]): boolean {
-  return fatal.includes(`${kind}-one`);
+function isUntolerated({ kind }: FaultEntry, untolerated: readonly string[]): boolean {
+  return untolerated.includes(`${kind}-one`);
 }
 
 function swarmNemesis(
   document: ScenarioDocument,
-  fatal: readonly string[],
+  untolerated: readonly string[],
   stream: RandomStream,
   focus: readonly string[] | null,
 ): Exclude<ScenarioDocument['nemesis'], string> | null {
   const { nemesis } = document;
   if (nemesis === undefined) return null;
-  const own = typeof nemesis === 'string' ? { profile: nemesis } : nemesis;
-  const profile = NEMESIS_PROFILES[own.profile ?? 'default']!;
-  const base: Weights = own.weights ?? survived(profile.weights, fatal);
+  const settings = typeof nemesis === 'string' ? { profile: nemesis } : nemesis;
+  const profile = NEMESIS_PROFILES[settings.profile ?? 'default']!;
+  const base: Weights = settings.weights ?? omitUntolerated(profile.weights, untolerated);
   const allowed = NEMESIS_KINDS.filter((kind) => (base[kind] ?? 0) > 0);
   const weights: Weights = {};
   for (const kind of allowed) {
@@ -196,7 +198,7 @@ function swarmNemesis(
   const gapMs = stream.pick([60, 150, 400]);
   const forMs = stream.pick([60, 200, 600]);
   return {
-    ...own,
+    ...settings,
     weights: Object.keys(weights).length === 0 ? base : weights,
     gap: [`${gapMs}ms`, `${gapMs * 4}ms`],
     for: [`${forMs}ms`, `${forMs * 4}ms`],
@@ -241,13 +243,13 @@ export function triggeredFault(
         nth: stream.between(1, 60),
       };
   // Two servers have no minority.
-  const few = nodeNames(topology.servers, 'n').length < 3 ? 'random 1' : 'minority';
+  const minorityTarget = nodeNames(topology.servers, 'n').length < 3 ? 'random 1' : 'minority';
   return {
     id,
     when,
     after: writeDuration(stream.pick([0, 0, 1_000, 20_000])),
     kind: stream.pick(['kill', 'isolate', 'pause', 'power-loss'] as const),
-    target: stream.pick(['leader', 'leader', 'random 1', few]),
+    target: stream.pick(['leader', 'leader', 'random 1', minorityTarget]),
     for: `${stream.pick([30, 100, 300, 800])}ms`,
     mayMiss: true,
   };

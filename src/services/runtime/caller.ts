@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 
 import { isInternalFile } from '../../util/package-paths.ts';
-import { framesNow, ownFile } from './asking-lines.ts';
+import { captureFrames, formatUserFile } from './call-site-tracker.ts';
 
 export interface Caller {
   /** The innermost line of the user's own code, such as `src/jobs.js:12`. */
@@ -15,12 +15,12 @@ const PACKAGE_NAME = /.*node_modules\/((?:@[^/]+\/)?[^/]+)/;
 /** Finds the code that called into the simulator. */
 export function findCaller(): Caller {
   let packageName: string | null = null;
-  for (const frame of framesNow()) {
+  for (const frame of captureFrames()) {
     const name = frame.getFileName();
     if (name == null || name.startsWith('node:')) continue;
     const path = name.startsWith('file:') ? fileURLToPath(name) : name;
     if (isInternalFile(path)) continue;
-    const file = ownFile(path);
+    const file = formatUserFile(path);
     if (file !== null) return { line: `${file}:${frame.getLineNumber() ?? 1}`, packageName };
     packageName ??= PACKAGE_NAME.exec(path.replaceAll('\\', '/'))?.[1] ?? null;
   }

@@ -1,23 +1,23 @@
 /** Splits a process's stdout and stderr into lines. */
 export class LogLines {
-  readonly #tell: (line: string) => void;
-  readonly #open: Record<number, string> = {};
+  readonly #onLine: (line: string) => void;
+  readonly #partial: Record<number, string> = {};
 
-  constructor(tell: (line: string) => void) {
-    this.#tell = tell;
+  constructor(onLine: (line: string) => void) {
+    this.#onLine = onLine;
   }
 
   readonly print = (descriptor: number, bytes: Uint8Array): void => {
-    const lines = `${this.#open[descriptor] ?? ''}${Buffer.from(bytes).toString()}`.split('\n');
-    this.#open[descriptor] = lines.pop()!;
-    for (const line of lines) this.#tell(line);
+    const lines = `${this.#partial[descriptor] ?? ''}${Buffer.from(bytes).toString()}`.split('\n');
+    this.#partial[descriptor] = lines.pop()!;
+    for (const line of lines) this.#onLine(line);
   };
 
   /** Flushes unterminated lines when the process exits. */
   end(): void {
-    for (const [descriptor, line] of Object.entries(this.#open)) {
-      this.#open[Number(descriptor)] = '';
-      if (line !== '') this.#tell(line);
+    for (const [descriptor, line] of Object.entries(this.#partial)) {
+      this.#partial[Number(descriptor)] = '';
+      if (line !== '') this.#onLine(line);
     }
   }
 }

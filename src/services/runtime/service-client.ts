@@ -4,13 +4,13 @@ import type * as nodeZlib from 'node:zlib';
 
 import type { NodeEnv, NodeProgram } from '../../sim/engine/env.ts';
 import type { NodeHost } from '../../sim/engine/node-host.ts';
-import { isCalled } from '../../sim/engine/node-env.ts';
+import { matchesNodeName } from '../../sim/engine/node-env.ts';
 import type { RandomStream } from '../../sim/engine/random.ts';
 import { findCaller } from './caller.ts';
 import { findHttpMisuse, type HttpMisuse } from './built-ins/http-arguments.ts';
 import type { Machines } from './machines.ts';
 import { getActivity, type NodeActivity } from './node-activity.ts';
-import { serviceProcess } from './service-process.ts';
+import { startServiceProcess } from './service-process.ts';
 
 /** The response that `HttpClient` returns. */
 export interface HttpAnswer {
@@ -23,7 +23,7 @@ export interface HttpAnswer {
   readonly body: unknown;
 }
 
-type Ask = (service: string, path: string, body?: unknown) => Promise<HttpAnswer>;
+type SendRequest = (service: string, path: string, body?: unknown) => Promise<HttpAnswer>;
 
 /**
  * Sends HTTP requests to a service by name, such as `web` or `web:8080`. Each request goes to a
@@ -31,11 +31,11 @@ type Ask = (service: string, path: string, body?: unknown) => Promise<HttpAnswer
  * arrives within 30 simulated seconds.
  */
 export interface HttpClient {
-  readonly get: Ask;
-  readonly post: Ask;
-  readonly put: Ask;
-  readonly patch: Ask;
-  readonly delete: Ask;
+  readonly get: SendRequest;
+  readonly post: SendRequest;
+  readonly put: SendRequest;
+  readonly patch: SendRequest;
+  readonly delete: SendRequest;
 }
 
 const METHODS = ['get', 'post', 'put', 'patch', 'delete'] as const;
@@ -62,31 +62,34 @@ interface ClientContext {
  * Runs a user-defined function as a client process. `open` loads a file in that process and returns
  * its exports.
  */
-export function clientProcess<Doors>(
+export function createClientProcess<Api>(
   machines: Machines,
   env: NodeEnv,
-  body: (doors: Doors, open: (file: string) => unknown) => unknown,
-  doorsOf: (http: HttpClient) => Doors,
+  body: (api: Api, open: (file: string) => unknown) => unknown,
+  createApi: (http: HttpClient) => Api,
 ): NodeProgram {
   const activity = getActivity(machines.tcp.machineOf(env.id));
-  return serviceProcess(machines, env, {
+  return startServiceProcess(machines, env, {
     entry: `${process.cwd()}/${env.name}`,
     main: async (load, open) => {
       const ports = new Map<string, number>();
       const choice = env.random('replicas');
-      const resolve = (asked: string, path: string): Destination => {
-        const [service, given] = asked.split(':') as [string, string?];
-        const { id, name } = replicaOf(machines, service, choice, activity);
-        if (given === undefined)
+      const resolve = (target: string, path: string): Destination => {
+        const [service, portText] = target.split(':') as [string, string?];
+        const { id, name } = pickReplica(machines, service, choice, activity);
+        if (portText === undefined)
           ports.set(name, machines.tcp.machineOf(id).ports[0] ?? ports.get(name) ?? HTTP_PORT);
-        return { node: id, url: new URL(path, `http://${name}:${given ?? ports.get(name)!}`).href };
+        return {
+          node: id,
+          url: new URL(path, `http://${name}:${portText ?? ports.get(name)!}`).href,
+        };
       };
-      const advise = (url: string): string => portAdvice(machines, url);
+      const advise = (url: string): string => getPortHint(machines, url);
       const abandon = (port: number | undefined): void => {
         abandonRequest(machines, activity, port);
       };
       try {
-        await body(doorsOf(httpClient({ load, activity, resolve, advise, abandon })), open);
+        await body(createApi(createHttpClient({ load, activity, resolve, advise, abandon })), open);
       } finally {
         activity.hasFinished = true;
       }
@@ -103,28 +106,28 @@ function abandonRequest({ tcp }: Machines, activity: NodeActivity, port: number 
 }
 
 /** After ECONNREFUSED from a running service, returns a hint that lists the ports it listens on. */
-function portAdvice({ tcp }: Machines, url: string): string {
+function getPortHint({ tcp }: Machines, url: string): string {
   const { hostname, port } = new URL(url);
   const host = tcp.simulation.hosts.find(({ name }) => name.toLowerCase() === hostname);
   if (host === undefined || host.program === null) return '';
   const { ports } = tcp.machineOf(host.id);
-  const asked = port === '' ? HTTP_PORT : Number(port);
-  if (ports.includes(asked)) return '';
+  const target = port === '' ? HTTP_PORT : Number(port);
+  if (ports.includes(target)) return '';
   const where = ports.length === 0 ? 'on no port' : `on ${ports.join(', ')}`;
-  return `: ${host.name} listens ${where}, not on ${asked}`;
+  return `: ${host.name} listens ${where}, not on ${target}`;
 }
 
 /** Returns the node with this name, or a random one of its numbered replicas. */
-function replicaOf(
+function pickReplica(
   { tcp }: Machines,
   service: string,
   choice: RandomStream,
   activity: NodeActivity,
 ): NodeHost {
   const { hosts } = tcp.simulation;
-  const own = hosts.find(({ name }) => name === service);
-  if (own !== undefined) return own;
-  const replicas = hosts.filter(({ name }) => isCalled(name, service));
+  const exactMatch = hosts.find(({ name }) => name === service);
+  if (exactMatch !== undefined) return exactMatch;
+  const replicas = hosts.filter(({ name }) => matchesNodeName(name, service));
   if (replicas.length > 0) return choice.pick(replicas);
   activity.unknownHosts.add(service);
   throw new Error(
@@ -135,8 +138,8 @@ function replicaOf(
 /**
  * Adds the request to the error's message, and replaces Node's internal stack with the caller's.
  */
-function told(error: Error, asked: string, line: { readonly stack?: string }): Error {
-  error.message = `${asked}: ${error.message}`;
+function annotate(error: Error, target: string, line: { readonly stack?: string }): Error {
+  error.message = `${target}: ${error.message}`;
   error.stack = `${error.name}: ${error.message}\n${(line.stack ?? '').replace(/^.*\n/, '')}`;
   return error;
 }
@@ -145,7 +148,7 @@ function told(error: Error, asked: string, line: { readonly stack?: string }): E
  * Uses `node:http` with one connection per request, because `fetch` and the handling of idle
  * connections differ between Node.js releases.
  */
-function httpClient({
+function createHttpClient({
   load,
   activity,
   resolve: locate,
@@ -156,7 +159,7 @@ function httpClient({
   const zlib = load('zlib') as typeof nodeZlib;
   const timers = load('timers') as typeof nodeTimers;
   const agent = new Agent({ keepAlive: false });
-  const ask = (
+  const send = (
     method: string,
     service: string,
     path: string,
@@ -172,9 +175,9 @@ function httpClient({
       const { node, url } = locate(service, path);
       const fail = (error: Error): void => {
         timers.clearTimeout(timer);
-        reject(told(error, `${method} ${service} ${path}`, line));
+        reject(annotate(error, `${method} ${service} ${path}`, line));
       };
-      const asked = request(url, { method, agent, headers }, (response) => {
+      const target = request(url, { method, agent, headers }, (response) => {
         const parts: Buffer[] = [];
         response.on('data', (part: Buffer) => {
           parts.push(part);
@@ -183,43 +186,43 @@ function httpClient({
         response.on('end', () => {
           timers.clearTimeout(timer);
           try {
-            resolve(answerOf(response, Buffer.concat(parts), zlib));
+            resolve(parseResponse(response, Buffer.concat(parts), zlib));
           } catch (error) {
             fail(error as Error);
           }
         });
       });
       let isConnected = false;
-      asked.once('socket', (socket) => socket.once('connect', () => (isConnected = true)));
+      target.once('socket', (socket) => socket.once('connect', () => (isConnected = true)));
       const timer = timers.setTimeout(() => {
         const error = createTimeoutError();
         if (!isConnected) {
-          asked.destroy(error);
+          target.destroy(error);
           return;
         }
         // The connection stays open, so that `no-hung-requests` can still detect the hung request.
-        abandon(asked.socket?.localPort);
+        abandon(target.socket?.localPort);
         fail(error);
       }, TIMEOUT_MS);
-      asked.on('error', (error: NodeJS.ErrnoException) => {
+      target.on('error', (error: NodeJS.ErrnoException) => {
         if (!isConnected) activity.unsent.push({ peer: node, method, path, status: null });
         if (error.code === 'ECONNREFUSED') error.message += advise(url);
         fail(error);
       });
-      asked.end(json);
+      target.end(json);
     });
   };
-  const askAs = (method: string): Ask =>
-    function asking(...given) {
-      const misuse = findHttpMisuse(method, given);
+  const createMethod = (method: string): SendRequest =>
+    function sendRequest(...portText) {
+      const misuse = findHttpMisuse(method, portText);
       if (misuse !== null) return rejectMisuse(activity, method, misuse);
-      const [service, path, body] = given;
+      const [service, path, body] = portText;
       const line = {};
-      Error.captureStackTrace(line, asking);
-      return ask(method.toUpperCase(), service, path, body, line);
+      Error.captureStackTrace(line, sendRequest);
+      return send(method.toUpperCase(), service, path, body, line);
     };
   return Object.fromEntries(
-    METHODS.map((method) => [method, askAs(method)]),
+    METHODS.map((method) => [method, createMethod(method)]),
   ) as unknown as HttpClient;
 }
 
@@ -248,32 +251,32 @@ function rejectMisuse(
 }
 
 /** The zlib function for each `content-encoding`. */
-const UNPACK = {
+const DECOMPRESSORS = {
   gzip: 'gunzipSync',
   deflate: 'inflateSync',
   br: 'brotliDecompressSync',
 } as const;
 
-function answerOf(
+function parseResponse(
   { statusCode = 0, headers }: nodeHttp.IncomingMessage,
   bytes: Buffer,
   zlib: typeof nodeZlib,
 ): HttpAnswer {
-  const packed = headers['content-encoding'] as keyof typeof UNPACK | undefined;
-  const unpack = packed === undefined ? undefined : UNPACK[packed];
+  const packed = headers['content-encoding'] as keyof typeof DECOMPRESSORS | undefined;
+  const unpack = packed === undefined ? undefined : DECOMPRESSORS[packed];
   const text = (unpack === undefined ? bytes : zlib[unpack](bytes)).toString();
-  const told = Object.entries(headers).map(([name, value]) => [name, String(value)] as const);
+  const annotate = Object.entries(headers).map(([name, value]) => [name, String(value)] as const);
   return {
     status: statusCode,
-    headers: Object.fromEntries(told),
-    body: bodyOf(text, headers['content-type']),
+    headers: Object.fromEntries(annotate),
+    body: parseBody(text, headers['content-type']),
   };
 }
 
 /**
  * Also parses bodies without a `content-type`, because many small services send JSON without one.
  */
-function bodyOf(text: string, type: string | undefined): unknown {
+function parseBody(text: string, type: string | undefined): unknown {
   if (text === '' || (type !== undefined && !/\bjson\b/.test(type))) return text;
   try {
     return JSON.parse(text) as unknown;

@@ -3,10 +3,10 @@ import type { NodeEnv, NodeProgram } from '../../sim/engine/env.ts';
 import { PRINT } from '../../sim/engine/event-kind.ts';
 import { AmbientGuard } from '../../sim/guard/guard.ts';
 import { IncarnationEnv } from '../../sim/engine/node-env.ts';
-import { settle } from '../../sim/engine/settle.ts';
+import { drainMicrotasks } from '../../sim/engine/microtasks.ts';
 import { Trace } from '../../sim/engine/trace.ts';
 import { BuiltIns } from './built-ins/built-ins.ts';
-import { Chance } from './globals/chance.ts';
+import { ProcessRng } from './globals/random.ts';
 import { Clocks } from './globals/clocks.ts';
 import { createNextTick } from './isolation/job-queues.ts';
 import { createModuleFunctions } from './isolation/module-functions.ts';
@@ -16,17 +16,17 @@ import { LogLines } from './log-lines.ts';
 import type { Machines } from './machines.ts';
 import { ModuleGraph } from './modules/module-graph.ts';
 import { getActivity } from './node-activity.ts';
-import { adviceOnOutside } from './outside-names.ts';
-import { PackageTraces } from './package-traces.ts';
+import { describeExternalHost } from './external-hosts.ts';
+import { PackageSideEffects } from './package-side-effects.ts';
 import { PortableStacks } from './portable-stacks.ts';
-import { processGlobals } from './globals/process-globals.ts';
+import { createProcessGlobals } from './globals/process-globals.ts';
 import { ProcessSources } from './process/process-sources.ts';
-import { ProcessLife } from './process/process-life.ts';
-import { processObject, type ProcessStart } from './process/process-object.ts';
+import { ProcessLifecycle } from './process/process-lifecycle.ts';
+import { createProcessObject, type ProcessStart } from './process/process-object.ts';
 import { SharedRealm } from './shared-realm.ts';
-import { rejectFeature } from './built-ins/refusals.ts';
+import { rejectFeature } from './built-ins/unsupported-apis.ts';
 import { checkRuntimeAfterFailure } from './self-test/run-self-test.ts';
-import { Site } from './site.ts';
+import { ProcessContext } from './process-context.ts';
 
 /** A Node.js program and its start configuration. */
 export interface ServiceStart extends Partial<ProcessStart> {
@@ -42,25 +42,25 @@ export interface ServiceStart extends Partial<ProcessStart> {
 /** Runs an unmodified Node.js program on a simulated node. */
 export class ServiceProcess implements NodeProgram {
   readonly process: NodeJS.Process;
-  readonly #site: Site;
+  readonly #context: ProcessContext;
   readonly #entry: string;
   readonly #resetProcess: () => void;
   readonly #capture: ExceptionCapture;
   readonly #builtIns: BuiltIns;
   readonly #globals: object;
-  readonly #packages: PackageTraces;
+  readonly #packages: PackageSideEffects;
   readonly #graph: ModuleGraph;
   readonly #lines: LogLines;
   readonly #isolation: ProcessIsolation;
   /** Advice for each external host that the process tried to reach. */
   readonly #advice = new Map<string, string>();
   #main: ServiceStart['main'];
-  #life!: ProcessLife;
+  #lifecycle!: ProcessLifecycle;
 
   constructor(machines: Machines, env: NodeEnv, { entry, main, ...start }: ServiceStart) {
-    const site = new Site(machines, env);
-    this.#site = site;
-    const isolation = new ProcessIsolation(site, {
+    const context = new ProcessContext(machines, env);
+    this.#context = context;
+    const isolation = new ProcessIsolation(context, {
       process: () => this.process,
       globals: () => this.#globals,
       load: (name) => this.#builtIns.load(name),
@@ -69,16 +69,16 @@ export class ServiceProcess implements NodeProgram {
     this.#entry = entry;
     this.#main = main;
     this.#lines = new LogLines((line) => {
-      if (!site.isLeft) getActivity(site.tcp).recordLogLine(line);
+      if (!context.hasEnded) getActivity(context.tcp).recordLogLine(line);
       this.#print(line);
     });
-    const clocks = new Clocks(site);
-    const chance = new Chance(site);
+    const clocks = new Clocks(context);
+    const rng = new ProcessRng(context);
     const {
-      process: own,
+      process: simulatedProcess,
       capture,
       reset,
-    } = processObject(
+    } = createProcessObject(
       {
         argv: ['/usr/local/bin/node', entry, ...(start.argv ?? [])],
         env: { NODE_ENV: 'production', TZ: 'UTC', HOME: '/root', PATH: '/usr/bin', ...start.env },
@@ -87,42 +87,42 @@ export class ServiceProcess implements NodeProgram {
       {
         clocks,
         pid: 100 + env.incarnation,
-        nextTick: createNextTick(site),
+        nextTick: createNextTick(context),
         loadAddOn: (file) => isolation.addOns.load(file),
         print: this.#lines.print,
-        exit: (code) => this.#life.exit(code),
+        exit: (code) => this.#lifecycle.exit(code),
         signal: (name) => {
-          this.#life.signal(name);
+          this.#lifecycle.signal(name);
         },
-        reject: (feature, advice) => rejectFeature(site, feature, advice),
+        reject: (feature, advice) => rejectFeature(context, feature, advice),
         // The module graph has the process's own `node:module`.
         builtIn: (name) =>
           name === 'module' ? this.#graph.require(name, entry) : this.#builtIns.load(name),
         binding: (name) => this.#builtIns.binding(name),
       },
     );
-    this.process = own;
-    site.onUnknown = (host) => {
-      getActivity(site.tcp).unknownHosts.add(host);
+    this.process = simulatedProcess;
+    context.onUnknownHost = (host) => {
+      getActivity(context.tcp).unknownHosts.add(host);
       this.#advise(host);
     };
     this.#resetProcess = reset;
     this.#capture = capture;
-    this.#builtIns = new BuiltIns(site, {
-      process: own,
+    this.#builtIns = new BuiltIns(context, {
+      process: simulatedProcess,
       clocks,
-      chance,
+      chance: rng,
       print: this.#lines.print,
       createModule: (name) => isolation.createModule(name),
       undici: (source, file) => this.#evaluate(source, file),
       fail: (error) => {
-        site.host.fail(error);
+        context.host.fail(error);
       },
     });
-    const globals = processGlobals({
+    const globals = createProcessGlobals({
       clocks,
-      chance,
-      process: own,
+      chance: rng,
+      process: simulatedProcess,
       timers: this.#builtIns.load('timers'),
       performance: this.#builtIns.load('perf_hooks')['performance'],
       console: this.#builtIns.load('console'),
@@ -138,17 +138,17 @@ export class ServiceProcess implements NodeProgram {
     });
     this.#globals = globals['globalThis'] as object;
     if (main === undefined) PortableStacks.register(this.#globals, entry);
-    this.#packages = new PackageTraces(entry, own, this.#globals, chance);
+    this.#packages = new PackageSideEffects(entry, simulatedProcess, this.#globals, rng);
     this.#graph = new ModuleGraph({
       globals,
       builtin: (name) => this.#builtIns.load(name),
-      files: new ProcessSources(site),
+      files: new ProcessSources(context),
       packages: this.#packages,
       addOns: isolation.addOns,
       moduleFunctions: createModuleFunctions(isolation),
       onLoad: isolation.beforeLoad,
     });
-    this.#moveIn();
+    this.#attach();
   }
 
   /** Returns false if state from this run would leak into the next one. */
@@ -160,40 +160,40 @@ export class ServiceProcess implements NodeProgram {
    * Restarts the process in another run. Installed packages stay loaded, and everything else is
    * reset.
    */
-  startAgain(machines: Machines, env: NodeEnv, main: ServiceStart['main']): this {
-    this.#site.moveTo(machines, env);
+  reuse(machines: Machines, env: NodeEnv, main: ServiceStart['main']): this {
+    this.#context.moveTo(machines, env);
     this.#main = main;
     this.#resetProcess();
-    this.#graph.forgetOwn();
+    this.#graph.unloadUserModules();
     this.#packages.start();
-    this.#moveIn();
+    this.#attach();
     return this;
   }
 
   /** Attaches the process to its node for the current run. */
-  #moveIn(): void {
-    const { host } = this.#site;
+  #attach(): void {
+    const { host } = this.#context;
     const { loop, timers } = this.#builtIns;
-    const activity = getActivity(this.#site.tcp);
+    const activity = getActivity(this.#context.tcp);
     activity.recordStart();
-    const life: ProcessLife = new ProcessLife({
+    const lifecycle: ProcessLifecycle = new ProcessLifecycle({
       host,
       process: this.process,
       capture: this.#capture,
       // A client function keeps its process alive until the run ends.
-      isBusy: () => this.#main !== undefined || loop.isAlive || timers.isWanted,
-      later: (name, tell) => {
-        loop.later(name, tell);
+      isBusy: () => this.#main !== undefined || loop.isAlive || timers.hasRef,
+      later: (name, callback) => {
+        loop.scheduleCallback(name, callback);
       },
       onEnd: () => {
         this.#lines.end();
         // Exit codes above 128 indicate signals.
-        const code = life.exitCode ?? 0;
+        const code = lifecycle.exitCode ?? 0;
         if (code > 0 && code <= 128) checkRuntimeAfterFailure(host);
-        activity.recordExit(life.exitCode ?? 1);
+        activity.recordExit(lifecycle.exitCode ?? 1);
       },
     });
-    this.#life = life;
+    this.#lifecycle = lifecycle;
     host.ownGlobals = this.#globals;
     reportMissingPartsTo(host, this.#globals);
     AmbientGuard.nameProgram(this.#globals, host.name);
@@ -201,18 +201,18 @@ export class ServiceProcess implements NodeProgram {
     host.onUncaught = (error, origin, promise) => {
       this.#explain(error);
       this.#isolation.explainCrash(error);
-      const isHandled = life.uncaught(error, origin, promise);
+      const isHandled = lifecycle.handleUncaught(error, origin, promise);
       if (!isHandled) PortableStacks.restore(error);
       return isHandled;
     };
     host.onQuiet = () => {
-      life.quiet();
+      lifecycle.exitIfIdle();
     };
   }
 
   #advise(host: string): void {
     if (this.#advice.has(host)) return;
-    const advice = adviceOnOutside(this.#site.env.name, host, this.process.env);
+    const advice = describeExternalHost(this.#context.env.name, host, this.process.env);
     if (advice === null) return;
     this.#advice.set(host, advice);
     this.#print(advice);
@@ -227,7 +227,7 @@ export class ServiceProcess implements NodeProgram {
   }
 
   #print(line: string): void {
-    const { host, env } = this.#site;
+    const { host, env } = this.#context;
     host.whenThere(() => {
       env.log(() => line);
       const { simulation } = host;
@@ -244,7 +244,7 @@ export class ServiceProcess implements NodeProgram {
   onStart(): void {
     this.#run(() => {
       if (this.#main !== undefined)
-        void this.#follow(
+        void this.#awaitMain(
           this.#main(
             (name) => this.#builtIns.load(name),
             (file) => this.#graph.start(file),
@@ -255,55 +255,55 @@ export class ServiceProcess implements NodeProgram {
     });
   }
 
-  async #follow(running: unknown): Promise<void> {
+  async #awaitMain(running: unknown): Promise<void> {
     try {
       await running;
     } catch (error) {
-      this.#site.host.fail(error);
+      this.#context.host.fail(error);
     }
   }
 
   async #load(): Promise<void> {
-    this.#life.isLoading = true;
+    this.#lifecycle.isLoading = true;
     await Promise.resolve();
     try {
       await this.#graph.start(this.#entry);
-      this.#life.isLoading = false;
+      this.#lifecycle.isLoading = false;
     } catch (error) {
-      this.#site.host.fail(error);
+      this.#context.host.fail(error);
     }
   }
 
   /** Null while the process is running, or if it was killed. */
   get exitCode(): number | null {
-    return this.#life.exitCode;
+    return this.#lifecycle.exitCode;
   }
 
   onTimer(name: string): void {
     this.#run(() => {
-      this.#builtIns.timers.fire(name, this.#site.host);
+      this.#builtIns.timers.fire(name, this.#context.host);
     });
   }
 
   /** Delivers SIGTERM. */
   onStop(): void {
-    getActivity(this.#site.tcp).recordStopRequest();
+    getActivity(this.#context.tcp).recordStopRequest();
     this.#run(() => {
-      this.#life.signal('SIGTERM');
+      this.#lifecycle.signal('SIGTERM');
     });
   }
 
   /** Returns the state shown in reports. */
   describe(): string {
-    const { ports } = this.#site.tcp;
+    const { ports } = this.#context.tcp;
     return ports.length === 0 ? '' : `listens on ${ports.join(', ')}`;
   }
 
   /** Runs the action and drains its ticks and promise jobs before the next event. */
   #run(action: () => void): void {
-    this.#site.host.act(action);
-    if (settle(this.#site.host)) this.#life.quiet();
-    else this.#site.host.simulation.asyncWoken = true;
+    this.#context.host.act(action);
+    if (drainMicrotasks(this.#context.host)) this.#lifecycle.exitIfIdle();
+    else this.#context.host.simulation.asyncWoken = true;
   }
 
   #evaluate(source: string, file: string): Record<string, unknown> {
@@ -320,13 +320,13 @@ export class ServiceProcess implements NodeProgram {
 }
 
 /** Starts a program, reusing a pooled process if the simulation has a pool. */
-export function serviceProcess(
+export function startServiceProcess(
   machines: Machines,
   env: NodeEnv,
   start: ServiceStart,
 ): ServiceProcess {
   try {
-    return machines.kept?.start(machines, env, start) ?? new ServiceProcess(machines, env, start);
+    return machines.pool?.start(machines, env, start) ?? new ServiceProcess(machines, env, start);
   } catch (error) {
     checkRuntimeAfterFailure(IncarnationEnv.hostOf(env));
     throw error;

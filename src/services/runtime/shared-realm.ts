@@ -53,8 +53,9 @@ export class SharedRealm implements Realm {
   /** Applies `patches` whenever the process with these globals is active. */
   register(globals: object, patches: RealmPatches): void {
     this.#patchesByGlobals.set(globals, patches);
-    const own = globals as typeof globalThis;
-    if (patches.standIns.length === 0) patches.standIns = [own.Date, own.AbortSignal];
+    const processGlobals = globals as typeof globalThis;
+    if (patches.classProxies.length === 0)
+      patches.classProxies = [processGlobals.Date, processGlobals.AbortSignal];
     this.activate(patches);
   }
 
@@ -64,9 +65,9 @@ export class SharedRealm implements Realm {
 
   activate(next: RealmPatches): void {
     if (next === this.#active) return;
-    this.#active.takeOff();
+    this.#active.uninstall();
     this.#active = next;
-    next.putOn();
+    next.install();
   }
 
   /** Makes the bare identifier resolve to the active process's global of that name. */
@@ -74,11 +75,11 @@ export class SharedRealm implements Realm {
     if (this.#assignedNames.has(name)) return;
     this.#assignedNames.add(name);
     const watched = SHARED_OBJECTS.get(serviceGlobal)!;
-    this.#active.takeOff();
+    this.#active.uninstall();
     this.#active.drop(watched, name);
     redirectAssigned(this.#replacements, name);
     watched.isSuspect = true;
     watched.resetBaseline();
-    this.#active.putOn();
+    this.#active.install();
   }
 }

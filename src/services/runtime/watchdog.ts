@@ -7,16 +7,16 @@ import { START, TIMER } from '../../sim/engine/event-kind.ts';
 import { AmbientGuard } from '../../sim/guard/guard.ts';
 import type { Watchdog } from '../../sim/engine/ports.ts';
 import { runPromiseJobs } from '../../sim/engine/promise-jobs.ts';
-import { leaveContexts } from '../../sim/engine/settle.ts';
+import { leaveContexts } from '../../sim/engine/microtasks.ts';
 import type { Simulation } from '../../sim/engine/simulation.ts';
-import { forgetProcesses } from './machines.ts';
+import { clearProcessPool } from './machines.ts';
 
 /** Length of one time slice of a run. All times in this file are real time. */
-const PART_MS = 1_000;
+const SLICE_MS = 1_000;
 const DEFAULT_LIMIT_MS = 30_000;
 /** The longest timeout that a host timer supports. */
-const MOST_MS = 2 ** 31 - 1 - PART_MS;
-const LIMIT = 'SPLITBRAIN_EVENT_SECONDS';
+const MAX_LIMIT_MS = 2 ** 31 - 1 - SLICE_MS;
+const LIMIT_VARIABLE = 'SPLITBRAIN_EVENT_SECONDS';
 
 /** The global key under which the script below finds the function to call. */
 const WORK = Symbol.for('splitbrain/watched-work');
@@ -33,42 +33,44 @@ const now = performance.now.bind(performance);
  */
 class ServiceWatchdog implements Watchdog {
   readonly #limitMs: number;
-  #partEndsMs = 0;
+  #sliceEndMs = 0;
 
   constructor(limitMs: number) {
     this.#limitMs = limitMs;
   }
 
   get isDue(): boolean {
-    return now() > this.#partEndsMs;
+    return now() > this.#sliceEndMs;
   }
 
-  watch(simulation: Simulation, part: () => boolean): boolean {
+  watch(simulation: Simulation, runSlice: () => boolean): boolean {
     const outside = executionAsyncId();
-    const putBack = AmbientGuard.remember();
-    const partMs = Math.min(PART_MS, this.#limitMs);
-    this.#partEndsMs = now() + partMs;
-    const done = within(this.#limitMs + partMs, part);
+    const restore = AmbientGuard.saveState();
+    const sliceMs = Math.min(SLICE_MS, this.#limitMs);
+    this.#sliceEndMs = now() + sliceMs;
+    const done = runWithTimeout(this.#limitMs + sliceMs, runSlice);
     if (done !== null) return done.value;
-    const error = new EndlessEventError(sentenceOf(simulation, this.#limitMs));
+    const error = new EndlessEventError(formatTimeoutMessage(simulation, this.#limitMs));
     // The aborted code did not run its `finally` blocks, so clean up here.
     leaveContexts(outside);
     dropJobs(simulation, outside);
-    putBack();
-    forgetProcesses(simulation);
+    restore();
+    clearProcessPool(simulation);
     throw error;
   }
 }
 
 /** Returns null on Bun, where a timeout cannot interrupt a script. */
-export function serviceWatchdog(): Watchdog | null {
+export function createServiceWatchdog(): Watchdog | null {
   if ('bun' in process.versions) return null;
-  const asked = Number(process.env[LIMIT]) * 1_000;
-  return new ServiceWatchdog(asked >= 1 ? Math.min(Math.ceil(asked), MOST_MS) : DEFAULT_LIMIT_MS);
+  const requestedMs = Number(process.env[LIMIT_VARIABLE]) * 1_000;
+  return new ServiceWatchdog(
+    requestedMs >= 1 ? Math.min(Math.ceil(requestedMs), MAX_LIMIT_MS) : DEFAULT_LIMIT_MS,
+  );
 }
 
 /** Returns null if `work` exceeded the limit and was aborted. */
-function within<T>(limitMs: number, work: () => T): { readonly value: T } | null {
+function runWithTimeout<T>(limitMs: number, work: () => T): { readonly value: T } | null {
   const state = { hasEnded: false };
   const value = (): T => {
     // Hide the function from simulated programs.
@@ -97,7 +99,7 @@ function dropJobs({ hosts }: Simulation, outside: number): void {
   withoutNewTicks(() => {
     for (let areDone = false; !areDone;) {
       try {
-        areDone = within(PART_MS, runPromiseJobs) !== null;
+        areDone = runWithTimeout(SLICE_MS, runPromiseJobs) !== null;
       } catch {
         // The run has already been aborted, so the error is ignored.
       }
@@ -106,19 +108,19 @@ function dropJobs({ hosts }: Simulation, outside: number): void {
   });
 }
 
-function sentenceOf(simulation: Simulation, limitMs: number): string {
+function formatTimeoutMessage(simulation: Simulation, limitMs: number): string {
   const { hosts, lastEvent, nowUs } = simulation;
-  const globals = AmbientGuard.ownGlobals;
+  const globals = AmbientGuard.programGlobals;
   const acting = hosts.find(({ ownGlobals }) => globals !== null && ownGlobals === globals);
   const name = acting?.name ?? hosts[lastEvent.node]?.name ?? 'a node';
   const seconds = limitMs / 1_000;
   return (
-    `${name} timed out during ${wordsOf(lastEvent)} at ${(nowUs / 1_000_000).toFixed(3)} s: it ran for ${seconds} s of real time without returning to the event loop. ` +
-    `Check for an infinite loop. If the computation is just slow, raise the limit with ${LIMIT}=${Math.ceil(seconds * 4)}.`
+    `${name} timed out during ${describeEvent(lastEvent)} at ${(nowUs / 1_000_000).toFixed(3)} s: it ran for ${seconds} s of real time without returning to the event loop. ` +
+    `Check for an infinite loop. If the computation is just slow, raise the limit with ${LIMIT_VARIABLE}=${Math.ceil(seconds * 4)}.`
   );
 }
 
-function wordsOf({ kind, name }: Simulation['lastEvent']): string {
+function describeEvent({ kind, name }: Simulation['lastEvent']): string {
   if (kind === START) return 'startup';
   if (kind === TIMER) return 'a timer callback';
   return name === null ? 'an event' : `the event "${name}"`;

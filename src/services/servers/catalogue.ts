@@ -83,7 +83,7 @@ export const SERVERS: Readonly<Record<string, ServerEntry>> = {
       port: 'count',
     },
     hasRoutes: true,
-    load: async () => (await import('./http/index.ts')).httpFrom,
+    load: async () => (await import('./http/index.ts')).createHttpFromMapping,
   },
   gateway: {
     says: 'an API gateway at http://<name>, with load balancing, rate and concurrency limits, a circuit breaker and retries',

@@ -25,7 +25,7 @@ const EXPECTED: Readonly<
   ],
 };
 
-const ANSWER_KEYS: KeySet<HttpAnswer> = { status: true, headers: true, body: true };
+const RESPONSE_KEYS: KeySet<HttpAnswer> = { status: true, headers: true, body: true };
 
 /**
  * Checks the options that a program passes to a server function such as `redis()`.
@@ -47,7 +47,7 @@ export function checkServerOptions(server: string, options: object): void {
     const [expected, isValid] =
       typeof type === 'string'
         ? EXPECTED[type]
-        : [`one of ${type.join(', ')}`, (word: unknown) => type.includes(word as string)];
+        : [`one of ${type.join(', ')}`, (candidate: unknown) => type.includes(candidate as string)];
     if (!isValid(value))
       throw new TypeError(`${server}(): ${key}: expected ${expected}, got ${describeValue(value)}`);
   }
@@ -58,11 +58,11 @@ export function checkServerOptions(server: string, options: object): void {
  * @throws TypeError
  */
 export function checkRoutes(routes: HttpRoutes): void {
-  for (const [route, answer] of Object.entries(routes)) {
+  for (const [route, response] of Object.entries(routes)) {
     if (!ROUTE.test(route) || route.includes('?'))
       throw new TypeError(
         `http(): ${JSON.stringify(route)} is not a route. Write a method and a path without a query, such as 'GET /users/:id'. Options go in the second argument.`,
       );
-    if (typeof answer !== 'function') checkKeys(`http(): ${route}`, answer, ANSWER_KEYS);
+    if (typeof response !== 'function') checkKeys(`http(): ${route}`, response, RESPONSE_KEYS);
   }
 }

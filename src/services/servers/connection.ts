@@ -1,4 +1,4 @@
-import type { EndOwner, TcpEnd } from '../../sim/tcp/tcp-end.ts';
+import type { SocketOwner, TcpEnd } from '../../sim/tcp/tcp-end.ts';
 import { rejectUse, TLS_ADVICE } from './unsupported.ts';
 
 export interface ConnectionEvents {
@@ -10,12 +10,12 @@ export interface ConnectionEvents {
 /**
  * The server side of a client connection. Writes are buffered until the TCP send buffer has room.
  */
-export class Connection implements EndOwner {
+export class Connection implements SocketOwner {
   readonly #end: TcpEnd;
   readonly #events: ConnectionEvents;
   #unsent: Uint8Array[] = [];
   #isEnding = false;
-  #isOver = false;
+  #isClosed = false;
   #hasReceived = false;
 
   constructor(end: TcpEnd, events: ConnectionEvents) {
@@ -31,7 +31,7 @@ export class Connection implements EndOwner {
   }
 
   write(bytes: Uint8Array): void {
-    if (this.#isOver || this.#isEnding || bytes.length === 0) return;
+    if (this.#isClosed || this.#isEnding || bytes.length === 0) return;
     this.#unsent.push(bytes);
     if (this.#unsent.length === 1) this.writable();
   }
@@ -49,9 +49,9 @@ export class Connection implements EndOwner {
 
   /** Aborts the connection with a TCP reset. */
   reset(): void {
-    if (this.#isOver) return;
+    if (this.#isClosed) return;
     this.#end.reset();
-    this.#over();
+    this.#markClosed();
   }
 
   connected(): void {
@@ -94,13 +94,13 @@ export class Connection implements EndOwner {
   }
 
   #close(): void {
-    if (this.#isOver) return;
+    if (this.#isClosed) return;
     this.#end.close();
-    this.#over();
+    this.#markClosed();
   }
 
-  #over(): void {
-    this.#isOver = true;
+  #markClosed(): void {
+    this.#isClosed = true;
     this.#unsent = [];
     this.#events.closed();
   }

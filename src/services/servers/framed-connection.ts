@@ -10,7 +10,7 @@ export interface FramedEvents {
   /** Called when the length prefix is negative or exceeds the limit. */
   tooLong(bytes: number): void;
   /** Called when `request` throws {@link MalformedMessage}. */
-  unreadable(why: string): void;
+  unreadable(reason: string): void;
   closed(): void;
 }
 
@@ -20,23 +20,23 @@ export interface FramedEvents {
  */
 export class FramedConnection {
   readonly #events: FramedEvents;
-  readonly #longest: number;
+  readonly #maxBytes: number;
   readonly #socket: Connection;
-  #rest: Buffer = Buffer.alloc(0);
+  #buffer: Buffer = Buffer.alloc(0);
   #isServing = false;
   #isWaiting = false;
-  #isOver = false;
+  #isClosed = false;
 
-  constructor(end: TcpEnd, longest: number, events: FramedEvents) {
+  constructor(end: TcpEnd, maxBytes: number, events: FramedEvents) {
     this.#events = events;
-    this.#longest = longest;
+    this.#maxBytes = maxBytes;
     this.#socket = new Connection(end, {
       received: (bytes) => {
-        this.#rest = Buffer.concat([this.#rest, bytes]);
+        this.#buffer = Buffer.concat([this.#buffer, bytes]);
         this.#serve();
       },
       closed: () => {
-        this.#isOver = true;
+        this.#isClosed = true;
         events.closed();
       },
     });
@@ -52,7 +52,7 @@ export class FramedConnection {
   }
 
   close(): void {
-    this.#isOver = true;
+    this.#isClosed = true;
     this.#socket.end();
   }
 
@@ -62,31 +62,31 @@ export class FramedConnection {
   }
 
   /** Calls `respond` to finish the pending request, and then processes the following ones. */
-  goOn(answer: () => void): void {
+  resume(respond: () => void): void {
     this.#isWaiting = false;
-    answer();
+    respond();
     this.#serve();
   }
 
   #serve(): void {
     if (this.#isServing) return;
     this.#isServing = true;
-    while (!this.#isWaiting && !this.#isOver && this.#next());
+    while (!this.#isWaiting && !this.#isClosed && this.#next());
     this.#isServing = false;
   }
 
   /** Processes the next request. Returns false if it has not fully arrived. */
   #next(): boolean {
-    if (this.#rest.length < LENGTH_BYTES) return false;
-    const length = this.#rest.readInt32BE();
-    if (length < 0 || length > this.#longest) {
+    if (this.#buffer.length < LENGTH_BYTES) return false;
+    const length = this.#buffer.readInt32BE();
+    if (length < 0 || length > this.#maxBytes) {
       this.#events.tooLong(length);
       return false;
     }
     const end = LENGTH_BYTES + length;
-    if (this.#rest.length < end) return false;
-    const request = this.#rest.subarray(LENGTH_BYTES, end);
-    this.#rest = this.#rest.subarray(end);
+    if (this.#buffer.length < end) return false;
+    const request = this.#buffer.subarray(LENGTH_BYTES, end);
+    this.#buffer = this.#buffer.subarray(end);
     try {
       this.#events.request(request);
     } catch (thrown) {

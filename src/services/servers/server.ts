@@ -26,7 +26,7 @@ export type Server = (
  * Returns the members of this node's cluster. For `etcd2` in a cluster of three, these are etcd1 to
  * etcd3.
  */
-export function membersOf(env: NodeEnv, count: number): readonly NodeId[] {
+export function getClusterMembers(env: NodeEnv, count: number): readonly NodeId[] {
   if (count === 1) return [env.id];
   const cluster = env.name.replace(/\d+$/, '');
   const names = new Set(Array.from({ length: count }, (_, at) => `${cluster}${at + 1}`));

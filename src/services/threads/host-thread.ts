@@ -12,12 +12,12 @@ import { AmbientGuard } from '../../sim/guard/guard.ts';
 const { wait } = Atomics;
 
 /** The `workerData` of the thread: its module URL and the channel for calls. */
-export interface ThreadDoor {
+export interface WorkerChannel {
   readonly url: string;
   readonly port: MessagePort;
   readonly answered: Int32Array<SharedArrayBuffer>;
 }
-export type ThreadAnswer =
+export type ThreadResponse =
   { readonly value: unknown } | { readonly error: string } | { readonly exitCause: string };
 
 /**
@@ -55,9 +55,9 @@ export class HostThread {
   /** The module at `url` must call `serveThread`. */
   constructor(url: URL) {
     this.#url = url.href;
-    this.#port = AmbientGuard.asTool(() => {
+    this.#port = AmbientGuard.runUnguarded(() => {
       const { port1, port2 } = new MessageChannel();
-      const workerData: ThreadDoor = { url: this.#url, port: port2, answered: this.#answered };
+      const workerData: WorkerChannel = { url: this.#url, port: port2, answered: this.#answered };
       const worker = new Worker(BOOTSTRAP, { eval: true, workerData, transferList: [port2] });
       // Let the process exit while the thread is idle.
       worker.unref();
@@ -67,13 +67,13 @@ export class HostThread {
   }
 
   call<T>(request: object): T {
-    return AmbientGuard.asTool(() => {
+    return AmbientGuard.runUnguarded(() => {
       if (this.#exitCause === null) {
         this.#port.postMessage(request);
-        const answer = this.#nextAnswer();
-        if ('value' in answer) return answer.value as T;
-        if ('error' in answer) throw new Error(answer.error);
-        this.#exitCause = answer.exitCause;
+        const response = this.#nextResponse();
+        if ('value' in response) return response.value as T;
+        if ('error' in response) throw new Error(response.error);
+        this.#exitCause = response.exitCause;
       }
       throw new Error(
         `the worker thread ${this.#url} stopped: ${this.#exitCause}. If a file is missing, reinstall splitbrain, and do not bundle it.`,
@@ -85,10 +85,10 @@ export class HostThread {
    * Loops because the thread notifies after it posts, so a late notification can wake the next call
    * too early.
    */
-  #nextAnswer(): ThreadAnswer {
+  #nextResponse(): ThreadResponse {
     for (;;) {
       const received = receiveMessageOnPort(this.#port);
-      if (received !== undefined) return received.message as ThreadAnswer;
+      if (received !== undefined) return received.message as ThreadResponse;
       wait(this.#answered, 0, 0);
       this.#answered[0] = 0;
     }

@@ -1,11 +1,11 @@
 import { workerData } from 'node:worker_threads';
 
-import type { ThreadAnswer, ThreadDoor } from './host-thread.ts';
+import type { ThreadResponse, WorkerChannel } from './host-thread.ts';
 
 /** Serves the calls of the `HostThread` that started this thread, one at a time. */
 export function serveThread<T>(serve: (request: T) => unknown): void {
-  const { port, answered } = workerData as ThreadDoor;
-  const answer = (value: ThreadAnswer): void => {
+  const { port, answered } = workerData as WorkerChannel;
+  const respond = (value: ThreadResponse): void => {
     port.postMessage(value);
     Atomics.store(answered, 0, 1);
     Atomics.notify(answered, 0);
@@ -13,9 +13,9 @@ export function serveThread<T>(serve: (request: T) => unknown): void {
   port.on('message', (request: T) => {
     void (async () => {
       try {
-        answer({ value: await serve(request) });
+        respond({ value: await serve(request) });
       } catch (error) {
-        answer({ error: error instanceof Error ? error.message : String(error) });
+        respond({ error: error instanceof Error ? error.message : String(error) });
       }
     })();
   });

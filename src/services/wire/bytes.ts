@@ -9,14 +9,14 @@ export class MalformedMessage extends Error {}
 /** Reads big-endian values sequentially. Throws `MalformedMessage` on a read past the end. */
 export class BytesReader {
   readonly bytes: Buffer;
-  #at = 0;
+  #offset = 0;
 
   constructor(bytes: Buffer) {
     this.bytes = bytes;
   }
 
   get left(): number {
-    return this.bytes.length - this.#at;
+    return this.bytes.length - this.#offset;
   }
 
   int8(): number {
@@ -59,8 +59,8 @@ export class BytesReader {
 
   #take(length: number): number {
     if (length < 0 || length > this.left) throw new MalformedMessage('it ends too early');
-    const start = this.#at;
-    this.#at += length;
+    const start = this.#offset;
+    this.#offset += length;
     return start;
   }
 }
@@ -70,56 +70,56 @@ export class BytesWriter {
   #length = 0;
 
   int8(value: number): this {
-    const at = this.#grow(1);
-    this.#bytes.writeInt8(value, at);
+    const offset = this.#grow(1);
+    this.#bytes.writeInt8(value, offset);
     return this;
   }
 
   uint8(value: number): this {
-    const at = this.#grow(1);
-    this.#bytes.writeUInt8(value, at);
+    const offset = this.#grow(1);
+    this.#bytes.writeUInt8(value, offset);
     return this;
   }
 
   int16(value: number): this {
-    const at = this.#grow(2);
-    this.#bytes.writeInt16BE(value, at);
+    const offset = this.#grow(2);
+    this.#bytes.writeInt16BE(value, offset);
     return this;
   }
 
   uint16(value: number): this {
-    const at = this.#grow(2);
-    this.#bytes.writeUInt16BE(value, at);
+    const offset = this.#grow(2);
+    this.#bytes.writeUInt16BE(value, offset);
     return this;
   }
 
   int32(value: number): this {
-    const at = this.#grow(4);
-    this.#bytes.writeInt32BE(value, at);
+    const offset = this.#grow(4);
+    this.#bytes.writeInt32BE(value, offset);
     return this;
   }
 
   uint32(value: number): this {
-    const at = this.#grow(4);
-    this.#bytes.writeUInt32BE(value, at);
+    const offset = this.#grow(4);
+    this.#bytes.writeUInt32BE(value, offset);
     return this;
   }
 
   int64(value: number): this {
-    const at = this.#grow(8);
-    this.#bytes.writeBigInt64BE(BigInt(value), at);
+    const offset = this.#grow(8);
+    this.#bytes.writeBigInt64BE(BigInt(value), offset);
     return this;
   }
 
   double(value: number): this {
-    const at = this.#grow(8);
-    this.#bytes.writeDoubleBE(value, at);
+    const offset = this.#grow(8);
+    this.#bytes.writeDoubleBE(value, offset);
     return this;
   }
 
   piece(bytes: Uint8Array): this {
-    const at = this.#grow(bytes.length);
-    this.#bytes.set(bytes, at);
+    const offset = this.#grow(bytes.length);
+    this.#bytes.set(bytes, offset);
     return this;
   }
 

@@ -10,7 +10,7 @@ export interface Field<T> {
   readonly number: number;
   /** True for numeric types, whose repeated values may be packed. */
   readonly isNumber: boolean;
-  readonly missing: () => T;
+  readonly defaultValue: () => T;
   readonly read: (reader: Reader, before: T) => T;
   readonly write: (bytes: number[], value: T) => void;
 }
@@ -21,22 +21,22 @@ export type ValuesOf<F> = { readonly [K in keyof F]: F[K] extends Field<infer T>
 
 class Reader {
   readonly #bytes: Buffer;
-  #at = 0;
+  #offset = 0;
 
   constructor(bytes: Buffer) {
     this.#bytes = bytes;
   }
 
   get isAtEnd(): boolean {
-    return this.#at >= this.#bytes.length;
+    return this.#offset >= this.#bytes.length;
   }
 
   varint(): number {
     let number = 0;
-    const start = this.#at;
+    const start = this.#offset;
     for (let shift = 0; ; shift += 7) {
       const byte = this.#byte();
-      if (this.#at - start > SAFE_BYTES) return this.#large(start);
+      if (this.#offset - start > SAFE_BYTES) return this.#large(start);
       number += (byte & 0x7f) * 2 ** shift;
       if (byte < 0x80) return number;
     }
@@ -45,7 +45,7 @@ class Reader {
   /** Decodes a long varint with BigInt. Negative numbers always take ten bytes. */
   #large(start: number): number {
     let number = 0n;
-    this.#at = start;
+    this.#offset = start;
     for (let shift = 0n; ; shift += 7n) {
       const byte = this.#byte();
       number += BigInt(byte & 0x7f) << shift;
@@ -54,24 +54,24 @@ class Reader {
   }
 
   #byte(): number {
-    const byte = this.#bytes[this.#at];
+    const byte = this.#bytes[this.#offset];
     if (byte === undefined) throw new RangeError('truncated protobuf message');
-    this.#at += 1;
+    this.#offset += 1;
     return byte;
   }
 
   bytes(): Buffer {
-    const end = this.varint() + this.#at;
+    const end = this.varint() + this.#offset;
     if (end > this.#bytes.length) throw new RangeError('truncated protobuf message');
-    const bytes = this.#bytes.subarray(this.#at, end);
-    this.#at = end;
+    const bytes = this.#bytes.subarray(this.#offset, end);
+    this.#offset = end;
     return bytes;
   }
 
   skip(wire: number): void {
     if (wire === WIRE.varint) this.varint();
     else if (wire === WIRE.bytes) this.bytes();
-    else this.#at += wire === WIRE.fixed64 ? 8 : 4;
+    else this.#offset += wire === WIRE.fixed64 ? 8 : 4;
   }
 }
 
@@ -105,7 +105,7 @@ function scalar<T>(
   return {
     number,
     isNumber: typeof empty === 'number' || typeof empty === 'boolean',
-    missing: () => empty,
+    defaultValue: () => empty,
     read,
     write: (bytes, value) => {
       if (value !== empty) write(bytes, value);
@@ -128,10 +128,10 @@ export const bool = (number: number): Field<boolean> =>
   scalar(number, false, (reader) => reader.varint() !== 0, varintTo(number));
 
 /** Defines a bytes field, represented as a latin1 string. */
-export const bytes = (number: number): Field<string> => textOf(number, 'latin1');
-export const text = (number: number): Field<string> => textOf(number, 'utf8');
+export const bytes = (number: number): Field<string> => stringField(number, 'latin1');
+export const text = (number: number): Field<string> => stringField(number, 'utf8');
 
-function textOf(number: number, encoding: BufferEncoding): Field<string> {
+function stringField(number: number, encoding: BufferEncoding): Field<string> {
   return scalar(
     number,
     '',
@@ -143,7 +143,7 @@ function textOf(number: number, encoding: BufferEncoding): Field<string> {
 }
 
 /** Defines a nested message field. */
-export function part<F>(number: number, message: Message<F>): Field<Partial<ValuesOf<F>> | null> {
+export function nested<F>(number: number, message: Message<F>): Field<Partial<ValuesOf<F>> | null> {
   return scalar<Partial<ValuesOf<F>> | null>(
     number,
     null,
@@ -154,16 +154,16 @@ export function part<F>(number: number, message: Message<F>): Field<Partial<Valu
   );
 }
 
-export function many<T>(field: Field<T>): Field<readonly T[]> {
+export function repeated<T>(field: Field<T>): Field<readonly T[]> {
   return {
     number: field.number,
     isNumber: false,
-    missing: () => [],
+    defaultValue: () => [],
     read: (reader, before) => {
       const values = [...before];
       // Newer clients send repeated numbers packed.
       const from = field.isNumber ? new Reader(reader.bytes()) : reader;
-      do values.push(field.read(from, field.missing()));
+      do values.push(field.read(from, field.defaultValue()));
       while (field.isNumber && !from.isAtEnd);
       return values;
     },
@@ -186,7 +186,7 @@ export class Message<F> {
 
   decode(from: Buffer): ValuesOf<F> {
     const values: Record<string, never> = {};
-    for (const [name, field] of Object.entries(this.#fields)) values[name] = field.missing();
+    for (const [name, field] of Object.entries(this.#fields)) values[name] = field.defaultValue();
     const reader = new Reader(from);
     while (!reader.isAtEnd) {
       const tag = reader.varint();

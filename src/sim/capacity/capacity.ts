@@ -1,5 +1,5 @@
 import type { RandomStream } from '../engine/random.ts';
-import { latencySampler, type LatencyModel } from '../network/latency.ts';
+import { createLatencySampler, type LatencyModel } from '../network/latency.ts';
 import type { SlotQueueOptions } from './slot-queue.ts';
 
 /**
@@ -33,7 +33,7 @@ export interface ServiceSampler {
 }
 
 export function createServiceSampler(time: ServiceTime): ServiceSampler {
-  return time.kind === 'list' ? new ListSampler(time.us) : { sampleUs: latencySampler(time) };
+  return time.kind === 'list' ? new ListSampler(time.us) : { sampleUs: createLatencySampler(time) };
 }
 
 /** Cycles through a list of times. */

@@ -18,14 +18,14 @@ export interface SlotQueueOptions {
 export type Admission = 'begins' | 'waits' | 'refused';
 
 /** The array is compacted after this many jobs have been removed from its front. */
-const GAP = 1024;
+const COMPACT_AFTER = 1024;
 
 /** A fixed number of slots with a bounded queue, as in a thread pool or a connection pool. */
 export class SlotQueue<Job> {
   /** Number of slots in use. */
   busy = 0;
   readonly #options: SlotQueueOptions;
-  #line: Job[] = [];
+  #jobs: Job[] = [];
   #first = 0;
 
   constructor(options: SlotQueueOptions) {
@@ -34,10 +34,12 @@ export class SlotQueue<Job> {
 
   /** The number of queued jobs. */
   get waiting(): number {
-    return this.#line.length - this.#first;
+    return this.#jobs.length - this.#first;
   }
 
-  /** Submits a job, which takes a free slot, joins the queue, or is rejected if the queue is full. */
+  /**
+   * Submits a job, which takes a free slot, joins the queue, or is rejected if the queue is full.
+   */
   arrive(job: Job): Admission {
     const { slots, queue = Infinity } = this.#options;
     if (this.busy < slots) {
@@ -45,7 +47,7 @@ export class SlotQueue<Job> {
       return 'begins';
     }
     if (this.waiting >= queue) return 'refused';
-    this.#line.push(job);
+    this.#jobs.push(job);
     return 'waits';
   }
 
@@ -58,7 +60,7 @@ export class SlotQueue<Job> {
       this.busy -= 1;
       return undefined;
     }
-    return this.#options.discipline === 'lifo' ? this.#line.pop() : this.#shift();
+    return this.#options.discipline === 'lifo' ? this.#jobs.pop() : this.#shift();
   }
 
   /**
@@ -66,10 +68,10 @@ export class SlotQueue<Job> {
    * long queue.
    */
   #shift(): Job {
-    const job = this.#line[this.#first]!;
+    const job = this.#jobs[this.#first]!;
     this.#first += 1;
-    if (this.#first === GAP || this.#first === this.#line.length) {
-      this.#line.splice(0, this.#first);
+    if (this.#first === COMPACT_AFTER || this.#first === this.#jobs.length) {
+      this.#jobs.splice(0, this.#first);
       this.#first = 0;
     }
     return job;

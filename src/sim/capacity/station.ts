@@ -59,7 +59,7 @@ export class Station implements Intake {
   readonly #options: SlotQueueOptions;
   #queue: SlotQueue<Job>;
   readonly #maxWaitUs: number;
-  readonly #usual: ServiceSampler | null;
+  readonly #defaultSampler: ServiceSampler | null;
   readonly #byType: ReadonlyMap<string, ServiceSampler | null>;
   /**
    * Service times come from a separate stream and are sampled on arrival, so that they do not
@@ -73,9 +73,9 @@ export class Station implements Intake {
     this.#options = { ...capacity, slots: capacity.slots ?? 1 };
     this.#queue = new SlotQueue(this.#options);
     this.#maxWaitUs = maxWaitUs;
-    this.#usual = samplerOf(service);
+    this.#defaultSampler = createOptionalSampler(service);
     this.#byType = new Map(
-      Object.entries(messages).map(([type, time]) => [type, samplerOf(time)] as const),
+      Object.entries(messages).map(([type, time]) => [type, createOptionalSampler(time)] as const),
     );
     this.#stream = host.simulation.streams.get(`capacity/${host.name}/service`);
   }
@@ -89,7 +89,7 @@ export class Station implements Intake {
   }
 
   arrive(from: NodeId, call: number, digest: number, message: Message): void {
-    const sampler = this.#byType.size === 0 ? this.#usual : this.#samplerOf(message.type);
+    const sampler = this.#byType.size === 0 ? this.#defaultSampler : this.#getSampler(message.type);
     const { simulation } = this.#host;
     if (sampler === null) {
       simulation.reach(this.#host, from, call, digest, message);
@@ -114,9 +114,9 @@ export class Station implements Intake {
     }
   }
 
-  #samplerOf(type: string): ServiceSampler | null {
-    const own = this.#byType.get(type);
-    return own === undefined ? this.#usual : own;
+  #getSampler(type: string): ServiceSampler | null {
+    const sampler = this.#byType.get(type);
+    return sampler === undefined ? this.#defaultSampler : sampler;
   }
 
   #begin(job: Job): void {
@@ -127,7 +127,7 @@ export class Station implements Intake {
   }
 
   /** Completes a job: delivers its message to the program and passes the slot to the next job. */
-  done(job: Job): void {
+  complete(job: Job): void {
     const { simulation } = this.#host;
     this.count.served += 1;
     this.busyUs += job.serviceUs;
@@ -135,10 +135,10 @@ export class Station implements Intake {
     const queue = this.#queue;
     simulation.reach(this.#host, job.from, job.call, job.digest, job.message);
     // If the handler crashed the node, the queue has been replaced and there is no slot to pass on.
-    if (queue === this.#queue) this.#passOn();
+    if (queue === this.#queue) this.#startNext();
   }
 
-  #passOn(): void {
+  #startNext(): void {
     const { nowUs } = this.#host.simulation;
     let next = this.#queue.next();
     while (next !== undefined && nowUs - next.arrivedUs > this.#maxWaitUs) {
@@ -150,8 +150,8 @@ export class Station implements Intake {
 
   #drop({ from, digest, message }: Job, reason: 'server full' | 'waited too long'): void {
     this.count[reason === 'server full' ? 'refused' : 'expired'] += 1;
-    const why = DROP_REASONS.indexOf(reason satisfies DropReason);
-    this.#host.simulation.record(DROP, from, this.#host.id, why, digest, message);
+    const reasonIndex = DROP_REASONS.indexOf(reason satisfies DropReason);
+    this.#host.simulation.record(DROP, from, this.#host.id, reasonIndex, digest, message);
   }
 
   clear(): void {
@@ -160,7 +160,7 @@ export class Station implements Intake {
   }
 }
 
-function samplerOf(time: ServiceTime | null): ServiceSampler | null {
+function createOptionalSampler(time: ServiceTime | null): ServiceSampler | null {
   return time === null ? null : createServiceSampler(time);
 }
 
@@ -193,5 +193,5 @@ function onServed(simulation: Simulation, slot: number): void {
   const job = queue.payload[slot] as Job;
   if (host.incarnation !== queue.peer[slot] || host.status === 'down') return;
   if (host.buffering) host.hold(SERVED, host.incarnation, job.call, job.digest, job);
-  else job.station.done(job);
+  else job.station.complete(job);
 }

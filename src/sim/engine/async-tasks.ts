@@ -17,14 +17,14 @@ export class AsyncTasks {
   }
 
   spawn(task: () => Promise<unknown>): void {
-    this.follow('a task started with env.spawnAsync', task());
+    this.track('a task started with env.spawnAsync', task());
   }
 
   /**
    * Crashes the node if the promise rejects. `name` appears in the error that `Simulation.run`
    * throws when it cannot run promise jobs.
    */
-  follow(name: string, running: Promise<unknown>): void {
+  track(name: string, running: Promise<unknown>): void {
     const host = this.#host;
     const { incarnation, simulation } = host;
     simulation.asyncWoken = true;

@@ -20,7 +20,7 @@ class LinearClock {
   }
 
   /** Returns the true time at which the clock reaches `readingUs`, or Infinity if it is frozen. */
-  timeOf(readingUs: number, nowUs: number): number {
+  findTrueTime(readingUs: number, nowUs: number): number {
     const missingUs = readingUs - this.read(nowUs);
     if (missingUs <= 0) return nowUs;
     if (this.#ratePpm === NOMINAL_PPM) return this.#sinceUs + (readingUs - this.#baseUs);
@@ -74,7 +74,7 @@ export class NodeClock {
    * frozen.
    */
   trueTimeOf(monotonicUs: number, nowUs: number): number {
-    return this.#monotonic.timeOf(monotonicUs, nowUs);
+    return this.#monotonic.findTrueTime(monotonicUs, nowUs);
   }
 
   /** Steps the wall clock forward, or backward if `byUs` is negative. */

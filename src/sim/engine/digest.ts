@@ -61,10 +61,10 @@ export class Digester {
           : typeof field === 'string'
             ? this.#ofString(field)
             : this.#of(field);
-      let place = this.#next[before]!;
-      if (this.#names[place] !== key) place = this.#learn(key, before);
-      before = place;
-      hash = mix((hash + this.#nameHash[place]!) | 0, fieldDigest);
+      let slot = this.#next[before]!;
+      if (this.#names[slot] !== key) slot = this.#learn(key, before);
+      before = slot;
+      hash = mix((hash + this.#nameHash[slot]!) | 0, fieldDigest);
     }
     // A Map or Set has no enumerable fields, so hash its elements instead.
     return hash === 0x7b && (value instanceof Map || value instanceof Set)
@@ -79,13 +79,13 @@ export class Digester {
 
   /** Caches a field name, and predicts that it will follow the name in slot `before` again. */
   #learn(name: string, before: number): number {
-    const place = placeOf(name);
-    if (this.#names[place] !== name) {
-      this.#names[place] = name;
-      this.#nameHash[place] = this.ofString(name);
+    const slot = getCacheSlot(name);
+    if (this.#names[slot] !== name) {
+      this.#names[slot] = name;
+      this.#nameHash[slot] = this.ofString(name);
     }
-    this.#next[before] = place;
-    return place;
+    this.#next[before] = slot;
+    return slot;
   }
 
   ofString(text: string): number {
@@ -94,20 +94,20 @@ export class Digester {
 
   #ofString(text: string): number {
     if (text.length === 0) return EMPTY_STRING_HASH;
-    const place = placeOf(text);
-    if (this.#recent[place] === text) return this.#recentHash[place]!;
+    const slot = getCacheSlot(text);
+    if (this.#recent[slot] === text) return this.#recentHash[slot]!;
     // Hashing a short string is faster than a map lookup.
-    const hash = text.length <= SHORT ? hashOf(text) : this.#lookUp(text);
-    this.#recent[place] = text;
-    this.#recentHash[place] = hash;
+    const hash = text.length <= MAX_UNCACHED_LENGTH ? hashString(text) : this.#lookUp(text);
+    this.#recent[slot] = text;
+    this.#recentHash[slot] = hash;
     return hash;
   }
 
   #lookUp(text: string): number {
     const known = this.#young.get(text);
     if (known !== undefined) return known;
-    const hash = this.#old.get(text) ?? hashOf(text);
-    if (this.#young.size === GENERATION) {
+    const hash = this.#old.get(text) ?? hashString(text);
+    if (this.#young.size === GENERATION_SIZE) {
       this.#old = this.#young;
       this.#young = new Map();
     }
@@ -117,15 +117,15 @@ export class Digester {
 }
 
 const RECENT = 256;
-const SHORT = 16;
+const MAX_UNCACHED_LENGTH = 16;
 const EMPTY_STRING_HASH = 0x811c9dc5 | 0;
 /** Maximum number of strings in one cache generation. */
-const GENERATION = 4096;
+const GENERATION_SIZE = 4096;
 
 /** A digester for runs whose hash is not used. Digesting every message takes up to 10% of a run. */
 export const NO_DIGESTS: Digester = new Digester(false);
 
-function placeOf(text: string): number {
+function getCacheSlot(text: string): number {
   const { length } = text;
   return (
     (length * 29 + text.charCodeAt(length > 1 ? 1 : 0) * 5 + text.charCodeAt(length - 1)) &
@@ -134,7 +134,7 @@ function placeOf(text: string): number {
 }
 
 /** FNV-1a, with the high bits folded into the low bits. */
-function hashOf(text: string): number {
+function hashString(text: string): number {
   let hash = 0x811c9dc5;
   for (let index = 0; index < text.length; index += 1)
     hash = Math.imul(hash ^ text.charCodeAt(index), PRIME);

@@ -27,11 +27,11 @@ export function firstDivergence(left: Trace, right: Trace): Divergence | null {
       throw new RangeError(
         "the runs differ, but a trace has no rows to compare: run both with trace level 'events'",
       );
-  const from = left.firstRowOf(lastEqualCheckpoint(left, right) + 1);
+  const from = left.firstRowOf(findLastEqualCheckpoint(left, right) + 1);
   for (let index = from; index < Math.max(left.keptRows(), right.keptRows()); index += 1) {
     const a = index < left.keptRows() ? left.row(index) : null;
     const b = index < right.keptRows() ? right.row(index) : null;
-    if (a !== null && b !== null && sameRow(a, b)) continue;
+    if (a !== null && b !== null && isSameRow(a, b)) continue;
     const event = Math.min(a?.event ?? Infinity, b?.event ?? Infinity);
     return { event, row: index, left: a, right: b };
   }
@@ -39,7 +39,7 @@ export function firstDivergence(left: Trace, right: Trace): Divergence | null {
 }
 
 /** Returns the last checkpoint event at which both hashes are equal, or 0 if there is none. */
-function lastEqualCheckpoint(left: Trace, right: Trace): number {
+function findLastEqualCheckpoint(left: Trace, right: Trace): number {
   const a = left.checkpoints();
   const b = right.checkpoints();
   let low = 0;
@@ -53,7 +53,7 @@ function lastEqualCheckpoint(left: Trace, right: Trace): number {
   return low === 0 ? 0 : a[low - 1]!.event;
 }
 
-function sameRow(a: TraceRow, b: TraceRow): boolean {
+function isSameRow(a: TraceRow, b: TraceRow): boolean {
   return (
     a.event === b.event &&
     a.timeUs === b.timeUs &&

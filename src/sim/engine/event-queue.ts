@@ -1,7 +1,7 @@
 // This is not a heap library because it stores events in typed arrays, so that scheduling allocates
 // nothing.
 import { CHECK_INVARIANTS, invariant } from './invariant.ts';
-import type { WakeLane } from './wake-lane.ts';
+import type { TimeoutFifo } from './timeout-fifo.ts';
 
 /**
  * A priority queue of pending events, ordered by virtual time and then by the tie-breaker passed to
@@ -25,7 +25,9 @@ export class EventQueue {
    * If the event is the head of a timeout queue, that queue. Its next entry is pushed when this one
    * is popped.
    */
-  readonly lane: (WakeLane | undefined)[] = new Array<undefined>(INITIAL_CAPACITY).fill(undefined);
+  readonly lane: (TimeoutFifo | undefined)[] = new Array<undefined>(INITIAL_CAPACITY).fill(
+    undefined,
+  );
   /** The trace row that caused the event. Callers set it only when the trace stores rows. */
   cause: Int32Array = new Int32Array(INITIAL_CAPACITY);
 
@@ -40,8 +42,8 @@ export class EventQueue {
   /** For each span, the slot of its last event plus 1, or 0 if the span is empty. */
   readonly #lasts = new Int32Array(SPANS);
   /** A two-level bitmap of non-empty spans: one bit per span, and one bit per word of those. */
-  readonly #taken = new Int32Array(SPANS / 32);
-  #takenWords = 0;
+  readonly #occupied = new Int32Array(SPANS / 32);
+  #occupiedWords = 0;
   /** The current span, counted from time 0. The wheel covers `SPANS` spans from this one. */
   #span = 0;
   /** The binary heap, as slots. */
@@ -98,23 +100,23 @@ export class EventQueue {
     const span = Math.floor(timeUs / SPAN_US);
     const ahead = span - this.#span;
     if (!(ahead >= 0 && ahead < SPANS)) return false;
-    const place = span & (SPANS - 1);
-    const last = this.#lasts[place]! - 1;
+    const spanIndex = span & (SPANS - 1);
+    const last = this.#lasts[spanIndex]! - 1;
     const next = this.#next;
     if (last < 0) {
       next[slot] = slot;
-      this.#lasts[place] = slot + 1;
-      this.#taken[place >> 5]! |= 1 << (place & 31);
-      this.#takenWords |= 1 << (place >> 5);
+      this.#lasts[spanIndex] = slot + 1;
+      this.#occupied[spanIndex >> 5]! |= 1 << (spanIndex & 31);
+      this.#occupiedWords |= 1 << (spanIndex >> 5);
       return true;
     }
     let before = last;
     if (this.#isBefore(slot, last)) {
       for (let steps = 0; this.#isBefore(next[before]!, slot); steps += 1) {
-        if (steps === CROWD) return false;
+        if (steps === MAX_SPAN_SCAN) return false;
         before = next[before]!;
       }
-    } else this.#lasts[place] = slot + 1;
+    } else this.#lasts[spanIndex] = slot + 1;
     next[slot] = next[before]!;
     next[before] = slot;
     return true;
@@ -128,24 +130,24 @@ export class EventQueue {
 
   #findFirst(): number {
     const far = this.#heapSize > 0 ? this.#heap[0]! : -1;
-    const place = this.#firstTaken();
-    if (place < 0) return far;
-    const near = this.#next[this.#lasts[place]! - 1]!;
+    const spanIndex = this.#findFirstOccupied();
+    if (spanIndex < 0) return far;
+    const near = this.#next[this.#lasts[spanIndex]! - 1]!;
     return far >= 0 && this.#isBefore(far, near) ? far : near;
   }
 
   /** Returns the wheel index of the first non-empty span from now on, or -1 if there is none. */
-  #firstTaken(): number {
-    const words = this.#takenWords;
+  #findFirstOccupied(): number {
+    const words = this.#occupiedWords;
     if (words === 0) return -1;
     const now = this.#span & (SPANS - 1);
     const word = now >> 5;
-    const rest = this.#taken[word]! & (-1 << (now & 31));
+    const rest = this.#occupied[word]! & (-1 << (now & 31));
     if (rest !== 0) return (word << 5) + lowestBit(rest);
     // Search the later words first, then wrap around.
     const later = words & (-2 << word);
     const found = lowestBit(later === 0 ? words : later);
-    return (found << 5) + lowestBit(this.#taken[found]!);
+    return (found << 5) + lowestBit(this.#occupied[found]!);
   }
 
   /** Removes the first event and returns its slot; the queue must not be empty. */
@@ -179,17 +181,17 @@ export class EventQueue {
     invariant(next < 0 || !this.#isBefore(next, popped), 'event queue: popped <= next event');
   }
 
-  #takeFromWheel(slot: number, place: number): void {
-    const last = this.#lasts[place]! - 1;
+  #takeFromWheel(slot: number, spanIndex: number): void {
+    const last = this.#lasts[spanIndex]! - 1;
     if (last !== slot) {
       this.#next[last] = this.#next[slot]!;
       return;
     }
-    this.#lasts[place] = 0;
-    const word = place >> 5;
-    const left = this.#taken[word]! & ~(1 << (place & 31));
-    this.#taken[word] = left;
-    if (left === 0) this.#takenWords &= ~(1 << word);
+    this.#lasts[spanIndex] = 0;
+    const word = spanIndex >> 5;
+    const left = this.#occupied[word]! & ~(1 << (spanIndex & 31));
+    this.#occupied[word] = left;
+    if (left === 0) this.#occupiedWords &= ~(1 << word);
   }
 
   #addToHeap(slot: number, timeUs: number): void {
@@ -296,29 +298,29 @@ export class EventQueue {
         from[at + 8],
       );
       this.cause[slot] = from[at + 7] as number;
-      this.lane[slot] = from[at + 9] as WakeLane | undefined;
+      this.lane[slot] = from[at + 9] as TimeoutFifo | undefined;
     }
   }
 
   #grow(): void {
     const old = this.#capacity;
     const capacity = Math.max(NEXT_CAPACITY, old * 2);
-    const grown = <A extends Float64Array | Int32Array | Uint8Array>(to: A, from: A): A => {
+    const copyInto = <A extends Float64Array | Int32Array | Uint8Array>(to: A, from: A): A => {
       to.set(from);
       return to;
     };
-    this.kind = grown(new Uint8Array(capacity), this.kind);
-    this.node = grown(new Int32Array(capacity), this.node);
-    this.peer = grown(new Int32Array(capacity), this.peer);
-    this.a = grown(new Int32Array(capacity), this.a);
-    this.digest = grown(new Int32Array(capacity), this.digest);
-    this.cause = grown(new Int32Array(capacity), this.cause);
-    this.#time = grown(new Float64Array(capacity), this.#time);
-    this.#tie = grown(new Float64Array(capacity), this.#tie);
-    this.#free = grown(new Int32Array(capacity), this.#free);
-    this.#next = grown(new Int32Array(capacity), this.#next);
-    this.#heap = grown(new Int32Array(capacity), this.#heap);
-    this.#heapTime = grown(new Float64Array(capacity + 1).fill(Infinity), this.#heapTime);
+    this.kind = copyInto(new Uint8Array(capacity), this.kind);
+    this.node = copyInto(new Int32Array(capacity), this.node);
+    this.peer = copyInto(new Int32Array(capacity), this.peer);
+    this.a = copyInto(new Int32Array(capacity), this.a);
+    this.digest = copyInto(new Int32Array(capacity), this.digest);
+    this.cause = copyInto(new Int32Array(capacity), this.cause);
+    this.#time = copyInto(new Float64Array(capacity), this.#time);
+    this.#tie = copyInto(new Float64Array(capacity), this.#tie);
+    this.#free = copyInto(new Int32Array(capacity), this.#free);
+    this.#next = copyInto(new Int32Array(capacity), this.#next);
+    this.#heap = copyInto(new Int32Array(capacity), this.#heap);
+    this.#heapTime = copyInto(new Float64Array(capacity + 1).fill(Infinity), this.#heapTime);
     for (let slot = capacity - 1; slot >= old; slot -= 1) {
       this.payload[slot] = undefined;
       this.lane[slot] = undefined;
@@ -338,7 +340,7 @@ const FREE = 0;
 const SPANS = 1024;
 const SPAN_US = 64;
 /** Maximum number of events to scan when inserting into a span. */
-const CROWD = 16;
+const MAX_SPAN_SCAN = 16;
 const INITIAL_CAPACITY = 32;
 /** The first growth step is large, because growing costs as much as handling many events. */
 const NEXT_CAPACITY = 128;

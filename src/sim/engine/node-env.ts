@@ -25,7 +25,9 @@ export class IncarnationEnv implements NodeEnv {
   /** Returns the machine behind an env. This is for simulator internals, not for node code. */
   static hostOf(env: NodeEnv): NodeHost {
     if (!(env instanceof IncarnationEnv))
-      throw new TypeError('expected the original env that was passed to the node, not a copy or wrapper');
+      throw new TypeError(
+        'expected the original env that was passed to the node, not a copy or wrapper',
+      );
     return env.#host;
   }
 
@@ -138,6 +140,6 @@ export class IncarnationEnv implements NodeEnv {
 }
 
 /** Whether `node` is `name`, or `name` followed by a number. For example, `c` matches c1 and c2. */
-export function isCalled(node: string, name: string): boolean {
+export function matchesNodeName(node: string, name: string): boolean {
   return node === name || (node.startsWith(name) && /^\d+$/.test(node.slice(name.length)));
 }

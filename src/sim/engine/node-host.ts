@@ -1,12 +1,12 @@
 import { AsyncTasks } from './async-tasks.ts';
 import { NodeClock } from './clock.ts';
-import { Computing } from './computing.ts';
+import { BusyPeriod } from './busy-period.ts';
 import type { DiskError, Message, NodeFactory, NodeId, NodeProgram } from './env.ts';
 import { CLOCK, CRASH, HANDOVER, PAUSE, RESUME } from './event-kind.ts';
 import { AmbientAccessError, AmbientGuard } from '../guard/guard.ts';
 import { IncarnationEnv } from './node-env.ts';
 import { ProcessExit, type CrashCause, type Intake, type SocketFaults } from './ports.ts';
-import { settle } from './settle.ts';
+import { drainMicrotasks } from './microtasks.ts';
 import type { Simulation } from './simulation.ts';
 import { TaskRunner, type RunningTask } from './tasks.ts';
 import { NamedTimers } from './timers.ts';
@@ -99,8 +99,8 @@ export class NodeHost {
   #pausedAtUs = 0;
   #backlog: BacklogEvent[] = [];
   /** Whether a SIGTERM arrived while the process was paused or busy. */
-  #askedToStop = false;
-  #computing: Computing | null = null;
+  #isStopPending = false;
+  #busyPeriod: BusyPeriod | null = null;
 
   constructor(simulation: Simulation, id: NodeId, name: string, factory: NodeFactory) {
     this.simulation = simulation;
@@ -125,7 +125,7 @@ export class NodeHost {
 
   /** Whether the process is still busy with an earlier event. */
   get isComputing(): boolean {
-    return this.#computing !== null && this.aheadUs === 0;
+    return this.#busyPeriod !== null && this.aheadUs === 0;
   }
 
   /** Charges `forUs` of CPU time to the code that is running now. */
@@ -135,7 +135,7 @@ export class NodeHost {
     if (simulation.computing !== this) {
       simulation.computing?.endOfEvent();
       simulation.computing = this;
-      this.#computing = new Computing(this);
+      this.#busyPeriod = new BusyPeriod(this);
     }
     this.aheadUs += forUs;
   }
@@ -144,8 +144,8 @@ export class NodeHost {
    * Runs `action` when simulated time has caught up with the CPU time that the process has used.
    */
   whenThere(action: () => void): void {
-    if (this.aheadUs === 0 || this.#computing === null) action();
-    else this.#computing.add(action);
+    if (this.aheadUs === 0 || this.#busyPeriod === null) action();
+    else this.#busyPeriod.add(action);
   }
 
   /**
@@ -153,21 +153,21 @@ export class NodeHost {
    * up.
    */
   endOfEvent(): void {
-    const computing = this.#computing;
+    const computing = this.#busyPeriod;
     if (this.status !== 'down' && computing !== null) {
       this.buffering = true;
       computing.add(() => {
-        if (this.#computing === computing) this.#free();
+        if (this.#busyPeriod === computing) this.#becomeIdle();
       });
-    } else this.#computing = null;
+    } else this.#busyPeriod = null;
     this.aheadUs = 0;
     this.simulation.computing = null;
   }
 
-  #free(): void {
-    this.#computing = null;
+  #becomeIdle(): void {
+    this.#busyPeriod = null;
     this.#handOverAll();
-    if (this.#askedToStop) this.askToStop();
+    if (this.#isStopPending) this.askToStop();
   }
 
   #handOverAll(): void {
@@ -204,7 +204,7 @@ export class NodeHost {
     try {
       this.env = new IncarnationEnv(this, this.simulation.disks.open(this.id, this.incarnation));
       this.program = this.#factory(this.env);
-      this.#follow('onStart', this.program.onStart?.());
+      this.#trackIfAsync('onStart', this.program.onStart?.());
     } catch (error) {
       this.fail(error);
     }
@@ -217,13 +217,13 @@ export class NodeHost {
     if (this.status === 'down') return;
     this.status = 'down';
     // A kill cancels deferred side effects. They remain if the process exits in the current event.
-    if (this.#computing !== null && this.aheadUs === 0) this.#computing.isVoid = true;
-    if (this.aheadUs === 0) this.#computing = null;
+    if (this.#busyPeriod !== null && this.aheadUs === 0) this.#busyPeriod.isCancelled = true;
+    if (this.aheadUs === 0) this.#busyPeriod = null;
     this.program = null;
     this.env = null;
     this.#backlog = [];
     this.intake?.clear();
-    this.#askedToStop = false;
+    this.#isStopPending = false;
     this.buffering = false;
     const { simulation } = this;
     simulation.record(CRASH, this.id, -1, CRASH_CAUSES.indexOf(cause), 0, reason);
@@ -235,13 +235,13 @@ export class NodeHost {
    * process receives it when it continues.
    */
   askToStop(): void {
-    this.#askedToStop = this.status === 'paused' || this.isComputing;
-    if (this.status !== 'up' || this.#askedToStop) return;
+    this.#isStopPending = this.status === 'paused' || this.isComputing;
+    if (this.status !== 'up' || this.#isStopPending) return;
     const { program } = this;
     if (program?.onStop === undefined) this.crash('exit', 'asked to end');
     else
       this.act(() => {
-        this.#follow('onStop', program.onStop?.());
+        this.#trackIfAsync('onStop', program.onStop?.());
       });
   }
 
@@ -263,12 +263,12 @@ export class NodeHost {
     simulation.record(RESUME, this.id, -1, this.#backlog.length, 0, undefined);
     simulation.observer?.onNodeChange?.(this.id, 'resume');
     this.loop?.resume(this.#pausedAtUs);
-    if (this.#computing !== null) {
-      this.#computing.resume();
+    if (this.#busyPeriod !== null) {
+      this.#busyPeriod.resume();
       return;
     }
     this.#handOverAll();
-    if (this.#askedToStop) this.askToStop();
+    if (this.#isStopPending) this.askToStop();
   }
 
   /** Adds an event to the backlog while {@link buffering} is true. */
@@ -316,8 +316,8 @@ export class NodeHost {
   /** Passes a message to `onMessage`, or a response to the task that waits for it. */
   deliver(from: NodeId, message: Message, call: number): void {
     try {
-      if (call < 0) this.tasks.answer(-call, message);
-      else this.#follow('onMessage', this.program?.onMessage?.(from, message, call));
+      if (call < 0) this.tasks.deliverResponse(-call, message);
+      else this.#trackIfAsync('onMessage', this.program?.onMessage?.(from, message, call));
     } catch (error) {
       this.fail(error);
     }
@@ -326,7 +326,7 @@ export class NodeHost {
   /** Passes a message that did not fit into the node's queue to `onQueueFull`. */
   refuse(from: NodeId, message: Message, call: number): void {
     try {
-      this.#follow('onQueueFull', this.program?.onQueueFull?.(from, message, call));
+      this.#trackIfAsync('onQueueFull', this.program?.onQueueFull?.(from, message, call));
     } catch (error) {
       this.fail(error);
     }
@@ -334,7 +334,7 @@ export class NodeHost {
 
   fireTimer(name: string): void {
     try {
-      this.#follow('onTimer', this.program?.onTimer?.(name));
+      this.#trackIfAsync('onTimer', this.program?.onTimer?.(name));
     } catch (error) {
       this.fail(error);
     }
@@ -347,7 +347,7 @@ export class NodeHost {
         this.tasks.wake(task);
       });
       // The code after the `await` needs the process's globals too.
-      settle(this);
+      drainMicrotasks(this);
       return;
     }
     try {
@@ -359,7 +359,7 @@ export class NodeHost {
 
   synced(token: number, error: DiskError | null): void {
     try {
-      this.#follow('onSynced', this.program?.onSynced?.(token, error));
+      this.#trackIfAsync('onSynced', this.program?.onSynced?.(token, error));
     } catch (thrown) {
       this.fail(thrown);
     }
@@ -369,19 +369,19 @@ export class NodeHost {
    * If a handler returned a promise, tracks it as a task of this node that continues before the
    * next event.
    */
-  #follow(handler: string, answer: unknown): void {
-    if (answer === undefined) return;
-    if (answer instanceof Promise) this.asyncTasks.follow(`${this.name}.${handler}`, answer);
+  #trackIfAsync(handler: string, result: unknown): void {
+    if (result === undefined) return;
+    if (result instanceof Promise) this.asyncTasks.track(`${this.name}.${handler}`, result);
   }
 
   /** Runs `action` as code of this node, so that an exception in it crashes the node. */
   act(action: () => void): void {
     const { realm } = this.simulation;
-    const outer = AmbientGuard.ownGlobals;
+    const outer = AmbientGuard.programGlobals;
     realm?.switchTo?.(this.ownGlobals ?? null);
     try {
       if (this.ownGlobals === undefined) action();
-      else AmbientGuard.withOwnGlobals(this.ownGlobals, action);
+      else AmbientGuard.withProgramGlobals(this.ownGlobals, action);
     } catch (error) {
       this.fail(error);
     }

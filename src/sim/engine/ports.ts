@@ -90,7 +90,7 @@ export interface SocketFaults {
   /** Resets all TCP connections and returns their number. */
   resetConnections(): number;
   /** Turns DNS failure on or off. `effect` counts the failed lookups. */
-  failNames(effect: { count: number }, isOn: boolean): void;
+  setDnsFailure(effect: { count: number }, isOn: boolean): void;
 }
 
 /**

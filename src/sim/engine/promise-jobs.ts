@@ -8,7 +8,7 @@ interface HostProcess {
   listeners(event: 'unhandledRejection'): OnRejection[];
 }
 
-function hostProcess(): HostProcess | undefined {
+function getHostProcess(): HostProcess | undefined {
   return (globalThis as unknown as { readonly process?: HostProcess }).process;
 }
 
@@ -31,7 +31,7 @@ export function runPromiseJobs(): boolean {
 const hostImmediate = globalThis.setImmediate;
 
 /** Calls `work` in a new macrotask of the real event loop, where {@link runPromiseJobs} works. */
-export function inHostTurn<T>(work: () => T | Promise<T>): Promise<T> {
+export function onNextMacrotask<T>(work: () => T | Promise<T>): Promise<T> {
   return new Promise((resolve, reject) => {
     hostImmediate(() => {
       try {
@@ -52,7 +52,7 @@ export function inHostTurn<T>(work: () => T | Promise<T>): Promise<T> {
 export function listenToRejections(
   listener: (reason: unknown, promise: unknown, others: readonly OnRejection[]) => void,
 ): () => void {
-  const host = hostProcess();
+  const host = getHostProcess();
   if (host?.listeners === undefined) return () => undefined;
   const others = host.listeners('unhandledRejection');
   for (const other of others) host.off('unhandledRejection', other);
@@ -69,23 +69,23 @@ export function listenToRejections(
 // Install at most one listener per macrotask. Nested listeners would restore each other in the
 // wrong order.
 // eslint-disable-next-line determinism/no-module-state
-let forgetting = false;
+let isIgnoring = false;
 
 /**
  * Until the next macrotask, ignores unhandled rejections with an error that the run has already
  * thrown. They would otherwise crash the process before the run's error is reported.
  */
-export function forgetRejections(wasThrown: (reason: unknown) => boolean): void {
+export function ignoreRejections(wasThrown: (reason: unknown) => boolean): void {
   // Browsers have no `unhandledRejection` listeners to replace.
-  if (typeof hostImmediate !== 'function' || forgetting) return;
-  forgetting = true;
+  if (typeof hostImmediate !== 'function' || isIgnoring) return;
+  isIgnoring = true;
   const stop = listenToRejections((reason, promise, others) => {
     if (wasThrown(reason)) return;
     if (others.length === 0) throw reason;
     for (const other of others) other(reason, promise);
   });
   hostImmediate(() => {
-    forgetting = false;
+    isIgnoring = false;
     stop();
   });
 }

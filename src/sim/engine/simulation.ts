@@ -6,7 +6,7 @@
 
 import { Digester, NO_DIGESTS } from './digest.ts';
 import type { Message, NodeFactory, NodeId } from './env.ts';
-import type { Step } from './computing.ts';
+import type { DeferredStep } from './busy-period.ts';
 import { BUSY, CONTROL, DELIVER, HANDOVER, START, TIMER, WAKE } from './event-kind.ts';
 import { EventQueue } from './event-queue.ts';
 import { AmbientGuard } from '../guard/guard.ts';
@@ -23,13 +23,13 @@ import {
   type Transport,
   type Watchdog,
 } from './ports.ts';
-import { inHostTurn, runPromiseJobs } from './promise-jobs.ts';
+import { onNextMacrotask, runPromiseJobs } from './promise-jobs.ts';
 import { RandomStreams, type RandomStream } from './random.ts';
 import { RunGuard, type Realm } from '../guard/run-guard.ts';
 import type { RunningTask } from './tasks.ts';
 import type { NamedTimer } from './timers.ts';
 import { Trace, type TraceLevel } from './trace.ts';
-import { isOver, type WakeLane } from './wake-lane.ts';
+import { isStaleWake, type TimeoutFifo } from './timeout-fifo.ts';
 
 /** The options of a {@link Simulation}. */
 export interface SimulationOptions {
@@ -65,7 +65,7 @@ export interface RunLimits {
 /**
  * Number of async wake-ups after which {@link Simulation.runAsync} yields to the real event loop.
  */
-const WAITS_A_TURN = 1000;
+const WAKE_UPS_PER_YIELD = 1000;
 
 /**
  * Handles the event in a queue slot. It must check that the event is still valid, and record it
@@ -117,13 +117,13 @@ export class Simulation {
   /**
    * The node of the current event. Async code that runs before the next event is attributed to it.
    */
-  #acting = -1;
+  #currentNode = -1;
   #lastSlot = 0;
   #stopRequested = false;
   #sequence = 0;
   readonly #ties: RandomStream | null;
   /** Whether the trace stores rows, and therefore needs the cause of each event. */
-  readonly #keepsRows: boolean;
+  readonly #storesRows: boolean;
   readonly guard: RunGuard;
   readonly #handlers: (EventHandler | undefined)[] = [];
 
@@ -135,12 +135,12 @@ export class Simulation {
     this.digester = options.hashContents === false ? NO_DIGESTS : new Digester();
     this.streams = new RandomStreams(options.seed);
     this.trace = new Trace(options.trace ?? 'off', this.streams.tally);
-    this.#keepsRows = this.trace.level !== 'off';
+    this.#storesRows = this.trace.level !== 'off';
     this.#ties = options.ties === 'shuffled' ? this.streams.get('engine/ties/order') : null;
     this.guard = new RunGuard(
       options.guard === false ? null : new AmbientGuard(options.guard !== 'globals'),
       (reason, promise) => {
-        this.hosts[this.#acting]?.fail(reason, 'unhandledRejection', promise);
+        this.hosts[this.#currentNode]?.fail(reason, 'unhandledRejection', promise);
       },
     );
     this.on(START, (slot) => {
@@ -156,8 +156,8 @@ export class Simulation {
       this.#onWake(slot);
     });
     this.on(BUSY, (slot) => {
-      const step = this.queue.payload[slot] as Step;
-      step.computing.reached(step);
+      const step = this.queue.payload[slot] as DeferredStep;
+      step.computing.runStep(step);
     });
     this.on(CONTROL, (slot) => {
       this.#onControl(slot);
@@ -217,12 +217,12 @@ export class Simulation {
     payload: unknown,
   ): void {
     const { queue, trace } = this;
-    const slot = queue.push(atUs, this.#tie(), kind, node, peer, a, digest, payload);
-    if (this.#keepsRows) queue.cause[slot] = trace.lastCause;
+    const slot = queue.push(atUs, this.#nextTieBreaker(), kind, node, peer, a, digest, payload);
+    if (this.#storesRows) queue.cause[slot] = trace.lastCause;
   }
 
   /** Returns the tie-breaker that orders events with the same time. */
-  #tie(): number {
+  #nextTieBreaker(): number {
     const sequence = this.#sequence++;
     return this.#ties === null
       ? sequence
@@ -233,22 +233,22 @@ export class Simulation {
    * Schedules a call's timeout. This is equivalent to {@link schedule}, but usually bypasses the
    * event queue.
    */
-  scheduleTimeout(atUs: number, task: RunningTask, lane: WakeLane): void {
-    const tie = this.#tie();
+  scheduleTimeout(atUs: number, task: RunningTask, lane: TimeoutFifo): void {
+    const tie = this.#nextTieBreaker();
     task.tie = tie;
-    const isLast = lane.takes(atUs, tie);
-    if (isLast && lane.isOut) {
+    const isLast = lane.tryReserve(atUs, tie);
+    if (isLast && lane.isHeadScheduled) {
       lane.add(task);
       return;
     }
     const slot = this.#pushWake(lane, atUs, tie, task, task.generation);
     if (!isLast) return;
-    lane.isOut = true;
+    lane.isHeadScheduled = true;
     this.queue.lane[slot] = lane;
   }
 
   #pushWake(
-    { node, incarnation }: WakeLane,
+    { node, incarnation }: TimeoutFifo,
     atUs: number,
     tie: number,
     task: RunningTask,
@@ -261,10 +261,10 @@ export class Simulation {
   }
 
   /** Moves the next timeout of a FIFO into the event queue after its predecessor was popped. */
-  #advance(lane: WakeLane): void {
+  #advance(lane: TimeoutFifo): void {
     const next = lane.next();
     if (next === undefined) {
-      lane.isOut = false;
+      lane.isHeadScheduled = false;
       return;
     }
     const { atUs, tie, task, generation } = next;
@@ -318,7 +318,7 @@ export class Simulation {
     const { kind, payload } = this.queue;
     const name = (payload[this.#lastSlot] as { readonly name?: unknown } | undefined)?.name;
     return {
-      node: this.#acting,
+      node: this.#currentNode,
       kind: kind[this.#lastSlot]!,
       name: typeof name === 'string' ? name : null,
     };
@@ -338,8 +338,8 @@ export class Simulation {
    */
   run(limits: RunLimits = {}): void {
     this.#stopRequested = false;
-    this.#guarded(() => {
-      while (this.#part(limits, Infinity));
+    this.#runGuarded(() => {
+      while (this.#runSlice(limits, Infinity));
     });
   }
 
@@ -351,17 +351,17 @@ export class Simulation {
     this.#stopRequested = false;
     const slice = (): boolean => {
       // eslint-disable-next-line snapshots/no-closure-state -- the callback is synchronous
-      let goesOn = true;
-      this.#guarded(() => {
-        goesOn = this.#part(limits, WAITS_A_TURN);
+      let shouldContinue = true;
+      this.#runGuarded(() => {
+        shouldContinue = this.#runSlice(limits, WAKE_UPS_PER_YIELD);
       });
-      return goesOn;
+      return shouldContinue;
     };
-    while (await inHostTurn(slice));
+    while (await onNextMacrotask(slice));
   }
 
   /** Runs a part of the loop with the real clock, randomness and I/O blocked. */
-  #guarded(part: () => void): void {
+  #runGuarded(part: () => void): void {
     this.guard.within(this.realm, part);
   }
 
@@ -369,11 +369,11 @@ export class Simulation {
    * Runs until `maxWaits` async wake-ups have happened or the watchdog is due. Returns false if the
    * run is over.
    */
-  #part(limits: RunLimits, maxWaits: number): boolean {
+  #runSlice(limits: RunLimits, maxWaits: number): boolean {
     const { watchdog } = this;
     const part = (): boolean => {
       for (let waits = 0; waits < maxWaits; waits += 1) {
-        if (!this.#untilQuiet(limits)) return false;
+        if (!this.#runUntilAsyncWait(limits)) return false;
         if (watchdog?.isDue === true) return true;
       }
       return true;
@@ -385,7 +385,7 @@ export class Simulation {
    * Dispatches events until one wakes async code, then runs that code until it waits again. Returns
    * false if the run is over.
    */
-  #untilQuiet(limits: RunLimits): boolean {
+  #runUntilAsyncWait(limits: RunLimits): boolean {
     const isDue = this.#loop(limits);
     if (!this.asyncWoken) return isDue;
     if (!runPromiseJobs())
@@ -421,8 +421,8 @@ export class Simulation {
       this.nowUs = atUs;
       const slot = queue.pop();
       this.#lastSlot = slot;
-      this.#acting = queue.node[slot]!;
-      if (this.#keepsRows) trace.beginDispatch(queue.cause[slot]!);
+      this.#currentNode = queue.node[slot]!;
+      if (this.#storesRows) trace.beginDispatch(queue.cause[slot]!);
       const kind = queue.kind[slot]!;
       if (kind === DELIVER) onDeliver(slot);
       else if (kind === TIMER) onTimer(slot);
@@ -486,7 +486,7 @@ export class Simulation {
       host.hold(TIMER, host.incarnation, timer.id, queue.digest[slot]!, timer);
       return;
     }
-    if (!host.timers.fires(timer, queue.digest[slot]!)) return;
+    if (!host.timers.shouldFire(timer, queue.digest[slot]!)) return;
     this.trace.blame(timer.cause);
     this.record(TIMER, host.id, -1, timer.id, timer.digest, timer.name);
     host.fireTimer(timer.name);
@@ -502,12 +502,12 @@ export class Simulation {
     const host = this.hosts[queue.node[slot]!]!;
     const task = queue.payload[slot] as RunningTask;
     if (host.incarnation !== queue.peer[slot] || host.isDown) return;
-    if (isOver(task, queue.digest[slot]!)) return;
+    if (isStaleWake(task, queue.digest[slot]!)) return;
     if (host.buffering) {
       host.hold(WAKE, host.incarnation, task.id, queue.digest[slot]!, task);
       return;
     }
-    if (!host.tasks.wakes(task)) return;
+    if (!host.tasks.shouldWake(task)) return;
     this.trace.blame(task.cause);
     this.record(WAKE, host.id, -1, task.id, 0, undefined);
     host.wake(task);

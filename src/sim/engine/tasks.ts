@@ -1,8 +1,8 @@
 import type { CallResult, Message, NodeId, Task, TaskStep } from './env.ts';
 import { WAKE } from './event-kind.ts';
 import type { NodeHost } from './node-host.ts';
-import { Numbered } from './numbered.ts';
-import { WakeLane } from './wake-lane.ts';
+import { SequenceMap } from './sequence-map.ts';
+import { TimeoutFifo } from './timeout-fifo.ts';
 
 /**
  * A generator task, or one promise of an async task, that is waiting for a time or a response.
@@ -90,7 +90,7 @@ export class CallStep<M extends Message> extends StepIterator<CallResult<M>> {
 const TIMED_OUT: CallResult = Object.freeze({ ok: false, reason: 'timeout' });
 
 /** Maximum number of timeout FIFOs per node. Programs usually use only a few distinct timeouts. */
-const MOST_LANES = 16;
+const MAX_TIMEOUT_FIFOS = 16;
 
 /**
  * Runs the tasks of one incarnation. They are discarded when it ends, and their promises never
@@ -103,9 +103,9 @@ export class TaskRunner {
   #first: RunningTask | null = null;
   #last: RunningTask | null = null;
   /** The tasks that wait for a response, by call number. */
-  readonly #calls = new Numbered<RunningTask>();
+  readonly #calls = new SequenceMap<RunningTask>();
   /** One FIFO of pending timeouts per timeout duration. */
-  readonly #lanes = new Map<number, WakeLane>();
+  readonly #timeoutFifos = new Map<number, TimeoutFifo>();
   #nextId = 1;
 
   constructor(host: NodeHost) {
@@ -163,7 +163,7 @@ export class TaskRunner {
    * Handles a task's current wake event. Returns true if its deadline has been reached, and
    * reschedules it otherwise.
    */
-  wakes(task: RunningTask): boolean {
+  shouldWake(task: RunningTask): boolean {
     task.eventAtUs = Infinity;
     const { simulation, clock } = this.#host;
     const atUs = clock.trueTimeOf(task.deadlineMonotonicUs, simulation.nowUs);
@@ -185,7 +185,7 @@ export class TaskRunner {
    * Passes a response to the task that made the call. Returns false if that call has timed out or
    * already been answered.
    */
-  answer(call: number, message: Message): boolean {
+  deliverResponse(call: number, message: Message): boolean {
     const task = this.#calls.take(call);
     if (task === undefined) return false;
     this.#advance(task, { ok: true, message });
@@ -237,7 +237,7 @@ export class TaskRunner {
     } else {
       task.call = host.nextCall();
       this.#calls.set(task.call, task);
-      this.#wait(task, step.timeoutUs, this.#laneOf(step.timeoutUs));
+      this.#wait(task, step.timeoutUs, this.#getTimeoutFifo(step.timeoutUs));
       host.simulation.transport.send(host.id, step.to, step.message, task.call);
     }
   }
@@ -245,17 +245,17 @@ export class TaskRunner {
   /**
    * Returns the FIFO for a timeout duration, or null if the limit of distinct durations is reached.
    */
-  #laneOf(timeoutUs: number): WakeLane | null {
-    let lane = this.#lanes.get(timeoutUs);
-    if (lane === undefined) {
-      if (this.#lanes.size === MOST_LANES) return null;
+  #getTimeoutFifo(timeoutUs: number): TimeoutFifo | null {
+    let fifo = this.#timeoutFifos.get(timeoutUs);
+    if (fifo === undefined) {
+      if (this.#timeoutFifos.size === MAX_TIMEOUT_FIFOS) return null;
       const { id, incarnation } = this.#host;
-      this.#lanes.set(timeoutUs, (lane = new WakeLane(id, incarnation)));
+      this.#timeoutFifos.set(timeoutUs, (fifo = new TimeoutFifo(id, incarnation)));
     }
-    return lane;
+    return fifo;
   }
 
-  #wait(task: RunningTask, delayUs: number, lane: WakeLane | null = null): void {
+  #wait(task: RunningTask, delayUs: number, fifo: TimeoutFifo | null = null): void {
     if (!(delayUs >= 0))
       throw new RangeError(
         `invalid sleep or call timeout of ${delayUs} µs: expected 0 or more microseconds`,
@@ -266,16 +266,16 @@ export class TaskRunner {
     const atUs = clock.trueTimeOf(task.deadlineMonotonicUs, nowUs);
     // An existing earlier event is reused: when it fires, it sees the later deadline and
     // reschedules itself.
-    if (task.eventAtUs > atUs) this.#pushWake(task, atUs, lane);
+    if (task.eventAtUs > atUs) this.#pushWake(task, atUs, fifo);
   }
 
-  #pushWake(task: RunningTask, atUs: number, lane: WakeLane | null = null): void {
+  #pushWake(task: RunningTask, atUs: number, fifo: TimeoutFifo | null = null): void {
     task.generation += 1;
     task.eventAtUs = atUs;
     if (atUs === Infinity) return;
     const host = this.#host;
-    if (lane !== null) {
-      host.simulation.scheduleTimeout(atUs, task, lane);
+    if (fifo !== null) {
+      host.simulation.scheduleTimeout(atUs, task, fifo);
       return;
     }
     host.simulation.schedule(atUs, WAKE, host.id, host.incarnation, task.id, task.generation, task);

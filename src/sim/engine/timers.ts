@@ -88,7 +88,7 @@ export class NamedTimers {
    * Handles a timer event. Returns false if the event is stale or the timer was cancelled or
    * postponed.
    */
-  fires(timer: NamedTimer, generation: number): boolean {
+  shouldFire(timer: NamedTimer, generation: number): boolean {
     if (generation !== timer.generation) return false;
     timer.eventAtUs = Infinity;
     if (!timer.armed) return false;

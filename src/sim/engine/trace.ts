@@ -98,11 +98,11 @@ export class Trace {
   /** The number of rows recorded so far, whether or not they are stored. */
   rows = 0;
   readonly #tally: DrawTally;
-  readonly #keeps: boolean;
+  readonly #storesRows: boolean;
   readonly #chunks: Chunk[] = [];
   readonly #payloads: unknown[] | null;
   /** The payloads of rows before this index have been released. */
-  #forgotten = 0;
+  #releasedUntil = 0;
   #chunk: Chunk | null = null;
   #chunkRow = 0;
   #dispatchRow = 0;
@@ -114,7 +114,7 @@ export class Trace {
   constructor(level: TraceLevel, tally: DrawTally) {
     this.level = level;
     this.#tally = tally;
-    this.#keeps = level !== 'off';
+    this.#storesRows = level !== 'off';
     this.#payloads = level === 'full' ? [] : null;
   }
 
@@ -149,10 +149,10 @@ export class Trace {
     this.#h1 = (((h1 << 13) | (h1 >>> 19)) + h2) | 0;
     this.#h2 = h2;
     this.rows += 1;
-    if (this.#keeps) this.#keep(timeUs, kind, node, peer, a, digest, draws, payload);
+    if (this.#storesRows) this.#storeRow(timeUs, kind, node, peer, a, digest, draws, payload);
   }
 
-  #keep(
+  #storeRow(
     timeUs: number,
     kind: number,
     node: number,
@@ -163,7 +163,7 @@ export class Trace {
     payload: unknown,
   ): void {
     let chunk = this.#chunk;
-    if (chunk === null || this.#chunkRow === chunk.event.length) chunk = this.#makeRoom(chunk);
+    if (chunk === null || this.#chunkRow === chunk.event.length) chunk = this.#allocateChunk(chunk);
     const row = this.#chunkRow++;
     chunk.event[row] = this.events;
     chunk.timeUs[row] = timeUs;
@@ -178,7 +178,7 @@ export class Trace {
     this.#payloads?.push(payload);
   }
 
-  #makeRoom(last: Chunk | null): Chunk {
+  #allocateChunk(last: Chunk | null): Chunk {
     const grows = last !== null && last.event.length < CHUNK_ROWS;
     const chunk = grows
       ? new Chunk(last.event.length * 2, last)
@@ -271,8 +271,8 @@ export class Trace {
    * static so that the instance type stays compatible with traces from earlier releases.
    */
   static forgetPayloads(trace: Trace, before: number): void {
-    trace.#payloads?.fill(undefined, trace.#forgotten, before);
-    trace.#forgotten = Math.max(trace.#forgotten, before);
+    trace.#payloads?.fill(undefined, trace.#releasedUntil, before);
+    trace.#releasedUntil = Math.max(trace.#releasedUntil, before);
   }
 
   /**
@@ -284,8 +284,8 @@ export class Trace {
     row: Pick<TraceRow, 'timeUs' | 'kind' | 'node' | 'digest' | 'payload'>,
   ): void {
     trace.rows += 1;
-    if (trace.#keeps)
-      trace.#keep(
+    if (trace.#storesRows)
+      trace.#storeRow(
         row.timeUs,
         row.kind,
         row.node,
@@ -299,7 +299,7 @@ export class Trace {
 
   /** Returns the number of stored rows, which is 0 at level `off`. */
   keptRows(): number {
-    return this.#keeps ? this.rows : 0;
+    return this.#storesRows ? this.rows : 0;
   }
 }
 

@@ -11,7 +11,7 @@ import type { NodeHolds } from './holds.ts';
  * The context in which a fault starts.
  * @internal
  */
-export interface FaultSite {
+export interface FaultContext {
   readonly world: FaultWorld;
   /** Tracks which nodes are held down, paused or frozen by any fault of the run. */
   readonly holds: NodeHolds;
@@ -22,7 +22,7 @@ export interface FaultSite {
 }
 
 /** Undoes a fault. */
-export interface Ending {
+export interface FaultUndo {
   readonly end: () => void;
   /** Undoes the fault only for these nodes and the links between them. */
   readonly endAmong: (nodes: ReadonlySet<NodeId>) => void;
@@ -32,7 +32,7 @@ export interface Ending {
  * A started fault: the nodes and links that it affects, and how to undo it.
  * @internal
  */
-export interface BegunFault extends Ending {
+export interface ActiveFault extends FaultUndo {
   readonly targets: readonly NodeId[];
   /** The directed links that the fault affects, if any. */
   readonly links?: Cuts;
@@ -42,9 +42,9 @@ export interface BegunFault extends Ending {
  * An entry of a nemesis profile, which generates faults of one kind with random parameters.
  * @internal
  */
-export interface DrawnFault<Fields> {
+export interface NemesisEntry<Fields> {
   /** The description that `splitbrain list --nemesis` prints. */
-  readonly says: string;
+  readonly description: string;
   readonly draw: (stream: RandomStream) => Fields;
 }
 
@@ -87,7 +87,7 @@ export interface FaultDefinition<Keys extends FaultKeys = FaultKeys, Word extend
     readonly label: string;
     readonly act: (world: FaultWorld) => void;
   };
-  readonly begin: (action: FieldsOf<Keys>, site: FaultSite) => BegunFault;
+  readonly begin: (action: FieldsOf<Keys>, context: FaultContext) => ActiveFault;
   /**
    * Describes the planned fault in the imperative: `kill n1`. `text` holds each key, formatted for
    * display.
@@ -116,7 +116,7 @@ export interface FaultDefinition<Keys extends FaultKeys = FaultKeys, Word extend
    * The nemesis entries that generate this kind. Names that end in `-client` or `-clients` affect
    * clients.
    */
-  readonly nemesisEntries?: { readonly [Name in Word]: DrawnFault<FieldsOf<Keys>> };
+  readonly nemesisEntries?: { readonly [Name in Word]: NemesisEntry<FieldsOf<Keys>> };
 }
 
 /**
@@ -131,16 +131,16 @@ export function defineFault<const Keys extends FaultKeys, Word extends string = 
 
 // Targets that the nemesis entries share.
 export const LEADER: TargetSelector = { kind: 'role', role: 'leader' };
-export const ONE: TargetSelector = { kind: 'random', count: 1 };
+export const RANDOM_SERVER: TargetSelector = { kind: 'random', count: 1 };
 export const SERVERS: TargetSelector = { kind: 'servers' };
-export const ONE_CLIENT: TargetSelector = { kind: 'random-clients', count: 1 };
+export const RANDOM_CLIENT: TargetSelector = { kind: 'random-clients', count: 1 };
 export const CLIENTS: TargetSelector = { kind: 'clients' };
 
-export function leaderOrOne(stream: RandomStream): TargetSelector {
-  return stream.chance(500_000) ? LEADER : ONE;
+export function pickLeaderOrRandomServer(stream: RandomStream): TargetSelector {
+  return stream.chance(500_000) ? LEADER : RANDOM_SERVER;
 }
 
-export function eitherWay(
+export function pickDirection(
   from: TargetSelector,
   to: TargetSelector,
   stream: RandomStream,

@@ -13,8 +13,8 @@ import {
   type Moment,
 } from './fault.ts';
 import type { EffectCounter } from '../network/link.ts';
-import type { BegunFault } from './fault-definition.ts';
-import { definitionOf } from './fault-kinds.ts';
+import type { ActiveFault } from './fault-definition.ts';
+import { getFaultDefinition } from './fault-kinds.ts';
 import type { FaultWorld } from './fault-world.ts';
 import { NodeHolds } from './holds.ts';
 import type { TriggerHub } from './trigger-hub.ts';
@@ -26,7 +26,7 @@ interface RunningFault {
   startUs: number | null;
   startEvent: number | null;
   endUs: number | null;
-  begun: BegunFault | null;
+  begun: ActiveFault | null;
 }
 
 /**
@@ -49,24 +49,24 @@ export class FaultEngine {
   constructor(world: FaultWorld, hub: TriggerHub, schedule: readonly Fault[]) {
     this.#world = world;
     this.#hub = hub;
-    this.#faults = schedule.map(waiting);
+    this.#faults = schedule.map(createPendingFault);
     for (const { action } of schedule) {
-      const before = definitionOf(action.kind).before?.(action);
+      const before = getFaultDefinition(action.kind).before?.(action);
       if (before !== undefined)
         this.at(before, before.label, () => {
           before.act(world);
         });
     }
-    this.#schedule(this.#faults.filter(({ fault }) => standsFromTheBeginning(fault)));
+    this.#schedule(this.#faults.filter(({ fault }) => isInitialNetworkFault(fault)));
   }
 
   /** Schedules the faults that the constructor did not schedule. */
   arm(): void {
-    this.#schedule(this.#faults.filter(({ fault }) => !standsFromTheBeginning(fault)));
+    this.#schedule(this.#faults.filter(({ fault }) => !isInitialNetworkFault(fault)));
   }
 
-  #schedule(some: readonly RunningFault[]): void {
-    for (const running of some)
+  #schedule(faults: readonly RunningFault[]): void {
+    for (const running of faults)
       this.at(running.fault.start, `fault ${running.fault.id}`, () => {
         this.#begin(running);
       });
@@ -103,7 +103,7 @@ export class FaultEngine {
     for (const running of this.#faults)
       if (running.state === 'active') running.begun?.endAmong(nodes);
     for (const fault of added) {
-      const running = waiting(fault);
+      const running = createPendingFault(fault);
       this.#faults.push(running);
       this.#start(running);
     }
@@ -124,7 +124,7 @@ export class FaultEngine {
     }));
   }
 
-  #listReceivers({ action }: Fault, begun: BegunFault | null): Pick<FaultReport, 'receivers'> {
+  #listReceivers({ action }: Fault, begun: ActiveFault | null): Pick<FaultReport, 'receivers'> {
     if (begun?.links === undefined || !('to' in action)) return {};
     if (typeof action.to === 'string' || !isDynamicSelector(action.to)) return {};
     const nodes = new Set(begun.links.map(([, to]) => to));
@@ -152,7 +152,7 @@ export class FaultEngine {
     running.startEvent = simulation.trace.events;
     const row = new FaultBegun(fault);
     simulation.record(FAULT_START, -1, -1, 0, simulation.digester.ofString(fault.id), row);
-    running.begun = definitionOf(fault.action.kind).begin(fault.action, {
+    running.begun = getFaultDefinition(fault.action.kind).begin(fault.action, {
       world: this.#world,
       holds: this.#holds,
       effect,
@@ -179,15 +179,15 @@ export class FaultEngine {
   }
 }
 
-function standsFromTheBeginning({ start, action }: Fault): boolean {
+function isInitialNetworkFault({ start, action }: Fault): boolean {
   return (
     'atUs' in start &&
     start.atUs === 0 &&
-    ['links', 'messages'].includes(definitionOf(action.kind).on)
+    ['links', 'messages'].includes(getFaultDefinition(action.kind).on)
   );
 }
 
-function waiting(fault: Fault): RunningFault {
+function createPendingFault(fault: Fault): RunningFault {
   return {
     fault,
     effect: { count: 0 },

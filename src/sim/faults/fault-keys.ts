@@ -55,20 +55,20 @@ export type FieldsOf<Keys extends FaultKeys> = {
 };
 
 /** Declares a required key. */
-export function needed<Type extends keyof KeyValues, Field extends string>(
+export function requiredKey<Type extends keyof KeyValues, Field extends string>(
   type: Type,
   field: Field,
-  says: string,
+  description: string,
 ): FaultKey<Type, Field> {
-  return { type, field, says };
+  return { type, field, says: description };
 }
 
 /** Declares a key with a default value. */
-export function optional<Type extends keyof KeyValues, Field extends string>(
+export function optionalKey<Type extends keyof KeyValues, Field extends string>(
   type: Type,
   field: Field,
-  says: string,
+  description: string,
   fallback: KeyValues[Type],
 ): FaultKey<Type, Field> {
-  return { type, field, says, fallback };
+  return { type, field, says: description, fallback };
 }

@@ -32,11 +32,11 @@ export type FaultAction = {
 }[FaultKind];
 
 /** Returns the definition of a fault kind, without the specific types of its keys. */
-export function definitionOf(kind: FaultKind): FaultDefinition {
+export function getFaultDefinition(kind: FaultKind): FaultDefinition {
   // The cast is safe because callers always pass an action of the same kind to the definition.
   return FAULT_KINDS[kind] as unknown as FaultDefinition;
 }
 
 export const FAULT_DEFINITIONS: readonly (readonly [FaultKind, FaultDefinition])[] = (
   Object.keys(FAULT_KINDS) as FaultKind[]
-).map((kind) => [kind, definitionOf(kind)]);
+).map((kind) => [kind, getFaultDefinition(kind)]);

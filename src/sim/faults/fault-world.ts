@@ -27,17 +27,17 @@ export interface FaultWorld {
 }
 
 /** Like {@link resolveTarget}, but `servers` selects all {@link FaultWorld.linked} nodes. */
-export function resolveEnd(
+export function resolveLinkEnd(
   world: FaultWorld,
   selector: TargetSelector,
   stream: RandomStream,
 ): NodeId[] {
   return selector.kind === 'servers'
-    ? [...linkedIn(world)]
+    ? [...getLinkedNodes(world)]
     : resolveTarget(world, selector, stream);
 }
 
-export function linkedIn({ linked, servers }: FaultWorld): readonly NodeId[] {
+export function getLinkedNodes({ linked, servers }: FaultWorld): readonly NodeId[] {
   return linked ?? servers;
 }
 
@@ -54,7 +54,7 @@ export function resolveTarget(
   const half = Math.floor(servers.length / 2);
   switch (selector.kind) {
     case 'nodes':
-      return selector.names.map((name) => nodeNamed(world, name));
+      return selector.names.map((name) => findNode(world, name));
     case 'role': {
       const holders = servers.filter((node) => world.roleOf(node) === selector.role);
       const best = Math.max(...holders.map((node) => world.rankOf(node)));
@@ -63,13 +63,13 @@ export function resolveTarget(
     case 'followers':
       return servers.filter((node) => !['', 'leader'].includes(world.roleOf(node)));
     case 'random':
-      return drawn(servers, selector.count, stream);
+      return pickNodes(servers, selector.count, stream);
     case 'random-clients':
-      return drawn(world.clients, selector.count, stream);
+      return pickNodes(world.clients, selector.count, stream);
     case 'minority':
-      return drawn(servers, Math.max(1, Math.ceil(servers.length / 2) - 1), stream);
+      return pickNodes(servers, Math.max(1, Math.ceil(servers.length / 2) - 1), stream);
     case 'majority':
-      return drawn(servers, half + 1, stream);
+      return pickNodes(servers, half + 1, stream);
     case 'servers':
       return [...servers];
     case 'clients':
@@ -77,7 +77,7 @@ export function resolveTarget(
   }
 }
 
-export function nodeNamed(world: FaultWorld, name: string): NodeId {
+export function findNode(world: FaultWorld, name: string): NodeId {
   const host = world.simulation.hosts.find((candidate) => candidate.name === name);
   if (host === undefined)
     throw new RangeError(
@@ -87,7 +87,7 @@ export function nodeNamed(world: FaultWorld, name: string): NodeId {
 }
 
 /** Picks `count` random nodes and returns them in topology order. */
-function drawn(nodes: readonly NodeId[], count: number, stream: RandomStream): NodeId[] {
+function pickNodes(nodes: readonly NodeId[], count: number, stream: RandomStream): NodeId[] {
   return stream
     .shuffle(nodes)
     .slice(0, count)

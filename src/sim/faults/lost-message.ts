@@ -1,6 +1,6 @@
 import type { Cuts } from '../network/partition.ts';
 import type { FaultAction } from './fault.ts';
-import { definitionOf } from './fault-kinds.ts';
+import { getFaultDefinition } from './fault-kinds.ts';
 
 /** A message that never arrived. */
 export interface LostMessage {
@@ -12,13 +12,13 @@ export interface LostMessage {
 }
 
 /** Returns whether a fault that was active on these links could have dropped the message. */
-export function mayHaveTaken(
+export function mayHaveDropped(
   action: FaultAction,
   links: Cuts,
   { from, to, type, reason }: LostMessage,
 ): boolean {
   if (!links.some((link) => link[0] === from && link[1] === to)) return false;
-  const { on, mayLose } = definitionOf(action.kind);
+  const { on, mayLose } = getFaultDefinition(action.kind);
   if (reason === 'partition') return on === 'links';
   if (reason !== 'rule' && reason !== 'corrupt') return false;
   return mayLose?.(action, type, reason) ?? false;

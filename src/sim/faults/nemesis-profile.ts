@@ -13,32 +13,38 @@ export type NemesisKind = {
 }[FaultKind];
 
 /** Returns whether this nemesis entry affects clients or the links between clients and servers. */
-export function touchesClients(kind: NemesisKind): boolean {
+export function affectsClients(kind: NemesisKind): boolean {
   return kind.endsWith('-client') || kind.endsWith('-clients');
 }
 
-interface DrawnKind {
+interface NemesisGenerator {
   readonly faultKind: FaultKind;
-  readonly says: string;
+  readonly description: string;
   readonly draw: (stream: RandomStream) => FaultAction;
 }
 
-const ALL_DRAWN = FAULT_DEFINITIONS.flatMap(([kind, { nemesisEntries = {} }]) =>
-  Object.entries(nemesisEntries).map(([word, { says, draw }]): [NemesisKind, DrawnKind] => [
-    word as NemesisKind,
-    { faultKind: kind, says, draw: (stream) => ({ kind, ...draw(stream) }) as FaultAction },
-  ]),
+const ALL_GENERATORS = FAULT_DEFINITIONS.flatMap(([kind, { nemesisEntries = {} }]) =>
+  Object.entries(nemesisEntries).map(
+    ([name, { description: says, draw }]): [NemesisKind, NemesisGenerator] => [
+      name as NemesisKind,
+      {
+        faultKind: kind,
+        description: says,
+        draw: (stream) => ({ kind, ...draw(stream) }) as FaultAction,
+      },
+    ],
+  ),
 );
 
 /**
  * The generator of each nemesis entry, server faults first. Changing the order changes the faults
  * that a seed generates.
  */
-export const DRAWN_KINDS: ReadonlyMap<NemesisKind, DrawnKind> = new Map([
-  ...ALL_DRAWN.filter(([word]) => !touchesClients(word)),
-  ...ALL_DRAWN.filter(([word]) => touchesClients(word)),
+export const NEMESIS_GENERATORS: ReadonlyMap<NemesisKind, NemesisGenerator> = new Map([
+  ...ALL_GENERATORS.filter(([name]) => !affectsClients(name)),
+  ...ALL_GENERATORS.filter(([name]) => affectsClients(name)),
 ]);
-export const NEMESIS_KINDS = [...DRAWN_KINDS.keys()] as [NemesisKind, ...NemesisKind[]];
+export const NEMESIS_KINDS = [...NEMESIS_GENERATORS.keys()] as [NemesisKind, ...NemesisKind[]];
 
 /** The parameters for generating a random fault schedule. Times are in virtual microseconds. */
 export interface NemesisProfile {
@@ -52,7 +58,7 @@ export interface NemesisProfile {
   readonly forMaxUs: number;
 }
 
-const USUAL_TIMES = {
+const DEFAULT_TIMES = {
   gapMinUs: 100_000,
   gapMaxUs: 600_000,
   forMinUs: 100_000,
@@ -119,9 +125,9 @@ export const NEMESIS_PROFILES: Readonly<Record<string, NemesisProfile>> = {
       'clock-drift': 1,
       'clock-step': 1,
     },
-    ...USUAL_TIMES,
+    ...DEFAULT_TIMES,
   },
-  nodes: { weights: NODES, ...USUAL_TIMES },
+  nodes: { weights: NODES, ...DEFAULT_TIMES },
   // The window between two file changes is so short that randomly timed faults rarely hit it.
   services: {
     weights: {
@@ -129,7 +135,7 @@ export const NEMESIS_PROFILES: Readonly<Record<string, NemesisProfile>> = {
       'kill-at-write': 6,
       'power-loss-at-write': 4,
     },
-    ...USUAL_TIMES,
+    ...DEFAULT_TIMES,
   },
   network: {
     weights: {
@@ -146,7 +152,7 @@ export const NEMESIS_PROFILES: Readonly<Record<string, NemesisProfile>> = {
       reorder: 2,
       clog: 2,
     },
-    ...USUAL_TIMES,
+    ...DEFAULT_TIMES,
   },
   crashes: {
     weights: {
@@ -183,6 +189,6 @@ export const NEMESIS_PROFILES: Readonly<Record<string, NemesisProfile>> = {
       'power-loss-one': 1,
       'pause-one': 1,
     },
-    ...USUAL_TIMES,
+    ...DEFAULT_TIMES,
   },
 };

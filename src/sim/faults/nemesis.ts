@@ -1,7 +1,7 @@
 import type { RandomStream } from '../engine/random.ts';
 import type { Fault } from './fault.ts';
 import {
-  DRAWN_KINDS,
+  NEMESIS_GENERATORS,
   NEMESIS_KINDS,
   type NemesisKind,
   type NemesisProfile,
@@ -12,7 +12,7 @@ import {
  * fault of an `omitted` kind still consumes its id and its random numbers, so omitting a kind does
  * not change the other faults of a seed.
  */
-export function drawSchedule(
+export function generateSchedule(
   profile: NemesisProfile,
   fromUs: number,
   untilUs: number,
@@ -26,7 +26,7 @@ export function drawSchedule(
   let atUs = fromUs + stream.between(profile.gapMinUs, profile.gapMaxUs);
   for (let number = 1; atUs < untilUs; number += 1) {
     const kind = stream.pick(bag);
-    const action = DRAWN_KINDS.get(kind)!.draw(stream);
+    const action = NEMESIS_GENERATORS.get(kind)!.draw(stream);
     const forUs = stream.between(profile.forMinUs, profile.forMaxUs);
     if (!omitted.includes(kind))
       faults.push({ id: `f${number}`, start: { atUs }, end: { forUs }, action });

@@ -1,5 +1,5 @@
-import { definitionOf } from './fault-kinds.ts';
-import { DRAWN_KINDS, touchesClients, type NemesisKind } from './nemesis-profile.ts';
+import { getFaultDefinition } from './fault-kinds.ts';
+import { NEMESIS_GENERATORS, affectsClients, type NemesisKind } from './nemesis-profile.ts';
 
 export interface TopologySize {
   readonly servers: number;
@@ -19,8 +19,8 @@ const BETWEEN_SERVERS_ONLY: readonly NemesisKind[] = ['duplicate', 'reorder'];
  * or null.
  */
 export function findMissingTopology(kind: NemesisKind, size: TopologySize): string | null {
-  const { on, leastServers = 2 } = definitionOf(DRAWN_KINDS.get(kind)!.faultKind);
-  if (touchesClients(kind) || (on !== 'links' && on !== 'messages')) return null;
+  const { on, leastServers = 2 } = getFaultDefinition(NEMESIS_GENERATORS.get(kind)!.faultKind);
+  if (affectsClients(kind) || (on !== 'links' && on !== 'messages')) return null;
   if (size.isIndependent === true) return 'servers that talk to each other';
   const count = BETWEEN_SERVERS_ONLY.includes(kind) ? size.servers : size.linked;
   if (count >= leastServers) return null;

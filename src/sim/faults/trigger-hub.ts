@@ -1,9 +1,9 @@
 import type { Message, NodeId } from '../engine/env.ts';
 import type { SimulationObserver } from '../engine/ports.ts';
 import type { Trigger } from './fault.ts';
-import { RequestWaits } from './request-waits.ts';
+import { RequestMatcher } from './request-matcher.ts';
 
-interface Waiting {
+interface PendingTrigger {
   readonly trigger: Trigger;
   left: number;
   readonly action: () => void;
@@ -15,26 +15,26 @@ interface Waiting {
  */
 export class TriggerHub implements SimulationObserver {
   readonly #nameOf: (node: NodeId) => string;
-  readonly #marks: Waiting[] = [];
-  readonly #sends: Waiting[] = [];
-  readonly #deliveries: Waiting[] = [];
-  readonly #requests: Waiting[] = [];
-  readonly #requestWaits: RequestWaits;
-  readonly #events: Waiting[] = [];
-  readonly #faults: Waiting[] = [];
-  readonly #operations: Waiting[] = [];
+  readonly #marks: PendingTrigger[] = [];
+  readonly #sends: PendingTrigger[] = [];
+  readonly #deliveries: PendingTrigger[] = [];
+  readonly #requests: PendingTrigger[] = [];
+  readonly #requestMatcher: RequestMatcher;
+  readonly #events: PendingTrigger[] = [];
+  readonly #faults: PendingTrigger[] = [];
+  readonly #operations: PendingTrigger[] = [];
 
   constructor(nameOf: (node: NodeId) => string) {
     this.#nameOf = nameOf;
-    this.#requestWaits = new RequestWaits(nameOf);
+    this.#requestMatcher = new RequestMatcher(nameOf);
   }
 
   wait(trigger: Trigger, action: () => void): void {
     const { nth = 1 } = trigger as { readonly nth?: number };
-    this.#listOf(trigger).push({ trigger, left: nth, action });
+    this.#getWaitList(trigger).push({ trigger, left: nth, action });
   }
 
-  #listOf(trigger: Trigger): Waiting[] {
+  #getWaitList(trigger: Trigger): PendingTrigger[] {
     switch (trigger.kind) {
       case 'mark':
         return this.#marks;
@@ -71,11 +71,11 @@ export class TriggerHub implements SimulationObserver {
   }
 
   #onRequest(edge: 'sent' | 'delivered', from: NodeId, to: NodeId, message: Message): void {
-    const matches = this.#requestWaits.on(edge, from, to, message);
+    const matches = this.#requestMatcher.on(edge, from, to, message);
     if (matches !== null) this.#notify(this.#requests, matches);
   }
 
-  #onMessage(list: Waiting[], from: NodeId, to: NodeId, message: Message): void {
+  #onMessage(list: PendingTrigger[], from: NodeId, to: NodeId, message: Message): void {
     this.#notify(
       list,
       (trigger) =>
@@ -105,7 +105,7 @@ export class TriggerHub implements SimulationObserver {
     );
   }
 
-  #notify(list: Waiting[], matches: (trigger: Trigger) => boolean): void {
+  #notify(list: PendingTrigger[], matches: (trigger: Trigger) => boolean): void {
     if (list.length === 0) return;
     for (const waiting of [...list]) {
       if (!matches(waiting.trigger)) continue;

@@ -8,7 +8,7 @@ const SECTOR_BYTES = 512;
 const WRITE_BACK_AFTER_US = 35_000_000;
 const LAYER_US = 5_000_000;
 
-const NOTHING = new Uint8Array(0);
+const EMPTY = new Uint8Array(0);
 
 /** An undo record for a group of unsynced writes that become durable together. */
 interface Layer {
@@ -30,7 +30,7 @@ interface Layer {
 }
 
 /** Determines which unsynced data survives a power loss. */
-export interface Survival {
+export interface PowerLossOptions {
   /** The random stream that picks the survivors. If null, nothing unsynced survives. */
   readonly stream: RandomStream | null;
   /** The probability, in parts per million, that a lost page is torn: partly new and partly old. */
@@ -43,7 +43,7 @@ export interface Survival {
  */
 export class FileBytes {
   /** All bytes beyond `#size` are zero. */
-  #bytes: Uint8Array = NOTHING;
+  #bytes: Uint8Array = EMPTY;
   #size: number;
   #layers: Layer[] = [];
   /** Whether the newest layer is closed to further writes, for example because a sync covers it. */
@@ -67,7 +67,7 @@ export class FileBytes {
 
   /** Returns a view of the bytes, which is valid until the next write. */
   read(from = 0, to: number = this.#size): Uint8Array {
-    this.#loaded();
+    this.#ensureLoaded();
     return this.#bytes.subarray(from, Math.min(to, this.#size));
   }
 
@@ -77,7 +77,7 @@ export class FileBytes {
     this.#reserve(end);
     const layer = this.#openLayer(nowUs);
     // Writing past the end also writes zeros into the gap.
-    this.#keepImages(layer, Math.min(position, this.#size), end);
+    this.#saveImages(layer, Math.min(position, this.#size), end);
     this.#bytes.set(bytes, position);
     this.#grow(layer, end);
   }
@@ -87,17 +87,17 @@ export class FileBytes {
     if (size > this.#size) {
       this.#reserve(size);
       const layer = this.#openLayer(nowUs);
-      this.#keepImages(layer, this.#size, size);
+      this.#saveImages(layer, this.#size, size);
       this.#grow(layer, size);
       return;
     }
     if (size === this.#size) return;
-    this.#loaded();
+    this.#ensureLoaded();
     const layer = this.#addLayer(nowUs, { size, entry: record() });
-    this.#keepImages(layer, size, this.#size);
+    this.#saveImages(layer, size, this.#size);
     // Copy the bytes, because page images may be views of the old buffer.
-    const kept = this.#bytes.slice(0, size);
-    this.#bytes = kept;
+    const surviving = this.#bytes.slice(0, size);
+    this.#bytes = surviving;
     this.#size = size;
     this.#isSealed = true;
   }
@@ -109,7 +109,7 @@ export class FileBytes {
   }
 
   /** Marks the writes that {@link seal} covered as durable. */
-  settle(sealed: object | null): void {
+  markDurable(sealed: object | null): void {
     const count = this.#layers.indexOf(sealed as Layer) + 1;
     for (const layer of this.#layers.splice(0, count))
       for (const page of layer.images.keys()) this.#failed.delete(page);
@@ -138,21 +138,21 @@ export class FileBytes {
     }
     if (last === null) return;
     if (last === this.#layers.at(-1)) this.#isSealed = true;
-    this.settle(last);
+    this.markDurable(last);
   }
 
   /** Applies a power loss, and returns the number of pages and appended pieces that were lost. */
-  losePower({ stream, tornPpm }: Survival): number {
-    const cutAway = this.#layers.findIndex(({ cut }) => cut?.entry.isCommitted === false);
+  losePower({ stream, tornPpm }: PowerLossOptions): number {
+    const uncommittedCut = this.#layers.findIndex(({ cut }) => cut?.entry.isCommitted === false);
     let lost = 0;
     // Writes after an uncommitted truncation went to blocks that the file only owns if that
     // truncation commits.
-    if (cutAway >= 0) lost += this.#undo(cutAway);
+    if (uncommittedCut >= 0) lost += this.#undo(uncommittedCut);
     const lastCut = this.#layers.findLastIndex(({ cut }) => cut !== null);
     const layers = this.#layers.slice(lastCut + 1);
     const before = this.#layers[lastCut]?.cut?.size ?? layers[0]?.size ?? this.#size;
     if (layers.length > 0) {
-      this.#loaded();
+      this.#ensureLoaded();
       lost += this.#loseGrowth(layers, before, stream);
       lost += this.#losePages(layers, Math.min(before, this.#size), stream, tornPpm);
     }
@@ -173,11 +173,11 @@ export class FileBytes {
   equals(other: FileBytes): boolean {
     if (this.#size !== other.#size) return false;
     if (this.#load !== null && this.#load === other.#load) return true;
-    const [own, others] = [this.read(), other.read()];
-    return own.every((byte, at) => byte === others[at]);
+    const [ours, theirs] = [this.read(), other.read()];
+    return ours.every((byte, at) => byte === theirs[at]);
   }
 
-  #loaded(): void {
+  #ensureLoaded(): void {
     if (this.#load === null) return;
     this.#bytes = this.#load();
     this.#size = this.#bytes.length;
@@ -185,7 +185,7 @@ export class FileBytes {
   }
 
   #reserve(size: number): void {
-    this.#loaded();
+    this.#ensureLoaded();
     if (size <= this.#bytes.length) return;
     const larger = new Uint8Array(Math.max(size, 2 * this.#bytes.length, 64));
     larger.set(this.#bytes.subarray(0, this.#size));
@@ -212,7 +212,7 @@ export class FileBytes {
     return layer;
   }
 
-  #keepImages(layer: Layer, from: number, to: number): void {
+  #saveImages(layer: Layer, from: number, to: number): void {
     for (let page = Math.floor(from / PAGE_BYTES); page * PAGE_BYTES < to; page += 1) {
       if (layer.images.has(page)) continue;
       const at = page * PAGE_BYTES;
@@ -243,21 +243,21 @@ export class FileBytes {
    */
   #loseGrowth(layers: readonly Layer[], before: number, stream: RandomStream | null): number {
     const growth = layers.flatMap((layer) => layer.growth);
-    const pagesOf = ({ from, to }: { from: number; to: number }): number =>
+    const countPages = ({ from, to }: { from: number; to: number }): number =>
       Math.ceil(to / PAGE_BYTES) - Math.floor(from / PAGE_BYTES);
-    const pieces = growth.reduce((sum, piece) => sum + pagesOf(piece), 0);
+    const pieces = growth.reduce((sum, piece) => sum + countPages(piece), 0);
     if (pieces === 0) return 0;
-    const kept = stream === null ? 0 : stream.below(pieces + 1);
-    let left = kept;
+    const surviving = stream === null ? 0 : stream.below(pieces + 1);
+    let left = surviving;
     this.#size = before;
     for (const piece of growth) {
       if (left === 0) break;
-      const pages = Math.min(left, pagesOf(piece));
+      const pages = Math.min(left, countPages(piece));
       left -= pages;
       this.#size = Math.min(piece.to, (Math.floor(piece.from / PAGE_BYTES) + pages) * PAGE_BYTES);
     }
     this.#bytes.fill(0, this.#size);
-    return pieces - kept;
+    return pieces - surviving;
   }
 
   /**
@@ -281,10 +281,10 @@ export class FileBytes {
         .filter((image) => image instanceof Uint8Array)
         .filter((image) => now.some((byte, at) => byte !== image[at]));
       if (versions.length === 0) continue;
-      const kept = stream === null ? 0 : stream.below(versions.length + 1);
-      if (kept === versions.length) continue;
+      const surviving = stream === null ? 0 : stream.below(versions.length + 1);
+      if (surviving === versions.length) continue;
       lost += 1;
-      this.#put(page, versions[kept]!, before);
+      this.#put(page, versions[surviving]!, before);
       if (stream === null || tornPpm === 0 || !stream.chance(tornPpm)) continue;
       const sectors = Math.ceil(now.length / SECTOR_BYTES);
       this.#bytes.set(now.subarray(0, stream.below(sectors) * SECTOR_BYTES), from);
@@ -296,7 +296,7 @@ export class FileBytes {
     const from = page * PAGE_BYTES;
     const to = Math.min(from + PAGE_BYTES, size);
     if (from >= to) return;
-    this.#loaded();
+    this.#ensureLoaded();
     this.#bytes.fill(0, from, to);
     if (image !== null) this.#bytes.set(image.subarray(0, to - from), from);
   }

@@ -4,15 +4,15 @@
 // file system to a node's disk and events, and `project-tree.ts` lazily overlays the user's real
 // project files.
 
-import type { FileBytes, Survival } from './file-bytes.ts';
+import type { FileBytes, PowerLossOptions } from './file-bytes.ts';
 import { FileError } from './file-error.ts';
 import { FileInode, FolderInode, LinkInode, type Inode } from './inode.ts';
 import { Journal, type JournalEntry } from './journal.ts';
 import { OpenFile, type OpenFlags } from './open-file.ts';
-import { walk, type LastLink, type Place } from './path-walk.ts';
+import { resolvePath, type LastLink, type PathLocation } from './path-walk.ts';
 import type { ProjectFiles } from './project-files.ts';
-import { projectFolders } from './project-tree.ts';
-import { areEqual, bytesIn, copyOf } from './tree.ts';
+import { mountProject } from './project-tree.ts';
+import { areEqual, measureTreeBytes, copyTree } from './tree.ts';
 import { Watches } from './watches.ts';
 
 export interface FileSystemOptions {
@@ -66,7 +66,7 @@ export class FileSystem {
   root: FolderInode;
   usedBytes = 0;
   /** Whether any directory entry has been created. Until then, only the project's files exist. */
-  hasOwnNames = false;
+  hasCreatedEntries = false;
   readonly #nowUs: Clock;
   /** The true time, which determines the age of dirty pages even if the wall clock jumps. */
   readonly #ageUs: Clock;
@@ -88,8 +88,8 @@ export class FileSystem {
 
   // Path lookup.
 
-  find(path: string, last: LastLink = 'target'): Place {
-    return walk(this.root, path, last);
+  find(path: string, last: LastLink = 'target'): PathLocation {
+    return resolvePath(this.root, path, last);
   }
 
   inodeOf(path: string, last: LastLink = 'target'): Inode {
@@ -104,20 +104,20 @@ export class FileSystem {
     const follows = flags.followsLink && !(flags.creates && flags.isExclusive);
     if (flags.creates && path.endsWith('/') && this.find(path, 'name').name !== '')
       throw new FileError('EISDIR');
-    const place = this.find(path, follows ? 'target' : 'link');
-    let { inode } = place;
+    const location = this.find(path, follows ? 'target' : 'link');
+    let { inode } = location;
     if (inode === undefined) {
       if (!flags.creates) throw new FileError('ENOENT');
       inode = new FileInode(this.#nextInode(), mode, this.#nowUs());
-      this.#link(place, inode);
+      this.#link(location, inode);
     } else {
       if (flags.creates && flags.isExclusive) throw new FileError('EEXIST');
       if (inode.kind === 'link') throw new FileError('ELOOP');
       if (inode.kind === 'folder' && (flags.writes || flags.creates)) throw new FileError('EISDIR');
       if (inode.kind !== 'folder' && flags.isFolder) throw new FileError('ENOTDIR');
-      if (flags.truncates && inode.kind === 'file' && flags.writes) this.resize(inode, 0, place);
+      if (flags.truncates && inode.kind === 'file' && flags.writes) this.resize(inode, 0, location);
     }
-    return new OpenFile(inode, flags, place);
+    return new OpenFile(inode, flags, location);
   }
 
   /**
@@ -129,9 +129,9 @@ export class FileSystem {
     const { inode } = open;
     if (inode.kind !== 'file') throw new FileError('EISDIR');
     const from = position ?? open.position;
-    const bytes = from < inode.bytes.size ? inode.bytes.read(from, from + length) : NOTHING;
+    const bytes = from < inode.bytes.size ? inode.bytes.read(from, from + length) : EMPTY;
     if (position === null) open.position += bytes.length;
-    this.#accessed(inode);
+    this.#onAccess(inode);
     return bytes;
   }
 
@@ -139,42 +139,42 @@ export class FileSystem {
     const { inode, flags } = open;
     if (!flags.writes || inode.kind !== 'file') throw new FileError('EBADF');
     const from = flags.appends ? inode.bytes.size : (position ?? open.position);
-    this.#take(from + bytes.length - inode.bytes.size);
+    this.#allocate(from + bytes.length - inode.bytes.size);
     inode.bytes.write(bytes, from, this.#ageUs());
     if (position === null || flags.appends) open.position = from + bytes.length;
-    if (bytes.length > 0) this.#written(inode, open.place);
+    if (bytes.length > 0) this.#onWrite(inode, open.location);
     return bytes.length;
   }
 
-  resize(inode: Inode, size: number, place: Place): void {
+  resize(inode: Inode, size: number, location: PathLocation): void {
     if (inode.kind === 'folder') throw new FileError('EISDIR');
     if (inode.kind === 'link') throw new FileError('EINVAL');
     const before = inode.bytes.size;
     if (size !== before) {
-      this.#take(size - before);
+      this.#allocate(size - before);
       inode.bytes.resize(size, this.#ageUs(), () => this.#record(() => undefined));
     }
-    this.#written(inode, place);
+    this.#onWrite(inode, location);
   }
 
   /**
    * As with the default mount option `relatime`: only the first read after a change, or after a
    * day, is recorded.
    */
-  #accessed({ times }: Inode): void {
+  #onAccess({ times }: Inode): void {
     const nowUs = this.#nowUs();
     const { accessedUs, modifiedUs, changedUs } = times;
     if (accessedUs <= Math.max(modifiedUs, changedUs, nowUs - DAY_US)) times.accessedUs = nowUs;
   }
 
-  #written(inode: FileInode, place: Place): void {
+  #onWrite(inode: FileInode, location: PathLocation): void {
     inode.times.modifiedUs = inode.times.changedUs = this.#nowUs();
     this.#dirty.add(inode);
     this.#sweep();
-    this.watches.changed('change', place, inode);
+    this.watches.changed('change', location, inode);
   }
 
-  #take(bytes: number): void {
+  #allocate(bytes: number): void {
     if (bytes > 0 && this.usedBytes + bytes > this.options.capacityBytes)
       throw new FileError('ENOSPC');
     this.usedBytes += bytes;
@@ -183,48 +183,48 @@ export class FileSystem {
   // Directory operations.
 
   makeFolder(path: string, mode: number): void {
-    const place = this.find(path, 'name');
-    if (place.inode !== undefined) throw new FileError('EEXIST');
-    const folder = new FolderInode(this.#nextInode(), mode, this.#nowUs(), place.folder);
-    this.#link(place, folder);
+    const location = this.find(path, 'name');
+    if (location.inode !== undefined) throw new FileError('EEXIST');
+    const folder = new FolderInode(this.#nextInode(), mode, this.#nowUs(), location.folder);
+    this.#link(location, folder);
   }
 
   makeLink(target: string, path: string): void {
     if (target === '') throw new FileError('ENOENT');
-    const place = this.find(path, 'name');
-    if (place.inode !== undefined) throw new FileError('EEXIST');
-    if (place.namesFolder) throw new FileError('ENOENT');
-    this.#link(place, new LinkInode(this.#nextInode(), target, this.#nowUs()));
+    const location = this.find(path, 'name');
+    if (location.inode !== undefined) throw new FileError('EEXIST');
+    if (location.namesFolder) throw new FileError('ENOENT');
+    this.#link(location, new LinkInode(this.#nextInode(), target, this.#nowUs()));
   }
 
   /** Creates a hard link. */
-  addName(from: string, to: string): void {
+  makeHardLink(from: string, to: string): void {
     const inode = this.inodeOf(from, 'link');
-    const place = this.find(to, 'name');
-    if (place.inode !== undefined) throw new FileError('EEXIST');
+    const location = this.find(to, 'name');
+    if (location.inode !== undefined) throw new FileError('EEXIST');
     if (inode.kind === 'folder') throw new FileError('EPERM');
-    if (place.namesFolder) throw new FileError('ENOENT');
+    if (location.namesFolder) throw new FileError('ENOENT');
     inode.times.changedUs = this.#nowUs();
-    this.#link(place, inode);
+    this.#link(location, inode);
   }
 
   removeFolder(path: string): void {
-    const place = this.find(path, 'name');
-    const { inode } = place;
+    const location = this.find(path, 'name');
+    const { inode } = location;
     if (inode === undefined) throw new FileError('ENOENT');
     if (inode.kind !== 'folder') throw new FileError('ENOTDIR');
-    if (place.name === '') throw new FileError(/\/\.$/.test(path) ? 'EINVAL' : 'ENOTEMPTY');
+    if (location.name === '') throw new FileError(/\/\.$/.test(path) ? 'EINVAL' : 'ENOTEMPTY');
     if (inode.entries.size > 0) throw new FileError('ENOTEMPTY');
-    this.#unlink(place, inode);
+    this.#unlink(location, inode);
   }
 
   removeFile(path: string): void {
-    const place = this.find(path, 'name');
-    const { inode } = place;
+    const location = this.find(path, 'name');
+    const { inode } = location;
     if (inode === undefined) throw new FileError('ENOENT');
     if (inode.kind === 'folder') throw new FileError('EISDIR');
-    if (place.namesFolder) throw new FileError('ENOTDIR');
-    this.#unlink(place, inode);
+    if (location.namesFolder) throw new FileError('ENOTDIR');
+    this.#unlink(location, inode);
   }
 
   rename(from: string, to: string): void {
@@ -254,7 +254,7 @@ export class FileSystem {
       sealed === null
         ? null
         : () => {
-            file!.settle(sealed);
+            file!.markDurable(sealed);
           },
     );
     this.#set(source, inode, undefined);
@@ -262,38 +262,38 @@ export class FileSystem {
     this.#touch(source.folder);
     this.#touch(target.folder);
     inode.times.changedUs = this.#nowUs();
-    this.#removed(replaced);
+    this.#freeIfUnlinked(replaced);
     this.watches.changed('rename', source, inode);
     this.watches.changed('rename', target, null);
     if (replaced !== undefined) this.watches.linksChanged(replaced);
   }
 
-  #link(place: Place, inode: Inode): void {
+  #link(location: PathLocation, inode: Inode): void {
     // The parent directory may have been removed while it was a process's working directory.
-    if (place.folder.links === 0) throw new FileError('ENOENT');
+    if (location.folder.links === 0) throw new FileError('ENOENT');
     this.#record(() => {
-      this.#set(place, inode, undefined);
+      this.#set(location, inode, undefined);
     });
-    this.#set(place, undefined, inode);
-    this.#touch(place.folder);
+    this.#set(location, undefined, inode);
+    this.#touch(location.folder);
     this.watches.linksChanged(inode);
-    this.watches.changed('rename', place, null);
+    this.watches.changed('rename', location, null);
   }
 
-  #unlink(place: Place, inode: Inode): void {
+  #unlink(location: PathLocation, inode: Inode): void {
     this.#record(() => {
-      this.#set(place, undefined, inode);
+      this.#set(location, undefined, inode);
     });
-    this.#set(place, inode, undefined);
-    this.#touch(place.folder);
+    this.#set(location, inode, undefined);
+    this.#touch(location.folder);
     inode.times.changedUs = this.#nowUs();
-    this.#removed(inode);
+    this.#freeIfUnlinked(inode);
     this.watches.linksChanged(inode);
-    this.watches.changed('rename', place, null);
+    this.watches.changed('rename', location, null);
   }
 
   /** Changes a directory entry from `before` to `after`, and updates the link counts. */
-  #set({ folder, name }: Place, before: Inode | undefined, after: Inode | undefined): void {
+  #set({ folder, name }: PathLocation, before: Inode | undefined, after: Inode | undefined): void {
     if (before?.kind === 'folder') {
       before.links -= 2;
       folder.links -= 1;
@@ -302,7 +302,7 @@ export class FileSystem {
       folder.entries.delete(name);
       return;
     }
-    this.hasOwnNames = true;
+    this.hasCreatedEntries = true;
     folder.entries.set(name, after);
     if (after.kind === 'folder') {
       after.links += 2;
@@ -311,7 +311,7 @@ export class FileSystem {
     } else after.links += 1;
   }
 
-  #removed(inode: Inode | undefined): void {
+  #freeIfUnlinked(inode: Inode | undefined): void {
     if (inode?.kind === 'file' && inode.links === 0) this.usedBytes -= inode.bytes.size;
   }
 
@@ -324,7 +324,7 @@ export class FileSystem {
   change(
     inode: Inode,
     to: { readonly mode?: number; readonly uid?: number; readonly gid?: number },
-    place: Pick<Place, 'folder' | 'name'>,
+    location: Pick<PathLocation, 'folder' | 'name'>,
   ): void {
     const { mode, uid, gid } = inode;
     this.#record(() => {
@@ -332,21 +332,21 @@ export class FileSystem {
     });
     Object.assign(inode, to);
     inode.times.changedUs = this.#nowUs();
-    this.watches.changed('change', place, inode);
+    this.watches.changed('change', location, inode);
   }
 
   setTimes(
     inode: Inode,
     accessedUs: number,
     modifiedUs: number,
-    place: Pick<Place, 'folder' | 'name'>,
+    location: Pick<PathLocation, 'folder' | 'name'>,
   ): void {
     const before = { ...inode.times };
     this.#record(() => {
       Object.assign(inode.times, before);
     });
     Object.assign(inode.times, { accessedUs, modifiedUs, changedUs: this.#nowUs() });
-    this.watches.changed('change', place, inode);
+    this.watches.changed('change', location, inode);
   }
 
   // Durability and disk faults.
@@ -366,21 +366,21 @@ export class FileSystem {
       return;
     }
     this.#journal.commit(journal);
-    file?.settle(sealed);
+    file?.markDurable(sealed);
   }
 
   /**
    * Applies a power loss, and returns the number of metadata changes, pages and appended pieces
    * that were lost.
    */
-  losePower(survival: Survival): number {
+  losePower(options: PowerLossOptions): number {
     const ageUs = this.#ageUs();
-    let lost = this.#journal.losePower(ageUs, survival.stream);
+    let lost = this.#journal.losePower(ageUs, options.stream);
     for (const { bytes } of this.#dirty) {
       bytes.writeBack(ageUs);
-      lost += bytes.losePower(survival);
+      lost += bytes.losePower(options);
     }
-    this.#rebooted();
+    this.#resetAfterReboot();
     return lost;
   }
 
@@ -391,24 +391,24 @@ export class FileSystem {
 
   /** Returns a deep copy of the tree as processes see it, including unsynced changes. */
   copy(): FolderInode {
-    return copyOf(this.root, null);
+    return copyTree(this.root, null);
   }
 
   replaceBy(root: FolderInode): void {
-    this.root = copyOf(root, null);
-    this.hasOwnNames = true;
-    this.#journal.forget();
-    this.#rebooted();
+    this.root = copyTree(root, null);
+    this.hasCreatedEntries = true;
+    this.#journal.clear();
+    this.#resetAfterReboot();
   }
 
   equals(root: FolderInode): boolean {
     return areEqual(this.root, root);
   }
 
-  #rebooted(): void {
+  #resetAfterReboot(): void {
     this.#dirty.clear();
     this.watches.clear();
-    this.usedBytes = bytesIn(this.root);
+    this.usedBytes = measureTreeBytes(this.root);
   }
 
   #record(undo: () => void, onCommit: (() => void) | null = null): JournalEntry {
@@ -435,7 +435,7 @@ export class FileSystem {
   #newRoot(): FolderInode {
     const root = new FolderInode(this.#nextInode(), 0o755, this.#nowUs(), null);
     root.links = 2;
-    projectFolders(root, this.options.project, () => this.#nextInode());
+    mountProject(root, this.options.project, () => this.#nextInode());
     if (!root.entries.has('tmp')) {
       const folder = new FolderInode(this.#nextInode(), 0o1777, this.#nowUs(), root);
       folder.links = 2;
@@ -446,4 +446,4 @@ export class FileSystem {
   }
 }
 
-const NOTHING = new Uint8Array(0);
+const EMPTY = new Uint8Array(0);

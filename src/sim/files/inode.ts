@@ -73,7 +73,7 @@ export class FolderInode extends InodeBase {
   }
 
   /** The entries, or null if they have not been accessed yet. */
-  get known(): ReadonlyMap<string, Inode> | null {
+  get loadedEntries(): ReadonlyMap<string, Inode> | null {
     return this.#entries;
   }
 

@@ -78,15 +78,15 @@ export class Journal {
   losePower(nowUs: number, stream: RandomStream | null): number {
     this.commitOld(nowUs);
     const waiting = this.#entries.length;
-    const kept = stream === null || waiting === 0 ? 0 : stream.below(waiting + 1);
-    this.commit(this.#committed + kept);
+    const surviving = stream === null || waiting === 0 ? 0 : stream.below(waiting + 1);
+    this.commit(this.#committed + surviving);
     for (const entry of this.#entries.reverse()) entry.undo();
-    this.forget();
-    return waiting - kept;
+    this.clear();
+    return waiting - surviving;
   }
 
   /** Discards the pending entries without committing or reverting them. */
-  forget(): void {
+  clear(): void {
     this.#entries = [];
     this.#committed = this.#written;
   }

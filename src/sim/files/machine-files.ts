@@ -2,7 +2,7 @@ import type { NodeEnv } from '../engine/env.ts';
 import { EPOCH_MS } from '../engine/clock.ts';
 import { FILE_CHANGE } from '../engine/event-kind.ts';
 import type { NodeHost } from '../engine/node-host.ts';
-import type { Notice, Notices } from '../engine/notice.ts';
+import type { KernelNotification, KernelNotifier } from '../engine/kernel-notification.ts';
 import { ProcessExit } from '../engine/ports.ts';
 import type { RandomStream } from '../engine/random.ts';
 import type { Simulation } from '../engine/simulation.ts';
@@ -15,15 +15,15 @@ import type { Inode } from './inode.ts';
  * The latency range of a call that hits the page cache, including the round trip through the thread
  * pool.
  */
-const SHORTEST_CALL_US = 10;
-const LONGEST_CALL_US = 60;
+const MIN_CALL_US = 10;
+const MAX_CALL_US = 60;
 const FOLDED_WITHIN_US = 10_000;
 
 /** The parts of the simulation that a machine's file system uses. */
-export interface FilesWorld {
+export interface FileDependencies {
   readonly simulation: Simulation;
   readonly disks: DiskArray;
-  readonly notices: Notices;
+  readonly notifier: KernelNotifier;
 }
 
 /**
@@ -33,11 +33,11 @@ export interface FilesWorld {
 export class MachineFiles {
   readonly system: FileSystem;
   readonly host: NodeHost;
-  readonly #world: FilesWorld;
+  readonly #world: FileDependencies;
   readonly #latency: RandomStream;
   #lastChange: FileChange | null = null;
 
-  constructor(world: FilesWorld, host: NodeHost, options: FileSystemOptions) {
+  constructor(world: FileDependencies, host: NodeHost, options: FileSystemOptions) {
     this.#world = world;
     this.host = host;
     this.#latency = world.simulation.streams.get(`files/${host.name}/latency`);
@@ -61,7 +61,7 @@ export class MachineFiles {
   }
 
   /** Throws if the calling process has exited. Call this before each file system call. */
-  called(by: NodeEnv): void {
+  assertRunning(by: NodeEnv): void {
     if (!this.isRunning(by)) throw new ProcessExit('the process has ended');
   }
 
@@ -69,14 +69,14 @@ export class MachineFiles {
    * Records a change such as `rename a -> b`. Call this before making it, because a fault may kill
    * the process here.
    */
-  changes(by: NodeEnv, change: string): void {
+  beforeChange(by: NodeEnv, change: string): void {
     this.#world.disks.changes(this.host.id, change);
-    this.called(by);
-    this.#tell(change);
+    this.assertRunning(by);
+    this.#recordChange(change);
   }
 
   /** Records a change in the trace. Consecutive identical changes share one row. */
-  #tell(change: string): void {
+  #recordChange(change: string): void {
     const { simulation } = this.#world;
     const { nowUs } = this.host;
     const last = this.#lastChange;
@@ -97,8 +97,8 @@ export class MachineFiles {
   /**
    * Records that the process has started async I/O, so that its ticks run before the next event.
    */
-  used(): void {
-    this.#world.notices.awaits(this.host);
+  markAsyncWork(): void {
+    this.#world.notifier.markAsyncWork(this.host);
   }
 
   /** The most recent asynchronous call of the process. */
@@ -107,28 +107,33 @@ export class MachineFiles {
   /**
    * Schedules an asynchronous call as a separate event, in which it both executes and completes.
    */
-  later(name: string, call: () => void, delayUs?: number): void {
-    const { notices } = this.#world;
+  scheduleCall(name: string, call: () => void, delayUs?: number): void {
+    const { notifier: notices } = this.#world;
     this.lastCall = { name, atUs: this.host.nowUs };
-    const afterUs = delayUs ?? this.#latency.between(SHORTEST_CALL_US, LONGEST_CALL_US);
-    const notice: Notice = { name, number: 0, comesUp: () => true, tell: call };
-    notices.notify(this.host, notice, this.host.nowUs + afterUs);
+    const afterUs = delayUs ?? this.#latency.between(MIN_CALL_US, MAX_CALL_US);
+    const notification: KernelNotification = {
+      name,
+      number: 0,
+      shouldDeliver: () => true,
+      deliver: call,
+    };
+    notices.notify(this.host, notification, this.host.nowUs + afterUs);
   }
 
   /**
    * Starts an fsync of `inode`. `onDone` is called on completion if the process is still running.
    */
-  sync(inode: Inode, name: string, tell: (fails: boolean) => void): void {
+  sync(inode: Inode, name: string, onDone: (fails: boolean) => void): void {
     const { host, system } = this;
     const process = host.env;
     const covered = system.beginSync(inode);
     this.#world.disks.syncVolume(host.id, (fails) => {
       system.endSync(covered, fails);
       if (host.env !== process) return;
-      this.later(
+      this.scheduleCall(
         name,
         () => {
-          tell(fails);
+          onDone(fails);
         },
         0,
       );

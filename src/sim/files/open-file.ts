@@ -1,5 +1,5 @@
 import type { Inode } from './inode.ts';
-import type { Place } from './path-walk.ts';
+import type { PathLocation } from './path-walk.ts';
 
 /** The decoded POSIX flags of an `open` call, such as `O_APPEND`. */
 export interface OpenFlags {
@@ -24,12 +24,12 @@ export class OpenFile {
   readonly inode: Inode;
   readonly flags: OpenFlags;
   /** The directory entry that was opened, for notifying watchers of that directory. */
-  readonly place: Place;
+  readonly location: PathLocation;
   position = 0;
 
-  constructor(inode: Inode, flags: OpenFlags, place: Place) {
+  constructor(inode: Inode, flags: OpenFlags, location: PathLocation) {
     this.inode = inode;
     this.flags = flags;
-    this.place = place;
+    this.location = location;
   }
 }

@@ -2,7 +2,7 @@ import { FileError } from './file-error.ts';
 import type { FolderInode, Inode } from './inode.ts';
 
 /** The result of resolving a path: a directory, a name in it, and the inode if one exists. */
-export interface Place {
+export interface PathLocation {
   readonly folder: FolderInode;
   /** Empty if the path ends in `/`, `.` or `..` and so refers to a directory itself. */
   readonly name: string;
@@ -11,12 +11,12 @@ export interface Place {
   readonly namesFolder: boolean;
 }
 
-const MOST_LINKS = 40;
-const LONGEST_NAME_BYTES = 255;
-const LONGEST_PATH_BYTES = 4096;
+const MAX_SYMLINKS = 40;
+const MAX_NAME_BYTES = 255;
+const MAX_PATH_BYTES = 4096;
 
 /** Returns the length of a name in UTF-8 bytes. */
-function bytesOf(name: string): number {
+function countUtf8Bytes(name: string): number {
   let bytes = 0;
   for (const character of name) {
     const code = character.codePointAt(0)!;
@@ -32,10 +32,10 @@ function bytesOf(name: string): number {
 export type LastLink = 'target' | 'link' | 'name';
 
 /** Resolves an absolute path, following symbolic links. */
-export function walk(root: FolderInode, path: string, last: LastLink): Place {
-  if (path.length * 3 >= LONGEST_PATH_BYTES && bytesOf(path) >= LONGEST_PATH_BYTES)
+export function resolvePath(root: FolderInode, path: string, last: LastLink): PathLocation {
+  if (path.length * 3 >= MAX_PATH_BYTES && countUtf8Bytes(path) >= MAX_PATH_BYTES)
     throw new FileError('ENAMETOOLONG');
-  const waiting = partsOf(path).reverse();
+  const waiting = splitPath(path).reverse();
   const namesFolder = /\/\.{0,2}$/.test(path) && waiting.length > 0;
   let folder = root;
   let links = 0;
@@ -45,16 +45,16 @@ export function walk(root: FolderInode, path: string, last: LastLink): Place {
       folder = folder.parent;
       continue;
     }
-    if (name.length * 3 > LONGEST_NAME_BYTES && bytesOf(name) > LONGEST_NAME_BYTES)
+    if (name.length * 3 > MAX_NAME_BYTES && countUtf8Bytes(name) > MAX_NAME_BYTES)
       throw new FileError('ENAMETOOLONG');
     const inode = folder.entries.get(name);
     const isLast = waiting.length === 0;
     const isFollowed = !isLast || last === 'target' || (last === 'link' && namesFolder);
     if (inode?.kind === 'link' && isFollowed) {
       links += 1;
-      if (links > MOST_LINKS) throw new FileError('ELOOP');
+      if (links > MAX_SYMLINKS) throw new FileError('ELOOP');
       if (inode.target.startsWith('/')) folder = root;
-      waiting.push(...partsOf(inode.target).reverse());
+      waiting.push(...splitPath(inode.target).reverse());
       continue;
     }
     if (isLast) {
@@ -69,12 +69,12 @@ export function walk(root: FolderInode, path: string, last: LastLink): Place {
   return { folder: folder.parent, name: '', inode: folder, namesFolder: true };
 }
 
-function partsOf(path: string): string[] {
+function splitPath(path: string): string[] {
   return path.split('/').filter((part) => part !== '' && part !== '.');
 }
 
 /** Returns the absolute path of a directory, or null if it has been removed. */
-export function pathOf(folder: FolderInode): string | null {
+export function getAbsolutePath(folder: FolderInode): string | null {
   const names: string[] = [];
   for (let at = folder; at.parent !== at; at = at.parent) {
     const entry = [...at.parent.entries].find(([, inode]) => inode === at);

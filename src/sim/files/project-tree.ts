@@ -8,28 +8,24 @@ type NextInode = () => number;
  * Adds the project's directories and their ancestors to the tree. Timestamps and permissions are
  * normalized, because the real ones differ between checkouts.
  */
-export function projectFolders(
-  root: FolderInode,
-  project: ProjectFiles,
-  nextInode: NextInode,
-): void {
+export function mountProject(root: FolderInode, project: ProjectFiles, nextInode: NextInode): void {
   const nowUs = root.times.bornUs;
   for (const path of project.folders) {
     const names = path.split('/').filter((name) => name !== '');
     let folder = root;
     for (const [depth, name] of names.entries()) {
-      const there = folder.entries.get(name);
-      if (there?.kind === 'folder') {
-        folder = there;
+      const existing = folder.entries.get(name);
+      if (existing?.kind === 'folder') {
+        folder = existing;
         continue;
       }
-      const isOwn = depth === names.length - 1;
-      const load = isOwn ? loader(project, path, nextInode) : null;
-      const made = new FolderInode(nextInode(), 0o755, nowUs, folder, load);
-      made.links = 2;
-      folder.entries.set(name, made);
+      const isProjectRoot = depth === names.length - 1;
+      const load = isProjectRoot ? createLoader(project, path, nextInode) : null;
+      const created = new FolderInode(nextInode(), 0o755, nowUs, folder, load);
+      created.links = 2;
+      folder.entries.set(name, created);
       folder.links += 1;
-      folder = made;
+      folder = created;
     }
   }
 }
@@ -63,7 +59,7 @@ class ObservedEntries extends Map<string, Inode> {
   }
 }
 
-function loader(
+function createLoader(
   project: ProjectFiles,
   path: string,
   nextInode: NextInode,
@@ -71,7 +67,7 @@ function loader(
   return (folder) => {
     const entries = new ObservedEntries(project, path);
     for (const entry of project.entriesOf(path)) {
-      const inode = inodeOf(project, `${path}/${entry.name}`, entry, folder, nextInode);
+      const inode = createInode(project, `${path}/${entry.name}`, entry, folder, nextInode);
       if (inode.kind === 'folder') folder.links += 1;
       entries.set(entry.name, inode);
     }
@@ -79,7 +75,7 @@ function loader(
   };
 }
 
-function inodeOf(
+function createInode(
   project: ProjectFiles,
   path: string,
   { kind }: ProjectEntry,
@@ -88,17 +84,18 @@ function inodeOf(
 ): Inode {
   const nowUs = folder.times.bornUs;
   if (kind === 'folder') {
-    const load = loader(project, path, nextInode);
-    const made = new FolderInode(nextInode(), 0o755, nowUs, folder, load);
-    made.links = 2;
-    return made;
+    const load = createLoader(project, path, nextInode);
+    const created = new FolderInode(nextInode(), 0o755, nowUs, folder, load);
+    created.links = 2;
+    return created;
   }
   const file = (): FileInode => {
     const { sizeBytes, isExecutable } = project.statOf(path);
     const bytes = new FileBytes(sizeBytes, () => project.read(path));
     return new FileInode(nextInode(), isExecutable ? 0o755 : 0o644, nowUs, bytes);
   };
-  const made = kind === 'link' ? new LinkInode(nextInode(), project.targetOf(path), nowUs) : file();
-  made.links = 1;
-  return made;
+  const created =
+    kind === 'link' ? new LinkInode(nextInode(), project.targetOf(path), nowUs) : file();
+  created.links = 1;
+  return created;
 }

@@ -1,10 +1,10 @@
 import type { NodeId } from '../engine/env.ts';
 import { FILE } from '../engine/event-kind.ts';
-import { Notices } from '../engine/notice.ts';
+import { KernelNotifier } from '../engine/kernel-notification.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import type { DiskArray } from '../storage/disk-array.ts';
 import type { FileSystemOptions } from './file-system.ts';
-import { MachineFiles, type FilesWorld } from './machine-files.ts';
+import { MachineFiles, type FileDependencies } from './machine-files.ts';
 import { NO_PROJECT } from './project-files.ts';
 
 const DEFAULTS: FileSystemOptions = {
@@ -21,8 +21,8 @@ export class SimulatedFiles {
   readonly #machines: readonly MachineFiles[];
 
   constructor(simulation: Simulation, disks: DiskArray, options: Partial<FileSystemOptions> = {}) {
-    const notices = new Notices(simulation, FILE, 'file I/O');
-    const world: FilesWorld = { simulation, disks, notices };
+    const notices = new KernelNotifier(simulation, FILE, 'file I/O');
+    const world: FileDependencies = { simulation, disks, notifier: notices };
     this.#machines = simulation.hosts.map(
       (host) => new MachineFiles(world, host, { ...DEFAULTS, ...options }),
     );

@@ -4,17 +4,17 @@ import { FileInode, FolderInode, LinkInode, type Inode } from './inode.ts';
  * Returns a deep copy of a directory. Hard links are preserved, and unloaded project directories
  * stay unloaded.
  */
-export function copyOf(
+export function copyTree(
   folder: FolderInode,
   parent: FolderInode | null,
   copies = new Map<Inode, Inode>(),
 ): FolderInode {
   const copy = folder.emptyCopy(parent);
-  keepAttributes(folder, copy);
-  for (const [name, inode] of folder.known ?? []) {
+  copyAttributes(folder, copy);
+  for (const [name, inode] of folder.loadedEntries ?? []) {
     let child = copies.get(inode);
     if (child === undefined) {
-      child = inode.kind === 'folder' ? copyOf(inode, copy, copies) : leafOf(inode);
+      child = inode.kind === 'folder' ? copyTree(inode, copy, copies) : copyLeaf(inode);
       copies.set(inode, child);
     }
     copy.entries.set(name, child);
@@ -22,17 +22,17 @@ export function copyOf(
   return copy;
 }
 
-function leafOf(inode: FileInode | LinkInode): Inode {
+function copyLeaf(inode: FileInode | LinkInode): Inode {
   const { number, mode, times } = inode;
   const copy =
     inode.kind === 'file'
       ? new FileInode(number, mode, times.bornUs, inode.bytes.copy())
       : new LinkInode(number, inode.target, times.bornUs);
-  keepAttributes(inode, copy);
+  copyAttributes(inode, copy);
   return copy;
 }
 
-function keepAttributes(from: Inode, to: Inode): void {
+function copyAttributes(from: Inode, to: Inode): void {
   const { links, uid, gid, times } = from;
   Object.assign(to, { links, uid, gid });
   Object.assign(to.times, times);
@@ -47,24 +47,24 @@ export function areEqual(one: Inode, other: Inode): boolean {
   if (one.kind === 'file') return other.kind === 'file' && one.bytes.equals(other.bytes);
   if (one.kind === 'link') return other.kind === 'link' && one.target === other.target;
   if (other.kind !== 'folder') return false;
-  if (one.known === null && other.known === null) return true;
+  if (one.loadedEntries === null && other.loadedEntries === null) return true;
   return (
     one.entries.size === other.entries.size &&
     [...one.entries].every(([name, inode]) => {
-      const there = other.entries.get(name);
-      return there !== undefined && areEqual(inode, there);
+      const counterpart = other.entries.get(name);
+      return counterpart !== undefined && areEqual(inode, counterpart);
     })
   );
 }
 
 /** Returns the total size of the files in all loaded directories. */
-export function bytesIn(folder: FolderInode, counted = new Set<Inode>()): number {
+export function measureTreeBytes(folder: FolderInode, counted = new Set<Inode>()): number {
   let bytes = 0;
-  for (const inode of folder.known?.values() ?? []) {
+  for (const inode of folder.loadedEntries?.values() ?? []) {
     if (counted.has(inode)) continue;
     counted.add(inode);
     if (inode.kind === 'file') bytes += inode.bytes.size;
-    else if (inode.kind === 'folder') bytes += bytesIn(inode, counted);
+    else if (inode.kind === 'folder') bytes += measureTreeBytes(inode, counted);
   }
   return bytes;
 }

@@ -1,11 +1,11 @@
 import type { FolderInode, Inode } from './inode.ts';
-import type { Place } from './path-walk.ts';
+import type { PathLocation } from './path-walk.ts';
 
 /**
  * The event type of `fs.watch`: `rename` if an entry was added or removed, and `change` if its
  * content or attributes changed.
  */
-export type FileChange = 'rename' | 'change';
+export type WatchEventType = 'rename' | 'change';
 
 export interface Watch {
   readonly inode: Inode;
@@ -15,7 +15,7 @@ export interface Watch {
    * Reports a change. `name` is relative to the watched directory, and empty for the watched inode
    * itself.
    */
-  tell(change: FileChange, name: string): void;
+  notify(change: WatchEventType, name: string): void;
 }
 
 /** The file watchers of one machine, modeled on inotify. */
@@ -37,11 +37,11 @@ export class Watches {
   linksChanged(inode: Inode): void {
     for (const watch of [...this.#watches]) {
       if (watch.inode !== inode) continue;
-      if (inode.kind !== 'folder') watch.tell('change', '');
+      if (inode.kind !== 'folder') watch.notify('change', '');
       if (inode.links > 0) continue;
       // inotify reports IN_DELETE_SELF and then IN_IGNORED.
-      watch.tell('rename', '');
-      watch.tell('rename', '');
+      watch.notify('rename', '');
+      watch.notify('rename', '');
     }
   }
 
@@ -50,23 +50,23 @@ export class Watches {
    * `inode` is not null.
    */
   changed(
-    kind: FileChange,
-    { folder, name }: Pick<Place, 'folder' | 'name'>,
-    what: Inode | null,
+    kind: WatchEventType,
+    { folder, name }: Pick<PathLocation, 'folder' | 'name'>,
+    inode: Inode | null,
   ): void {
     // libuv reports every event that has IN_ISDIR as a rename.
-    const change = what?.kind === 'folder' ? 'rename' : kind;
+    const change = inode?.kind === 'folder' ? 'rename' : kind;
     for (const watch of [...this.#watches])
-      if (watch.inode === what) watch.tell(change, '');
-      else if (watch.inode === folder) watch.tell(change, name);
+      if (watch.inode === inode) watch.notify(change, '');
+      else if (watch.inode === folder) watch.notify(change, name);
       else if (watch.isRecursive && watch.inode.kind === 'folder') {
-        const between = namesBetween(watch.inode, folder);
-        if (between !== null) watch.tell(change, [...between, name].join('/'));
+        const between = getRelativeNames(watch.inode, folder);
+        if (between !== null) watch.notify(change, [...between, name].join('/'));
       }
   }
 }
 
-function namesBetween(above: FolderInode, folder: FolderInode): string[] | null {
+function getRelativeNames(above: FolderInode, folder: FolderInode): string[] | null {
   const names: string[] = [];
   for (let at = folder; at !== above; at = at.parent) {
     if (at.parent === at) return null;

@@ -10,20 +10,20 @@ const HOST_WORK =
 /**
  * Stands for frames that are unavailable, because V8 does not call `prepareStackTrace` recursively.
  */
-const KEPT_BACK: readonly NodeJS.CallSite[] = [];
+const UNAVAILABLE_FRAMES: readonly NodeJS.CallSite[] = [];
 
 /** Returns the stack frames of the callers of `callee`, innermost first. */
-export function framesAbove(callee: Callee, limit?: number): readonly NodeJS.CallSite[] {
+export function captureCallerFrames(callee: Callee, limit?: number): readonly NodeJS.CallSite[] {
   const { stackTraceLimit } = Error;
   const host: { prepareStackTrace?: unknown } = Error;
   const before = host.prepareStackTrace;
-  let frames = KEPT_BACK;
+  let frames = UNAVAILABLE_FRAMES;
   // Capture the raw frames. Formatting them could re-enter the code that triggered this check.
-  const keep: typeof Error.prepareStackTrace = (_error, sites) => {
+  const capture: typeof Error.prepareStackTrace = (_error, sites) => {
     frames = sites;
     return '';
   };
-  Error.prepareStackTrace = keep;
+  Error.prepareStackTrace = capture;
   if (limit !== undefined) Error.stackTraceLimit = limit;
   try {
     const at: { stack?: string } = {};
@@ -37,17 +37,17 @@ export function framesAbove(callee: Callee, limit?: number): readonly NodeJS.Cal
 }
 
 /** Whether a stack trace is being formatted. Test runners read source maps from disk to do that. */
-const makesStack = (frames: readonly NodeJS.CallSite[]): boolean =>
-  frames === KEPT_BACK ||
+const isFormattingStack = (frames: readonly NodeJS.CallSite[]): boolean =>
+  frames === UNAVAILABLE_FRAMES ||
   frames.some((frame) => /prepareStackTrace/.test(frame.getFunctionName() ?? ''));
 
-const isOfNode = (frame: NodeJS.CallSite): boolean =>
+const isNodeFrame = (frame: NodeJS.CallSite): boolean =>
   frame.getFileName()?.startsWith('node:') ?? true;
 
 /** Whether the direct caller is Node.js itself, or a stack trace is being formatted. */
 export function isCalledByHost(callee: Callee): boolean {
-  const frames = framesAbove(callee);
-  return frames[0]?.getFileName()?.startsWith('node:') === true || makesStack(frames);
+  const frames = captureCallerFrames(callee);
+  return frames[0]?.getFileName()?.startsWith('node:') === true || isFormattingStack(frames);
 }
 
 /**
@@ -55,18 +55,20 @@ export function isCalledByHost(callee: Callee): boolean {
  * program.
  */
 export function isHostWork(callee: Callee): boolean {
-  const frames = framesAbove(callee);
-  const program = frames.findIndex((frame) => !isOfNode(frame));
+  const frames = captureCallerFrames(callee);
+  const program = frames.findIndex((frame) => !isNodeFrame(frame));
   const between = program < 0 ? frames : frames.slice(0, program);
-  return between.some((frame) => HOST_WORK.test(frame.getFileName() ?? '')) || makesStack(frames);
+  return (
+    between.some((frame) => HOST_WORK.test(frame.getFileName() ?? '')) || isFormattingStack(frames)
+  );
 }
 
 /**
  * Whether the nearest caller outside Node.js is an installed package, such as a test runner that
  * sets its own timers.
  */
-export function isOfPackage(callee: Callee): boolean {
-  const program = framesAbove(callee).find((frame) => !isOfNode(frame));
+export function isCalledByPackage(callee: Callee): boolean {
+  const program = captureCallerFrames(callee).find((frame) => !isNodeFrame(frame));
   return program === undefined || /[\\/]node_modules[\\/]/.test(program.getFileName() ?? '');
 }
 
@@ -74,10 +76,10 @@ export function isOfPackage(callee: Callee): boolean {
  * Returns the package name of the nearest caller outside Node.js, or null if that caller is user
  * code.
  */
-export function packageAbove(callee: Callee): string | null {
+export function findCallingPackage(callee: Callee): string | null {
   const file =
-    framesAbove(callee)
-      .find((frame) => !isOfNode(frame))
+    captureCallerFrames(callee)
+      .find((frame) => !isNodeFrame(frame))
       ?.getFileName() ?? '';
   const name = /^.*[\\/]node_modules[\\/]((?:@[^\\/]+[\\/])?[^\\/]+)/.exec(file)?.[1];
   return name?.replace('\\', '/') ?? null;
@@ -92,10 +94,10 @@ const BETWEEN_LOADERS = /[\\/]node_modules[\\/](?:vite|vitest)[\\/]/;
  * stack by then.
  */
 export function isImport(callee: Callee): boolean {
-  for (const frame of framesAbove(callee)) {
+  for (const frame of captureCallerFrames(callee)) {
     const file = frame.getFileName() ?? '';
     if (LOADER.test(file)) return true;
-    if (!isOfNode(frame) && !BETWEEN_LOADERS.test(file)) return false;
+    if (!isNodeFrame(frame) && !BETWEEN_LOADERS.test(file)) return false;
   }
   return false;
 }

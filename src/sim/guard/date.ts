@@ -1,7 +1,7 @@
-import type { OwnOf, Violate } from './globals.ts';
+import type { FindOverride, Violate } from './globals.ts';
 import { GuardedProperty } from './property.ts';
 
-type AnyFunction = (this: unknown, ...parts: unknown[]) => unknown;
+type AnyFunction = (this: unknown, ...args: unknown[]) => unknown;
 
 const DATE = ['Date'];
 // These descriptors are only read in order to replace them.
@@ -49,49 +49,51 @@ const LOCAL: readonly (readonly [owner: string, names: readonly string[]])[] = [
  */
 export class DateGuard {
   readonly #host: DateConstructor = Date;
-  readonly #standIn: DateConstructor;
+  readonly #replacement: DateConstructor;
   readonly #clock: readonly GuardedProperty[];
   readonly #local: readonly GuardedProperty[];
   #zone: string | undefined;
   #isGuarded = false;
   #usesUtc = false;
 
-  constructor(violate: Violate, ownOf: OwnOf) {
-    const construct = (date: DateConstructor, parts: unknown[], target: unknown): object => {
-      if (parts.length === 0 && this.#isGuarded) {
-        const own = ownOf(DATE);
-        if (own === undefined) violate('new Date()', construct);
-        return Reflect.construct(own as DateConstructor, parts, target as () => void) as object;
+  constructor(violate: Violate, findOverride: FindOverride) {
+    const construct = (date: DateConstructor, args: unknown[], target: unknown): object => {
+      if (args.length === 0 && this.#isGuarded) {
+        const override = findOverride(DATE);
+        if (override === undefined) violate('new Date()', construct);
+        return Reflect.construct(override as DateConstructor, args, target as () => void) as object;
       }
-      if (parts.length > 1 || typeof parts[0] !== 'number') this.#useUtc();
-      return Reflect.construct(date, parts, target as () => void) as object;
+      if (args.length > 1 || typeof args[0] !== 'number') this.#useUtc();
+      return Reflect.construct(date, args, target as () => void) as object;
     };
     const apply = (date: DateConstructor): string => {
-      const own = this.#isGuarded ? ownOf(DATE) : date;
-      return own === undefined ? violate('Date()', apply) : (own as DateConstructor)();
+      const override = this.#isGuarded ? findOverride(DATE) : date;
+      return override === undefined ? violate('Date()', apply) : (override as DateConstructor)();
     };
-    this.#standIn = new Proxy(Date, { construct, apply });
-    const date = { value: this.#standIn, writable: true };
+    this.#replacement = new Proxy(Date, { construct, apply });
+    const date = { value: this.#replacement, writable: true };
     this.#clock = [
       new GuardedProperty('', 'Date', () => date),
       new GuardedProperty('Date.prototype', 'constructor', () => date),
-      ...this.#guardFormatting(violate, ownOf),
+      ...this.#guardFormatting(violate, findOverride),
     ];
     this.#local = [
       ...LOCAL.flatMap(([owner, names]) =>
-        names.map((name) => new GuardedProperty(owner, name, (property) => this.#inUtc(property))),
+        names.map(
+          (name) => new GuardedProperty(owner, name, (property) => this.#wrapInUtc(property)),
+        ),
       ),
       new GuardedProperty('Intl', 'DateTimeFormat', () => this.#formatInUtc()),
     ];
   }
 
   /** Without a date, `format()` and `formatToParts()` would read the host's clock. */
-  #guardFormatting(violate: Violate, ownOf: OwnOf): GuardedProperty[] {
+  #guardFormatting(violate: Violate, findOverride: FindOverride): GuardedProperty[] {
     const withDate = (name: string, original: AnyFunction): AnyFunction => {
       const resolveDate = (date: unknown): unknown => {
         if (date !== undefined || !this.#isGuarded) return date;
-        const own = ownOf(DATE) as DateConstructor | undefined;
-        return own?.now() ?? violate(`Intl.DateTimeFormat.${name}() without a date`, method);
+        const override = findOverride(DATE) as DateConstructor | undefined;
+        return override?.now() ?? violate(`Intl.DateTimeFormat.${name}() without a date`, method);
       };
       const method: AnyFunction = function (date) {
         return original.call(this, resolveDate(date));
@@ -114,32 +116,32 @@ export class DateGuard {
    * Whether the global `Date` is still the one that this guard wraps. Fake timers in a test replace
    * it.
    */
-  get isOfHost(): boolean {
-    return Date === this.#host || Date === this.#standIn;
+  get wrapsCurrentDate(): boolean {
+    return Date === this.#host || Date === this.#replacement;
   }
 
   guard(): void {
     this.#isGuarded = true;
     // Guard the methods before `Date` itself, because they are looked up through it.
-    this.#zone = environment()?.['TZ'];
+    this.#zone = getProcessEnv()?.['TZ'];
     if (this.#zone !== 'UTC') for (const property of this.#local) property.guard();
     for (const property of this.#clock) property.guard();
   }
 
-  putBack(): void {
-    this.rest();
-    for (const property of this.#clock) property.putBack();
-    for (const property of this.#local) property.putBack();
+  restore(): void {
+    this.deactivate();
+    for (const property of this.#clock) property.restore();
+    for (const property of this.#local) property.restore();
   }
 
   /**
    * Ends the run but leaves the replacements installed, like {@link GuardedProperty.deactivate}.
    */
-  rest(): void {
+  deactivate(): void {
     this.#isGuarded = false;
-    for (const property of this.#clock) property.rest();
-    for (const property of this.#local) property.rest();
-    const env = environment();
+    for (const property of this.#clock) property.deactivate();
+    for (const property of this.#local) property.deactivate();
+    const env = getProcessEnv();
     if (!this.#usesUtc || env === undefined) return;
     this.#usesUtc = false;
     if (this.#zone === undefined) delete env['TZ'];
@@ -151,32 +153,32 @@ export class DateGuard {
    * process's zone.
    */
   #useUtc(): void {
-    const env = environment();
+    const env = getProcessEnv();
     if (!this.#isGuarded || this.#usesUtc || this.#zone === 'UTC' || env === undefined) return;
     this.#usesUtc = true;
     env['TZ'] = 'UTC';
-    for (const property of this.#local) property.putBack();
+    for (const property of this.#local) property.restore();
   }
 
-  #inUtc(property: GuardedProperty): object {
+  #wrapInUtc(property: GuardedProperty): object {
     const useUtc = (): void => {
       this.#useUtc();
     };
-    const value: AnyFunction = function (...parts) {
+    const value: AnyFunction = function (...args) {
       useUtc();
-      return Reflect.apply(property.original as AnyFunction, this, parts);
+      return Reflect.apply(property.original as AnyFunction, this, args);
     };
     return { value, writable: true };
   }
 
   #formatInUtc(): object {
-    const construct = (format: AnyFunction, parts: unknown[], target: unknown): object => {
+    const construct = (format: AnyFunction, args: unknown[], target: unknown): object => {
       this.#useUtc();
-      return Reflect.construct(format, parts, target as AnyFunction) as object;
+      return Reflect.construct(format, args, target as AnyFunction) as object;
     };
-    const apply = (format: AnyFunction, self: unknown, parts: unknown[]): unknown => {
+    const apply = (format: AnyFunction, self: unknown, args: unknown[]): unknown => {
       this.#useUtc();
-      return Reflect.apply(format, self, parts);
+      return Reflect.apply(format, self, args);
     };
     // The constructor is only read in order to replace it.
     // eslint-disable-next-line determinism/no-locale
@@ -186,6 +188,6 @@ export class DateGuard {
 }
 
 /** Returns `process.env`, or undefined in a browser. */
-function environment(): Record<string, string> | undefined {
+function getProcessEnv(): Record<string, string> | undefined {
   return (globalThis as { process?: { env?: Record<string, string> } }).process?.env;
 }

@@ -7,7 +7,7 @@ export type Violate = (label: string, callee: Callee) => never;
  * Returns the current program's simulated version of a global, or undefined if it has none and must
  * not use the real one.
  */
-export type OwnOf = (path: readonly string[]) => unknown;
+export type FindOverride = (path: readonly string[]) => unknown;
 
 const FUNCTIONS: readonly (readonly [owner: string, names: readonly string[]])[] = [
   ['', ['setTimeout', 'setInterval', 'setImmediate', 'queueMicrotask', 'fetch']],
@@ -41,43 +41,61 @@ const VALUES: readonly (readonly [owner: string, names: readonly string[]])[] = 
 ];
 
 /** Creates guards for all globals, except `Date`, that expose the real clock, randomness or I/O. */
-export function hostGlobals(violate: Violate, ownOf: OwnOf): readonly GuardedProperty[] {
+export function createGlobalGuards(
+  violate: Violate,
+  findOverride: FindOverride,
+): readonly GuardedProperty[] {
   const each = (
     lists: typeof FUNCTIONS,
-    standIn: (property: GuardedProperty, violate: Violate, ownOf: OwnOf) => object,
+    createReplacement: (
+      property: GuardedProperty,
+      violate: Violate,
+      findOverride: FindOverride,
+    ) => object,
   ): GuardedProperty[] =>
     lists.flatMap(([owner, names]) =>
       names.map(
-        (name) => new GuardedProperty(owner, name, (property) => standIn(property, violate, ownOf)),
+        (name) =>
+          new GuardedProperty(owner, name, (property) =>
+            createReplacement(property, violate, findOverride),
+          ),
       ),
     );
   return [
-    ...each(FUNCTIONS, refusedFunction),
-    ...each([['', CLASSES]], refusedClass),
-    ...each(VALUES, refusedValue),
+    ...each(FUNCTIONS, guardFunction),
+    ...each([['', CLASSES]], guardClass),
+    ...each(VALUES, guardValue),
   ];
 }
 
-function refusedFunction(property: GuardedProperty, violate: Violate, ownOf: OwnOf): object {
+function guardFunction(
+  property: GuardedProperty,
+  violate: Violate,
+  findOverride: FindOverride,
+): object {
   const { label, path } = property;
-  const refuse = function (this: unknown, ...parts: unknown[]): unknown {
-    const own = property.isGuarded ? ownOf(path) : property.original;
-    if (own !== undefined) return Reflect.apply(own as () => unknown, this, parts);
+  const guarded = function (this: unknown, ...args: unknown[]): unknown {
+    const override = property.isGuarded ? findOverride(path) : property.original;
+    if (override !== undefined) return Reflect.apply(override as () => unknown, this, args);
     // Node.js streams use a tick to finish a `console.log`, which does not affect the run.
-    if (label !== 'process.nextTick' || !isCalledByHost(refuse)) violate(label, refuse);
-    return Reflect.apply(property.original as () => unknown, this, parts);
+    if (label !== 'process.nextTick' || !isCalledByHost(guarded)) violate(label, guarded);
+    return Reflect.apply(property.original as () => unknown, this, args);
   };
   // `process.hrtime.bigint` and `process.memoryUsage.rss` are properties of the function.
-  Object.assign(refuse, { bigint: refuse, rss: refuse });
-  return { value: refuse, writable: true };
+  Object.assign(guarded, { bigint: guarded, rss: guarded });
+  return { value: guarded, writable: true };
 }
 
-function refusedClass(property: GuardedProperty, violate: Violate, ownOf: OwnOf): object {
-  const construct = (_: unknown, parts: unknown[]): object => {
-    const type = property.isGuarded ? ownOf(property.path) : property.original;
+function guardClass(
+  property: GuardedProperty,
+  violate: Violate,
+  findOverride: FindOverride,
+): object {
+  const construct = (_: unknown, args: unknown[]): object => {
+    const type = property.isGuarded ? findOverride(property.path) : property.original;
     return type === undefined
       ? violate(property.label, construct)
-      : (Reflect.construct(type as () => void, parts) as object);
+      : (Reflect.construct(type as () => void, args) as object);
   };
   // Read the original lazily, because Node.js loads some of these classes on first access.
   const get = (_: unknown, key: string): unknown => Reflect.get(property.original as object, key);
@@ -87,10 +105,14 @@ function refusedClass(property: GuardedProperty, violate: Violate, ownOf: OwnOf)
   return { value: new Proxy(anyClass, { construct, get }), writable: true };
 }
 
-function refusedValue(property: GuardedProperty, violate: Violate, ownOf: OwnOf): object {
+function guardValue(
+  property: GuardedProperty,
+  violate: Violate,
+  findOverride: FindOverride,
+): object {
   const get = (): unknown =>
     !property.isGuarded || isCalledByHost(get)
       ? property.original
-      : (ownOf(property.path) ?? violate(property.label, get));
+      : (findOverride(property.path) ?? violate(property.label, get));
   return { get };
 }

@@ -4,12 +4,12 @@
 // `resources.ts` uses async hooks to catch any remaining native work, and `callers.ts` inspects the
 // stack to exempt Node.js itself.
 
-import { isHostWork, isImport, packageAbove, type Callee } from './callers.ts';
+import { isHostWork, isImport, findCallingPackage, type Callee } from './callers.ts';
 import { DateGuard } from './date.ts';
-import { hostGlobals, type OwnOf, type Violate } from './globals.ts';
-import { guardedModules, type Ask, type Guarding } from './modules.ts';
+import { createGlobalGuards, type FindOverride, type Violate } from './globals.ts';
+import { guardModules, type AccessCheck, type ModuleGuard } from './modules.ts';
 import type { GuardedProperty } from './property.ts';
-import { hostWorkHook } from './resources.ts';
+import { createHostWorkHook } from './resources.ts';
 
 /** Pure JavaScript alternatives to native packages. */
 const IN_JAVASCRIPT: Readonly<Record<string, string>> = { bcrypt: 'bcryptjs' };
@@ -25,28 +25,28 @@ export class AmbientAccessError extends Error {
   /** @param module The installed package that made the call, if any. */
   constructor(api: string, module: string | null = null) {
     super(
-      `${api} used in simulated code, so the run would not be reproducible. ${adviceFor(api, module)}`,
+      `${api} used in simulated code, so the run would not be reproducible. ${formatAdvice(api, module)}`,
     );
     this.name = 'AmbientAccessError';
     this.api = api;
   }
 }
 
-function adviceFor(api: string, module: string | null): string {
+function formatAdvice(api: string, module: string | null): string {
   const service = AmbientGuard.programName;
   if (/^real async operation/.test(api) && service !== null) {
-    const [of, inPlace] = module === null ? ['', ''] : [` of ${module}`, ` instead of ${module}`];
+    const [of, insteadOf] = module === null ? ['', ''] : [` of ${module}`, ` instead of ${module}`];
     const example = IN_JAVASCRIPT[module ?? ''];
-    const such = example === undefined ? '' : `, such as ${example}`;
-    return `${service} is waiting for a real thread, which native add-ons use for async calls. Call the synchronous functions${of}, or use a pure JavaScript package${inPlace}${such}.`;
+    const suchAs = example === undefined ? '' : `, such as ${example}`;
+    return `${service} is waiting for a real thread, which native add-ons use for async calls. Call the synchronous functions${of}, or use a pure JavaScript package${insteadOf}${suchAs}.`;
   }
   if (api === 'import()') return 'Import the module at the top of the file instead.';
   if (/^(?:WeakRef|FinalizationRegistry)/.test(api))
     return 'It depends on the timing of garbage collection. Use a strong reference instead.';
-  return `Use the node's env instead (${replacementFor(api)}).`;
+  return `Use the node's env instead (${suggestReplacement(api)}).`;
 }
 
-function replacementFor(api: string): string {
+function suggestReplacement(api: string): string {
   if (/^real async operation/.test(api)) return 'env.sleepAsync, env.callAsync, env.disk';
   if (/random|crypto/i.test(api)) return 'env.random(purpose)';
   if (/Timeout|Interval|Immediate|microtask|nextTick|scheduler|Atomics/i.test(api))
@@ -72,22 +72,22 @@ export class AmbientGuard {
   #outer: AmbientGuard | null = null;
   #isInstalled = false;
   /** The guard of the innermost active run. */
-  static #standing: AmbientGuard | null = null;
+  static #active: AmbientGuard | null = null;
   /** The replacements for globals. The first guard creates them, and all guards share them. */
   static #globals: readonly GuardedProperty[] | null = null;
   static #dates: DateGuard | null = null;
-  static #staysInPlace = false;
-  static #modules: Guarding | null = null;
+  static #keepsInstalled = false;
+  static #modules: ModuleGuard | null = null;
   /**
    * The access check of another copy of this library, if our run is nested inside one of its runs.
    */
-  static #otherAsk: Ask | null = null;
+  static #outerCheck: AccessCheck | null = null;
   /** The simulated globals of the program that is running now, if it has any. */
-  static #ownGlobals: object | null = null;
+  static #programGlobals: object | null = null;
   /** Program names for error messages, keyed by the program's globals. */
   static readonly #programNames = new WeakMap<object, string>();
   /** Undefined until a run first needs the hook. */
-  static #hook: ReturnType<typeof hostWorkHook> | undefined;
+  static #hook: ReturnType<typeof createHostWorkHook> | undefined;
 
   /**
    * Pass `needsModules` false if the simulated code imports no Node.js modules and so cannot start
@@ -104,8 +104,8 @@ export class AmbientGuard {
    */
   static prepare(): void {
     if (AmbientGuard.#modules !== null) return;
-    AmbientGuard.#modules = guardedModules();
-    if (AmbientGuard.#standing !== null) AmbientGuard.#askInModules();
+    AmbientGuard.#modules = guardModules();
+    if (AmbientGuard.#active !== null) AmbientGuard.#activateModuleChecks();
   }
 
   /**
@@ -113,15 +113,15 @@ export class AmbientGuard {
    * for threads that execute many runs, because installing and removing them takes 10% of a short
    * run.
    */
-  static stayInPlace(): void {
-    AmbientGuard.#staysInPlace = true;
+  static keepInstalled(): void {
+    AmbientGuard.#keepsInstalled = true;
   }
 
   /**
    * Runs the simulator's own I/O during a run, such as reading project files, without triggering
    * the guard.
    */
-  static asTool<T>(work: () => T): T {
+  static runUnguarded<T>(work: () => T): T {
     const modules = AmbientGuard.#modules;
     if (modules === null) return work();
     const { ask } = modules;
@@ -140,63 +140,63 @@ export class AmbientGuard {
 
   /** The name of the running program, or null if it has no simulated globals. */
   static get programName(): string | null {
-    const globals = AmbientGuard.#ownGlobals;
+    const globals = AmbientGuard.#programGlobals;
     return globals === null ? null : (AmbientGuard.#programNames.get(globals) ?? 'A service');
   }
 
   /** The simulated global object of the running program, or null if it has none. */
-  static get ownGlobals(): object | null {
-    return AmbientGuard.#ownGlobals;
+  static get programGlobals(): object | null {
+    return AmbientGuard.#programGlobals;
   }
 
   /**
    * Runs `work` while the real globals forward to `globals`. This covers code that reaches the real
    * ones through `new Function` or a date's constructor.
    */
-  static withOwnGlobals<T>(globals: object, work: () => T): T {
-    const before = AmbientGuard.#ownGlobals;
-    AmbientGuard.#ownGlobals = globals;
+  static withProgramGlobals<T>(globals: object, work: () => T): T {
+    const before = AmbientGuard.#programGlobals;
+    AmbientGuard.#programGlobals = globals;
     try {
       return work();
     } finally {
-      AmbientGuard.#ownGlobals = before;
+      AmbientGuard.#programGlobals = before;
     }
   }
 
   /**
    * Saves the guard's state, and returns a function that restores it after code was interrupted.
    */
-  static remember(): () => void {
-    const globals = AmbientGuard.#ownGlobals;
+  static saveState(): () => void {
+    const globals = AmbientGuard.#programGlobals;
     const modules = AmbientGuard.#modules;
     const ask = modules?.ask ?? null;
     return () => {
-      AmbientGuard.#ownGlobals = globals;
+      AmbientGuard.#programGlobals = globals;
       if (modules !== null) modules.ask = ask;
     };
   }
 
-  static #ownOf(path: readonly string[]): unknown {
-    let own: unknown = AmbientGuard.#ownGlobals ?? undefined;
-    for (const name of path) own = (own as Record<string, unknown> | undefined)?.[name];
-    return own;
+  static #findOverride(path: readonly string[]): unknown {
+    let value: unknown = AmbientGuard.#programGlobals ?? undefined;
+    for (const name of path) value = (value as Record<string, unknown> | undefined)?.[name];
+    return value;
   }
 
   install(): void {
     if (this.#isInstalled) throw new Error('the ambient guard is already installed');
     this.#isInstalled = true;
-    this.#outer = AmbientGuard.#standing;
+    this.#outer = AmbientGuard.#active;
     if (this.#needsModules) AmbientGuard.prepare();
     if (this.#outer === null) AmbientGuard.#guardHost();
     if (this.#needsModules) AmbientGuard.#watchHostWork();
-    AmbientGuard.#standing = this;
+    AmbientGuard.#active = this;
   }
 
   uninstall(): void {
     if (!this.#isInstalled) return;
     this.#isInstalled = false;
-    AmbientGuard.#standing = this.#outer;
-    if (this.#outer === null) AmbientGuard.#putHostBack();
+    AmbientGuard.#active = this.#outer;
+    if (this.#outer === null) AmbientGuard.#restoreHost();
   }
 
   /** Throws the first forbidden access, if there was one. */
@@ -204,54 +204,55 @@ export class AmbientGuard {
     if (this.violation !== null) throw this.violation;
   }
 
-  static #askInModules(): void {
+  static #activateModuleChecks(): void {
     const modules = AmbientGuard.#modules;
     if (modules === null) return;
-    AmbientGuard.#otherAsk = modules.ask;
-    modules.ask = AmbientGuard.#ask;
+    AmbientGuard.#outerCheck = modules.ask;
+    modules.ask = AmbientGuard.#checkAccess;
   }
 
   static #guardHost(): void {
-    AmbientGuard.#askInModules();
-    const violate: Violate = (label, callee) => AmbientGuard.#standing!.#violate(label, callee);
-    const ownOf: OwnOf = (path) => AmbientGuard.#ownOf(path);
-    AmbientGuard.#globals ??= hostGlobals(violate, ownOf);
+    AmbientGuard.#activateModuleChecks();
+    const violate: Violate = (label, callee) => AmbientGuard.#active!.#violate(label, callee);
+    const findOverride: FindOverride = (path) => AmbientGuard.#findOverride(path);
+    AmbientGuard.#globals ??= createGlobalGuards(violate, findOverride);
     for (const property of AmbientGuard.#globals) property.guard();
-    if (AmbientGuard.#dates?.isOfHost !== true) AmbientGuard.#dates = new DateGuard(violate, ownOf);
+    if (AmbientGuard.#dates?.wrapsCurrentDate !== true)
+      AmbientGuard.#dates = new DateGuard(violate, findOverride);
     AmbientGuard.#dates.guard();
   }
 
   static #watchHostWork(): void {
     // An async hook cannot prevent the work, so record the violation with the stack that started
     // it.
-    AmbientGuard.#hook ??= hostWorkHook(
+    AmbientGuard.#hook ??= createHostWorkHook(
       (what, at) => {
-        const standing = AmbientGuard.#standing;
+        const active = AmbientGuard.#active;
         const isTool = AmbientGuard.#modules?.ask === null;
-        if (standing !== null && !isTool) standing.violation ??= violationAt(what, at);
+        if (active !== null && !isTool) active.violation ??= createViolation(what, at);
       },
-      () => AmbientGuard.#ownGlobals !== null,
+      () => AmbientGuard.#programGlobals !== null,
     );
     AmbientGuard.#hook?.enable();
   }
 
-  static #putHostBack(): void {
-    if (AmbientGuard.#modules !== null) AmbientGuard.#modules.ask = AmbientGuard.#otherAsk;
+  static #restoreHost(): void {
+    if (AmbientGuard.#modules !== null) AmbientGuard.#modules.ask = AmbientGuard.#outerCheck;
     AmbientGuard.#hook?.disable();
     for (const guarded of [AmbientGuard.#dates, ...(AmbientGuard.#globals ?? [])])
-      if (AmbientGuard.#staysInPlace) guarded?.rest();
-      else guarded?.putBack();
+      if (AmbientGuard.#keepsInstalled) guarded?.deactivate();
+      else guarded?.restore();
   }
 
-  static readonly #ask: Ask = (label, callee, passes) => {
+  static readonly #checkAccess: AccessCheck = (label, callee, exemption) => {
     // During a run, the Node.js loader only reads files asynchronously for `import()`.
     const loads = label.startsWith('fs/promises.') && isImport(callee);
-    if (!loads && passes === 'host' && isHostWork(callee)) return;
-    AmbientGuard.#standing!.#violate(loads ? 'import()' : label, callee);
+    if (!loads && exemption === 'host' && isHostWork(callee)) return;
+    AmbientGuard.#active!.#violate(loads ? 'import()' : label, callee);
   };
 
   #violate(label: string, callee: Callee): never {
-    const error = violationAt(label, callee);
+    const error = createViolation(label, callee);
     this.violation ??= error;
     throw error;
   }
@@ -260,12 +261,12 @@ export class AmbientGuard {
 /**
  * A larger stack limit, because many Node.js frames may lie between the access and the user's line.
  */
-const FRAMES = 40;
+const STACK_LIMIT = 40;
 
-function violationAt(label: string, callee: Callee): AmbientAccessError {
+function createViolation(label: string, callee: Callee): AmbientAccessError {
   const { stackTraceLimit } = Error;
-  Error.stackTraceLimit = Math.max(FRAMES, stackTraceLimit);
-  const error = new AmbientAccessError(label, packageAbove(callee));
+  Error.stackTraceLimit = Math.max(STACK_LIMIT, stackTraceLimit);
+  const error = new AmbientAccessError(label, findCallingPackage(callee));
   Error.captureStackTrace(error, callee);
   Error.stackTraceLimit = stackTraceLimit;
   return error;

@@ -29,7 +29,11 @@ export function recordInput(kind: InputKind, path: string): void {
   const key = `${kind} ${path}`;
   if (recorded.has(key)) return;
   recorded.add(key);
-  inputs.push({ kind, path, fingerprint: AmbientGuard.asTool(() => takeFingerprint(kind, path)) });
+  inputs.push({
+    kind,
+    path,
+    fingerprint: AmbientGuard.runUnguarded(() => takeFingerprint(kind, path)),
+  });
 }
 
 /** Returns what this thread has recorded so far, oldest first. */

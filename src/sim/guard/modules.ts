@@ -1,6 +1,6 @@
 import { isStdio } from '../../node-internals/host/stdio.ts';
 
-type AnyFunction = (this: unknown, ...parts: unknown[]) => unknown;
+type AnyFunction = (this: unknown, ...args: unknown[]) => unknown;
 type Exports = Record<string, unknown>;
 
 /**
@@ -31,14 +31,14 @@ const IMPORTED: readonly (readonly [module: string, names: readonly string[]])[]
  * The callers that may use a function during a run. `host` exempts Node.js itself and stack trace
  * formatting.
  */
-type Passes = 'nobody' | 'host';
-export type Ask = (label: string, callee: AnyFunction, passes: Passes) => void;
+type Exemption = 'nobody' | 'host';
+export type AccessCheck = (label: string, callee: AnyFunction, exemption: Exemption) => void;
 
 /**
  * Functions that reach real files, servers, DNS or processes. Null means every function of the
  * module.
  */
-const OUTSIDE: readonly (readonly [module: string, names: readonly string[] | null])[] = [
+const IO_FUNCTIONS: readonly (readonly [module: string, names: readonly string[] | null])[] = [
   ['node:fs', null],
   ['node:fs/promises', null],
   ['node:dns', null],
@@ -70,7 +70,7 @@ const OUTSIDE: readonly (readonly [module: string, names: readonly string[] | nu
   ],
 ];
 /** Classes whose constructors start real I/O. */
-const OUTSIDE_CLASSES: readonly (readonly [module: string, names: readonly string[]])[] = [
+const IO_CLASSES: readonly (readonly [module: string, names: readonly string[]])[] = [
   ['node:fs', ['ReadStream', 'WriteStream', 'FileReadStream', 'FileWriteStream']],
   ['node:worker_threads', ['Worker', 'MessageChannel', 'BroadcastChannel']],
   ['node:dgram', ['Socket']],
@@ -78,7 +78,7 @@ const OUTSIDE_CLASSES: readonly (readonly [module: string, names: readonly strin
 /**
  * Methods that start real I/O. Guarding them also covers objects that were created before the run.
  */
-const OUTSIDE_METHODS: readonly (readonly [module: string, owner: string, names: RegExp])[] = [
+const IO_METHODS: readonly (readonly [module: string, owner: string, names: RegExp])[] = [
   ['node:net', 'Socket', /^(?:connect|write|end)$/],
   ['node:net', 'Server', /^listen$/],
   ['node:dgram', 'Socket', /^(?:bind|connect|send|sendto)$/],
@@ -92,7 +92,7 @@ const OUTSIDE_METHODS: readonly (readonly [module: string, owner: string, names:
  * For `process`, only the named ES module exports are wrapped. The object itself is unchanged
  * between runs.
  */
-const OF_PROCESS: readonly string[] = [
+const PROCESS_FUNCTIONS: readonly string[] = [
   'hrtime',
   'uptime',
   'nextTick',
@@ -102,8 +102,8 @@ const OF_PROCESS: readonly string[] = [
 ];
 
 /** Holds the access check of the active run, or null between runs. */
-export interface Guarding {
-  ask: Ask | null;
+export interface ModuleGuard {
+  ask: AccessCheck | null;
 }
 /**
  * Built-in modules are shared by the whole process, which may load several copies of this library
@@ -118,30 +118,31 @@ const GUARDING = Symbol.for('splitbrain.guarding');
  * first calls `ask` on the returned object, which throws unless the caller is exempt. Functions
  * that `require` returned earlier cannot be wrapped.
  */
-export function guardedModules(): Guarding {
-  const guarding: Guarding = { ask: null };
+export function guardModules(): ModuleGuard {
+  const moduleGuard: ModuleGuard = { ask: null };
   // Browsers have no built-in modules.
   const host = globalThis as {
     process?: { getBuiltinModule?: (id: string) => Exports | undefined };
   };
   const load = host.process?.getBuiltinModule;
   const modules = load?.('node:module') as
-    { syncBuiltinESMExports: () => void; [GUARDING]?: Guarding } | undefined;
-  if (load === undefined || modules === undefined) return guarding;
+    { syncBuiltinESMExports: () => void; [GUARDING]?: ModuleGuard } | undefined;
+  if (load === undefined || modules === undefined) return moduleGuard;
   if (modules[GUARDING] !== undefined) return modules[GUARDING];
-  Object.defineProperty(modules, GUARDING, { value: guarding });
-  const ask: Ask = (label, callee, passes) => guarding.ask?.(label, callee, passes);
-  const behind = (
+  Object.defineProperty(modules, GUARDING, { value: moduleGuard });
+  const ask: AccessCheck = (label, callee, exemption) =>
+    moduleGuard.ask?.(label, callee, exemption);
+  const wrap = (
     owner: Exports,
     label: string,
     name: string,
-    passes: Passes = 'nobody',
+    exemption: Exemption = 'nobody',
   ): AnyFunction | null => {
     const original = owner[name];
     if (typeof original !== 'function') return null;
-    const wrapper: AnyFunction = function (...parts) {
-      if (!isStdio(this)) ask(label, wrapper, passes);
-      return Reflect.apply(original, this, parts);
+    const wrapper: AnyFunction = function (...args) {
+      if (!isStdio(this)) ask(label, wrapper, exemption);
+      return Reflect.apply(original, this, args);
     };
     // Preserve properties such as `promisify.custom`, `hrtime.bigint`, `name` and `length`.
     Object.defineProperties(wrapper, Object.getOwnPropertyDescriptors(original));
@@ -150,11 +151,11 @@ export function guardedModules(): Guarding {
     for (const part of ['bigint', 'rss']) {
       const inner = (original as unknown as Exports)[part];
       if (typeof inner !== 'function') continue;
-      const asked: AnyFunction = (...parts) => {
-        ask(`${label}.${part}`, asked, passes);
-        return Reflect.apply(inner as AnyFunction, original, parts);
+      const guardedPart: AnyFunction = (...args) => {
+        ask(`${label}.${part}`, guardedPart, exemption);
+        return Reflect.apply(inner as AnyFunction, original, args);
       };
-      Object.defineProperty(wrapper, part, { value: asked });
+      Object.defineProperty(wrapper, part, { value: guardedPart });
     }
     return wrapper;
   };
@@ -162,22 +163,22 @@ export function guardedModules(): Guarding {
     const owner = load(module);
     if (owner === undefined) continue;
     for (const name of names) {
-      const wrapper = behind(owner, `${module.slice('node:'.length)}.${name}`, name);
-      if (wrapper !== null) put(owner, name, wrapper);
+      const wrapper = wrap(owner, `${module.slice('node:'.length)}.${name}`, name);
+      if (wrapper !== null) replaceExport(owner, name, wrapper);
     }
   }
-  for (const [module, names] of OUTSIDE) {
+  for (const [module, names] of IO_FUNCTIONS) {
     const owner = load(module);
     if (owner === undefined) continue;
     const label = module.slice('node:'.length);
     // Skip classes, whose names start with a capital letter. Those that start I/O are guarded
     // below.
     for (const name of names ?? Object.keys(owner).filter((key) => /^[a-z]/.test(key))) {
-      const wrapper = behind(owner, `${label}.${name}`, name, 'host');
-      if (wrapper !== null) put(owner, name, wrapper);
+      const wrapper = wrap(owner, `${label}.${name}`, name, 'host');
+      if (wrapper !== null) replaceExport(owner, name, wrapper);
     }
   }
-  for (const [module, type, names] of OUTSIDE_METHODS) {
+  for (const [module, type, names] of IO_METHODS) {
     const owner = load(module) as Readonly<Record<string, { prototype: Exports }>> | undefined;
     const prototype = owner?.[type]?.prototype;
     if (prototype === undefined) continue;
@@ -185,49 +186,49 @@ export function guardedModules(): Guarding {
     // prototype.
     const all = new Set([...Object.getOwnPropertyNames(prototype), 'write']);
     for (const name of [...all].filter((key) => names.test(key))) {
-      const wrapper = behind(prototype, `${module.slice('node:'.length)}.${type}.${name}`, name);
-      if (wrapper !== null) put(prototype, name, wrapper);
+      const wrapper = wrap(prototype, `${module.slice('node:'.length)}.${type}.${name}`, name);
+      if (wrapper !== null) replaceExport(prototype, name, wrapper);
     }
   }
-  for (const [module, names] of OUTSIDE_CLASSES) {
+  for (const [module, names] of IO_CLASSES) {
     const owner = load(module);
     for (const name of names) {
       const original = owner?.[name];
       if (owner === undefined || typeof original !== 'function') continue;
       const label = `${module.slice('node:'.length)}.${name}`;
-      const construct = (type: AnyFunction, parts: unknown[], target: unknown): object => {
+      const construct = (type: AnyFunction, args: unknown[], target: unknown): object => {
         ask(label, construct as unknown as AnyFunction, 'host');
-        return Reflect.construct(type, parts, target as AnyFunction) as object;
+        return Reflect.construct(type, args, target as AnyFunction) as object;
       };
-      const apply = (type: AnyFunction, self: unknown, parts: unknown[]): unknown => {
+      const apply = (type: AnyFunction, self: unknown, args: unknown[]): unknown => {
         ask(label, apply as unknown as AnyFunction, 'host');
-        return Reflect.apply(type, self, parts);
+        return Reflect.apply(type, self, args);
       };
-      put(owner, name, new Proxy(original as AnyFunction, { construct, apply }));
+      replaceExport(owner, name, new Proxy(original as AnyFunction, { construct, apply }));
     }
   }
   const timers = load('node:timers/promises') as { scheduler?: Exports } | undefined;
   for (const name of ['wait', 'yield']) {
     const scheduler = timers?.scheduler;
-    const wrapper = scheduler && behind(scheduler, `timers/promises.scheduler.${name}`, name);
-    if (scheduler !== undefined && wrapper) put(scheduler, name, wrapper);
+    const wrapper = scheduler && wrap(scheduler, `timers/promises.scheduler.${name}`, name);
+    if (scheduler !== undefined && wrapper) replaceExport(scheduler, name, wrapper);
   }
   const owner = process as unknown as Exports;
-  const originals = OF_PROCESS.map((name) => [name, owner[name]] as const);
-  for (const name of OF_PROCESS) owner[name] = behind(owner, `process.${name}`, name);
+  const originals = PROCESS_FUNCTIONS.map((name) => [name, owner[name]] as const);
+  for (const name of PROCESS_FUNCTIONS) owner[name] = wrap(owner, `process.${name}`, name);
   modules.syncBuiltinESMExports();
   for (const [name, original] of originals) owner[name] = original;
-  return guarding;
+  return moduleGuard;
 }
 
 /** Replaces an export with `defineProperty`, because some exports are getters. */
-function put(owner: Exports, name: string, value: unknown): void {
-  const own = Object.getOwnPropertyDescriptor(owner, name);
-  if (own?.configurable === false) return;
+function replaceExport(owner: Exports, name: string, value: unknown): void {
+  const descriptor = Object.getOwnPropertyDescriptor(owner, name);
+  if (descriptor?.configurable === false) return;
   Object.defineProperty(owner, name, {
     value,
     configurable: true,
     writable: true,
-    enumerable: own?.enumerable ?? true,
+    enumerable: descriptor?.enumerable ?? true,
   });
 }

@@ -1,4 +1,4 @@
-import { isHostWork, isImport, isOfPackage, type Callee } from './callers.ts';
+import { isHostWork, isImport, isCalledByPackage, type Callee } from './callers.ts';
 
 interface Hook {
   enable(): void;
@@ -50,9 +50,9 @@ const HARMLESS: ReadonlySet<string> = new Set([
  * started it. Examples are reads from an open file, password hashing, and timers from a captured
  * function. Returns null if async hooks are unavailable.
  */
-export function hostWorkHook(
-  began: (what: string, at: Callee) => void,
-  hasOwnLoader: () => boolean,
+export function createHostWorkHook(
+  onStart: (what: string, at: Callee) => void,
+  hasCustomLoader: () => boolean,
 ): Hook | null {
   const host = globalThis as {
     process?: { getBuiltinModule?: (id: string) => unknown };
@@ -62,14 +62,14 @@ export function hostWorkHook(
   const { AsyncResource } = hooks;
   const init = (_id: number, type: string, _trigger: number, resource: object): void => {
     if (type === 'PROMISE') return;
-    if (LOADING.has(type) && !hasOwnLoader() && isImport(init)) {
-      began('import()', init);
+    if (LOADING.has(type) && !hasCustomLoader() && isImport(init)) {
+      onStart('import()', init);
       return;
     }
     if (HARMLESS.has(type) || resource instanceof AsyncResource) return;
-    if (TIMERS.has(type) ? isOfPackage(init) : isHostWork(init)) return;
+    if (TIMERS.has(type) ? isCalledByPackage(init) : isHostWork(init)) return;
     // Only report it, because an exception in an async hook would terminate the process.
-    began(`real async operation (${type})`, init);
+    onStart(`real async operation (${type})`, init);
   };
   return hooks.createHook({ init });
 }

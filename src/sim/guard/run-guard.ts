@@ -1,6 +1,6 @@
 import { suspendStrictRejections } from '../../node-internals/host/strict-rejections.ts';
 import { AmbientAccessError, AmbientGuard } from './guard.ts';
-import { forgetRejections, listenToRejections } from '../engine/promise-jobs.ts';
+import { ignoreRejections, listenToRejections } from '../engine/promise-jobs.ts';
 
 /**
  * Process-wide state that simulated programs need. It is installed only while their simulation
@@ -26,7 +26,7 @@ export class RunGuard {
    * Keeps the guard installed between calls, for many short runs that are each cheaper than
    * installing it.
    */
-  staysUp = false;
+  staysInstalled = false;
   readonly #guard: AmbientGuard | null;
   readonly #onRejection: (reason: unknown, promise: unknown) => void;
   /** Null while the guard is not installed. */
@@ -53,11 +53,11 @@ export class RunGuard {
   within(realm: Realm | null, part: () => void): void {
     let isDone = false;
     try {
-      this.#putUp(realm);
+      this.#install(realm);
       part();
       isDone = true;
     } finally {
-      if (!isDone || !this.staysUp) this.takeDown();
+      if (!isDone || !this.staysInstalled) this.uninstall();
     }
     this.check();
   }
@@ -69,20 +69,22 @@ export class RunGuard {
     realm.enter();
   }
 
-  #putUp(realm: Realm | null): void {
-    if (this.staysUp && this.#stopListening !== null) return;
+  #install(realm: Realm | null): void {
+    if (this.staysInstalled && this.#stopListening !== null) return;
     this.#guard?.install();
     this.#stopListening = listenToRejections((reason, promise) => {
       // The guard has already recorded an `AmbientAccessError` and will fail the run with it.
       if (!(reason instanceof AmbientAccessError)) this.#onRejection(reason, promise);
     });
-    this.#resumeStrictRejections = suspendStrictRejections((work) => AmbientGuard.asTool(work));
+    this.#resumeStrictRejections = suspendStrictRejections((work) =>
+      AmbientGuard.runUnguarded(work),
+    );
     this.#realm = realm;
     realm?.enter();
   }
 
   /** Uninstalls the guard and restores the real globals. */
-  takeDown(): void {
+  uninstall(): void {
     if (this.#stopListening === null) return;
     this.#realm?.leave();
     this.#guard?.uninstall();
@@ -90,7 +92,7 @@ export class RunGuard {
     this.#stopListening();
     this.#stopListening = null;
     if (this.#guard?.violation != null)
-      forgetRejections((reason) => reason instanceof AmbientAccessError);
+      ignoreRejections((reason) => reason instanceof AmbientAccessError);
   }
 
   /** Throws the first forbidden access, if there was one. */

@@ -26,7 +26,7 @@ export type LatencySampler = (stream: RandomStream) => number;
  * Creates the sampler for a model. This may compute a quantile table, after which a sample costs
  * one or two draws.
  */
-export function latencySampler(model: LatencyModel): LatencySampler {
+export function createLatencySampler(model: LatencyModel): LatencySampler {
   switch (model.kind) {
     case 'constant':
       return () => model.us;
@@ -49,8 +49,8 @@ export function latencySampler(model: LatencyModel): LatencySampler {
       return (stream) => tableUs[stream.below(QUANTILE_CELLS)]!;
     }
     case 'bimodal': {
-      const fast = latencySampler(model.fast);
-      const slow = latencySampler(model.slow);
+      const fast = createLatencySampler(model.fast);
+      const slow = createLatencySampler(model.slow);
       return (stream) => (stream.chance(model.slowPpm) ? slow(stream) : fast(stream));
     }
   }

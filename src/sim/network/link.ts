@@ -1,6 +1,6 @@
 import type { Message, NodeId } from '../engine/env.ts';
 import type { RandomStream } from '../engine/random.ts';
-import { latencySampler, type LatencyModel, type LatencySampler } from './latency.ts';
+import { createLatencySampler, type LatencyModel, type LatencySampler } from './latency.ts';
 
 /**
  * The behavior of a network link when no fault affects it. Probabilities are in parts per million,
@@ -40,7 +40,7 @@ export interface LinkProfile {
 }
 
 /** A message in flight. */
-export interface HeldMessage {
+export interface InFlightMessage {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly call: number;
@@ -49,7 +49,7 @@ export interface HeldMessage {
 }
 
 /** A message that a clogged link holds back at the receiving end. */
-export interface PiledMessage extends HeldMessage {
+export interface CloggedMessage extends InFlightMessage {
   /** The trace row of the send. */
   readonly cause: number;
 }
@@ -75,7 +75,7 @@ export interface LinkRule {
 }
 
 /** A scripted outcome for one future message: the `left`-th message of `type` from now. */
-export interface Journey {
+export interface ScriptedDelivery {
   readonly type: string;
   left: number;
   /** The virtual arrival time of each copy. An empty list drops the message. */
@@ -100,12 +100,12 @@ export class Link {
   /** The counters of the clogs that currently hold back this link's messages. */
   readonly clogs: EffectCounter[] = [];
   readonly rules: LinkRule[] = [];
-  readonly journeys: Journey[] = [];
+  readonly scriptedDeliveries: ScriptedDelivery[] = [];
   /** The messages that a clog holds back, oldest first. It drains after the clog ends. */
-  readonly pile: PiledMessage[] = [];
+  readonly clogged: CloggedMessage[] = [];
   /** Whether only latency and independent loss apply, which enables the fast path. */
   simple = true;
-  #isTroubled = false;
+  #hasFault = false;
   /** The number of calls to {@link refresh}. */
   changes = 0;
   inBurst = false;
@@ -121,7 +121,7 @@ export class Link {
   constructor(
     profile: LinkProfile,
     stream: (purpose: string) => RandomStream,
-    sampler: LatencySampler = latencySampler(profile.latency),
+    sampler: LatencySampler = createLatencySampler(profile.latency),
   ) {
     this.profile = profile;
     this.latency = sampler;
@@ -156,29 +156,29 @@ export class Link {
    */
   refresh(): void {
     this.changes += 1;
-    this.#isTroubled =
+    this.#hasFault =
       this.cuts.length > 0 ||
       this.clogs.length > 0 ||
-      this.pile.length > 0 ||
+      this.clogged.length > 0 ||
       this.rules.length > 0 ||
-      this.journeys.length > 0;
-    this.simple = this.#plainProfile && !this.#isTroubled;
+      this.scriptedDeliveries.length > 0;
+    this.simple = this.#plainProfile && !this.#hasFault;
   }
 
   /** Whether a fault affects the link, or clogged messages have not arrived yet. */
-  isTroubled(): boolean {
-    return this.#isTroubled;
+  hasFault(): boolean {
+    return this.#hasFault;
   }
 
   /** Counts a sent message of this type, and returns its scripted outcome if it has one. */
-  takeJourney(type: string): Journey | null {
-    let taken: Journey | null = null;
-    for (const journey of [...this.journeys]) {
-      if (journey.type !== type) continue;
-      journey.left -= 1;
-      if (journey.left > 0) continue;
-      this.journeys.splice(this.journeys.indexOf(journey), 1);
-      taken ??= journey;
+  takeScriptedDelivery(type: string): ScriptedDelivery | null {
+    let taken: ScriptedDelivery | null = null;
+    for (const scripted of [...this.scriptedDeliveries]) {
+      if (scripted.type !== type) continue;
+      scripted.left -= 1;
+      if (scripted.left > 0) continue;
+      this.scriptedDeliveries.splice(this.scriptedDeliveries.indexOf(scripted), 1);
+      taken ??= scripted;
     }
     this.refresh();
     return taken;

@@ -20,12 +20,12 @@ import type { Simulation } from '../engine/simulation.ts';
 import {
   Link,
   type EffectCounter,
-  type HeldMessage,
-  type Journey,
+  type InFlightMessage,
+  type ScriptedDelivery,
   type LinkProfile,
   type LinkRule,
 } from './link.ts';
-import { latencySampler, type LatencySampler } from './latency.ts';
+import { createLatencySampler, type LatencySampler } from './latency.ts';
 import type { CutChange } from './partition.ts';
 
 /** The options of a {@link Network}. */
@@ -88,10 +88,10 @@ export class Network implements Transport {
 
   #createLink(from: NodeId, to: NodeId, index: number): Link {
     const { streams, hosts } = this.#simulation;
-    const profile = this.#profileOf(from, to);
+    const profile = this.#getProfile(from, to);
     let sampler = this.#samplers.get(profile);
     if (sampler === undefined) {
-      sampler = latencySampler(profile.latency);
+      sampler = createLatencySampler(profile.latency);
       this.#samplers.set(profile, sampler);
     }
     const link = new Link(
@@ -105,10 +105,10 @@ export class Network implements Transport {
     return link;
   }
 
-  #profileOf(from: NodeId, to: NodeId): LinkProfile {
+  #getProfile(from: NodeId, to: NodeId): LinkProfile {
     if (from === to) return LOOPBACK;
-    const own = this.#options.links?.find((link) => link.from === from && link.to === to);
-    return own?.profile ?? this.#options.profile;
+    const override = this.#options.links?.find((link) => link.from === from && link.to === to);
+    return override?.profile ?? this.#options.profile;
   }
 
   send(from: NodeId, to: NodeId, message: Message, call: number): void {
@@ -119,15 +119,15 @@ export class Network implements Transport {
         `${simulation.nameOf(from)} sent ${message.type} to unknown node ${to}: expected a node id from 0 to ${count - 1}`,
       );
     if (this.#options.freezeMessages === true) freezeDeep(message);
-    const digest = this.#digestOf(message);
+    const digest = this.#getDigest(message);
     this.sent += 1;
     simulation.record(SEND, from, to, call, digest, message);
     simulation.observer?.onSend?.(from, to, message);
     const link = this.#links[from * count + to] ?? this.link(from, to);
     if (!link.simple) {
-      const held = { from, to, call, digest, message };
-      if (link.isTroubled()) this.#sendThroughTrouble(link, held);
-      else this.#sendByProfile(link, held, 1, 0);
+      const inFlight = { from, to, call, digest, message };
+      if (link.hasFault()) this.#sendWithFaults(link, inFlight);
+      else this.#sendByProfile(link, inFlight, 1, 0);
       return;
     }
     if (link.lossPpm > 0 && link.lossStream.chance(link.lossPpm)) {
@@ -142,7 +142,7 @@ export class Network implements Transport {
    * Caches the last digest, so that a broadcast is digested once. This is safe because sent
    * messages are immutable.
    */
-  #digestOf(message: Message): number {
+  #getDigest(message: Message): number {
     if (message !== this.#lastMessage) {
       this.#lastMessage = message;
       this.#lastDigest = this.#simulation.digester.of(message);
@@ -150,18 +150,19 @@ export class Network implements Transport {
     return this.#lastDigest;
   }
 
-  #sendThroughTrouble(link: Link, held: HeldMessage): void {
-    const { from, to, digest, message } = held;
+  #sendWithFaults(link: Link, inFlight: InFlightMessage): void {
+    const { from, to, digest, message } = inFlight;
     let delayUs = 0;
     let copies = 1;
-    const journey = link.journeys.length > 0 ? link.takeJourney(message.type) : null;
+    const scripted =
+      link.scriptedDeliveries.length > 0 ? link.takeScriptedDelivery(message.type) : null;
     if (link.cuts.length > 0) {
       link.cuts[0]!.count += 1;
       this.#drop(from, to, 'partition', digest, message);
       return;
     }
-    if (journey !== null) {
-      this.#travel(journey, held);
+    if (scripted !== null) {
+      this.#sendScripted(scripted, inFlight);
       return;
     }
     for (const rule of link.rules) {
@@ -186,15 +187,20 @@ export class Network implements Transport {
         delayUs += rule.delay(link.chaosStream);
       }
     }
-    this.#sendByProfile(link, held, copies, delayUs);
+    this.#sendByProfile(link, inFlight, copies, delayUs);
   }
 
   /**
    * Applies the link's profile to a message, in addition to the copies and delay that faults have
    * added.
    */
-  #sendByProfile(link: Link, held: HeldMessage, faultCopies: number, faultDelayUs: number): void {
-    const { from, to, digest, message } = held;
+  #sendByProfile(
+    link: Link,
+    inFlight: InFlightMessage,
+    faultCopies: number,
+    faultDelayUs: number,
+  ): void {
+    const { from, to, digest, message } = inFlight;
     const { profile, duplicatePpm, reorderPpm } = link;
     let copies = faultCopies;
     let delayUs = faultDelayUs;
@@ -219,14 +225,14 @@ export class Network implements Transport {
     }
     for (let copy = 0; copy < copies; copy += 1) {
       if (copy > 0) this.#simulation.record(DUPLICATE, from, to, 0, digest, message);
-      this.#scheduleArrival(link, held, delayUs);
+      this.#scheduleArrival(link, inFlight, delayUs);
     }
   }
 
   /** Applies a scripted outcome instead of the link's random latency and loss. */
-  #travel({ arrivesUs, effect }: Journey, held: HeldMessage): void {
+  #sendScripted({ arrivesUs, effect }: ScriptedDelivery, inFlight: InFlightMessage): void {
     const simulation = this.#simulation;
-    const { from, to, call, digest, message } = held;
+    const { from, to, call, digest, message } = inFlight;
     effect.count += 1;
     if (arrivesUs.length === 0) this.#drop(from, to, 'rule', digest, message);
     for (const [copy, arriveUs] of arrivesUs.entries()) {
@@ -236,7 +242,7 @@ export class Network implements Transport {
     }
   }
 
-  #scheduleArrival(link: Link, held: HeldMessage, delayUs: number): void {
+  #scheduleArrival(link: Link, inFlight: InFlightMessage, delayUs: number): void {
     const simulation = this.#simulation;
     let atUs = simulation.nowUs + delayUs + link.latency(link.latencyStream);
     if (link.profile.fifo === true) {
@@ -244,7 +250,15 @@ export class Network implements Transport {
       atUs = Math.max(atUs, link.lastArrivalUs + 1);
       link.lastArrivalUs = atUs;
     }
-    simulation.schedule(atUs, DELIVER, held.to, held.from, held.call, held.digest, held.message);
+    simulation.schedule(
+      atUs,
+      DELIVER,
+      inFlight.to,
+      inFlight.from,
+      inFlight.call,
+      inFlight.digest,
+      inFlight.message,
+    );
   }
 
   /**
@@ -273,7 +287,7 @@ export class Network implements Transport {
     const digest = queue.digest[slot]!;
     const message = queue.payload[slot] as Message;
     const link = this.#links[from * simulation.hosts.length + to] ?? this.link(from, to);
-    if (link.isTroubled()) this.#arriveThroughTrouble(link, { from, to, call, digest, message });
+    if (link.hasFault()) this.#arriveWithFaults(link, { from, to, call, digest, message });
     else this.#deliver(from, to, call, digest, message);
   }
 
@@ -282,16 +296,16 @@ export class Network implements Transport {
     else this.#drop(from, to, 'node down', digest, message);
   }
 
-  #arriveThroughTrouble(link: Link, held: HeldMessage): void {
-    if (this.#isStopped(link, held)) return;
-    const { from, to, call, digest, message } = held;
+  #arriveWithFaults(link: Link, inFlight: InFlightMessage): void {
+    if (this.#dropIfBlocked(link, inFlight)) return;
+    const { from, to, call, digest, message } = inFlight;
     const clog = link.clogs.at(0);
     // A message must not overtake clogged messages that are still draining.
-    if (clog === undefined && link.pile.length === 0) {
+    if (clog === undefined && link.clogged.length === 0) {
       this.#deliver(from, to, call, digest, message);
       return;
     }
-    link.pile.push({ from, to, call, digest, message, cause: this.#simulation.trace.lastCause });
+    link.clogged.push({ from, to, call, digest, message, cause: this.#simulation.trace.lastCause });
     if (clog === undefined) this.#scheduleRelease(from, to);
     else clog.count += 1;
   }
@@ -308,16 +322,16 @@ export class Network implements Transport {
   /** Delivers the oldest clogged message, unless the link has been clogged again. */
   #release(link: Link): void {
     if (link.clogs.length > 0) return;
-    const held = link.pile.shift();
-    if (held === undefined) return;
-    this.#simulation.trace.blame(held.cause);
+    const inFlight = link.clogged.shift();
+    if (inFlight === undefined) return;
+    this.#simulation.trace.blame(inFlight.cause);
     link.refresh();
-    if (!this.#isStopped(link, held))
-      this.#deliver(held.from, held.to, held.call, held.digest, held.message);
+    if (!this.#dropIfBlocked(link, inFlight))
+      this.#deliver(inFlight.from, inFlight.to, inFlight.call, inFlight.digest, inFlight.message);
   }
 
-  #isStopped(link: Link, held: HeldMessage): boolean {
-    const { from, to, digest, message } = held;
+  #dropIfBlocked(link: Link, inFlight: InFlightMessage): boolean {
+    const { from, to, digest, message } = inFlight;
     if (link.cuts.length > 0) {
       link.cuts[0]!.count += 1;
       this.#drop(from, to, 'partition', digest, message);
@@ -363,13 +377,13 @@ export class Network implements Transport {
   }
 
   /** Scripts the outcome of one future message on a directed link. */
-  addJourney(from: NodeId, to: NodeId, journey: Journey): void {
-    this.#change(from, to, (link) => link.journeys.push(journey));
+  addJourney(from: NodeId, to: NodeId, scripted: ScriptedDelivery): void {
+    this.#change(from, to, (link) => link.scriptedDeliveries.push(scripted));
   }
 
-  removeJourney(from: NodeId, to: NodeId, journey: Journey): void {
+  removeJourney(from: NodeId, to: NodeId, scripted: ScriptedDelivery): void {
     this.#change(from, to, (link) => {
-      removeItem(link.journeys, journey);
+      removeItem(link.scriptedDeliveries, scripted);
     });
   }
 
@@ -383,7 +397,7 @@ export class Network implements Transport {
     this.#change(from, to, (link) => {
       removeItem(link.clogs, effect);
     });
-    const { clogs, pile } = this.link(from, to);
+    const { clogs, clogged: pile } = this.link(from, to);
     if (clogs.length > 0) return;
     for (let count = pile.length; count > 0; count -= 1) this.#scheduleRelease(from, to);
   }

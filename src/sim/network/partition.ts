@@ -54,10 +54,10 @@ export function majorityRing(nodes: readonly NodeId[]): Cuts {
 /** Cuts all links between `nodes` except the listed undirected ones. */
 export function onlyLinks(
   nodes: readonly NodeId[],
-  kept: readonly (readonly [NodeId, NodeId])[],
+  connected: readonly (readonly [NodeId, NodeId])[],
 ): Cuts {
   const works = (from: NodeId, to: NodeId): boolean =>
-    kept.some(([a, b]) => (a === from && b === to) || (a === to && b === from));
+    connected.some(([a, b]) => (a === from && b === to) || (a === to && b === from));
   return oneWay(nodes, nodes).filter(([from, to]) => from !== to && !works(from, to));
 }
 

@@ -47,7 +47,7 @@ export function naturalLog(x: number): number {
 }
 
 /** Computes the standard normal CDF by a power series, for |z| <= 4.5. */
-function normalBelow(z: number): number {
+function normalCdf(z: number): number {
   let term = z;
   let sum = z;
   for (let n = 3; n < 200; n += 2) {
@@ -68,7 +68,7 @@ function midpoint(cell: number): number {
 // eslint-disable-next-line determinism/no-module-state
 const tables = new Map<() => Float64Array, Float64Array>();
 
-function tableOf(compute: () => Float64Array): Float64Array {
+function getTable(compute: () => Float64Array): Float64Array {
   let table = tables.get(compute);
   if (table === undefined) {
     table = compute();
@@ -80,10 +80,10 @@ function tableOf(compute: () => Float64Array): Float64Array {
 /**
  * Returns the quantiles of the exponential distribution with mean 1, at the midpoint of each cell.
  */
-export const exponentialQuantiles = (): Float64Array => tableOf(computeExponential);
+export const exponentialQuantiles = (): Float64Array => getTable(computeExponential);
 
 /** Returns the quantiles of the standard normal distribution, at the midpoint of each cell. */
-export const normalQuantiles = (): Float64Array => tableOf(computeNormal);
+export const normalQuantiles = (): Float64Array => getTable(computeNormal);
 
 function computeExponential(): Float64Array {
   const table = new Float64Array(QUANTILE_CELLS);
@@ -101,7 +101,7 @@ function computeNormal(): Float64Array {
     let high = 4.5;
     for (let round = 0; round < 45; round += 1) {
       const middle = (low + high) / 2;
-      if (normalBelow(middle) < wanted) low = middle;
+      if (normalCdf(middle) < wanted) low = middle;
       else high = middle;
     }
     table[cell] = low;

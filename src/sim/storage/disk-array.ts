@@ -8,7 +8,11 @@ import { DISK_LOST, DISK_RESTORED, POWER_LOSS, SYNCED } from '../engine/event-ki
 import type { DiskProvider } from '../engine/ports.ts';
 import type { RandomStream } from '../engine/random.ts';
 import type { Simulation } from '../engine/simulation.ts';
-import { latencySampler, type LatencyModel, type LatencySampler } from '../network/latency.ts';
+import {
+  createLatencySampler,
+  type LatencyModel,
+  type LatencySampler,
+} from '../network/latency.ts';
 import { IncarnationDisk, NodeDisk, type DiskCopy, type UnsyncedSurvival } from './node-disk.ts';
 
 /** The sync latency of a disk, and what happens to unsynced writes in a power loss. */
@@ -25,7 +29,7 @@ export interface DiskOptions {
 }
 
 /** The effect of a disk fault on a node's disk while the fault is active. */
-export interface DiskTrouble {
+export interface DiskFault {
   /** The factor by which syncs are slower. If several faults are active, the largest applies. */
   slowdown: number;
   /** The probability, in parts per million, that a sync fails and its writes are lost. */
@@ -48,7 +52,7 @@ export interface Volume {
   replaceBy(copy: unknown): void;
 }
 
-interface SyncUnderWay {
+interface PendingSync {
   /** The completion callback of a volume sync, which replaces the program's `onSynced`. */
   readonly onEnd: ((fails: boolean) => void) | null;
   readonly token: number;
@@ -60,7 +64,7 @@ interface SyncUnderWay {
 }
 
 /** A fault that is injected just before a node's nth disk change. */
-interface Ambush {
+interface WriteTrigger {
   /** The number of changes that remain until the fault is injected. */
   left: number;
   readonly strike: (change: string, made: readonly string[]) => void;
@@ -73,21 +77,21 @@ interface Ambush {
  * notified.
  */
 const DISK_DONE = 0;
-const TELL = 1;
+const NOTIFY = 1;
 
 class DiskUnit {
   readonly disk = new NodeDisk();
   readonly latencyStream: RandomStream;
   readonly faultStream: RandomStream;
-  readonly troubles: DiskTrouble[] = [];
-  readonly ambushes: Ambush[] = [];
+  readonly faults: DiskFault[] = [];
+  readonly triggers: WriteTrigger[] = [];
   /** Backups, by the time at which they were taken. */
-  readonly copies = new Map<number, { readonly records: DiskCopy; readonly volume: unknown }>();
+  readonly backups = new Map<number, { readonly records: DiskCopy; readonly volume: unknown }>();
   volume: Volume | null = null;
   epoch = 0;
   lastEndUs = 0;
   /** Pending syncs, oldest first. Each completion event completes the oldest. */
-  underWay: SyncUnderWay[] = [];
+  pending: PendingSync[] = [];
   /** The number of syncs that are due but blocked by a stall. */
   stalledEnds = 0;
 
@@ -99,7 +103,7 @@ class DiskUnit {
   /** Cancels all pending syncs, so that they never complete. */
   abandonSyncs(): void {
     this.epoch += 1;
-    this.underWay = [];
+    this.pending = [];
     this.stalledEnds = 0;
     this.lastEndUs = 0;
   }
@@ -117,13 +121,13 @@ export class DiskArray implements DiskProvider {
   constructor(simulation: Simulation, options: DiskOptions) {
     this.#simulation = simulation;
     this.#options = options;
-    this.#sampler = latencySampler(options.syncLatency);
+    this.#sampler = createLatencySampler(options.syncLatency);
     simulation.disks = this;
     simulation.on(SYNCED, (slot) => {
       const { queue } = simulation;
       const node = queue.node[slot]!;
-      const sync = queue.payload[slot] as SyncUnderWay;
-      if (queue.a[slot] === TELL) this.#tell(node, sync);
+      const sync = queue.payload[slot] as PendingSync;
+      if (queue.a[slot] === NOTIFY) this.#notifyProcess(node, sync);
       else this.#onSyncEnd(node, sync.epoch);
     });
   }
@@ -138,7 +142,7 @@ export class DiskArray implements DiskProvider {
         this.#beginSync(node, unit, token, incarnation);
       },
       (change, file) => {
-        if (unit.ambushes.length > 0) this.changes(node, `${change} ${file}`.trimEnd());
+        if (unit.triggers.length > 0) this.changes(node, `${change} ${file}`.trimEnd());
       },
     );
   }
@@ -182,7 +186,7 @@ export class DiskArray implements DiskProvider {
   /** Takes a backup of every disk, which {@link restoreDisk} identifies by `atUs`. */
   copyDisks(atUs: number): void {
     for (const unit of this.#units)
-      unit?.copies.set(atUs, { records: unit.disk.copy(), volume: unit.volume?.copy() });
+      unit?.backups.set(atUs, { records: unit.disk.copy(), volume: unit.volume?.copy() });
   }
 
   /**
@@ -191,7 +195,7 @@ export class DiskArray implements DiskProvider {
    */
   restoreDisk(node: NodeId, copiedAtUs: number): boolean {
     const unit = this.#unit(node);
-    const copy = unit.copies.get(copiedAtUs);
+    const copy = unit.backups.get(copiedAtUs);
     if (copy === undefined) return false;
     if (unit.disk.equals(copy.records) && unit.volume?.equals(copy.volume) !== false) return false;
     this.#simulation.hosts[node]!.crash('power-loss');
@@ -206,13 +210,13 @@ export class DiskArray implements DiskProvider {
    * Calls `strike` just before the node's `nth` disk change from now, with that change and the ones
    * before it. Returns a function that cancels this.
    */
-  ambush(node: NodeId, nth: number, strike: Ambush['strike']): () => void {
-    const { ambushes } = this.#unit(node);
-    const ambush = { left: nth, strike, made: [] };
-    ambushes.push(ambush);
+  ambush(node: NodeId, nth: number, strike: WriteTrigger['strike']): () => void {
+    const { triggers } = this.#unit(node);
+    const trigger = { left: nth, strike, made: [] };
+    triggers.push(trigger);
     return () => {
-      const index = ambushes.indexOf(ambush);
-      if (index >= 0) ambushes.splice(index, 1);
+      const index = triggers.indexOf(trigger);
+      if (index >= 0) triggers.splice(index, 1);
     };
   }
 
@@ -221,15 +225,15 @@ export class DiskArray implements DiskProvider {
    * here.
    */
   changes(node: NodeId, change: string): void {
-    const { ambushes } = this.#unit(node);
-    for (const ambush of [...ambushes]) {
-      ambush.left -= 1;
-      if (ambush.left > 0) {
-        if (ambush.made.at(-1) !== change) ambush.made.push(change);
+    const { triggers } = this.#unit(node);
+    for (const trigger of [...triggers]) {
+      trigger.left -= 1;
+      if (trigger.left > 0) {
+        if (trigger.made.at(-1) !== change) trigger.made.push(change);
         continue;
       }
-      ambushes.splice(ambushes.indexOf(ambush), 1);
-      ambush.strike(change, ambush.made);
+      triggers.splice(triggers.indexOf(trigger), 1);
+      trigger.strike(change, trigger.made);
     }
   }
 
@@ -253,28 +257,28 @@ export class DiskArray implements DiskProvider {
 
   /** Whether the disk has a pending sync. */
   isSyncing(node: NodeId): boolean {
-    return this.#unit(node).underWay.length > 0;
+    return this.#unit(node).pending.length > 0;
   }
 
   /** Whether a fault affects the disk, or syncs that it stalled are still pending. */
   isTroubled(node: NodeId): boolean {
-    const { troubles, stalledEnds } = this.#unit(node);
+    const { faults: troubles, stalledEnds } = this.#unit(node);
     return troubles.length > 0 || stalledEnds > 0;
   }
 
   /** Applies a disk fault to a node until {@link removeTrouble} is called. */
-  addTrouble(node: NodeId, trouble: DiskTrouble): void {
-    this.#unit(node).troubles.push(trouble);
+  addTrouble(node: NodeId, fault: DiskFault): void {
+    this.#unit(node).faults.push(fault);
   }
 
   /** Ends a disk fault. The syncs that it stalled complete now. */
-  removeTrouble(node: NodeId, trouble: DiskTrouble): void {
+  removeTrouble(node: NodeId, fault: DiskFault): void {
     const unit = this.#unit(node);
-    const index = unit.troubles.indexOf(trouble);
-    if (index >= 0) unit.troubles.splice(index, 1);
-    if (unit.troubles.some((other) => other.stalled)) return;
+    const index = unit.faults.indexOf(fault);
+    if (index >= 0) unit.faults.splice(index, 1);
+    if (unit.faults.some((other) => other.stalled)) return;
     const { nowUs } = this.#simulation;
-    for (const sync of unit.underWay.slice(0, unit.stalledEnds))
+    for (const sync of unit.pending.slice(0, unit.stalledEnds))
       this.#scheduleEnd(node, sync, nowUs);
     unit.stalledEnds = 0;
   }
@@ -295,7 +299,7 @@ export class DiskArray implements DiskProvider {
     unit: DiskUnit,
     token: number,
     incarnation: number,
-    onEnd: SyncUnderWay['onEnd'] = null,
+    onEnd: PendingSync['onEnd'] = null,
   ): void {
     const fails = this.#drawFailure(unit);
     const latencyUs = this.#drawLatencyUs(unit);
@@ -303,12 +307,12 @@ export class DiskArray implements DiskProvider {
     // A volume sync does not cover the record files.
     const through = onEnd === null ? disk.written() : 0;
     const sync = { token, incarnation, epoch, through, fails, onEnd };
-    unit.underWay.push(sync);
+    unit.pending.push(sync);
     unit.lastEndUs = Math.max(unit.lastEndUs, this.#simulation.hosts[node]!.nowUs + latencyUs);
     this.#scheduleEnd(node, sync, unit.lastEndUs);
   }
 
-  #drawFailure({ troubles, faultStream }: DiskUnit): boolean {
+  #drawFailure({ faults: troubles, faultStream }: DiskUnit): boolean {
     if (troubles.length === 0) return false;
     let fails = false;
     for (const { failSyncPpm, effect } of troubles)
@@ -319,7 +323,7 @@ export class DiskArray implements DiskProvider {
     return fails;
   }
 
-  #drawLatencyUs({ troubles, latencyStream }: DiskUnit): number {
+  #drawLatencyUs({ faults: troubles, latencyStream }: DiskUnit): number {
     if (troubles.length === 0) return this.#sampler(latencyStream);
     let slowest = 1;
     for (const { slowdown, effect } of troubles)
@@ -332,20 +336,20 @@ export class DiskArray implements DiskProvider {
     return this.#sampler(latencyStream) * slowest;
   }
 
-  #scheduleEnd(node: NodeId, sync: SyncUnderWay, atUs: number): void {
+  #scheduleEnd(node: NodeId, sync: PendingSync, atUs: number): void {
     this.#simulation.schedule(atUs, SYNCED, node, -1, DISK_DONE, 0, sync);
   }
 
   #onSyncEnd(node: NodeId, epoch: number): void {
     const unit = this.#unit(node);
     if (epoch !== unit.epoch) return;
-    const stall = unit.troubles.find((trouble) => trouble.stalled);
+    const stall = unit.faults.find((fault) => fault.stalled);
     if (stall !== undefined) {
       stall.effect.count += 1;
       unit.stalledEnds += 1;
       return;
     }
-    const sync = unit.underWay.shift()!;
+    const sync = unit.pending.shift()!;
     // The kernel completes a sync even if the process was killed or paused.
     if (sync.onEnd !== null) {
       this.syncs += 1;
@@ -355,15 +359,15 @@ export class DiskArray implements DiskProvider {
     if (sync.fails) unit.disk.fail(sync.through);
     else unit.disk.settle(sync.through);
     this.syncs += 1;
-    this.#tell(node, sync);
+    this.#notifyProcess(node, sync);
   }
 
-  #tell(node: NodeId, sync: SyncUnderWay): void {
+  #notifyProcess(node: NodeId, sync: PendingSync): void {
     const simulation = this.#simulation;
     const host = simulation.hosts[node]!;
     if (host.incarnation !== sync.incarnation || host.status === 'down') return;
     if (host.buffering) {
-      host.hold(SYNCED, -1, TELL, 0, sync);
+      host.hold(SYNCED, -1, NOTIFY, 0, sync);
       return;
     }
     const error = sync.fails ? 'io-error' : null;

@@ -123,22 +123,22 @@ export class NodeDisk implements WithInnerState {
         }
       }
     } else if (pending.length > 0) {
-      const kept = survival === 'none' ? 0 : stream.below(pending.length + 1);
-      for (let index = 0; index < kept; index += 1) apply(this.#durable, pending[index]!);
-      lost -= kept;
-      const cut = pending[kept];
+      const surviving = survival === 'none' ? 0 : stream.below(pending.length + 1);
+      for (let index = 0; index < surviving; index += 1) apply(this.#durable, pending[index]!);
+      lost -= surviving;
+      const cut = pending[surviving];
       if (cut?.kind === 'append' && tornPpm > 0 && stream.chance(tornPpm))
         apply(this.#durable, { ...cut, record: TORN_RECORD });
     }
     this.#settled = this.#written;
     this.#pending = [];
-    this.#cached = copyOf(this.#durable);
+    this.#cached = copyFiles(this.#durable);
     return lost;
   }
 
   /** Returns a backup of the files as processes see them, including unsynced writes. */
   copy(): DiskCopy {
-    return copyOf(this.#cached);
+    return copyFiles(this.#cached);
   }
 
   /** Whether the files that processes see equal the backup. */
@@ -159,14 +159,14 @@ export class NodeDisk implements WithInnerState {
 
   /** Replaces all files with a backup. */
   replaceBy(copy: DiskCopy): void {
-    this.#cached = copyOf(copy);
-    this.#durable = copyOf(copy);
+    this.#cached = copyFiles(copy);
+    this.#durable = copyFiles(copy);
     this.#pending = [];
     this.#settled = this.#written;
   }
 }
 
-function copyOf(files: DiskCopy): Files {
+function copyFiles(files: DiskCopy): Files {
   return new Map([...files].map(([file, records]) => [file, [...records]]));
 }
 
@@ -197,24 +197,24 @@ export class IncarnationDisk implements Disk {
   readonly #disk: NodeDisk;
   readonly #isCurrent: () => boolean;
   readonly #sync: (token: number) => void;
-  readonly #changes: (change: string, file: string) => void;
+  readonly #beforeChange: (change: string, file: string) => void;
 
   /** `beforeChange` is called before each change, and may kill the process. */
   constructor(
     disk: NodeDisk,
     isCurrent: () => boolean,
     sync: (token: number) => void,
-    changes: (change: string, file: string) => void,
+    beforeChange: (change: string, file: string) => void,
   ) {
     this.#disk = disk;
     this.#isCurrent = isCurrent;
     this.#sync = sync;
-    this.#changes = changes;
+    this.#beforeChange = beforeChange;
   }
 
   #mayChange(change: string, file: string): boolean {
     if (!this.#isCurrent()) return false;
-    this.#changes(change, file);
+    this.#beforeChange(change, file);
     return this.#isCurrent();
   }
 

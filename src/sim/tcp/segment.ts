@@ -63,7 +63,7 @@ export class Segment implements Message, Route, SegmentNumbers {
     this.acknowledged = numbers.acknowledged;
     this.windowBytes = numbers.windowBytes;
     this.length = bytes.length;
-    this.checksum = checksumOf(bytes);
+    this.checksum = computeChecksum(bytes);
     this.#bytes = bytes;
     this.#line = bytes.length === 0 ? null : line;
   }
@@ -93,7 +93,7 @@ export class Segment implements Message, Route, SegmentNumbers {
 }
 
 /** Computes the FNV-1a hash of the bytes. */
-function checksumOf(bytes: Uint8Array): number {
+function computeChecksum(bytes: Uint8Array): number {
   let hash = 0x811c9dc5 | 0;
   for (const byte of bytes) hash = Math.imul(hash ^ byte, 0x01000193);
   return hash;

@@ -7,7 +7,7 @@
 import type { NodeId } from '../engine/env.ts';
 import { DELIVER, SOCKET, TCP_TIMER } from '../engine/event-kind.ts';
 import type { NodeHost } from '../engine/node-host.ts';
-import { Notices, type Notice } from '../engine/notice.ts';
+import { KernelNotifier, type KernelNotification } from '../engine/kernel-notification.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import { Segment } from './segment.ts';
 import type { TcpEnd } from './tcp-end.ts';
@@ -15,7 +15,7 @@ import { TcpMachine } from './tcp-machine.ts';
 import { TCP_DEFAULTS, type TcpOptions } from './tcp-options.ts';
 
 /** The parts of {@link SimulatedTcp} that one machine's TCP stack uses. */
-export type TcpDoors = Pick<
+export type TcpDependencies = Pick<
   SimulatedTcp,
   | 'simulation'
   | 'options'
@@ -34,7 +34,7 @@ export type TcpDoors = Pick<
 export class SimulatedTcp {
   readonly simulation: Simulation;
   readonly options: TcpOptions;
-  readonly #notices: Notices;
+  readonly #notifier: KernelNotifier;
   readonly #machines: readonly TcpMachine[];
   #connections = 0;
 
@@ -42,11 +42,11 @@ export class SimulatedTcp {
     this.simulation = simulation;
     this.options = { ...TCP_DEFAULTS, ...options };
     this.#machines = simulation.hosts.map((host) => new TcpMachine(this, host));
-    this.#notices = new Notices(simulation, SOCKET, 'socket I/O');
+    this.#notifier = new KernelNotifier(simulation, SOCKET, 'socket I/O');
     simulation.on(TCP_TIMER, (slot) => {
       this.#onTimer(slot);
     });
-    this.#standBeforeProcesses();
+    this.#interceptHosts();
   }
 
   machineOf(node: NodeId): TcpMachine {
@@ -76,8 +76,8 @@ export class SimulatedTcp {
     return this.#connections;
   }
 
-  notify(host: NodeHost, notice: Notice, atUs?: number): void {
-    this.#notices.notify(host, notice, atUs);
+  notify(host: NodeHost, notification: KernelNotification, atUs?: number): void {
+    this.#notifier.notify(host, notification, atUs);
   }
 
   setTimer(node: NodeId, end: TcpEnd, atUs: number): void {
@@ -88,7 +88,7 @@ export class SimulatedTcp {
    * Intercepts deliveries and crashes, because a kernel handles segments even when its process is
    * paused or has exited.
    */
-  #standBeforeProcesses(): void {
+  #interceptHosts(): void {
     const { simulation } = this;
     const deliver = simulation.deliver.bind(simulation);
     const deliverOrReceive: typeof deliver = (node, from, call, digest, message) =>

@@ -1,10 +1,10 @@
 import { CHECK_INVARIANTS, invariant } from '../engine/invariant.ts';
-import type { Notice } from '../engine/notice.ts';
+import type { KernelNotification } from '../engine/kernel-notification.ts';
 import { ByteQueue } from './byte-queue.ts';
-import { RetryTimeout } from './retry-timeout.ts';
+import { RetransmissionTimeout } from './retransmission-timeout.ts';
 import { Segment, type Route, type SegmentType } from './segment.ts';
 import type { TcpMachine } from './tcp-machine.ts';
-import { LONGEST_SEGMENT_PACKETS, PACKET_BYTES, type KeepAlive } from './tcp-options.ts';
+import { MAX_SEGMENT_PACKETS, PACKET_BYTES, type KeepAlive } from './tcp-options.ts';
 
 /** Observes the traffic on a connection that a process opened. */
 export interface ConnectionObserver {
@@ -21,7 +21,7 @@ export interface ConnectionObserver {
 export type TcpFailure = 'ECONNREFUSED' | 'ECONNRESET' | 'ETIMEDOUT' | 'EPIPE';
 
 /** The callbacks of the process that owns a socket. Each is called in a separate event. */
-export interface EndOwner {
+export interface SocketOwner {
   /** Called when connecting finishes. `failure` is null on success. */
   connected(failure: TcpFailure | null): void;
   received(bytes: Uint8Array): void;
@@ -37,7 +37,7 @@ export interface EndOwner {
 }
 
 /** The first bytes that were written since the peer last sent data, and the time of that write. */
-export interface Unanswered {
+export interface PendingRequest {
   readonly bytes: Uint8Array;
   readonly sinceUs: number;
 }
@@ -49,11 +49,11 @@ const READ_BYTES = 65_536;
  * The kernel's state for one end of a TCP connection. It keeps running while the process is paused,
  * and after the process has closed the socket.
  */
-export class TcpEnd implements Notice {
+export class TcpEnd implements KernelNotification {
   readonly name = 'socket';
   readonly route: Route;
   readonly peer: number;
-  owner: EndOwner | null = null;
+  owner: SocketOwner | null = null;
   observer: ConnectionObserver | null = null;
   bytesRead = 0;
   bytesWritten = 0;
@@ -61,14 +61,14 @@ export class TcpEnd implements Notice {
    * The request that is waiting for a response, or null if nothing was written since the peer last
    * sent data.
    */
-  unanswered: Unanswered | null = null;
+  pendingRequest: PendingRequest | null = null;
   readonly #machine: TcpMachine;
-  readonly #timeout: RetryTimeout;
+  readonly #timeout: RetransmissionTimeout;
   #state: 'asking' | 'asked' | 'open' | 'over' = 'asking';
   #failure: TcpFailure | null = null;
   /** Whether the process still has to be notified of the result of `connect`. */
-  #tellsConnected = false;
-  #isTelling = false;
+  #isConnectPending = false;
+  #isNotifyScheduled = false;
 
   // Send state. `#unacknowledged` holds the bytes from offset `#oldest`, and `#next` is the first
   // unsent offset.
@@ -80,38 +80,38 @@ export class TcpEnd implements Notice {
   readonly #lines: { readonly from: number; readonly line: string }[] = [];
   #isShut = false;
   #finSent = false;
-  #wantsRoom = false;
+  #wantsWritable = false;
   /**
    * Bytes before this offset were in flight at the last timeout. Each new ACK retransmits the next
    * packet of them.
    */
   #lostUntil = 0;
-  #measuredPlace = -1;
-  #measuredSinceUs = 0;
+  #rttSampleOffset = -1;
+  #rttSampleStartUs = 0;
 
   // Receive state.
   readonly #unread = new ByteQueue();
-  #early: Segment[] = [];
+  #outOfOrder: Segment[] = [];
   #expected = 0;
-  #windowTold = 0;
+  #advertisedWindowEnd = 0;
   #peerShut = false;
-  #toldEnd = false;
+  #hasReportedEof = false;
   #isReading = false;
 
   // Timer state. At most one queued timer event is valid at a time.
   #retryAtUs = Infinity;
   #retries = 0;
   #keepAlive: KeepAlive | null = null;
-  #heardUs = 0;
+  #lastReceivedUs = 0;
   #probes = 0;
   #timerAtUs = Infinity;
 
   constructor(machine: TcpMachine, peer: number, route: Route) {
     this.#machine = machine;
-    this.#timeout = new RetryTimeout(machine.options);
+    this.#timeout = new RetransmissionTimeout(machine.options);
     this.peer = peer;
     this.route = route;
-    this.#windowTold = machine.options.receiveBufferBytes;
+    this.#advertisedWindowEnd = machine.options.receiveBufferBytes;
   }
 
   get host(): TcpMachine['host'] {
@@ -125,8 +125,8 @@ export class TcpEnd implements Notice {
   // System calls.
 
   connect(): void {
-    this.#tellsConnected = true;
-    this.#ask('tcp-syn');
+    this.#isConnectPending = true;
+    this.#sendSyn('tcp-syn');
   }
 
   /**
@@ -139,25 +139,25 @@ export class TcpEnd implements Notice {
       this.#failure = null;
       return failure;
     }
-    const room = this.#machine.options.sendBufferBytes - this.#unacknowledged.length;
-    const taken = Math.max(0, Math.min(room, bytes.length));
+    const freeBytes = this.#machine.options.sendBufferBytes - this.#unacknowledged.length;
+    const taken = Math.max(0, Math.min(freeBytes, bytes.length));
     // Copy the bytes, because the process may reuse its buffer.
     const written = bytes.slice(0, taken);
-    if (line !== null) this.#note(line);
+    if (line !== null) this.#recordLine(line);
     this.#unacknowledged.push(written);
     if (taken > 0) this.observer?.sent(written);
-    if (taken > 0 && this.unanswered === null) {
-      this.unanswered = { bytes: written, sinceUs: this.#machine.nowUs };
+    if (taken > 0 && this.pendingRequest === null) {
+      this.pendingRequest = { bytes: written, sinceUs: this.#machine.nowUs };
       if (this.route.fromClient)
-        this.#machine.lastAsked = { peer: this.peer, bytes: written, atUs: this.#machine.nowUs };
+        this.#machine.lastRequest = { peer: this.peer, bytes: written, atUs: this.#machine.nowUs };
     }
     this.bytesWritten += taken;
-    this.#wantsRoom = taken < bytes.length;
+    this.#wantsWritable = taken < bytes.length;
     this.#transmit();
     return taken;
   }
 
-  #note(line: string): void {
+  #recordLine(line: string): void {
     while ((this.#lines[1]?.from ?? Infinity) <= this.#oldest) this.#lines.shift();
     this.#lines.push({ from: this.#written, line });
   }
@@ -170,14 +170,14 @@ export class TcpEnd implements Notice {
 
   read(isReading: boolean): void {
     this.#isReading = isReading;
-    this.#tell();
+    this.#scheduleNotify();
   }
 
   /** Sets the keep-alive options. Null turns the probes off. */
   keepAlive(settings: KeepAlive | null): void {
     this.#keepAlive = settings;
     this.#probes = 0;
-    this.#heardUs = this.#machine.nowUs;
+    this.#lastReceivedUs = this.#machine.nowUs;
     this.#setTimer();
   }
 
@@ -206,7 +206,7 @@ export class TcpEnd implements Notice {
   /**
    * Drops the connection silently, as in a power loss. No segment, timer or notification follows.
    */
-  vanish(): void {
+  dropSilently(): void {
     this.owner = null;
     this.#end();
   }
@@ -214,14 +214,14 @@ export class TcpEnd implements Notice {
   // Incoming segments.
 
   accept(): void {
-    this.#ask('tcp-syn-ack');
+    this.#sendSyn('tcp-syn-ack');
   }
 
   receive(segment: Segment): void {
-    this.#heardUs = this.#machine.nowUs;
+    this.#lastReceivedUs = this.#machine.nowUs;
     this.#probes = 0;
     if (segment.type === 'tcp-rst') {
-      this.#fail(this.#resetMeans());
+      this.#fail(this.#getResetError());
     } else if (segment.type === 'tcp-syn') {
       // The SYN was duplicated, or our SYN-ACK was lost.
       this.#send('tcp-syn-ack');
@@ -234,7 +234,7 @@ export class TcpEnd implements Notice {
         this.#machine.accepted(this);
       }
       this.#acknowledge(segment);
-      if (segment.type !== 'tcp-ack') this.#take(segment);
+      if (segment.type !== 'tcp-ack') this.#receiveData(segment);
     }
     if (CHECK_INVARIANTS) this.#checkInvariants();
   }
@@ -264,8 +264,8 @@ export class TcpEnd implements Notice {
     this.#state = 'open';
     this.#windowEnd = windowBytes;
     this.#retryAtUs = Infinity;
-    this.#answered();
-    this.#tell();
+    this.#resetBackoff();
+    this.#scheduleNotify();
   }
 
   #acknowledge({ acknowledged, windowBytes }: Segment): void {
@@ -274,25 +274,25 @@ export class TcpEnd implements Notice {
     if (acknowledged > this.#oldest) {
       this.#unacknowledged.drop(acknowledged - this.#oldest);
       this.#oldest = acknowledged;
-      this.#answered();
-      if (this.#measuredPlace >= 0 && acknowledged > this.#measuredPlace) {
-        this.#timeout.measured(this.#machine.nowUs - this.#measuredSinceUs);
-        this.#measuredPlace = -1;
+      this.#resetBackoff();
+      if (this.#rttSampleOffset >= 0 && acknowledged > this.#rttSampleOffset) {
+        this.#timeout.addSample(this.#machine.nowUs - this.#rttSampleStartUs);
+        this.#rttSampleOffset = -1;
       }
       this.#retryAtUs = Infinity;
-      if (this.#oldest < this.#lostUntil) this.#sendAgain();
-      this.#tell();
+      if (this.#oldest < this.#lostUntil) this.#retransmit();
+      this.#scheduleNotify();
     }
     this.#transmit();
     this.#endIfDone();
   }
 
-  #answered(): void {
-    this.#timeout.answered();
+  #resetBackoff(): void {
+    this.#timeout.resetBackoff();
     this.#retries = 0;
   }
 
-  #take(segment: Segment): void {
+  #receiveData(segment: Segment): void {
     const isNew = segment.sequence + segment.length > this.#expected;
     if (this.owner === null && this.#isShut && isNew && segment.length > 0) {
       // Data for a closed socket can never be read, so reset the connection.
@@ -300,39 +300,39 @@ export class TcpEnd implements Notice {
       return;
     }
     if (this.#state !== 'open') return;
-    this.#early.push(segment);
+    this.#outOfOrder.push(segment);
     for (;;) {
-      const index = this.#early.findIndex(({ sequence }) => sequence <= this.#expected);
+      const index = this.#outOfOrder.findIndex(({ sequence }) => sequence <= this.#expected);
       if (index < 0) break;
-      const [next] = this.#early.splice(index, 1);
+      const [next] = this.#outOfOrder.splice(index, 1);
       this.#append(next!);
     }
     this.#send('tcp-ack');
-    this.#tell();
+    this.#scheduleNotify();
     this.#endIfDone();
   }
 
   #append({ type, sequence, bytes }: Segment): void {
-    const news = bytes.subarray(this.#expected - sequence);
-    this.#unread.push(news);
-    if (news.length > 0 && this.unanswered !== null) {
-      this.unanswered = null;
-      if (this.route.fromClient) this.#machine.answers += 1;
+    const newBytes = bytes.subarray(this.#expected - sequence);
+    this.#unread.push(newBytes);
+    if (newBytes.length > 0 && this.pendingRequest !== null) {
+      this.pendingRequest = null;
+      if (this.route.fromClient) this.#machine.responseCount += 1;
     }
-    this.#expected += news.length;
+    this.#expected += newBytes.length;
     if (type !== 'tcp-fin' || this.#peerShut || sequence !== this.#expected) return;
     this.#peerShut = true;
     this.#expected += 1;
   }
 
-  #resetMeans(): TcpFailure {
+  #getResetError(): TcpFailure {
     if (this.#state === 'asking') return 'ECONNREFUSED';
     return this.#peerShut && !this.#isShut ? 'EPIPE' : 'ECONNRESET';
   }
 
   // Outgoing segments.
 
-  #ask(type: 'tcp-syn' | 'tcp-syn-ack'): void {
+  #sendSyn(type: 'tcp-syn' | 'tcp-syn-ack'): void {
     this.#state = type === 'tcp-syn' ? 'asking' : 'asked';
     this.#send(type);
     this.#retryAtUs = this.#machine.nowUs + this.#timeout.us;
@@ -347,10 +347,10 @@ export class TcpEnd implements Notice {
   #transmit(): void {
     if (this.#state !== 'open') return;
     while (!this.#finSent && this.#next < Math.min(this.#written, this.#windowEnd)) {
-      const length = this.#cut(Math.min(this.#written, this.#windowEnd) - this.#next);
-      if (this.#measuredPlace < 0) {
-        this.#measuredPlace = this.#next;
-        this.#measuredSinceUs = this.#machine.nowUs;
+      const length = this.#pickSegmentSize(Math.min(this.#written, this.#windowEnd) - this.#next);
+      if (this.#rttSampleOffset < 0) {
+        this.#rttSampleOffset = this.#next;
+        this.#rttSampleStartUs = this.#machine.nowUs;
       }
       this.#sendBytes(this.#next, length);
       this.#next += length;
@@ -371,20 +371,20 @@ export class TcpEnd implements Notice {
    * Returns the size of the next segment. Data larger than one packet is split at a random packet
    * boundary.
    */
-  #cut(length: number): number {
+  #pickSegmentSize(length: number): number {
     if (length <= PACKET_BYTES) return length;
-    const packets = Math.min(LONGEST_SEGMENT_PACKETS, Math.ceil(length / PACKET_BYTES));
-    return Math.min(length, this.#machine.cuts.between(1, packets) * PACKET_BYTES);
+    const packets = Math.min(MAX_SEGMENT_PACKETS, Math.ceil(length / PACKET_BYTES));
+    return Math.min(length, this.#machine.segmentationStream.between(1, packets) * PACKET_BYTES);
   }
 
-  #sendBytes(place: number, length: number): void {
-    this.#send('tcp-data', place, this.#unacknowledged.copy(place - this.#oldest, length));
+  #sendBytes(offset: number, length: number): void {
+    this.#send('tcp-data', offset, this.#unacknowledged.copy(offset - this.#oldest, length));
   }
 
   /** Retransmits the oldest unacknowledged packet. */
-  #sendAgain(): void {
+  #retransmit(): void {
     // Karn's algorithm: a retransmitted segment gives no valid round-trip sample.
-    this.#measuredPlace = -1;
+    this.#rttSampleOffset = -1;
     const length = Math.min(PACKET_BYTES, this.#unacknowledged.length, this.#next - this.#oldest);
     if (length > 0) this.#sendBytes(this.#oldest, length);
     else if (this.#finSent) this.#send('tcp-fin', this.#oldest);
@@ -398,7 +398,7 @@ export class TcpEnd implements Notice {
 
   #send(type: SegmentType, sequence: number = this.#next, bytes?: Uint8Array): void {
     const windowBytes = Math.max(0, this.#machine.options.receiveBufferBytes - this.#unread.length);
-    this.#windowTold = this.#expected + windowBytes;
+    this.#advertisedWindowEnd = this.#expected + windowBytes;
     const numbers = { sequence, acknowledged: this.#expected, windowBytes };
     const line = this.#lines.findLast(({ from }) => from <= sequence)?.line;
     this.#machine.send(this.peer, new Segment(type, this.route, numbers, bytes, line));
@@ -420,7 +420,9 @@ export class TcpEnd implements Notice {
    */
   #probeAtUs(): number {
     if (this.#keepAlive === null || this.#next > this.#oldest) return Infinity;
-    return this.#heardUs + this.#keepAlive.idleUs + this.#probes * this.#keepAlive.intervalUs;
+    return (
+      this.#lastReceivedUs + this.#keepAlive.idleUs + this.#probes * this.#keepAlive.intervalUs
+    );
   }
 
   /** Handles a timer event, and returns whether a retransmission or probe is due. */
@@ -454,7 +456,7 @@ export class TcpEnd implements Notice {
     this.#timeout.backOff();
     if (this.#state === 'open') {
       this.#lostUntil = this.#next;
-      this.#sendAgain();
+      this.#retransmit();
     } else {
       this.#send(this.#state === 'asking' ? 'tcp-syn' : 'tcp-syn-ack');
     }
@@ -466,14 +468,14 @@ export class TcpEnd implements Notice {
   #fail(failure: TcpFailure): void {
     this.#failure = failure;
     this.#end();
-    this.#tell();
+    this.#scheduleNotify();
   }
 
   #end(): void {
     this.#state = 'over';
     this.#unacknowledged.drop(Infinity);
-    this.#early = [];
-    this.#machine.forget(this);
+    this.#outOfOrder = [];
+    this.#machine.removeEnd(this);
   }
 
   /** Moves to TIME_WAIT once both directions are closed and our FIN is acknowledged. */
@@ -481,57 +483,59 @@ export class TcpEnd implements Notice {
     if (this.#state !== 'open' || this.owner !== null) return;
     if (!this.#peerShut || !this.#finSent || this.#oldest < this.#next) return;
     this.#end();
-    this.#machine.waitOut(this);
+    this.#machine.enterTimeWait(this);
   }
 
   // Notifications to the process.
 
-  #tell(): void {
-    if (this.#isTelling || !this.#isDue()) return;
-    this.#isTelling = true;
+  #scheduleNotify(): void {
+    if (this.#isNotifyScheduled || !this.#isDue()) return;
+    this.#isNotifyScheduled = true;
     this.#machine.notify(this);
   }
 
-  comesUp(): boolean {
-    this.#isTelling = false;
+  shouldDeliver(): boolean {
+    this.#isNotifyScheduled = false;
     return this.#isDue();
   }
 
   #isDue(): boolean {
     if (this.owner === null) return false;
-    if (this.#tellsConnected) return this.#state !== 'asking';
-    return this.#hasNews() || this.#hasRoom();
+    if (this.#isConnectPending) return this.#state !== 'asking';
+    return this.#isReadable() || this.#isWritable();
   }
 
-  #hasNews(): boolean {
+  #isReadable(): boolean {
     if (!this.#isReading) return false;
-    return this.#unread.length > 0 || (this.#peerShut ? !this.#toldEnd : this.#failure !== null);
+    return (
+      this.#unread.length > 0 || (this.#peerShut ? !this.#hasReportedEof : this.#failure !== null)
+    );
   }
 
-  #hasRoom(): boolean {
-    if (!this.#wantsRoom) return false;
+  #isWritable(): boolean {
+    if (!this.#wantsWritable) return false;
     return (
       this.#state === 'over' ||
       this.#unacknowledged.length <= this.#machine.options.sendBufferBytes / 2
     );
   }
 
-  tell(): void {
+  deliver(): void {
     const owner = this.owner!;
-    if (this.#tellsConnected) {
-      this.#tellsConnected = false;
+    if (this.#isConnectPending) {
+      this.#isConnectPending = false;
       this.observer?.connected(this.#failure === null);
       owner.connected(this.#failure);
-    } else if (this.#hasNews()) {
-      this.#tellNews(owner);
+    } else if (this.#isReadable()) {
+      this.#deliverReadable(owner);
     } else {
-      this.#wantsRoom = false;
+      this.#wantsWritable = false;
       owner.writable();
     }
-    this.#tell();
+    this.#scheduleNotify();
   }
 
-  #tellNews(owner: EndOwner): void {
+  #deliverReadable(owner: SocketOwner): void {
     if (this.#unread.length > 0) {
       const bytes = this.#unread.take(READ_BYTES);
       this.bytesRead += bytes.length;
@@ -539,7 +543,7 @@ export class TcpEnd implements Notice {
       this.observer?.received(bytes);
       owner.received(bytes);
     } else if (this.#peerShut) {
-      this.#toldEnd = true;
+      this.#hasReportedEof = true;
       owner.ended();
     } else {
       const failure = this.#failure!;
@@ -552,7 +556,7 @@ export class TcpEnd implements Notice {
   #reopenWindow(): void {
     const { receiveBufferBytes } = this.#machine.options;
     const windowEnd = this.#expected + receiveBufferBytes - this.#unread.length;
-    if (this.#state === 'open' && windowEnd - this.#windowTold >= receiveBufferBytes / 2)
+    if (this.#state === 'open' && windowEnd - this.#advertisedWindowEnd >= receiveBufferBytes / 2)
       this.#send('tcp-ack');
   }
 }

@@ -1,4 +1,4 @@
-import type { Notice } from '../engine/notice.ts';
+import type { KernelNotification } from '../engine/kernel-notification.ts';
 import { ANY_ADDRESS, ANY_ADDRESS_6, isIpv6 } from './addresses.ts';
 import type { TcpEnd } from './tcp-end.ts';
 import type { TcpMachine } from './tcp-machine.ts';
@@ -13,7 +13,7 @@ export interface ListenOptions {
 }
 
 /** A listening socket and its accept queue. */
-export class TcpListener implements Notice {
+export class TcpListener implements KernelNotification {
   readonly name = 'listener';
   readonly address: string;
   readonly port: number;
@@ -21,20 +21,20 @@ export class TcpListener implements Notice {
   readonly #machine: TcpMachine;
   readonly #backlog: number;
   readonly #onConnection: (end: TcpEnd) => void;
-  readonly #asked = new Set<TcpEnd>();
+  readonly #halfOpen = new Set<TcpEnd>();
   readonly #ready: TcpEnd[] = [];
 
   /** `backlog` is the maximum number of connections that wait to be accepted. */
   constructor(
     machine: TcpMachine,
-    place: ListenOptions,
+    options: ListenOptions,
     backlog: number,
     onConnection: (end: TcpEnd) => void,
   ) {
     this.#machine = machine;
-    this.address = place.address;
-    this.port = place.port;
-    this.#options = place;
+    this.address = options.address;
+    this.port = options.port;
+    this.#options = options;
     this.#backlog = backlog;
     this.#onConnection = onConnection;
   }
@@ -57,40 +57,40 @@ export class TcpListener implements Notice {
 
   /** As on Linux, the queue holds one connection more than `backlog`. */
   get isFull(): boolean {
-    return this.#asked.size + this.#ready.length > this.#backlog;
+    return this.#halfOpen.size + this.#ready.length > this.#backlog;
   }
 
-  asked(end: TcpEnd): void {
-    this.#asked.add(end);
+  addHalfOpen(end: TcpEnd): void {
+    this.#halfOpen.add(end);
   }
 
   /**
    * Queues a connection whose handshake has completed. Returns false if it belongs to another
    * listener.
    */
-  accepted(end: TcpEnd): boolean {
-    if (!this.#asked.delete(end)) return false;
+  completeHandshake(end: TcpEnd): boolean {
+    if (!this.#halfOpen.delete(end)) return false;
     this.#ready.push(end);
     this.#machine.notify(this);
     return true;
   }
 
   /** Removes a connection that ended during its handshake. */
-  forget(end: TcpEnd): void {
-    this.#asked.delete(end);
+  removeHalfOpen(end: TcpEnd): void {
+    this.#halfOpen.delete(end);
   }
 
-  comesUp(): boolean {
+  shouldDeliver(): boolean {
     return this.#ready.length > 0;
   }
 
-  tell(): void {
+  deliver(): void {
     this.#onConnection(this.#ready.shift()!);
   }
 
   /** Stops listening, and resets all connections that have not been accepted. */
   close(): void {
     this.#machine.unlisten(this);
-    for (const end of [...this.#asked, ...this.#ready.splice(0)]) end.reset();
+    for (const end of [...this.#halfOpen, ...this.#ready.splice(0)]) end.reset();
   }
 }

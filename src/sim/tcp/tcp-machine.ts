@@ -1,13 +1,13 @@
 import type { NodeId } from '../engine/env.ts';
 import type { NodeHost } from '../engine/node-host.ts';
-import type { Notice } from '../engine/notice.ts';
+import type { KernelNotification } from '../engine/kernel-notification.ts';
 import type { SocketFaults } from '../engine/ports.ts';
 import type { RandomStream } from '../engine/random.ts';
 import type { EffectCounter } from '../network/link.ts';
-import { TcpEnd, type ConnectionObserver, type EndOwner } from './tcp-end.ts';
+import { TcpEnd, type ConnectionObserver, type SocketOwner } from './tcp-end.ts';
 import { ANY_ADDRESS, isLoopback, LOOPBACK, LOOPBACK_6 } from './addresses.ts';
 import { Segment, type Route, type SegmentNumbers } from './segment.ts';
-import type { TcpDoors } from './simulated-tcp.ts';
+import type { TcpDependencies } from './simulated-tcp.ts';
 import { TcpListener, type ListenOptions } from './tcp-listener.ts';
 import type { TcpOptions } from './tcp-options.ts';
 
@@ -21,36 +21,36 @@ export class TcpMachine implements SocketFaults {
   readonly host: NodeHost;
   readonly options: TcpOptions;
   /** The random stream that splits long writes into segments. */
-  readonly cuts: RandomStream;
-  readonly #doors: TcpDoors;
+  readonly segmentationStream: RandomStream;
+  readonly #dependencies: TcpDependencies;
   readonly #ends = new Map<string, TcpEnd>();
   readonly #listeners: TcpListener[] = [];
   /** Connections in TIME_WAIT, and the time until which late segments are still acknowledged. */
-  readonly #waitingOut = new Map<string, number>();
+  readonly #timeWait = new Map<string, number>();
   #nextPort = FIRST_FREE_PORT;
   /** The most recent request that the process sent, and its destination. */
-  lastAsked: { readonly peer: NodeId; readonly bytes: Uint8Array; readonly atUs: number } | null =
+  lastRequest: { readonly peer: NodeId; readonly bytes: Uint8Array; readonly atUs: number } | null =
     null;
   /** The number of requests of the process that received a response, in any protocol. */
-  answers = 0;
+  responseCount = 0;
   /** The number of connections that the listeners have accepted. */
   acceptedConnections = 0;
   /** Creates an observer for each connection that the process opens. */
   createObserver: ((end: TcpEnd) => ConnectionObserver) | null = null;
   /** Called when a connection is refused because nothing listens on its port. */
   onRefused: ((from: NodeId, port: number) => void) | null = null;
-  readonly #nameFailures = new Set<EffectCounter>();
+  readonly #dnsFailures = new Set<EffectCounter>();
   /**
    * The incarnation at the last power loss. The machine is off from then until its next boot, and
    * before its first.
    */
   #offSince = 0;
 
-  constructor(doors: TcpDoors, host: NodeHost) {
-    this.#doors = doors;
+  constructor(dependencies: TcpDependencies, host: NodeHost) {
+    this.#dependencies = dependencies;
     this.host = host;
-    this.options = doors.options;
-    this.cuts = doors.simulation.streams.get(`tcp/${host.name}/cuts`);
+    this.options = dependencies.options;
+    this.segmentationStream = dependencies.simulation.streams.get(`tcp/${host.name}/cuts`);
     host.sockets = this;
   }
 
@@ -59,7 +59,7 @@ export class TcpMachine implements SocketFaults {
   }
 
   get address(): string {
-    return this.#doors.addressOf(this.host.id);
+    return this.#dependencies.addressOf(this.host.id);
   }
 
   /** The ports on which the process listens. */
@@ -68,28 +68,33 @@ export class TcpMachine implements SocketFaults {
   }
 
   /** The outgoing connections that the process has not closed. */
-  get asked(): readonly TcpEnd[] {
+  get outgoingConnections(): readonly TcpEnd[] {
     return [...this.#ends.values()].filter(
       ({ route, owner }) => route.fromClient && owner !== null,
     );
   }
 
   findClientEnd(route: Route): TcpEnd | null {
-    return this.#ends.get(keyOf({ ...route, fromClient: true })) ?? null;
+    return this.#ends.get(getRouteKey({ ...route, fromClient: true })) ?? null;
   }
 
   /** Whether this machine's process holds the server end of a client's connection. */
   serves({ route }: TcpEnd): boolean {
-    const own = this.#ends.get(keyOf({ ...route, fromClient: false }));
-    return own !== undefined && own.owner !== null;
+    const serverEnd = this.#ends.get(getRouteKey({ ...route, fromClient: false }));
+    return serverEnd !== undefined && serverEnd.owner !== null;
   }
 
   /**
    * Whether the process has read from this connection, but has neither written to it nor closed it.
    */
   isSilentOn({ route }: TcpEnd): boolean {
-    const own = this.#ends.get(keyOf({ ...route, fromClient: false }));
-    return own !== undefined && own.owner !== null && own.bytesRead > 0 && own.bytesWritten === 0;
+    const serverEnd = this.#ends.get(getRouteKey({ ...route, fromClient: false }));
+    return (
+      serverEnd !== undefined &&
+      serverEnd.owner !== null &&
+      serverEnd.bytesRead > 0 &&
+      serverEnd.bytesWritten === 0
+    );
   }
 
   get isOn(): boolean {
@@ -100,12 +105,12 @@ export class TcpMachine implements SocketFaults {
 
   /** Starts listening. Returns null if the address is in use. */
   listen(
-    place: ListenOptions,
+    options: ListenOptions,
     backlog: number,
     onConnection: (end: TcpEnd) => void,
   ): TcpListener | null {
-    const port = place.port === 0 ? this.pickFreePort() : place.port;
-    const listener = new TcpListener(this, { ...place, port }, backlog, onConnection);
+    const port = options.port === 0 ? this.pickFreePort() : options.port;
+    const listener = new TcpListener(this, { ...options, port }, backlog, onConnection);
     if (this.#listeners.some((other) => other.conflictsWith(listener))) return null;
     // Promise jobs of a process that has just ended still run, and must leave nothing behind.
     if (!this.host.isDown) this.#listeners.push(listener);
@@ -122,7 +127,7 @@ export class TcpMachine implements SocketFaults {
     port: number,
   ): 'EADDRINUSE' | 'EADDRNOTAVAIL' | null {
     if (this.ports.includes(localPort)) return 'EADDRINUSE';
-    const isDuplicate = this.asked.some(
+    const isDuplicate = this.outgoingConnections.some(
       ({ route }) =>
         route.fromPort === localPort && route.toPort === port && route.serverAddress === address,
     );
@@ -130,10 +135,10 @@ export class TcpMachine implements SocketFaults {
   }
 
   /** Opens a connection. A `localPort` of 0 picks a free port. */
-  connect(address: string, port: number, owner: EndOwner, localPort = 0): TcpEnd {
-    const peer = isLoopback(address) ? this.host.id : this.#doors.nodeAt(address);
+  connect(address: string, port: number, owner: SocketOwner, localPort = 0): TcpEnd {
+    const peer = isLoopback(address) ? this.host.id : this.#dependencies.nodeAt(address);
     const route = {
-      connection: this.#doors.nextConnection(),
+      connection: this.#dependencies.nextConnection(),
       fromClient: true,
       fromPort: localPort === 0 ? this.pickFreePort() : localPort,
       toPort: port,
@@ -141,12 +146,12 @@ export class TcpMachine implements SocketFaults {
     };
     const end = new TcpEnd(this, peer, route);
     if (this.host.isDown) {
-      end.vanish();
+      end.dropSilently();
       return end;
     }
     end.owner = owner;
     end.observer = this.createObserver?.(end) ?? null;
-    this.#ends.set(keyOf(route), end);
+    this.#ends.set(getRouteKey(route), end);
     end.connect();
     return end;
   }
@@ -164,15 +169,15 @@ export class TcpMachine implements SocketFaults {
   // Incoming segments.
 
   receive(from: NodeId, segment: Segment): void {
-    const route = backOf(segment);
-    const key = keyOf(route);
+    const route = reverseRoute(segment);
+    const key = getRouteKey(route);
     const end = this.#ends.get(key);
     if (end !== undefined) end.receive(segment);
-    else if (segment.type === 'tcp-syn') this.#asked(from, route);
-    else if (segment.type !== 'tcp-rst') this.#answerLate(from, segment, route, key);
+    else if (segment.type === 'tcp-syn') this.#onSyn(from, route);
+    else if (segment.type !== 'tcp-rst') this.#onLateSegment(from, segment, route, key);
   }
 
-  #asked(from: NodeId, route: Route): void {
+  #onSyn(from: NodeId, route: Route): void {
     const listener = this.#findListener(route);
     if (listener === undefined) {
       this.onRefused?.(from, route.fromPort);
@@ -182,8 +187,8 @@ export class TcpMachine implements SocketFaults {
     // Drop the SYN if the backlog is full. The client will retransmit it.
     if (listener.isFull) return;
     const end = new TcpEnd(this, from, route);
-    this.#ends.set(keyOf(route), end);
-    listener.asked(end);
+    this.#ends.set(getRouteKey(route), end);
+    listener.addHalfOpen(end);
     end.accept();
   }
 
@@ -202,8 +207,8 @@ export class TcpMachine implements SocketFaults {
    * Responds to a segment for a connection that no longer exists: ACK in TIME_WAIT, and RST
    * otherwise.
    */
-  #answerLate(from: NodeId, segment: Segment, route: Route, key: string): void {
-    if ((this.#waitingOut.get(key) ?? 0) < this.nowUs) {
+  #onLateSegment(from: NodeId, segment: Segment, route: Route, key: string): void {
+    if ((this.#timeWait.get(key) ?? 0) < this.nowUs) {
       this.send(from, new Segment('tcp-rst', route, NO_NUMBERS));
     } else if (segment.type !== 'tcp-ack') {
       const acknowledged = segment.sequence + segment.length + (segment.type === 'tcp-fin' ? 1 : 0);
@@ -215,20 +220,21 @@ export class TcpMachine implements SocketFaults {
 
   send(to: NodeId, segment: Segment): void {
     this.host.whenThere(() => {
-      this.#doors.simulation.transport.send(this.host.id, to, segment, 0);
+      this.#dependencies.simulation.transport.send(this.host.id, to, segment, 0);
     });
   }
 
-  notify(notice: Notice, atUs?: number): void {
-    this.#doors.notify(this.host, notice, atUs);
+  notify(notification: KernelNotification, atUs?: number): void {
+    this.#dependencies.notify(this.host, notification, atUs);
   }
 
   setTimer(end: TcpEnd, atUs: number): void {
-    this.#doors.setTimer(this.host.id, end, atUs);
+    this.#dependencies.setTimer(this.host.id, end, atUs);
   }
 
   accepted(end: TcpEnd): void {
-    if (this.#listeners.some((listener) => listener.accepted(end))) this.acceptedConnections += 1;
+    if (this.#listeners.some((listener) => listener.completeHandshake(end)))
+      this.acceptedConnections += 1;
     else end.reset();
   }
 
@@ -237,22 +243,22 @@ export class TcpMachine implements SocketFaults {
     if (at >= 0) this.#listeners.splice(at, 1);
   }
 
-  forget(end: TcpEnd): void {
-    this.#ends.delete(keyOf(end.route));
-    for (const listener of this.#listeners) listener.forget(end);
+  removeEnd(end: TcpEnd): void {
+    this.#ends.delete(getRouteKey(end.route));
+    for (const listener of this.#listeners) listener.removeHalfOpen(end);
     this.#reportLoss(end);
   }
 
   #reportLoss(end: TcpEnd): void {
-    if (!end.route.fromClient) this.#doors.findClientEnd(end)?.observer?.peerLost();
+    if (!end.route.fromClient) this.#dependencies.findClientEnd(end)?.observer?.peerLost();
   }
 
-  waitOut(end: TcpEnd): void {
-    for (const [key, untilUs] of this.#waitingOut) {
+  enterTimeWait(end: TcpEnd): void {
+    for (const [key, untilUs] of this.#timeWait) {
       if (untilUs >= this.nowUs) break;
-      this.#waitingOut.delete(key);
+      this.#timeWait.delete(key);
     }
-    this.#waitingOut.set(keyOf(end.route), this.nowUs + this.options.timeWaitUs);
+    this.#timeWait.set(getRouteKey(end.route), this.nowUs + this.options.timeWaitUs);
   }
 
   // Process exits and faults.
@@ -272,20 +278,20 @@ export class TcpMachine implements SocketFaults {
     const ends = [...this.#ends.values()];
     for (const end of ends) {
       this.send(end.peer, new Segment('tcp-rst', end.route, NO_NUMBERS));
-      end.receive(new Segment('tcp-rst', backOf(end.route), NO_NUMBERS));
+      end.receive(new Segment('tcp-rst', reverseRoute(end.route), NO_NUMBERS));
     }
     return ends.length;
   }
 
-  failNames(effect: EffectCounter, isOn: boolean): void {
-    if (isOn) this.#nameFailures.add(effect);
-    else this.#nameFailures.delete(effect);
+  setDnsFailure(effect: EffectCounter, isOn: boolean): void {
+    if (isOn) this.#dnsFailures.add(effect);
+    else this.#dnsFailures.delete(effect);
   }
 
   /** Whether a DNS lookup fails now. Each call counts as an effect of the active DNS faults. */
-  misses(): boolean {
-    for (const effect of this.#nameFailures) effect.count += 1;
-    return this.#nameFailures.size > 0;
+  isDnsFailing(): boolean {
+    for (const effect of this.#dnsFailures) effect.count += 1;
+    return this.#dnsFailures.size > 0;
   }
 
   /** Drops all connections silently. Peers only find out when they next send something. */
@@ -294,20 +300,20 @@ export class TcpMachine implements SocketFaults {
     this.#listeners.length = 0;
     for (const end of [...this.#ends.values()]) {
       this.#reportLoss(end);
-      end.vanish();
+      end.dropSilently();
     }
-    this.#waitingOut.clear();
+    this.#timeWait.clear();
   }
 }
 
 const NO_NUMBERS: SegmentNumbers = { sequence: 0, acknowledged: 0, windowBytes: 0 };
 
 /** The key includes the side, because one machine may hold both ends of a connection. */
-function keyOf({ connection, fromClient }: Route): string {
+function getRouteKey({ connection, fromClient }: Route): string {
   return `${fromClient ? 'client' : 'server'} ${connection}`;
 }
 
-function backOf(segment: Route): Route {
+function reverseRoute(segment: Route): Route {
   return {
     connection: segment.connection,
     fromClient: !segment.fromClient,

@@ -57,4 +57,4 @@ export const LIBUV_PROBES: Omit<KeepAlive, 'idleUs'> = { intervalUs: 1_000_000, 
 /** The TCP payload of one Ethernet packet. Longer writes are split at multiples of this size. */
 export const PACKET_BYTES = 1_448;
 /** The maximum segment size, in packets, that the kernel exchanges with a network card. */
-export const LONGEST_SEGMENT_PACKETS = 44;
+export const MAX_SEGMENT_PACKETS = 44;

@@ -29,7 +29,7 @@ export type HistoryInput = History | readonly HistoryEvent[] | string;
  * Converts a {@link HistoryInput} to a `History`.
  * @throws HistoryError if the input is not a history.
  */
-export function historyOf(input: unknown): History {
+export function toHistory(input: unknown): History {
   if (input instanceof History) return input;
   if (typeof input === 'string') return fromFile(input);
   if (!Array.isArray(input))

@@ -11,14 +11,14 @@ import {
 } from '../../checker/consistency/lattice/check-all.ts';
 import {
   CONSISTENCIES,
-  consistencyNamed,
+  findConsistency,
   type Consistency,
 } from '../../checker/consistency/lattice/consistency.ts';
 import type { ModelVerdict } from '../../checker/consistency/lattice/model-verdict.ts';
 import type { Anomaly } from '../../checker/transactions/anomaly.ts';
 import type { Untested } from '../../checker/verdict/untested.ts';
-import { WORKLOADS, workloadNamed } from '../../checker/workloads/catalogue.ts';
-import { historyOf } from './history-input.ts';
+import { WORKLOADS, findWorkload } from '../../checker/workloads/catalogue.ts';
+import { toHistory } from './history-input.ts';
 
 /** The value that a history matcher returns to the test runner. */
 export interface MatcherResult {
@@ -70,7 +70,7 @@ const ANOMALIES: readonly string[] = [
 export const historyMatchers = {
   /** Asserts that the history of every key is linearizable with respect to its data type. */
   toBeLinearizable(received: unknown, options: MatcherOptions = {}): MatcherResult {
-    return satisfies(received, 'linearizable', options);
+    return matchConsistency(received, 'linearizable', options);
   },
 
   /**
@@ -89,15 +89,15 @@ export const historyMatchers = {
         message: () =>
           'expected the value to satisfy the predicate (or, with .not, not to satisfy it)',
       };
-    const name = consistencyNamed(consistency);
-    const workload = name === undefined ? workloadNamed(consistency)?.name : undefined;
-    if (workload !== undefined) return followsRules(received, workload, options);
+    const name = findConsistency(consistency);
+    const workload = name === undefined ? findWorkload(consistency)?.name : undefined;
+    if (workload !== undefined) return matchWorkload(received, workload, options);
     if (name === undefined)
       throw new Error(
         `unknown consistency model ${JSON.stringify(consistency)}; expected one of ${CONSISTENCIES.join(', ')}, ` +
           `or a workload: ${WORKLOADS.map((known) => known.name).join(', ')}`,
       );
-    return satisfies(received, name, options);
+    return matchConsistency(received, name, options);
   },
 
   /**
@@ -110,8 +110,8 @@ export const historyMatchers = {
       throw new Error(
         `unknown anomaly ${JSON.stringify(name)}; expected one of ${ANOMALIES.join(', ')}`,
       );
-    const report = checkAll(historyOf(received), { ...options, only: ['serializable'] });
-    refuseUndecided(report.verdicts[0]!, report);
+    const report = checkAll(toHistory(received), { ...options, only: ['serializable'] });
+    throwIfInconclusive(report.verdicts[0]!, report);
     const found = report.anomalies.find(
       (anomaly) => anomaly.name === wanted || anomaly.aliases.some((alias) => alias === wanted),
     );
@@ -119,21 +119,21 @@ export const historyMatchers = {
       pass: found !== undefined,
       message: () =>
         found === undefined
-          ? `expected the anomaly ${wanted}, but ${foundText(report.anomalies)}`
-          : `expected no ${wanted}, but found it:\n\n${anomalyText(found)}`,
+          ? `expected the anomaly ${wanted}, but ${describeFoundAnomalies(report.anomalies)}`
+          : `expected no ${wanted}, but found it:\n\n${formatAnomaly(found)}`,
     };
   },
 };
 
-function satisfies(
+function matchConsistency(
   received: unknown,
   consistency: Consistency,
   options: MatcherOptions,
 ): MatcherResult {
-  const report = checkAll(historyOf(received), { ...options, only: [consistency] });
+  const report = checkAll(toHistory(received), { ...options, only: [consistency] });
   const verdict = report.verdicts[0]!;
-  refuseUndecided(verdict, report);
-  refuseFailedOperations(consistency, verdict);
+  throwIfInconclusive(verdict, report);
+  throwIfNotExercised(consistency, verdict);
   return {
     pass: verdict.verdict === 'holds',
     message: () =>
@@ -143,9 +143,9 @@ function satisfies(
   };
 }
 
-function followsRules(received: unknown, model: string, options: MatcherOptions): MatcherResult {
-  const checked = check(historyOf(received), { ...options, model });
-  refuseFailedOperations(model, checked);
+function matchWorkload(received: unknown, model: string, options: MatcherOptions): MatcherResult {
+  const checked = check(toHistory(received), { ...options, model });
+  throwIfNotExercised(model, checked);
   const { verdict, operations, procedure, summary, explanation } = checked;
   if (verdict === 'inconclusive')
     throw new Error(`${model} is inconclusive for these ${operations} operations: ${summary}`);
@@ -162,13 +162,13 @@ function followsRules(received: unknown, model: string, options: MatcherOptions)
  * A history in which every read or every write failed satisfies any model, so it must not pass a
  * test.
  */
-function refuseFailedOperations(name: string, { vacuous, vacuousCause }: Untested): void {
+function throwIfNotExercised(name: string, { vacuous, vacuousCause }: Untested): void {
   if (vacuous !== undefined && vacuousCause !== 'nothing-to-compare')
     throw new Error(`${name} was not exercised by this history: ${vacuous}`);
 }
 
 /** An inconclusive verdict must fail both `expect` and `expect.not`. */
-function refuseUndecided(verdict: ModelVerdict, report: LatticeReport): void {
+function throwIfInconclusive(verdict: ModelVerdict, report: LatticeReport): void {
   if (verdict.verdict === 'holds' || verdict.verdict === 'violated') return;
   throw new Error(
     `${verdict.consistency} is ${verdict.verdict} for these ${report.operations} operations (model ${report.model}): ` +
@@ -176,12 +176,12 @@ function refuseUndecided(verdict: ModelVerdict, report: LatticeReport): void {
   );
 }
 
-function foundText(anomalies: readonly Anomaly[]): string {
+function describeFoundAnomalies(anomalies: readonly Anomaly[]): string {
   if (anomalies.length === 0) return 'found no anomalies';
   const names = [...new Set(anomalies.map((anomaly) => anomaly.name))];
-  return `found only ${names.join(', ')}:\n\n${anomalies.slice(0, 3).map(anomalyText).join('\n\n')}`;
+  return `found only ${names.join(', ')}:\n\n${anomalies.slice(0, 3).map(formatAnomaly).join('\n\n')}`;
 }
 
-function anomalyText({ name, sentence, because }: Anomaly): string {
+function formatAnomaly({ name, sentence, because }: Anomaly): string {
   return [`  ${name}: ${sentence}`, ...because.map((line) => `    - ${line}`)].join('\n');
 }

@@ -8,7 +8,7 @@ import { AmbientGuard } from '../../sim/guard/guard.ts';
 import { openImportChannel, recordWhileLoading } from '../../search/pool/imported-files.ts';
 import { packageUrl, workerUrl } from '../../util/package-paths.ts';
 import { isProgramFile } from './program-file.ts';
-import { userFrames } from '../user-frames.ts';
+import { listUserFrames } from '../user-frames.ts';
 
 /**
  * Thrown for a user module that cannot be used. The message names the file, the problem and the
@@ -22,13 +22,13 @@ export class ModuleError extends Error {
 }
 
 /** The subpath exports of the package, such as `splitbrain/vitest`. */
-const FACES = ['vitest', 'jest', 'node-test', 'bun', 'services', 'resilience'];
+const SUBPATHS = ['vitest', 'jest', 'node-test', 'bun', 'services', 'resilience'];
 
 /** The exports of a module. */
 export type Exported = Readonly<Record<string, unknown>>;
 
 // The files imported so far. The module hooks are registered before the first one.
-const asked = new Set<string>();
+const importedFiles = new Set<string>();
 
 /**
  * Imports a user's TypeScript or JavaScript file without a build step.
@@ -42,14 +42,14 @@ export async function importFile(path: string): Promise<Exported> {
       path,
       `this file is a program, not a simulation. \`npx splitbrain init ${/^[./]/.test(path) ? path : `./${path}`}\` writes a scenario for it that you can pass to run and fuzz`,
     );
-  if (asked.size === 0) registerModuleHooks();
-  asked.add(file);
+  if (importedFiles.size === 0) registerModuleHooks();
+  importedFiles.add(file);
   AmbientGuard.prepare();
   try {
     return (await recordWhileLoading(() => import(pathToFileURL(file).href))) as Exported;
   } catch (error) {
     const { name, message } = error as Error;
-    const frames = userFrames(error as Error).slice(0, 5);
+    const frames = listUserFrames(error as Error).slice(0, 5);
     throw new ModuleError(path, [`failed to load. ${name}: ${message}`, ...frames].join('\n'));
   }
 }
@@ -68,7 +68,10 @@ function registerModuleHooks(): void {
         entries: {
           splitbrain: packageUrl('dist/index.js').href,
           ...Object.fromEntries(
-            FACES.map((face) => [`splitbrain/${face}`, packageUrl(`dist/${face}.js`).href]),
+            SUBPATHS.map((subpath) => [
+              `splitbrain/${subpath}`,
+              packageUrl(`dist/${subpath}.js`).href,
+            ]),
           ),
           'stand-ins': workerUrl('runner-stand-ins').href,
         },
@@ -81,10 +84,10 @@ function registerModuleHooks(): void {
  * Returns the named exports, the default export and its properties, which hold a CommonJS module's
  * exports.
  */
-export function valuesOf(exported: Exported): unknown[] {
-  const whole = exported['default'];
+export function listExportedValues(exported: Exported): unknown[] {
+  const defaultExport = exported['default'];
   const inner: readonly unknown[] =
-    typeof whole === 'object' && whole !== null ? Object.values(whole) : [];
+    typeof defaultExport === 'object' && defaultExport !== null ? Object.values(defaultExport) : [];
   return [...new Set([...Object.values(exported), ...inner])];
 }
 

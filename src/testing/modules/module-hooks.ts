@@ -8,7 +8,7 @@ import { transform } from 'sucrase';
 import { readTextFile } from '../../util/text/decode-text.ts';
 
 /** The suffixes to try for an import without an extension, such as `import './queue'`. */
-const ENDINGS = ['.ts', '.tsx', '.mts', '.cts', '.js', '.mjs', '.cjs', '/index.ts', '/index.js'];
+const SUFFIXES = ['.ts', '.tsx', '.mts', '.cts', '.js', '.mjs', '.cjs', '/index.ts', '/index.js'];
 const TYPED = /\.([cm]?)tsx?$/;
 const MODULE_SYNTAX = /^\s*(?:import\s*(?:[\w*{'"]|type\s)|export\s*[\w*{])/m;
 
@@ -16,7 +16,7 @@ const MODULE_SYNTAX = /^\s*(?:import\s*(?:[\w*{'"]|type\s)|export\s*[\w*{])/m;
  * The URL parameter that marks a stub for a test runner's module. The stub's own imports resolve to
  * the real runner.
  */
-const STAND_IN = 'stand-in-for';
+const STUB_PARAMETER = 'stand-in-for';
 const IGNORED: readonly string[] = [
   'test',
   'it',
@@ -38,7 +38,7 @@ const RUNNERS: Readonly<Record<string, string>> = {
 };
 
 /** The URLs of this package's entry points, indexed by import specifier. */
-let own: Readonly<Record<string, string>> = {};
+let entryUrls: Readonly<Record<string, string>> = {};
 
 let loadedUrls: MessagePort | null = null;
 
@@ -46,7 +46,7 @@ export function initialize(data: {
   readonly entries: Readonly<Record<string, string>>;
   readonly loadedUrls: MessagePort;
 }): void {
-  ({ entries: own, loadedUrls } = data);
+  ({ entries: entryUrls, loadedUrls } = data);
 }
 
 /**
@@ -54,18 +54,18 @@ export function initialize(data: {
  * are identical.
  */
 export const resolve: ResolveHook = (specifier, context, next) => {
-  const entry = own[specifier];
+  const entry = entryUrls[specifier];
   if (entry !== undefined) return { url: entry, shortCircuit: true };
   const { parentURL = '' } = context;
-  if (specifier in RUNNERS && !parentURL.includes(STAND_IN)) {
+  if (specifier in RUNNERS && !parentURL.includes(STUB_PARAMETER)) {
     const url = new URL(parentURL);
-    url.search = `?${STAND_IN}=${specifier}`;
+    url.search = `?${STUB_PARAMETER}=${specifier}`;
     return { url: url.href, format: 'module', shortCircuit: true };
   }
   if (!/^(?:\.{1,2}\/|file:|\/)/.test(specifier) || parentURL.includes('/node_modules/'))
     return next(specifier, context);
   const wanted = new URL(specifier, parentURL === '' ? undefined : parentURL);
-  const found = sourceOf(fileURLToPath(wanted));
+  const found = findSourceFile(fileURLToPath(wanted));
   return next(found === null ? specifier : pathToFileURL(found).href + wanted.search, context);
 };
 
@@ -74,8 +74,9 @@ export const resolve: ResolveHook = (specifier, context, next) => {
  * stack traces.
  */
 export const load: LoadHook = async (url, context, next) => {
-  const runner = new URL(url).searchParams.get(STAND_IN);
-  if (runner !== null) return { format: 'module', source: standIn(runner), shortCircuit: true };
+  const runner = new URL(url).searchParams.get(STUB_PARAMETER);
+  if (runner !== null)
+    return { format: 'module', source: createRunnerStub(runner), shortCircuit: true };
   if (url.startsWith('file:')) loadedUrls?.postMessage(url);
   const typed = url.startsWith('file:') ? TYPED.exec(new URL(url).pathname) : null;
   if (typed === null) {
@@ -102,19 +103,19 @@ export const load: LoadHook = async (url, context, next) => {
  * Returns the source of a runner stub, which lets a test file declare its `simTest`s without
  * running any test.
  */
-function standIn(runner: string): string {
+function createRunnerStub(runner: string): string {
   return [
-    `import { group, ignored } from ${JSON.stringify(own['stand-ins'])};`,
+    `import { group, ignored } from ${JSON.stringify(entryUrls['stand-ins'])};`,
     `export { ${IGNORED.map((name) => `ignored as ${name}`).join(', ')} };`,
     'export { group as describe, group as suite };',
     RUNNERS[runner],
   ].join('\n');
 }
 
-function sourceOf(path: string): string | null {
+function findSourceFile(path: string): string | null {
   const isFile = (candidate: string): boolean =>
     existsSync(candidate) && statSync(candidate).isFile();
   if (isFile(path)) return path;
-  const twin = path.replace(/\.([cm]?)js(x?)$/, '.$1ts$2');
-  return [twin, ...ENDINGS.map((ending) => path + ending)].find(isFile) ?? null;
+  const typescriptPath = path.replace(/\.([cm]?)js(x?)$/, '.$1ts$2');
+  return [typescriptPath, ...SUFFIXES.map((ending) => path + ending)].find(isFile) ?? null;
 }

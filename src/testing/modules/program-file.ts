@@ -18,6 +18,6 @@ const SERVES = /\.listen\(|\bcreateServer\(|\bserve\(/;
 export function isProgramFile(file: string): boolean {
   const text = readFileSync(file, 'utf8');
   if (text.includes('splitbrain') || FORWARDS.test(text)) return false;
-  const own = text.replaceAll(IMPORTS, '');
-  return !FOR_SPLITBRAIN.test(own) && (SERVES.test(own) || !EXPORTS.test(own));
+  const code = text.replaceAll(IMPORTS, '');
+  return !FOR_SPLITBRAIN.test(code) && (SERVES.test(code) || !EXPORTS.test(code));
 }

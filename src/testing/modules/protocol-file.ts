@@ -4,14 +4,14 @@ import { dirname, join, relative, resolve, sep } from 'node:path';
 import { parseDocument } from 'yaml';
 
 import { hasProtocolFile, hasServices } from '../../scenario/compile/has-services.ts';
-import { fileOfProtocol, markSelfContained } from '../../scenario/registry.ts';
+import { getProtocolFile, markSelfContained } from '../../scenario/registry.ts';
 import { ScenarioError } from '../../scenario/spec/scenario-error.ts';
 import { readTextFile } from '../../util/text/decode-text.ts';
 import { isInside, realPath } from '../../util/text/paths.ts';
 import type { ScenarioDocument } from '../../search/documents/document.ts';
 import { omit } from '../../search/documents/omit.ts';
 import { ModuleError } from './import-file.ts';
-import { loadOwnModule } from './own-modules.ts';
+import { loadUserModule } from './user-modules.ts';
 
 /**
  * Sets `protocolFile` for a document that will be stored as `scenarioFile`, so that commands find
@@ -20,21 +20,21 @@ import { loadOwnModule } from './own-modules.ts';
 export function withProtocolFile<Document extends Partial<ScenarioDocument>>(
   document: Document,
   scenarioFile: string,
-  code: string | null = fileOfProtocol(document.protocol ?? ''),
+  code: string | null = getProtocolFile(document.protocol ?? ''),
 ): Omit<Document, 'protocolFile'> & Pick<ScenarioDocument, 'protocolFile'> {
   if (code === null) return omit(document, 'protocolFile');
-  return { ...document, protocolFile: storedPath(code, scenarioFile).replaceAll(sep, '/') };
+  return { ...document, protocolFile: toStoredPath(code, scenarioFile).replaceAll(sep, '/') };
 }
 
 /**
  * Prefers a path from the working directory, which stays valid when the scenario file is copied to
  * another folder of the project.
  */
-function storedPath(codeFile: string, scenarioFile: string): string {
+function toStoredPath(codeFile: string, scenarioFile: string): string {
   const [cwd, code, file] = [process.cwd(), realPath(codeFile), realPath(scenarioFile)];
   const fromCwd = relative(cwd, code);
   const fromFile = relative(dirname(file), code);
-  const shared = ancestors(file).find((directory) => isInside(directory, code));
+  const shared = listAncestors(file).find((directory) => isInside(directory, code));
   const isElsewhereInProject = !isInside(cwd, file) && shared !== undefined && isProject(shared);
   if (isInside(cwd, code) && !isElsewhereInProject && findProtocolFile(fromCwd, file) === code)
     return fromCwd;
@@ -46,14 +46,14 @@ function isProject(directory: string): boolean {
 }
 
 /** The directories that contain a file, nearest first. */
-function ancestors(file: string): string[] {
+function listAncestors(file: string): string[] {
   const directory = dirname(file);
-  return directory === file ? [] : [directory, ...ancestors(directory)];
+  return directory === file ? [] : [directory, ...listAncestors(directory)];
 }
 
 /** Searches the scenario file's directory, then its ancestors, then the working directory. */
 function findProtocolFile(stored: string, scenarioFile: string): string | undefined {
-  const above = ancestors(realPath(scenarioFile));
+  const above = listAncestors(realPath(scenarioFile));
   const directories = /^\.\.?[\\/]/.test(stored) ? above.slice(0, 1) : [...above, process.cwd()];
   return directories.map((directory) => resolve(directory, stored)).find(definesProtocol);
 }
@@ -82,7 +82,7 @@ export async function loadProtocolFile(
   const [protocol, stored] = [document.get('protocol'), document.get('protocolFile')];
   // The scenario compiler reports malformed values, with their lines.
   if (typeof protocol !== 'string' || typeof stored !== 'string') return;
-  const loaded = fileOfProtocol(protocol);
+  const loaded = getProtocolFile(protocol);
   if (overrides.some((file) => resolve(file) === loaded)) return;
   const problem = (message: string, fix: string): ScenarioError => {
     const line = text.split('\n').findIndex(hasProtocolFile) + 1;
@@ -97,7 +97,7 @@ export async function loadProtocolFile(
       'run the command in the project that has this file, correct the path, or pass --protocol <file>',
     );
   if (loaded === null || realPath(loaded) !== realPath(code)) {
-    const { protocols } = await loadOwnModule(relative(process.cwd(), code)).catch(
+    const { protocols } = await loadUserModule(relative(process.cwd(), code)).catch(
       (error: unknown) => {
         throw error instanceof ModuleError ? problem(error.message, '') : error;
       },

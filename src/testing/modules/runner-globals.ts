@@ -12,7 +12,7 @@ const IGNORED = ['test', 'it', 'beforeAll', 'beforeEach', 'afterAll', 'afterEach
  * installed as globals, unless those exist, and in `require`, which bypasses module hooks. Call the
  * returned function after loading to restore `require`.
  */
-export function standInForRunners(file: string): () => void {
+export function stubTestRunners(file: string): () => void {
   const runner = {
     describe: group,
     suite: group,
@@ -20,8 +20,8 @@ export function standInForRunners(file: string): () => void {
   };
   const require = createRequire(file);
   for (const [name, value] of Object.entries(runner)) define(globalThis, name, () => value);
-  define(globalThis, 'expect', () => expectOf(require));
-  const face = {
+  define(globalThis, 'expect', () => loadExpect(require));
+  const adapter = {
     simTest: createSimTest(
       () => undefined,
       () => '',
@@ -29,21 +29,21 @@ export function standInForRunners(file: string): () => void {
     ),
     campaign: ignored,
   };
-  const answers: Readonly<Record<string, unknown>> = {
-    'splitbrain/jest': face,
-    'splitbrain/node-test': face,
-    'splitbrain/bun': face,
+  const modules: Readonly<Record<string, unknown>> = {
+    'splitbrain/jest': adapter,
+    'splitbrain/node-test': adapter,
+    'splitbrain/bun': adapter,
     'node:test': Object.assign(() => undefined, runner),
-    '@jest/globals': define({ ...runner }, 'expect', () => expectOf(require)),
+    '@jest/globals': define({ ...runner }, 'expect', () => loadExpect(require)),
   };
-  return overrideRequire(answers);
+  return overrideRequire(modules);
 }
 
 /**
  * Returns the project's `expect` package if it is installed, so that assertions after the run are
  * still checked.
  */
-function expectOf(require: NodeJS.Require): unknown {
+function loadExpect(require: NodeJS.Require): unknown {
   try {
     return (require('expect') as { readonly expect: unknown }).expect;
   } catch {

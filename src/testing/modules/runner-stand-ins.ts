@@ -15,15 +15,15 @@ export const ignored: Anything = new Proxy(() => undefined, {
 export const group: Anything = new Proxy(() => undefined, {
   get: (_target, key) => (key === 'then' || typeof key === 'symbol' ? undefined : group),
   apply: (_target, _self, parts: unknown[]) => {
-    for (const part of parts) if (typeof part === 'function') read(part as Anything);
+    for (const part of parts) if (typeof part === 'function') runGroup(part as Anything);
     return group;
   },
 });
 
 /** Runs a `describe` block, and ignores errors from features that only the real runner has. */
-function read(describing: Anything): void {
+function runGroup(block: Anything): void {
   try {
-    describing();
+    block();
   } catch {
     // The tests that the block declared before the error are kept.
   }

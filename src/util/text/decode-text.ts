@@ -2,7 +2,7 @@ import { Buffer } from 'node:buffer';
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 
-import { NotText, TextStream } from './text-stream.ts';
+import { EncodingError, TextStream } from './text-stream.ts';
 
 /**
  * Decodes the bytes of a whole file. It accepts UTF-8 and UTF-16, with or without a byte-order
@@ -17,7 +17,7 @@ export function decodeText(bytes: Uint8Array): string {
     const text = stream.write(plain);
     return text.toString('utf8') + stream.end().toString('utf8');
   } catch (error) {
-    if (error instanceof NotText) throw error.at(lineAfter(error.before));
+    if (error instanceof EncodingError) throw error.at(countLines(error.before));
     throw error;
   }
 }
@@ -35,7 +35,7 @@ export function isGzip(bytes: Uint8Array): boolean {
 }
 
 /** Returns the number of the line on which `before` ends. */
-function lineAfter(before: Buffer): number {
+function countLines(before: Buffer): number {
   let line = 1;
   for (let at = before.indexOf(0x0a); at >= 0; at = before.indexOf(0x0a, at + 1)) line++;
   return line;

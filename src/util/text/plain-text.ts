@@ -3,7 +3,7 @@
 // kind of output: a terminal or CI log, a GitHub workflow command, Markdown and a spreadsheet.
 // Callers build single lines with `visible()`, and apply these functions last.
 
-import { spelledOut, visible } from './visible.ts';
+import { escapeCharacter, visible } from './visible.ts';
 
 /**
  * Control and bidirectional characters, except newline and tab. The second pattern also allows
@@ -20,16 +20,16 @@ const WORKFLOW_COMMAND = /^([^\S\n]*):(?=:[a-z])|#(?=#(?:\[|[a-z]+\[))/gim;
  * Escapes terminal control sequences and CI commands. It uses JSON escapes, so valid JSON keeps its
  * meaning.
  */
-export function terminalText(text: string, colors: boolean): string {
+export function escapeForTerminal(text: string, colors: boolean): string {
   return text
-    .replace(colors ? CONTROLS_BUT_COLORS : CONTROLS, spelledOut)
+    .replace(colors ? CONTROLS_BUT_COLORS : CONTROLS, escapeCharacter)
     .replace(WORKFLOW_COMMAND, (command, margin: string | undefined) =>
       command.endsWith(':') ? `${margin ?? ''}\\u003a` : '\\u0023',
     );
 }
 
 /** Escapes the message of a GitHub workflow command: `::error::<message>`. */
-export function workflowMessage(text: string): string {
+export function escapeWorkflowMessage(text: string): string {
   return text
     .replaceAll('%', '%25')
     .split(/\r?\n/)
@@ -38,12 +38,12 @@ export function workflowMessage(text: string): string {
 }
 
 /** Escapes a parameter of a GitHub workflow command: `file=<parameter>,title=...`. */
-export function workflowParameter(text: string): string {
-  return workflowMessage(text).replaceAll(':', '%3A').replaceAll(',', '%2C');
+export function escapeWorkflowParameter(text: string): string {
+  return escapeWorkflowMessage(text).replaceAll(':', '%3A').replaceAll(',', '%2C');
 }
 
 /** Escapes text as one literal line of Markdown, which is also safe in a table cell. */
-export function markdownText(text: string): string {
+export function escapeMarkdown(text: string): string {
   return (
     visible(text.replace(/\s+/g, ' '))
       .replace(/[\\`*_[\]<>#|~&$]/g, '\\$&')
@@ -57,26 +57,26 @@ export function markdownText(text: string): string {
  * Formats text as inline Markdown code that is safe in a table cell. The fence is longer than any
  * run of backticks in the text.
  */
-export function markdownCode(text: string): string {
+export function formatMarkdownCode(text: string): string {
   const line = visible(text.replace(/\s+/g, ' ')).replaceAll('|', '\\|');
   const longest = Math.max(0, ...[...line.matchAll(/`+/g)].map(([ticks]) => ticks.length));
   const fence = '`'.repeat(longest + 1);
-  const room = longest > 0 ? ' ' : '';
-  return `${fence}${room}${line}${room}${fence}`;
+  const padding = longest > 0 ? ' ' : '';
+  return `${fence}${padding}${line}${padding}${fence}`;
 }
 
 /**
  * Prefixes an apostrophe to text that a spreadsheet would evaluate as a formula. Numbers are left
  * unchanged.
  */
-export function spreadsheetText(text: string): string {
+export function escapeForSpreadsheet(text: string): string {
   return /^[=+\-@\t\r]/.test(text) && !/^[+-]?\d+(\.\d+)?(e[+-]?\d+)?$/i.test(text)
     ? `'${text}`
     : text;
 }
 
 /** Capitalizes the first letter, unless the text starts with one of `names`. */
-export function asSentence(text: string, names: readonly string[]): string {
+export function capitalizeUnlessName(text: string, names: readonly string[]): string {
   const [first = ''] = /^\S+/.exec(text) ?? [];
   return names.includes(first.replace(/'s$/, ''))
     ? text

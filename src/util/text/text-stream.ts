@@ -26,7 +26,7 @@ const NEWLINE = 0x0a;
 const RETURN = 0x0d;
 const EMPTY = Buffer.alloc(0);
 /** The maximum number of continuation bytes in a UTF-8 character. */
-const LONGEST_TAIL = 3;
+const MAX_CONTINUATION_BYTES = 3;
 const SHOWN_CHARACTERS = 24;
 
 type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be';
@@ -35,7 +35,7 @@ type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be';
  * An encoding error whose line is not known yet. `before` holds the valid text that precedes it, so
  * the caller can count lines.
  */
-export class NotText extends Error {
+export class EncodingError extends Error {
   readonly before: Buffer;
   readonly #problem: string;
   readonly #expected: string;
@@ -65,7 +65,7 @@ export class TextStream {
   readonly #encoding: Encoding;
   readonly #decoder: TextDecoder | undefined;
   /** Whether lines end with a lone CR. It is detected from the first chunk. */
-  #lone: boolean | undefined;
+  #hasLoneReturns: boolean | undefined;
   #markToSkip: number;
   /** Bytes held back for the next chunk: an incomplete character, or a CR that an LF may follow. */
   #tail: Buffer = EMPTY;
@@ -76,7 +76,7 @@ export class TextStream {
    * @throws EncodingError if the file is compressed, binary or UTF-32.
    */
   constructor(head: Buffer) {
-    const { encoding, mark } = encodingOf(head);
+    const { encoding, mark } = detectEncoding(head);
     this.#encoding = encoding;
     this.#markToSkip = mark;
     if (encoding !== 'utf-8')
@@ -93,7 +93,9 @@ export class TextStream {
       chunk = bytes.subarray(this.#markToSkip);
       this.#markToSkip -= bytes.length - chunk.length;
     }
-    return this.#lines(this.#decoder === undefined ? this.#utf8(chunk) : this.#utf16(chunk));
+    return this.#normalizeLineEnds(
+      this.#decoder === undefined ? this.#utf8(chunk) : this.#utf16(chunk),
+    );
   }
 
   /**
@@ -104,16 +106,16 @@ export class TextStream {
     const rest = this.#tail;
     this.#tail = EMPTY;
     if (this.#decoder !== undefined) this.#decode(EMPTY, false);
-    else if (!isUtf8(rest)) throw notUtf8(rest);
-    return this.#lone === true && rest.length > 0 ? Buffer.from([NEWLINE]) : rest;
+    else if (!isUtf8(rest)) throw createUtf8Error(rest);
+    return this.#hasLoneReturns === true && rest.length > 0 ? Buffer.from([NEWLINE]) : rest;
   }
 
   #utf8(chunk: Buffer): Buffer {
     const bytes = this.#tail.length === 0 ? chunk : Buffer.concat([this.#tail, chunk]);
-    const whole = bytes.length - unfinished(bytes);
+    const whole = bytes.length - countIncompleteBytes(bytes);
     this.#tail = whole === bytes.length ? EMPTY : Buffer.from(bytes.subarray(whole));
     const text = bytes.subarray(0, whole);
-    if (!isUtf8(text)) throw notUtf8(text);
+    if (!isUtf8(text)) throw createUtf8Error(text);
     return text;
   }
 
@@ -130,7 +132,7 @@ export class TextStream {
     } catch {
       const name = this.#encoding.toUpperCase();
       const good = new TextDecoder(this.#encoding).decode(chunk).split('\ufffd', 1)[0]!;
-      throw new NotText(
+      throw new EncodingError(
         Buffer.from(good),
         `the file starts as ${name} but contains invalid ${name} bytes`,
         `${name} throughout`,
@@ -139,9 +141,9 @@ export class TextStream {
     }
   }
 
-  #lines(text: Buffer): Buffer {
-    this.#lone ??= hasLoneReturn(text);
-    if (!this.#lone) return text;
+  #normalizeLineEnds(text: Buffer): Buffer {
+    this.#hasLoneReturns ??= hasLoneReturn(text);
+    if (!this.#hasLoneReturns) return text;
     const lines = Buffer.from(text);
     for (let at = lines.indexOf(RETURN); at >= 0; at = lines.indexOf(RETURN, at + 1)) {
       if (at === lines.length - 1) {
@@ -154,7 +156,7 @@ export class TextStream {
   }
 }
 
-const PACKED: readonly [start: string, problem: string, fix: string][] = [
+const BINARY_SIGNATURES: readonly [start: string, problem: string, fix: string][] = [
   ['PK\x03\x04', 'the file is a zip archive', 'Extract it first.'],
   ['\x28\xb5\x2f\xfd', 'the file is compressed with zstd', 'Decompress it first: zstd -d FILE.'],
   ['\xfd7zXZ', 'the file is compressed with xz', 'Decompress it first: xz -d FILE.'],
@@ -166,15 +168,16 @@ const PACKED: readonly [start: string, problem: string, fix: string][] = [
   ],
 ];
 
-function encodingOf(head: Buffer): { encoding: Encoding; mark: number } {
+function detectEncoding(head: Buffer): { encoding: Encoding; mark: number } {
   const start = head.toString('latin1', 0, 8);
-  const packed = PACKED.find(([magic]) => start.startsWith(magic));
-  if (packed !== undefined) throw new NotText(EMPTY, packed[1], 'plain or gzipped text', packed[2]);
+  const packed = BINARY_SIGNATURES.find(([magic]) => start.startsWith(magic));
+  if (packed !== undefined)
+    throw new EncodingError(EMPTY, packed[1], 'plain or gzipped text', packed[2]);
   const [a, b, c, d] = head;
   if (a === 0xef && b === 0xbb && c === 0xbf) return { encoding: 'utf-8', mark: 3 };
   const wide = (a === 0xff && b === 0xfe && c === 0 && d === 0) || (a === 0 && b === 0);
   if (wide && head.length >= 4)
-    throw new NotText(
+    throw new EncodingError(
       EMPTY,
       'the file is binary or UTF-32',
       'text in UTF-8 or UTF-16',
@@ -196,8 +199,8 @@ function hasLoneReturn(text: Buffer): boolean {
 }
 
 /** Returns the length of the incomplete UTF-8 sequence at the end of `bytes`, or 0. */
-function unfinished(bytes: Buffer): number {
-  for (let back = 1; back <= LONGEST_TAIL && back <= bytes.length; back++) {
+function countIncompleteBytes(bytes: Buffer): number {
+  for (let back = 1; back <= MAX_CONTINUATION_BYTES && back <= bytes.length; back++) {
     const byte = bytes[bytes.length - back]!;
     if (byte < 0x80) return 0;
     if (byte < 0xc0) continue;
@@ -207,7 +210,7 @@ function unfinished(bytes: Buffer): number {
   return 0;
 }
 
-function notUtf8(bytes: Buffer): NotText {
+function createUtf8Error(bytes: Buffer): EncodingError {
   let start = 0;
   for (;;) {
     const end = bytes.indexOf(NEWLINE, start);
@@ -218,7 +221,7 @@ function notUtf8(bytes: Buffer): NotText {
   const good = line.toString('utf8').split('\ufffd', 1)[0]!;
   const byte = line[Buffer.byteLength(good)] ?? 0;
   const after = good.slice(-SHOWN_CHARACTERS);
-  return new NotText(
+  return new EncodingError(
     bytes.subarray(0, start),
     `the byte 0x${byte.toString(16)}${after === '' ? '' : ` after ${JSON.stringify(after)}`} is not valid UTF-8`,
     'text in UTF-8 (or UTF-16)',

@@ -9,7 +9,7 @@ const INVISIBLE = /[\u0000-\u001f\u007f-\u009f\u061c\u200e\u200f\u2028-\u202e\u2
  * cursor, break the line or change the text direction. All printable characters are unchanged.
  */
 export function visible(text: string): string {
-  return text.replace(INVISIBLE, spelledOut);
+  return text.replace(INVISIBLE, escapeCharacter);
 }
 
 const SHORT: Readonly<Record<string, string>> = { '\n': '\\n', '\r': '\\r', '\t': '\\t' };
@@ -18,6 +18,6 @@ const SHORT: Readonly<Record<string, string>> = { '\n': '\\n', '\r': '\\r', '\t'
  * Returns the JSON escape of a character, such as `\n` or `\u001b`, so that escaping valid JSON
  * keeps its meaning.
  */
-export function spelledOut(character: string): string {
+export function escapeCharacter(character: string): string {
   return SHORT[character] ?? `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
 }

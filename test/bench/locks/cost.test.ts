@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 
-import { jainIndex, lockCost } from '../../../src/bench/locks/cost.ts';
+import { jainIndex, measureLockCost } from '../../../src/bench/locks/cost.ts';
 import { LOCK_SCHEMES } from '../../../src/bench/locks/scheme.ts';
 
-const cost = (id: string) => lockCost(LOCK_SCHEMES.find((scheme) => scheme.id === id)!);
+const cost = (id: string) => measureLockCost(LOCK_SCHEMES.find((scheme) => scheme.id === id)!);
 
 describe("Jain's index", () => {
   it('is 1 for equal values, and 1/n if only one value is non-zero', () => {

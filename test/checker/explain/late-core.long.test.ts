@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { writeJsonl } from '../../../src/history/formats/write-jsonl.ts';
-import { modelTasks } from '../../../src/checker/linearizability/compile/search-tasks.ts';
+import { compileModelTasks } from '../../../src/checker/linearizability/compile/search-tasks.ts';
 import { CoreBudget } from '../../../src/checker/explain/core-budget.ts';
-import { lateCore } from '../../../src/checker/explain/late-core.ts';
-import { modelNamed } from '../../../src/checker/models/catalogue.ts';
+import { findLateCore } from '../../../src/checker/explain/late-core.ts';
+import { findModel } from '../../../src/checker/models/catalogue.ts';
 import { DEFAULT_BUDGET } from '../../../src/checker/linearizability/search/budget.ts';
 import { frontierSearch } from '../../../src/checker/linearizability/search/frontier-search.ts';
 import type { Certificate, Verdict } from '../../../src/checker/verdict/verdict.ts';
@@ -39,10 +39,14 @@ describe.each(TYPES.map((type) => [type.name, type] as const))(
       for (let seed = 1; seed <= 400; seed++) {
         const draw = drawFrom(seed + 400_000);
         const history = randomHistory(draw, 4 + draw(5), 3, type.requests(), type.dialect, 9);
-        for (const { task } of modelTasks(history, modelNamed(type.model)!, history.dialect)) {
+        for (const { task } of compileModelTasks(
+          history,
+          findModel(type.model)!,
+          history.dialect,
+        )) {
           const searched = frontierSearch(task, DEFAULT_BUDGET);
           if (searched.outcome !== 'violated') continue;
-          const core = lateCore(task, searched.failedOperation, new CoreBudget(1e6), window)!;
+          const core = findLateCore(task, searched.failedOperation, new CoreBudget(1e6), window)!;
           expect(core.minimal).toBe(true);
           const indices = core.operations.map((i) => task.op[i]!);
           const { settledBefore } = core;
@@ -76,12 +80,12 @@ describe('the search for a counterexample after a cut', () => {
     const type = TYPES[0]!;
     for (;;) {
       const history = randomHistory(draw, 8, 2, type.requests(), type.dialect, 1_000);
-      const [object] = modelTasks(history, modelNamed(type.model)!, history.dialect);
+      const [object] = compileModelTasks(history, findModel(type.model)!, history.dialect);
       const searched = frontierSearch(object!.task, DEFAULT_BUDGET);
       if (searched.outcome !== 'violated' || searched.failedReturn < 4) continue;
       const budget = new CoreBudget(2);
       const window = { quiescentWithin: -1, busy: 1 };
-      expect(lateCore(object!.task, searched.failedOperation, budget, window)).toBeUndefined();
+      expect(findLateCore(object!.task, searched.failedOperation, budget, window)).toBeUndefined();
       expect(budget.left).toBe(0);
       break;
     }

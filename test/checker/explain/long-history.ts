@@ -19,7 +19,7 @@ export function longHistory(
   kind: LongKind,
   operations: number,
   clients: number,
-  spoil: (f: string, answer: unknown) => unknown,
+  spoil: (f: string, result: unknown) => unknown,
 ): History {
   const draw = drawFrom(operations + clients);
   const builder = new HistoryBuilder();
@@ -27,26 +27,26 @@ export function longHistory(
   let spoiled = false;
   while (builder.length < operations || busy.size > 0) {
     const process = draw(clients);
-    const asked = busy.get(process);
-    if (asked === undefined) {
+    const pending = busy.get(process);
+    if (pending === undefined) {
       if (builder.length >= operations) continue;
       const request = kind.request(draw, process);
       busy.set(process, { ...request, done: false });
       builder.invoke(process, request.f, undefined, request.input);
-    } else if (!asked.done) {
-      asked.done = true;
-      asked.answer = kind.perform(asked.f, asked.input, process);
+    } else if (!pending.done) {
+      pending.done = true;
+      pending.answer = kind.perform(pending.f, pending.input, process);
     } else {
       busy.delete(process);
-      let { answer } = asked;
+      let { answer: result } = pending;
       if (!spoiled && builder.length > operations * 0.95) {
-        const wrong = spoil(asked.f, answer);
+        const wrong = spoil(pending.f, result);
         spoiled = wrong !== undefined;
-        if (spoiled) answer = wrong;
+        if (spoiled) result = wrong;
       }
-      if (typeof answer === 'object' && answer !== null)
-        builder.complete(process, (answer as { status: Status }).status);
-      else builder.complete(process, 'ok', answer);
+      if (typeof result === 'object' && result !== null)
+        builder.complete(process, (result as { status: Status }).status);
+      else builder.complete(process, 'ok', result);
     }
   }
   return builder.build();
@@ -56,7 +56,7 @@ export function longHistory(
 export const LONG_KINDS: readonly {
   readonly model: string;
   readonly kind: () => LongKind;
-  readonly spoil: (f: string, answer: unknown) => unknown;
+  readonly spoil: (f: string, result: unknown) => unknown;
 }[] = [
   {
     model: 'counter',
@@ -71,7 +71,7 @@ export const LONG_KINDS: readonly {
         },
       };
     },
-    spoil: (f, answer) => (f === 'read' ? (answer as number) - 30 : undefined),
+    spoil: (f, result) => (f === 'read' ? (result as number) - 30 : undefined),
   },
   {
     model: 'set',
@@ -87,7 +87,7 @@ export const LONG_KINDS: readonly {
         },
       };
     },
-    spoil: (f, answer) => (f === 'contains' ? !(answer as boolean) : undefined),
+    spoil: (f, result) => (f === 'contains' ? !(result as boolean) : undefined),
   },
   {
     model: 'log',
@@ -102,7 +102,7 @@ export const LONG_KINDS: readonly {
           f === 'read' ? (entries[input as number] ?? null) : entries.push(input) - 1,
       };
     },
-    spoil: (f, answer) => (f === 'append' ? (answer as number) - 1 : undefined),
+    spoil: (f, result) => (f === 'append' ? (result as number) - 1 : undefined),
   },
   {
     model: 'queue',
@@ -115,7 +115,7 @@ export const LONG_KINDS: readonly {
         perform: (f, input) => (f === 'dequeue' ? (held.shift() ?? null) : void held.push(input)),
       };
     },
-    spoil: (f, answer) => (f === 'dequeue' && answer !== null ? 1 : undefined),
+    spoil: (f, result) => (f === 'dequeue' && result !== null ? 1 : undefined),
   },
   {
     model: 'lock',
@@ -137,8 +137,8 @@ export const LONG_KINDS: readonly {
         },
       };
     },
-    spoil: (f, answer) =>
-      f === 'acquire' && (answer as { status: string }).status === 'fail'
+    spoil: (f, result) =>
+      f === 'acquire' && (result as { status: string }).status === 'fail'
         ? { status: 'ok' }
         : undefined,
   },

@@ -9,7 +9,7 @@ import { LONG_KINDS, longHistory } from './long-history.ts';
  * The maximum work for the verdict and the counterexample together. Minimization alone may use 1.2
  * million.
  */
-const MOST_WORK = 1_600_000;
+const MAX_WORK = 1_600_000;
 
 const counterObject: VerifiedObject = {
   initial: 0,
@@ -24,7 +24,7 @@ describe('a violation near the end of 10,000 operations is found and minimized c
     for (const clients of [2, 5]) {
       const verdict = check(longHistory(kind(), 10_000, clients, spoil), { model });
       expect(verdict.verdict).toBe('violated');
-      expect(verdict.work).toBeLessThan(MOST_WORK);
+      expect(verdict.work).toBeLessThan(MAX_WORK);
       expect(verdict.coreIsMinimal).toBe(true);
       expect(verdict.core.length).toBeGreaterThan(0);
       expect(verdict.core.length).toBeLessThan(12);

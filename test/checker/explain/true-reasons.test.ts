@@ -7,7 +7,7 @@ import type { History, Operation } from '../../../src/history/history.ts';
 import { writeJsonl } from '../../../src/history/formats/write-jsonl.ts';
 import { factText, type Fact } from '../../../src/checker/verdict/fact.ts';
 import { bruteForce } from '../oracle/brute-force.ts';
-import { LIVE_OBJECTS, liveHistory, roleOf, stepOf } from '../oracle/live-objects.ts';
+import { LIVE_OBJECTS, liveHistory, createRole, createStep } from '../oracle/live-objects.ts';
 import type { LiveObject } from '../oracle/live-objects.ts';
 import { drawFrom } from '../oracle/random-histories.ts';
 
@@ -35,10 +35,10 @@ const REMARKS = ['minimal', 'not minimal', 'settled'];
  * Whether a reason is a true statement about the history. Returns undefined for an unknown kind of
  * reason.
  */
-function isTrue(told: Fact, history: History, object: LiveObject): boolean | undefined {
-  const { kind, parameters } = told;
+function isTrue(reason: Fact, history: History, object: LiveObject): boolean | undefined {
+  const { kind, parameters } = reason;
   const ops = history.operations();
-  const ids = [...factText(told).matchAll(/#(\d+)/g)].map((match) => ops[Number(match[1])]!);
+  const ids = [...factText(reason).matchAll(/#(\d+)/g)].map((match) => ops[Number(match[1])]!);
   const [a, b] = ids as [Operation, Operation];
   const value = parameters[kind === 'shows' ? 2 : 1] as string;
   const seen = (op: Operation): string =>
@@ -139,11 +139,11 @@ function isTrue(told: Fact, history: History, object: LiveObject): boolean | und
       .filter((op) => op.invoke < a.complete && op.status !== 'fail')
       .map((op) => (op.complete > a.complete ? { ...op, complete: Infinity } : op));
     const counts = value.match(/-?\d+/g)!.map(Number);
-    const role = roleOf(object);
+    const role = createRole(object);
     const holds = (count: number): boolean => {
       const operations = (): Operation[] =>
         begun.map((op) => (op.index === a.index ? { ...op, output: count } : op));
-      return bruteForce({ operations }, object.initial, stepOf(object), (op) =>
+      return bruteForce({ operations }, object.initial, createStep(object), (op) =>
         op.complete === Infinity && role(op) === 'must' ? 'may' : role(op),
       );
     };
@@ -168,7 +168,7 @@ describe(`every reason in an explanation is true (${each} histories per data typ
         history,
         core.map((index) => history.operation(index)),
       );
-      if (bruteForce(alone, object.initial, stepOf(object), roleOf(object)))
+      if (bruteForce(alone, object.initial, createStep(object), createRole(object)))
         // This is the test's own failure message.
         wrong('the operations of the core have an order');
       const lines = explanation.split('\n');

@@ -26,9 +26,9 @@ import type { History } from '../../../src/history/history.ts';
 import { MUTANTS } from './mutants.ts';
 
 const source = join(dirname(fileURLToPath(import.meta.url)), '..', '..', '..', 'src');
-const MOST_HISTORIES = 12_000;
+const MAX_HISTORIES = 12_000;
 
-interface Judges {
+interface Checkers {
   readonly check: typeof CheckModule.check;
   /** Whether the frontier search finds every object linearizable. */
   readonly frontier: (history: History, type: OracleType) => boolean;
@@ -56,9 +56,9 @@ describe('the oracle tests detect a mutation of each checker rule', () => {
     root = mkdtempSync(join(tmpdir(), 'mutants-'));
     writeFileSync(join(root, 'package.json'), '{"type":"module"}');
     symlinkSync(join(source, '../node_modules'), join(root, 'node_modules'));
-    for (const room of ['util', 'history', 'checker'])
-      for (const name of readdirSync(join(source, room), { recursive: true }).map(String)) {
-        const file = `${room}/${name}`;
+    for (const layer of ['util', 'history', 'checker'])
+      for (const name of readdirSync(join(source, layer), { recursive: true }).map(String)) {
+        const file = `${layer}/${name}`;
         if (name.endsWith('.ts'))
           files.set(file, compile(readFileSync(join(source, file), 'utf8')));
       }
@@ -67,7 +67,7 @@ describe('the oracle tests detect a mutation of each checker rule', () => {
     rmSync(root, { recursive: true });
   });
 
-  async function judgesWith(file?: string, text?: string): Promise<Judges> {
+  async function loadCheckers(file?: string, text?: string): Promise<Checkers> {
     const folder = join(root, String(copies++));
     for (const [name, compiled] of files) {
       const target = join(folder, name.replace(/\.ts$/, '.js'));
@@ -80,13 +80,14 @@ describe('the oracle tests detect a mutation of each checker rule', () => {
     const { frontierSearch } = await load<typeof FrontierModule>(
       'linearizability/search/frontier-search.js',
     );
-    const { modelTasks, registerTasks } = await load<typeof TasksModule>(
-      'linearizability/compile/search-tasks.js',
-    );
+    const { compileModelTasks: modelTasks, compileRegisterTasks: registerTasks } = await load<
+      typeof TasksModule
+    >('linearizability/compile/search-tasks.js');
     const { compileRegisters } = await load<typeof RegistersModule>(
       'linearizability/compile/compile-registers.js',
     );
-    const { modelNamed, variantFor } = await load<typeof CatalogueModule>('models/catalogue.js');
+    const { findModel: modelNamed, selectVariant: variantFor } =
+      await load<typeof CatalogueModule>('models/catalogue.js');
     const { isRegisterModel } = await load<typeof RegisterModelModule>('models/register.js');
     const frontier = (history: History, type: OracleType): boolean => {
       const model = variantFor(modelNamed(type.model)!, history.columns.functions);
@@ -108,8 +109,8 @@ describe('the oracle tests detect a mutation of each checker rule', () => {
    * Returns the number of histories checked until a verdict was wrong or a checker threw, or
    * undefined if none did.
    */
-  function noticedAfter(judges: Judges, most: number): number | undefined {
-    for (let seed = 1; seed <= most; seed++) {
+  function countUntilDetected(checkers: Checkers, maxHistories: number): number | undefined {
+    for (let seed = 1; seed <= maxHistories; seed++) {
       const type = ORACLE_TYPES[seed % ORACLE_TYPES.length]!;
       const draw = drawFrom(seed + 90_000);
       const history = randomHistory(
@@ -122,9 +123,9 @@ describe('the oracle tests detect a mutation of each checker rule', () => {
       );
       const truth = (truths[seed] ??= bruteForce(history, type.initial, type.step, type.role));
       try {
-        if ((judges.check(history, { model: type.model }).verdict === 'holds') !== truth)
+        if ((checkers.check(history, { model: type.model }).verdict === 'holds') !== truth)
           return seed;
-        if (judges.frontier(history, type) !== truth) return seed;
+        if (checkers.frontier(history, type) !== truth) return seed;
       } catch {
         return seed;
       }
@@ -133,16 +134,16 @@ describe('the oracle tests detect a mutation of each checker rule', () => {
   }
 
   it('the unmutated checker is correct on the same histories', async () => {
-    expect(noticedAfter(await judgesWith(), 3_000)).toBeUndefined();
+    expect(countUntilDetected(await loadCheckers(), 3_000)).toBeUndefined();
   });
 
   it.each(MUTANTS.map((mutant) => [mutant.rule, mutant] as const))('%s', async (_, mutant) => {
     const text = readFileSync(join(source, mutant.file), 'utf8');
     expect(text, 'the source must contain the text to mutate').toContain(mutant.from);
-    const judges = await judgesWith(
+    const checkers = await loadCheckers(
       mutant.file,
       text.replaceAll(mutant.from, () => mutant.to),
     );
-    expect(noticedAfter(judges, MOST_HISTORIES)).toBeDefined();
+    expect(countUntilDetected(checkers, MAX_HISTORIES)).toBeDefined();
   });
 });

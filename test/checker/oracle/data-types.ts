@@ -49,18 +49,18 @@ function registerRequests(values: number, cas: boolean, keys: number, unique: bo
           f: 'read',
           ...key,
           input: null,
-          answer: unique ? () => draw(next + 1) || null : any,
+          result: unique ? () => draw(next + 1) || null : any,
         };
       if (kind === 1)
         return {
           f: 'write',
           ...key,
           input: unique ? ++next : 1 + draw(values),
-          answer: nothing,
+          result: nothing,
           mayFail: draw(4) === 0,
         };
       const input = [1 + draw(values), 1 + draw(values)];
-      return { f: 'cas', ...key, input, answer: nothing, mayFail: true };
+      return { f: 'cas', ...key, input, result: nothing, mayFail: true };
     };
   };
 }
@@ -120,12 +120,12 @@ export const ORACLE_TYPES: readonly OracleType[] = [
     role: usual(['get']),
     requests: () => (draw) => {
       const letter = 'ab'[draw(2)]!;
-      if (draw(3) === 0) return { f: 'put', input: letter, answer: nothing };
-      if (draw(2) === 0) return { f: 'append', input: letter, answer: nothing };
+      if (draw(3) === 0) return { f: 'put', input: letter, result: nothing };
+      if (draw(2) === 0) return { f: 'append', input: letter, result: nothing };
       return {
         f: 'get',
         input: null,
-        answer: () => Array.from({ length: draw(4) }, () => 'ab'[draw(2)]!).join(''),
+        result: () => Array.from({ length: draw(4) }, () => 'ab'[draw(2)]!).join(''),
       };
     },
   },
@@ -142,10 +142,10 @@ export const ORACLE_TYPES: readonly OracleType[] = [
     role: usual(['read']),
     requests: () => (draw) =>
       draw(2) === 0
-        ? { f: 'read', input: null, answer: () => draw(5) }
+        ? { f: 'read', input: null, result: () => draw(5) }
         : draw(2) === 0
-          ? { f: 'add', input: 1 + draw(2), answer: nothing }
-          : { f: 'increment', input: null, answer: nothing },
+          ? { f: 'add', input: 1 + draw(2), result: nothing }
+          : { f: 'increment', input: null, result: nothing },
   },
   {
     ...base,
@@ -167,10 +167,10 @@ export const ORACLE_TYPES: readonly OracleType[] = [
     requests: () => (draw) => {
       const kind = draw(4);
       const input = 1 + draw(2);
-      if (kind === 0) return { f: 'add', input, answer: nothing };
-      if (kind === 1) return { f: 'remove', input, answer: nothing };
-      if (kind === 2) return { f: 'contains', input, answer: () => draw(2) === 0 };
-      return { f: 'read', input: null, answer: () => [[], [1], [2], [1, 2]][draw(4)] };
+      if (kind === 0) return { f: 'add', input, result: nothing };
+      if (kind === 1) return { f: 'remove', input, result: nothing };
+      if (kind === 2) return { f: 'contains', input, result: () => draw(2) === 0 };
+      return { f: 'read', input: null, result: () => [[], [1], [2], [1, 2]][draw(4)] };
     },
   },
   ...(['queue', 'stack'] as const).flatMap((model): OracleType[] =>
@@ -194,13 +194,13 @@ export const ORACLE_TYPES: readonly OracleType[] = [
             ? {
                 f: model === 'queue' ? 'enqueue' : 'push',
                 input: unique ? ++next : 1 + draw(2),
-                answer: nothing,
+                result: nothing,
                 mayFail: draw(4) === 0,
               }
             : {
                 f: model === 'queue' ? 'dequeue' : 'pop',
                 input: null,
-                answer: () => (unique ? draw(next + 1) || null : draw(3) || null),
+                result: () => (unique ? draw(next + 1) || null : draw(3) || null),
               };
       },
     })),
@@ -222,8 +222,8 @@ export const ORACLE_TYPES: readonly OracleType[] = [
       let next = 0;
       return (draw) =>
         draw(2) === 0
-          ? { f: 'acquire', input: null, answer: () => (draw(3) === 0 ? 1 + draw(4) : ++next + 4) }
-          : { f: 'release', input: null, answer: nothing };
+          ? { f: 'acquire', input: null, result: () => (draw(3) === 0 ? 1 + draw(4) : ++next + 4) }
+          : { f: 'release', input: null, result: nothing };
     },
   },
   {
@@ -241,11 +241,11 @@ export const ORACLE_TYPES: readonly OracleType[] = [
     role: usual(['read']),
     requests: () => (draw) =>
       draw(2) === 0
-        ? { f: 'append', input: 10 + draw(2), answer: () => (draw(2) === 0 ? draw(3) : undefined) }
+        ? { f: 'append', input: 10 + draw(2), result: () => (draw(2) === 0 ? draw(3) : undefined) }
         : {
             f: 'read',
             input: null,
-            answer: () => Array.from({ length: draw(3) }, () => 10 + draw(2)),
+            result: () => Array.from({ length: draw(3) }, () => 10 + draw(2)),
           },
   },
 ];

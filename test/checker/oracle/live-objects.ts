@@ -4,7 +4,7 @@ import type { Dialect, History, Operation } from '../../../src/history/history.t
 import type { OracleRole, OracleStep } from './brute-force.ts';
 import type { Draw } from './random-histories.ts';
 
-interface Asked {
+interface LiveRequest {
   readonly f: string;
   readonly input: unknown;
 }
@@ -15,7 +15,7 @@ interface Asked {
  */
 interface Reaction {
   readonly state: unknown;
-  readonly answer?: unknown;
+  readonly result?: unknown;
   readonly refused?: boolean;
 }
 
@@ -31,8 +31,12 @@ export interface LiveObject {
   /** The names of the read-only operations. */
   readonly observers: readonly string[];
   /** Generates a random request. `fresh` returns a new unique number. */
-  readonly ask: (draw: Draw, fresh: () => number) => Asked;
-  readonly react: (state: unknown, asked: Asked, process: number | string) => Reaction | undefined;
+  readonly generate: (draw: Draw, fresh: () => number) => LiveRequest;
+  readonly react: (
+    state: unknown,
+    request: LiveRequest,
+    process: number | string,
+  ) => Reaction | undefined;
 }
 
 const plain: Dialect = { initial: null, nilRead: 'value', casFail: 'compare-failed' };
@@ -46,7 +50,7 @@ function container(kind: 'queue' | 'stack', values: number, peeks: boolean): Liv
     model: kind,
     initial: [],
     observers: ['peek'],
-    ask(draw, fresh) {
+    generate(draw, fresh) {
       if (peeks && draw(4) === 0) return { f: 'peek', input: null };
       return draw(2) === 0
         ? { f: put, input: values === 0 ? fresh() : 1 + draw(values) }
@@ -57,7 +61,7 @@ function container(kind: 'queue' | 'stack', values: number, peeks: boolean): Liv
       if (f === put) return { state: [...held, input] };
       const next = (kind === 'queue' ? held[0] : held.at(-1)) ?? null;
       const rest = kind === 'queue' ? held.slice(1) : held.slice(0, -1);
-      return { state: f === 'peek' ? held : rest, answer: next };
+      return { state: f === 'peek' ? held : rest, result: next };
     },
   };
 }
@@ -68,7 +72,7 @@ function log(values: number, all: boolean): LiveObject {
     model: 'log',
     initial: [],
     observers: ['read', 'length'],
-    ask(draw, fresh) {
+    generate(draw, fresh) {
       if (draw(2) === 0)
         return { f: 'append', input: 100 + (values === 0 ? fresh() : draw(values)) };
       const kind = all ? draw(3) : 0;
@@ -80,10 +84,10 @@ function log(values: number, all: boolean): LiveObject {
       if (f === 'append')
         return {
           state: [...held, input],
-          ...(all && held.length % 2 === 0 ? { answer: held.length } : {}),
+          ...(all && held.length % 2 === 0 ? { result: held.length } : {}),
         };
-      if (f === 'length') return { state, answer: held.length };
-      return { state, answer: input === null ? held : (held[input as number] ?? null) };
+      if (f === 'length') return { state, result: held.length };
+      return { state, result: input === null ? held : (held[input as number] ?? null) };
     },
   };
 }
@@ -94,7 +98,7 @@ function set(removes: boolean): LiveObject {
     model: 'set',
     initial: [],
     observers: ['read', 'contains'],
-    ask(draw, fresh) {
+    generate(draw, fresh) {
       const element = removes || draw(4) === 0 ? 1 + draw(3) : 10 + fresh();
       const kind = draw(removes ? 4 : 2);
       if (kind === 1) return { f: 'read', input: null };
@@ -103,8 +107,8 @@ function set(removes: boolean): LiveObject {
     react(state, { f, input }) {
       const rest = (state as number[]).filter((other) => other !== input);
       const has = rest.length < (state as number[]).length;
-      if (f === 'read') return { state, answer: state };
-      if (f === 'contains') return { state, answer: has };
+      if (f === 'read') return { state, result: state };
+      if (f === 'contains') return { state, result: has };
       return { state: f === 'remove' ? rest : [...rest, input as number].sort((a, b) => a - b) };
     },
   };
@@ -116,7 +120,7 @@ function text(overwrites: boolean, pieces: readonly string[]): LiveObject {
     model: 'kv',
     initial: null,
     observers: ['get'],
-    ask(draw, fresh) {
+    generate(draw, fresh) {
       const piece = pieces.length === 0 ? `${'abcdefghij'[fresh() % 10]!}.` : pick(draw, pieces);
       const kind = draw(overwrites ? 6 : 3);
       // A put may also store a value that is not a string.
@@ -126,7 +130,7 @@ function text(overwrites: boolean, pieces: readonly string[]): LiveObject {
       return kind === 0 ? { f: 'get', input: null } : { f: 'append', input: piece };
     },
     react(state, { f, input }) {
-      if (f === 'get') return { state, answer: state };
+      if (f === 'get') return { state, result: state };
       if (f === 'put') return { state: input };
       if (f === 'delete') return { state: null };
       if (f === 'append')
@@ -158,7 +162,7 @@ export const LIVE_OBJECTS: readonly LiveObject[] = [
     model: 'counter',
     initial: 0,
     observers: ['read'],
-    ask(draw) {
+    generate(draw) {
       if (draw(5) < 2) return { f: 'read', input: null };
       if (signs && draw(2) === 0) return { f: 'decrement', input: 10 };
       return draw(2) === 0
@@ -166,10 +170,10 @@ export const LIVE_OBJECTS: readonly LiveObject[] = [
         : { f: 'add', input: pick(draw, [10, 20]) };
     },
     react(state, { f, input }) {
-      if (f === 'read') return { state, answer: state };
+      if (f === 'read') return { state, result: state };
       const by = (input as number | null) ?? 1;
       const after = (state as number) + (f === 'decrement' ? -by : by);
-      return { state: after, ...(signs && after % 3 === 0 ? { answer: after } : {}) };
+      return { state: after, ...(signs && after % 3 === 0 ? { result: after } : {}) };
     },
   })),
   {
@@ -177,13 +181,13 @@ export const LIVE_OBJECTS: readonly LiveObject[] = [
     model: 'cas-register',
     initial: null,
     observers: ['read'],
-    ask(draw) {
+    generate(draw) {
       const kind = draw(3);
       if (kind === 0) return { f: 'read', input: null };
       return kind === 1 ? { f: 'write', input: draw(3) } : { f: 'cas', input: [draw(3), draw(3)] };
     },
     react(state, { f, input }) {
-      if (f === 'read') return { state, answer: state };
+      if (f === 'read') return { state, result: state };
       if (f === 'write') return { state: input };
       const [from, to] = input as [number, number];
       return from === state ? { state: to } : { state, refused: true };
@@ -194,16 +198,16 @@ export const LIVE_OBJECTS: readonly LiveObject[] = [
     model: 'register',
     initial: null,
     observers: ['read'],
-    ask: (draw, fresh) =>
+    generate: (draw, fresh) =>
       draw(2) === 0 ? { f: 'read', input: null } : { f: 'write', input: fresh() },
-    react: (state, { f, input }) => (f === 'read' ? { state, answer: state } : { state: input }),
+    react: (state, { f, input }) => (f === 'read' ? { state, result: state } : { state: input }),
   },
   {
     name: 'mutexes',
     model: 'mutex',
     initial: false,
     observers: [],
-    ask: (draw) => ({ f: pick(draw, ['acquire', 'release']), input: null }),
+    generate: (draw) => ({ f: pick(draw, ['acquire', 'release']), input: null }),
     react: (held, { f }) => ((f === 'acquire') === held ? undefined : { state: held !== true }),
   },
   {
@@ -211,13 +215,13 @@ export const LIVE_OBJECTS: readonly LiveObject[] = [
     model: 'lock',
     initial: { holder: null, token: 0 },
     observers: [],
-    ask: (draw) => ({ f: pick(draw, ['acquire', 'release']), input: null }),
+    generate: (draw) => ({ f: pick(draw, ['acquire', 'release']), input: null }),
     react(state, { f }, process) {
       const { holder, token } = state as { holder: unknown; token: number };
       if (f === 'release')
         return holder === process ? { state: { holder: null, token } } : undefined;
       if (holder !== null) return undefined;
-      return { state: { holder: process, token: token + 1 }, answer: token + 1 };
+      return { state: { holder: process, token: token + 1 }, result: token + 1 };
     },
   },
 ];
@@ -226,7 +230,7 @@ export const LIVE_OBJECTS: readonly LiveObject[] = [
  * Derives the oracle's transition function from the implementation. Any fencing token above the
  * previous ones is accepted.
  */
-export function stepOf(object: LiveObject): OracleStep {
+export function createStep(object: LiveObject): OracleStep {
   return (state, op) => {
     const reaction = object.react(state, op, op.process);
     if (reaction === undefined) return undefined;
@@ -238,24 +242,24 @@ export function stepOf(object: LiveObject): OracleStep {
       return op.output > token ? { holder: op.process, token: op.output } : undefined;
     }
     // An update need not report a result.
-    const said =
+    const hasResult =
       object.observers.includes(op.f) ||
       isTake(op.f) ||
       (typeof op.output === 'number' && op.output !== op.input);
-    if (op.status !== 'ok' || !said) return reaction.state;
-    return equal(answerTo(object, state, op), op.output) ? reaction.state : undefined;
+    if (op.status !== 'ok' || !hasResult) return reaction.state;
+    return equal(computeResult(object, state, op), op.output) ? reaction.state : undefined;
   };
 }
 
 const isTake = (f: string): boolean => f === 'dequeue' || f === 'pop';
 
-function answerTo(object: LiveObject, state: unknown, op: Operation): unknown {
+function computeResult(object: LiveObject, state: unknown, op: Operation): unknown {
   if (object.model === 'log' && op.f === 'append') return (state as unknown[]).length;
   if (object.model === 'counter' && op.f !== 'read') return object.react(state, op, 0)!.state;
-  return object.react(state, op, op.process)!.answer;
+  return object.react(state, op, op.process)!.result;
 }
 
-export function roleOf(object: LiveObject): OracleRole {
+export function createRole(object: LiveObject): OracleRole {
   return (op) => {
     if (op.status === 'fail') return op.f === 'cas' ? 'must' : 'nothing';
     if (op.status === 'ok') return 'must';
@@ -263,7 +267,7 @@ export function roleOf(object: LiveObject): OracleRole {
   };
 }
 
-export interface Blemishes {
+export interface CorruptionOptions {
   readonly operations: number;
   readonly clients: number;
   /** One result in this many is replaced with an earlier one. 0 disables this. */
@@ -278,12 +282,12 @@ export interface Blemishes {
  * Records a history of a correct object, with a few injected errors. Each request takes effect
  * between its invocation and its completion.
  */
-export function liveHistory(draw: Draw, object: LiveObject, want: Blemishes): History {
+export function liveHistory(draw: Draw, object: LiveObject, want: CorruptionOptions): History {
   const builder = new HistoryBuilder();
-  const busy = new Map<number, { asked: Asked; reaction: Reaction | undefined }>();
+  const busy = new Map<number, { request: LiveRequest; reaction: Reaction | undefined }>();
   const names = Array.from({ length: want.clients }, (_, client) => client);
-  const answers = new Map<string, unknown[]>();
-  const chance = (oneIn = 0): boolean => oneIn > 0 && draw(oneIn) === 0;
+  const results = new Map<string, unknown[]>();
+  const happens = (oneIn = 0): boolean => oneIn > 0 && draw(oneIn) === 0;
   let state = object.initial;
   let next = want.clients;
   let number = 0;
@@ -294,13 +298,13 @@ export function liveHistory(draw: Draw, object: LiveObject, want: Blemishes): Hi
     const open = busy.get(process);
     if (open === undefined) {
       if (builder.length >= want.operations) continue;
-      const asked = object.ask(draw, () => ++number);
-      busy.set(process, { asked, reaction: undefined });
-      builder.invoke(process, asked.f, undefined, asked.input);
+      const request = object.generate(draw, () => ++number);
+      busy.set(process, { request, reaction: undefined });
+      builder.invoke(process, request.f, undefined, request.input);
       continue;
     }
-    const { asked } = open;
-    if (chance(2 * want.crashOneIn) || idle > 20 * want.clients) {
+    const { request } = open;
+    if (happens(2 * want.crashOneIn) || idle > 20 * want.clients) {
       busy.delete(process);
       names[client] = next++;
       if (draw(2) === 0) builder.complete(process, 'info');
@@ -308,14 +312,14 @@ export function liveHistory(draw: Draw, object: LiveObject, want: Blemishes): Hi
       continue;
     }
     if (open.reaction === undefined) {
-      open.reaction = object.react(state, asked, process);
+      open.reaction = object.react(state, request, process);
       if (open.reaction === undefined) idle++;
       else [state, idle] = [open.reaction.state, 0];
       continue;
     }
     busy.delete(process);
     const denied =
-      !object.observers.includes(asked.f) && asked.f !== 'cas' && chance(want.deniedOneIn);
+      !object.observers.includes(request.f) && request.f !== 'cas' && happens(want.deniedOneIn);
     if (open.reaction.refused === true || denied) {
       builder.complete(
         process,
@@ -326,12 +330,12 @@ export function liveHistory(draw: Draw, object: LiveObject, want: Blemishes): Hi
       );
       continue;
     }
-    const before = answers.get(asked.f) ?? [];
-    answers.set(asked.f, before);
-    const { answer } = open.reaction;
-    const wrong = before.length > 0 && answer !== undefined && chance(want.wrongOneIn);
-    builder.complete(process, 'ok', wrong ? pick(draw, before) : answer);
-    if (answer !== undefined) before.push(answer);
+    const before = results.get(request.f) ?? [];
+    results.set(request.f, before);
+    const { result } = open.reaction;
+    const wrong = before.length > 0 && result !== undefined && happens(want.wrongOneIn);
+    builder.complete(process, 'ok', wrong ? pick(draw, before) : result);
+    if (result !== undefined) before.push(result);
   }
   return builder.build({ dialect: { ...plain, ...object.dialect } });
 }

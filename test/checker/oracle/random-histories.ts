@@ -21,7 +21,7 @@ export interface Request {
   readonly key?: unknown;
   readonly input: unknown;
   /** Generates a random result, which may be right or wrong. */
-  readonly answer: () => unknown;
+  readonly result: () => unknown;
   /** Whether the operation may end with `fail`. */
   readonly mayFail?: boolean;
 }
@@ -47,23 +47,23 @@ export function randomHistory(
     const mayInvoke = invoked < operations && free.length > 0;
     if (mayInvoke && (open.size === 0 || draw(2) === 0)) {
       const process = free.splice(draw(free.length), 1)[0]!;
-      const asked = request(draw);
-      builder.invoke(process, asked.f, asked.key, asked.input);
-      open.set(process, asked);
+      const pending = request(draw);
+      builder.invoke(process, pending.f, pending.key, pending.input);
+      open.set(process, pending);
       invoked++;
       continue;
     }
     const process = [...open.keys()][draw(open.size)]!;
-    const asked = open.get(process)!;
+    const pending = open.get(process)!;
     open.delete(process);
-    const chance = draw(crashOneIn);
-    if (chance === 0) {
+    const roll = draw(crashOneIn);
+    if (roll === 0) {
       if (draw(2) === 0) builder.complete(process, 'info');
       free.push(nextProcess++);
       continue;
     }
-    const status: Status = asked.mayFail === true && draw(3) === 0 ? 'fail' : 'ok';
-    builder.complete(process, status, status === 'ok' ? asked.answer() : undefined);
+    const status: Status = pending.mayFail === true && draw(3) === 0 ? 'fail' : 'ok';
+    builder.complete(process, status, status === 'ok' ? pending.result() : undefined);
     free.push(process);
   }
   return builder.build({ dialect });

@@ -21,9 +21,9 @@ export interface Verification {
   readonly reason: string;
 }
 
-const MOST_STEPS = 2_000_000;
+const MAX_STEPS = 2_000_000;
 /** The limit for the verifier, which recurses once per operation. */
-const MOST_OPERATIONS = 1_000;
+const MAX_OPERATIONS = 1_000;
 
 /**
  * Verifies a certificate independently. It replays a linearization, or tries every order of a
@@ -58,12 +58,12 @@ export function verifiedRegister(dialect: Dialect): VerifiedObject {
     observes: (op) => reads.includes(op.f) || refused(op),
     role(op) {
       if (op.status === 'fail') return refused(op) ? 'must' : 'ignore';
-      const tellsNothing =
+      const hasNoResult =
         reads.includes(op.f) &&
         (op.status === 'info' ||
           op.output === undefined ||
           (op.output === null && dialect.nilRead === 'unknown'));
-      if (tellsNothing) return 'ignore';
+      if (hasNoResult) return 'ignore';
       return op.status === 'info' ? 'may' : 'must';
     },
     step(state, op) {
@@ -138,7 +138,7 @@ function verifyCore(
         canonicalJson(op.key ?? null) === canonicalJson(first.key ?? null)
       )
         must.push(op);
-  if (must.length > MOST_OPERATIONS)
+  if (must.length > MAX_OPERATIONS)
     return { accepted: false, reason: 'too large to try every order' };
   const required = new Set(must.map((op) => op.index));
   const may = history
@@ -151,7 +151,7 @@ function verifyCore(
         op.invoke < last &&
         canonicalJson(op.key ?? null) === canonicalJson(first.key ?? null),
     );
-  const budget = { steps: MOST_STEPS };
+  const budget = { steps: MAX_STEPS };
   const found = someOrder(must, may, object.initial, object, -1, new Set(), budget);
   if (budget.steps <= 0) return { accepted: false, reason: 'too large to try every order' };
   return found

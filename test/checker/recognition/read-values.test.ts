@@ -99,13 +99,13 @@ describe('normalization of names and numbers', () => {
 describe('a read of nil after a write', () => {
   it('is reported in the evidence when it is ignored', () => {
     const history = sequence(['write', '1', '1'], ['read', 'nil', 'nil']);
-    const said = [expect.stringContaining('--nil-read value')];
+    const expected = [expect.stringContaining('--nil-read value')];
     expect(check(history, { model: 'register' })).toMatchObject({
       verdict: 'holds',
-      evidence: said,
+      evidence: expected,
     });
     expect(checkAll(history, { only: ['sequential'] }).verdicts).toMatchObject([
-      { evidence: said },
+      { evidence: expected },
     ]);
     expect(check(history, { model: 'register', nilRead: 'value' }).verdict).toBe('violated');
     const before = sequence(['read', 'nil', 'nil'], ['write', '1', '1']);
@@ -192,14 +192,14 @@ describe('maps with a key and a value', () => {
     ['{:key x}', '{:key x :value 1}'],
     ['{:key x :value nil}', '{:key x :value 1}'],
     ['{:key x}', '1'],
-  ])('are detected as independent objects: a read of %s that returns %s', (asked, answer) => {
-    const apart = sequence(wrote('x', 1), wrote('y', 2), ['read', asked, answer]);
+  ])('are detected as independent objects: a read of %s that returns %s', (input, output) => {
+    const apart = sequence(wrote('x', 1), wrote('y', 2), ['read', input, output]);
     expect(check(apart)).toMatchObject({
       verdict: 'holds',
       model: 'kv',
       evidence: [matchMessage(), expect.anything()],
     });
-    const stale = sequence(wrote('x', 1), wrote('x', 2), ['read', asked, answer]);
+    const stale = sequence(wrote('x', 1), wrote('x', 2), ['read', input, output]);
     expect(check(stale)).toMatchObject({ verdict: 'violated', anomaly: { kind: 'stale read' } });
     expect(check(apart, { model: 'register' }).verdict).toBe('holds');
   });

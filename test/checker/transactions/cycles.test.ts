@@ -32,7 +32,7 @@ function cyclesOf(
     invoke,
     complete,
   }));
-  return findCycles({ transactions, joints: 0, edges });
+  return findCycles({ transactions, auxiliaryNodes: 0, edges });
 }
 const together = Array.from({ length: 5 }, () => [0, 9] as const);
 

@@ -2,17 +2,17 @@ import { describe, expect, test } from 'vitest';
 import { checkAll } from '../../../src/checker/consistency/lattice/check-all.ts';
 import { ISOLATION_LEVELS } from '../../../src/checker/transactions/isolation.ts';
 import { matchMessage } from '../../message.ts';
-import { transactionStory } from '../consistency/lattice/story.ts';
+import { transactionHistory } from '../consistency/lattice/scripted-history.ts';
 
-const story = transactionStory;
+const buildHistory = transactionHistory;
 
 describe('a value that existed before the recording', () => {
-  const register = story(
+  const register = buildHistory(
     { steps: [['w', 'x', 2]] },
     { steps: [['r', 'x', 3]] },
     { steps: [['r', 'x', 2]], after: 1 },
   );
-  const list = story(
+  const list = buildHistory(
     {
       steps: [
         ['r', 'x', [3]],
@@ -39,7 +39,10 @@ describe('a value that existed before the recording', () => {
   );
 
   test('must remain at the start of a list', () => {
-    const history = story({ steps: [['append', 'x', 1]] }, { steps: [['r', 'x', [1]]], after: 0 });
+    const history = buildHistory(
+      { steps: [['append', 'x', 1]] },
+      { steps: [['r', 'x', [1]]], after: 0 },
+    );
     const [verdict] = checkAll(history, { only: ['serializable'], initial: [3] }).verdicts;
     expect(verdict).toMatchObject({ verdict: 'violated' });
     expect(verdict!.summary).toEqual(matchMessage('#1', 'x', '[1]', '[3]'));
@@ -47,7 +50,7 @@ describe('a value that existed before the recording', () => {
 });
 
 test('a history that mixes lists and registers is not checked, and the reason gives advice', () => {
-  const history = story({
+  const history = buildHistory({
     steps: [
       ['append', 'x', 1],
       ['w', 'y', 1],

@@ -2,11 +2,11 @@ import { expect, test } from 'vitest';
 import { analyse } from '../../../src/checker/transactions/analysis.ts';
 import { explainCore } from '../../../src/checker/transactions/explain-core.ts';
 import { DIRECT_EDGES } from '../../../src/checker/transactions/findings.ts';
-import { ISOLATION_LEVELS, IsolationJudge } from '../../../src/checker/transactions/isolation.ts';
+import { ISOLATION_LEVELS, IsolationChecker } from '../../../src/checker/transactions/isolation.ts';
 import { TransactionCores } from '../../../src/checker/transactions/transaction-core.ts';
-import { transactionsOf } from '../../../src/checker/transactions/transaction.ts';
+import { parseTransactions } from '../../../src/checker/transactions/transaction.ts';
 import { RandomStream } from '../../../src/sim/engine/random.ts';
-import { committedAlone } from '../../../src/checker/transactions/uncommitted.ts';
+import { keepCommitted } from '../../../src/checker/transactions/uncommitted.ts';
 import { isolationOracle } from './isolation-oracle.ts';
 import { describeTransactions, randomTransactions } from './random-transactions.ts';
 
@@ -27,7 +27,7 @@ test.each(['list-append', 'rw-register'] as const)(
         keys: 1 + random.below(3),
         processes: 1 + random.below(4),
       });
-      const reading = transactionsOf(history);
+      const reading = parseTransactions(history);
       if (reading.kind === 'not transactions') continue;
       const analysis = analyse(history, reading.kind, reading.transactions, {
         writtenElsewhere: () => false,
@@ -35,14 +35,14 @@ test.each(['list-append', 'rw-register'] as const)(
         directEdges: round % 2 === 0 ? 0 : DIRECT_EDGES,
       });
       if (analysis.kind === 'not judged') continue;
-      const committed = analyse(history, reading.kind, committedAlone(reading.transactions));
+      const committed = analyse(history, reading.kind, keepCommitted(reading.transactions));
       if (committed.kind === 'not judged')
         expect.fail('the committed subset could not be analysed');
-      const judge = new IsolationJudge(analysis.dependencies);
-      const weakest = new IsolationJudge(committed.dependencies);
+      const checker = new IsolationChecker(analysis.dependencies);
+      const weakest = new IsolationChecker(committed.dependencies);
       for (const level of ISOLATION_LEVELS) {
         const isWeakest = level === 'read-uncommitted';
-        const outcome = (isWeakest ? weakest : judge).judge(level);
+        const outcome = (isWeakest ? weakest : checker).check(level);
         const expected = isolationOracle(history, kind === 'list-append', level)
           ? 'holds'
           : 'violated';
@@ -53,11 +53,11 @@ test.each(['list-append', 'rw-register'] as const)(
         if (outcome.verdict === 'violated' && round % 8 === 0) {
           const whole = isWeakest ? committed : analysis;
           const core = new TransactionCores(history, whole).find(level, outcome.operations);
-          const told = `${level}\n${describeTransactions(history)}`;
-          expect(core, told).toMatchObject({ minimal: true });
+          const context = `${level}\n${describeTransactions(history)}`;
+          expect(core, context).toMatchObject({ minimal: true });
           const anomaly = explainCore(core!.analysis, level, () => true);
           // Snapshot isolation allows a cycle with adjacent anti-dependencies.
-          if (level.includes('snapshot')) expect(anomaly?.name, told).not.toMatch(/^G2-item/);
+          if (level.includes('snapshot')) expect(anomaly?.name, context).not.toMatch(/^G2-item/);
           const kind = anomaly === undefined ? 'unexplained' : 'explained';
           verdicts.set(kind, (verdicts.get(kind) ?? 0) + 1);
         }

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { digraph } from '../../../src/checker/transactions/components.ts';
+import { createDigraph } from '../../../src/checker/transactions/components.ts';
 import { searchOrder, type OrderRules } from '../../../src/checker/transactions/order-search.ts';
-import { topologicalOrder } from '../../../src/checker/transactions/topological-order.ts';
+import { sortTopologically } from '../../../src/checker/transactions/topological-order.ts';
 import { RandomStream } from '../../../src/sim/engine/random.ts';
 
 type Rule = readonly [a: number, b: number, c: number, d: number];
 
 /** Wraps an explicit list of constraints, all of which are tested on every call. */
-const told = (rules: readonly Rule[]): OrderRules => ({
-  broken: (rank, _moved, report) => {
+const toOrderRules = (rules: readonly Rule[]): OrderRules => ({
+  reportViolations: (rank, _moved, report) => {
     for (const [a, b, c, d] of rules)
       if (rank[a]! > rank[b]! && rank[c]! > rank[d]!) report(a, b, c, d);
     return rules.length;
@@ -49,15 +49,15 @@ test('agrees with brute force', () => {
     const ascending = (): [number, number] => pair().sort((a, b) => a - b);
     const edges = Array.from({ length: random.below(4) }, ascending);
     const rules = Array.from({ length: 1 + random.below(16) }, (): Rule => [...pair(), ...pair()]);
-    const graph = digraph(
+    const graph = createDigraph(
       nodes,
       edges.map(([from, to]) => ({ from, to })),
     );
-    const rank = topologicalOrder(
+    const rank = sortTopologically(
       graph,
       Float64Array.from({ length: nodes }, () => random.below(9)),
     );
-    const result = searchOrder(graph, rank, told(rules), 1_000_000);
+    const result = searchOrder(graph, rank, toOrderRules(rules), 1_000_000);
     expect(result.kind).toBe(possible(nodes, edges, rules) ? 'order' : 'contradiction');
     const kind = result.kind === 'order' && result.decisions === 0 ? 'at once' : result.kind;
     seen.set(kind, (seen.get(kind) ?? 0) + 1);
@@ -78,8 +78,8 @@ test('agrees with brute force', () => {
 });
 
 test('stops when the budget runs out', () => {
-  const graph = digraph(4, []);
-  const rules = told([[3, 0, 2, 1]]);
+  const graph = createDigraph(4, []);
+  const rules = toOrderRules([[3, 0, 2, 1]]);
   expect(searchOrder(graph, Int32Array.of(0, 1, 2, 3), rules, 0)).toMatchObject({
     kind: 'budget',
     open: 1,

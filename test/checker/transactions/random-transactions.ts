@@ -41,8 +41,8 @@ export function randomTransactions(
       if (running.status === 'info') dead.add(running.process);
       continue;
     }
-    const chance = random.below(16);
-    const status = chance === 0 ? 'fail' : chance === 1 ? 'info' : 'ok';
+    const roll = random.below(16);
+    const status = roll === 0 ? 'fail' : roll === 1 ? 'info' : 'ok';
     const steps = Array.from({ length: 1 + random.below(4) }, (): Step => {
       const key = random.below(size.keys);
       if (random.below(2) === 0) return ['r', key, null];
@@ -61,7 +61,7 @@ export function randomTransactions(
     const last = events.findLastIndex((event) => event.plan === plan);
     plan.at = inTime ? first + random.below(last - first + 1) : random.below(events.length);
   }
-  answer(random, plans, lists, [0, 12, 4][random.below(3)]!);
+  fillResults(random, plans, lists, [0, 12, 4][random.below(3)]!);
   const builder = new HistoryBuilder();
   for (const { plan, ends } of events)
     if (ends) builder.complete(plan.process, plan.status, plan.steps);
@@ -76,7 +76,12 @@ export function randomTransactions(
 }
 
 /** Fills in the results of the reads. One read in `noise` is wrong, or none if it is 0. */
-function answer(random: RandomStream, plans: readonly Plan[], lists: boolean, noise: number): void {
+function fillResults(
+  random: RandomStream,
+  plans: readonly Plan[],
+  lists: boolean,
+  noise: number,
+): void {
   const everything = (key: number): unknown[] =>
     plans.flatMap(({ steps }) =>
       steps.filter(([f, k]) => f !== 'r' && k === key).map(([, , v]) => v),
@@ -89,15 +94,15 @@ function answer(random: RandomStream, plans: readonly Plan[], lists: boolean, no
       const now = state.get(key) ?? [];
       if (f !== 'r') state.set(key, [...now, value]);
       else if (noise > 0 && random.below(noise) === 0) {
-        const lie = lying(random, now, everything(key));
-        step[2] = lists ? lie : (lie.at(-1) ?? null);
+        const corrupted = corruptRead(random, now, everything(key));
+        step[2] = lists ? corrupted : (corrupted.at(-1) ?? null);
       } else step[2] = lists ? now : (now.at(-1) ?? null);
     }
     if (!plan.applied) for (const key of state.keys()) state.set(key, before.get(key) ?? []);
   }
 }
 
-function lying(random: RandomStream, now: unknown[], all: unknown[]): unknown[] {
+function corruptRead(random: RandomStream, now: unknown[], all: unknown[]): unknown[] {
   switch (random.below(5)) {
     case 0:
       return now.slice(0, random.below(now.length + 1));

@@ -33,8 +33,8 @@ test.each([
 });
 
 test('a successful read without a result is an error that names the transaction', () => {
-  const [asked] = reads('r', null);
-  expect(() => verdictOf(asked!, { type: 'ok', process: 1, f: 'txn', value: null })).toThrow(
+  const [invocation] = reads('r', null);
+  expect(() => verdictOf(invocation!, { type: 'ok', process: 1, f: 'txn', value: null })).toThrow(
     /transaction #0 has the value null/,
   );
 });

@@ -4,24 +4,24 @@ import { checkAll } from '../../../src/checker/consistency/lattice/check-all.ts'
 import { ISOLATION_LEVELS } from '../../../src/checker/transactions/isolation.ts';
 import type { History } from '../../../src/history/history.ts';
 import { parseHistory } from '../../../src/history/formats/read-history.ts';
-import { eventsInOrder } from '../../../src/history/formats/write-jsonl.ts';
+import { listEventsInOrder } from '../../../src/history/formats/write-jsonl.ts';
 import { RandomStream } from '../../../src/sim/engine/random.ts';
-import { WRITERS, type DrawnEvent } from '../../history/formats/written-formats.ts';
+import { WRITERS, type GeneratedEvent } from '../../history/formats/written-formats.ts';
 import { isolationOracle } from './isolation-oracle.ts';
 import { describeTransactions, randomTransactions } from './random-transactions.ts';
 
 /** For a thorough run, set SPLITBRAIN_ORACLE_HISTORIES=100000. */
 const HISTORIES = Number(process.env['SPLITBRAIN_ORACLE_HISTORIES'] ?? 800);
 
-function eventsOf(history: History): DrawnEvent[] {
-  return [...eventsInOrder(history)].map((event, position) => {
+function eventsOf(history: History): GeneratedEvent[] {
+  return [...listEventsInOrder(history)].map((event, position) => {
     const { process, f, input, output, status } = history.operation(event >> 1);
-    const asks = (event & 1) === 0;
+    const isInvocation = (event & 1) === 0;
     return {
       process: Number(process),
-      type: asks ? 'invoke' : status,
+      type: isInvocation ? 'invoke' : status,
       f,
-      value: asks ? input : output,
+      value: isInvocation ? input : output,
       timeNs: 1_766_020_000_000_000_000n + BigInt(position),
     };
   });
@@ -31,7 +31,7 @@ test.each(['list-append', 'rw-register'] as const)(
   '%s: every level agrees with brute force after a round trip through each format',
   (kind) => {
     const random = new RandomStream('written', `transactions ${kind}`);
-    let judged = 0;
+    let checked = 0;
     for (let round = 0; round < HISTORIES; round += 1) {
       const history = randomTransactions(random, kind, {
         transactions: 1 + random.below(5),
@@ -42,7 +42,7 @@ test.each(['list-append', 'rw-register'] as const)(
       const read = parseHistory(write(eventsOf(history))).history;
       for (const { consistency, verdict } of checkAll(read, { only: ISOLATION_LEVELS }).verdicts) {
         if (verdict === 'not judged') continue;
-        judged += 1;
+        checked += 1;
         const lists = kind === 'list-append';
         const expected = isolationOracle(history, lists, consistency as never);
         if ((verdict === 'holds') !== expected)
@@ -51,6 +51,6 @@ test.each(['list-append', 'rw-register'] as const)(
           );
       }
     }
-    expect(judged).toBeGreaterThan(HISTORIES * 5);
+    expect(checked).toBeGreaterThan(HISTORIES * 5);
   },
 );

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 
 import { check } from '../../../src/checker/check.ts';
 import { MODEL_TABLE } from '../../../src/checker/model-table.ts';
-import { modelNamed, MODELS } from '../../../src/checker/models/catalogue.ts';
+import { findModel, MODELS } from '../../../src/checker/models/catalogue.ts';
 import { WORKLOADS } from '../../../src/checker/workloads/catalogue.ts';
 import { matchMessage, type Message } from '../../message.ts';
 import { sequence, type Step } from './sequence.ts';
@@ -404,9 +404,9 @@ describe.each(CASES)('$model', ({ model, good, bad }) => {
     expect(verdict.evidence!.at(-1)).toEqual(matchMessage(model));
   });
 
-  it.each(bad)('reports the violation: %s', (kind, steps, sentence, core) => {
+  it.each(bad)('reports the violation: %s', (kind, steps, summary, core) => {
     const verdict = check(sequence(...steps), { model });
-    expect(verdict.summary).toEqual(sentence);
+    expect(verdict.summary).toEqual(summary);
     expect(verdict).toMatchObject({ verdict: 'violated', core });
     expect(verdict.counts![kind]).toBe(1);
     for (const index of core) expect(verdict.explanation).toContain(`#${index} `);
@@ -525,7 +525,7 @@ describe('the model table', () => {
     expect(names.length + 1).toBe(MODEL_TABLE.length);
     const all = MODEL_TABLE.flatMap(({ name, aliases }) => [name, ...aliases]);
     expect(new Set(all).size).toBe(all.length);
-    expect(modelNamed('Fenced Lock')?.name).toBe('lock');
+    expect(findModel('Fenced Lock')?.name).toBe('lock');
   });
 
   it('matches the reference page', () => {

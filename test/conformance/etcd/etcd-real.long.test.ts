@@ -7,7 +7,7 @@ import type {
   Operation,
   Outcome,
 } from '../../../src/protocols/locks/etcd/store.ts';
-import { SEQUENCES, sequence, simulated, told, withLeases } from './etcd-sequences.ts';
+import { SEQUENCES, sequence, simulated, formatOutcome, withLeases } from './etcd-sequences.ts';
 import { pack } from '../packed.ts';
 import { decoded, encoded, RealEtcd, revisionOf, type Json } from './real-etcd.ts';
 import { IS_RECORDING, REAL_SERVER } from '../mode.ts';
@@ -62,11 +62,11 @@ async function perform(server: RealEtcd, change: Change, lease: number): Promise
   switch (change.op) {
     case 'grant': {
       const TTL = String(change.ttlUs / 1_000_000);
-      const reply = await server.ask('lease/grant', { ID: String(lease), TTL });
+      const reply = await server.request('lease/grant', { ID: String(lease), TTL });
       return outcome(reply, Number(reply['ID']));
     }
     case 'revoke':
-      return outcome(await server.ask('lease/revoke', { ID: String(change.lease) }));
+      return outcome(await server.request('lease/revoke', { ID: String(change.lease) }));
     case 'txn': {
       const compare = change.compare.map((one) => ({
         target: 'CREATE',
@@ -79,7 +79,7 @@ async function perform(server: RealEtcd, change: Change, lease: number): Promise
         success: change.success.map(wire),
         failure: change.failure.map(wire),
       };
-      const reply = await server.ask('kv/txn', body);
+      const reply = await server.request('kv/txn', body);
       // The HTTP gateway omits `false` and empty lists from its responses.
       const succeeded = reply['succeeded'] === true;
       return { ...outcome(reply), succeeded };
@@ -97,13 +97,13 @@ describe('a real etcd server', REAL_SERVER, () => {
   it('matches the simulated one on every random sequence', async () => {
     const real: string[][] = [];
     for (let index = 0; index < SEQUENCES; index += 1) {
-      const start = revisionOf(await server.ask('kv/range', { key: encoded('x') }));
+      const start = revisionOf(await server.request('kv/range', { key: encoded('x') }));
       const leases: number[] = [];
       const lines: string[] = [];
       for (const [at, step] of sequence(index).entries()) {
         const result = await perform(server, withLeases(step, leases), (index + 1) * 1_000 + at);
         if (step.op === 'grant') leases.push(result.lease);
-        lines.push(told(result, start, leases));
+        lines.push(formatOutcome(result, start, leases));
       }
       real.push(lines);
     }

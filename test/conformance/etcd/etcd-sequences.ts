@@ -65,7 +65,11 @@ export function sequence(index: number): readonly Step[] {
  * Formats the outcome of a step, with revisions and leases numbered relative to the start of the
  * sequence.
  */
-export function told(outcome: Outcome, startRevision: number, leases: readonly number[]): string {
+export function formatOutcome(
+  outcome: Outcome,
+  startRevision: number,
+  leases: readonly number[],
+): string {
   const keyText = ({ key, value, createRevision, modRevision, version, lease }: KeyValue): string =>
     `${key}=${value} ${createRevision - startRevision} ${modRevision - startRevision} ${version} ${leases.indexOf(lease) + 1}`;
   if (outcome.status !== 'ok') return outcome.status;
@@ -80,7 +84,7 @@ export function simulated(index: number): readonly string[] {
   return sequence(index).map((step, at) => {
     const outcome = store.apply(withLeases(step, leases), { index: at + 1 });
     if (step.op === 'grant') leases.push(outcome.lease);
-    return told(outcome, 1, leases);
+    return formatOutcome(outcome, 1, leases);
   });
 }
 

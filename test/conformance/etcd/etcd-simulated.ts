@@ -1,15 +1,15 @@
 import type { EtcdReply } from '../../../src/protocols/locks/etcd/messages.ts';
 import { etcd } from '../../../src/protocols/locks/etcd/index.ts';
-import { leastTtlUs } from '../../../src/protocols/locks/etcd/parse-config.ts';
+import { getMinTtlUs } from '../../../src/protocols/locks/etcd/parse-config.ts';
 import { EtcdServer } from '../../../src/protocols/locks/etcd/server.ts';
 import type { Change } from '../../../src/protocols/locks/etcd/store.ts';
 import type { Message, NodeEnv } from '../../../src/sim/engine/env.ts';
-import { buildWorld, handingOut, type BuiltWorld } from '../../sim/support/build-world.ts';
+import { buildWorld, exposeEnv, type BuiltWorld } from '../../sim/support/build-world.ts';
 import { CHECK_MS, ELECTION_MS, TTL_MS, type TimedEtcd } from './etcd-timing.ts';
 
 const SERVER = 0;
 const RESOURCE = 9;
-const PATIENCE_US = 1_000_000;
+const TIMEOUT_US = 1_000_000;
 
 /** One simulated etcd server with the default timing of a real one, and a client that drives it. */
 export class SimulatedEtcd implements TimedEtcd {
@@ -31,7 +31,7 @@ export class SimulatedEtcd implements TimedEtcd {
     this.#world = buildWorld({
       nodes: {
         etcd: (env) => new EtcdServer(env, this.#config, [SERVER, RESOURCE], null),
-        client: handingOut((env) => {
+        client: exposeEnv((env) => {
           this.#client = env;
         }),
       },
@@ -41,7 +41,7 @@ export class SimulatedEtcd implements TimedEtcd {
   }
 
   async grant(lease: number, ttlMs: number): Promise<number> {
-    const leastMs = Math.ceil(leastTtlUs(this.#config.raft) / 1_000_000) * 1_000;
+    const leastMs = Math.ceil(getMinTtlUs(this.#config.raft) / 1_000_000) * 1_000;
     const grantedMs = Math.max(ttlMs, leastMs);
     const { outcome } = await this.#propose({ op: 'grant', ttlUs: grantedMs * 1_000 });
     this.#leases.set(lease, outcome!.lease);
@@ -58,7 +58,7 @@ export class SimulatedEtcd implements TimedEtcd {
   }
 
   async keepAlive(lease: number): Promise<'ok' | 'LeaseNotFound'> {
-    const reply = await this.#answered({ type: 'KeepAlive', lease: this.#leases.get(lease) ?? -1 });
+    const reply = await this.#request({ type: 'KeepAlive', lease: this.#leases.get(lease) ?? -1 });
     return reply.status as 'ok' | 'LeaseNotFound';
   }
 
@@ -98,28 +98,28 @@ export class SimulatedEtcd implements TimedEtcd {
   }
 
   #propose(change: Change): Promise<EtcdReply> {
-    return this.#answered({ type: 'Propose', change });
+    return this.#request({ type: 'Propose', change });
   }
 
   /**
    * Sends a request and retries until it is accepted, because the server may have no leader yet.
    */
-  #answered(message: object): Promise<EtcdReply> {
-    const answers: (EtcdReply | null)[] = [];
-    while ((answers.at(-1) ?? null) === null) {
-      const asked = answers.length;
+  #request(message: object): Promise<EtcdReply> {
+    const responses: (EtcdReply | null)[] = [];
+    while ((responses.at(-1) ?? null) === null) {
+      const previousCount = responses.length;
       this.#world.simulation.control(this.#world.simulation.nowUs, 'ask', () => {
         const env = this.#client;
         env.spawn(
           (function* () {
-            const result = yield* env.call<EtcdReply>(SERVER, message as Message, PATIENCE_US);
-            const answered = result.ok && result.message.status !== 'refused';
-            answers.push(answered ? result.message : null);
+            const result = yield* env.call<EtcdReply>(SERVER, message as Message, TIMEOUT_US);
+            const isAccepted = result.ok && result.message.status !== 'refused';
+            responses.push(isAccepted ? result.message : null);
           })(),
         );
       });
-      while (answers.length === asked) this.#run(1);
+      while (responses.length === previousCount) this.#run(1);
     }
-    return Promise.resolve(answers.at(-1)!);
+    return Promise.resolve(responses.at(-1)!);
   }
 }

@@ -2,7 +2,13 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 
 import { SimulatedEtcd } from './etcd-simulated.ts';
-import { CHECK_MS, ELECTION_MS, etcdTiming, TTL_MS, type EtcdTiming } from './etcd-timing.ts';
+import {
+  CHECK_MS,
+  ELECTION_MS,
+  measureEtcdTiming,
+  TTL_MS,
+  type EtcdTiming,
+} from './etcd-timing.ts';
 import { RealEtcd } from './real-etcd.ts';
 import { IS_RECORDING, REAL_TIMING } from '../mode.ts';
 
@@ -27,7 +33,7 @@ function expectTimes(timing: EtcdTiming): void {
 
 it.each([
   ['the real etcd, when it was recorded,', () => Promise.resolve(recorded)],
-  ['the simulated etcd', () => etcdTiming(new SimulatedEtcd())],
+  ['the simulated etcd', () => measureEtcdTiming(new SimulatedEtcd())],
 ] as const)('%s expires leases within one lessor check of their TTL', async (_, show) => {
   const timing = await show();
   expectTimes(timing);
@@ -46,7 +52,7 @@ it('a real etcd server has the same lease timing', REAL_TIMING, async () => {
   const server = new RealEtcd(19_043);
   try {
     await server.start();
-    const real = await etcdTiming(server);
+    const real = await measureEtcdTiming(server);
     if (IS_RECORDING) writeFileSync(GOLDEN, `${JSON.stringify(real, null, 2)}\n`);
     expectTimes(real);
     const { leastTtlMs, keepAliveOfUnknown, revoked } = recorded;

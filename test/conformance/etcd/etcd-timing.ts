@@ -39,12 +39,12 @@ export const TTL_MS = 3_000;
 export const CHECK_MS = 500;
 /** etcd's default election timeout, which a new leader adds to every lease. */
 export const ELECTION_MS = 1_000;
-const LOOK_MS = 20;
+const POLL_MS = 20;
 
-export async function etcdTiming(server: TimedEtcd): Promise<EtcdTiming> {
+export async function measureEtcdTiming(server: TimedEtcd): Promise<EtcdTiming> {
   const untilGone = async (key: string): Promise<number> => {
     const fromMs = server.nowMs();
-    while (await server.exists(key)) await server.wait(LOOK_MS);
+    while (await server.exists(key)) await server.wait(POLL_MS);
     return server.nowMs() - fromMs;
   };
   const leased = async (lease: number, key: string): Promise<void> => {

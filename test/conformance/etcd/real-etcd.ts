@@ -49,7 +49,7 @@ export class RealEtcd implements TimedEtcd {
     ];
     this.#server = spawn(BINARY, [...options.flat(), '--unsafe-no-fsync'], { stdio: 'ignore' });
     for (let attempt = 0; attempt < 600; attempt += 1) {
-      const up = await this.ask('kv/range', { key: encoded('x') }).catch(() => null);
+      const up = await this.request('kv/range', { key: encoded('x') }).catch(() => null);
       if (up !== null && up['header'] !== undefined) return;
       await pause(50);
     }
@@ -62,7 +62,7 @@ export class RealEtcd implements TimedEtcd {
   }
 
   /** Sends a request. The response has 64-bit numbers as strings, and omits zeros. */
-  async ask(path: string, body: Json): Promise<Json> {
+  async request(path: string, body: Json): Promise<Json> {
     const response = await fetch(`${this.#clients}/v3/${path}`, {
       method: 'POST',
       body: JSON.stringify(body),
@@ -72,29 +72,29 @@ export class RealEtcd implements TimedEtcd {
 
   async grant(lease: number, ttlMs: number): Promise<number> {
     const TTL = String(ttlMs / 1_000);
-    return Number((await this.ask('lease/grant', { ID: String(lease), TTL }))['TTL']) * 1_000;
+    return Number((await this.request('lease/grant', { ID: String(lease), TTL }))['TTL']) * 1_000;
   }
 
   async put(key: string, lease: number): Promise<void> {
-    await this.ask('kv/put', { key: encoded(key), lease: String(lease) });
+    await this.request('kv/put', { key: encoded(key), lease: String(lease) });
   }
 
   async exists(key: string): Promise<boolean> {
-    return (await this.ask('kv/range', { key: encoded(key) }))['kvs'] !== undefined;
+    return (await this.request('kv/range', { key: encoded(key) }))['kvs'] !== undefined;
   }
 
   /** An unknown lease gets a TTL of 0, which the gateway omits. */
   async keepAlive(lease: number): Promise<'ok' | 'LeaseNotFound'> {
-    const { result } = await this.ask('lease/keepalive', { ID: String(lease) });
+    const { result } = await this.request('lease/keepalive', { ID: String(lease) });
     return (result as Json)['TTL'] === undefined ? 'LeaseNotFound' : 'ok';
   }
 
   async revoke(lease: number): Promise<void> {
-    await this.ask('lease/revoke', { ID: String(lease) });
+    await this.request('lease/revoke', { ID: String(lease) });
   }
 
   async revision(): Promise<number> {
-    return revisionOf(await this.ask('kv/range', { key: encoded('x') }));
+    return revisionOf(await this.request('kv/range', { key: encoded('x') }));
   }
 
   async restart(): Promise<void> {

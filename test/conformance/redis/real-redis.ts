@@ -125,9 +125,9 @@ export class RealRedis {
    * format.
    */
   async send(command: readonly string[]): Promise<unknown> {
-    const [verb, ...args] = forServer(command);
+    const [verb, ...args] = resolveScript(command);
     try {
-      return replyOf(await this.#client!.callBuffer(verb!, ...args));
+      return convertReply(await this.#client!.callBuffer(verb!, ...args));
     } catch (error) {
       return { error: (error as Error).message };
     }
@@ -138,12 +138,12 @@ export class RealRedis {
  * Converts an ioredis reply, in which strings are buffers and integers are strings, to the
  * simulated server's format.
  */
-function replyOf(told: unknown): unknown {
-  if (Array.isArray(told)) return told.map(replyOf);
-  return typeof told === 'string' ? integerReply(BigInt(told)) : (told?.toString() ?? null);
+function convertReply(raw: unknown): unknown {
+  if (Array.isArray(raw)) return raw.map(convertReply);
+  return typeof raw === 'string' ? integerReply(BigInt(raw)) : (raw?.toString() ?? null);
 }
 
-function forServer(command: readonly string[]): readonly string[] {
+function resolveScript(command: readonly string[]): readonly string[] {
   const [verb = '', word = '', ...rest] = command;
   const lua = LUA.get(verb === 'SCRIPT' ? (rest[0] ?? '') : word);
   if (lua === undefined) return command;

@@ -1,6 +1,6 @@
 import type { RandomStream } from '../../../src/sim/engine/random.ts';
 import { DATES_MS, DATES_S, LONG_MS, SHORT_MS } from './redis-replies.ts';
-import { blocksOf, sequence, type Block } from './redis-sequences.ts';
+import { generateBlocks, sequence, type Block } from './redis-sequences.ts';
 
 export const EDGE_SEQUENCES = 2_000;
 
@@ -163,7 +163,7 @@ export function edgeSequence(index: number): readonly Block[] {
   // Space the deadlines apart, so that server speed cannot change what GT and LT decide.
   let drawn = 0;
   const laterMs = (): string => String(20_000 + 1_000 * (drawn += 1));
-  return blocksOf('redis-edges', index, (stream, keys) => {
+  return generateBlocks('redis-edges', index, (stream, keys) => {
     const about = stream.below(3) === 0 ? stream.below(subjects.length) : index % subjects.length;
     return subjects[about]!(stream, keys, laterMs);
   });
@@ -223,7 +223,7 @@ function setting(stream: RandomStream, keys: readonly string[]): readonly string
     ['GETSET', key, value],
     ['GETDEL', key],
     ['GET', key],
-    tellingTime(stream, key),
+    createTtlQuery(stream, key),
     ['RPUSH', key, value],
   ]);
 }
@@ -234,8 +234,8 @@ function expiring(
   laterMs: () => string,
 ): readonly string[] {
   const key = stream.pick(keys);
-  const conditions = (words: readonly string[]): readonly string[] =>
-    Array.from({ length: stream.below(3) }, () => stream.pick(words));
+  const conditions = (args: readonly string[]): readonly string[] =>
+    Array.from({ length: stream.below(3) }, () => stream.pick(args));
   const all = ['NX', 'XX', 'GT', 'LT', 'gt', 'lt', 'WHAT'];
   return stream.pick([
     [stream.pick(['EXPIRE', 'PEXPIRE']), key, timeOf(stream), ...conditions(['NX', 'xx', 'NO'])],
@@ -244,8 +244,8 @@ function expiring(
     ['PEXPIREAT', key, stream.pick([...DATES_MS, '5', '-7']), ...conditions(all)],
     ['EXPIREAT', key, stream.pick([...DATES_S, '5', '-7']), ...conditions(all)],
     [stream.pick(['EXPIREAT', 'PEXPIREAT']), key, timeOf(stream)],
-    tellingTime(stream, key),
-    tellingTime(stream, key),
+    createTtlQuery(stream, key),
+    createTtlQuery(stream, key),
     ['PERSIST', key],
     ['SET', key, 'x', ...stream.pick([[], ['PX', LONG], ['EXAT', stream.pick(DATES_S)]])],
     ['SET', key, 'x', ...stream.pick([[], ['PX', SHORT], ['PXAT', stream.pick(DATES_MS)]])],
@@ -317,13 +317,13 @@ function scoring(stream: RandomStream, keys: readonly string[]): readonly string
 
 function scripting(stream: RandomStream, keys: readonly string[]): readonly string[] {
   const key = stream.pick(keys);
-  const words = Array.from({ length: stream.below(5) }, () =>
+  const args = Array.from({ length: stream.below(5) }, () =>
     stream.pick([...keys, 'x', SHORT, LONG, '0', '-5']),
   );
   const count = stream.pick(['0', '1', '1', '2', '2', '3', '4', ...NUMBERS]);
   return stream.pick([
-    ['EVAL', stream.pick(SCRIPTS), count, ...words],
-    ['EVAL', stream.pick(SCRIPTS), '1', key, ...words],
+    ['EVAL', stream.pick(SCRIPTS), count, ...args],
+    ['EVAL', stream.pick(SCRIPTS), '1', key, ...args],
     ['EVAL', stream.pick(SCRIPTS), '2', ...keys, 'x', LONG],
     ['EVAL', 'fence', '1', key, stream.pick(LUA_NUMBERS)],
     ['EVAL', 'fence', '1', key, stream.pick(LUA_NUMBERS)],
@@ -345,14 +345,14 @@ function misspelling(stream: RandomStream, keys: readonly string[]): readonly st
   ]);
   const word = (): string =>
     stream.pick([...keys, ...keys, ...WORDS, ...NUMBERS, 'NX', 'XX', 'GET']);
-  const words = Array.from({ length: stream.below(6) }, word);
+  const args = Array.from({ length: stream.below(6) }, word);
   return stream.pick([
-    [stream.pick(VERBS), ...words],
-    [stream.pick(VERBS).toLowerCase(), stream.pick(keys), ...words],
-    [stream.pick(VERBS), stream.pick(keys), ...words],
-    ['TIME', 'x', ...words],
-    ['NOSUCH', ...words, long, ...words],
-    [long, ...words],
+    [stream.pick(VERBS), ...args],
+    [stream.pick(VERBS).toLowerCase(), stream.pick(keys), ...args],
+    [stream.pick(VERBS), stream.pick(keys), ...args],
+    ['TIME', 'x', ...args],
+    ['NOSUCH', ...args, long, ...args],
+    [long, ...args],
     [stream.pick(['a\r\nb', 'a\0b']), 'c\r\nd', 'e\0f'],
     stream.pick([['EVAL'], ['EVAL', 'release']]),
     ['SCRIPT', ...stream.pick([[], ['LOAD'], ['NOPE'], ['nope', 'x'], [long]])],
@@ -363,6 +363,6 @@ function timeOf(stream: RandomStream): string {
   return stream.below(2) === 0 ? stream.pick([SHORT, LONG]) : stream.pick(NUMBERS);
 }
 
-function tellingTime(stream: RandomStream, key: string): readonly string[] {
+function createTtlQuery(stream: RandomStream, key: string): readonly string[] {
   return [stream.pick(['TTL', 'PTTL', 'EXPIRETIME', 'PEXPIRETIME']), key];
 }

@@ -30,32 +30,32 @@ function simulated(aof: AofMode): Promise<FindingsServer> {
 }
 
 let simulatedFindings: RedisFindings | null = null;
-async function shown(): Promise<RedisFindings> {
+async function getSimulatedFindings(): Promise<RedisFindings> {
   return (simulatedFindings ??= await findings(simulated));
 }
 
 it('a plain SET and SET XX clear the TTL, so PTTL returns -1', async () => {
   expect(recorded().pttlAfterSet).toEqual([-1, -1]);
-  expect((await shown()).pttlAfterSet).toEqual(recorded().pttlAfterSet);
+  expect((await getSimulatedFindings()).pttlAfterSet).toEqual(recorded().pttlAfterSet);
 });
 
 it('SIGKILL loses a key without an append-only file, but not with everysec, because the page cache survives', async () => {
   expect(recorded().afterKill).toEqual({ off: null, everysec: 'v', always: 'v' });
-  expect((await shown()).afterKill).toEqual(recorded().afterKill);
+  expect((await getSimulatedFindings()).afterKill).toEqual(recorded().afterKill);
 });
 
 it('the TTL keeps running while the server is down', async () => {
   expect(recorded().elapsedWhileDown).toBe(true);
-  expect((await shown()).elapsedWhileDown).toBe(true);
+  expect((await getSimulatedFindings()).elapsedWhileDown).toBe(true);
 });
 
 it('a key exists until its TTL expires and is gone right after', async () => {
   expect(recorded().aroundDeadline).toEqual(['v', null]);
-  expect((await shown()).aroundDeadline).toEqual(recorded().aroundDeadline);
+  expect((await getSimulatedFindings()).aroundDeadline).toEqual(recorded().aroundDeadline);
 });
 
 it('EVALSHA returns NOSCRIPT until the script is loaded, and again after a restart', async () => {
-  expect((await shown()).evalsha).toEqual(recorded().evalsha);
+  expect((await getSimulatedFindings()).evalsha).toEqual(recorded().evalsha);
 });
 
 it('a real Redis server behaves the same', REAL_SERVER_WITH_EXPIRY, async () => {
@@ -76,7 +76,7 @@ it('a real Redis server behaves the same', REAL_SERVER_WITH_EXPIRY, async () => 
       };
     });
     if (IS_RECORDING) writeFileSync(GOLDEN, `${JSON.stringify(real, null, 2)}\n`);
-    expect(await shown()).toEqual(real);
+    expect(await getSimulatedFindings()).toEqual(real);
   } finally {
     for (const server of servers) await server.stop();
   }

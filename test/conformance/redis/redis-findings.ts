@@ -30,13 +30,13 @@ const DOWN_MS = 700;
 export async function findings(
   serverFor: (aof: 'off' | 'everysec' | 'always') => Promise<FindingsServer>,
 ): Promise<RedisFindings> {
-  const kept: Record<string, unknown> = {};
+  const afterKill: Record<string, unknown> = {};
   for (const aof of ['off', 'everysec', 'always'] as const) {
     const server = await serverFor(aof);
     await server.send(['SET', 'k', 'v', 'NX', 'PX', String(TTL_MS)]);
     await server.wait(100);
     await server.restart(0);
-    kept[aof] = await server.send(['GET', 'k']);
+    afterKill[aof] = await server.send(['GET', 'k']);
   }
   const server = await serverFor('always');
   const pttlAfterSet: unknown[] = [];
@@ -62,7 +62,7 @@ export async function findings(
   const after = await server.send(['GET', 'short']);
   return {
     pttlAfterSet,
-    afterKill: kept as RedisFindings['afterKill'],
+    afterKill: afterKill as RedisFindings['afterKill'],
     elapsedWhileDown: leftMs > 0 && leftMs <= TTL_MS - DOWN_MS,
     aroundDeadline: [before, after],
     evalsha: [noScript, loaded, forgotten],

@@ -13,11 +13,11 @@ import {
   changesAfter,
   counted,
   evictedBySimulated,
-  refusedFor,
+  getSimulatedRejections,
   type Reason,
 } from './redis-limits.ts';
-import { beforeAndAfter } from './redis-refusals.ts';
-import { SHORT_MS, normalised } from './redis-replies.ts';
+import { beforeAndAfter } from './redis-aof-failure.ts';
+import { SHORT_MS, normalizeReply } from './redis-replies.ts';
 import { IS_RECORDING, REAL_SERVER_WITH_EXPIRY } from '../mode.ts';
 
 const GOLDEN = new URL('../../golden/redis-7.0.15-limits.json', import.meta.url);
@@ -27,7 +27,9 @@ const DATABASES = ['--databases', String(LIMITED_SEQUENCES)];
 const PRESETS = ['appendonly no', 'save 3600 1 300 100 60 10000', 'maxmemory-policy noeviction'];
 
 const simulated = (): string[][] => [
-  ...REASONS.flatMap((reason) => SEQUENCES.map((index) => [...refusedFor(reason, index)])),
+  ...REASONS.flatMap((reason) =>
+    SEQUENCES.map((index) => [...getSimulatedRejections(reason, index)]),
+  ),
   ...SEQUENCES.map((index) => [...changesAfter(index)]),
   ...CHOOSING_POLICIES.map((policy) => [...evictedBySimulated(policy)]),
   PRESETS,
@@ -58,11 +60,11 @@ async function limit(server: RealRedis, reason: Reason): Promise<void> {
   while (!(await server.persistence()).includes('rdb_last_bgsave_status:err')) await pause(10);
 }
 
-function refusedByReal(reason: Reason): Promise<string[][]> {
+function getRealRejections(reason: Reason): Promise<string[][]> {
   return withServer([...DATABASES, '--save', '3600 1000000'], async (server) => {
     for (const index of SEQUENCES) {
       await server.send(['SELECT', String(index)]);
-      await Promise.all(beforeAndAfter(index)[0].map((words) => server.send(words)));
+      await Promise.all(beforeAndAfter(index)[0].map((command) => server.send(command)));
     }
     await limit(server, reason);
     await pause(2 * SHORT_MS);
@@ -70,8 +72,8 @@ function refusedByReal(reason: Reason): Promise<string[][]> {
     for (const index of SEQUENCES) {
       await server.send(['SELECT', String(index)]);
       const replies: string[] = [];
-      for (const words of beforeAndAfter(index)[1])
-        replies.push(normalised(words, await server.send(words)));
+      for (const command of beforeAndAfter(index)[1])
+        replies.push(normalizeReply(command, await server.send(command)));
       all.push(replies);
     }
     return all;
@@ -87,8 +89,8 @@ function changesInReal(): Promise<string[][]> {
       await server.send(['SELECT', String(index)]);
       const from = await changes();
       const row: string[] = [];
-      for (const words of counted(index)) {
-        await server.send(words);
+      for (const command of counted(index)) {
+        await server.send(command);
         row.push(String((await changes()) - from));
       }
       all.push(row);
@@ -145,7 +147,7 @@ it(
   REAL_SERVER_WITH_EXPIRY,
   async () => {
     const real: string[][] = [];
-    for (const reason of REASONS) real.push(...(await refusedByReal(reason)));
+    for (const reason of REASONS) real.push(...(await getRealRejections(reason)));
     real.push(...(await changesInReal()));
     real.push(...(await Promise.all(CHOOSING_POLICIES.map(evictedByReal))));
     real.push(await presetsOfReal());

@@ -1,10 +1,10 @@
 import { OUT_OF_MEMORY, SNAPSHOT_FAILING } from '../../../src/redis/errors.ts';
-import { Memory, type EvictionPolicy } from '../../../src/redis/eviction.ts';
-import { changesOf } from '../../../src/redis/persistence/snapshots.ts';
+import { Evictor, type EvictionPolicy } from '../../../src/redis/eviction.ts';
+import { countChanges } from '../../../src/redis/persistence/snapshots.ts';
 import { RedisStore, type Limits } from '../../../src/redis/store.ts';
 import { RandomStream } from '../../../src/sim/engine/random.ts';
-import { beforeAndAfter } from './redis-refusals.ts';
-import { SHORT_MS, normalised } from './redis-replies.ts';
+import { beforeAndAfter } from './redis-aof-failure.ts';
+import { SHORT_MS, normalizeReply } from './redis-replies.ts';
 import { START_MS, type Block } from './redis-sequences.ts';
 
 export const LIMITED_SEQUENCES = 500;
@@ -20,18 +20,20 @@ export type Reason = (typeof REASONS)[number];
  * Returns the simulated server's replies while it rejects writes. All short TTLs have expired by
  * then.
  */
-export function refusedFor(reason: Reason, index: number): readonly string[] {
+export function getSimulatedRejections(reason: Reason, index: number): readonly string[] {
   let isLimited = false;
   const limits: Limits = {
-    refusal: () => (isLimited && reason === 'snapshot' ? SNAPSHOT_FAILING : null),
+    writeError: () => (isLimited && reason === 'snapshot' ? SNAPSHOT_FAILING : null),
     makeRoom: () => !isLimited || reason === 'snapshot',
     used: () => undefined,
   };
   const store = new RedisStore(undefined, undefined, limits);
   const [before, after] = beforeAndAfter(index);
-  for (const words of before) store.execute(words, START_MS);
+  for (const command of before) store.execute(command, START_MS);
   isLimited = true;
-  return after.map((words) => normalised(words, store.execute(words, START_MS + 2 * SHORT_MS)));
+  return after.map((command) =>
+    normalizeReply(command, store.execute(command, START_MS + 2 * SHORT_MS)),
+  );
 }
 
 /**
@@ -51,10 +53,10 @@ export function counted(index: number): Block {
 export function changesAfter(index: number): readonly string[] {
   let changes = 0;
   const store = new RedisStore((effect, before) => {
-    changes += changesOf(effect, before);
+    changes += countChanges(effect, before);
   });
-  return counted(index).map((words) => {
-    store.execute(words, START_MS);
+  return counted(index).map((command) => {
+    store.execute(command, START_MS);
     return String(changes);
   });
 }
@@ -91,14 +93,14 @@ export function evictedBySimulated(policy: EvictionPolicy): readonly string[] {
     },
     undefined,
     {
-      refusal: () => null,
+      writeError: () => null,
       makeRoom: () => memory.makeRoom(),
       used: (key) => {
         memory.used(key);
       },
     },
   );
-  const memory = new Memory(options, {
+  const memory = new Evictor(options, {
     entries: () => store.entries(),
     stored: (key) => store.stored(key),
     evict: (key) => {

@@ -6,7 +6,12 @@ import { expect, it } from 'vitest';
 import type { Reply } from '../../../src/redis/index.ts';
 import { OneRedis } from '../../redis/one-redis.ts';
 import { RealRedis } from './real-redis.ts';
-import { bytes, pubSubStory, type PubSubServer, type PubSubStory } from './redis-pubsub.ts';
+import {
+  bytes,
+  runPubSubSession,
+  type PubSubServer,
+  type PubSubTranscript,
+} from './redis-pubsub.ts';
 import { IS_RECORDING, REAL_SERVER } from '../mode.ts';
 
 const GOLDEN = new URL('../../golden/redis-7.0.15-pubsub.json', import.meta.url);
@@ -19,33 +24,33 @@ const plain = (reply: unknown): unknown =>
 
 function simulated(): PubSubServer {
   const redis = new OneRedis({ aof: 'no' });
-  const answers: string[] = [];
-  let told = 0;
+  const received: string[] = [];
+  let consumed = 0;
   /** Collects the messages that were published since the last call. */
-  const hear = (): void => {
-    for (const { channel, text } of redis.heard.slice(told))
-      answers.push(bytes(['message', channel, text]));
-    told = redis.heard.length;
+  const collect = (): void => {
+    for (const { channel, text } of redis.received.slice(consumed))
+      received.push(bytes(['message', channel, text]));
+    consumed = redis.received.length;
   };
   return {
     send: (command) => {
       const reply = plain(redis.send(command));
       redis.wait(5);
-      hear();
+      collect();
       return Promise.resolve(reply);
     },
     listen: (line) => {
-      answers.push(bytes(redis.send(line) as Reply));
+      received.push(bytes(redis.send(line) as Reply));
       return Promise.resolve();
     },
-    heard: () => answers.join(''),
+    heard: () => received.join(''),
   };
 }
 
 it('a subscriber receives the same bytes as from the recorded server', async () => {
-  const recorded = JSON.parse(readFileSync(GOLDEN, 'utf8')) as PubSubStory;
+  const recorded = JSON.parse(readFileSync(GOLDEN, 'utf8')) as PubSubTranscript;
   expect(recorded.heard).toContain('message');
-  expect(await pubSubStory(simulated())).toEqual(recorded);
+  expect(await runPubSubSession(simulated())).toEqual(recorded);
 });
 
 it('a real Redis server sends the same bytes', REAL_SERVER, async () => {
@@ -61,7 +66,7 @@ it('a real Redis server sends the same bytes', REAL_SERVER, async () => {
     text = text.replace(PONG, '');
   };
   try {
-    const real = await pubSubStory({
+    const real = await runPubSubSession({
       send: async (command) => {
         const reply = await server.send(command);
         await flush();
@@ -74,7 +79,7 @@ it('a real Redis server sends the same bytes', REAL_SERVER, async () => {
       heard: () => text,
     });
     if (IS_RECORDING) writeFileSync(GOLDEN, `${JSON.stringify(real, null, 2)}\n`);
-    expect(await pubSubStory(simulated())).toEqual(real);
+    expect(await runPubSubSession(simulated())).toEqual(real);
   } finally {
     socket.destroy();
     await server.stop();

@@ -4,7 +4,7 @@ import type { Reply } from '../../../src/redis/index.ts';
  * The transcript of a subscriber and a publisher. golden/redis-7.0.15-pubsub.json holds that of a
  * real server.
  */
-export interface PubSubStory {
+export interface PubSubTranscript {
   /** All bytes that the subscriber received, in RESP 2. */
   readonly heard: string;
   /** The replies to the publisher. */
@@ -20,39 +20,43 @@ export interface PubSubServer {
   readonly heard: () => string;
 }
 
-export async function pubSubStory({ send, listen, heard }: PubSubServer): Promise<PubSubStory> {
+export async function runPubSubSession({
+  send,
+  listen,
+  heard,
+}: PubSubServer): Promise<PubSubTranscript> {
   const replies: unknown[] = [];
-  const say = async (line: string): Promise<void> => {
+  const publish = async (line: string): Promise<void> => {
     replies.push(await send(line.split(' ')));
   };
-  await say('PUBLISH news early');
+  await publish('PUBLISH news early');
   await listen('SUBSCRIBE');
   await listen('SUBSCRIBE news');
   await listen('SUBSCRIBE other');
-  await say('PUBLISH news one');
-  await say('PUBLISH nobody two');
-  await say('PUBLISH news');
+  await publish('PUBLISH news one');
+  await publish('PUBLISH nobody two');
+  await publish('PUBLISH news');
   // Acquire a lock, fail to acquire it again, and publish its release.
-  await say('EVAL try-acquire 1 lock a 60000');
-  await say('PERSIST lock');
-  await say('EVAL try-acquire 1 lock b 60000');
-  await say('EVAL release-and-tell 1 lock b news');
-  await say('EVAL release-and-tell 1 lock a news');
-  await say('EVAL release-and-tell 1 lock a news');
+  await publish('EVAL try-acquire 1 lock a 60000');
+  await publish('PERSIST lock');
+  await publish('EVAL try-acquire 1 lock b 60000');
+  await publish('EVAL release-and-tell 1 lock b news');
+  await publish('EVAL release-and-tell 1 lock a news');
+  await publish('EVAL release-and-tell 1 lock a news');
   // The first waiter of a fair lock is notified on its own channel.
   const keys = '3 fair queue times';
   await listen('SUBSCRIBE turn:b');
-  await say(`EVAL fair-acquire ${keys} a 60000 9000`);
-  await say(`EVAL fair-acquire ${keys} b 60000 9000`);
-  await say(`EVAL fair-acquire ${keys} c 60000 9000`);
-  await say('PERSIST fair');
-  await say(`EVAL fair-try-acquire ${keys} c 60000 9000`);
-  await say(`EVAL fair-release-and-tell ${keys} c 9000`);
-  await say(`EVAL fair-release-and-tell ${keys} a 9000`);
+  await publish(`EVAL fair-acquire ${keys} a 60000 9000`);
+  await publish(`EVAL fair-acquire ${keys} b 60000 9000`);
+  await publish(`EVAL fair-acquire ${keys} c 60000 9000`);
+  await publish('PERSIST fair');
+  await publish(`EVAL fair-try-acquire ${keys} c 60000 9000`);
+  await publish(`EVAL fair-release-and-tell ${keys} c 9000`);
+  await publish(`EVAL fair-release-and-tell ${keys} a 9000`);
   await listen('UNSUBSCRIBE news');
   await listen('UNSUBSCRIBE news');
-  await say('PUBLISH news three');
-  await say('PUBLISH other four');
+  await publish('PUBLISH news three');
+  await publish('PUBLISH other four');
   return { heard: heard(), replies };
 }
 

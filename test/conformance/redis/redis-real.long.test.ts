@@ -8,7 +8,7 @@ import { RealRedis } from './real-redis.ts';
 import { pack } from '../packed.ts';
 import { EDGE_SEQUENCES, edgeSequence } from './redis-edge-sequences.ts';
 import { bytes } from './redis-pubsub.ts';
-import { SHORT_MS, normalised } from './redis-replies.ts';
+import { SHORT_MS, normalizeReply } from './redis-replies.ts';
 import { SEQUENCES, sequence, simulated } from './redis-sequences.ts';
 import { IS_RECORDING, REAL_SERVER_WITH_EXPIRY } from '../mode.ts';
 
@@ -44,8 +44,8 @@ describe('a real Redis server', REAL_SERVER_WITH_EXPIRY, () => {
       for (const [index, blocks] of sequences.entries()) {
         const commands = blocks[block]!;
         await server.send(['SELECT', String(index)]);
-        const replies = await Promise.all(commands.map((words) => server.send(words)));
-        real[index]!.push(...replies.map((reply, at) => normalised(commands[at]!, reply)));
+        const replies = await Promise.all(commands.map((command) => server.send(command)));
+        real[index]!.push(...replies.map((reply, at) => normalizeReply(commands[at]!, reply)));
       }
       await pause(SHORT_MS + 100);
     }

@@ -10,7 +10,7 @@ export const DATES_S = ['9000000000', '9000000001', '9223372036854775'];
  * Formats a reply for comparison. TTLs are reduced to a category, because they depend on server
  * speed. Status replies become strings, because ioredis does not distinguish them.
  */
-export function normalised(command: readonly string[], reply: unknown): string {
+export function normalizeReply(command: readonly string[], reply: unknown): string {
   const integer = integerIn(reply);
   if (integer !== null && integer > 0) {
     const kind = kindOfTime(command, integer);

@@ -5,8 +5,14 @@ import { expect, it } from 'vitest';
 import type { AofMode } from '../../../src/redis/persistence/append-only-file.ts';
 import { AOF_OPTIONS, RealRedis } from './real-redis.ts';
 import { pack, unpack } from '../packed.ts';
-import { normalised } from './redis-replies.ts';
-import { AWAY_MS, MODES, RESTART_SEQUENCES, keptBySimulated, lives } from './redis-restarts.ts';
+import { normalizeReply } from './redis-replies.ts';
+import {
+  DOWNTIME_MS,
+  MODES,
+  RESTART_SEQUENCES,
+  readSimulatedAfterRestarts,
+  listRounds,
+} from './redis-restarts.ts';
 import { IS_RECORDING, REAL_SERVER_WITH_EXPIRY } from '../mode.ts';
 
 const GOLDEN = new URL('../../golden/redis-7.0.15-restarts.json', import.meta.url);
@@ -20,30 +26,30 @@ async function emptyBuffer(server: RealRedis): Promise<void> {
   while (/aof_buffer_length:[1-9]/.test(await server.persistence())) await pause(50);
 }
 
-async function keptByReal(server: RealRedis): Promise<string[][]> {
-  const kept: string[][] = SEQUENCES.map(() => []);
-  const all = SEQUENCES.map(lives);
+async function readRealAfterRestarts(server: RealRedis): Promise<string[][]> {
+  const results: string[][] = SEQUENCES.map(() => []);
+  const all = SEQUENCES.map(listRounds);
   for (let life = 0; life < all[0]!.length; life += 1) {
     for (const [index, of] of all.entries()) {
       await server.send(['SELECT', String(index)]);
-      await Promise.all(of[life]!.commands.map((words) => server.send(words)));
+      await Promise.all(of[life]!.commands.map((command) => server.send(command)));
     }
     await emptyBuffer(server);
     await server.kill();
-    await pause(AWAY_MS);
+    await pause(DOWNTIME_MS);
     await server.start();
     for (const [index, of] of all.entries()) {
       await server.send(['SELECT', String(index)]);
-      const { look } = of[life]!;
-      const replies = await Promise.all(look.map((words) => server.send(words)));
-      kept[index]!.push(...replies.map((reply, at) => normalised(look[at]!, reply)));
+      const { queries: look } = of[life]!;
+      const replies = await Promise.all(look.map((command) => server.send(command)));
+      results[index]!.push(...replies.map((reply, at) => normalizeReply(look[at]!, reply)));
     }
   }
-  return kept;
+  return results;
 }
 
 const simulated = (aof: AofMode): readonly (readonly string[])[] =>
-  SEQUENCES.map((index) => keptBySimulated(aof, index));
+  SEQUENCES.map((index) => readSimulatedAfterRestarts(aof, index));
 
 it.each(MODES)(
   'after SIGKILL with aof %s, the simulated server has the same data as the recorded one',
@@ -64,7 +70,7 @@ it(
       const server = new RealRedis(19_030 + at, ...AOF_OPTIONS[aof], ...databases);
       try {
         await server.start();
-        real.push(...(await keptByReal(server)));
+        real.push(...(await readRealAfterRestarts(server)));
       } finally {
         await server.stop();
       }

@@ -1,6 +1,6 @@
 import { RedisStore } from '../../../src/redis/store.ts';
 import { RandomStream } from '../../../src/sim/engine/random.ts';
-import { LONG_MS, SHORT_MS, normalised } from './redis-replies.ts';
+import { LONG_MS, SHORT_MS, normalizeReply } from './redis-replies.ts';
 
 /** Commands that are sent back to back. All short TTLs expire between two blocks. */
 export type Block = readonly (readonly string[])[];
@@ -16,11 +16,11 @@ export const START_MS = 2_000_000_000_000;
 
 /** Returns a deterministic random command sequence. */
 export function sequence(index: number): readonly Block[] {
-  return blocksOf('redis', index, (stream, keys) => command(stream, keys, index % 4));
+  return generateBlocks('redis', index, (stream, keys) => command(stream, keys, index % 4));
 }
 
 /** Generates blocks of random commands on two keys. */
-export function blocksOf(
+export function generateBlocks(
   name: string,
   index: number,
   draw: (stream: RandomStream, keys: readonly string[]) => readonly string[],
@@ -37,7 +37,7 @@ export function simulated(blocks: readonly Block[]): readonly string[] {
   const store = new RedisStore();
   return blocks.flatMap((commands, block) =>
     commands.map((words) =>
-      normalised(words, store.execute(words, START_MS + block * 2 * SHORT_MS)),
+      normalizeReply(words, store.execute(words, START_MS + block * 2 * SHORT_MS)),
     ),
   );
 }

@@ -1,9 +1,9 @@
 import type { RandomStream } from '../../../src/sim/engine/random.ts';
 
-type Draw = (r: Words) => readonly string[];
+type Draw = (r: ArgumentGenerator) => readonly string[];
 
 /** Generates random command arguments, occasionally of the wrong type. */
-class Words {
+class ArgumentGenerator {
   readonly #stream: RandomStream;
 
   constructor(stream: RandomStream) {
@@ -18,8 +18,8 @@ class Words {
     return this.#stream.below(3) === 0 ? words : [];
   }
 
-  some(draw: () => string, most = 3): readonly string[] {
-    return Array.from({ length: this.#stream.between(1, most) }, draw);
+  some(draw: () => string, max = 3): readonly string[] {
+    return Array.from({ length: this.#stream.between(1, max) }, draw);
   }
 
   /**
@@ -332,7 +332,7 @@ const streams: readonly Draw[] = [
   (r) => ['XINFO', 'GROUPS', r.key('x')],
 ];
 
-const anyKey = (r: Words): string => r.key(r.of('s', 'h', 'l', 'u', 'z', 'x'));
+const anyKey = (r: ArgumentGenerator): string => r.key(r.of('s', 'h', 'l', 'u', 'z', 'x'));
 const LUA = [
   "return redis.call('TYPE', KEYS[1])",
   "return {1, 2.9, 'a', false, 'b'}",
@@ -377,7 +377,10 @@ const others: readonly Draw[] = [
 const GROUPS = [strings, hashes, lists, sets, sortedSets, streams, others];
 
 /** Generates a deterministic list of random commands. */
-export function drawnCommands(stream: RandomStream, count: number): readonly (readonly string[])[] {
-  const words = new Words(stream);
+export function generateCommands(
+  stream: RandomStream,
+  count: number,
+): readonly (readonly string[])[] {
+  const words = new ArgumentGenerator(stream);
   return Array.from({ length: count }, () => stream.pick(stream.pick(GROUPS))(words));
 }

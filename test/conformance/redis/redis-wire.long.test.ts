@@ -4,7 +4,13 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { skipUnless } from '../../support/skip.ts';
 import { IS_COMPARING, IS_RECORDING } from '../mode.ts';
 import { pack } from '../packed.ts';
-import { RealServer, hasServer, sequenceOf, simulatedAnswers, transcript } from './redis-wire.ts';
+import {
+  RealServer,
+  hasServer,
+  sequenceOf,
+  getSimulatedReplies,
+  transcript,
+} from './redis-wire.ts';
 
 const SEQUENCES = 300;
 /**
@@ -27,10 +33,10 @@ describe(
       const recorded: (readonly string[])[] = [];
       for (let seed = 0; seed < SEQUENCES; seed += 1) {
         const commands = sequenceOf(seed, protocol);
-        const told = transcript(commands, await real.answers(commands));
-        recorded.push(told);
-        const simulated = transcript(commands, await simulatedAnswers(commands));
-        expect(simulated, `sequence ${seed}`).toEqual(told);
+        const expected = transcript(commands, await real.send(commands));
+        recorded.push(expected);
+        const simulated = transcript(commands, await getSimulatedReplies(commands));
+        expect(simulated, `sequence ${seed}`).toEqual(expected);
       }
       if (IS_RECORDING)
         writeFileSync(

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
 import { unpack } from '../packed.ts';
-import { sequenceOf, simulatedAnswers, transcript } from './redis-wire.ts';
+import { sequenceOf, getSimulatedReplies, transcript } from './redis-wire.ts';
 
 /** The replies of Redis 7.0.12, recorded by redis-wire.long.test.ts. */
 test.each(['2', '3'])(
@@ -11,7 +11,7 @@ test.each(['2', '3'])(
     const golden = new URL(`../../golden/redis-wire-resp${protocol}.json`, import.meta.url);
     for (const [seed, recorded] of unpack(readFileSync(golden, 'utf8')).entries()) {
       const commands = sequenceOf(seed, protocol);
-      expect(transcript(commands, await simulatedAnswers(commands))).toEqual(recorded);
+      expect(transcript(commands, await getSimulatedReplies(commands))).toEqual(recorded);
     }
   },
 );

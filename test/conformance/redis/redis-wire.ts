@@ -9,7 +9,7 @@ import { redis } from '../../../src/services/servers/redis/index.ts';
 import { RandomStream } from '../../../src/sim/engine/random.ts';
 import { SimulatedTcp } from '../../../src/sim/tcp/simulated-tcp.ts';
 import { buildWorld } from '../../sim/support/build-world.ts';
-import { drawnCommands } from './redis-wire-commands.ts';
+import { generateCommands } from './redis-wire-commands.ts';
 
 type Commands = readonly (readonly string[])[];
 
@@ -21,9 +21,9 @@ export function hasServer(): boolean {
 }
 
 /** Encodes a command in RESP, with one character per byte. */
-function encoded(words: readonly string[]): string {
-  const parts = words.map((word) => `$${word.length}\r\n${word}\r\n`);
-  return `*${words.length}\r\n${parts.join('')}`;
+function encoded(args: readonly string[]): string {
+  const parts = args.map((word) => `$${word.length}\r\n${word}\r\n`);
+  return `*${args.length}\r\n${parts.join('')}`;
 }
 
 /** Ends a sequence. DISCARD is needed because a transaction may still be open. */
@@ -53,12 +53,12 @@ export class RealServer {
     this.#process = spawn(BINARY, options, { stdio: 'ignore' });
     for (let tries = 0; tries < 3_000; tries += 1) {
       await pause(20);
-      if ((await this.answers([]).catch(() => null)) !== null) return;
+      if ((await this.send([]).catch(() => null)) !== null) return;
     }
     throw new Error(`${BINARY} does not answer`);
   }
 
-  answers(commands: Commands): Promise<readonly string[]> {
+  send(commands: Commands): Promise<readonly string[]> {
     return new Promise((resolve, reject) => {
       const socket = connect(join(this.#folder, 'socket'));
       let text = '';
@@ -66,7 +66,7 @@ export class RealServer {
         text += part;
         if (!text.endsWith(END)) return;
         socket.destroy();
-        resolve(repliesIn(text).slice(0, -LAST.length));
+        resolve(splitReplies(text).slice(0, -LAST.length));
       });
       socket.on('error', reject);
       socket.write([...commands, ...LAST].map(encoded).join(''), 'latin1');
@@ -80,7 +80,7 @@ export class RealServer {
 }
 
 /** Returns the simulated server's replies to the same bytes. */
-export async function simulatedAnswers(commands: Commands): Promise<readonly string[]> {
+export async function getSimulatedReplies(commands: Commands): Promise<readonly string[]> {
   const made: { tcp?: SimulatedTcp } = {};
   let text = '';
   const { simulation } = buildWorld({
@@ -112,11 +112,11 @@ export async function simulatedAnswers(commands: Commands): Promise<readonly str
   made.tcp = new SimulatedTcp(simulation);
   while (!text.endsWith(END) && simulation.nowUs < 60_000_000)
     await simulation.runAsync({ untilUs: simulation.nowUs + 100_000 });
-  return repliesIn(text).slice(0, -LAST.length);
+  return splitReplies(text).slice(0, -LAST.length);
 }
 
 /** Splits raw RESP text into single replies. */
-function repliesIn(text: string): readonly string[] {
+function splitReplies(text: string): readonly string[] {
   const replies: string[] = [];
   for (let at = 0; at < text.length;) {
     const end = endOf(text, at);
@@ -139,13 +139,13 @@ function endOf(text: string, from: number): number {
 /** Returns the commands of one sequence, starting with FLUSHALL. */
 export function sequenceOf(seed: number, protocol: string): Commands {
   const stream = new RandomStream(String(seed), 'commands');
-  return [['FLUSHALL'], ['HELLO', protocol], ...drawnCommands(stream, 100)];
+  return [['FLUSHALL'], ['HELLO', protocol], ...generateCommands(stream, 100)];
 }
 
 /** Pairs each command with its reply, except for the two setup commands. */
 export function transcript(commands: Commands, replies: readonly string[]): readonly string[] {
-  return commands.slice(2).map((words, at) => {
-    return `${words.join(' ')} -> ${comparable(words, replies[at + 2] ?? 'nothing')}`;
+  return commands.slice(2).map((args, at) => {
+    return `${args.join(' ')} -> ${comparable(args, replies[at + 2] ?? 'nothing')}`;
   });
 }
 

@@ -1,15 +1,15 @@
 import { setTimeout as pause } from 'node:timers/promises';
 
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 
 /** Polls until the callback returns a value other than null or false. Errors are retried. */
-export async function until<T>(what: string, ask: () => Promise<T | null | false>): Promise<T> {
-  const endMs = performance.now() + PATIENCE_MS;
+export async function until<T>(what: string, poll: () => Promise<T | null | false>): Promise<T> {
+  const endMs = performance.now() + TIMEOUT_MS;
   let error: unknown;
   while (performance.now() < endMs) {
     try {
-      const answer = await ask();
-      if (answer !== null && answer !== false) return answer;
+      const result = await poll();
+      if (result !== null && result !== false) return result;
     } catch (thrown) {
       error = thrown;
     }

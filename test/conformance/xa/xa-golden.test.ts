@@ -1,15 +1,21 @@
 import { describe, expect, it } from 'vitest';
 
-import { answersOf, MARIADB, POSTGRES, recordedAnswers, type RecordedServer } from './xa-golden.ts';
+import {
+  getSimulatedResults,
+  MARIADB,
+  POSTGRES,
+  readRecordedResults,
+  type RecordedServer,
+} from './xa-golden.ts';
 
 describe('the simulated resource manager matches the recordings of real servers', () => {
   it.each<[string, RecordedServer]>([
     ['MariaDB 10.11.19 (XA verbs)', MARIADB],
     ['PostgreSQL 15 (prepared transactions)', POSTGRES],
   ])('%s: 400 random call sequences, and a restart with prepared branches', (_name, server) => {
-    const recorded = recordedAnswers(server);
+    const recorded = readRecordedResults(server);
     expect(recorded).toHaveLength(401);
-    const ours = answersOf(server);
+    const ours = getSimulatedResults(server);
     const different = server.sequences().flatMap((calls, index) =>
       calls.flatMap((call, at) => {
         const [mine, theirs] = [ours[index]![at], recorded[index]![at]];

@@ -46,7 +46,7 @@ export const POSTGRES: RecordedServer = {
 };
 
 /** Returns the simulated resource manager's results, translated into the codes of `server`. */
-export function answersOf(server: RecordedServer): string[][] {
+export function getSimulatedResults(server: RecordedServer): string[][] {
   return server.sequences().map((calls) => {
     const simulated = new SimulatedXa(server.dialect);
     return calls.map((call) => {
@@ -62,12 +62,12 @@ export function answersOf(server: RecordedServer): string[][] {
 export function packed(real: readonly (readonly string[])[]): string {
   const texts = [...new Set(real.flat())];
   const numbers = new Map(texts.map((text, at) => [text, at]));
-  const rows = real.map((answers) => JSON.stringify(answers.map((text) => numbers.get(text))));
+  const rows = real.map((results) => JSON.stringify(results.map((text) => numbers.get(text))));
   return `{\n"texts": ${JSON.stringify(texts)},\n"sequences": [\n${rows.join(',\n')}\n]\n}\n`;
 }
 
 /** Reads the recorded results of a server. */
-export function recordedAnswers({ golden }: RecordedServer): string[][] {
+export function readRecordedResults({ golden }: RecordedServer): string[][] {
   const { texts, sequences } = JSON.parse(readFileSync(golden, 'utf8')) as {
     readonly texts: readonly string[];
     readonly sequences: readonly (readonly number[])[];

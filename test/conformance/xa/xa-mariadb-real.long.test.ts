@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
 import { MariaDb } from '../mariadb.ts';
-import { answersOf, MARIADB, packed } from './xa-golden.ts';
+import { getSimulatedResults, MARIADB, packed } from './xa-golden.ts';
 import { IS_RECORDING, REAL_SERVER } from '../mode.ts';
 
 const PORT = 19_306;
@@ -26,11 +26,11 @@ describe('a real MariaDB server', REAL_SERVER, () => {
     const real: string[][] = [];
     for (const calls of MARIADB.sequences()) {
       await server.reset();
-      const answers: string[] = [];
-      for (const call of calls) answers.push(await server.call(call));
-      real.push(answers);
+      const results: string[] = [];
+      for (const call of calls) results.push(await server.call(call));
+      real.push(results);
     }
     if (IS_RECORDING) writeFileSync(MARIADB.golden, packed(real));
-    expect(answersOf(MARIADB)).toEqual(real);
+    expect(getSimulatedResults(MARIADB)).toEqual(real);
   });
 });

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
 import { Postgres } from '../postgres.ts';
-import { answersOf, packed, POSTGRES } from './xa-golden.ts';
+import { getSimulatedResults, packed, POSTGRES } from './xa-golden.ts';
 import { BALANCE, type XaCall } from './xa-sequences.ts';
 import { IS_RECORDING, REAL_SERVER } from '../mode.ts';
 
@@ -30,12 +30,12 @@ describe('two real PostgreSQL clusters', REAL_SERVER, () => {
     const real: string[][] = [];
     for (const calls of POSTGRES.sequences()) {
       await here.reset();
-      const answers: string[] = [];
-      for (const call of calls) answers.push(await here.call(call));
-      real.push(answers);
+      const results: string[] = [];
+      for (const call of calls) results.push(await here.call(call));
+      real.push(results);
     }
     if (IS_RECORDING) writeFileSync(POSTGRES.golden, packed(real));
-    expect(answersOf(POSTGRES)).toEqual(real);
+    expect(getSimulatedResults(POSTGRES)).toEqual(real);
   });
 
   it('commit a transfer that was prepared on both, after one of them crashes', async () => {

@@ -33,12 +33,12 @@ class Player {
 
   async play(steps: readonly Step[]): Promise<void> {
     for (const step of steps) {
-      const answer = await this.#do(step);
+      const response = await this.#do(step);
       // A read acts as a barrier, because its response follows all earlier watch events.
       for (const client of this.#clients)
         if (client.isConnected) await client.read('Exists', '/', false);
       const events = this.#clients.map((client) => client.events.splice(0));
-      this.observed.push({ ...answer, events });
+      this.observed.push({ ...response, events });
     }
   }
 

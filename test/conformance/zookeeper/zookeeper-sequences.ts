@@ -54,12 +54,12 @@ export function sequence(index: number): readonly Step[] {
   };
   act(9, [0, 1]);
   // Drop the connection, close the session or let it expire, and then continue.
-  const turn = index % 3;
-  if (turn === 0) {
+  const variant = index % 3;
+  if (variant === 0) {
     steps.push({ client: 1, does: 'drop' });
     act(4, [0]);
     steps.push({ client: 1, does: 'resume' });
-  } else if (turn === 1) steps.push({ client: 1, does: 'close' }, { client: 1, does: 'open' });
+  } else if (variant === 1) steps.push({ client: 1, does: 'close' }, { client: 1, does: 'open' });
   else {
     steps.push({ client: 1, does: 'expire' }, { client: 1, does: 'resume' });
     steps.push({ client: 1, does: 'open' });
@@ -70,16 +70,16 @@ export function sequence(index: number): readonly Step[] {
 
 function action(stream: RandomStream, client: 0 | 1, root: string): Step {
   const path = `${root}/${stream.pick(NAMES)}`;
-  const place = stream.pick([path, path, path, root]);
+  const target = stream.pick([path, path, path, root]);
   const watch = stream.below(3) > 0;
   switch (stream.below(10)) {
     case 0:
-      return { client, does: 'read', type: 'Exists', path: place, watch };
+      return { client, does: 'read', type: 'Exists', path: target, watch };
     case 1:
-      return { client, does: 'read', type: 'GetData', path: place, watch };
+      return { client, does: 'read', type: 'GetData', path: target, watch };
     case 2:
     case 3:
-      return { client, does: 'read', type: 'GetChildren', path: place, watch };
+      return { client, does: 'read', type: 'GetChildren', path: target, watch };
     case 4: {
       const ops = Array.from({ length: 1 + stream.below(4) }, () => operation(stream, root, true));
       return { client, does: 'multi', ops };

@@ -64,16 +64,16 @@ class Driver implements NodeProgram {
 
   *#run(): Task {
     for (const step of this.#steps) {
-      const answer = yield* this.#do(step);
+      const response = yield* this.#do(step);
       for (const client of this.#clients)
         if (client.connection !== 0 && client.session !== 0)
-          yield* this.#ask(client, { type: 'Ping' });
+          yield* this.#request(client, { type: 'Ping' });
       const events = this.#clients.map((client) => {
-        const told = client.events.map(({ event, path }) => [event, path] as const);
+        const received = client.events.map(({ event, path }) => [event, path] as const);
         client.events = [];
-        return told;
+        return received;
       });
-      this.observed.push({ ...answer, events });
+      this.observed.push({ ...response, events });
     }
   }
 
@@ -95,7 +95,7 @@ class Driver implements NodeProgram {
         return yield* this.#expire(client);
       case 'read': {
         const { type, path, watch } = step;
-        const reply = yield* this.#ask(client, { type, path, watch });
+        const reply = yield* this.#request(client, { type, path, watch });
         if (watch) client.watches.add(type, path, reply, () => undefined);
         const { status, stat, value } = reply;
         if (status !== 'ok' || type === 'Exists') return { status, stat };
@@ -142,7 +142,7 @@ class Driver implements NodeProgram {
     }
     const lists = client.watches.lists();
     const relativeZxid = client.lastZxid;
-    yield* this.#ask(client, { type: 'SetWatches', relativeZxid, ...lists });
+    yield* this.#request(client, { type: 'SetWatches', relativeZxid, ...lists });
     return { status: 'resumed' };
   }
 
@@ -152,7 +152,7 @@ class Driver implements NodeProgram {
     const other = this.#clients.find((one) => one !== client)!;
     this.#eventUs = 0;
     for (let waitedMs = 0; waitedMs < TIMEOUT_MS + 2 * TICK_MS; waitedMs += 200) {
-      yield* this.#ask(other, { type: 'Ping' });
+      yield* this.#request(other, { type: 'Ping' });
       yield* this.#env.sleep(200_000);
     }
     if (this.#eventUs === 0) return { status: 'expired' };
@@ -177,10 +177,10 @@ class Driver implements NodeProgram {
   }
 
   *#write(client: Client, txn: Txn): Task<ZkReply> {
-    return yield* this.#ask(client, { type: 'Write', txn });
+    return yield* this.#request(client, { type: 'Write', txn });
   }
 
-  *#ask(client: Client, request: object): Task<ZkReply> {
+  *#request(client: Client, request: object): Task<ZkReply> {
     const { session, received } = client;
     const reply = yield* this.#call({ ...request, session, received });
     if (reply.number > 0) {

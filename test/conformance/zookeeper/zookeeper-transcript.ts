@@ -54,25 +54,25 @@ export function transcript(
     return `${order.join(' ')} | ${counts.join(' ')} | ${owner}${right ? '' : ' | wrong times'}`;
   };
   return observed.map((one) => {
-    const words = [one.status];
-    if (typeof one.path === 'string') words.push(one.path);
-    if (one.data !== undefined) words.push(JSON.stringify(one.data));
+    const parts = [one.status];
+    if (typeof one.path === 'string') parts.push(one.path);
+    if (one.data !== undefined) parts.push(JSON.stringify(one.data));
     if (one.children !== undefined && one.children !== null)
-      words.push([...one.children].sort(byText).join(','));
-    if (one.stat !== undefined && one.stat !== null) words.push(`(${statText(one.stat)})`);
+      parts.push([...one.children].sort(byText).join(','));
+    if (one.stat !== undefined && one.stat !== null) parts.push(`(${statText(one.stat)})`);
     for (const result of one.results ?? [])
-      words.push(
+      parts.push(
         `[${[result.status, result.path ?? '', result.stat ? statText(result.stat) : ''].join(' ').trim()}]`,
       );
     if (one.inWindow !== undefined)
-      words.push(one.inWindow ? 'in the window' : 'out of the window');
+      parts.push(one.inWindow ? 'in the window' : 'out of the window');
     for (const [client, events] of one.events.entries()) {
       if (events.length === 0) continue;
       const texts = events.map(([event, path]) => `${event} ${path}`);
       const ending = one.status === 'closed' || one.status === 'expired';
-      words.push(`c${client}: ${(ending ? texts.sort(byText) : texts).join(', ')}`);
+      parts.push(`c${client}: ${(ending ? texts.sort(byText) : texts).join(', ')}`);
     }
-    return words.join(' ');
+    return parts.join(' ');
   });
 }
 

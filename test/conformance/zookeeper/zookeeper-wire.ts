@@ -34,7 +34,7 @@ interface Manager {
 
 const require = createRequire(import.meta.url);
 /** The client's internals, loaded lazily because only `npm run conformance` installs it. */
-const inside = {
+const internals = {
   get jute() {
     return require('node-zookeeper-client/lib/jute') as Jute;
   },
@@ -118,7 +118,7 @@ export class WireClient {
   /** Opens a session and returns its id. */
   async open(): Promise<number> {
     const options = { sessionTimeout: this.#timeoutMs, spinDelay: 1, retries: 0 };
-    const manager = new inside.ConnectionManager(this.#servers, options, () => undefined);
+    const manager = new internals.ConnectionManager(this.#servers, options, () => undefined);
     this.#watches.clear();
     this.#manager = manager;
     this.#connect = manager.connect.bind(manager);
@@ -130,7 +130,7 @@ export class WireClient {
       getExistenceWatcherPaths: () => this.#lists()[1],
       getChildWatcherPaths: () => this.#lists()[2],
       emit: (event: { type: number; path: string }) => {
-        this.#told(event);
+        this.#onWatchEvent(event);
       },
     };
     const state = this.#nextState([CONNECTED]);
@@ -160,8 +160,8 @@ export class WireClient {
         resolve();
       });
       manager.queue(
-        new inside.jute.Request(
-          record('RequestHeader', { type: inside.jute.OP_CODES['CLOSE_SESSION'] }),
+        new internals.jute.Request(
+          record('RequestHeader', { type: internals.jute.OP_CODES['CLOSE_SESSION'] }),
           null,
         ),
         () => {
@@ -179,8 +179,8 @@ export class WireClient {
     const name = type === 'GetChildren' ? 'GetChildren2' : type;
     const code = { Exists: 'EXISTS', GetData: 'GET_DATA', GetChildren: 'GET_CHILDREN2' }[type];
     const reply = await this.#send(code, record(`${name}Request`, { path, watch }));
-    const answer = { status: reply.status } as Parameters<WatchCallbacks['add']>[2];
-    if (watch) this.#watches.add(type, path, answer, () => undefined);
+    const result = { status: reply.status } as Parameters<WatchCallbacks['add']>[2];
+    if (watch) this.#watches.add(type, path, result, () => undefined);
     return reply;
   }
 
@@ -188,7 +188,7 @@ export class WireClient {
     const { op, path } = operation;
     switch (operation.op) {
       case 'create': {
-        const acl = inside.openAcl.map((one) => (one as { toRecord(): unknown }).toRecord());
+        const acl = internals.openAcl.map((one) => (one as { toRecord(): unknown }).toRecord());
         const data = bytes(operation.data);
         return this.#send(
           'CREATE',
@@ -212,24 +212,24 @@ export class WireClient {
   async multi(ops: readonly Operation[]): Promise<WireReply> {
     const wired = ops.map((operation) => ({
       ...operation,
-      type: inside.jute.OP_CODES[OP_CODE[operation.op]],
-      ...(operation.op === 'create' ? { acls: inside.openAcl, mode: flags(operation) } : {}),
+      type: internals.jute.OP_CODES[OP_CODE[operation.op]],
+      ...(operation.op === 'create' ? { acls: internals.openAcl, mode: flags(operation) } : {}),
       ...('data' in operation ? { data: bytes(operation.data) } : {}),
     }));
-    return this.#send('MULTI', new inside.jute.TransactionRequest(wired));
+    return this.#send('MULTI', new internals.jute.TransactionRequest(wired));
   }
 
   #send(code: string, payload: object): Promise<WireReply> {
-    const header = record('RequestHeader', { type: inside.jute.OP_CODES[code] });
+    const header = record('RequestHeader', { type: internals.jute.OP_CODES[code] });
     return new Promise((resolve) => {
-      this.#manager!.queue(new inside.jute.Request(header, payload), (error, reply) => {
+      this.#manager!.queue(new internals.jute.Request(header, payload), (error, reply) => {
         const err = reply?.header.err ?? (error as { code?: number } | null)?.code ?? 0;
         resolve({ status: ERRORS[err] ?? `error ${err}`, ...decoded(reply?.payload ?? null) });
       });
     });
   }
 
-  #told({ type, path }: { type: number; path: string }): void {
+  #onWatchEvent({ type, path }: { type: number; path: string }): void {
     const event = EVENTS[type]!;
     this.eventMs = Date.now();
     this.events.push([event, path]);
@@ -251,7 +251,7 @@ export class WireClient {
 }
 
 function record(name: string, fields: object): JuteRecord {
-  return Object.assign(new inside.jute.protocol[name]!(), fields);
+  return Object.assign(new internals.jute.protocol[name]!(), fields);
 }
 
 function flags({ ephemeral, sequential }: { ephemeral: boolean; sequential: boolean }): number {
@@ -272,21 +272,21 @@ function long(buffer: unknown): number {
 
 function decoded(payload: JuteRecord | null): Omit<WireReply, 'status'> {
   if (payload === null) return {};
-  const answer: Record<string, unknown> = {};
-  if (payload['stat'] !== undefined) answer['stat'] = statOf(payload['stat'] as JuteRecord);
-  if (payload['path'] !== undefined) answer['path'] = payload['path'];
-  if (payload['children'] !== undefined) answer['children'] = payload['children'];
+  const result: Record<string, unknown> = {};
+  if (payload['stat'] !== undefined) result['stat'] = statOf(payload['stat'] as JuteRecord);
+  if (payload['path'] !== undefined) result['path'] = payload['path'];
+  if (payload['children'] !== undefined) result['children'] = payload['children'];
   if ('data' in payload) {
     const data = payload['data'] as Buffer | null | undefined;
-    answer['data'] = data === null || data === undefined ? null : data.toString();
+    result['data'] = data === null || data === undefined ? null : data.toString();
   }
   if (payload['results'] !== undefined)
-    answer['results'] = (payload['results'] as JuteRecord[]).map((result) => ({
+    result['results'] = (payload['results'] as JuteRecord[]).map((result) => ({
       status: ERRORS[(result['err'] as number | undefined) ?? 0],
       path: result['path'],
       ...(result['stat'] === undefined ? {} : { stat: statOf(result['stat'] as JuteRecord) }),
     }));
-  return answer;
+  return result;
 }
 
 function statOf(stat: JuteRecord): Stat {

@@ -17,7 +17,7 @@ export interface Stamped {
 
 export type Request =
   { readonly type: 'query' } | { readonly type: 'store'; readonly stamped: Stamped };
-interface Answer {
+interface Reply {
   readonly type: 'state';
   readonly stamped: Stamped;
 }
@@ -39,16 +39,16 @@ export class Replica implements NodeProgram {
 
   onMessage(from: number, message: Request, replyTo: number): void {
     if (message.type === 'store' && newer(message.stamped, this.stamped))
-      this.keep(message.stamped);
-    this.answer(from, replyTo);
+      this.store(message.stamped);
+    this.reply(from, replyTo);
   }
 
-  protected keep(stamped: Stamped): void {
+  protected store(stamped: Stamped): void {
     this.stamped = stamped;
   }
 
-  protected answer(to: number, replyTo: number): void {
-    this.env.reply<Answer>(to, replyTo, { type: 'state', stamped: this.stamped });
+  protected reply(to: number, replyTo: number): void {
+    this.env.reply<Reply>(to, replyTo, { type: 'state', stamped: this.stamped });
   }
 }
 
@@ -84,10 +84,10 @@ export class Client implements NodeProgram {
 
   /** Reads the newest timestamp from a majority, then writes a later one to a majority. */
   *write(value: number): Task<boolean> {
-    const known = yield* this.ask({ type: 'query' }, 2);
+    const known = yield* this.callReplicas({ type: 'query' }, 2);
     if (known === null) return false;
     const stamped = { time: this.timeAfter(known.time), writer: this.env.id, value };
-    return (yield* this.ask({ type: 'store', stamped }, 2)) !== null;
+    return (yield* this.callReplicas({ type: 'store', stamped }, 2)) !== null;
   }
 
   protected timeAfter(time: number): number {
@@ -96,19 +96,19 @@ export class Client implements NodeProgram {
 
   /** Reads from a single replica. */
   *read(): Task<Stamped | null> {
-    return yield* this.ask({ type: 'query' }, 1);
+    return yield* this.callReplicas({ type: 'query' }, 1);
   }
 
   /** Tries replicas in random order until `count` respond. Returns the newest value, or null. */
-  protected *ask(request: Request, count: number): Task<Stamped | null> {
+  protected *callReplicas(request: Request, count: number): Task<Stamped | null> {
     let newest = NOTHING;
-    let answers = 0;
+    let responses = 0;
     for (const replica of this.env.random('order').shuffle(REPLICAS)) {
-      const result = yield* this.env.call<Answer>(replica, request, 50_000);
+      const result = yield* this.env.call<Reply>(replica, request, 50_000);
       if (!result.ok) continue;
       if (newer(result.message.stamped, newest)) newest = result.message.stamped;
-      answers += 1;
-      if (answers === count) return newest;
+      responses += 1;
+      if (responses === count) return newest;
     }
     return null;
   }
@@ -117,7 +117,7 @@ export class Client implements NodeProgram {
 /** Reads from a majority, which includes a replica that has the last completed write. */
 export class MajorityReader extends Client {
   override *read(): Task<Stamped | null> {
-    return yield* this.ask({ type: 'query' }, 2);
+    return yield* this.callReplicas({ type: 'query' }, 2);
   }
 }
 
@@ -126,7 +126,7 @@ export class WriteBackReader extends MajorityReader {
   override *read(): Task<Stamped | null> {
     const found = yield* super.read();
     if (found === null || found.time === 0) return found;
-    const stored = yield* this.ask({ type: 'store', stamped: found }, 2);
+    const stored = yield* this.callReplicas({ type: 'store', stamped: found }, 2);
     return stored === null ? null : found;
   }
 }
@@ -150,19 +150,19 @@ export class DurableReplica extends Replica {
     this.stamped = (this.env.disk.read('register')[0] as Stamped | undefined) ?? NOTHING;
   }
 
-  protected override keep(stamped: Stamped): void {
-    super.keep(stamped);
+  protected override store(stamped: Stamped): void {
+    super.store(stamped);
     this.env.disk.put('register', stamped);
   }
 
-  protected override answer(to: number, replyTo: number): void {
+  protected override reply(to: number, replyTo: number): void {
     this.#waiting.push({ to, replyTo });
     this.env.disk.sync((this.#syncs += 1));
   }
 
   onSynced(): void {
     const { to, replyTo } = this.#waiting.shift()!;
-    super.answer(to, replyTo);
+    super.reply(to, replyTo);
   }
 }
 

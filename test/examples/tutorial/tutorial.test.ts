@@ -45,15 +45,15 @@ function firstViolation(setup: Setup): string | null {
 
 describe('the replicated register tutorial', () => {
   it('1: a read from one replica can be stale', async () => {
-    const story = firstViolation({ replica: Replica, client: Client });
-    expect(story).not.toBeNull();
-    await expect(story).toMatchFileSnapshot('1-read-one.txt');
+    const explanation = firstViolation({ replica: Replica, client: Client });
+    expect(explanation).not.toBeNull();
+    await expect(explanation).toMatchFileSnapshot('1-read-one.txt');
   });
 
   it('2: majority reads can go back in time during a write', async () => {
-    const story = firstViolation({ replica: Replica, client: MajorityReader });
-    expect(story).not.toBeNull();
-    await expect(story).toMatchFileSnapshot('2-read-majority.txt');
+    const explanation = firstViolation({ replica: Replica, client: MajorityReader });
+    expect(explanation).not.toBeNull();
+    await expect(explanation).toMatchFileSnapshot('2-read-majority.txt');
   });
 
   it('3: reads with write-back are linearizable without faults', () => {
@@ -61,9 +61,13 @@ describe('the replicated register tutorial', () => {
   });
 
   it('4: a disconnected writer reuses a timestamp', async () => {
-    const story = firstViolation({ replica: Replica, client: WriteBackReader, faults: flapping });
-    expect(story).not.toBeNull();
-    await expect(story).toMatchFileSnapshot('4-cut-off.txt');
+    const explanation = firstViolation({
+      replica: Replica,
+      client: WriteBackReader,
+      faults: flapping,
+    });
+    expect(explanation).not.toBeNull();
+    await expect(explanation).toMatchFileSnapshot('4-cut-off.txt');
   });
 
   it('5: unique timestamps survive partitions', () => {
@@ -73,9 +77,13 @@ describe('the replicated register tutorial', () => {
   });
 
   it('6: a power loss erases an acknowledged write', async () => {
-    const story = firstViolation({ replica: Replica, client: UniqueStampClient, faults: outages });
-    expect(story).not.toBeNull();
-    await expect(story).toMatchFileSnapshot('6-power-loss.txt');
+    const explanation = firstViolation({
+      replica: Replica,
+      client: UniqueStampClient,
+      faults: outages,
+    });
+    expect(explanation).not.toBeNull();
+    await expect(explanation).toMatchFileSnapshot('6-power-loss.txt');
   });
 
   it('7: syncing before the reply survives power losses', () => {

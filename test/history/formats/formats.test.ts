@@ -17,9 +17,9 @@ const ENCODINGS: readonly ((text: string) => Buffer)[] = [
 describe.each(WRITERS)('a random history written as %s', (_, write, hasTimes) => {
   it('is read back unchanged in every encoding', () => {
     fc.assert(
-      fc.property(events, fc.constantFrom(...ENCODINGS), (drawn, encode) => {
-        const { history } = parseHistory(encode(write(drawn)));
-        expect(history.operations()).toMatchObject(expectedOperations(drawn, hasTimes));
+      fc.property(events, fc.constantFrom(...ENCODINGS), (generated, encode) => {
+        const { history } = parseHistory(encode(write(generated)));
+        expect(history.operations()).toMatchObject(expectedOperations(generated, hasTimes));
       }),
       { seed: 18, numRuns: 150 },
     );
@@ -51,19 +51,23 @@ describe.each(WRITERS)('a random history written as %s', (_, write, hasTimes) =>
       ),
     });
     fc.assert(
-      fc.property(events, fc.array(change, { minLength: 1, maxLength: 3 }), (drawn, changes) => {
-        let text = write(drawn);
-        for (const { at, cut, put } of changes) {
-          const from = Math.floor(at * text.length);
-          text = text.slice(0, from) + put + text.slice(from + cut);
-        }
-        for (const order of ['line', 'time'] as const)
-          try {
-            expect(parseHistory(text, { order }).history.length).toBeGreaterThan(0);
-          } catch (error) {
-            expect(error).toBeInstanceOf(HistoryError);
+      fc.property(
+        events,
+        fc.array(change, { minLength: 1, maxLength: 3 }),
+        (generated, changes) => {
+          let text = write(generated);
+          for (const { at, cut, put } of changes) {
+            const from = Math.floor(at * text.length);
+            text = text.slice(0, from) + put + text.slice(from + cut);
           }
-      }),
+          for (const order of ['line', 'time'] as const)
+            try {
+              expect(parseHistory(text, { order }).history.length).toBeGreaterThan(0);
+            } catch (error) {
+              expect(error).toBeInstanceOf(HistoryError);
+            }
+        },
+      ),
       { seed: 18, numRuns: 400 },
     );
   });

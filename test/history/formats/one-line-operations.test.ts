@@ -43,7 +43,7 @@ describe('a CSV table of operations', () => {
     ['2', 'read', 'x', '"a, ""b"";"', '300', '400'],
     ['3', 'write', 'y', '7', '500', ''],
   ];
-  const told = operationsOf(
+  const expected = operationsOf(
     [
       '{"client":2,"op":"read","key":"x","value":null,"start":10,"end":20}',
       '{"client":1,"op":"write","key":"x","value":"a, \\"b\\";","start":100,"end":250}',
@@ -61,7 +61,7 @@ describe('a CSV table of operations', () => {
     ['a line that names the separator', ';', '\r\n', 'sep=;\r\n'],
   ])('is read with %s', (_, separator, end, before) => {
     const text = before + rows.map((cells) => cells.join(separator)).join(end) + end;
-    expect(plain(operationsOf(text))).toEqual(plain(told));
+    expect(plain(operationsOf(text))).toEqual(plain(expected));
   });
 
   it('is read in the format of `export`, and errors give the line', () => {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 
 import {
-  operationTable,
-  outcomeText,
-  requestText,
+  formatOperationTable,
+  formatOutcome,
+  formatRequest,
 } from '../../../src/history/formats/operation-text.ts';
 import { matchMessage } from '../../message.ts';
 
@@ -16,7 +16,7 @@ describe('an operation is formatted', () => {
     [{ f: 'dequeue', key: undefined, input: undefined }, 'dequeue'],
     [{ f: 'write', key: 'a\nb', input: 1 }, 'write a\\nb 1'],
   ])('as a request: %o', (request, text) => {
-    expect(requestText(request)).toBe(text);
+    expect(formatRequest(request)).toBe(text);
   });
 
   it.each([
@@ -27,13 +27,13 @@ describe('an operation is formatted', () => {
     [{ f: 'cas', status: 'fail', error: 'compare' }, matchMessage('did not match')],
     [{ f: 'cas', status: 'fail', error: 'no leader' }, 'failed (no leader)'],
     [{ f: 'write', status: 'info' }, matchMessage()],
-  ] as const)('as an outcome: %o', (answered, text) => {
-    expect(outcomeText(answered)).toEqual(text);
+  ] as const)('as an outcome: %o', (operation, text) => {
+    expect(formatOutcome(operation)).toEqual(text);
   });
 
   it('as a table row, with a long list truncated and its length shown', () => {
     const output = Array.from({ length: 1_000 }, (_, index) => index);
-    const [line] = operationTable(
+    const [line] = formatOperationTable(
       [{ index: 4, f: 'read', key: 's', status: 'ok', output }],
       () => 'c1',
       () => '1 s - 2 s',

@@ -104,10 +104,10 @@ const spelling = fc.record({
   isEscaped: fc.boolean(),
 });
 
-type Drawn<A> = A extends fc.Arbitrary<infer T> ? T : never;
+type Generated<A> = A extends fc.Arbitrary<infer T> ? T : never;
 
 /** Formats one event per line: an invocation if its process is idle, and otherwise a completion. */
-function written(list: Drawn<typeof events>, how: Drawn<typeof spelling>): string[] {
+function written(list: Generated<typeof events>, how: Generated<typeof spelling>): string[] {
   const open = new Map<unknown, unknown>();
   const numbers = new Map<unknown, unknown>();
   const textOf = (data: unknown): string => {
@@ -133,9 +133,9 @@ function written(list: Drawn<typeof events>, how: Drawn<typeof spelling>): strin
 }
 
 describe('the fast line scanner', () => {
-  const asked = fc.constantFrom<ReadOptions>({}, {}, {}, { order: 'time' });
+  const readOptions = fc.constantFrom<ReadOptions>({}, {}, {}, { order: 'time' });
 
-  property.prop([events, spelling, fc.constantFrom('', '\n'), asked], { numRuns: 1000 })(
+  property.prop([events, spelling, fc.constantFrom('', '\n'), readOptions], { numRuns: 1000 })(
     'gives the same history as the parser',
     (list, how, last, options) => {
       const lines = written(list, how);

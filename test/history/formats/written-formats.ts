@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import type { Operation } from '../../../src/history/history.ts';
 
 /** One generated event of a history. Its time is in nanoseconds since 1970. */
-export interface DrawnEvent {
+export interface GeneratedEvent {
   readonly process: number;
   readonly type: 'invoke' | 'ok' | 'fail' | 'info';
   readonly f: string;
@@ -25,7 +25,7 @@ const value = fc.oneof(
  * Generates histories of a few clients. A client continues under a new process number after an
  * `info`.
  */
-export const events: fc.Arbitrary<DrawnEvent[]> = fc
+export const events: fc.Arbitrary<GeneratedEvent[]> = fc
   .array(
     fc.record({
       client: fc.nat(3),
@@ -39,24 +39,24 @@ export const events: fc.Arbitrary<DrawnEvent[]> = fc
   .map((steps) => {
     const numbers = [0, 1, 2, 3];
     const open = new Map<number, string>();
-    const drawn: DrawnEvent[] = [];
+    const generated: GeneratedEvent[] = [];
     let timeNs = START_NS;
-    for (const { client, f, value: drawnValue, end, afterNs } of steps) {
+    for (const { client, f, value: generatedValue, end, afterNs } of steps) {
       timeNs += BigInt(afterNs);
       const process = numbers[client]!;
-      const asked = open.get(process);
-      if (asked === undefined) {
+      const invoked = open.get(process);
+      if (invoked === undefined) {
         open.set(process, f);
-        drawn.push({ process, type: 'invoke', f, value: drawnValue, timeNs });
+        generated.push({ process, type: 'invoke', f, value: generatedValue, timeNs });
         continue;
       }
       open.delete(process);
       const type = end.split(' ')[0] as 'ok' | 'fail' | 'info';
       const error = end.endsWith('error') ? { error: 'timeout' } : {};
-      drawn.push({ process, type, f: asked, value: drawnValue, timeNs, ...error });
+      generated.push({ process, type, f: invoked, value: generatedValue, timeNs, ...error });
       if (type === 'info') numbers[client] = process + numbers.length;
     }
-    return drawn;
+    return generated;
   });
 
 function json(data: unknown): string {
@@ -72,30 +72,33 @@ function edn(data: unknown): string {
   return Array.isArray(data) ? `[${data.map(edn).join(' ')}]` : json(data);
 }
 
-const jsonEvent = ({ timeNs, ...event }: DrawnEvent): string => json({ ...event, time: timeNs });
-const ednEvent = ({ process, type, f, value: data, error, timeNs }: DrawnEvent): string =>
+const jsonEvent = ({ timeNs, ...event }: GeneratedEvent): string =>
+  json({ ...event, time: timeNs });
+const ednEvent = ({ process, type, f, value: data, error, timeNs }: GeneratedEvent): string =>
   `{:process ${process}, :type :${type}, :f :${f}, :value ${edn(data)}, :time ${timeNs}` +
   `${error === undefined ? '' : `, :error :${error}`}}`;
-const textLine = ({ process, type, f, value: data, error }: DrawnEvent): string =>
+const textLine = ({ process, type, f, value: data, error }: GeneratedEvent): string =>
   [process, `:${type}`, `:${f}`, edn(data), ...(error === undefined ? [] : [`:${error}`])].join(
     '\t',
   );
 
-function porcupine(drawn: readonly DrawnEvent[]): string[] {
-  return drawn.flatMap((asked, index) => {
-    if (asked.type !== 'invoke') return [];
-    const told = drawn.slice(index).find((e) => e.process === asked.process && e.type !== 'invoke');
+function porcupine(generated: readonly GeneratedEvent[]): string[] {
+  return generated.flatMap((invoked, index) => {
+    if (invoked.type !== 'invoke') return [];
+    const completion = generated
+      .slice(index)
+      .find((e) => e.process === invoked.process && e.type !== 'invoke');
     const output =
-      told === undefined
+      completion === undefined
         ? { status: 'info' }
-        : { status: told.type, value: told.value, error: told.error };
-    const isUnknown = told === undefined || told.type === 'info';
+        : { status: completion.type, value: completion.value, error: completion.error };
+    const isUnknown = completion === undefined || completion.type === 'info';
     return json({
-      ClientId: asked.process,
-      Input: { f: asked.f, value: asked.value },
-      Call: asked.timeNs,
+      ClientId: invoked.process,
+      Input: { f: invoked.f, value: invoked.value },
+      Call: invoked.timeNs,
       Output: output,
-      Return: isUnknown ? 9223372036854775807n : told.timeNs,
+      Return: isUnknown ? 9223372036854775807n : completion.timeNs,
     });
   });
 }
@@ -103,7 +106,7 @@ function porcupine(drawn: readonly DrawnEvent[]): string[] {
 /** A writer for each supported file layout, and whether that layout includes times. */
 export const WRITERS: readonly [
   name: string,
-  write: (drawn: readonly DrawnEvent[]) => string,
+  write: (generated: readonly GeneratedEvent[]) => string,
   hasTimes: boolean,
 ][] = [
   ['JSON lines', (e) => e.map(jsonEvent).join('\n'), true],
@@ -155,12 +158,12 @@ export const WRITERS: readonly [
 
 /** Returns the operations that reading these events should produce. */
 export function expectedOperations(
-  drawn: readonly DrawnEvent[],
+  generated: readonly GeneratedEvent[],
   hasTimes: boolean,
 ): Partial<Operation>[] {
   const operations: (Partial<Operation> & { process: number })[] = [];
-  const positions = drawn.filter(({ type }) => type !== 'info');
-  for (const event of drawn) {
+  const positions = generated.filter(({ type }) => type !== 'info');
+  for (const event of generated) {
     const { process, type, f, value: data, error, timeNs } = event;
     const us = Number(timeNs / 1000n) + Number(timeNs % 1000n) / 1000;
     const position = positions.indexOf(event);

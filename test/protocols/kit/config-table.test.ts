@@ -5,25 +5,25 @@ import {
   count,
   duration,
   flag,
-  orWord,
+  orKeyword,
   period,
-  workedOut,
+  computedDefault,
 } from '../../../src/protocols/kit/config/config-rows.ts';
 import { readConfig, type ConfigRow } from '../../../src/protocols/kit/config/config-table.ts';
 import { matchMessage } from '../../message.ts';
-import { complaintOf } from '../complaint.ts';
+import { getConfigError } from '../config-error.ts';
 import { shippedProtocols } from '../shipped.ts';
 
 const TABLE = {
   servers: count(
-    workedOut('all', ({ servers }) => servers),
+    computedDefault('all', ({ servers }) => servers),
     'Number of servers.',
     [1],
   ),
   extend: choice(['none', 'auto'], 'Whether a lease is extended.'),
   threshold: duration('500ms', 'Extension threshold.', { needs: 'extend: auto' }),
-  every: period('1s', 'Check interval.', { most: '1m' }),
-  ask: orWord('never', null, period('2s', 'Request interval.')),
+  every: period('1s', 'Check interval.', { max: '1m' }),
+  ask: orKeyword('never', null, period('2s', 'Request interval.')),
   loud: flag(false, 'Whether to log.'),
 };
 const read = (input: Readonly<Record<string, unknown>>) => readConfig('toy', TABLE, input, 3);
@@ -53,8 +53,8 @@ describe('a config table', () => {
     [{ threshold: '1s' }, matchMessage('threshold:', 'extend: auto')],
     [{ every: '1us' }, matchMessage('every:', '"1us"', '1ms', '1s')],
     [{ every: '2m' }, matchMessage('every:', '"2m"', '1m')],
-  ])('rejects %j with the key, the reason and the fix', (input, complaint) => {
-    expect(complaintOf(() => read(input))).toEqual(complaint);
+  ])('rejects %j with the key, the reason and the fix', (input, expected) => {
+    expect(getConfigError(() => read(input))).toEqual(expected);
   });
 });
 
@@ -62,11 +62,11 @@ describe.each(shippedProtocols())('the config keys of $name', ({ configTable = {
   const rows: readonly (readonly [string, ConfigRow])[] = Object.entries(configTable);
 
   it('parse to the same value when the default is written explicitly', () => {
-    const above = { config: { learners: 0 }, servers: 5 };
+    const context = { config: { learners: 0 }, servers: 5 };
     for (const [key, row] of rows)
       if ('default' in row.schema)
-        expect(row.read(key, row.schema['default'], above), key).toEqual(
-          row.read(key, undefined, above),
+        expect(row.read(key, row.schema['default'], context), key).toEqual(
+          row.read(key, undefined, context),
         );
   });
 
@@ -74,9 +74,9 @@ describe.each(shippedProtocols())('the config keys of $name', ({ configTable = {
     expect(rows.length).toBeGreaterThan(0);
     for (const [key, { sentence, needs }] of rows) {
       expect(sentence, key).toMatch(/^[A-Z].{15,}\.$/);
-      const [other, word] = needs?.split(': ') ?? [];
+      const [other, value] = needs?.split(': ') ?? [];
       if (other !== undefined) expect(configTable, key).toHaveProperty(other);
-      if (word !== undefined) expect(configTable[other!]!.type, key).toContain(word);
+      if (value !== undefined) expect(configTable[other!]!.type, key).toContain(value);
     }
   });
 });

@@ -7,9 +7,9 @@ import { defineProtocol } from '../../../src/protocols/kit/define-protocol.ts';
 import type { ClientContext, ProtocolDefinition } from '../../../src/protocols/kit/protocol.ts';
 import { recordRun } from '../../../src/report/trace/recorded-run.ts';
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
-import { outcomeOf } from '../../../src/scenario/run/run-result.ts';
+import { getOutcome } from '../../../src/scenario/run/run-result.ts';
 import { runScenario } from '../../../src/scenario/run/run.ts';
-import { inHostTurn } from '../../../src/sim/engine/promise-jobs.ts';
+import { onNextMacrotask } from '../../../src/sim/engine/promise-jobs.ts';
 import type { Message, NodeEnv } from '../../../src/sim/engine/env.ts';
 import { matchMessage } from '../../message.ts';
 import { shippedProtocols } from '../shipped.ts';
@@ -48,10 +48,10 @@ const client = (context: ClientContext<unknown>) => ({
     const { env } = context;
     env.spawnAsync(async () => {
       const type = f === 'increment' ? 'vote' : 'count';
-      const answer = await env.callAsync<Vote>(0, { type }, 50_000);
-      if (!answer.ok) context.complete(token, { type: 'info' });
+      const response = await env.callAsync<Vote>(0, { type }, 50_000);
+      if (!response.ok) context.complete(token, { type: 'info' });
       else if (type === 'vote') context.complete(token, { type: 'ok' });
-      else context.complete(token, { type: 'ok', value: answer.message.votes });
+      else context.complete(token, { type: 'ok', value: response.message.votes });
     });
   },
 });
@@ -80,8 +80,8 @@ describe('a minimal protocol with only servers, clients and operations', () => {
   it('runs from a scenario file with async handlers, and its messages work as triggers', async () => {
     const protocols = { ballot: ballot(true) };
     const compiled = compileScenario(scenario(VOTED), 'votes.yaml', protocols);
-    const run = await inHostTurn(() => recordRun(compiled, { seed: '1' }));
-    expect(outcomeOf(run.result.properties)).toBe('passed');
+    const run = await onNextMacrotask(() => recordRun(compiled, { seed: '1' }));
+    expect(getOutcome(run.result.properties)).toBe('passed');
     const { role, text } = run.states.at(0, run.result.events)!;
     expect([role, text]).toEqual(['box', expect.stringMatching(/^box votes \d+ careful true$/)]);
   });
@@ -126,7 +126,9 @@ workload: { mix: { acquire: 1 }, keys: 1 }
 
   it('gets no final reads and is checked against its model', async () => {
     const compiled = compileScenario(text, 'turns.yaml', { turns: turns('mutex') });
-    const { properties, history } = await inHostTurn(() => runScenario(compiled, { seed: '1' }));
+    const { properties, history } = await onNextMacrotask(() =>
+      runScenario(compiled, { seed: '1' }),
+    );
     expect(new Set(history.operations().map(({ f }) => f))).toEqual(new Set(['acquire']));
     expect(properties.find(({ name }) => name === 'linearizable')?.sentence).toContain(
       'Lock held twice',
@@ -141,7 +143,7 @@ workload: { mix: { acquire: 1 }, keys: 1 }
 
 async function run(protocol: ProtocolDefinition, extra = '') {
   const compiled = compileScenario(scenario(VOTED) + extra, 'votes.yaml', { ballot: protocol });
-  return inHostTurn(() => runScenario(compiled, { seed: '1' }));
+  return onNextMacrotask(() => runScenario(compiled, { seed: '1' }));
 }
 
 describe('the groups of a protocol', () => {
@@ -193,7 +195,7 @@ describe('the groups of a protocol', () => {
 
   it('pass the parsed configuration to the monitor, and list metrics in order', async () => {
     const { properties, figures } = await run(grouped, 'config: { lease: 2s }');
-    expect(outcomeOf(properties)).toBe('passed');
+    expect(getOutcome(properties)).toBe('passed');
     expect(figures).toEqual([
       { name: 'starts', unit: 'count', value: 2 },
       { name: 'lease', unit: 'us', value: 2_000_000 },
@@ -202,7 +204,7 @@ describe('the groups of a protocol', () => {
 
   it('replace the classes of a planted bug', async () => {
     const planted = await run(grouped, 'bug: careless');
-    expect(outcomeOf(planted.properties)).not.toBe('passed');
+    expect(getOutcome(planted.properties)).not.toBe('passed');
     expect(planted.hash).toBe((await run(grouped, 'config: { careful: false }')).hash);
     expect(grouped.bugs[0]).not.toHaveProperty('classes');
   });

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../../src/scenario/registry.ts';
-import { complaints } from '../../bundled/bundled.ts';
+import { listUnexpectedVerdicts } from '../../bundled/bundled.ts';
 
 it('a replica that rejoins after a partition does not depose the primary', () => {
   const text = `
@@ -16,5 +16,5 @@ faults:
   - { id: cut, at: 500ms, for: 3s, kind: partition, groups: [[n2], [n1, n3, c1]] }
 require: { events: [{ mark: primary, times: 1 }] }`;
   const scenario = compileScenario(text, 'back.yaml', PROTOCOLS);
-  expect(complaints(scenario, ['1', '2', '3'])).toEqual([]);
+  expect(listUnexpectedVerdicts(scenario, ['1', '2', '3'])).toEqual([]);
 });

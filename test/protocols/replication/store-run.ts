@@ -4,7 +4,7 @@ import { runScenario } from '../../../src/scenario/run/run.ts';
 import type { RunResult } from '../../../src/scenario/run/run-result.ts';
 
 /** Runs the replicated store once. There are no faults unless the document adds them. */
-export function storeRun(
+export function runStore(
   document: Partial<ScenarioDocument> & Pick<ScenarioDocument, 'topology' | 'duration'>,
   seed = '1',
 ): RunResult {

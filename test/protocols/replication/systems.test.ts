@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 
 import { replication } from '../../../src/protocols/replication/index.ts';
-import { promises } from '../../../src/protocols/replication/promises.ts';
+import { getConsistency } from '../../../src/protocols/replication/consistency.ts';
 import { SYSTEMS } from '../../../src/protocols/replication/systems.ts';
 import { matchMessage } from '../../message.ts';
-import { storeRun } from './store-run.ts';
+import { runStore } from './store-run.ts';
 
 describe('system presets', () => {
   it.each(SYSTEMS.map(({ name }) => name))(
     '%s serves clients and provides its consistency levels',
     (system) => {
-      const { properties, figures } = storeRun({
+      const { properties, figures } = runStore({
         topology: { servers: 3, clients: 4 },
         duration: '1s',
         config: { system },
@@ -19,7 +19,7 @@ describe('system presets', () => {
       });
       expect(properties.filter(({ verdict }) => verdict !== 'holds')).toEqual([]);
       expect(figures.find(({ name }) => name === 'availability')?.value).toBe(100);
-      for (const level of promises(replication.parseConfig({ system }, 3)))
+      for (const level of getConsistency(replication.parseConfig({ system }, 3)))
         expect(properties.map(({ name }) => name)).toContain(level);
     },
   );

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 
 import { tiers } from '../../../src/protocols/tiers/index.ts';
 import { matchMessage } from '../../message.ts';
-import { complaintOf } from '../complaint.ts';
+import { getConfigError } from '../config-error.ts';
 
 it.each([
   [{ shop: { asks: { db: {} } } }, 'none'],
@@ -13,7 +13,7 @@ it.each([
   [{ shop: { asks: { db: {}, stock: {} } } }, matchMessage('shop', 'db', 'stock')],
   [{ shop: { asks: { db: { keys: ['x'] } } } }, matchMessage('shop', 'keys')],
   [{ shop: { asks: { db: {} }, cache: {} } }, matchMessage('shop', 'cache')],
-])('tiers %j: %s', (written, said) => {
-  const complaint = complaintOf(() => tiers.parseConfig({ tiers: written }, 3));
-  expect(complaint).toEqual(said);
+])('tiers %j: %s', (written, expected) => {
+  const error = getConfigError(() => tiers.parseConfig({ tiers: written }, 3));
+  expect(error).toEqual(expected);
 });

@@ -5,20 +5,22 @@ import { runText } from '../run-text.ts';
 
 const HEAD = ['protocol: tiers', 'duration: 3s', 'liveness: none', 'network: { latency: 1ms }'];
 
-function figuresOf(...lines: readonly string[]): Readonly<Record<string, number>> {
-  const kept = HEAD.filter((line) => !lines.some((own) => own.startsWith(line.split(':')[0]!)));
-  const { figures } = runText([...kept, ...lines].join('\n'));
+function measure(...lines: readonly string[]): Readonly<Record<string, number>> {
+  const defaults = HEAD.filter(
+    (line) => !lines.some((override) => override.startsWith(line.split(':')[0]!)),
+  );
+  const { figures } = runText([...defaults, ...lines].join('\n'));
   return Object.fromEntries(figures.map(({ name, value }: Figure) => [name, value]));
 }
 
-const ASKED = 'workload: { mix: { read: 1 }, keys: 50, arrivals: { perSecond: 200 } }';
+const WORKLOAD = 'workload: { mix: { read: 1 }, keys: 50, arrivals: { perSecond: 200 } }';
 
 describe('tiers', () => {
   it('read the cache before the database', () => {
-    const { requests, reads, ...all } = figuresOf(
+    const { requests, reads, ...all } = measure(
       'topology: { servers: [shop, redis, db], clients: 1 }',
       'config: { tiers: { shop: { asks: { db: {} }, cache: { at: redis } } } }',
-      ASKED,
+      WORKLOAD,
     );
     expect([reads, all['refused']]).toEqual([requests, 0]);
     expect(all['data-reads']).toBeGreaterThanOrEqual(50);
@@ -28,7 +30,7 @@ describe('tiers', () => {
   it('load a hot key once with coalescing or leases', () => {
     const burst = 'workload: { mix: { read: 1 }, keys: 1, arrivals: { at: [1s, 1s, 1s, 1s, 1s] } }';
     const readsWith = (cache: string): number =>
-      figuresOf(
+      measure(
         'topology: { servers: [shop, redis, db], clients: 1 }',
         `config: { tiers: { shop: { asks: { db: {} }, cache: { at: redis, ${cache} } } } }`,
         burst,
@@ -39,7 +41,7 @@ describe('tiers', () => {
   it.each(['lease: false', 'lease: true'])(
     'fall back to the database when the cache is down (%s)',
     (cache) => {
-      const { availability } = figuresOf(
+      const { availability } = measure(
         'topology: { servers: [shop, redis, db], clients: 1 }',
         `config: { tiers: { shop: { asks: { db: {} }, cache: { at: redis, timeout: 10ms, ${cache} } } } }`,
         'faults: [{ id: dead, at: 0ms, kind: kill, target: redis }]',
@@ -50,7 +52,7 @@ describe('tiers', () => {
   );
 
   it('balance requests over servers and shard keys over databases', () => {
-    const { availability, reads } = figuresOf(
+    const { availability, reads } = measure(
       'topology: { servers: [shop1, shop2, db1, db2, db3], clients: 1 }',
       'config: { tiers: { shop: { servers: [shop1, shop2], asks: { db: {} } }, db: { servers: [db1, db2, db3] } } }',
       'workload: { mix: { read: 1, write: 1 }, keys: 50, arrivals: { perSecond: 200 } }',

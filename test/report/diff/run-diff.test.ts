@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { diffRuns } from '../../../src/report/diff/run-diff.ts';
-import { diffText } from '../../../src/report/diff/diff-text.ts';
+import { formatDiff } from '../../../src/report/diff/diff-text.ts';
 import { PLAIN } from '../../../src/report/text/format.ts';
 import { recordRun, type RecordedRun } from '../../../src/report/trace/recorded-run.ts';
 import * as Kind from '../../../src/sim/engine/event-kind.ts';
@@ -68,7 +68,9 @@ describe('the diff of two runs', () => {
   it('prints faults, verdicts and results before the side-by-side rows', () => {
     const passing = without(showcase, 'cut');
     const options = { style: PLAIN, width: 160, lines: 10 };
-    const text = [...diffText(showcase, passing, diffRuns(showcase, passing)!, options)].join('\n');
+    const text = [...formatDiff(showcase, passing, diffRuns(showcase, passing)!, options)].join(
+      '\n',
+    );
     expect(text).toEqual(
       matchMessage('- only A', 'cut', '30ms', 'r1', 'isolate the leader', '1.8s'),
     );

@@ -3,16 +3,16 @@ import { test } from '@fast-check/vitest';
 import fc from 'fast-check';
 import { escapeText } from '../../../src/report/export/mermaid.ts';
 import { Causes } from '../../../src/report/trace/causes.ts';
-import { violationRow } from '../../../src/report/trace/violation-row.ts';
+import { findViolationRow } from '../../../src/report/trace/violation-row.ts';
 import { matchMessage } from '../../message.ts';
 import { recorded } from '../trace/recorded.ts';
 import { parseDot } from './dot-grammar.ts';
-import { BUSY, exported, HOSTILE, HOSTILE_STALE, STALE, toyRun } from './export-text.ts';
+import { BUSY, exportRun, HOSTILE, HOSTILE_STALE, STALE, toyRun } from './export-text.ts';
 import { parseMermaid } from './mermaid-grammar.ts';
 
 describe('the Mermaid diagram', () => {
   it('shades partitions, crosses out losses, and shows the operations of the violation', () => {
-    const { text, notes } = exported(recorded('raft/showcase'), 'mermaid');
+    const { text, notes } = exportRun(recorded('raft/showcase'), 'mermaid');
     const { participants, messages, rects, notes: shown } = parseMermaid(text);
     expect(participants).toEqual(['n1', 'n2', 'n3', 'n4', 'n5', 'c1', 'c2']);
     expect(rects).toBe(1);
@@ -25,12 +25,12 @@ describe('the Mermaid diagram', () => {
   });
 
   it('shows at most 60 messages and reports the omitted ones', () => {
-    const { text, notes } = exported(recorded('raft/default-faults'), 'mermaid');
+    const { text, notes } = exportRun(recorded('raft/default-faults'), 'mermaid');
     expect(parseMermaid(text).messages).toHaveLength(60);
     expect(text.length).toBeLessThan(50_000);
     expect(notes).toHaveLength(1);
     expect(
-      parseMermaid(exported(recorded('raft/showcase'), 'mermaid', { max: 3 }).text).messages,
+      parseMermaid(exportRun(recorded('raft/showcase'), 'mermaid', { max: 3 }).text).messages,
     ).toHaveLength(3);
   });
 
@@ -41,22 +41,22 @@ describe('the Mermaid diagram', () => {
       'duration: 100ms',
       'liveness: none',
     );
-    const { text } = exported(crowd, 'mermaid');
+    const { text } = exportRun(crowd, 'mermaid');
     expect(text.length).toBeLessThanOrEqual(50_000);
     expect(parseMermaid(text).messages.length).toBeGreaterThan(0);
-    const { notes } = exported(crowd, 'mermaid', { max: 5_000 });
+    const { notes } = exportRun(crowd, 'mermaid', { max: 5_000 });
     expect(notes.at(-1)).toEqual(matchMessage('mermaid:', 50000));
   });
 
   it('omits nothing from a small run and adds no note', () => {
     const run = toyRun(...STALE);
-    const { text, notes } = exported(run, 'mermaid');
+    const { text, notes } = exportRun(run, 'mermaid');
     expect(parseMermaid(text).messages).toHaveLength(run.result.messages.delivered);
     expect(notes).toEqual([]);
   });
 
   it('escapes special characters', () => {
-    const { text } = exported(toyRun(...HOSTILE_STALE), 'mermaid');
+    const { text } = exportRun(toyRun(...HOSTILE_STALE), 'mermaid');
     const { messages, rects, notes } = parseMermaid(text);
     expect(messages.length).toBeGreaterThan(0);
     expect(rects).toBe(0);
@@ -74,12 +74,12 @@ describe('the Mermaid diagram', () => {
 describe('the DOT graph', () => {
   it('of the causal past contains the violation and an edge for each cause', () => {
     const run = recorded('raft/showcase');
-    const { text, notes } = exported(run, 'dot');
+    const { text, notes } = exportRun(run, 'dot');
     const { nodes, edges, subgraphs } = parseDot(text);
-    const row = violationRow(run);
+    const row = findViolationRow(run);
     expect(nodes.get(`r${row}`)).toMatchObject({ penwidth: '3' });
     expect(edges).toContainEqual({
-      from: `r${new Causes(run).causeOf(row)}`,
+      from: `r${new Causes(run).findCause(row)}`,
       to: `r${row}`,
       attributes: {},
     });
@@ -94,14 +94,14 @@ describe('the DOT graph', () => {
 
   it('of a small run contains the whole causal past and no note about omissions', () => {
     const run = toyRun(...STALE);
-    const { text, notes } = exported(run, 'dot');
+    const { text, notes } = exportRun(run, 'dot');
     expect(notes).toEqual([]);
     expect(parseDot(text).nodes.has('left')).toBe(false);
   });
 
   it("of the anomaly has a cycle whose edges have Elle's labels and reasons", () => {
     const { nodes, edges } = parseDot(
-      exported(recorded('raft/showcase'), 'dot', { graph: 'anomaly' }).text,
+      exportRun(recorded('raft/showcase'), 'dot', { graph: 'anomaly' }).text,
     );
     expect([...nodes.keys()]).toEqual(['op0', 'op2', 'op3']);
     const labels = edges.map(({ from, to, attributes }) => `${from} ${attributes['label']} ${to}`);
@@ -111,7 +111,7 @@ describe('the DOT graph', () => {
 
   it('of the server roles counts the transitions', () => {
     const { nodes, edges } = parseDot(
-      exported(recorded('raft/showcase'), 'dot', { graph: 'states' }).text,
+      exportRun(recorded('raft/showcase'), 'dot', { graph: 'states' }).text,
     );
     expect([...nodes.keys()]).toEqual(['down', 'follower', 'candidate', 'leader']);
     expect(edges).toContainEqual({ from: 'candidate', to: 'leader', attributes: { label: '2x' } });
@@ -119,7 +119,7 @@ describe('the DOT graph', () => {
 
   it.each(['cone', 'anomaly', 'states'] as const)('%s: escapes special characters', (graph) => {
     for (const lines of [HOSTILE_STALE, BUSY]) {
-      const { text } = exported(toyRun(...lines), 'dot', { graph });
+      const { text } = exportRun(toyRun(...lines), 'dot', { graph });
       expect(() => parseDot(text)).not.toThrow();
     }
     expect(HOSTILE).toContain('|{}');

@@ -1,7 +1,7 @@
 import type { ExportOptions } from '../../../src/report/export/exporter.ts';
 import { EXPORT_FORMATS } from '../../../src/report/export/formats.ts';
 import { recordRun, type RecordedRun } from '../../../src/report/trace/recorded-run.ts';
-import { violationRow } from '../../../src/report/trace/violation-row.ts';
+import { findViolationRow } from '../../../src/report/trace/violation-row.ts';
 import { toyScenario, WORKLOAD } from '../../scenario/run-toy.ts';
 
 export interface Exported {
@@ -10,7 +10,7 @@ export interface Exported {
 }
 
 /** Exports a run as `splitbrain export` does. */
-export function exported(
+export function exportRun(
   run: RecordedRun,
   format: string,
   options: Partial<ExportOptions> = {},
@@ -20,7 +20,7 @@ export function exported(
     max: null,
     graph: 'cone',
     table: 'events',
-    row: violationRow(run),
+    row: findViolationRow(run),
     other: null,
     scenarioText: null,
     note: (text) => notes.push(text),

@@ -7,7 +7,7 @@ import { parseHistory, type ReadOptions } from '../../../src/history/formats/rea
 import type { RecordedRun } from '../../../src/report/trace/recorded-run.ts';
 import { matchMessage } from '../../message.ts';
 import { recorded } from '../trace/recorded.ts';
-import { BUSY, exported, HOSTILE, HOSTILE_STALE, STALE, toyRun } from './export-text.ts';
+import { BUSY, exportRun, HOSTILE, HOSTILE_STALE, STALE, toyRun } from './export-text.ts';
 
 const OURS = { nilRead: 'value', casFail: 'compare-if-said' } as const;
 
@@ -23,7 +23,7 @@ const verdictOf = (history: History): string =>
   check(history, { consistency: 'linearizable', model: 'kv', initial: null }).verdict;
 
 /** Extracts the fields of each operation that a checker uses. */
-function essence(history: History, tupled: boolean): unknown[] {
+function extractOperations(history: History, tupled: boolean): unknown[] {
   return history.operations().map(({ process, f, key, input, output, status, error }) => ({
     process,
     f,
@@ -41,11 +41,11 @@ describe.each(RUNS)('the history of %s', (_, makeRun, holds) => {
   const { history } = run.result;
   const tupled = history.columns.keys.length > 1;
   const read = (format: string, options: ReadOptions): History =>
-    parseHistory(exported(run, format).text, options).history;
+    parseHistory(exportRun(run, format).text, options).history;
 
   it('round-trips through EDN with the same verdict', () => {
     const again = read('edn', { dialect: OURS, independent: tupled });
-    expect(essence(again, tupled)).toEqual(essence(history, tupled));
+    expect(extractOperations(again, tupled)).toEqual(extractOperations(history, tupled));
     expect(again.columns.invoke).toEqual(history.columns.invoke);
     expect(again.columns.complete).toEqual(history.columns.complete);
     expect([verdictOf(history), verdictOf(again)]).toEqual(
@@ -54,7 +54,7 @@ describe.each(RUNS)('the history of %s', (_, makeRun, holds) => {
   });
 
   it('is valid EDN for an independent parser, with faults as nemesis operations', () => {
-    const { text } = exported(run, 'edn');
+    const { text } = exportRun(run, 'edn');
     const maps = text
       .split('\n')
       .filter((line) => line.startsWith('{'))
@@ -73,7 +73,7 @@ describe.each(RUNS)('the history of %s', (_, makeRun, holds) => {
 
   it("round-trips through Porcupine's structs with the same verdict", () => {
     const again = read('porcupine', {});
-    expect(essence(again, true)).toEqual(essence(history, true));
+    expect(extractOperations(again, true)).toEqual(extractOperations(history, true));
     expect(again.columns.invokeTimeUs).toEqual(history.columns.invokeTimeUs);
     expect(verdictOf(again)).toBe(verdictOf(history));
   });
@@ -133,7 +133,7 @@ describe("Porcupine's structs", () => {
   const structsOf = (run: RecordedRun) =>
     PORCUPINE.parse(
       JSON.parse(
-        exported(run, 'porcupine').text.replace(
+        exportRun(run, 'porcupine').text.replace(
           /"(ClientId|Call|Return|Start|End)":(\d+)/g,
           '"$1":"$2"',
         ),
@@ -177,7 +177,7 @@ describe("Porcupine's structs", () => {
 it('preserve special characters in values', () => {
   const run = toyRun(...HOSTILE_STALE);
   for (const format of ['edn', 'porcupine']) {
-    const { history } = parseHistory(exported(run, format).text);
+    const { history } = parseHistory(exportRun(run, format).text);
     expect(history.operation(1).input).toBe(HOSTILE);
   }
 });

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import type { RecordedRun } from '../../../src/report/trace/recorded-run.ts';
 import * as Kind from '../../../src/sim/engine/event-kind.ts';
 import { recorded } from '../trace/recorded.ts';
-import { BUSY, exported, HOSTILE, HOSTILE_STALE, toyRun } from './export-text.ts';
+import { BUSY, exportRun, HOSTILE, HOSTILE_STALE, toyRun } from './export-text.ts';
 import { visible } from '../../../src/util/text/visible.ts';
 
 const place = { pid: z.int().min(0), tid: z.int().min(0), ts: z.int().min(0) };
@@ -44,7 +44,7 @@ const TRACE = z.strictObject({
 type Event = z.infer<typeof EVENT>;
 
 function eventsOf(run: RecordedRun): Event[] {
-  return TRACE.parse(JSON.parse(exported(run, 'perfetto').text)).traceEvents;
+  return TRACE.parse(JSON.parse(exportRun(run, 'perfetto').text)).traceEvents;
 }
 
 const of = <P extends Event['ph']>(events: readonly Event[], ...phases: readonly P[]) =>

@@ -7,7 +7,7 @@ import { recordRun } from '../../../src/report/trace/recorded-run.ts';
 import * as Kind from '../../../src/sim/engine/event-kind.ts';
 import { toyScenario } from '../../scenario/run-toy.ts';
 import { recorded } from '../trace/recorded.ts';
-import { BUSY, exported, HOSTILE_STALE, toyRun } from './export-text.ts';
+import { BUSY, exportRun, HOSTILE_STALE, toyRun } from './export-text.ts';
 
 type Clock = Readonly<Record<string, number>>;
 
@@ -68,7 +68,7 @@ function expectMessagesOrdered(run: RecordedRun, events: readonly LogEvent[]): v
   const causes = new Causes(run);
   for (let index = 0; index < trace.keptRows(); index += 1) {
     if (trace.row(index).kind !== Kind.DELIVER) continue;
-    const send = events[causes.sendOf(index)]!;
+    const send = events[causes.findSend(index)]!;
     expect(happensBefore(send.clock, events[index]!.clock)).toBe(true);
   }
 }
@@ -76,7 +76,7 @@ function expectMessagesOrdered(run: RecordedRun, events: readonly LogEvent[]): v
 describe('the ShiViz log', () => {
   it('has two lines per event, all of which match its own patterns', () => {
     const run = recorded('raft/showcase');
-    const { text, notes } = exported(run, 'shiviz');
+    const { text, notes } = exportRun(run, 'shiviz');
     const events = onlyExecution(text);
     expect(notes).toEqual([]);
     expect(events).toHaveLength(run.result.trace.keptRows());
@@ -88,7 +88,7 @@ describe('the ShiViz log', () => {
     'obeys the axioms of vector clocks under any seed, and no message arrives before it was sent',
     (seed) => {
       const run = recordRun(toyScenario(...BUSY), { seed });
-      const events = onlyExecution(exported(run, 'shiviz').text);
+      const events = onlyExecution(exportRun(run, 'shiviz').text);
       expect(events).toHaveLength(run.result.trace.keptRows());
       expectClocks(events);
       expectMessagesOrdered(run, events);
@@ -96,7 +96,7 @@ describe('the ShiViz log', () => {
   );
 
   it('orders a crash after its fault', () => {
-    const events = onlyExecution(exported(toyRun(...BUSY), 'shiviz').text);
+    const events = onlyExecution(exportRun(toyRun(...BUSY), 'shiviz').text);
     const fault = events.find(({ event }) => event.includes('fault starts: f2'))!;
     const crash = events.find(({ event }) => event.includes('c1 goes down'))!;
     expect(happensBefore(fault.clock, crash.clock)).toBe(true);
@@ -104,7 +104,7 @@ describe('the ShiViz log', () => {
 
   it('has valid clocks in a window around the violation, and reports the omitted rows', () => {
     const run = recorded('raft/showcase');
-    const { text, notes } = exported(run, 'shiviz', { max: 100 });
+    const { text, notes } = exportRun(run, 'shiviz', { max: 100 });
     const [label, events] = [...parseShiviz(text)][0]!;
     expectClocks(events);
     expect(events.length).toBeLessThanOrEqual(100);
@@ -117,13 +117,13 @@ describe('the ShiViz log', () => {
     const run = recorded('raft/showcase');
     const { scenario, seed, schedule } = run.result;
     const other = recordRun(scenario, { seed, schedule: schedule.slice(1) });
-    const labels = [...parseShiviz(exported(run, 'shiviz', { other }).text).keys()];
+    const labels = [...parseShiviz(exportRun(run, 'shiviz', { other }).text).keys()];
     expect(labels.map((label) => label.split(' ')[0])).toEqual(['run', 'compared']);
   });
 
   it('keeps text with special characters on one line', () => {
     const run = toyRun(...HOSTILE_STALE);
-    const events = onlyExecution(exported(run, 'shiviz').text);
+    const events = onlyExecution(exportRun(run, 'shiviz').text);
     expect(events).toHaveLength(run.result.trace.keptRows());
     expectClocks(events);
   });

@@ -2,13 +2,13 @@ import { test } from '@fast-check/vitest';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { csvCell } from '../../../src/report/export/csv.ts';
+import { formatCsvCell } from '../../../src/report/export/csv.ts';
 import type { ExportOptions } from '../../../src/report/export/exporter.ts';
 import type { RecordedRun } from '../../../src/report/trace/recorded-run.ts';
-import { spreadsheetText } from '../../../src/util/text/plain-text.ts';
+import { escapeForSpreadsheet } from '../../../src/util/text/plain-text.ts';
 import { matchMessage } from '../../message.ts';
 import { recorded } from '../trace/recorded.ts';
-import { BUSY, exported, HOSTILE, HOSTILE_STALE, toyRun } from './export-text.ts';
+import { BUSY, exportRun, HOSTILE, HOSTILE_STALE, toyRun } from './export-text.ts';
 
 /** Parses RFC 4180 CSV: records end with CRLF, and quotes inside a quoted field are doubled. */
 function parseCsv(text: string): string[][] {
@@ -29,7 +29,7 @@ function parseCsv(text: string): string[][] {
 }
 
 function tableOf(run: RecordedRun, table: ExportOptions['table']): Record<string, string>[] {
-  const [head, ...records] = parseCsv(exported(run, 'csv', { table }).text);
+  const [head, ...records] = parseCsv(exportRun(run, 'csv', { table }).text);
   for (const record of records) expect(record).toHaveLength(head!.length);
   return records.map((record) =>
     Object.fromEntries(record.map((cell, index) => [head![index]!, cell])),
@@ -41,9 +41,9 @@ describe('CSV', () => {
     'round-trips any cell and never writes a spreadsheet formula',
     (records) => {
       const text = records
-        .map((record) => `${record.map((cell) => csvCell(cell)).join(',')}\r\n`)
+        .map((record) => `${record.map((cell) => formatCsvCell(cell)).join(',')}\r\n`)
         .join('');
-      expect(parseCsv(text)).toEqual(records.map((record) => record.map(spreadsheetText)));
+      expect(parseCsv(text)).toEqual(records.map((record) => record.map(escapeForSpreadsheet)));
     },
   );
 
@@ -99,7 +99,7 @@ describe('CSV', () => {
 
 it('JSON lines has one object per row that matches the trace', () => {
   const run = toyRun(...HOSTILE_STALE);
-  const objects = exported(run, 'jsonl')
+  const objects = exportRun(run, 'jsonl')
     .text.trimEnd()
     .split('\n')
     .map((line) => JSON.parse(line) as Record<string, unknown>);
@@ -137,7 +137,7 @@ const ITF = z.strictObject({
 describe('ITF', () => {
   it('has one state per event with every variable, encoded as ADR 15 specifies', () => {
     const run = toyRun(...BUSY);
-    const { vars, states } = ITF.parse(JSON.parse(exported(run, 'itf').text));
+    const { vars, states } = ITF.parse(JSON.parse(exportRun(run, 'itf').text));
     expect(states).toHaveLength(run.result.events);
     for (const [index, { '#meta': meta, ...state }] of states.entries()) {
       expect(meta.index).toBe(index);
@@ -147,7 +147,7 @@ describe('ITF', () => {
 
   it('includes server state, such as the term of the Raft leader', () => {
     const run = recorded('raft/showcase');
-    const { text, notes } = exported(run, 'itf', { max: 20 });
+    const { text, notes } = exportRun(run, 'itf', { max: 20 });
     const { states } = ITF.parse(JSON.parse(text));
     expect(states).toHaveLength(20);
     expect(JSON.stringify(states.at(-1)!['event'])).toBe('{"#bigint":"593"}');
@@ -201,7 +201,7 @@ const OTLP = z.strictObject({
 
 describe('OTLP', () => {
   const spansOf = (run: RecordedRun) =>
-    exported(run, 'otlp')
+    exportRun(run, 'otlp')
       .text.trimEnd()
       .split('\n')
       // A collector reads each line as a separate request.

@@ -4,7 +4,7 @@ import type { RunModel } from '../../../src/report/page/model/run-model.ts';
  * A naive reference implementation: all rows that are reachable through causes and earlier rows on
  * the same node.
  */
-export function causalPastOf(run: RunModel, row: number): Set<number> {
+export function findCausalPast(run: RunModel, row: number): Set<number> {
   const found = new Set<number>();
   const waiting = [row];
   for (let at = waiting.pop(); at !== undefined; at = waiting.pop()) {

@@ -1,12 +1,21 @@
 import { describe, expect, it } from 'vitest';
 
-import { causeOf, cone, FUTURE, PAST, whyChain } from '../../../src/report/page/model/causality.ts';
-import { guessRelatedFault, faultOfLoss } from '../../../src/report/page/model/related-faults.ts';
+import {
+  findCause,
+  computeCausalCone,
+  FUTURE,
+  PAST,
+  findCausalChain,
+} from '../../../src/report/page/model/causality.ts';
+import {
+  guessRelatedFault,
+  findDroppingFault,
+} from '../../../src/report/page/model/related-faults.ts';
 import * as Kind from '../../../src/sim/engine/event-kind.ts';
-import { causalPastOf } from './causal-past.ts';
-import { collected, collectedOf } from './collected-run.ts';
+import { findCausalPast } from './causal-past.ts';
+import { collectScenario, collectScenarioText } from './collected-run.ts';
 
-const { open, result } = collected('raft/showcase');
+const { open, result } = collectScenario('raft/showcase');
 const { model } = open;
 
 describe('causes', () => {
@@ -33,24 +42,24 @@ describe('causes', () => {
 
   it('form the same past and future cones as the naive definition', () => {
     for (const row of [10, 500, 900, model.count - 1]) {
-      const grades = cone(model, row);
-      const past = causalPastOf(model, row);
+      const grades = computeCausalCone(model, row);
+      const past = findCausalPast(model, row);
       for (let at = 0; at < model.count; at += 1)
         expect(grades[at] === PAST, `row ${at} before ${row}`).toBe(past.has(at));
     }
     const row = 500;
-    const grades = cone(model, row);
+    const grades = computeCausalCone(model, row);
     for (let at = row + 1; at < row + 300; at += 1)
       expect(grades[at] === FUTURE, `row ${at} after ${row}`).toBe(
-        causalPastOf(model, at).has(row),
+        findCausalPast(model, at).has(row),
       );
   });
 
   it('lead step by step from the stale response back to its request', () => {
-    const chain = whyChain(model, model.data.head.violationRow, 50);
+    const chain = findCausalChain(model, model.data.head.violationRow, 50);
     expect(chain.length).toBeGreaterThan(3);
     for (const [index, row] of chain.entries())
-      expect(row).toBe(causeOf(model, chain[index - 1] ?? model.data.head.violationRow));
+      expect(row).toBe(findCause(model, chain[index - 1] ?? model.data.head.violationRow));
   });
 });
 
@@ -60,7 +69,7 @@ describe('the guessed related fault', () => {
   });
 
   it('of a restart is the crash that preceded it, even if other faults started since', () => {
-    const faulty = collected('raft/default-faults', '7').open.model;
+    const faulty = collectScenario('raft/default-faults', '7').open.model;
     const { faults } = faulty.data.head;
     const { kind } = faulty.data.rows;
     const ends = faults.filter(({ endRow }) => endRow >= 0 && kind[endRow + 1] === Kind.START);
@@ -70,7 +79,7 @@ describe('the guessed related fault', () => {
   });
 
   it('is the crash that took the server down, not a later one that kept it down', () => {
-    const { model: twice } = collectedOf(`
+    const { model: twice } = collectScenarioText(`
 name: down-twice
 title: A server that is killed while it is down
 claim: It comes back when the second kill ends.
@@ -95,6 +104,6 @@ duration: 3s
     const { kind, a } = model.data.rows;
     const partition = Kind.DROP_REASONS.indexOf('partition');
     const lost = [...kind.keys()].find((row) => kind[row] === Kind.DROP && a[row] === partition)!;
-    expect(faultOfLoss(model, lost)?.id).toBe('cut');
+    expect(findDroppingFault(model, lost)?.id).toBe('cut');
   });
 });

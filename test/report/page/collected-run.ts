@@ -16,13 +16,17 @@ export interface CollectedRun {
 }
 
 /** Runs a bundled scenario and collects its report data, as `splitbrain report` does. */
-export function collected(scenario: string, seed = '1'): CollectedRun {
+export function collectScenario(scenario: string, seed = '1'): CollectedRun {
   const file = `scenarios/${scenario}.yaml`;
-  return collectedOf(readFileSync(file, 'utf8'), file, seed);
+  return collectScenarioText(readFileSync(file, 'utf8'), file, seed);
 }
 
 /** Like {@link collectScenario}, but takes the scenario's text. */
-export function collectedOf(text: string, file = 'scenario.yaml', seed = '1'): CollectedRun {
+export function collectScenarioText(
+  text: string,
+  file = 'scenario.yaml',
+  seed = '1',
+): CollectedRun {
   const probe = new RunProbe();
   const result = runScenario(compileScenario(text, file, PROTOCOLS), {
     seed,

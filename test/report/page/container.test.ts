@@ -6,13 +6,13 @@ import { packJson } from '../../../src/report/html/pack-json.ts';
 import { REPORT_FORMAT, type ReportData } from '../../../src/report/html/report-data.ts';
 import { textAt, TextBlockBuilder } from '../../../src/report/html/text-block.ts';
 import { unpackJson } from '../../../src/report/html/unpack-json.ts';
-import { valueList, type ValueList } from '../../../src/report/html/value-list.ts';
+import { createValueList, type ValueList } from '../../../src/report/html/value-list.ts';
 import { decodeColumn, encodeColumn } from '../../../src/report/html/varint-column.ts';
 import { matchMessage } from '../../message.ts';
-import { collected } from './collected-run.ts';
+import { collectScenario } from './collected-run.ts';
 
 function reportOf(scenario: string): ReportData {
-  const { data } = collected(scenario);
+  const { data } = collectScenario(scenario);
   return {
     format: REPORT_FORMAT,
     splitbrain: '0.0.0',
@@ -59,7 +59,7 @@ describe('a text block', () => {
 
 describe('a JSON table', () => {
   const backAndForth = (values: readonly unknown[]): string[] => {
-    const packed = packJson(valueList(values));
+    const packed = packJson(createValueList(values));
     const { head, literals } = packed;
     const columns = [...packed.columns];
     const queue = columns.map((column) => Float64Array.from(column));
@@ -84,7 +84,7 @@ describe('a JSON table', () => {
   });
 
   it('is much smaller than the JSON text of the same messages', () => {
-    const { payloads } = collected('raft/showcase').data;
+    const { payloads } = collectScenario('raft/showcase').data;
     const { literals, columns } = packJson(payloads);
     const numbers = [...columns].reduce(
       (sum, column) => sum + encodeColumn(column, 'plain').length,
@@ -100,7 +100,7 @@ describe('values from user-defined nodes', () => {
   it('are converted to JSON data, and returned unchanged if they already are', () => {
     const plain = { type: 'Put', value: [1, null, { deep: 'x' }] };
     const odd = { big: 5n, map: new Map([['a', 1]]), set: new Set([2]), gone: undefined, nan: NaN };
-    const { at } = valueList([plain, odd, undefined]);
+    const { at } = createValueList([plain, odd, undefined]);
     expect(at(0)).toBe(plain);
     expect(at(1)).toEqual({ big: '5', map: { a: 1 }, set: [2], nan: null });
     expect(at(2)).toBe(null);

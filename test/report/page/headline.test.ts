@@ -1,51 +1,53 @@
 import { describe, expect, it } from 'vitest';
 
-import { headlineOf, type Headline } from '../../../src/report/page/model/headline.ts';
+import { buildHeadline, type Headline } from '../../../src/report/page/model/headline.ts';
 import { matchMessage } from '../../message.ts';
-import { collected } from './collected-run.ts';
+import { collectScenario } from './collected-run.ts';
 
 type ExpectedHeadline = Partial<Headline>;
 
 describe('the headline', () => {
-  const { head } = collected('raft/showcase').data;
+  const { head } = collectScenario('raft/showcase').data;
   const broken = head.properties[head.told]!;
 
   it('states the violation, and an expected failure has no check mark', () => {
-    expect(headlineOf(head)).toMatchObject({
-      mood: 'shown',
+    expect(buildHeadline(head)).toMatchObject({
+      status: 'shown',
       sign: '✗',
-      sentence: matchMessage('Stale read', 'c2', 'x = 1', 'c1', 'x := 2'),
+      summary: matchMessage('Stale read', 'c2', 'x = 1', 'c1', 'x := 2'),
     } satisfies ExpectedHeadline);
   });
 
   it('distinguishes an unexpected violation from an expected one', () => {
-    expect(headlineOf({ ...head, outcome: 'failed' })).toMatchObject({
-      mood: 'broken',
+    expect(buildHeadline({ ...head, outcome: 'failed' })).toMatchObject({
+      status: 'broken',
       badge: 'violated',
     } satisfies ExpectedHeadline);
   });
 
   it("is the scenario's title if nothing was violated", () => {
     const quiet = { ...head, told: -1, properties: [{ ...broken, verdict: 'holds' as const }] };
-    expect(headlineOf(quiet)).toMatchObject({
-      mood: 'holds',
+    expect(buildHeadline(quiet)).toMatchObject({
+      status: 'holds',
       sign: '✓',
-      sentence: head.title,
+      summary: head.title,
     } satisfies ExpectedHeadline);
-    expect(headlineOf({ ...quiet, title: '' }).sentence).toBe('linearizable passed.');
+    expect(buildHeadline({ ...quiet, title: '' }).summary).toBe('linearizable passed.');
   });
 
   it('reports an expected failure that did not occur', () => {
     const absent = { ...broken, verdict: 'holds' as const, declared: 'violated' as const };
-    const told = { ...head, outcome: 'failed' as const, told: 0, properties: [absent] };
-    expect(headlineOf(told).sentence).toEqual(matchMessage('linearizable', 'fail', 'passed'));
+    const unexpectedPass = { ...head, outcome: 'failed' as const, told: 0, properties: [absent] };
+    expect(buildHeadline(unexpectedPass).summary).toEqual(
+      matchMessage('linearizable', 'fail', 'passed'),
+    );
   });
 
   it('is capitalized unless it starts with the name of a node or fault', () => {
-    const say = (sentence: string): string =>
-      headlineOf({ ...head, told: 0, properties: [{ ...broken, sentence }] }).sentence;
-    expect(say('the resource took a late write.')).toBe('The resource took a late write.');
-    expect(say("c1's write is lost.")).toBe("c1's write is lost.");
-    expect(say('cut had no effect.')).toBe('cut had no effect.');
+    const getSummary = (sentence: string): string =>
+      buildHeadline({ ...head, told: 0, properties: [{ ...broken, sentence }] }).summary;
+    expect(getSummary('the resource took a late write.')).toBe('The resource took a late write.');
+    expect(getSummary("c1's write is lost.")).toBe("c1's write is lost.");
+    expect(getSummary('cut had no effect.')).toBe('cut had no effect.');
   });
 });

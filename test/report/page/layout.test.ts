@@ -1,13 +1,13 @@
 import { test as property, fc } from '@fast-check/vitest';
 import { describe, expect, it } from 'vitest';
 
-import { hashOf, parseHash, type ViewState } from '../../../src/report/page/app/state.ts';
-import { panned, zoomed } from '../../../src/report/page/app/view-window.ts';
+import { formatHash, parseHash, type ViewState } from '../../../src/report/page/app/state.ts';
+import { panRange, zoomRange } from '../../../src/report/page/app/view-window.ts';
 import { Axis } from '../../../src/report/page/layout/axis.ts';
-import { arcBetween, onCircle } from '../../../src/report/page/layout/circle.ts';
-import { faultRowsOf } from '../../../src/report/page/layout/fault-rows.ts';
+import { layOutArc, layOutCircle } from '../../../src/report/page/layout/circle.ts';
+import { assignFaultRows } from '../../../src/report/page/layout/fault-rows.ts';
 import { laneAt, layOutLanes, packRows } from '../../../src/report/page/layout/lanes.ts';
-import { ticksBetween, tickText } from '../../../src/report/page/draw/axis-line.ts';
+import { findRoundTicks, formatTick } from '../../../src/report/page/draw/axis-line.ts';
 
 const times = fc
   .array(fc.integer({ min: 0, max: 5_000_000 }), { minLength: 1, maxLength: 60 })
@@ -80,14 +80,14 @@ describe('the visible range', () => {
     fc.double({ min: 1, max: 100, noNaN: true }),
     fc.double({ min: -2000, max: 2000, noNaN: true }),
   ])('keeps its length and stays within the run when panned', (from, span, by) => {
-    const moved = panned(from, from + span, by, 1000);
+    const moved = panRange(from, from + span, by, 1000);
     expect(moved.to - moved.from).toBeCloseTo(span, 6);
     expect(moved.from).toBeGreaterThanOrEqual(-20 - 1e-6);
     expect(moved.to).toBeLessThanOrEqual(1020 + 1e-6);
   });
 
   it('zooms around a fixed position', () => {
-    const { from, to } = zoomed(400, 600, 450, 0.5, 1000);
+    const { from, to } = zoomRange(400, 600, 450, 0.5, 1000);
     expect(to - from).toBeCloseTo(100);
     expect((450 - from) / (to - from)).toBeCloseTo(0.25);
   });
@@ -108,7 +108,7 @@ describe('the URL hash', () => {
   };
 
   it('round-trips the whole view state', () => {
-    const hash = hashOf(state, (row) => `${row}.2`);
+    const hash = formatHash(state, (row) => `${row}.2`);
     const back = parseHash(hash, (event, offset) => event * 100 + offset);
     expect({ ...back, run: 0 }).toEqual({ ...state, cursor: 1702 });
   });
@@ -120,20 +120,20 @@ describe('the URL hash', () => {
 
 describe('ticks', () => {
   it('are round numbers with as many decimals as needed', () => {
-    expect(ticksBetween(0, 1_000_000, 5)).toEqual([
+    expect(findRoundTicks(0, 1_000_000, 5)).toEqual([
       0, 200_000, 400_000, 600_000, 800_000, 1_000_000,
     ]);
-    expect(tickText(1_600_000, 200_000)).toBe('1.6 s');
-    expect(tickText(2_000_000, 1_000_000)).toBe('2 s');
-    expect(ticksBetween(5, 5, 4)).toEqual([]);
+    expect(formatTick(1_600_000, 200_000)).toBe('1.6 s');
+    expect(formatTick(2_000_000, 1_000_000)).toBe('2 s');
+    expect(findRoundTicks(5, 5, 4)).toEqual([]);
   });
 });
 
 describe('a cycle of transactions', () => {
   it('is laid out on a circle, with arcs that end outside the nodes', () => {
-    const places = onCircle(3, { x: 0, y: 0 }, 100);
+    const places = layOutCircle(3, { x: 0, y: 0 }, 100);
     for (const { x, y } of places) expect(Math.hypot(x, y)).toBeCloseTo(100);
-    const { start, end } = arcBetween(places[0]!, places[1]!, 20);
+    const { start, end } = layOutArc(places[0]!, places[1]!, 20);
     expect(Math.hypot(start.x - places[0]!.x, start.y - places[0]!.y)).toBeCloseTo(20);
     expect(Math.hypot(end.x - places[1]!.x, end.y - places[1]!.y)).toBeCloseTo(24);
   });
@@ -148,7 +148,7 @@ describe('fault rows', () => {
     effect: 1,
   });
   const rowsOf = (faults: readonly unknown[], widthPx: number) =>
-    faultRowsOf(faults as never, 1_000_000, widthPx);
+    assignFaultRows(faults as never, 1_000_000, widthPx);
   const three = [fault(0, 100_000), fault(200_000, 300_000), fault(900_000, 950_000)];
 
   it('a label that would overlap the next fault gets its own row', () => {

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { History } from '../../../src/history/history.ts';
 import { HistoryBuilder } from '../../../src/history/history-builder.ts';
 import { OperationIndex } from '../../../src/report/page/model/operation-index.ts';
-import { leftOut } from '../../../src/report/html/order-data.ts';
+import { listOmissions } from '../../../src/report/html/order-data.ts';
 import type { OperationData } from '../../../src/report/html/report-data.ts';
 import { matchMessage } from '../../message.ts';
 
@@ -63,8 +63,8 @@ describe('a history that is too long to linearize', () => {
   };
 
   it('gets a note, and a shorter one does not', () => {
-    expect(leftOut(historyOf(20_001), 'register')).toEqual([matchMessage(20001, 20000)]);
-    expect(leftOut(historyOf(20_000), 'register')).toEqual([]);
-    expect(leftOut(historyOf(20_001), null)).toEqual([]);
+    expect(listOmissions(historyOf(20_001), 'register')).toEqual([matchMessage(20001, 20000)]);
+    expect(listOmissions(historyOf(20_000), 'register')).toEqual([]);
+    expect(listOmissions(historyOf(20_001), null)).toEqual([]);
   });
 });

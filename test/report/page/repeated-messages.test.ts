@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 
-import { nextEvent } from '../../../src/report/page/app/moves.ts';
+import { nextEvent } from '../../../src/report/page/app/cursor-moves.ts';
 import * as Kind from '../../../src/sim/engine/event-kind.ts';
-import { collected } from './collected-run.ts';
+import { collectScenario } from './collected-run.ts';
 
-const { open } = collected('raft/showcase');
+const { open } = collectScenario('raft/showcase');
 const { model, repeated } = open;
 const sends = [...model.data.rows.kind.keys()].filter(
   (row) => model.data.rows.kind[row] === Kind.SEND,

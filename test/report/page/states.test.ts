@@ -1,23 +1,23 @@
 import { test as property, fc } from '@fast-check/vitest';
 import { describe, expect, it } from 'vitest';
 
-import { conflictingIndexes, logOf } from '../../../src/report/page/model/logs.ts';
-import { KeptFields } from '../../../src/report/page/model/kept-fields.ts';
-import { SeenFields } from '../../../src/report/html/seen-fields.ts';
+import { findConflicts, extractLog } from '../../../src/report/page/model/logs.ts';
+import { FieldSnapshot } from '../../../src/report/page/model/field-snapshot.ts';
+import { FieldTracker } from '../../../src/report/html/field-tracker.ts';
 import { diffFields, type Fields } from '../../../src/report/html/state-delta.ts';
 import { RaftNode } from '../../../src/protocols/consensus/raft/node.ts';
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../../src/scenario/registry.ts';
 import { runScenario } from '../../../src/scenario/run/run.ts';
 import { readFileSync } from 'node:fs';
-import { collected } from './collected-run.ts';
+import { collectScenario } from './collected-run.ts';
 
 const value = fc.jsonValue({ maxDepth: 2 });
 const fields = fc.dictionary(fc.constantFrom('a', 'b', 'c', 'log'), value) as fc.Arbitrary<Fields>;
 
 describe('field deltas', () => {
   property.prop([fields, fields])('transform one state into the other', (before, after) => {
-    const start = KeptFields.NONE.after(diffFields({}, before) ?? {});
+    const start = FieldSnapshot.NONE.after(diffFields({}, before) ?? {});
     const reached = start.after(diffFields(before, after) ?? {}).fields();
     expect(JSON.parse(JSON.stringify(start.fields()))).toEqual(JSON.parse(JSON.stringify(before)));
     expect(JSON.parse(JSON.stringify(reached))).toEqual(JSON.parse(JSON.stringify(after)));
@@ -34,8 +34,8 @@ describe('a list in a node state', () => {
   const cut = fc.record({ keep: fc.nat(6), items: fc.array(fc.constantFrom('1 a', '2 b')) });
 
   property.prop([fc.array(cut)])('is tracked through appends and truncations', (steps) => {
-    const seen = new SeenFields();
-    let kept = KeptFields.NONE;
+    const seen = new FieldTracker();
+    let snapshot = FieldSnapshot.NONE;
     let list: string[] = [];
     let lineage = {};
     for (const { keep, items } of steps) {
@@ -43,13 +43,13 @@ describe('a list in a node state', () => {
       list = [...list.slice(0, keep), ...items];
       const now = list;
       const log = { length: now.length, lineage, at: (index: number) => now[index]! };
-      kept = kept.after(seen.change({ fields: {}, lists: { log } }) ?? {});
-      expect(kept.fields()).toEqual({ log: list });
+      snapshot = snapshot.after(seen.change({ fields: {}, lists: { log } }) ?? {});
+      expect(snapshot.fields()).toEqual({ log: list });
     }
   });
 
   it('is only read from its old end if it has grown', () => {
-    const seen = new SeenFields();
+    const seen = new FieldTracker();
     const read: number[] = [];
     const list = (length: number) => ({
       log: { length, lineage: list, at: (index: number) => read.push(index) },
@@ -63,7 +63,7 @@ describe('a list in a node state', () => {
 
 describe('states at a row', () => {
   it("match the servers' states when the run is replayed up to that event", () => {
-    const { open, result } = collected('raft/default-faults', '3');
+    const { open, result } = collectScenario('raft/default-faults', '3');
     const { model, states } = open;
     const file = 'scenarios/raft/default-faults.yaml';
     const scenario = compileScenario(readFileSync(file, 'utf8'), file, PROTOCOLS);
@@ -91,7 +91,7 @@ describe('states at a row', () => {
   });
 
   it('show one leader and then another in a later term', () => {
-    const { open } = collected('raft/showcase');
+    const { open } = collectScenario('raft/showcase');
     const leaders = open.model.names.flatMap((name, node) =>
       open.states
         .segments(node)
@@ -106,8 +106,8 @@ describe('states at a row', () => {
 describe('replicated logs side by side', () => {
   it('conflict exactly at the indexes where their entries differ', () => {
     const log = (node: number, first: number, entries: string[]) =>
-      logOf(node, { log: entries, logFirst: first, commitIndex: 0 })!;
+      extractLog(node, { log: entries, logFirst: first, commitIndex: 0 })!;
     const logs = [log(0, 1, ['1 a', '1 b', '2 c']), log(1, 2, ['1 b', '3 x', '3 y'])];
-    expect(conflictingIndexes(logs)).toEqual([3]);
+    expect(findConflicts(logs)).toEqual([3]);
   });
 });

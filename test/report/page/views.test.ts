@@ -1,23 +1,27 @@
 import { describe, expect, it } from 'vitest';
 
-import { alignRuns, commonRows } from '../../../src/report/page/model/align-runs.ts';
-import { episodesOf } from '../../../src/report/page/model/episodes.ts';
+import { alignRuns, alignByLcs } from '../../../src/report/page/model/align-runs.ts';
+import { findOutages } from '../../../src/report/page/model/outages.ts';
 import { filterRows } from '../../../src/report/page/model/filter-rows.ts';
-import { metricsOf, unavailableOf } from '../../../src/report/page/model/metrics.ts';
+import { computeMetrics, findUnavailablePeriods } from '../../../src/report/page/model/metrics.ts';
 import { OpenRun } from '../../../src/report/page/app/open-run.ts';
-import { nextEvent, nextViolation, violationRows } from '../../../src/report/page/app/moves.ts';
-import { violationWindow } from '../../../src/report/page/app/violation-window.ts';
+import {
+  nextEvent,
+  nextViolation,
+  findViolationRows,
+} from '../../../src/report/page/app/cursor-moves.ts';
+import { findViolationWindow } from '../../../src/report/page/app/violation-window.ts';
 import * as Kind from '../../../src/sim/engine/event-kind.ts';
 import type { OperationData } from '../../../src/report/html/report-data.ts';
-import { collected } from './collected-run.ts';
+import { collectScenario } from './collected-run.ts';
 
-const showcase = collected('raft/showcase');
+const showcase = collectScenario('raft/showcase');
 const { model } = showcase.open;
 
 describe('the initial view', () => {
   it('shows the violation and the fault that caused it', () => {
     const { head } = model.data;
-    const [from, to] = violationWindow(model, head.violationRow, model.endUs);
+    const [from, to] = findViolationWindow(model, head.violationRow, model.endUs);
     const at = model.timeUs(head.violationRow);
     expect(from).toBeLessThan(head.faults[0]!.startUs!);
     expect(at).toBeGreaterThan(from);
@@ -26,14 +30,14 @@ describe('the initial view', () => {
   });
 
   it('starts before both lock holders requested the lock', () => {
-    const { model: run } = collected('redlock/kleppmann-gc-pause').open;
+    const { model: run } = collectScenario('redlock/kleppmann-gc-pause').open;
     const { head } = run.data;
-    const told = head.properties[head.told]!;
-    expect(told.name).toBe('mutual-exclusion-belief');
-    const asked = told.operations.map((index) => head.operations[index]!.invokeUs!);
-    expect(asked).toHaveLength(2);
-    const [from, to] = violationWindow(run, head.violationRow, run.endUs);
-    expect(from).toBeLessThanOrEqual(Math.min(...asked));
+    const primary = head.properties[head.told]!;
+    expect(primary.name).toBe('mutual-exclusion-belief');
+    const invokeTimes = primary.operations.map((index) => head.operations[index]!.invokeUs!);
+    expect(invokeTimes).toHaveLength(2);
+    const [from, to] = findViolationWindow(run, head.violationRow, run.endUs);
+    expect(from).toBeLessThanOrEqual(Math.min(...invokeTimes));
     expect(to).toBeGreaterThan(run.timeUs(head.violationRow));
   });
 
@@ -43,14 +47,14 @@ describe('the initial view', () => {
     const run = Object.assign(Object.create(model) as typeof model, {
       data: { ...model.data, head: unexplained },
     });
-    expect(violationWindow(run, last, model.timeUs(last))).toEqual([0, model.timeUs(last)]);
+    expect(findViolationWindow(run, last, model.timeUs(last))).toEqual([0, model.timeUs(last)]);
   });
 
   it('has the cursor on the response of the violating operation', () => {
     const { head } = model.data;
     expect(head.culprit).toBe(3);
     expect(model.describe(head.violationRow)).toBe('c2 completes: read x ok -> 1');
-    expect(violationRows(showcase.open)).toEqual([head.violationRow]);
+    expect(findViolationRows(showcase.open)).toEqual([head.violationRow]);
     expect(nextViolation(showcase.open, -1, 1)).toBe(head.violationRow);
   });
 
@@ -86,16 +90,16 @@ describe('the filter', () => {
 
 describe('outages', () => {
   it('of a killed leader last from the crash to the restart', () => {
-    const run = collected('raft/leader-killed');
-    const [episode] = episodesOf(run.open.model).filter(({ kind }) => kind === 'down');
+    const run = collectScenario('raft/leader-killed');
+    const [episode] = findOutages(run.open.model).filter(({ kind }) => kind === 'down');
     expect(episode).toMatchObject({ reason: 'process-kill' });
     const { kind } = run.data.rows;
     expect([kind[episode!.fromRow], kind[episode!.toRow]]).toEqual([Kind.CRASH, Kind.START]);
   });
 
   it('include a paused lock client, and both lock holders are shown', () => {
-    const run = collected('redlock/kleppmann-gc-pause');
-    expect(episodesOf(run.open.model).map(({ kind }) => kind)).toContain('paused');
+    const run = collectScenario('redlock/kleppmann-gc-pause');
+    expect(findOutages(run.open.model).map(({ kind }) => kind)).toContain('paused');
     const holders = run.open.model.names.filter((_, node) =>
       run.open.states.segments(node).some(({ look }) => look.role === 'holder'),
     );
@@ -105,13 +109,13 @@ describe('outages', () => {
 
 describe('metrics', () => {
   it('count every operation once', () => {
-    const run = collected('raft/default-faults');
-    const metrics = metricsOf(run.open.model);
+    const run = collectScenario('raft/default-faults');
+    const metrics = computeMetrics(run.open.model);
     const seconds = metrics.binUs / 1_000_000;
     const counted = [metrics.ok, metrics.fail, metrics.unknown].flat().reduce((a, b) => a + b, 0);
     expect(counted * seconds).toBeCloseTo(run.data.head.operations.length, 3);
-    expect(metrics.deciding.map(({ role }) => role)).toEqual(['leader']);
-    expect(Math.max(...metrics.deciding[0]!.values)).toBe(2);
+    expect(metrics.leadingRoles.map(({ role }) => role)).toEqual(['leader']);
+    expect(Math.max(...metrics.leadingRoles[0]!.values)).toBe(2);
     expect(Math.min(...metrics.inFlight)).toBeGreaterThanOrEqual(0);
   });
 
@@ -119,12 +123,12 @@ describe('metrics', () => {
     const { operations } = model.data.head;
     const ageUs = operations[3]!.invokeUs! - operations[2]!.completeUs!;
     expect([operations[3]!.staleUs, operations[1]!.staleUs]).toEqual([ageUs, 0]);
-    expect(Math.max(...metricsOf(model).staleness.map(Number))).toBeCloseTo(ageUs / 1_000, 6);
+    expect(Math.max(...computeMetrics(model).staleness.map(Number))).toBeCloseTo(ageUs / 1_000, 6);
   });
 
   it('count the requests to each side of a partition', () => {
-    const run = collected('raft/eventual-window-measured');
-    const { larger, smaller, binUs } = metricsOf(run.open.model);
+    const run = collectScenario('raft/eventual-window-measured');
+    const { larger, smaller, binUs } = computeMetrics(run.open.model);
     const total = (counts: readonly number[]): number =>
       Math.round((counts.reduce((a, b) => a + b, 0) * binUs) / 1_000_000);
     const figures = run.result.figures;
@@ -135,15 +139,15 @@ describe('metrics', () => {
   });
 
   it('bin the per-node series that a protocol recorded', () => {
-    const { data } = collected('raft/leader-read-local');
-    const { binUs } = metricsOf(new OpenRun(data).model);
+    const { data } = collectScenario('raft/leader-read-local');
+    const { binUs } = computeMetrics(new OpenRun(data).model);
     const points = [
       [2 * binUs, 7_000],
       [4 * binUs + 1, 0],
     ] as const;
     const series = [{ name: 'behind', unit: 'us', nodes: [{ node: 1, points }] }] as const;
     const open = new OpenRun({ ...data, head: { ...data.head, series } });
-    const [measured] = metricsOf(open.model).series;
+    const [measured] = computeMetrics(open.model).series;
     expect(measured!.name).toBe('behind, ms');
     expect(measured!.nodes[0]!.name).toBe(data.head.nodes[1]!.name);
     expect(measured!.nodes[0]!.values.slice(0, 6)).toEqual([null, null, 7, 7, 7, 0]);
@@ -167,15 +171,15 @@ describe('metrics', () => {
     const steady = Array.from({ length: 50 }, (_, at) =>
       operation(at, at * 10_000, at * 10_000 + 5_000),
     );
-    expect(unavailableOf(steady, 500_000)).toEqual([]);
+    expect(findUnavailablePeriods(steady, 500_000)).toEqual([]);
     const waiting = [...steady, operation(50, 500_000, 900_000)];
-    expect(unavailableOf(waiting, 1_000_000)).toEqual([[500_000, 900_000]]);
+    expect(findUnavailablePeriods(waiting, 1_000_000)).toEqual([[500_000, 900_000]]);
   });
 });
 
 describe('two runs side by side', () => {
   it('are realigned after they differ', () => {
-    const pairs = commonRows([1, 2, 3, 4], [1, 9, 3, 4, 5], (a, b) => a === b);
+    const pairs = alignByLcs([1, 2, 3, 4], [1, 9, 3, 4, 5], (a, b) => a === b);
     expect(pairs.filter(({ same }) => same).map(({ left }) => left)).toEqual([1, 3, 4]);
     expect(pairs.filter(({ left }) => left >= 0).map(({ left }) => left)).toEqual([1, 2, 3, 4]);
     expect(pairs.filter(({ right }) => right >= 0).map(({ right }) => right)).toEqual([

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { Causes } from '../../../src/report/trace/causes.ts';
-import { spansOf, faultsBehind } from '../../../src/report/trace/fault-spans.ts';
-import { operationRows } from '../../../src/report/trace/operation-rows.ts';
+import { collectSpans, findDroppingFaults } from '../../../src/report/trace/fault-spans.ts';
+import { findOperationRows } from '../../../src/report/trace/operation-rows.ts';
 import { recordRun, type RecordedRun } from '../../../src/report/trace/recorded-run.ts';
-import { violationRow } from '../../../src/report/trace/violation-row.ts';
-import { whyOf } from '../../../src/report/trace/why.ts';
+import { findViolationRow } from '../../../src/report/trace/violation-row.ts';
+import { traceCausalChain } from '../../../src/report/trace/causal-chain.ts';
 import { runScenario } from '../../../src/scenario/run/run.ts';
 import * as Kind from '../../../src/sim/engine/event-kind.ts';
 import type { TraceRow } from '../../../src/sim/engine/trace.ts';
-import { bundled, recorded } from './recorded.ts';
+import { loadBundledScenario, recorded } from './recorded.ts';
 
 const RUNS = [
   'raft/showcase',
@@ -35,7 +35,7 @@ function rowsOf({ result: { trace } }: RecordedRun): TraceRow[] {
 
 describe.each(RUNS)('the causes of %s', (name) => {
   it('recording does not change the trace hash', () => {
-    const scenario = bundled(name);
+    const scenario = loadBundledScenario(name);
     const bare = runScenario(scenario, { seed: scenario.defaultSeed });
     expect(runOf(name).result.hash).toBe(bare.hash);
   });
@@ -46,11 +46,11 @@ describe.each(RUNS)('the causes of %s', (name) => {
     const rows = rowsOf(run);
     const taken = new Map<number, number>();
     for (const [index, row] of rows.entries()) {
-      const cause = causes.causeOf(index);
+      const cause = causes.findCause(index);
       expect(cause).toBeLessThan(index);
       if (cause >= 0) expect(rows[cause]!.timeUs).toBeLessThanOrEqual(row.timeUs);
       if (row.kind !== Kind.DELIVER && row.kind !== Kind.DROP) continue;
-      const send = rows[causes.sendOf(index)]!;
+      const send = rows[causes.findSend(index)]!;
       const [from, to] = row.kind === Kind.DELIVER ? [row.peer, row.node] : [row.node, row.peer];
       expect(send).toMatchObject({ kind: Kind.SEND, node: from, peer: to, digest: row.digest });
       taken.set(cause, (taken.get(cause) ?? 0) + 1);
@@ -58,7 +58,7 @@ describe.each(RUNS)('the causes of %s', (name) => {
     const copies = new Map<number, number>();
     for (const [index, row] of rows.entries())
       if (row.kind === Kind.DUPLICATE) {
-        const send = causes.sendOf(index);
+        const send = causes.findSend(index);
         copies.set(send, (copies.get(send) ?? 0) + 1);
       }
     for (const [send, times] of taken)
@@ -71,7 +71,7 @@ describe.each(RUNS)('the causes of %s', (name) => {
     const rows = rowsOf(run);
     for (const [index, row] of rows.entries()) {
       if (row.kind !== Kind.TIMER && row.kind !== Kind.WAKE) continue;
-      const cause = rows[causes.causeOf(index)]!;
+      const cause = rows[causes.findCause(index)]!;
       if (cause.kind !== Kind.FAULT_START) expect(cause.node).toBe(row.node);
     }
   });
@@ -79,10 +79,10 @@ describe.each(RUNS)('the causes of %s', (name) => {
   it("a client's rows belong to the operation that it has pending", () => {
     const run = runOf(name);
     const causes = new Causes(run);
-    const operations = operationRows(run.result.trace);
+    const operations = findOperationRows(run.result.trace);
     expect(operations).toHaveLength(run.result.history.length);
     for (const [index, row] of rowsOf(run).entries()) {
-      const operation = causes.operationOf(index);
+      const operation = causes.findOperation(index);
       if (operation < 0) continue;
       const { node, invokeRow, completeRow } = operations[operation]!;
       expect(index).toBeGreaterThanOrEqual(invokeRow);
@@ -93,10 +93,10 @@ describe.each(RUNS)('the causes of %s', (name) => {
 
   it('a message dropped by a partition is attributed to a fault', () => {
     const run = runOf(name);
-    const spans = spansOf(run);
+    const spans = collectSpans(run);
     for (const row of rowsOf(run))
       if (row.kind === Kind.DROP && Kind.DROP_REASONS[row.a] === 'partition')
-        expect(faultsBehind(spans, row)).not.toEqual([]);
+        expect(findDroppingFaults(spans, row)).not.toEqual([]);
   });
 
   it('the final states match what the servers report', () => {
@@ -109,7 +109,7 @@ describe.each(RUNS)('the causes of %s', (name) => {
     const run = runOf(name);
     const rows = run.result.trace.keptRows();
     for (let index = 0; index < rows; index += Math.ceil(rows / 50)) {
-      const { steps, end } = whyOf(run, index);
+      const { steps, end } = traceCausalChain(run, index);
       const last = run.result.trace.row(steps.at(-1)!.row);
       const kinds = {
         fault: [Kind.FAULT_START],
@@ -131,7 +131,7 @@ describe('a causal chain', () => {
       ({ kind, payload }, index) =>
         index > cut && kind === Kind.MARK && (payload as { name: string }).name === 'leader',
     );
-    const { steps, end } = whyOf(run, elected);
+    const { steps, end } = traceCausalChain(run, elected);
     expect(end).toBe('fault');
     expect(steps.at(-1)!.row).toBe(cut);
     expect(steps.map(({ how }) => how)).toContain('silence');
@@ -139,7 +139,7 @@ describe('a causal chain', () => {
 
   it('traces the violating response back to its request, and lists the concurrent fault', () => {
     const run = runOf('raft/showcase');
-    const { steps, end, meanwhile } = whyOf(run, violationRow(run));
+    const { steps, end, meanwhile } = traceCausalChain(run, findViolationRow(run));
     expect(end).toBe('operation');
     expect(run.result.trace.row(steps.at(-1)!.row)).toMatchObject({ kind: Kind.INVOKE });
     expect(meanwhile.map(({ fault }) => fault.id)).toContain('cut');

@@ -8,12 +8,12 @@ import { recordRun, type RecordedRun } from '../../../src/report/trace/recorded-
 const SCENARIOS = join(import.meta.dirname, '..', '..', '..', 'scenarios');
 
 /** Loads a bundled scenario, such as `raft/showcase`. */
-export function bundled(name: string): Scenario {
+export function loadBundledScenario(name: string): Scenario {
   const file = join(SCENARIOS, `${name}.yaml`);
   return compileScenario(readFileSync(file, 'utf8'), file, PROTOCOLS);
 }
 
 export function recorded(name: string, seed?: string): RecordedRun {
-  const scenario = bundled(name);
+  const scenario = loadBundledScenario(name);
   return recordRun(scenario, { seed: seed ?? scenario.defaultSeed });
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
-import { outcomeOf, type RunResult } from '../../../src/scenario/run/run-result.ts';
+import { getOutcome, type RunResult } from '../../../src/scenario/run/run-result.ts';
 import { runScenario } from '../../../src/scenario/run/run.ts';
 import type { ProtocolDefinition } from '../../../src/protocols/kit/protocol.ts';
 import { matchMessage } from '../../message.ts';
@@ -8,13 +8,13 @@ import { property, runToy, toyScenario, WORKLOAD } from '../run-toy.ts';
 import { toy } from '../toy-protocol.ts';
 
 /** Runs the toy protocol with these guaranteed consistency levels. */
-function runPromising(
-  promised: ReturnType<NonNullable<ProtocolDefinition['promises']>>,
+function runWithGuarantees(
+  guaranteed: ReturnType<NonNullable<ProtocolDefinition['promises']>>,
   lines: readonly string[],
   more: Partial<typeof toy> = {},
 ): RunResult {
   const scenario = toyScenario(...lines);
-  const protocol = { ...scenario.protocol, ...(more as object), promises: () => promised };
+  const protocol = { ...scenario.protocol, ...(more as object), promises: () => guaranteed };
   return runScenario({ ...scenario, protocol }, { seed: '1' });
 }
 
@@ -32,7 +32,7 @@ describe('consistency levels that a scenario declares', () => {
       anomaly: expect.anything() as unknown,
     });
     expect(verdictOf(result, 'weak-causal')).toBe('violated');
-    expect(outcomeOf(result.properties)).toBe('passed');
+    expect(getOutcome(result.properties)).toBe('passed');
   });
 
   it('pass without a separate check if the history is linearizable', () => {
@@ -72,21 +72,21 @@ describe('consistency levels that a scenario declares', () => {
 
 describe('consistency levels that a protocol guarantees', () => {
   it('are checked in every run, in place of linearizability', () => {
-    const result = runPromising(['read-your-writes'], ['bug: stale', WORKLOAD]);
+    const result = runWithGuarantees(['read-your-writes'], ['bug: stale', WORKLOAD]);
     expect(verdictOf(result, 'read-your-writes')).toBe('violated');
     expect(property(result, 'linearizable').notJudged).toEqual(matchMessage('read-your-writes'));
-    expect(outcomeOf(result.properties)).toBe('failed');
+    expect(getOutcome(result.properties)).toBe('failed');
   });
 
   it('do not prevent a scenario from declaring linearizability', () => {
     const lines = ['bug: stale', WORKLOAD, 'properties: { linearizable: violated }'];
-    const result = runPromising([], lines);
+    const result = runWithGuarantees([], lines);
     expect(verdictOf(result, 'linearizable')).toBe('violated');
-    expect(outcomeOf(result.properties)).toBe('passed');
+    expect(getOutcome(result.properties)).toBe('passed');
   });
 
   it('can be exempted by the protocol', () => {
-    const result = runPromising(['read-your-writes'], ['bug: stale', WORKLOAD], {
+    const result = runWithGuarantees(['read-your-writes'], ['bug: stale', WORKLOAD], {
       excuse: (_monitor, broken) => (broken === 'read-your-writes' ? 'it is a toy' : null),
     });
     expect(property(result, 'read-your-writes')).toMatchObject({

@@ -6,7 +6,7 @@ import { checkAll } from '../../../src/checker/consistency/lattice/check-all.ts'
 import { CONSISTENCY_LEVELS } from '../../../src/checker/consistency/lattice/consistency.ts';
 import { readHistory } from '../../../src/history/formats/read-history.ts';
 import { writeJsonl } from '../../../src/history/formats/write-jsonl.ts';
-import { askersOf, namedByClient } from '../../../src/scenario/run/client-names.ts';
+import { listRecordingNodes, withClientNames } from '../../../src/scenario/run/client-names.ts';
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../../src/scenario/registry.ts';
 import { runScenario } from '../../../src/scenario/run/run.ts';
@@ -57,7 +57,7 @@ describe('a run has the same verdicts as `check --consistency` on its stored his
       const file = join(folder, 'history.jsonl');
       writeFileSync(file, writeJsonl(result.history));
       const { history } = await readHistory(file);
-      const named = namedByClient(history, askersOf(result.scenario));
+      const named = withClientNames(history, listRecordingNodes(result.scenario));
       const { verdicts } = checkAll(named, { only: LEVELS });
       for (const { consistency, verdict, summary } of verdicts) {
         const { verdict: judged, sentence } = result.properties.find(

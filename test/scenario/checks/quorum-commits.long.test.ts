@@ -21,7 +21,7 @@ function changed(...changes: readonly (readonly [string | RegExp, string])[]): S
   return compileScenario(source, FILE, PROTOCOLS);
 }
 
-const judgement = (result: RunResult): PropertyResult => property(result, 'quorum-commits');
+const getQuorumCommits = (result: RunResult): PropertyResult => property(result, 'quorum-commits');
 
 /** Replaces the random faults with one that lasts from 1 s to the end of the fault phase. */
 const lasting = (fault: string): readonly [RegExp, string] => [
@@ -34,7 +34,7 @@ describe('an undisturbed quorum during faults', () => {
   it('commits within the bound, and is exercised in most runs', () => {
     const scenario = changed();
     const sentences = Array.from({ length: 5 }, (_, seed) => {
-      const result = judgement(runScenario(scenario, { seed: `alone ${seed}` }));
+      const result = getQuorumCommits(runScenario(scenario, { seed: `alone ${seed}` }));
       expect(result).toMatchObject({ verdict: 'holds' });
       return result.sentence;
     });
@@ -42,12 +42,12 @@ describe('an undisturbed quorum during faults', () => {
   });
 
   it('is monitored without changing the trace hash', () => {
-    const asked = runScenario(changed(), { seed: 'hash' });
-    const [unasked] = [changed([', duringFaults: true', ''])].map((one) =>
+    const monitored = runScenario(changed(), { seed: 'hash' });
+    const [unmonitored] = [changed([', duringFaults: true', ''])].map((one) =>
       runScenario(one, { seed: 'hash' }),
     );
-    expect(unasked!.hash).toBe(asked.hash);
-    expect(unasked!.properties.map(({ name }) => name)).not.toContain('quorum-commits');
+    expect(unmonitored!.hash).toBe(monitored.hash);
+    expect(unmonitored!.properties.map(({ name }) => name)).not.toContain('quorum-commits');
   });
 
   it.each(['kill', 'pause', 'isolate'])(
@@ -56,8 +56,8 @@ describe('an undisturbed quorum during faults', () => {
       const result = runScenario(changed(BUGGY, lasting(`kind: ${kind}, target: leader`)), {
         seed: 'waits',
       });
-      expect(judgement(result)).toMatchObject({ verdict: 'violated' });
-      expect(judgement(result).sentence).toEqual(matchMessage(/^n\d, n\d, n\d, n\d /));
+      expect(getQuorumCommits(result)).toMatchObject({ verdict: 'violated' });
+      expect(getQuorumCommits(result).sentence).toEqual(matchMessage(/^n\d, n\d, n\d, n\d /));
       const before = runScenario(
         changed(BUGGY, lasting(`kind: ${kind}, target: leader`), [', duringFaults: true', '']),
         { seed: 'waits' },
@@ -74,7 +74,7 @@ describe('an undisturbed quorum during faults', () => {
     ['a clock of the quorum is frozen', 'kind: clock-freeze, target: leader'],
   ])('need not make progress when %s', (_, fault) => {
     const result = runScenario(changed(BUGGY, lasting(fault)), { seed: 'owed' });
-    const { verdict, sentence } = judgement(result);
+    const { verdict, sentence } = getQuorumCommits(result);
     expect([verdict, sentence]).toEqual(['holds', matchMessage('1.820')]);
   });
 

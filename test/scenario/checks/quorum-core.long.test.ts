@@ -10,7 +10,7 @@ import { withExplicitCore } from '../../../src/search/documents/explicit.ts';
 import { writeScenario } from '../../../src/search/documents/write-scenario.ts';
 import { shrink } from '../../../src/search/shrink/shrink.ts';
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
-import { quorumCoreOf } from '../../../src/scenario/compile/quorum-core.ts';
+import { selectQuorumCore } from '../../../src/scenario/compile/quorum-core.ts';
 import { PROTOCOLS } from '../../../src/scenario/registry.ts';
 import { runScenario } from '../../../src/scenario/run/run.ts';
 import type { RunResult } from '../../../src/scenario/run/run-result.ts';
@@ -64,7 +64,7 @@ describe('a run that heals a quorum core', () => {
     const statesUnder = (config: Record<string, unknown>): Set<unknown> => {
       const scenario = compileDocument(withDocument(subject, { ...document, config }));
       const states = seeds.flatMap((seed) => {
-        const { core, left } = quorumCoreOf(scenario, seed)!;
+        const { core, left } = selectQuorumCore(scenario, seed)!;
         return scenario.servers.filter((name) => !core.includes(name)).map((name) => left[name]);
       });
       return new Set(states);
@@ -117,7 +117,7 @@ describe('a leader that waits for all servers', () => {
 });
 
 describe('a quorum core is rejected', () => {
-  const refused = (change: object): string => {
+  const getCompileError = (change: object): string => {
     try {
       compileDocument(withDocument(subject, { ...document, ...change }));
     } catch (error) {
@@ -127,27 +127,31 @@ describe('a quorum core is rejected', () => {
   };
 
   it('if membership changes can move the quorum out of it', () => {
-    expect(refused({ config: { reconfigureEvery: '1s' } })).toEqual(
+    expect(getCompileError({ config: { reconfigureEvery: '1s' } })).toEqual(
       matchMessage('reconfigureEvery'),
     );
   });
 
   it('if the listed servers are too few or unknown', () => {
-    expect(refused({ liveness: { heal: ['n1', 'n2'] } })).toEqual(matchMessage('n1, n2'));
-    expect(refused({ liveness: { heal: ['n1', 'n2', 'n9'] } })).toEqual(matchMessage('"n9"'));
-    expect(refused({ liveness: { heal: ['n1', 'n2', 'n3'], left: { n3: 'cut' } } })).toEqual(
-      matchMessage('n3'),
+    expect(getCompileError({ liveness: { heal: ['n1', 'n2'] } })).toEqual(matchMessage('n1, n2'));
+    expect(getCompileError({ liveness: { heal: ['n1', 'n2', 'n9'] } })).toEqual(
+      matchMessage('"n9"'),
     );
+    expect(
+      getCompileError({ liveness: { heal: ['n1', 'n2', 'n3'], left: { n3: 'cut' } } }),
+    ).toEqual(matchMessage('n3'));
   });
 
   it('if `left` is set without a list of servers to heal', () => {
-    expect(refused({ liveness: { left: { n3: 'cut' } } })).toContain('`heal` is not a list');
+    expect(getCompileError({ liveness: { left: { n3: 'cut' } } })).toContain(
+      '`heal` is not a list',
+    );
   });
 
   it('for a protocol that needs every server', () => {
     const liveness = { heal: 'quorum-core' };
-    expect(refused({ protocol: 'commit', workload: undefined, config: {}, liveness })).toEqual(
-      matchMessage('commit'),
-    );
+    expect(
+      getCompileError({ protocol: 'commit', workload: undefined, config: {}, liveness }),
+    ).toEqual(matchMessage('commit'));
   });
 });

@@ -3,13 +3,13 @@ import { compileScenario } from '../../../src/scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../../src/scenario/registry.ts';
 import { runScenario } from '../../../src/scenario/run/run.ts';
 import { matchMessage } from '../../message.ts';
-import { problemsOf, scenarioText, unmark } from '../spec/marked-file.ts';
+import { findProblems, scenarioText, unmark } from '../spec/marked-file.ts';
 import { property, runToy, WORKLOAD } from '../run-toy.ts';
 
 const SCRIPT =
   'script: [{ id: w1, at: 10ms, client: c1, do: write, key: x, value: 7 }, { id: r1, at: 50ms, client: c1, do: read, key: x }]';
 
-function asTold(require: string, ...lines: string[]): { verdict: string; said: string[] } {
+function checkRequire(require: string, ...lines: string[]): { verdict: string; said: string[] } {
   const { verdict, sentence, because } = property(
     runToy([SCRIPT, `require: ${require}`, ...lines]),
     'as-told',
@@ -19,11 +19,11 @@ function asTold(require: string, ...lines: string[]): { verdict: string; said: s
 
 describe('the `require` section', () => {
   it('checks the outcomes and return values of operations', () => {
-    expect(asTold('{ outcomes: { w1: ok, r1: { ok: 7 } } }')).toEqual({
+    expect(checkRequire('{ outcomes: { w1: ok, r1: { ok: 7 } } }')).toEqual({
       verdict: 'holds',
       said: [],
     });
-    expect(asTold('{ outcomes: { w1: info, r1: { ok: 8 } } }')).toMatchObject({
+    expect(checkRequire('{ outcomes: { w1: info, r1: { ok: 8 } } }')).toMatchObject({
       verdict: 'violated',
       said: [matchMessage('w1', 'info', 'ok'), matchMessage('r1', 8, 7)],
     });
@@ -31,16 +31,17 @@ describe('the `require` section', () => {
 
   it('treats a pending operation as unanswered', () => {
     const slow = ['network: { latency: 10ms }', 'duration: 60ms', 'liveness: none'];
-    const told = asTold('{ outcomes: { w1: ok, r1: unanswered } }', ...slow);
-    expect(told.verdict).toBe('holds');
+    const result = checkRequire('{ outcomes: { w1: ok, r1: unanswered } }', ...slow);
+    expect(result.verdict).toBe('holds');
   });
 
   it('checks the counts of marks and messages', () => {
     expect(
-      asTold('{ events: [{ mark: leader, node: n1, times: 1 }, { message: Request }] }').verdict,
+      checkRequire('{ events: [{ mark: leader, node: n1, times: 1 }, { message: Request }] }')
+        .verdict,
     ).toBe('holds');
     expect(
-      asTold(
+      checkRequire(
         '{ events: [{ mark: leader, node: n2 }, { message: Request, from: c2, to: n1, atMost: 0 }] }',
         WORKLOAD,
       ).said,
@@ -57,14 +58,14 @@ describe('the `require` section', () => {
       ].join('\n'),
     );
     const { properties } = runScenario(compileScenario(text, 't.yaml', PROTOCOLS), { seed: '1' });
-    const told = properties.find(({ name }) => name === 'as-told');
-    expect(told?.verdict).toBe('violated');
-    expect(told?.sentence).toEqual(matchMessage('grants'));
+    const result = properties.find(({ name }) => name === 'as-told');
+    expect(result?.verdict).toBe('violated');
+    expect(result?.sentence).toEqual(matchMessage('grants'));
   });
 
   it('checks the server states at the end of the fault phase', () => {
-    expect(asTold('{ states: { n1: a register } }').verdict).toBe('holds');
-    expect(asTold('{ states: { n1: a queue } }').said).toEqual([
+    expect(checkRequire('{ states: { n1: a register } }').verdict).toBe('holds');
+    expect(checkRequire('{ states: { n1: a queue } }').said).toEqual([
       matchMessage('n1', '"a queue"', '"a register"'),
     ]);
   });
@@ -80,7 +81,7 @@ describe('the `require` section', () => {
         ].join('\n'),
       ),
     );
-    const found = problemsOf(text);
+    const found = findProblems(text);
     expect(found.texts).toHaveLength(5);
     expect(found.places).toEqual(places);
     expect(found.texts[1]).toEqual(matchMessage('"leader"'));

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 
 import { check } from '../../../src/checker/check.ts';
 import { HistoryBuilder } from '../../../src/history/history-builder.ts';
-import { judgementOf } from '../../../src/scenario/checks/judgement.ts';
+import { toCheckResult } from '../../../src/scenario/checks/check-result.ts';
 
 it('an inconclusive history check names the command that accepts a larger budget', () => {
   const builder = new HistoryBuilder();
@@ -13,5 +13,5 @@ it('an inconclusive history check names the command that accepts a larger budget
   for (const reader of ['a', 'b']) builder.complete(reader, 'ok', 1);
   const checked = check(builder.build(), { model: 'counter', budget: { configurations: 10 } });
   expect(checked.verdict).toBe('inconclusive');
-  expect(judgementOf(checked).because?.join(' ')).toMatch(/--budget .*`splitbrain check`/);
+  expect(toCheckResult(checked).because?.join(' ')).toMatch(/--budget .*`splitbrain check`/);
 });

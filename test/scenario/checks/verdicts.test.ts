@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { outcomeOf } from '../../../src/scenario/run/run-result.ts';
+import { getOutcome } from '../../../src/scenario/run/run-result.ts';
 import { AmbientAccessError } from '../../../src/sim/guard/guard.ts';
 import { matchMessage } from '../../message.ts';
 import { property, runToy, WORKLOAD } from '../run-toy.ts';
@@ -13,7 +13,7 @@ describe('user-defined protocol code', () => {
     expect(verdict.because[0]).toMatch(/^at ToyServer\.#apply \(.*toy-protocol\.ts:\d+:\d+\)$/);
     expect(verdict.because.at(-1)).toEqual(matchMessage(/event \d+/, /[\d.]+ ms/));
     expect(result.failures[0]?.event).toBe(verdict.event);
-    expect(outcomeOf(result.properties)).toBe('failed');
+    expect(getOutcome(result.properties)).toBe('failed');
   });
 
   it('aborts the run when it reads the real clock, with the stack, scenario and seed', () => {
@@ -40,7 +40,7 @@ describe('built-in properties', () => {
       ['no-exceptions', 'holds'],
       ['coverage', 'holds'],
     ]);
-    expect(outcomeOf(result.properties)).toBe('passed');
+    expect(getOutcome(result.properties)).toBe('passed');
   });
 
   it('an invariant violation stops the run at its event', () => {
@@ -84,7 +84,7 @@ describe('built-in properties', () => {
   it('a run that maxEvents ends is also inconclusive without a liveness phase', () => {
     const result = runToy([WORKLOAD, 'maxEvents: 30', 'liveness: none']);
     expect(property(result, 'ends')).toMatchObject({ verdict: 'inconclusive' });
-    expect(outcomeOf(result.properties)).toBe('inconclusive');
+    expect(getOutcome(result.properties)).toBe('inconclusive');
   });
 
   it('a run without requests, faults or requirements is not exercised', () => {
@@ -102,8 +102,8 @@ describe('built-in properties', () => {
       sentence: matchMessage('f1'),
       because: [matchMessage('f1 (isolate)', 'n2'), matchMessage('mayMiss: true')],
     });
-    expect(outcomeOf(result.properties)).toBe('inconclusive');
-    expect(outcomeOf(runToy([WORKLOAD, fault(', mayMiss: true')]).properties)).toBe('passed');
+    expect(getOutcome(result.properties)).toBe('inconclusive');
+    expect(getOutcome(runToy([WORKLOAD, fault(', mayMiss: true')]).properties)).toBe('passed');
   });
 
   it('a fault that was never triggered is distinguished from one without effect', () => {
@@ -130,18 +130,18 @@ describe('built-in properties', () => {
 describe('declared verdicts', () => {
   it('an expected violation that occurs is a pass', () => {
     const result = runToy(['bug: stale', WORKLOAD, 'properties: { linearizable: violated }']);
-    expect(outcomeOf(result.properties)).toBe('passed');
+    expect(getOutcome(result.properties)).toBe('passed');
   });
 
   it('an expected violation that does not occur is a failure', () => {
     const result = runToy([WORKLOAD, 'properties: { linearizable: violated }']);
-    expect(outcomeOf(result.properties)).toBe('failed');
+    expect(getOutcome(result.properties)).toBe('failed');
   });
 
   it('an expected violation of a property that does not apply is inconclusive', () => {
     const result = runToy([WORKLOAD, 'properties: { faults-bite: violated }']);
     expect(property(result, 'faults-bite').verdict).toBe('vacuous');
-    expect(outcomeOf(result.properties)).toBe('inconclusive');
+    expect(getOutcome(result.properties)).toBe('inconclusive');
   });
 });
 

@@ -11,16 +11,16 @@ import {
   type NodeBuilder,
 } from '../../../src/api/index.ts';
 import { gateway, http } from '../../../src/api/services.ts';
-import { simulationOfFile } from '../../../src/scenario/compile/service-file.ts';
-import { servicesReady } from '../../../src/scenario/spec/services.ts';
+import { compileServicesFile } from '../../../src/scenario/compile/service-file.ts';
+import { waitForServices } from '../../../src/scenario/spec/services.ts';
 import { prepareChange } from '../../../src/scenario/spec/split-faults.ts';
 import { readSubject } from '../../../src/search/documents/document.ts';
 import { createSimTest } from '../../../src/testing/sim-test.ts';
 import { ALL_ALIASES, displayName } from '../../../src/util/aliases.ts';
 import { runServices } from '../run-services.ts';
-import { problemsOf, scenarioText, unmark } from './marked-file.ts';
+import { findProblems, scenarioText, unmark } from './marked-file.ts';
 
-afterAll(servicesReady);
+afterAll(waitForServices);
 
 const REDLOCK =
   'protocol: redlock\ntopology: { servers: 4, clients: 1 }\nworkload: { mix: { read: 1 } }';
@@ -59,7 +59,7 @@ describe.each(SCENARIO_KEYS)('%s: %s in scenario %#', (name, value, template) =>
   });
 
   it('cannot be combined with the old name', () => {
-    expect(problemsOf(write(name, oldName)).texts).toEqual([
+    expect(findProblems(write(name, oldName)).texts).toEqual([
       expect.stringContaining(conflict(name)),
     ]);
   });
@@ -76,7 +76,7 @@ it.each(['[%]', '{ scheduled: [%] }'])('dns-failure is a fault kind in faults: %
 
 it('reports an error under the name that the file uses', () => {
   const { text, places } = unmark(scenarioText('require: { metrics: { @@raeds: {} } }'));
-  expect(problemsOf(text)).toMatchObject({
+  expect(findProblems(text)).toMatchObject({
     places,
     texts: [expect.stringMatching(/^require\.metrics\.raeds: /)],
   });
@@ -93,7 +93,7 @@ describe('consistency', () => {
   const levels = ['sequential'] as const;
   const nodes = { a: () => ({}) };
   const readFile = (keys: object) =>
-    simulationOfFile(stringify({ name: 'a', services: { cache: 'redis' }, ...keys }), 'a.yaml');
+    compileServicesFile(stringify({ name: 'a', services: { cache: 'redis' }, ...keys }), 'a.yaml');
   const define = (keys: object) => simulation({ name: 'a', nodes, ...keys });
 
   it.each([
@@ -170,7 +170,7 @@ describe('server options', () => {
     const stub = { lostResponseRate: 1, lostAnswerRate: 1 };
     const limit = { to, maxConcurrency: 1, atATime: 1 };
     const read = (server: object) => () =>
-      simulationOfFile(stringify({ name: 'a', services: { server } }), 'a.yaml');
+      compileServicesFile(stringify({ name: 'a', services: { server } }), 'a.yaml');
     expect(() => http(routes, stub)).toThrow(conflict('lostResponseRate'));
     expect(read({ http: stub })).toThrow(conflict('lostResponseRate'));
     expect(() => gateway(limit)).toThrow(conflict('maxConcurrency'));

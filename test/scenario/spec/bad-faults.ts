@@ -14,7 +14,7 @@ export const BAD_FAULTS: readonly BadScenario[] = [
         '{ @@id: f1, kind: kill, target: n2, for: 1s }',
         '{ id: op2, kind: kill, target: n3, for: 1s }',
       ) + '\nscript:\n  - { @@id: f1, client: c1, do: read }\n  - @@{ client: c1, do: read }',
-    said: [
+    expected: [
       matchMessage('faults[1].id:', '"f1"'),
       matchMessage('script[0].id:', '"f1"'),
       matchMessage('script[1].id:', '"op2"'),
@@ -31,7 +31,7 @@ export const BAD_FAULTS: readonly BadScenario[] = [
         '{ id: f5, kind: links, links: [[n1, @@x], @@[n2, n2]] }',
       ) +
       '\nscript:\n  - { client: @@n1, do: read }\nnetwork: { links: [{ from: @@n7, to: n1 }] }\nclocks: { @@n8: { offset: 1s } }',
-    said: [
+    expected: [
       matchMessage('faults[0].target:', '"n4"', '"n1"'),
       matchMessage('faults[1].target[1]:', '"m2"', '"n2"'),
       matchMessage('faults[2].groups[1][1]:', '"n9"', '"n1"'),
@@ -56,7 +56,7 @@ export const BAD_FAULTS: readonly BadScenario[] = [
         '{ id: f6, kind: pause, target: @@random 1 client }',
       ) +
       '\nnemesis: @@clients',
-    said: [
+    expected: [
       matchMessage('workload:'),
       matchMessage('faults[0].target:', '"random 3"', 2, 1),
       matchMessage('faults[1].target:', 2, 'topology.servers'),
@@ -70,7 +70,7 @@ export const BAD_FAULTS: readonly BadScenario[] = [
   {
     mistake: 'a node in two groups of a partition',
     yaml: fault('{ id: f1, kind: partition, groups: [[n1, n2], [@@n2, n3]] }'),
-    said: [matchMessage('faults[0].groups[1][0]:', '"n2"')],
+    expected: [matchMessage('faults[0].groups[1][0]:', '"n2"')],
   },
   {
     mistake: 'start times after the fault phase, and zero-length faults',
@@ -85,7 +85,7 @@ export const BAD_FAULTS: readonly BadScenario[] = [
         '{ id: f7, kind: isolate, target: n1, @@after: 1s }',
       ) +
       '\nscript:\n  - { client: c1, do: read, @@at: 9s }\nnemesis: { from: @@2s }\nworkload: { mix: { read: 1 }, from: @@3s }',
-    said: [
+    expected: [
       matchMessage('faults[0].at:', '2s', 'duration'),
       matchMessage('faults[1].after:', '3s', 'duration'),
       matchMessage('faults[2].until:', 'for'),
@@ -111,7 +111,7 @@ export const BAD_FAULTS: readonly BadScenario[] = [
         '{ id: f6, kind: kill, target: n1, when: { fault: @@f77, is: started } }',
         '{ id: f7, kind: kill, target: n1, when: { operation: @@w1, is: invoked } }',
       ),
-    said: [
+    expected: [
       matchMessage('faults[0].when.mark:', '"laeder"', '"leader"'),
       matchMessage('faults[1].when.node:', '"n5"', '"n1"'),
       matchMessage('faults[2].when.message:', '"AppendEntrys"', '"AppendEntries"'),
@@ -134,7 +134,7 @@ export const BAD_FAULTS: readonly BadScenario[] = [
         '{ id: f7, kind: kill, target: n1, @@when: { operation: w1, is: completed } }',
       ) +
       '\nscript:\n  - { id: w1, client: c1, do: read, @@when: { fault: f7, is: started } }\n  - { id: w2, client: c1, do: read, when: { operation: @@w2, is: invoked } }',
-    said: [
+    expected: [
       matchMessage('faults[0].when.fault:', 'f1'),
       matchMessage('faults[1].when:', 'f2', 'f3'),
       matchMessage('faults[2].when:', 'f3', 'f2'),
@@ -148,7 +148,7 @@ export const BAD_FAULTS: readonly BadScenario[] = [
   {
     mistake: 'two triggers in one',
     yaml: fault('{ id: f1, kind: kill, target: n1, when: { mark: leader, @@fault: f2 } }'),
-    said: [matchMessage('faults[0].when.fault:', '"fault"')],
+    expected: [matchMessage('faults[0].when.fault:', '"fault"')],
   },
   {
     mistake: 'a messages fault without effect, and an unknown message type',
@@ -156,7 +156,7 @@ export const BAD_FAULTS: readonly BadScenario[] = [
       '{ id: f1, @@kind: messages }',
       '{ id: f2, kind: messages, drop: 5%, types: [@@Vote] }',
     ),
-    said: [
+    expected: [
       matchMessage('faults[0].kind:'),
       matchMessage(
         'faults[1].types[0]:',

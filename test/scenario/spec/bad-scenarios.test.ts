@@ -2,14 +2,14 @@ import { describe, expect, it } from 'vitest';
 import { matchMessage } from '../../message.ts';
 import { BAD_FAULTS } from './bad-faults.ts';
 import { BAD_SCENARIOS } from './bad-scenarios.ts';
-import { problemsOf, scenarioText, unmark } from './marked-file.ts';
+import { findProblems, scenarioText, unmark } from './marked-file.ts';
 
 describe('an invalid scenario file is rejected with the position and the fix of each error', () => {
   it.each([...BAD_SCENARIOS, ...BAD_FAULTS].map((bad) => [bad.mistake, bad] as const))(
     '%s',
-    (_, { yaml, said, whole }) => {
+    (_, { yaml, expected: said, whole }) => {
       const { text, places } = unmark(whole === true ? yaml : scenarioText(yaml));
-      const found = problemsOf(text);
+      const found = findProblems(text);
       expect(found.texts).toEqual(said);
       expect(found.places).toEqual(places);
     },
@@ -17,7 +17,7 @@ describe('an invalid scenario file is rejected with the position and the fix of 
 
   it('the message lists each problem with its file, line, column and fix', () => {
     const text = scenarioText('seed: 7\nfualts: []');
-    expect(problemsOf(text).message.split('\n')).toEqual([
+    expect(findProblems(text).message.split('\n')).toEqual([
       matchMessage(/^s\.yaml:7:7: seed: /, 7),
       matchMessage(/^ {4}fix: /, '"7"'),
       matchMessage(/^s\.yaml:8:1: fualts: /, '"fualts"'),
@@ -30,11 +30,11 @@ describe('an invalid scenario file is rejected with the position and the fix of 
     ['{"name":"s","seed":9007199254740993}', 'write "9007199254740993" in quotes'],
     ['{"name":"s","name":"t"}', 'duplicate key'],
   ])('compact JSON %s gets the same error as other YAML', (json, said) => {
-    expect(problemsOf(json).message).toContain(said);
-    expect(problemsOf(json).message).toBe(problemsOf(`${json}\n`).message);
+    expect(findProblems(json).message).toContain(said);
+    expect(findProblems(json).message).toBe(findProblems(`${json}\n`).message);
   });
 
   it('the base scenario of these tests is valid', () => {
-    expect(problemsOf(scenarioText('')).message).toBe('');
+    expect(findProblems(scenarioText('')).message).toBe('');
   });
 });

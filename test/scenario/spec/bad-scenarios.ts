@@ -4,7 +4,7 @@ export interface BadScenario {
   readonly mistake: string;
   /** Lines to add to a valid scenario (see marked-file.ts), or the whole text if `whole` is set. */
   readonly yaml: string;
-  readonly said: readonly Message[];
+  readonly expected: readonly Message[];
   readonly whole?: true;
 }
 
@@ -19,19 +19,19 @@ const CONFIGS: readonly BadScenario[] = [
   {
     mistake: 'a hold time for an unknown client',
     yaml: [...REDLOCK, 'config: { holds: { @@c3: 1s } }'].join('\n'),
-    said: [matchMessage('config.holds.c3:', '"c3"', '"c1"')],
+    expected: [matchMessage('config.holds.c3:', '"c3"', '"c1"')],
   },
   {
     mistake: 'an option that requires another option',
     yaml: [...REDLOCK, 'config: { @@maxExtensions: 3 }'].join('\n'),
-    said: [matchMessage('config.maxExtensions:', 'maxExtensions')],
+    expected: [matchMessage('config.maxExtensions:', 'maxExtensions')],
   },
   {
     mistake: 'a lock name that collides with a fencing counter',
     yaml: [...REDLOCK, 'script: [{ at: 0s, client: c1, do: increment, key: @@"fence:x" }]'].join(
       '\n',
     ),
-    said: [matchMessage('script[0].key:', '"fence:x"')],
+    expected: [matchMessage('script[0].key:', '"fence:x"')],
   },
   ...['zookeeper', 'etcd'].map((protocol) => ({
     mistake: `a ${protocol} lock name nested under another lock`,
@@ -41,7 +41,7 @@ const CONFIGS: readonly BadScenario[] = [
       'workload: { mix: { increment: 1 } }',
       'script: [{ at: 0s, client: c1, do: increment, key: @@a/b }]',
     ].join('\n'),
-    said: [matchMessage('script[0].key:', '"a/b"', '"a"')],
+    expected: [matchMessage('script[0].key:', '"a/b"', '"a"')],
   })),
   {
     mistake: 'a zookeeper lock with a relative path',
@@ -51,7 +51,7 @@ const CONFIGS: readonly BadScenario[] = [
       'workload: { mix: { increment: 1 } }',
       'script: [{ at: 0s, client: c1, do: increment, key: @@.. }]',
     ].join('\n'),
-    said: [matchMessage('script[0].key:', '".."', 'ZooKeeper')],
+    expected: [matchMessage('script[0].key:', '".."', 'ZooKeeper')],
   },
   {
     mistake: 'writes under a semaphore',
@@ -61,7 +61,7 @@ const CONFIGS: readonly BadScenario[] = [
       'config: { lock: semaphore }',
       'workload: { mix: { read: 1, @@increment: 1 } }',
     ].join('\n'),
-    said: [matchMessage('workload.mix.increment:', 2, 1)],
+    expected: [matchMessage('workload.mix.increment:', 2, 1)],
   },
 ];
 
@@ -70,50 +70,50 @@ const FILES: readonly BadScenario[] = [
     mistake: 'an empty file',
     whole: true,
     yaml: '@@',
-    said: [matchMessage('splitbrain list')],
+    expected: [matchMessage('splitbrain list')],
   },
   {
     mistake: 'only comments',
     whole: true,
     yaml: '@@# nothing here',
-    said: [matchMessage('splitbrain list')],
+    expected: [matchMessage('splitbrain list')],
   },
   {
     mistake: 'text that is not a mapping',
     whole: true,
     yaml: '@@hello world',
-    said: [matchMessage('splitbrain list')],
+    expected: [matchMessage('splitbrain list')],
   },
   {
     mistake: 'invalid YAML',
     yaml: 'network: { latency: 5ms\n@@faults: []',
-    said: [matchMessage()],
+    expected: [matchMessage()],
   },
   {
     mistake: 'several missing commas',
     yaml: 'network: { latency: 5ms @@loss: 5% }\ndisk: { sync: 1ms @@fail: 1% }',
-    said: [matchMessage('loss'), matchMessage('fail')],
+    expected: [matchMessage('loss'), matchMessage('fail')],
   },
   {
     mistake: 'a missing comma between two mappings',
     yaml: 'script: [{ at: 1s, client: c1, do: read } @@{ at: 2s, client: c1, do: read }]',
-    said: [matchMessage('{')],
+    expected: [matchMessage('{')],
   },
   {
     mistake: 'a tab for indentation',
     yaml: 'network:\n@@\tloss: 5%',
-    said: [matchMessage()],
+    expected: [matchMessage()],
   },
   {
     mistake: 'two duplicate keys, both reported',
     yaml: 'ties: fifo\n@@ties: shuffled\nnetwork: { fifo: true, @@fifo: false }',
-    said: [matchMessage('"ties"'), matchMessage('"fifo"')],
+    expected: [matchMessage('"ties"'), matchMessage('"fifo"')],
   },
   {
     mistake: 'an alias without its anchor',
     whole: true,
     yaml: '@@name: *nobody',
-    said: [matchMessage()],
+    expected: [matchMessage()],
   },
 ];
 
@@ -131,7 +131,7 @@ const KEYS: readonly BadScenario[] = [
       '    target: n1',
       '    when: { mark: leader, @@nod: n1 }',
     ].join('\n'),
-    said: [
+    expected: [
       matchMessage('fualts:', '"fualts"', '"faults"'),
       matchMessage('network.latnecy:', '"latnecy"', '"latency"'),
       matchMessage('faults[0].att:', '"att"', '"at"'),
@@ -141,17 +141,17 @@ const KEYS: readonly BadScenario[] = [
   {
     mistake: 'a missing key',
     yaml: '@@topology: { clients: 2 }',
-    said: [matchMessage('topology.servers:', 1, 64)],
+    expected: [matchMessage('topology.servers:', 1, 64)],
   },
   {
     mistake: 'keys without values',
     yaml: 'faults:@@\nconfig:@@',
-    said: [matchMessage('faults:'), matchMessage('config:')],
+    expected: [matchMessage('faults:'), matchMessage('config:')],
   },
   {
     mistake: 'an unexpected and a missing fault parameter',
     yaml: 'faults:\n  - { id: f1, @@kind: partition, @@target: n1, at: 1s }',
-    said: [
+    expected: [
       matchMessage('faults[0].kind:', '"groups"'),
       matchMessage('faults[0].target:', '"target"'),
     ],
@@ -159,7 +159,7 @@ const KEYS: readonly BadScenario[] = [
   {
     mistake: 'an unknown kind of fault',
     yaml: 'faults:\n  - { id: f1, kind: @@isolat, target: n1 }',
-    said: [
+    expected: [
       matchMessage(
         'faults[0].kind:',
         'one-way',
@@ -185,22 +185,22 @@ const KEYS: readonly BadScenario[] = [
   {
     mistake: 'a backup time that is invalid or in the future',
     yaml: 'faults:\n  - { id: f1, kind: disk-restore, target: n1, @@to: n2, at: 1s }\n  - { id: f2, kind: disk-restore, target: n1, @@to: 2s, at: 1s }',
-    said: [matchMessage('faults[0].to:', '"n2"', '2s'), matchMessage('faults[1].to:', '2s')],
+    expected: [matchMessage('faults[0].to:', '"n2"', '2s'), matchMessage('faults[1].to:', '2s')],
   },
   {
     mistake: 'an unknown config key',
     yaml: 'config:\n  @@heartbaet: 20ms',
-    said: [matchMessage('config.heartbaet:', '"heartbaet"', '"heartbeat"')],
+    expected: [matchMessage('config.heartbaet:', '"heartbaet"', '"heartbeat"')],
   },
   {
     mistake: 'an invalid config value',
     yaml: 'config: { @@electionTimeout: [300ms, 150ms] }',
-    said: [matchMessage('config.electionTimeout:', '[300ms, 600ms]')],
+    expected: [matchMessage('config.electionTimeout:', '[300ms, 600ms]')],
   },
   {
     mistake: 'a protocol, a bug and a property that do not exist',
     yaml: 'bug: @@half-is-enuogh\nproperties: { @@linearisable: violated }',
-    said: [
+    expected: [
       matchMessage('bug:', '"half-is-enuogh"', '"half-is-enough"'),
       matchMessage('properties.linearisable:', '"linearisable"', '"linearizable"'),
     ],
@@ -208,12 +208,12 @@ const KEYS: readonly BadScenario[] = [
   {
     mistake: 'an unknown protocol',
     yaml: 'protocol: @@rafd',
-    said: [matchMessage('protocol:', '"rafd"', '"raft"')],
+    expected: [matchMessage('protocol:', '"rafd"', '"raft"')],
   },
   {
     mistake: 'unknown operations',
     yaml: 'workload: { mix: { @@raed: 1 } }\nrequire: { okDuringFaults: [@@wriet] }',
-    said: [
+    expected: [
       matchMessage('workload.mix.raed:', '"raed"', '"read"'),
       matchMessage('require.okDuringFaults[0]:', '"wriet"', '"write"'),
     ],
@@ -224,42 +224,42 @@ const VALUES: readonly BadScenario[] = [
   {
     mistake: 'a fractional metric bound',
     yaml: [...REDLOCK, 'require: { figures: { grants: { atLeast: @@60.5 } } }'].join('\n'),
-    said: [matchMessage('require.figures.grants.atLeast:', 7, '150ms', '60.5')],
+    expected: [matchMessage('require.figures.grants.atLeast:', 7, '150ms', '60.5')],
   },
   {
     mistake: 'a name with non-ASCII letters',
     yaml: 'name: @@Übergabe/1.é',
-    said: [matchMessage('name:', '"Übergabe/1.é"', 'ubergabe-1-e')],
+    expected: [matchMessage('name:', '"Übergabe/1.é"', 'ubergabe-1-e')],
   },
   {
     mistake: 'a name with invalid characters',
     yaml: 'name: @@My Scenario!',
-    said: [matchMessage('name:', '"My Scenario!"', 'my-scenario')],
+    expected: [matchMessage('name:', '"My Scenario!"', 'my-scenario')],
   },
   {
     mistake: 'a negative duration',
     yaml: 'duration: @@-2s',
-    said: [matchMessage('duration:', '150ms', '"-2s"', 0)],
+    expected: [matchMessage('duration:', '150ms', '"-2s"', 0)],
   },
   {
     mistake: 'a duration above the maximum',
     yaml: 'duration: @@99999999999999999999s',
-    said: [matchMessage('duration:', '500000m', '"99999999999999999999s"')],
+    expected: [matchMessage('duration:', '500000m', '"99999999999999999999s"')],
   },
   {
     mistake: 'a duration without its unit',
     yaml: 'duration: @@500',
-    said: [matchMessage('duration:', '150ms', 500, '500ms')],
+    expected: [matchMessage('duration:', '150ms', 500, '500ms')],
   },
   {
     mistake: 'a wrong unit',
     yaml: 'duration: @@2sec',
-    said: [matchMessage('duration:', '150ms', '"2sec"', '2s')],
+    expected: [matchMessage('duration:', '150ms', '"2sec"', '2s')],
   },
   {
     mistake: 'percentages that lack the sign, are negative or exceed 100',
     yaml: 'network: { loss: @@0.05, duplicate: @@-5%, reorder: @@200% }',
-    said: [
+    expected: [
       matchMessage('network.loss:', '5%', '0.1%', '0.05'),
       matchMessage('network.duplicate:', '5%', '0.1%', '"-5%"'),
       matchMessage('network.reorder:', '100%', '"200%"'),
@@ -268,7 +268,7 @@ const VALUES: readonly BadScenario[] = [
   {
     mistake: 'a numeric seed, which would lose digits',
     yaml: 'seed: @@12345678901234567890',
-    said: [matchMessage('seed:', '2^53', '12345678901234567890', '"12345678901234567890"')],
+    expected: [matchMessage('seed:', '2^53', '12345678901234567890', '"12345678901234567890"')],
   },
   {
     mistake: 'reversed ranges',
@@ -280,7 +280,7 @@ const VALUES: readonly BadScenario[] = [
       'workload: { mix: { read: 1 }, @@think: [2ms, 1ms] }',
       'nemesis: { @@gap: [300ms, 100ms], @@for: [2s, 1s] }',
     ].join('\n'),
-    said: [
+    expected: [
       matchMessage('network.latency:', '[5ms, 1ms]'),
       matchMessage('network.links[0].latency:', '[9ms, 1ms]'),
       matchMessage('disk.sync:', '1ms', '5ms'),
@@ -292,12 +292,12 @@ const VALUES: readonly BadScenario[] = [
   {
     mistake: 'an invalid enum value',
     yaml: 'properties: { liveness: @@violatd }',
-    said: [matchMessage('properties.liveness:', '"violatd"', '"violated"')],
+    expected: [matchMessage('properties.liveness:', '"violatd"', '"violated"')],
   },
   {
     mistake: 'weights that are all 0',
     yaml: 'workload: { @@mix: { read: 0 } }\nnemesis: { @@weights: { kill-one: 0 } }',
-    said: [matchMessage('workload.mix:', 0), matchMessage('nemesis.weights:', 0)],
+    expected: [matchMessage('workload.mix:', 0), matchMessage('nemesis.weights:', 0)],
   },
 ];
 
@@ -311,7 +311,7 @@ const FORMS: readonly BadScenario[] = [
       '  - { id: f1, kind: kill, target: n1, when: { event: @@soon } }',
       '  - { id: f2, kind: kill, target: n1, when: { fault: f1, is: @@over } }',
     ].join('\n'),
-    said: [
+    expected: [
       matchMessage('network.latency[1]:', '150ms', 10, '10ms'),
       matchMessage('disk.sync.lognormal.sigma:', '"big"'),
       matchMessage('faults[0].when.event:', 1, '"soon"'),
@@ -321,7 +321,7 @@ const FORMS: readonly BadScenario[] = [
   {
     mistake: 'a value that matches no alternative of a union',
     yaml: 'network: { @@latency: { gaussian: 5ms } }',
-    said: [matchMessage('network.latency:', '5ms', '[1ms', '10ms]', '{"gaussian":"5ms"}')],
+    expected: [matchMessage('network.latency:', '5ms', '[1ms', '10ms]', '{"gaussian":"5ms"}')],
   },
 ];
 
@@ -329,7 +329,7 @@ const CAPACITIES: readonly BadScenario[] = [
   {
     mistake: 'a capacity for unknown nodes and message types',
     yaml: 'capacity: { service: 1ms, messages: { @@AppendEntrys: none }, nodes: { @@n4: none } }',
-    said: [
+    expected: [
       matchMessage('capacity.messages.AppendEntrys:', '"AppendEntrys"', '"AppendEntries"'),
       matchMessage('capacity.nodes.n4:', '"n4"', '"n1"'),
     ],
@@ -337,12 +337,12 @@ const CAPACITIES: readonly BadScenario[] = [
   {
     mistake: 'slots without a service time',
     yaml: 'capacity: { @@slots: 4 }',
-    said: [matchMessage('capacity.slots:', 'service: 1ms')],
+    expected: [matchMessage('capacity.slots:', 'service: 1ms')],
   },
   {
     mistake: 'a service time without its unit, and a fractional queue length',
     yaml: 'capacity: { service: @@5, queue: @@0.5 }',
-    said: [
+    expected: [
       matchMessage('capacity.service:', '2ms', '[2ms, 5ms]', 5, '5ms'),
       matchMessage('capacity.queue:', 0, '0.5'),
     ],
@@ -353,17 +353,17 @@ const TOPOLOGIES: readonly BadScenario[] = [
   {
     mistake: 'no servers',
     yaml: 'topology: { servers: @@0 }',
-    said: [matchMessage('topology.servers:', 1, 64, 0)],
+    expected: [matchMessage('topology.servers:', 1, 64, 0)],
   },
   {
     mistake: 'more than 64 servers',
     yaml: 'topology: { servers: @@65 }',
-    said: [matchMessage('topology.servers:', 1, 64, 65)],
+    expected: [matchMessage('topology.servers:', 1, 64, 65)],
   },
   {
     mistake: 'duplicate node names, and a reserved one',
     yaml: 'topology: { servers: [a, b, @@a, @@leader], clients: [@@b, c] }',
-    said: [
+    expected: [
       matchMessage('topology.servers[2]:', '"a"'),
       matchMessage('topology.servers[3]:', '"leader"'),
       matchMessage('topology.clients[0]:', '"b"'),
@@ -372,12 +372,12 @@ const TOPOLOGIES: readonly BadScenario[] = [
   {
     mistake: 'a workload without clients',
     yaml: 'topology: { servers: 3 }\n@@workload: { mix: { read: 1 } }',
-    said: [matchMessage('workload:', 'topology.clients')],
+    expected: [matchMessage('workload:', 'topology.clients')],
   },
   {
     mistake: 'more voters than servers',
     yaml: 'config: { @@voters: 9 }',
-    said: [matchMessage('config.voters:', 9, 0, 3)],
+    expected: [matchMessage('config.voters:', 9, 0, 3)],
   },
 ];
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { meantDuration } from '../../../src/protocols/kit/config/duration-hint.ts';
+import { guessDuration } from '../../../src/protocols/kit/config/duration-hint.ts';
 import { matchMessage } from '../../message.ts';
-import { problemsOf, scenarioText, unmark } from './marked-file.ts';
+import { findProblems, scenarioText, unmark } from './marked-file.ts';
 
 /** One sample of each kind of key that takes a duration. `@` is the placeholder. */
 const PLACES = [
@@ -43,7 +43,7 @@ describe('a malformed duration', () => {
   ])('%s is rejected with its position under every key', (written, meant) => {
     for (const place of PLACES) {
       const { text, places } = unmark(scenarioText(place.replace('@', `@@${written}`)));
-      const found = problemsOf(text);
+      const found = findProblems(text);
       expect([place, found.texts.length]).toEqual([place, 1]);
       expect(found.texts[0]).toContain(meant);
       // An error in `config` points at the key, so compare only the line.
@@ -74,7 +74,7 @@ describe('a malformed duration', () => {
       Infinity,
       1.1,
     ];
-    expect(meant.map(meantDuration)).toEqual([
+    expect(meant.map(guessDuration)).toEqual([
       '0.5s',
       '0.5s',
       '7ms',
@@ -102,7 +102,7 @@ describe('a malformed duration', () => {
     const faults = (others: string): string =>
       `faults: [{ id: f1, kind: kill, target: n1, at: 1, ${others} }]`;
     const fixOf = (others: string): string =>
-      problemsOf(scenarioText(faults(others))).texts[0]!.split(' / ')[1]!;
+      findProblems(scenarioText(faults(others))).texts[0]!.split(' / ')[1]!;
     expect(fixOf('for: 2s')).toBe('write the unit: 1s');
     expect(fixOf('for: 20ms')).toBe('write the unit: 1ms');
   });
@@ -110,7 +110,7 @@ describe('a malformed duration', () => {
   it('that may be negative keeps its sign', () => {
     const fixes = ['-5', '-1h', '"-2 sec"'].map(
       (by) =>
-        problemsOf(
+        findProblems(
           scenarioText(`faults: [{ id: f, at: 1s, kind: clock-step, target: n1, by: ${by} }]`),
         ).texts[0]!.split(' / ')[1],
     );
@@ -119,7 +119,7 @@ describe('a malformed duration', () => {
 
   it('of zero length is reported at the `duration` key', () => {
     const { text, places } = unmark(scenarioText('duration: @@0s\nnemesis: default'));
-    const found = problemsOf(text);
+    const found = findProblems(text);
     expect(found.places).toEqual(places);
     expect(found.texts).toEqual([matchMessage('duration:', '5s')]);
   });

@@ -3,13 +3,13 @@ import { stringify } from 'yaml';
 import { describe, expect, test } from 'vitest';
 
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
-import { simulationOfFile } from '../../../src/scenario/compile/service-file.ts';
-import { runScenarioInTurns } from '../../../src/scenario/run/run.ts';
+import { compileServicesFile } from '../../../src/scenario/compile/service-file.ts';
+import { runScenarioAsync } from '../../../src/scenario/run/run.ts';
 import { simulate, simulateAsync } from '../../../src/scenario/run/simulate.ts';
-import { simulation, type OwnSimulation } from '../../../src/scenario/spec/own-simulation.ts';
+import { simulation, type SimulationModule } from '../../../src/scenario/spec/define-simulation.ts';
 import type { Rules } from '../../../src/scenario/spec/rules.ts';
 import { ScenarioError } from '../../../src/scenario/spec/scenario-error.ts';
-import { nodesOfServices, servicesReady } from '../../../src/scenario/spec/services.ts';
+import { createServiceNodes, waitForServices } from '../../../src/scenario/spec/services.ts';
 import type { SimulationSpec } from '../../../src/scenario/spec/simulation-spec.ts';
 import { prepareChange } from '../../../src/scenario/spec/split-faults.ts';
 import type { NodeEnv, NodeProgram } from '../../../src/sim/engine/env.ts';
@@ -21,10 +21,13 @@ import { matchMessage, type Message } from '../../message.ts';
 const entry = fileURLToPath(new URL('ping-service.mjs', import.meta.url));
 const services = { a: { entry, env: { PEER: 'b' } }, b: { entry, env: { PEER: 'a' } } };
 
-async function runSimulation({ scenario, protocol }: OwnSimulation, document: object = scenario) {
+async function runSimulation(
+  { scenario, protocol }: SimulationModule,
+  document: object = scenario,
+) {
   const compiled = compileScenario(stringify(document), 'pair.yaml', { pair: protocol });
-  await servicesReady();
-  return (await runScenarioInTurns(compiled, { seed: compiled.defaultSeed }, () => true))!.hash;
+  await waitForServices();
+  return (await runScenarioAsync(compiled, { seed: compiled.defaultSeed }, () => true))!.hash;
 }
 
 /** Declares a test, and returns the function that runs it. */
@@ -53,11 +56,11 @@ const ENTRY_POINTS: Readonly<Record<string, (spec: SimulationSpec) => Promise<st
     return runSimulation(simulation({ name: 'pair', services }), { ...head, ...spec });
   },
   'services file': (spec) =>
-    runSimulation(simulationOfFile(stringify({ name: 'pair', services, ...spec }), 'pair.yaml')),
+    runSimulation(compileServicesFile(stringify({ name: 'pair', services, ...spec }), 'pair.yaml')),
   'simulation()': (spec) => runSimulation(simulation({ name: 'pair', services, ...spec })),
   'simulate()': async (spec) => {
-    const { nodes } = nodesOfServices({ services });
-    await servicesReady();
+    const { nodes } = createServiceNodes({ services });
+    await waitForServices();
     return (await simulateAsync({ nodes, ...spec })).hash;
   },
   'simTest()': async (spec) => {

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { parse } from 'yaml';
 import { z } from 'zod';
 import { describe, expect, it } from 'vitest';
-import { scenarioJsonSchema } from '../../../src/scenario/spec/json-schema.ts';
+import { createScenarioJsonSchema } from '../../../src/scenario/spec/json-schema.ts';
 import { scenarioText } from './marked-file.ts';
 
 const SCENARIOS = fileURLToPath(new URL('../../../scenarios/', import.meta.url));
@@ -26,7 +26,7 @@ const ofProtocol = new Map(
   allOf.map((one) => [one.if.properties.protocol.const, z.fromJSONSchema(one.then)]),
 );
 
-function complaints(file: unknown): string {
+function listErrors(file: unknown): string {
   const own = ofProtocol.get((file as { protocol: string }).protocol)!;
   return [validator, own]
     .map((one) => z.prettifyError(one.safeParse(file).error ?? new z.ZodError([])))
@@ -38,12 +38,12 @@ const bundled = readdirSync(SCENARIOS, { recursive: true })
 
 describe('the published JSON Schema', () => {
   it('matches `splitbrain scenario schema` (regenerate it after changing the schema)', () => {
-    expect(written).toEqual(JSON.parse(JSON.stringify(scenarioJsonSchema())));
+    expect(written).toEqual(JSON.parse(JSON.stringify(createScenarioJsonSchema())));
   });
 
   it.each(bundled)('accepts %s', (file) => {
     const text = readFileSync(join(SCENARIOS, file), 'utf8');
-    expect(complaints(parse(text))).toBe('');
+    expect(listErrors(parse(text))).toBe('');
   });
 
   it.each(bundled)('is referenced by %s, so that editors find it', (file) => {
@@ -88,6 +88,6 @@ describe('the published JSON Schema', () => {
     ['redlock', 'wait: pool', 'wait'],
     ['messaging', 'queues: 17', 'queues'],
   ])('rejects for %s: %s', (protocol, line, key) => {
-    expect(complaints({ protocol, config: parse(line) as object })).toContain(key);
+    expect(listErrors({ protocol, config: parse(line) as object })).toContain(key);
   });
 });

@@ -19,11 +19,11 @@ const HEAD: Readonly<Record<string, string>> = {
  * key.
  */
 export function scenarioText(lines: string): string {
-  const own = lines.split('\n').map((line) => line.replaceAll(MARK, ''));
-  const kept = Object.entries(HEAD)
-    .filter(([key]) => !own.some((line) => line.startsWith(`${key}:`)))
+  const added = lines.split('\n').map((line) => line.replaceAll(MARK, ''));
+  const defaults = Object.entries(HEAD)
+    .filter(([key]) => !added.some((line) => line.startsWith(`${key}:`)))
     .map(([, line]) => line);
-  return [...kept, lines].join('\n');
+  return [...defaults, lines].join('\n');
 }
 
 export interface Found {
@@ -50,13 +50,13 @@ export function unmark(marked: string): { text: string; places: string[] } {
 }
 
 /** Returns the warnings of a valid scenario, in the format of {@link Found.texts}. */
-export function warningsOf(text: string): readonly string[] {
+export function listWarnings(text: string): readonly string[] {
   const { warnings = [] } = compileScenario(text, 's.yaml', PROTOCOLS);
   return warnings.map(({ path, message, fix }) => `${path}: ${message} / ${fix}`);
 }
 
 /** Returns the errors from compiling `text`. The lists are empty if it is valid. */
-export function problemsOf(text: string): Found {
+export function findProblems(text: string): Found {
   try {
     compileScenario(text, 's.yaml', PROTOCOLS);
     return { places: [], texts: [], message: '' };

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../../src/scenario/registry.ts';
-import { outcomeOf } from '../../../src/scenario/run/run-result.ts';
+import { getOutcome } from '../../../src/scenario/run/run-result.ts';
 import { runScenario } from '../../../src/scenario/run/run.ts';
 import { matchMessage } from '../../message.ts';
 import { shippedProtocols } from '../../protocols/shipped.ts';
-import { problemsOf, scenarioText, unmark, warningsOf } from './marked-file.ts';
+import { findProblems, scenarioText, unmark, listWarnings } from './marked-file.ts';
 
 const BANK = ['commit', 'three-phase', 'paxos-commit', 'percolator', 'tcc', 'saga'];
 const TWO_BOOKS = ['messaging', 'notification'];
@@ -24,9 +24,9 @@ function scripted(protocol: string, step: string): string {
 }
 
 /** Compiles a step, and returns its errors and whether they are at the `@@` marks. */
-function told(protocol: string, step: string): { found: string[]; there: boolean } {
+function compileStep(protocol: string, step: string): { found: string[]; there: boolean } {
   const { text, places } = unmark(scripted(protocol, step));
-  const problems = problemsOf(text);
+  const problems = findProblems(text);
   return {
     found: problems.texts.map((one) => one.replace('script[0].', '')),
     there: problems.places.join(' ') === places.join(' '),
@@ -56,25 +56,31 @@ describe('an invalid operation value is rejected with its position and the expec
     ['raft', 'do: append, key: x, @@value: { a: 1 }', matchMessage('value:', 'append', '{"a":1}')],
   ];
 
-  it.each([...bank, ...raft])('%s: %s', (protocol, step, said) => {
-    const { found, there } = told(protocol, step);
-    expect(found).toEqual([said]);
+  it.each([...bank, ...raft])('%s: %s', (protocol, step, expected) => {
+    const { found, there } = compileStep(protocol, step);
+    expect(found).toEqual([expected]);
     expect(there).toBe(true);
   });
 
   it('a transfer to the same account is rejected, unless the accounts are in different stores', () => {
     const step = 'do: transfer, key: x, value: { to: x, amount: 3 }';
     for (const protocol of BANK)
-      expect(told(protocol, step).found).toEqual([matchMessage('value.to:', 'x', 'to', 'key')]);
-    for (const protocol of TWO_BOOKS) expect(told(protocol, step).found).toEqual([]);
+      expect(compileStep(protocol, step).found).toEqual([
+        matchMessage('value.to:', 'x', 'to', 'key'),
+      ]);
+    for (const protocol of TWO_BOOKS) expect(compileStep(protocol, step).found).toEqual([]);
   });
 
   it('every operation of every protocol validates its value', () => {
     for (const { name, operations } of shippedProtocols())
       for (const f of operations.filter((one) => one !== 'write')) {
         const step = `do: ${f}, key: x, value: { what: ever }`;
-        const { length } = told(name, step).found;
-        expect([name, f, length || warningsOf(scripted(name, step)).length]).toEqual([name, f, 1]);
+        const { length } = compileStep(name, step).found;
+        expect([name, f, length || listWarnings(scripted(name, step)).length]).toEqual([
+          name,
+          f,
+          1,
+        ]);
       }
   });
 });
@@ -112,17 +118,17 @@ describe('a value that an operation ignores is accepted with a warning', () => {
   ];
 
   it('an explicit null gets no warning', () => {
-    expect(warningsOf(scripted('raft', 'do: write, key: x, value: null'))).toEqual([]);
+    expect(listWarnings(scripted('raft', 'do: write, key: x, value: null'))).toEqual([]);
   });
 
   it.each(LOCKS)('%s: the value does not affect the checker', (protocol) => {
     const text = scripted(protocol, 'do: increment, key: x, value: 5');
     const { properties } = runScenario(compileScenario(text, 't.yaml', PROTOCOLS), { seed: '1' });
-    expect(outcomeOf(properties)).toBe('passed');
+    expect(getOutcome(properties)).toBe('passed');
   });
 
-  it.each([...bank, ...locks, ...others])('%s: %s', (protocol, step, said) => {
-    const found = warningsOf(scripted(protocol, step));
-    expect(found.map((one) => one.replace('script[0].', ''))).toEqual([said]);
+  it.each([...bank, ...locks, ...others])('%s: %s', (protocol, step, expected) => {
+    const found = listWarnings(scripted(protocol, step));
+    expect(found.map((one) => one.replace('script[0].', ''))).toEqual([expected]);
   });
 });

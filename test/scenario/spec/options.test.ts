@@ -4,16 +4,16 @@ import { createCampaignTest } from '../../../src/testing/campaign-test.ts';
 import { createSimTest } from '../../../src/testing/sim-test.ts';
 import { SimWorld } from '../../../src/testing/sim-world.ts';
 import { hasServices } from '../../../src/scenario/compile/has-services.ts';
-import { simulation } from '../../../src/scenario/spec/own-simulation.ts';
-import { simulationOfFile } from '../../../src/scenario/compile/service-file.ts';
-import { servicesReady } from '../../../src/scenario/spec/services.ts';
+import { simulation } from '../../../src/scenario/spec/define-simulation.ts';
+import { compileServicesFile } from '../../../src/scenario/compile/service-file.ts';
+import { waitForServices } from '../../../src/scenario/spec/services.ts';
 import { simulate, type SimulateOptions } from '../../../src/scenario/run/simulate.ts';
 import { http, kafka, redis } from '../../../src/api/services.ts';
 import type { NodeEnv } from '../../../src/sim/engine/env.ts';
 import { matchMessage } from '../../message.ts';
 
 // Servers load in the background, and must not outlive this file.
-afterAll(servicesReady);
+afterAll(waitForServices);
 
 const entry = import.meta.filename;
 const never = (): never => {
@@ -152,7 +152,7 @@ describe('an option that would be ignored is rejected by name', () => {
 
 describe('a services file', () => {
   const read = (keys: object) =>
-    simulationOfFile(
+    compileServicesFile(
       JSON.stringify({ name: 'shop', services: { web: { entry } }, ...keys }),
       'shop.yaml',
     );

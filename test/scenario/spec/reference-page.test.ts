@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 
-import { scenarioJsonSchema } from '../../../src/scenario/spec/json-schema.ts';
+import { createScenarioJsonSchema } from '../../../src/scenario/spec/json-schema.ts';
 import { ALL_ALIASES } from '../../../src/util/aliases.ts';
 
 const page = readFileSync(
@@ -24,7 +24,7 @@ function listKeys(schema: unknown): string[] {
 it('the scenario reference has every key of the schema', () => {
   const documented = new Set((page.match(/`[^`\n]+`/g) ?? []).join().match(/[\w-]+/g));
   const oldNames = Object.values(ALL_ALIASES);
-  const keys = listKeys(scenarioJsonSchema()).filter((key) => !oldNames.includes(key));
+  const keys = listKeys(createScenarioJsonSchema()).filter((key) => !oldNames.includes(key));
   expect(keys).toContain('slowShare');
   expect([...new Set(keys)].filter((key) => !documented.has(key))).toEqual([]);
 });

@@ -41,14 +41,14 @@ describe('schedule.json', () => {
   });
 
   it('replays with the same hash after a round trip', () => {
-    const drawn = compileScenario(
+    const random = compileScenario(
       scenarioText('nemesis: default\ntopology: { servers: 3, clients: 2 }'),
       's.yaml',
       PROTOCOLS,
     );
-    const run = runScenario(drawn, { seed: '5' });
-    const schedule = parseSchedule(JSON.stringify(run.schedule), 'schedule.json', drawn);
-    expect(runScenario(drawn, { seed: '5', schedule }).hash).toBe(run.hash);
+    const run = runScenario(random, { seed: '5' });
+    const schedule = parseSchedule(JSON.stringify(run.schedule), 'schedule.json', random);
+    expect(runScenario(random, { seed: '5', schedule }).hash).toBe(run.hash);
   });
 
   it.each([

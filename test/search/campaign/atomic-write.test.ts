@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 
 import { writeAtomically } from '../../../src/search/campaign/atomic-write.ts';
-import { writePieces } from '../../../src/cli/io/file-output.ts';
+import { writeChunks } from '../../../src/cli/io/file-output.ts';
 
 function temporaryFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'splitbrain-atomic-'));
@@ -21,10 +21,10 @@ it('writers of one file can overlap, and the last to finish wins', () => {
   function* interrupted(): Generator<string> {
     yield 'first ';
     writeAtomically(file, 'second writer');
-    writePieces(file, ['third writer']);
+    writeChunks(file, ['third writer']);
     yield 'writer';
   }
-  writePieces(file, interrupted());
+  writeChunks(file, interrupted());
   expect(readFileSync(file, 'utf8')).toBe('first writer');
   expect(readdirSync(folder)).toEqual(['schedule.json']);
 });

@@ -6,8 +6,8 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { readSubject, type Subject } from '../../../src/search/documents/document.ts';
 import { runCampaign, type CampaignOptions } from '../../../src/search/campaign/campaign.ts';
 import { parseSeeds } from '../../../src/search/campaign/seeds.ts';
-import { bucketsOf } from '../../../src/search/campaign/tally.ts';
-import { judgeCampaign } from '../../../src/search/campaign/verdict.ts';
+import { listBuckets } from '../../../src/search/campaign/tally.ts';
+import { evaluateCampaign } from '../../../src/search/campaign/verdict.ts';
 import type { NodeProgram } from '../../../src/sim/engine/env.ts';
 import { matchMessage } from '../../message.ts';
 import { toy } from '../../scenario/toy-protocol.ts';
@@ -24,14 +24,17 @@ const campaign = (subject: Subject, seeds: string, options: Partial<CampaignOpti
 describe('a campaign', () => {
   it('groups failures by signature and keeps the shortest run of each', async () => {
     const result = await campaign(toySubject(['bug: stale']), '30');
-    const buckets = bucketsOf(result.tally);
+    const buckets = listBuckets(result.tally);
     expect(result.tally).toMatchObject({ runs: 30, failed: 30, passed: 0 });
     expect(buckets.reduce((sum, { count }) => sum + count, 0)).toBe(30);
     expect(buckets.length).toBeLessThan(5);
     for (const bucket of buckets) {
       expect(bucket.signature).toMatch(/^linearizable: [a-z -]+ \[[a-z ]+\]$/);
       const alone = await campaign(toySubject(['bug: stale']), `${bucket.seed}..${bucket.seed}`);
-      expect(bucketsOf(alone.tally)[0]).toMatchObject({ hash: bucket.hash, events: bucket.events });
+      expect(listBuckets(alone.tally)[0]).toMatchObject({
+        hash: bucket.hash,
+        events: bucket.events,
+      });
     }
   });
 
@@ -50,8 +53,8 @@ describe('a campaign', () => {
     ['counts', 'at-most-five-writes', 'violated'],
   ])('finds the planted bug %s as %s', async (bug, signature, verdict) => {
     const result = await campaign(toySubject([`bug: ${bug}`]), '2');
-    expect(bucketsOf(result.tally)[0]?.signature.replace('.apply', '.#apply')).toBe(signature);
-    expect(judgeCampaign(result, false).verdict).toBe(verdict);
+    expect(listBuckets(result.tally)[0]?.signature.replace('.apply', '.#apply')).toBe(signature);
+    expect(evaluateCampaign(result, false).verdict).toBe(verdict);
   });
 
   it.each(['pct', 'guided'] as const)(
@@ -99,7 +102,7 @@ describe('a campaign', () => {
     };
     const subject = toySubject([], { toy: leaky as unknown as typeof toy });
     const result = await campaign(subject, '1', { plan: { verifyPercent: 100 } });
-    const { verdict, reasons } = judgeCampaign(result, false);
+    const { verdict, reasons } = evaluateCampaign(result, false);
     expect(verdict).toBe('nondeterministic');
     expect(reasons[0]).toEqual(matchMessage('toy-run seed 1', /event \d+: n\d /));
     expect(reasons[0]).toContain('Likely cause: ');
@@ -107,7 +110,7 @@ describe('a campaign', () => {
 
   it("reports code that reads the host's clock as non-deterministic, and names the call", async () => {
     const result = await campaign(toySubject(['bug: reads-the-clock']), '1');
-    expect(judgeCampaign(result, false)).toMatchObject({ verdict: 'nondeterministic' });
+    expect(evaluateCampaign(result, false)).toMatchObject({ verdict: 'nondeterministic' });
     expect(result.tally.divergences[0]).toContain('Date');
   });
 
@@ -123,7 +126,7 @@ describe('a campaign', () => {
     };
     const subject = toySubject(['bug: mute'], { toy: broken });
     const result = await campaign(subject, '3');
-    const { verdict, reasons } = judgeCampaign(result, false);
+    const { verdict, reasons } = evaluateCampaign(result, false);
     expect(result.tally).toMatchObject({ runs: 3, passed: 0, errorCount: 3 });
     expect(verdict).toBe('error');
     expect(reasons[0]).toEqual(matchMessage('toy-run seed 1', 'RangeError: no such register'));
@@ -134,7 +137,7 @@ describe('a campaign', () => {
     const { name, title, protocol, duration } = subject.document;
     const silent = { name, title, protocol, duration, topology: { servers: 2 } };
     const result = await campaign({ ...subject, document: silent }, '2');
-    const { verdict, reasons } = judgeCampaign(result, false);
+    const { verdict, reasons } = evaluateCampaign(result, false);
     expect(verdict).toBe('inconclusive');
     expect(reasons.join()).toEqual(matchMessage());
   });
@@ -144,8 +147,8 @@ describe('a campaign', () => {
       'faults: [{ id: late, when: { mark: leader, nth: 9 }, kind: kill, target: n2, mayMiss: true }]',
     ]);
     const result = await campaign(subject, '3');
-    expect(judgeCampaign(result, false).verdict).toBe('passed');
-    const strict = judgeCampaign(result, true);
+    expect(evaluateCampaign(result, false).verdict).toBe('passed');
+    const strict = evaluateCampaign(result, true);
     expect(strict.verdict).toBe('inconclusive');
     expect(strict.missed).toEqual(matchMessage('kill', 3));
   });
@@ -153,7 +156,7 @@ describe('a campaign', () => {
   it('fails if an expected violation never occurs', async () => {
     const subject = toySubject(['properties: { linearizable: violated }']);
     const result = await campaign(subject, '3');
-    expect(judgeCampaign(result, false)).toMatchObject({
+    expect(evaluateCampaign(result, false)).toMatchObject({
       verdict: 'violated',
       reasons: [matchMessage('toy-run', 'linearizable', 'violated')],
     });

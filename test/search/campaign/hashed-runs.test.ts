@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
 import { compileDocument, readSubject } from '../../../src/search/documents/document.ts';
-import { DEFAULT_PLAN, SeedRunner } from '../../../src/search/campaign/one-run.ts';
+import { DEFAULT_PLAN, SeedRunner } from '../../../src/search/campaign/seed-runner.ts';
 import { runScenario } from '../../../src/scenario/run/run.ts';
 import { toySubject } from '../toy-subject.ts';
 
@@ -28,8 +28,8 @@ describe('a run with verdictsOnly', () => {
 });
 
 describe('the hash that a campaign reports', () => {
-  const hashOf = (runner: SeedRunner, seed: string) =>
-    runScenario(runner.scenarioOf(seed), { seed }).hash;
+  const computeHash = (runner: SeedRunner, seed: string) =>
+    runScenario(runner.getScenario(seed), { seed }).hash;
 
   it("equals the replay's hash for a rare failure", () => {
     const forgetful = bundled('redlock/redlock-faults', (text) =>
@@ -38,9 +38,9 @@ describe('the hash that a campaign reports', () => {
     const runner = new SeedRunner(forgetful, NEVER_TWICE);
     const [, passed, failed] = ['33', '34', '35'].map((seed) => runner.run(seed));
     expect(passed).toMatchObject({ verified: false, failures: [] });
-    expect(passed!.hash).not.toBe(hashOf(runner, '34'));
+    expect(passed!.hash).not.toBe(computeHash(runner, '34'));
     expect(failed).toMatchObject({ outcome: 'failed', verified: true, divergence: null });
-    expect(failed!.hash).toBe(hashOf(runner, '35'));
+    expect(failed!.hash).toBe(computeHash(runner, '35'));
   });
 
   it.each([
@@ -49,6 +49,6 @@ describe('the hash that a campaign reports', () => {
   ])('is the full hash for runs that %s', (_, subject, plan) => {
     const runner = new SeedRunner(subject, plan);
     for (const seed of ['1', '2', '3'])
-      expect(runner.run(seed)).toMatchObject({ hash: hashOf(runner, seed), divergence: null });
+      expect(runner.run(seed)).toMatchObject({ hash: computeHash(runner, seed), divergence: null });
   });
 });

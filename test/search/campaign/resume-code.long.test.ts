@@ -67,8 +67,8 @@ function createProject(source?: Workshop): Workshop {
   return workshop;
 }
 
-const fuzz = (project: Workshop, words: string) =>
-  project.spawned(`fuzz ${words} --seeds 8 -j 1`.split(' '));
+const fuzz = (project: Workshop, args: string) =>
+  project.spawned(`fuzz ${args} --seeds 8 -j 1`.split(' '));
 
 function edit(project: Workshop, ...names: readonly string[]): void {
   for (const name of names) project.write(name, `${FILES[name] ?? ''}\n`);
@@ -82,8 +82,8 @@ describe('--resume', () => {
   it('continues in a moved project that has unrelated new files', () => {
     const moved = createProject(original);
     edit(moved, 'README.md', 'lib/unused.js');
-    for (const words of ['shop.yaml --state shop.jsonl', 'own.sim.js']) {
-      const { code, stdout } = fuzz(moved, `${words} --resume --json`);
+    for (const args of ['shop.yaml --state shop.jsonl', 'own.sim.js']) {
+      const { code, stdout } = fuzz(moved, `${args} --resume --json`);
       expect(code).toBe(0);
       expect(JSON.parse(stdout)).toMatchObject({ resumedSeeds: 8, passed: 8 });
     }
@@ -93,10 +93,10 @@ describe('--resume', () => {
     ['shop.yaml --state shop.jsonl', ['server.js', 'client.js', 'lib/rare.js', 'data.txt']],
     ['shop.yaml --state shop.jsonl', ['shop.yaml', 'node_modules/greeting/package.json']],
     ['own.sim.js', ['own.sim.js', 'limit.ts', 'rules.cjs', 'most.cjs', 'name.txt']],
-  ])('of %s is rejected after a change to %j', (words, names) => {
+  ])('of %s is rejected after a change to %j', (args, names) => {
     const changed = createProject(original);
     edit(changed, ...names);
-    const { code, stderr } = fuzz(changed, `${words} --resume`);
+    const { code, stderr } = fuzz(changed, `${args} --resume`);
     expect(code).toBe(64);
     for (const name of names) expect(stderr).toContain(`${name} changed`);
   });

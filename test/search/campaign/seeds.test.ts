@@ -4,7 +4,7 @@ import { RangeSet } from '../../../src/search/campaign/ranges.ts';
 import {
   parseSeeds,
   parseShard,
-  seedsOfLines,
+  parseSeedLines,
   shardSeeds,
   type SeedList,
 } from '../../../src/search/campaign/seeds.ts';
@@ -17,7 +17,7 @@ describe('seeds', () => {
   it('are parsed from a count, an inclusive range, or the lines of a file', () => {
     expect(all(parseSeeds('3'))).toEqual(['1', '2', '3']);
     expect(all(parseSeeds('17..19'))).toEqual(['17', '18', '19']);
-    expect(all(seedsOfLines('# mine\n a \n\n18446744073709551616\n', 's.txt'))).toEqual([
+    expect(all(parseSeedLines('# mine\n a \n\n18446744073709551616\n', 's.txt'))).toEqual([
       'a',
       '18446744073709551616',
     ]);
@@ -71,9 +71,9 @@ describe('a range set', () => {
       [0, 5],
       [10, 20],
     ]);
-    expect(done.gap(0, 100, 30)).toEqual([5, 10]);
-    expect(done.gap(10, 4, 30)).toEqual([20, 24]);
-    expect(done.gap(20, 100, 30)).toEqual([20, 30]);
-    expect(done.gap(30, 1, 30)).toBeNull();
+    expect(done.findGap(0, 100, 30)).toEqual([5, 10]);
+    expect(done.findGap(10, 4, 30)).toEqual([20, 24]);
+    expect(done.findGap(20, 100, 30)).toEqual([20, 30]);
+    expect(done.findGap(30, 1, 30)).toBeNull();
   });
 });

@@ -2,11 +2,11 @@ import { describe, expect, it, vi } from 'vitest';
 
 import { runCampaign } from '../../../src/search/campaign/campaign.ts';
 import { parseSeeds } from '../../../src/search/campaign/seeds.ts';
-import { judgeCampaign } from '../../../src/search/campaign/verdict.ts';
+import { evaluateCampaign } from '../../../src/search/campaign/verdict.ts';
 import { createSimTest, type SimTestOptions } from '../../../src/testing/sim-test.ts';
 import type { SimWorld } from '../../../src/testing/sim-world.ts';
-import { simulation } from '../../../src/scenario/spec/own-simulation.ts';
-import { servicesReady } from '../../../src/scenario/spec/services.ts';
+import { simulation } from '../../../src/scenario/spec/define-simulation.ts';
+import { waitForServices } from '../../../src/scenario/spec/services.ts';
 import { matchMessage } from '../../message.ts';
 import {
   createService,
@@ -36,13 +36,13 @@ const writesInSomeSeeds = {
 
 async function runSeeds(definition: Definition) {
   const { protocol, scenario } = simulation({ name: 'test', duration: '2s', ...definition });
-  await servicesReady();
+  await waitForServices();
   const result = await runCampaign({
     subjects: [{ document: scenario, file: 'test.yaml', protocols: { test: protocol } }],
     seeds: parseSeeds(String(SEEDS)),
     workers: 0,
   });
-  return { ...judgeCampaign(result, false), tally: result.tally };
+  return { ...evaluateCampaign(result, false), tally: result.tally };
 }
 
 describe('a campaign', () => {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 
 import {
   CORPUS_FORMAT,
-  expectationOf,
+  recordExpectation,
   parseExpectation,
   verifyEntry,
 } from '../../../src/search/corpus/entry.ts';
@@ -10,8 +10,8 @@ import { matchMessage } from '../../message.ts';
 import { toySubject } from '../toy-subject.ts';
 
 const FAULT = 'faults: [{ id: f1, at: 20ms, for: 30ms, kind: isolate, target: n2 }]';
-const story = (...lines: readonly string[]) => toySubject([FAULT, ...lines]);
-const pinned = expectationOf(story('bug: stale'), '3', 'violated', '0.1.0');
+const createSubject = (...lines: readonly string[]) => toySubject([FAULT, ...lines]);
+const pinned = recordExpectation(createSubject('bug: stale'), '3', 'violated', '0.1.0');
 
 describe('a corpus entry', () => {
   it('survives a JSON round trip', () => {
@@ -25,18 +25,21 @@ describe('a corpus entry', () => {
   });
 
   it('still fails if the code is unchanged', () => {
-    expect(verifyEntry(story('bug: stale'), pinned)).toMatchObject({
+    expect(verifyEntry(createSubject('bug: stale'), pinned)).toMatchObject({
       status: 'still failing',
       asExpected: true,
     });
-    const mended = { ...pinned, expected: 'holds' as const };
-    expect(verifyEntry(story('bug: stale'), mended).asExpected).toBe(false);
+    const expectedToPass = { ...pinned, expected: 'holds' as const };
+    expect(verifyEntry(createSubject('bug: stale'), expectedToPass).asExpected).toBe(false);
   });
 
   it('is fixed when the same faults hit the same nodes and nothing is violated', () => {
-    const mended = { ...pinned, expected: 'holds' as const };
-    expect(verifyEntry(story(), mended)).toMatchObject({ status: 'fixed', asExpected: true });
-    expect(verifyEntry(story(), pinned).asExpected).toBe(false);
+    const expectedToPass = { ...pinned, expected: 'holds' as const };
+    expect(verifyEntry(createSubject(), expectedToPass)).toMatchObject({
+      status: 'fixed',
+      asExpected: true,
+    });
+    expect(verifyEntry(createSubject(), pinned).asExpected).toBe(false);
   });
 
   it('is stale if its faults no longer hit the same nodes', () => {
@@ -47,14 +50,16 @@ describe('a corpus entry', () => {
   });
 
   it('is reported as changed if another property fails', () => {
-    expect(verifyEntry(story('bug: counts'), pinned)).toMatchObject({
+    expect(verifyEntry(createSubject('bug: counts'), pinned)).toMatchObject({
       status: 'changed',
       asExpected: false,
     });
   });
 
   it('cannot be created from a passing run', () => {
-    expect(() => expectationOf(story(), '3', 'holds', '0.1.0')).toThrow('has no violation');
+    expect(() => recordExpectation(createSubject(), '3', 'holds', '0.1.0')).toThrow(
+      'has no violation',
+    );
   });
 
   it.each([

@@ -12,14 +12,14 @@ import {
   withExplicitFaults,
   withExplicitOperations,
 } from '../../../src/search/documents/explicit.ts';
-import { faultEntry } from '../../../src/scenario/spec/write-fault.ts';
+import { toFaultEntry } from '../../../src/scenario/spec/write-fault.ts';
 import { writeScenario } from '../../../src/search/documents/write-scenario.ts';
 import { priorityDocument } from '../../../src/search/strategies/priorities.ts';
 import { swarmDocument } from '../../../src/search/strategies/swarm.ts';
 import { runScenario } from '../../../src/scenario/run/run.ts';
 import { RandomStream } from '../../../src/sim/engine/random.ts';
 import { NEMESIS_PROFILES } from '../../../src/sim/faults/nemesis-profile.ts';
-import { drawSchedule } from '../../../src/sim/faults/nemesis.ts';
+import { generateSchedule } from '../../../src/sim/faults/nemesis.ts';
 import { NEMESIS, toySubject } from '../toy-subject.ts';
 
 const RAFT = new URL('../../../scenarios/raft/', import.meta.url);
@@ -50,35 +50,35 @@ describe('a scenario written as YAML', () => {
 describe('an explicit schedule', () => {
   it('round-trips every fault that a nemesis generates', () => {
     for (const profile of Object.values(NEMESIS_PROFILES)) {
-      const drawn = drawSchedule(profile, 0, 9_000_000, new RandomStream('7', 'test'));
+      const generated = generateSchedule(profile, 0, 9_000_000, new RandomStream('7', 'test'));
       const subject = toySubject(['duration: 10s', 'topology: { servers: 5, clients: 2 }']);
-      const faults = drawn.map((fault) => faultEntry(fault));
+      const faults = generated.map((fault) => toFaultEntry(fault));
       const scenario = compileDocument(withDocument(subject, { ...subject.document, faults }));
-      expect(scenario.faults).toEqual(drawn);
+      expect(scenario.faults).toEqual(generated);
     }
   });
 
   it('has the same hash as the run that generated it', () => {
     const subject = toySubject([NEMESIS, 'topology: { servers: 5, clients: 2 }']);
-    const drawn = runScenario(compileDocument(subject), { seed: '5' });
-    expect(drawn.schedule.length).toBeGreaterThan(3);
-    const document = withExplicitFaults(subject.document, drawn.schedule);
+    const generated = runScenario(compileDocument(subject), { seed: '5' });
+    expect(generated.schedule.length).toBeGreaterThan(3);
+    const document = withExplicitFaults(subject.document, generated.schedule);
     expect(document.nemesis).toBeUndefined();
     const explicit = runScenario(compileDocument(withDocument(subject, document)), { seed: '5' });
-    expect(explicit.hash).toBe(drawn.hash);
+    expect(explicit.hash).toBe(generated.hash);
   });
 
   it('invokes the same operations at the same times as the workload', () => {
     const subject = toySubject();
-    const drawn = runScenario(compileDocument(subject), { seed: '5' });
-    const document = withExplicitOperations(subject.document, drawn);
+    const generated = runScenario(compileDocument(subject), { seed: '5' });
+    const document = withExplicitOperations(subject.document, generated);
     const scripted = runScenario(compileDocument(withDocument(subject, document)), { seed: '5' });
-    const asked = (result: typeof drawn) =>
+    const listInvocations = (result: typeof generated) =>
       result.history
         .operations()
         .filter(({ invokeTimeUs }) => invokeTimeUs < 300_000)
         .map(({ f, key, input, invokeTimeUs }) => [f, key, input ?? null, invokeTimeUs]);
-    expect(asked(scripted)).toEqual(asked(drawn));
+    expect(listInvocations(scripted)).toEqual(listInvocations(generated));
   });
 });
 
@@ -86,10 +86,10 @@ describe('generated configurations', () => {
   const raft = read('default-faults.yaml');
 
   it('compile for any seed, differ between seeds, and depend only on the seed', () => {
-    const drawn = Array.from({ length: 60 }, (_, seed) => swarmDocument(raft, String(seed)));
-    for (const document of drawn) compileDocument(withDocument(raft, document));
-    expect(new Set(drawn.map((document) => JSON.stringify(document))).size).toBe(60);
-    expect(swarmDocument(raft, '17')).toEqual(drawn[17]);
+    const generated = Array.from({ length: 60 }, (_, seed) => swarmDocument(raft, String(seed)));
+    for (const document of generated) compileDocument(withDocument(raft, document));
+    expect(new Set(generated.map((document) => JSON.stringify(document))).size).toBe(60);
+    expect(swarmDocument(raft, '17')).toEqual(generated[17]);
   });
 
   it('keep FIFO links ordered, and allow a queueing lock enough recovery time', () => {
@@ -120,13 +120,13 @@ describe('generated configurations', () => {
 
   it('skip liveness if responses are slower than the client timeout', () => {
     const subject = redlock('redlock-faults.yaml');
-    const drawn = Array.from({ length: 40 }, (_, seed) => swarmDocument(subject, String(seed)));
+    const generated = Array.from({ length: 40 }, (_, seed) => swarmDocument(subject, String(seed)));
     const slow = ['1ms', '40ms'];
-    const isSlow = ({ network }: (typeof drawn)[number]): boolean =>
+    const isSlow = ({ network }: (typeof generated)[number]): boolean =>
       JSON.stringify(network?.latency) === JSON.stringify(slow);
-    expect(drawn.some(isSlow)).toBe(true);
-    expect(drawn.some(({ liveness }) => liveness !== 'none')).toBe(true);
-    for (const document of drawn) {
+    expect(generated.some(isSlow)).toBe(true);
+    expect(generated.some(({ liveness }) => liveness !== 'none')).toBe(true);
+    for (const document of generated) {
       if (isSlow(document)) expect(document.liveness).toBe('none');
       else if (document.liveness !== 'none')
         expect(boundUs(subject, document)).toBeGreaterThanOrEqual(neededUs(subject, document));

@@ -5,10 +5,10 @@ import {
   explore,
   type ExploreEnd,
   type ExploreOptions,
-  type Exploring,
+  type ExploreProgress,
 } from '../../../src/search/explore/explore.ts';
-import { smallWorld } from '../../../src/search/explore/small-world.ts';
-import { storyDocument } from '../../../src/search/explore/story.ts';
+import { createSmallWorld } from '../../../src/search/explore/small-world.ts';
+import { buildCounterexample } from '../../../src/search/explore/counterexample.ts';
 import {
   compileDocument,
   readSubject,
@@ -29,7 +29,7 @@ const ALL: ExploreOptions = {
   prune: true,
 };
 
-interface Explored extends Exploring {
+interface Explored extends ExploreProgress {
   readonly end: ExploreEnd;
   /** For each violation, the properties that an ordinary run of its counterexample violates. */
   readonly replays: readonly (readonly string[])[];
@@ -44,25 +44,30 @@ function exploreText(
   const text = ['name: small', 'title: small', 'duration: 1s', ...lines].join('\n');
   const subject = readSubject(text, 'small.yaml', protocols);
   const parsed = typeof bounds === 'string' ? parseBounds(bounds) : bounds;
-  const world = smallWorld(subject, parsed, { servers: null, clients: 1, seed: '1' });
+  const world = createSmallWorld(subject, parsed, { servers: null, clients: 1, seed: '1' });
   const search = explore(world.exploration, { ...ALL, ...options });
-  let reached: Exploring | null = null;
+  let reached: ExploreProgress | null = null;
   for (;;) {
-    const turn = search.next();
-    if (turn.done !== true) {
-      reached = turn.value;
+    const step = search.next();
+    if (step.done !== true) {
+      reached = step.value;
       continue;
     }
     const replays = reached!.violations.map(({ path }) => {
-      const story = writeScenario(storyDocument(world.subject.document, world.exploration, path));
+      const counterexample = writeScenario(
+        buildCounterexample(world.subject.document, world.exploration, path),
+      );
       const replay = compileDocument(
-        withDocument(world.subject, readSubject(story, 'counterexample.yaml', protocols).document),
+        withDocument(
+          world.subject,
+          readSubject(counterexample, 'counterexample.yaml', protocols).document,
+        ),
       );
       return runScenario(replay, { seed: replay.defaultSeed })
         .properties.filter(({ verdict }) => verdict === 'violated')
         .map(({ name }) => name);
     });
-    return { ...reached!, end: turn.value, replays };
+    return { ...reached!, end: step.value, replays };
   }
 }
 
@@ -70,11 +75,11 @@ const greeting = (
   servers: number,
   bounds: string,
   {
-    telling = true,
+    exposesState = true,
     bug = '',
     ...options
   }: Partial<ExploreOptions> & {
-    telling?: boolean;
+    exposesState?: boolean;
     bug?: string;
   } = {},
 ): Explored =>
@@ -86,7 +91,7 @@ const greeting = (
     ],
     `requests=0,${bounds}`,
     options,
-    { greeters: greeters(telling) },
+    { greeters: greeters(exposesState) },
   );
 
 const RAFT = [
@@ -108,11 +113,11 @@ describe('state and transition counts', () => {
     [3, 2, false],
   ])(
     'match an independent model for %i greeters, %i timeouts, exposed state: %s',
-    (servers, timeouts, telling) => {
+    (servers, timeouts, exposesState) => {
       const { states, transitions, ends, end } = greeting(servers, `timeouts=${timeouts}`, {
-        telling,
+        exposesState,
       });
-      expect({ states, transitions, ends }).toEqual(countGreeters(servers, timeouts, telling));
+      expect({ states, transitions, ends }).toEqual(countGreeters(servers, timeouts, exposesState));
       expect(end).toBe('covered');
     },
   );
@@ -137,8 +142,8 @@ describe('state and transition counts', () => {
   });
 
   it('shrink by almost the number of server permutations with symmetry', () => {
-    const plain = greeting(3, 'timeouts=2', { telling: false }).states;
-    const symmetric = greeting(3, 'timeouts=2,symmetry=1', { telling: false });
+    const plain = greeting(3, 'timeouts=2', { exposesState: false }).states;
+    const symmetric = greeting(3, 'timeouts=2,symmetry=1', { exposesState: false });
     expect(symmetric.end).toBe('covered');
     expect(symmetric.states).toBeLessThan(plain / 4);
     expect(symmetric.states).toBeGreaterThanOrEqual(plain / 6);
@@ -174,8 +179,8 @@ describe('state deduplication', () => {
     const bounds = 'timeouts=2,duplicates=1';
     const found = ({ violations }: Explored): unknown[] =>
       violations.map(({ property, path }) => [property, path.length]);
-    const everything = greeting(3, bounds, { bug, prune: false, telling: false });
-    const pruned = greeting(3, bounds, { bug, telling: false });
+    const everything = greeting(3, bounds, { bug, prune: false, exposesState: false });
+    const pruned = greeting(3, bounds, { bug, exposesState: false });
     expect(found(everything)).toHaveLength(1);
     expect(found(pruned)).toEqual(found(everything));
     expect(pruned.transitions).toBeLessThan(everything.transitions / 4);
@@ -186,14 +191,14 @@ describe('state deduplication', () => {
     const bounds = 'requests=0,timeouts=2,depth=5';
     const summary = ({ violations }: Explored): unknown =>
       violations.map(({ property, path }) => `${property} ${path.length}`);
-    const told = exploreText(lines, bounds);
-    const mute = omit(PROTOCOLS['raft']!, 'states');
-    const given = exploreText(lines, bounds, {}, { raft: mute });
-    const everything = exploreText(lines, bounds, { prune: false }, { raft: mute });
-    expect(summary(everything)).toEqual(summary(told));
-    expect(summary(given)).toEqual(summary(told));
-    expect(told.states).toBeLessThanOrEqual(given.states);
-    expect(given.transitions).toBeLessThan(everything.transitions);
+    const exposed = exploreText(lines, bounds);
+    const opaque = omit(PROTOCOLS['raft']!, 'states');
+    const byInputs = exploreText(lines, bounds, {}, { raft: opaque });
+    const everything = exploreText(lines, bounds, { prune: false }, { raft: opaque });
+    expect(summary(everything)).toEqual(summary(exposed));
+    expect(summary(byInputs)).toEqual(summary(exposed));
+    expect(exposed.states).toBeLessThanOrEqual(byInputs.states);
+    expect(byInputs.transitions).toBeLessThan(everything.transitions);
   });
 });
 

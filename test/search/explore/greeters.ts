@@ -47,7 +47,7 @@ const RULES: Readonly<Record<string, (heard: readonly NodeId[], id: NodeId) => b
  * easy to count independently. With `exposesState`, a server's state is the set of servers that it
  * has heard from.
  */
-export function greeters(telling: boolean): ProtocolDefinition {
+export function greeters(exposesState: boolean): ProtocolDefinition {
   return {
     name: 'greeters',
     parseConfig: () => ({}),
@@ -78,7 +78,7 @@ export function greeters(telling: boolean): ProtocolDefinition {
     messageTypes: ['Hello'],
     marks: [],
     configKeys: {},
-    ...(telling
+    ...(exposesState
       ? {
           states: {
             server: (program) => (program instanceof Greeter ? new Set(program.heard) : null),
@@ -113,33 +113,33 @@ interface Model {
 export function countGreeters(
   servers: number,
   timeouts: number,
-  telling: boolean,
+  exposesState: boolean,
 ): { states: number; transitions: number; ends: number } {
   const nodes = Array.from({ length: servers }, (_, node) => node);
-  const nameOf = ({ inputs, greeted, inFlight }: Model): string =>
+  const serializeState = ({ inputs, greeted, inFlight }: Model): string =>
     JSON.stringify([
-      inputs.map((list) => (telling ? sorted(new Set(list)) : list)),
+      inputs.map((list) => (exposesState ? sorted(new Set(list)) : list)),
       greeted,
       sorted(inFlight.map(({ from, to, text }) => `${from}>${to} ${text}`)),
     ]);
   const next = (model: Model): Model[] => {
     const { inputs, greeted, inFlight } = model;
-    const give = (to: number, word: string): string[][] =>
-      inputs.map((list, node) => (node === to ? [...list, word] : [...list]));
+    const addInput = (to: number, input: string): string[][] =>
+      inputs.map((list, node) => (node === to ? [...list, input] : [...list]));
     const arrivals = inFlight.map((message, index) => ({
-      inputs: give(message.to, telling ? String(message.from) : message.text),
+      inputs: addInput(message.to, exposesState ? String(message.from) : message.text),
       greeted,
-      inFlight: inFlight.filter((_, at) => at !== index),
+      inFlight: inFlight.filter((_, position) => position !== index),
     }));
     const used = greeted.filter(Boolean).length;
     const greetings = nodes
       .filter((node) => !greeted[node] && used < timeouts)
       .map((node) => {
-        const after = telling ? inputs.map((list) => [...list]) : give(node, 'greet');
-        const text = telling ? 'Hello' : `${node}:${after[node]!.join(',')}`;
+        const after = exposesState ? inputs.map((list) => [...list]) : addInput(node, 'greet');
+        const text = exposesState ? 'Hello' : `${node}:${after[node]!.join(',')}`;
         return {
           inputs: after,
-          greeted: greeted.map((done, at) => done || at === node),
+          greeted: greeted.map((done, position) => done || position === node),
           inFlight: [
             ...inFlight,
             ...nodes.filter((to) => to !== node).map((to) => ({ from: node, to, text })),
@@ -153,7 +153,7 @@ export function countGreeters(
     greeted: nodes.map(() => false),
     inFlight: [],
   };
-  const seen = new Set([nameOf(first)]);
+  const seen = new Set([serializeState(first)]);
   const queue = [first];
   let transitions = 0;
   let ends = 0;
@@ -162,7 +162,7 @@ export function countGreeters(
     if (following.length === 0) ends += 1;
     for (const one of following) {
       transitions += 1;
-      const name = nameOf(one);
+      const name = serializeState(one);
       if (seen.has(name)) continue;
       seen.add(name);
       queue.push(one);

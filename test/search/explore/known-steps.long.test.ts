@@ -5,27 +5,31 @@ import { afterEach, expect, it, vi } from 'vitest';
 import { readSubject, type Subject } from '../../../src/search/documents/document.ts';
 import { parseBounds } from '../../../src/search/explore/bounds.ts';
 import { ClusterState } from '../../../src/search/explore/cluster-state.ts';
-import { explore, type Exploring, type SearchOrder } from '../../../src/search/explore/explore.ts';
+import {
+  explore,
+  type ExploreProgress,
+  type SearchOrder,
+} from '../../../src/search/explore/explore.ts';
 import { ExploredCluster } from '../../../src/search/explore/explored-cluster.ts';
-import { smallWorld } from '../../../src/search/explore/small-world.ts';
+import { createSmallWorld } from '../../../src/search/explore/small-world.ts';
 import { PROTOCOLS } from '../../../src/scenario/registry.ts';
 
 const BOUNDS = 'requests=2,timeouts=2,clientTimeouts=1,crashes=1,messages=20';
 
-function subjectOf(name: string): Subject {
+function loadSubject(name: string): Subject {
   const file = `scenarios/${name}.yaml`;
   return readSubject(readFileSync(file, 'utf8'), file);
 }
 
 /** A copy of a protocol counts as user-defined, so each path is replayed from its start. */
-function asOwn(subject: Subject): Subject {
+function asUserDefined(subject: Subject): Subject {
   const { protocol } = subject.document;
   return { ...subject, protocols: { [protocol]: { ...PROTOCOLS[protocol]! } } };
 }
 
-function explored(subject: Subject, order: SearchOrder, maxStates: number): Exploring {
+function runExploration(subject: Subject, order: SearchOrder, maxStates: number): ExploreProgress {
   const size = { servers: null, clients: 2, seed: '1' };
-  const { exploration } = smallWorld(subject, parseBounds(BOUNDS), size);
+  const { exploration } = createSmallWorld(subject, parseBounds(BOUNDS), size);
   const options = { order, stopAtFirst: false, maxStates, prune: true };
   return { ...[...explore(exploration, options)].at(-1)!, replayed: 0 };
 }
@@ -42,14 +46,20 @@ it.each([
   // This scenario covers nodes with a limited capacity.
   'load/stampede',
 ])('exploring %s gives the same result with and without the cache', (name) => {
-  const subject = subjectOf(name);
+  const subject = loadSubject(name);
   for (const order of ['depth-first', 'breadth-first'] as const)
-    expect(explored(subject, order, 150)).toEqual(explored(asOwn(subject), order, 150));
+    expect(runExploration(subject, order, 150)).toEqual(
+      runExploration(asUserDefined(subject), order, 150),
+    );
 });
 
 it("executes fewer than half of the steps if the monitor's state is declared", () => {
   const apply = vi.spyOn(ExploredCluster.prototype, 'apply');
-  const { transitions } = explored(subjectOf('defaults/commit-defaults'), 'breadth-first', 5_000);
+  const { transitions } = runExploration(
+    loadSubject('defaults/commit-defaults'),
+    'breadth-first',
+    5_000,
+  );
   expect(apply.mock.calls.length).toBeLessThan(transitions / 2);
 });
 
@@ -66,18 +76,18 @@ it('gives the same result if wall clocks order the writes', () => {
     '  - { at: 1ms, client: c2, do: write, key: x, value: 2 }',
   ];
   const subject = readSubject(lines.join('\n'), 'stamps.yaml');
-  const expected = explored(asOwn(subject), 'breadth-first', 600);
+  const expected = runExploration(asUserDefined(subject), 'breadth-first', 600);
   const finishStep = vi.spyOn(ClusterState.prototype, 'finishStep');
-  expect(explored(subject, 'breadth-first', 600)).toEqual(expected);
+  expect(runExploration(subject, 'breadth-first', 600)).toEqual(expected);
   expect(new Set(finishStep.mock.calls.map(([{ isTimed }]) => isTimed))).toEqual(
     new Set([false, true]),
   );
 });
 
 it('restarts without the cache if a cached step turns out to be wrong', () => {
-  const subject = subjectOf('defaults/commit-defaults');
-  const expected = explored(subject, 'breadth-first', 300);
+  const subject = loadSubject('defaults/commit-defaults');
+  const expected = runExploration(subject, 'breadth-first', 300);
   const hasEffect = vi.spyOn(ClusterState.prototype, 'hasEffect').mockReturnValue(false);
-  expect(explored(subject, 'breadth-first', 300)).toEqual(expected);
+  expect(runExploration(subject, 'breadth-first', 300)).toEqual(expected);
   expect(hasEffect).toHaveBeenCalledTimes(1);
 });

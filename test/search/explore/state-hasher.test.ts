@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 
 import { StateHasher } from '../../../src/search/explore/state-hasher.ts';
 import { INNER_STATE } from '../../../src/sim/engine/inner-state.ts';
-import { Numbered } from '../../../src/sim/engine/numbered.ts';
+import { SequenceMap } from '../../../src/sim/engine/sequence-map.ts';
 import { RaftLog } from '../../../src/protocols/consensus/raft/log.ts';
 
 const hasher = new StateHasher(['env']);
@@ -12,7 +12,7 @@ const same = (one: unknown, other: unknown): boolean => {
 };
 
 /** An uninstrumented class. */
-class Own {
+class Uninstrumented {
   value: unknown;
   constructor(value: unknown) {
     this.value = value;
@@ -20,22 +20,29 @@ class Own {
 }
 
 it('caches the hashes of immutable objects, and distinguishes finite from infinite times', () => {
-  const told = new StateHasher([], ['voters'], 'decisive');
-  const lasting = { voters: [1, 2], heardUs: 5 };
-  const first = told.of(lasting);
-  expect(told.of([lasting])).toEqual(told.of([{ voters: [1, 2], heardUs: 7 }]));
-  expect(told.of(lasting)).toEqual(first);
-  expect(told.of({ ...lasting, heardUs: -Infinity })).not.toEqual(first);
+  const decisive = new StateHasher([], ['voters'], 'decisive');
+  const immutable = { voters: [1, 2], heardUs: 5 };
+  const first = decisive.of(immutable);
+  expect(decisive.of([immutable])).toEqual(decisive.of([{ voters: [1, 2], heardUs: 7 }]));
+  expect(decisive.of(immutable)).toEqual(first);
+  expect(decisive.of({ ...immutable, heardUs: -Infinity })).not.toEqual(first);
 });
 
-function telling(state: unknown): object {
+function withInnerState(state: unknown): object {
   return { [INNER_STATE]: () => state };
 }
 
-function logOf(...terms: number[]): RaftLog {
+function createLog(...terms: number[]): RaftLog {
   const log = new RaftLog();
-  for (const [at, term] of terms.entries())
-    log.append({ index: at + 1, term, prevTerm: 0, command: null, membership: null, timeUs: at });
+  for (const [position, term] of terms.entries())
+    log.append({
+      index: position + 1,
+      term,
+      prevTerm: 0,
+      command: null,
+      membership: null,
+      timeUs: position,
+    });
   return log;
 }
 
@@ -51,11 +58,11 @@ it.each([
   [[], [undefined]],
   [new Map([[1, { a: 1 }]]), new Map([[1, { a: 2 }]])],
   [new Set([1]), new Set([1, 2])],
-  [new Own({ a: 1 }), new Own({ a: 2 })],
-  [telling(1), telling(2)],
+  [new Uninstrumented({ a: 1 }), new Uninstrumented({ a: 2 })],
+  [withInnerState(1), withInnerState(2)],
   [1, 1.5],
   ['1', 1],
-  [logOf(1, 1), logOf(1, 2)],
+  [createLog(1, 1), createLog(1, 2)],
 ])('%o and %o have different hashes', (one, other) => {
   expect(same(one, other)).toBe(false);
 });
@@ -70,8 +77,8 @@ it.each([
     { a: 1, sentUs: 2, env: 2, act: () => 2 },
   ],
   [new Set([1, 2]), new Set([2, 1])],
-  [new Own([1]), new Own([1])],
-  [logOf(1, 2), logOf(1, 2)],
+  [new Uninstrumented([1]), new Uninstrumented([1])],
+  [createLog(1, 2), createLog(1, 2)],
 ])('%o and %o have the same hash', (one, other) => {
   expect(same(one, other)).toBe(true);
 });
@@ -80,11 +87,11 @@ it('in whole mode covers times, collection order and private fields, and flags u
   const whole = new StateHasher(['env'], [], 'whole');
   expect(whole.of({ atUs: 20 })).not.toEqual(whole.of({ atUs: 40 }));
   expect(whole.of(new Set([1, 2]))).not.toEqual(whole.of(new Set([2, 1])));
-  const [one, other] = [new Numbered<string>(), new Numbered<string>()];
+  const [one, other] = [new SequenceMap<string>(), new SequenceMap<string>()];
   one.set(1, 'a');
   other.set(1, 'b');
   expect(whole.of(one)).not.toEqual(whole.of(other));
-  expect(whole.hasMetUnknown).toBe(false);
-  whole.of(new Own(1));
-  expect(whole.hasMetUnknown).toBe(true);
+  expect(whole.sawUnknownClass).toBe(false);
+  whole.of(new Uninstrumented(1));
+  expect(whole.sawUnknownClass).toBe(true);
 });

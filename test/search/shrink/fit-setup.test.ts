@@ -7,7 +7,7 @@ import { PROTOCOLS } from '../../../src/scenario/registry.ts';
 const zookeeper = PROTOCOLS['zookeeper']!;
 
 /** Builds a ZooKeeper scenario with the given configuration. */
-function laid(config: Record<string, unknown>): ScenarioDocument {
+function createDocument(config: Record<string, unknown>): ScenarioDocument {
   return {
     name: 't',
     title: 't',
@@ -22,19 +22,19 @@ function laid(config: Record<string, unknown>): ScenarioDocument {
 
 it('replaces unsupported writes with reads of the same total weight', () => {
   const setup = { lock: 'semaphore' };
-  const { workload, script } = fitSetup(laid(setup), setup, zookeeper);
+  const { workload, script } = fitSetup(createDocument(setup), setup, zookeeper);
   expect(workload?.mix).toEqual({ read: 4 });
   expect(script?.map((step) => step.do)).toEqual(['read']);
 });
 
 it('drops only the option that conflicts with the setup', () => {
   const setup = { lock: 'mutex' };
-  const document = laid({ permits: 3, hold: '5ms', ...setup });
+  const document = createDocument({ permits: 3, hold: '5ms', ...setup });
   const fitted = fitSetup(document, setup, zookeeper);
   expect(fitted).toEqual({ ...document, config: { hold: '5ms', lock: 'mutex' } });
 });
 
 it('throws if the setup itself is invalid', () => {
   const setup = { sessionTimeout: '1s' };
-  expect(() => fitSetup(laid(setup), setup, zookeeper)).toThrow('outside [2, 20] ticks');
+  expect(() => fitSetup(createDocument(setup), setup, zookeeper)).toThrow('outside [2, 20] ticks');
 });

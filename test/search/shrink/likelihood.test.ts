@@ -39,7 +39,7 @@ const scenario = compileScenario(
 );
 
 /** Finds a seed with two heads, and the event of the violation. */
-function failing(): { readonly seed: string; readonly event: number } {
+function findFailingSeed(): { readonly seed: string; readonly event: number } {
   for (let seed = 1; seed < 100; seed += 1) {
     const { properties } = runScenario(scenario, { seed: String(seed) });
     const broken = properties.find(({ name }) => name === 'not-both-heads')!;
@@ -48,7 +48,7 @@ function failing(): { readonly seed: string; readonly event: number } {
   throw new Error('no seed shows two heads');
 }
 
-const { seed, event } = failing();
+const { seed, event } = findFailingSeed();
 const measure = (): Likelihood =>
   bugLikelihood(scenario, {
     seed,
@@ -61,17 +61,17 @@ const measure = (): Likelihood =>
 
 describe('bug likelihood over time', () => {
   const { points, jump } = measure();
-  const share = (at: number): number => {
-    const point = points.find((one) => one.event === at)!;
+  const getFailureRate = (eventNumber: number): number => {
+    const point = points.find((one) => one.event === eventNumber)!;
     return point.failed / point.runs;
   };
 
   it('for two coins is 1/4 at first, 1/2 after the first head, and 1 after the second', () => {
-    expect(share(0)).toBeGreaterThan(0.17);
-    expect(share(0)).toBeLessThan(0.33);
-    expect(share(event - 1)).toBeGreaterThan(0.42);
-    expect(share(event - 1)).toBeLessThan(0.58);
-    expect(share(event)).toBe(1);
+    expect(getFailureRate(0)).toBeGreaterThan(0.17);
+    expect(getFailureRate(0)).toBeLessThan(0.33);
+    expect(getFailureRate(event - 1)).toBeGreaterThan(0.42);
+    expect(getFailureRate(event - 1)).toBeLessThan(0.58);
+    expect(getFailureRate(event)).toBe(1);
   });
 
   it('rises most at the second flip', () => {

@@ -5,7 +5,7 @@ import { readSubject, withDocument } from '../../../src/search/documents/documen
 import { compileDocument } from '../../../src/search/documents/document.ts';
 import { omit } from '../../../src/search/documents/omit.ts';
 import { writeScenario } from '../../../src/search/documents/write-scenario.ts';
-import { violationsOf } from '../../../src/search/campaign/signature.ts';
+import { listViolations } from '../../../src/search/campaign/signature.ts';
 import { minimizeList } from '../../../src/search/shrink/minimize-list.ts';
 import { withoutNode } from '../../../src/search/shrink/remove-node.ts';
 import { shrink } from '../../../src/search/shrink/shrink.ts';
@@ -20,8 +20,8 @@ describe('minimizing a list', () => {
     'keeps exactly the required items if they form a fixed set',
     (items, isNeeded) => {
       const needed = items.filter((item) => isNeeded(item));
-      const kept = minimizeList(items, (some) => needed.every((item) => some.includes(item)));
-      expect(kept).toEqual(needed);
+      const remaining = minimizeList(items, (some) => needed.every((item) => some.includes(item)));
+      expect(remaining).toEqual(needed);
     },
   );
 
@@ -31,10 +31,10 @@ describe('minimizing a list', () => {
       const isOdd = (some: readonly number[]): boolean =>
         some.reduce((sum, item) => sum + item, 0) % 3 ===
         items.reduce((sum, item) => sum + item, 0) % 3;
-      const kept = minimizeList(items, isOdd);
-      expect(isOdd(kept)).toBe(true);
-      for (const index of kept.keys())
-        expect(isOdd(kept.filter((_item, at) => at !== index))).toBe(false);
+      const remaining = minimizeList(items, isOdd);
+      expect(isOdd(remaining)).toBe(true);
+      for (const index of remaining.keys())
+        expect(isOdd(remaining.filter((_item, at) => at !== index))).toBe(false);
     },
   );
 });
@@ -110,10 +110,10 @@ describe('shrinking', () => {
       { toy: tired },
     );
     const seen = runScenario(compileDocument(both), { seed: '4' });
-    expect(violationsOf(seen)[0]?.property).toBe('at-most-five-writes');
+    expect(listViolations(seen)[0]?.property).toBe('at-most-five-writes');
     expect(shrink({ subject: both, seed: '4' }).failure.property).toBe('no-exceptions');
-    const asked = shrink({ subject: both, seed: '4', signature: 'at-most-five-writes' });
-    expect(asked.failure.property).toBe('at-most-five-writes');
+    const selected = shrink({ subject: both, seed: '4', signature: 'at-most-five-writes' });
+    expect(selected.failure.property).toBe('at-most-five-writes');
   });
 
   it('uses an expected violation if there is no other', () => {
@@ -129,12 +129,12 @@ describe('shrinking', () => {
     const again = readSubject(writeScenario(shrunk.document), 'shrunk.yaml', { toy });
     const result = runScenario(compileDocument(again), { seed: again.document.seed! });
     expect(result.hash).toBe(shrunk.result.hash);
-    expect(violationsOf(result)[0]?.signature).toBe(shrunk.failure.signature);
+    expect(listViolations(result)[0]?.signature).toBe(shrunk.failure.signature);
     const steps = again.document.script ?? [];
     for (const step of steps) {
       const script = steps.filter((other) => other !== step);
       const smaller = withDocument(again, { ...again.document, script });
-      const signatures = violationsOf(
+      const signatures = listViolations(
         runScenario(compileDocument(smaller), { seed: shrunk.seed }),
       ).map(({ signature }) => signature);
       expect(signatures).not.toContain(shrunk.failure.signature);

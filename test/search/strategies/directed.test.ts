@@ -7,12 +7,12 @@ import {
   withDocument,
 } from '../../../src/search/documents/document.ts';
 import { directedDocument } from '../../../src/search/strategies/directed.ts';
-import { yamlFiles } from '../../../src/cli/runs/service-files.ts';
+import { listYamlFiles } from '../../../src/cli/runs/service-files.ts';
 import { shippedProtocols } from '../../protocols/shipped.ts';
 
 const SEEDS = ['1', '2', '3', '4'];
 
-const subjects = yamlFiles('scenarios')
+const subjects = listYamlFiles('scenarios')
   .map((file) => ({ file, text: readFileSync(file, 'utf8') }))
   .filter(({ text }) => /^tags: .*\bcampaign\b/m.test(text))
   .map(({ file, text }) => readSubject(text, file));
@@ -20,7 +20,7 @@ const subjects = yamlFiles('scenarios')
 it.each(shippedProtocols().map((protocol) => [protocol.name, protocol] as const))(
   'every scenario generated for a planted bug of %s is valid',
   (name, { bugs }) => {
-    const refused = subjects
+    const rejected = subjects
       .filter(({ document }) => document.protocol === name)
       .flatMap((subject) =>
         bugs.flatMap(({ id, setup }) =>
@@ -35,6 +35,6 @@ it.each(shippedProtocols().map((protocol) => [protocol.name, protocol] as const)
           }),
         ),
       );
-    expect(refused).toEqual([]);
+    expect(rejected).toEqual([]);
   },
 );

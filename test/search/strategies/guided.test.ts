@@ -19,9 +19,9 @@ const large = withDocument(small, {
 });
 
 it('copies faults only between runs with the same topology', () => {
-  let drawn = 0;
-  const draw = () => ((drawn += 1) % 2 === 0 ? small : large).document;
-  const search = new GuidedSearch(small, 'mixed', draw);
+  let count = 0;
+  const generate = () => ((count += 1) % 2 === 0 ? small : large).document;
+  const search = new GuidedSearch(small, 'mixed', generate);
   let withRing = 0;
   for (let run = 0; run < 300; run += 1) {
     const candidate = search.next();
@@ -29,7 +29,7 @@ it('copies faults only between runs with the same topology', () => {
     if (candidate.document.faults?.some(({ kind }) => kind === 'ring') === true) withRing += 1;
     if (run > 6) continue;
     const result = runScenario(scenario, { seed: candidate.seed });
-    search.learn(candidate, result, { seen: new Set([run]), nearMisses: new Set() });
+    search.recordCoverage(candidate, result, { seen: new Set([run]), nearMisses: new Set() });
   }
   expect(withRing).toBeGreaterThan(20);
 });

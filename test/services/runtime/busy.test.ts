@@ -7,27 +7,28 @@ import { serviceWorld } from './service-world.ts';
 
 const project = join(import.meta.dirname, 'programs');
 
-function blocked(way: string) {
+function blocked(method: string) {
   return serviceWorld({
     project,
     disk: { syncLatency: { kind: 'constant', us: 10_000 } },
     services: {
       busy: { entry: join(project, 'busy.cjs') },
-      asker: { entry: join(project, 'asker.mjs'), env: { WAY: way } },
+      asker: { entry: join(project, 'asker.mjs'), env: { WAY: method } },
     },
   });
 }
 
 /** Returns the log lines in order, without their timestamps. */
-const said = (log: readonly string[]): string[] => log.map((line) => line.replace(/^\S+ /, ''));
+const stripTimes = (log: readonly string[]): string[] =>
+  log.map((line) => line.replace(/^\S+ /, ''));
 
 test.each(['loop', 'wait', 'sync'])(
   'a process that blocks its event loop (%s) does not respond, while other processes keep running',
-  async (way) => {
-    const { simulation, log } = blocked(way);
+  async (method) => {
+    const { simulation, log } = blocked(method);
     await simulation.runAsync({ untilUs: 3_900_000 });
     expect(simulation.failures).toEqual([]);
-    expect(said(log)).toEqual([
+    expect(stripTimes(log)).toEqual([
       'busy begins',
       'asker tick',
       'asker tick',
@@ -35,7 +36,7 @@ test.each(['loop', 'wait', 'sync'])(
       // The blocked process's timer fires late, and only once.
       'busy has ended',
       'busy tick',
-      `asker /${way} done`,
+      `asker /${method} done`,
       'asker /quick done',
     ]);
   },
@@ -48,9 +49,9 @@ test('a process that is killed during a busy loop never finishes it', async () =
   });
   simulation.start(0, 2_000_000);
   await simulation.runAsync({ untilUs: 4_500_000 });
-  expect(said(log)).not.toContain('busy has ended');
-  expect(said(log)).toContain('asker /loop ECONNRESET');
-  expect(said(log).filter((line) => line === 'busy tick')).toHaveLength(2);
+  expect(stripTimes(log)).not.toContain('busy has ended');
+  expect(stripTimes(log)).toContain('asker /loop ECONNRESET');
+  expect(stripTimes(log).filter((line) => line === 'busy tick')).toHaveLength(2);
 });
 
 test('a process that is paused during a busy loop finishes it when it resumes', async () => {
@@ -64,7 +65,7 @@ test('a process that is paused during a busy loop finishes it when it resumes', 
   await simulation.runAsync({ untilUs: 6_000_000 });
   const ended = log.find((line) => line.endsWith('has ended'));
   expect(Number.parseFloat(ended!)).toBe(5_500);
-  expect(said(log)).toContain('asker /quick done');
+  expect(stripTimes(log)).toContain('asker /quick done');
 });
 
 test('an infinite loop that polls the clock fails with the name of its process', async () => {

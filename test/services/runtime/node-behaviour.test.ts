@@ -1,4 +1,5 @@
-// Behaviour that needs faults or hours of simulated time. differential/ compares the rest with Node.js.
+// Behaviour that needs faults or hours of simulated time. differential/ compares the rest with
+// Node.js.
 
 import { mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -6,14 +6,14 @@ const MAX_REPLAYS = 10;
 export interface HostStage {
   readonly log: (line: string) => void;
   readonly later: (delayMs: number, action: () => void) => void;
-  readonly opened: (what: { close(): void } | { destroy(): void }) => void;
+  readonly opened: (resource: { close(): void } | { destroy(): void }) => void;
 }
 
 /**
  * A clock whose every millisecond gives sockets and files a chance to run. With plain timers on a
  * busy machine, all of a case's timers could fire before its first byte arrives.
  */
-class PatientClock {
+class IoFriendlyClock {
   readonly #due = new Map<number, (() => void)[]>();
   #nowMs = 0;
 
@@ -35,29 +35,29 @@ class PatientClock {
 }
 
 /** Runs all cases concurrently on the real modules, and returns the log of each. */
-async function playOnHost<Modules extends object>(
-  stories: Readonly<Record<string, (stage: HostStage & Modules) => void>>,
+async function runOnHost<Modules extends object>(
+  cases: Readonly<Record<string, (stage: HostStage & Modules) => void>>,
   modules: Modules,
   untilMs: number,
 ): Promise<Map<string, string[]>> {
-  const clock = new PatientClock();
+  const clock = new IoFriendlyClock();
   const opened: ({ close(): void } | { destroy(): void })[] = [];
   const logs = new Map<string, string[]>();
-  for (const [name, story] of Object.entries(stories)) {
+  for (const [name, runCase] of Object.entries(cases)) {
     const log: string[] = [];
     logs.set(name, log);
-    story({
+    runCase({
       ...modules,
       log: (line) => log.push(line),
       later: clock.later,
-      opened: (what) => opened.push(what),
+      opened: (resource) => opened.push(resource),
     });
   }
   await clock.run(untilMs);
   const seen = new Map([...logs].map(([name, log]) => [name, [...log]]));
-  for (const what of opened)
-    if ('destroy' in what) what.destroy();
-    else what.close();
+  for (const resource of opened)
+    if ('destroy' in resource) resource.destroy();
+    else resource.close();
   return seen;
 }
 
@@ -67,21 +67,21 @@ async function playOnHost<Modules extends object>(
  * differs from the simulated one. A real difference persists in every attempt.
  */
 export async function observeOnHost<Modules extends object>(
-  stories: Readonly<Record<string, (stage: HostStage & Modules) => void>>,
+  cases: Readonly<Record<string, (stage: HostStage & Modules) => void>>,
   modules: Modules,
   untilMs: number,
 ) {
-  const first = await playOnHost(stories, modules, untilMs);
+  const first = await runOnHost(cases, modules, untilMs);
   return async (name: string, simulated: Record<string, string[]>) => {
-    let real = endsOf(first.get(name)!);
+    let real = groupByEnd(first.get(name)!);
     for (let left = MAX_REPLAYS; left > 0 && !isDeepStrictEqual(real, simulated); left -= 1)
-      real = endsOf((await playOnHost({ [name]: stories[name]! }, modules, untilMs)).get(name)!);
+      real = groupByEnd((await runOnHost({ [name]: cases[name]! }, modules, untilMs)).get(name)!);
     return real;
   };
 }
 
 /** Groups a log by connection end, because the interleaving of the ends depends on latency. */
-export const endsOf = (log: readonly string[]): Record<string, string[]> =>
+export const groupByEnd = (log: readonly string[]): Record<string, string[]> =>
   Object.fromEntries(
     [...new Set(log.map((line) => line.split(' ')[0]!))]
       .sort((a, b) => (a < b ? -1 : 1))

@@ -5,12 +5,12 @@ import { dirname, join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 
 import { compileDocument } from '../../../src/search/documents/document.ts';
-import { simulation } from '../../../src/scenario/spec/own-simulation.ts';
+import { simulation } from '../../../src/scenario/spec/define-simulation.ts';
 import { runScenario } from '../../../src/scenario/run/run.ts';
 import type { RunResult } from '../../../src/scenario/run/run-result.ts';
-import { servicesReady } from '../../../src/scenario/spec/services.ts';
+import { waitForServices } from '../../../src/scenario/spec/services.ts';
 import { PRINT } from '../../../src/sim/engine/event-kind.ts';
-import { inHostTurn } from '../../../src/sim/engine/promise-jobs.ts';
+import { onNextMacrotask } from '../../../src/sim/engine/promise-jobs.ts';
 import type { TraceLevel } from '../../../src/sim/engine/trace.ts';
 
 const root = realpathSync(mkdtempSync(join(tmpdir(), 'splitbrain-stacks-')));
@@ -41,9 +41,9 @@ async function run(entry: string, trace: TraceLevel = 'full'): Promise<RunResult
       await http.get('api', '/').catch(() => undefined);
     },
   });
-  await servicesReady();
+  await waitForServices();
   const subject = { document: scenario, file: 'stacks.sim.js', protocols: { stacks: protocol } };
-  return inHostTurn(() => runScenario(compileDocument(subject), { seed: '1', trace }));
+  return onNextMacrotask(() => runScenario(compileDocument(subject), { seed: '1', trace }));
 }
 
 function logOf({ trace }: RunResult): unknown[] {

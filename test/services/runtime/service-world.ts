@@ -2,8 +2,8 @@ import type { Server } from '../../../src/services/servers/server.ts';
 import type { NodeEnv } from '../../../src/sim/engine/env.ts';
 import { SimulatedFiles } from '../../../src/sim/files/simulated-files.ts';
 import { SimulatedTcp } from '../../../src/sim/tcp/simulated-tcp.ts';
-import { hostProject } from '../../../src/node-internals/fs/host-project.ts';
-import type { AskingLines } from '../../../src/services/runtime/asking-lines.ts';
+import { createHostProject } from '../../../src/node-internals/fs/host-project.ts';
+import type { CallSiteTracker } from '../../../src/services/runtime/call-site-tracker.ts';
 import type { Machines } from '../../../src/services/runtime/machines.ts';
 import { SharedRealm } from '../../../src/services/runtime/shared-realm.ts';
 import {
@@ -22,7 +22,7 @@ export interface ServiceWorldOptions extends Omit<WorldOptions, 'nodes'> {
   /** Additional host directories that the services can read. */
   readonly readable?: readonly string[];
   /** Attributes the services' I/O to source lines. */
-  readonly lines?: AskingLines | null;
+  readonly lines?: CallSiteTracker | null;
   /** Called just before a process starts. */
   readonly onProcess?: (name: string, process: ServiceProcess) => void;
 }
@@ -43,29 +43,31 @@ export function serviceWorld({
   ...options
 }: ServiceWorldOptions): ServiceWorld {
   expectUnchangedAfterTest(project);
-  const made: { machines?: Machines } = {};
+  const captured: { machines?: Machines } = {};
   const nodes = Object.entries(services).map(([name, start]) => [
     name,
     (env: NodeEnv) => {
-      const started = new ServiceProcess(made.machines!, env, { cwd: project, ...start });
+      const started = new ServiceProcess(captured.machines!, env, { cwd: project, ...start });
       onProcess?.(name, started);
       return started;
     },
   ]);
   const others = Object.entries(servers).map(([name, server]) => [
     name,
-    (env: NodeEnv) => server(made.machines!, env),
+    (env: NodeEnv) => server(captured.machines!, env),
   ]);
   const world = buildWorld({
     ...options,
     nodes: Object.fromEntries([...others, ...nodes]) as WorldOptions['nodes'],
   });
   const { simulation, disks } = world;
-  made.machines = {
+  captured.machines = {
     tcp: new SimulatedTcp(simulation),
-    files: new SimulatedFiles(simulation, disks, { project: hostProject([project, ...readable]) }),
-    kept: null,
-    lines,
+    files: new SimulatedFiles(simulation, disks, {
+      project: createHostProject([project, ...readable]),
+    }),
+    pool: null,
+    callSites: lines,
   };
   simulation.realm = lines ?? new SharedRealm();
   const log: string[] = [];

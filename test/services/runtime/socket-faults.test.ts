@@ -2,18 +2,18 @@ import { expect, test } from 'vitest';
 
 import { defineProtocol } from '../../../src/protocols/kit/define-protocol.ts';
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
-import { simulation } from '../../../src/scenario/spec/own-simulation.ts';
+import { simulation } from '../../../src/scenario/spec/define-simulation.ts';
 import { runScenario } from '../../../src/scenario/run/run.ts';
-import { servicesReady } from '../../../src/scenario/spec/services.ts';
+import { waitForServices } from '../../../src/scenario/spec/services.ts';
 import { http } from '../../../src/api/services.ts';
-import { inHostTurn } from '../../../src/sim/engine/promise-jobs.ts';
+import { onNextMacrotask } from '../../../src/sim/engine/promise-jobs.ts';
 
 /**
  * Returns the outcomes of requests sent about every 100 ms to a service that takes 60 ms, with one
  * fault active from 200 ms to 500 ms.
  */
-async function heardUnder(fault: object) {
-  const heard: string[] = [];
+async function runWithFault(fault: object) {
+  const outcomes: string[] = [];
   const own = simulation({
     name: 'sockets',
     services: { web: http({ 'GET /': { status: 200 } }, { latencyMs: [60, 60] }) },
@@ -23,13 +23,13 @@ async function heardUnder(fault: object) {
           () => 'answered',
           (reason: unknown) => (reason as NodeJS.ErrnoException).code ?? String(reason),
         );
-        heard.push(error);
+        outcomes.push(error);
         await wait('30ms');
       }
     },
     duration: '2s',
   });
-  await servicesReady();
+  await waitForServices();
   const document = {
     ...own.scenario,
     liveness: 'none',
@@ -39,20 +39,26 @@ async function heardUnder(fault: object) {
   const scenario = compileScenario(JSON.stringify(document), 'sockets.yaml', {
     sockets: defineProtocol(own.protocol),
   });
-  const { faults, failures } = await inHostTurn(() => runScenario(scenario, { seed: '1' }));
+  const { faults, failures } = await onNextMacrotask(() => runScenario(scenario, { seed: '1' }));
   expect(failures).toEqual([]);
-  return { heard, effect: faults[0]!.effect };
+  return { heard: outcomes, effect: faults[0]!.effect };
 }
 
 test('reset-connections aborts a pending response, and new connections work', async () => {
-  const { heard, effect } = await heardUnder({ kind: 'reset-connections', target: 'web' });
-  expect(heard.filter((one) => one !== 'answered')).toEqual(['ECONNRESET']);
+  const { heard: outcomes, effect } = await runWithFault({
+    kind: 'reset-connections',
+    target: 'web',
+  });
+  expect(outcomes.filter((one) => one !== 'answered')).toEqual(['ECONNRESET']);
   expect(effect).toBe(1);
 });
 
 test('DNS lookups fail with EAI_AGAIN during a DNS failure', async () => {
-  const { heard, effect } = await heardUnder({ kind: 'failing-names', target: 'client1' });
-  expect(new Set(heard)).toEqual(new Set(['answered', 'EAI_AGAIN']));
-  expect(heard.at(-1)).toBe('answered');
-  expect(effect).toBe(heard.filter((one) => one === 'EAI_AGAIN').length);
+  const { heard: outcomes, effect } = await runWithFault({
+    kind: 'failing-names',
+    target: 'client1',
+  });
+  expect(new Set(outcomes)).toEqual(new Set(['answered', 'EAI_AGAIN']));
+  expect(outcomes.at(-1)).toBe('answered');
+  expect(effect).toBe(outcomes.filter((one) => one === 'EAI_AGAIN').length);
 });

@@ -42,7 +42,7 @@ async function sells(
 }
 
 /** Counts the charges of each order. */
-function chargesOf(payments: HttpService): Readonly<Record<string, number>> {
+function countCharges(payments: HttpService): Readonly<Record<string, number>> {
   const counts: Record<string, number> = {};
   for (const { headers } of payments.done(CHARGE)) {
     const key = headers['idempotency-key']!;
@@ -54,15 +54,15 @@ function chargesOf(payments: HttpService): Readonly<Record<string, number>> {
 test('a stub returns its configured response', async () => {
   const { payments, log } = await sells({ latencyMs: 10 });
   expect(log[0]).toMatch(/201 {"paid":100}$/);
-  expect(Object.values(chargesOf(payments))).toEqual([1, 1, 1, 1, 1]);
+  expect(Object.values(countCharges(payments))).toEqual([1, 1, 1, 1, 1]);
 });
 
 test('a 503 has no side effect, but a retry after a lost response duplicates the side effect', async () => {
   const refusing = await sells({ errorRate: 0.5 });
   expect(refusing.payments.requests.length).toBeGreaterThan(5);
-  expect(Object.values(chargesOf(refusing.payments))).toEqual([1, 1, 1, 1, 1]);
+  expect(Object.values(countCharges(refusing.payments))).toEqual([1, 1, 1, 1, 1]);
   const losing = await sells({ lostAnswerRate: 0.5 });
-  expect(Math.max(...Object.values(chargesOf(losing.payments)))).toBeGreaterThan(1);
+  expect(Math.max(...Object.values(countCharges(losing.payments)))).toBeGreaterThan(1);
 });
 
 test('the seed determines which requests fail', async () => {

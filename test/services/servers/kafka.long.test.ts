@@ -26,7 +26,9 @@ function worldWith(programs: readonly string[], options: KafkaServerOptions = {}
 const linesOf = ({ log }: ServiceWorld): string[] =>
   log.map((line) => line.split(' ').slice(2).join(' '));
 
-/** Stops a second after `isDone`, or after a minute. Idle time is slow: kafkajs polls every 1 ms. */
+/**
+ * Stops a second after `isDone`, or after a minute. Idle time is slow: kafkajs polls every 1 ms.
+ */
 async function runUntil({ simulation }: ServiceWorld, isDone: () => boolean): Promise<void> {
   let untilUs = 0;
   while (!isDone() && untilUs < 60 * SECOND_US)
@@ -59,8 +61,8 @@ test('common KafkaJS operations work', async () => {
 });
 
 /** Returns the orders in the log lines that start with `prefix`. */
-function ordersIn(world: ServiceWorld, word: string): ReadonlySet<string> {
-  const lines = linesOf(world).filter((line) => line.startsWith(word));
+function ordersIn(world: ServiceWorld, prefix: string): ReadonlySet<string> {
+  const lines = linesOf(world).filter((line) => line.startsWith(prefix));
   return new Set(lines.map((line) => line.split(' ').at(-1)!));
 }
 

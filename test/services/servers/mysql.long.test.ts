@@ -56,13 +56,13 @@ async function transfers(seed: string): Promise<readonly string[]> {
 }
 
 test("lock waits, deadlocks and kills in two replicas' transactions are deterministic", async () => {
-  const said: string[] = [];
+  const lines: string[] = [];
   const seeds = IS_FULL_RUN ? 10 : 4;
   for (let seed = 1; seed <= seeds; seed += 1) {
     const first = await transfers(String(seed));
     expect(await transfers(String(seed))).toEqual(first);
-    said.push(...first);
+    lines.push(...first);
   }
-  expect(said.filter((line) => line.includes('ER_LOCK_DEADLOCK'))).not.toEqual([]);
-  expect(said.filter((line) => line.includes('moved')).length).toBeGreaterThan(10 * seeds);
+  expect(lines.filter((line) => line.includes('ER_LOCK_DEADLOCK'))).not.toEqual([]);
+  expect(lines.filter((line) => line.includes('moved')).length).toBeGreaterThan(10 * seeds);
 });

@@ -8,14 +8,14 @@ import { serviceWorld } from '../runtime/service-world.ts';
 const project = join(import.meta.dirname, 'programs');
 const schema = 'create table seat (id serial primary key, holder integer)';
 
-interface Told {
+interface RunOutput {
   readonly hash: string;
   /** The log lines without their time and node. */
-  readonly words: readonly string[];
+  readonly lines: readonly string[];
 }
 
 /** Runs a program against the installed PostgreSQL server. */
-async function run(program: string): Promise<Told> {
+async function run(program: string): Promise<RunOutput> {
   const { simulation, log } = serviceWorld({
     project,
     guard: false,
@@ -26,14 +26,14 @@ async function run(program: string): Promise<Told> {
   expect(simulation.failures).toEqual([]);
   return {
     hash: simulation.trace.hash(),
-    words: log.map((line) => line.split(' ').slice(2).join(' ')),
+    lines: log.map((line) => line.split(' ').slice(2).join(' ')),
   };
 }
 
 async function twice(program: string): Promise<readonly string[]> {
   const first = await run(program);
   expect(await run(program)).toEqual(first);
-  return first.words;
+  return first.lines;
 }
 
 test("a real server uses the run's clock and seed", async () => {
@@ -43,11 +43,11 @@ test("a real server uses the run's clock and seed", async () => {
 });
 
 test('concurrent transactions on a real server can lose updates', async () => {
-  const words = await twice('postgres-transactions.cjs');
-  expect(words.at(-1)).toBe('1');
+  const lines = await twice('postgres-transactions.cjs');
+  expect(lines.at(-1)).toBe('1');
 });
 
 test('transactions on a real server deadlock deterministically', async () => {
-  const words = await twice('postgres-locks.cjs');
-  expect(new Set(words)).toEqual(new Set(['a done', 'b 40P01']));
+  const lines = await twice('postgres-locks.cjs');
+  expect(new Set(lines)).toEqual(new Set(['a done', 'b 40P01']));
 });

@@ -20,7 +20,7 @@ function worldWith(program: string, seed = 'a'): ServiceWorld {
 }
 
 /** Returns the log lines without their time and node. */
-const wordsOf = (log: readonly string[]): string[] =>
+const linesOf = (log: readonly string[]): string[] =>
   log.map((line) => line.split(' ').slice(2).join(' '));
 
 test("PGlite uses the run's clock and seed, regardless of earlier runs", async () => {
@@ -30,7 +30,7 @@ test("PGlite uses the run's clock and seed, regardless of earlier runs", async (
     await simulation.runAsync({ untilUs: 5_000_000 });
     expect(simulation.failures).toEqual([]);
     expect(Number(log.at(-1)!.split(' ')[0])).toBeGreaterThan(2_000);
-    runs.push({ hash: simulation.trace.hash(), words: wordsOf(log) });
+    runs.push({ hash: simulation.trace.hash(), words: linesOf(log) });
   }
   const [first, other, again] = runs;
   expect(first!.words[0]).toMatch(/^2026-01-01 00:00:00/);
@@ -46,14 +46,14 @@ test('only committed data survives a crash', async () => {
   });
   simulation.start(0, 600_000);
   await simulation.runAsync({ untilUs: 5_000_000 });
-  expect(wordsOf(log)).toEqual(['closed', '1']);
+  expect(linesOf(log)).toEqual(['closed', '1']);
 });
 
 test('transactions wait for each other, and the wait is logged', async () => {
   const { simulation, log } = worldWith('postgres-transactions.cjs');
   await simulation.runAsync({ untilUs: 5_000_000 });
-  const words = wordsOf(log);
-  expect(words.filter((line) => /^. done$/.test(line))).toHaveLength(3);
-  expect(words.at(-1)).toBe('3');
-  expect(words).toContainEqual(matchMessage(/app .* app/, 'transaction'));
+  const lines = linesOf(log);
+  expect(lines.filter((line) => /^. done$/.test(line))).toHaveLength(3);
+  expect(lines.at(-1)).toBe('3');
+  expect(lines).toContainEqual(matchMessage(/app .* app/, 'transaction'));
 });

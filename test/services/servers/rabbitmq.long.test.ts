@@ -54,12 +54,15 @@ test('common amqplib operations work', async () => {
 });
 
 /** Output against RabbitMQ 3.10.8, from `AMQP=amqp://127.0.0.1 node rabbitmq-edges.cjs`. */
-const answers = readFileSync(join(import.meta.dirname, '../../golden/rabbitmq-3.10.8.txt'), 'utf8');
+const expected = readFileSync(
+  join(import.meta.dirname, '../../golden/rabbitmq-3.10.8.txt'),
+  'utf8',
+);
 
 test('edge cases behave as on a real RabbitMQ server', async () => {
   const world = worldWith(['edges']);
   await world.simulation.runAsync({ untilUs: 20 * SECOND_US });
-  expect(linesOf(world)).toEqual(answers.trimEnd().split('\n'));
+  expect(linesOf(world)).toEqual(expected.trimEnd().split('\n'));
 });
 
 test('every confirmed job is processed despite kills and power loss', async () => {
@@ -80,8 +83,8 @@ test('every confirmed job is processed despite kills and power loss', async () =
     });
     await simulation.runAsync({ untilUs: 20 * SECOND_US });
     const lines = linesOf(world);
-    const jobsIn = (words: RegExp): Set<string> =>
-      new Set(lines.filter((line) => words.test(line)).map((line) => line.split(' ').at(-1)!));
+    const jobsIn = (pattern: RegExp): Set<string> =>
+      new Set(lines.filter((line) => pattern.test(line)).map((line) => line.split(' ').at(-1)!));
     expect(jobsIn(/^confirmed/).size).toBe(100);
     expect(jobsIn(/^done/)).toEqual(jobsIn(/^confirmed/));
     expect(jobsIn(/^done again/).size).toBeGreaterThan(0);

@@ -57,7 +57,7 @@ test("the server's clock agrees with the services' clocks", async () => {
 });
 
 /** Returns a counter's value just before the server fails and just after it restarts. */
-async function around(
+async function countAcrossRestart(
   persistence: Persistence,
   cause: 'process-kill' | 'power-loss',
 ): Promise<readonly [before: number, after: number]> {
@@ -74,15 +74,15 @@ async function around(
   });
   simulation.start(0, 5_560_000);
   await simulation.runAsync({ untilUs: 8_000_000 });
-  const words = log.map((line) => line.split(' ')[2]!);
-  const fall = words.findIndex((word) => word === 'fails');
-  const before = Number(words[fall - 1]!.slice(1));
+  const replies = log.map((line) => line.split(' ')[2]!);
+  const fall = replies.findIndex((reply) => reply === 'fails');
+  const before = Number(replies[fall - 1]!.slice(1));
   return [
     before,
     Number(
-      words
+      replies
         .slice(fall)
-        .find((word) => word.startsWith(':'))!
+        .find((reply) => reply.startsWith(':'))!
         .slice(1),
     ),
   ];
@@ -95,7 +95,7 @@ test.each([
   { persistence: 'everysec', cause: 'power-loss', keeps: 'all but a second' },
   { persistence: 'always', cause: 'power-loss', keeps: 'all' },
 ] as const)('after a $cause, a server with persistence $persistence keeps $keeps', async (row) => {
-  const [before, after] = await around(row.persistence, row.cause);
+  const [before, after] = await countAcrossRestart(row.persistence, row.cause);
   expect(before).toBeGreaterThan(40);
   if (row.keeps === 'nothing') expect(after).toBe(1);
   else if (row.keeps === 'all') expect(after).toBe(before + 1);

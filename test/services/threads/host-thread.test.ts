@@ -7,8 +7,8 @@ const { wait } = Atomics;
 let tooEarly = 3;
 const spy = vi
   .spyOn(Atomics, 'wait')
-  .mockImplementation((...given: Parameters<typeof wait>) =>
-    tooEarly-- > 0 ? 'ok' : wait(...given),
+  .mockImplementation((...args: Parameters<typeof wait>) =>
+    tooEarly-- > 0 ? 'ok' : wait(...args),
   );
 const { HostThread } = await import('../../../src/services/threads/host-thread.ts');
 afterAll(() => {

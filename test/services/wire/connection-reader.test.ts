@@ -21,26 +21,29 @@ const DECOY = 'HTTP/1.1 200 OK\r\n\r\nGET /decoy HTTP/1.1\r\n\r\n';
 const SIZED = `Content-Length: ${DECOY.length}\r\n\r\n${DECOY}`;
 const CHUNKED = `Transfer-Encoding: chunked\r\n\r\n${DECOY.length.toString(16)}\r\n${DECOY}\r\n0\r\nx: y\r\n\r\n`;
 
-it.each([1, 7, Infinity])('pairs requests with responses that arrive in chunks of %d bytes', (pieceBytes) => {
-  const sent = [
-    `POST /a HTTP/1.1\r\n${SIZED}`,
-    'HEAD /b HTTP/1.1\r\n\r\n',
-    `PUT /c HTTP/1.1\r\n${CHUNKED}`,
-    'DELETE /d HTTP/1.1\r\n\r\n',
-    'GET /e HTTP/1.1\r\n\r\n',
-  ];
-  const received = [
-    `HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 500 Oops\r\n${CHUNKED}`,
-    'HTTP/1.1 404 Not Found\r\nContent-Length: 90\r\n\r\n',
-    `HTTP/1.1 409 Conflict\r\n${SIZED}`,
-    'HTTP/1.1 204 No Content\r\n\r\n',
-  ];
-  expect(read(sent.join(''), received.join(''), pieceBytes)).toEqual({
-    seen: ['POST /a 500', 'HEAD /b 404', 'PUT /c 409', 'DELETE /d 204', 'GET /e null'],
-    isWaiting: true,
-    isOtherProtocol: false,
-  });
-});
+it.each([1, 7, Infinity])(
+  'pairs requests with responses that arrive in chunks of %d bytes',
+  (pieceBytes) => {
+    const sent = [
+      `POST /a HTTP/1.1\r\n${SIZED}`,
+      'HEAD /b HTTP/1.1\r\n\r\n',
+      `PUT /c HTTP/1.1\r\n${CHUNKED}`,
+      'DELETE /d HTTP/1.1\r\n\r\n',
+      'GET /e HTTP/1.1\r\n\r\n',
+    ];
+    const received = [
+      `HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 500 Oops\r\n${CHUNKED}`,
+      'HTTP/1.1 404 Not Found\r\nContent-Length: 90\r\n\r\n',
+      `HTTP/1.1 409 Conflict\r\n${SIZED}`,
+      'HTTP/1.1 204 No Content\r\n\r\n',
+    ];
+    expect(read(sent.join(''), received.join(''), pieceBytes)).toEqual({
+      seen: ['POST /a 500', 'HEAD /b 404', 'PUT /c 409', 'DELETE /d 204', 'GET /e null'],
+      isWaiting: true,
+      isOtherProtocol: false,
+    });
+  },
+);
 
 it('waits for the rest of a body, but not on an upgraded connection', () => {
   const request = 'GET / HTTP/1.1\r\n\r\n';
@@ -52,13 +55,16 @@ it('waits for the rest of a body, but not on an upgraded connection', () => {
   });
 });
 
-it.each([1, Infinity])('skips TLS handshake records that arrive in chunks of %d bytes', (pieceBytes) => {
-  const record = '\x16\x03\x03\x00\x02{}';
-  const [request, response] = ['GET / HTTP/1.1\r\n\r\n', 'HTTP/1.1 503 Busy\r\n\r\n'];
-  expect(read(record + record + request, record + response, pieceBytes).seen).toEqual([
-    'GET / 503',
-  ]);
-});
+it.each([1, Infinity])(
+  'skips TLS handshake records that arrive in chunks of %d bytes',
+  (pieceBytes) => {
+    const record = '\x16\x03\x03\x00\x02{}';
+    const [request, response] = ['GET / HTTP/1.1\r\n\r\n', 'HTTP/1.1 503 Busy\r\n\r\n'];
+    expect(read(record + record + request, record + response, pieceBytes).seen).toEqual([
+      'GET / 503',
+    ]);
+  },
+);
 
 it('distinguishes other protocols from HTTP and from a connection without data', () => {
   expect(read('GET key\r\n', '$1\r\nx\r\n')).toMatchObject({ seen: [], isOtherProtocol: true });

@@ -39,39 +39,39 @@ test('Huffman coding round-trips every byte', () => {
   expect(huffmanDecode(Buffer.from([0xff]))).toBeNull();
 });
 
-function end(isServer: boolean, log: string[]): Http2Connection {
-  const tell =
+function createEndpoint(isServer: boolean, log: string[]): Http2Connection {
+  const logEvent =
     (name: string) =>
-    (...given: unknown[]): void => {
-      log.push(`${name} ${given.map(String).join(' ')}`);
+    (...args: unknown[]): void => {
+      log.push(`${name} ${args.map(String).join(' ')}`);
     };
   const events: ConnectionEvents = {
     headers: (stream, { isEnd }) => {
       log.push(`headers ${stream} ${isEnd}`);
     },
-    data: tell('data'),
-    ended: tell('ended'),
-    closed: tell('closed'),
-    trailersDue: tell('trailersDue'),
-    settings: tell('settings'),
-    ping: tell('ping'),
-    goaway: tell('goaway'),
-    other: tell('other'),
-    foreign: tell('foreign'),
+    data: logEvent('data'),
+    ended: logEvent('ended'),
+    closed: logEvent('closed'),
+    trailersDue: logEvent('trailersDue'),
+    settings: logEvent('settings'),
+    ping: logEvent('ping'),
+    goaway: logEvent('goaway'),
+    other: logEvent('other'),
+    foreign: logEvent('foreign'),
   };
   return new Http2Connection(isServer, events);
 }
 
 test('a connection accepts input split at any byte, and closes on an invalid header block', () => {
-  const heard: string[] = [];
-  const client = end(false, []);
-  const server = end(true, heard);
+  const events: string[] = [];
+  const client = createEndpoint(false, []);
+  const server = createEndpoint(true, events);
   client.settings([]);
   const stream = client.request([[':method', 'POST']], false);
   stream.write(Buffer.from('hello'), () => undefined);
   stream.isEnding = true;
   for (const byte of client.take().bytes) server.receive(Buffer.from([byte]));
-  expect(heard).toEqual(['settings false', 'headers 1 false', 'data 1 hello', 'ended 1']);
+  expect(events).toEqual(['settings false', 'headers 1 false', 'data 1 hello', 'ended 1']);
 
   server.receive(Buffer.from('00000101040000000380', 'hex'));
   expect(server.wantsToRead).toBe(true);

@@ -4,9 +4,9 @@ import type { Capacity } from '../../../src/sim/capacity/capacity.ts';
 import { buildStations, type Station } from '../../../src/sim/capacity/station.ts';
 import type { NodeEnv } from '../../../src/sim/engine/env.ts';
 import type { Simulation } from '../../../src/sim/engine/simulation.ts';
-import { buildWorld, handingOut, noting } from '../support/build-world.ts';
+import { buildWorld, exposeEnv, createLoggingNode } from '../support/build-world.ts';
 
-interface Shop {
+interface ServerFixture {
   readonly simulation: Simulation;
   readonly station: Station;
   /** The messages that reached the program, as `<time> <type>`. */
@@ -14,13 +14,13 @@ interface Shop {
 }
 
 /** Creates a server that is sent these messages at these times, with a latency of 1 ms. */
-function shop(capacity: Capacity, sentUs: Readonly<Record<string, number>>): Shop {
+function createServer(capacity: Capacity, sentUs: Readonly<Record<string, number>>): ServerFixture {
   const served: string[] = [];
   let client: NodeEnv;
   const world = buildWorld({
     nodes: {
-      server: noting(served, () => world.simulation),
-      client: handingOut((env) => (client = env)),
+      server: createLoggingNode(served, () => world.simulation),
+      client: exposeEnv((env) => (client = env)),
     },
   });
   const { simulation } = world;
@@ -36,26 +36,29 @@ const TAKES_5_MS = { service: { kind: 'constant', us: 5_000 } } as const;
 
 describe('a node with a capacity', () => {
   it('serves one message at a time', () => {
-    const { simulation, served } = shop(TAKES_5_MS, { A: 0, B: 0, C: 20_000 });
+    const { simulation, served } = createServer(TAKES_5_MS, { A: 0, B: 0, C: 20_000 });
     simulation.run();
     expect(served).toEqual(['6000 A', '11000 B', '26000 C']);
   });
 
   it('serves as many messages concurrently as it has slots', () => {
-    const { simulation, served } = shop({ ...TAKES_5_MS, slots: 2 }, { A: 0, B: 0, C: 0 });
+    const { simulation, served } = createServer({ ...TAKES_5_MS, slots: 2 }, { A: 0, B: 0, C: 0 });
     simulation.run();
     expect(served).toEqual(['6000 A', '6000 B', '11000 C']);
   });
 
   it('drops messages when its queue is full', () => {
-    const { simulation, station, served } = shop({ ...TAKES_5_MS, queue: 1 }, { A: 0, B: 0, C: 0 });
+    const { simulation, station, served } = createServer(
+      { ...TAKES_5_MS, queue: 1 },
+      { A: 0, B: 0, C: 0 },
+    );
     simulation.run();
     expect(served).toEqual(['6000 A', '11000 B']);
     expect(station.count).toMatchObject({ arrived: 3, served: 2, refused: 1 });
   });
 
   it('lets its program reject a message immediately when the queue is full', () => {
-    const heard: string[] = [];
+    const received: string[] = [];
     let client: NodeEnv;
     const { simulation } = buildWorld({
       nodes: {
@@ -65,8 +68,8 @@ describe('a node with a capacity', () => {
             env.send(from, { type: 'Full' });
           },
         }),
-        client: handingOut((env) => (client = env), {
-          onMessage: (_from, { type }) => heard.push(`${simulation.nowUs} ${type}`),
+        client: exposeEnv((env) => (client = env), {
+          onMessage: (_from, { type }) => received.push(`${simulation.nowUs} ${type}`),
         }),
       },
     });
@@ -76,11 +79,11 @@ describe('a node with a capacity', () => {
       client.send(0, { type: 'B' });
     });
     simulation.run();
-    expect(heard).toEqual(['2000 Full']);
+    expect(received).toEqual(['2000 Full']);
   });
 
   it('serves the newest message first with the lifo discipline', () => {
-    const { simulation, served } = shop(
+    const { simulation, served } = createServer(
       { ...TAKES_5_MS, discipline: 'lifo' },
       { A: 0, B: 1, C: 2 },
     );
@@ -89,7 +92,7 @@ describe('a node with a capacity', () => {
   });
 
   it('drops messages that have been queued for too long', () => {
-    const { simulation, station, served } = shop(
+    const { simulation, station, served } = createServer(
       { ...TAKES_5_MS, maxWaitUs: 6_000 },
       { A: 0, B: 0, C: 0, D: 9_000 },
     );
@@ -99,7 +102,7 @@ describe('a node with a capacity', () => {
   });
 
   it('uses a different service time for each message type', () => {
-    const { simulation, served } = shop(
+    const { simulation, served } = createServer(
       { ...TAKES_5_MS, messages: { Quick: { kind: 'constant', us: 10 }, Beat: null } },
       { Slow: 0, Quick: 1, Beat: 2 },
     );
@@ -108,7 +111,7 @@ describe('a node with a capacity', () => {
   });
 
   it('cycles through a list of service times', () => {
-    const { simulation, served } = shop(
+    const { simulation, served } = createServer(
       { service: { kind: 'list', us: [10, 2_000] } },
       { A: 0, B: 0, C: 0 },
     );
@@ -117,7 +120,7 @@ describe('a node with a capacity', () => {
   });
 
   it('loses queued and in-service messages when its process crashes', () => {
-    const { simulation, station, served } = shop(TAKES_5_MS, { A: 0, B: 0, C: 20_000 });
+    const { simulation, station, served } = createServer(TAKES_5_MS, { A: 0, B: 0, C: 20_000 });
     simulation.control(2_000, 'kill', () => {
       simulation.hosts[0]!.crash('process-kill');
     });
@@ -128,7 +131,7 @@ describe('a node with a capacity', () => {
   });
 
   it('makes no progress while it is paused', () => {
-    const { simulation, served } = shop(TAKES_5_MS, { A: 0, B: 2_000 });
+    const { simulation, served } = createServer(TAKES_5_MS, { A: 0, B: 2_000 });
     simulation.control(1_500, 'pause', () => {
       simulation.hosts[0]!.pause();
     });

@@ -3,11 +3,11 @@ import { describe, expect, it } from 'vitest';
 import type { Message, NodeEnv, NodeFactory } from '../../../src/sim/engine/env.ts';
 import { WAKE } from '../../../src/sim/engine/event-kind.ts';
 import { AmbientAccessError } from '../../../src/sim/guard/guard.ts';
-import { inHostTurn } from '../../../src/sim/engine/promise-jobs.ts';
+import { onNextMacrotask } from '../../../src/sim/engine/promise-jobs.ts';
 import type { Simulation } from '../../../src/sim/engine/simulation.ts';
 import type { TraceRow } from '../../../src/sim/engine/trace.ts';
 import { matchMessage } from '../../message.ts';
-import { buildWorld, rowsOf, starting } from '../support/build-world.ts';
+import { buildWorld, listRows, starting } from '../support/build-world.ts';
 
 interface Answer extends Message {
   readonly value: number;
@@ -25,14 +25,14 @@ const profile = {
   lossPpm: 200_000,
 } as const;
 
-function ask(value: number): Answer {
+function createRequest(value: number): Answer {
   return { type: 'Ask', value };
 }
 
 /** Makes a call through `depth` nested async functions. */
 async function nestedCall(env: NodeEnv, value: number, depth: number): Promise<number> {
   if (depth > 0) return nestedCall(env, value, depth - 1);
-  const result = await env.callAsync<Answer>(1, ask(value), 2_000);
+  const result = await env.callAsync<Answer>(1, createRequest(value), 2_000);
   return result.ok ? result.message.value : -value;
 }
 
@@ -56,7 +56,7 @@ function generatorWorker(rounds: number, log: string[]): NodeFactory {
         (function* () {
           for (let round = 1; round <= rounds; round += 1) {
             const sent = worker * 1_000 + round;
-            const result = yield* env.call<Answer>(1, ask(sent), 2_000);
+            const result = yield* env.call<Answer>(1, createRequest(sent), 2_000);
             const value = result.ok ? result.message.value : -sent;
             log.push(`${env.monotonicUs()} ${worker}: ${value}`);
             yield* env.sleep(env.random('think').between(0, 500));
@@ -81,7 +81,7 @@ async function runAsyncWorld(seed: string, depth: number, log: string[] = []): P
  * one.
  */
 function comparable(simulation: Simulation): TraceRow[] {
-  return rowsOf(simulation).map((row) => (row.kind === WAKE ? { ...row, a: 0 } : row));
+  return listRows(simulation).map((row) => (row.kind === WAKE ? { ...row, a: 0 } : row));
 }
 
 describe('async tasks', () => {
@@ -136,7 +136,7 @@ describe('async tasks', () => {
       profile,
       nodes: { n1: asyncWorker(60, 3), n2: doubling },
     });
-    await inHostTurn(() => {
+    await onNextMacrotask(() => {
       simulation.run();
     });
     expect(simulation.trace.hash()).toBe(expected);
@@ -158,7 +158,7 @@ describe('async tasks', () => {
           env.spawnAsync(async () => {
             await env.sleepAsync(1_000);
             log.push(`${env.incarnation} slept`);
-            await env.callAsync(1, ask(1), 1_000_000);
+            await env.callAsync(1, createRequest(1), 1_000_000);
             log.push(`${env.incarnation} called`);
           });
         }),

@@ -58,18 +58,18 @@ describe('a node clock', () => {
         const clock = new NodeClock();
         let nowUs = 0;
         let lastUs = 0;
-        const look = (): void => {
+        const checkReading = (): void => {
           const readingUs = clock.monotonicUs(nowUs);
           expect(Number.isInteger(readingUs) && readingUs >= lastUs).toBe(true);
           lastUs = readingUs;
         };
         for (const { afterUs, change } of list) {
           nowUs += afterUs;
-          look();
+          checkReading();
           if ('step' in change) clock.step(change.step);
           else if ('driftPpm' in change) clock.setDrift(change.driftPpm, nowUs);
           else clock.setFrozen(change.frozen, nowUs);
-          look();
+          checkReading();
         }
       }),
       { numRuns: 300 },

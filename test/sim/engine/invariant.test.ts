@@ -6,7 +6,7 @@ import { EventQueue } from '../../../src/sim/engine/event-queue.ts';
 import { Journal } from '../../../src/sim/files/journal.ts';
 import { NodeDisk } from '../../../src/sim/storage/node-disk.ts';
 import { SimulatedTcp } from '../../../src/sim/tcp/simulated-tcp.ts';
-import type { EndOwner, TcpEnd } from '../../../src/sim/tcp/tcp-end.ts';
+import type { SocketOwner, TcpEnd } from '../../../src/sim/tcp/tcp-end.ts';
 import { buildWorld, idle } from '../support/build-world.ts';
 
 /** Replaces the value of a field, which may be private. */
@@ -55,7 +55,7 @@ it('engine: time never goes backward', () => {
 });
 
 describe('TCP', () => {
-  const owner: EndOwner = {
+  const owner: SocketOwner = {
     connected() {},
     received() {},
     ended() {},

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { NodeEnv, NodeFactory } from '../../../src/sim/engine/env.ts';
 import { CRASH, DROP, DROP_REASONS, START } from '../../../src/sim/engine/event-kind.ts';
 import { matchMessage } from '../../message.ts';
-import { buildWorld, countRows, handingOut, idle, rowsOf } from '../support/build-world.ts';
+import { buildWorld, countRows, exposeEnv, idle, listRows } from '../support/build-world.ts';
 
 /** Logs `<incarnation> <message type>` for each message that it receives. */
 function receiver(log: string[]): NodeFactory {
@@ -76,7 +76,7 @@ describe('a node', () => {
     simulation.start(0, 4_500);
     simulation.run({ untilUs: 6_500 });
     expect(log).toEqual(['1 boots', '1 1', '2 boots', '2 4', '2 5']);
-    const drops = rowsOf(simulation).filter(({ kind }) => kind === DROP);
+    const drops = listRows(simulation).filter(({ kind }) => kind === DROP);
     expect(drops.map(({ a }) => DROP_REASONS[a])).toEqual(['node down', 'node down']);
   });
 
@@ -86,7 +86,7 @@ describe('a node', () => {
     const fired: string[] = [];
     const { simulation, hosts } = buildWorld({
       nodes: {
-        n1: handingOut((env) => envs.push(env), { onTimer: (name) => fired.push(name) }),
+        n1: exposeEnv((env) => envs.push(env), { onTimer: (name) => fired.push(name) }),
         n2: receiver(log),
       },
     });
@@ -103,17 +103,17 @@ describe('a node', () => {
     simulation.control(300, 'the dead act', () => {
       const [dead, alive] = envs as [NodeEnv, NodeEnv];
       for (const env of [dead, alive]) {
-        const who = env === dead ? 'dead' : 'alive';
-        env.send(1, { type: `from the ${who}` });
+        const label = env === dead ? 'dead' : 'alive';
+        env.send(1, { type: `from the ${label}` });
         env.reply(1, 99, { type: 'reply' });
-        env.setTimer(who, 10);
-        env.mark(who);
-        env.disk.append('log', who);
+        env.setTimer(label, 10);
+        env.mark(label);
+        env.disk.append('log', label);
         env.disk.sync(1);
         env.spawn(
           (function* () {
             yield* env.sleep(1);
-            env.send(1, { type: `task of the ${who}` });
+            env.send(1, { type: `task of the ${label}` });
           })(),
         );
       }
@@ -130,7 +130,7 @@ describe('a node', () => {
   it('keeps its clock and random streams across a restart', () => {
     const envs: NodeEnv[] = [];
     const { simulation, hosts } = buildWorld({
-      nodes: { n1: handingOut((env) => envs.push(env)) },
+      nodes: { n1: exposeEnv((env) => envs.push(env)) },
     });
     hosts[0]!.clock.step(5_000);
     simulation.control(100, 'crash', () => {
@@ -203,7 +203,7 @@ describe('an exception in a node', () => {
       const { node, incarnation, error } = simulation.failures[0]!;
       expect([node, incarnation, error.message]).toEqual([0, 1, 'planted']);
       expect(error.stack).toContain('lifecycle.test.ts');
-      const crash = rowsOf(simulation).find(({ kind }) => kind === CRASH)!;
+      const crash = listRows(simulation).find(({ kind }) => kind === CRASH)!;
       expect(crash.payload).toBe('exception');
     },
   );

@@ -24,7 +24,7 @@ interface Answer extends Message {
 }
 
 /** Responds to each `Ask` with its doubled `value` after `afterUs`, and ignores other messages. */
-function answering(afterUs = 0): NodeFactory {
+function createResponder(afterUs = 0): NodeFactory {
   return (env) => {
     const open = new Map<string, () => void>();
     return {
@@ -47,7 +47,7 @@ function answering(afterUs = 0): NodeFactory {
   };
 }
 
-function ask(value: number): Answer {
+function createRequest(value: number): Answer {
   return { type: 'Ask', value };
 }
 
@@ -76,7 +76,7 @@ describe('a generator task', () => {
   it('makes calls and returns results through nested tasks', () => {
     const seen: unknown[] = [];
     function* double(env: NodeEnv, value: number): Task<number> {
-      const result = yield* env.call<Answer>(1, ask(value), 10_000);
+      const result = yield* env.call<Answer>(1, createRequest(value), 10_000);
       return result.ok ? result.message.value : -1;
     }
     const { simulation } = buildWorld({
@@ -90,7 +90,7 @@ describe('a generator task', () => {
             })(),
           );
         }),
-        n2: answering(),
+        n2: createResponder(),
       },
     });
     simulation.run();
@@ -109,13 +109,13 @@ describe('a generator task', () => {
                 [1, 5_000],
                 [2, 20_000],
               ] as const) {
-                seen.push(yield* env.call<Answer>(1, ask(value), timeoutUs));
+                seen.push(yield* env.call<Answer>(1, createRequest(value), timeoutUs));
                 times.push(env.monotonicUs());
               }
             })(),
           );
         }),
-        n2: answering(6_000),
+        n2: createResponder(6_000),
       },
     });
     simulation.run();
@@ -137,11 +137,13 @@ describe('a generator task', () => {
         n1: starting((env) => {
           env.spawn(
             (function* () {
-              results.push(new WeakRef(yield* env.call<Answer>(1, ask(1), 3_600_000_000)));
+              results.push(
+                new WeakRef(yield* env.call<Answer>(1, createRequest(1), 3_600_000_000)),
+              );
             })(),
           );
         }),
-        n2: answering(),
+        n2: createResponder(),
       },
     });
     simulation.run({ untilUs: 10_000 });
@@ -162,13 +164,13 @@ describe('a generator task', () => {
           env.spawn(
             (function* () {
               for (const value of [1, 2, 3]) {
-                const result = yield* env.call<Answer>(1, ask(value), 10_000);
+                const result = yield* env.call<Answer>(1, createRequest(value), 10_000);
                 if (result.ok) seen.push(result.message.value);
               }
             })(),
           );
         }),
-        n2: answering(),
+        n2: createResponder(),
       },
     });
     simulation.run();
@@ -188,12 +190,12 @@ describe('a generator task', () => {
             env.spawn(
               (function* () {
                 yield* env.sleep(waitUs);
-                const result = yield* env.call<Answer>(1, ask(value), 10_000);
+                const result = yield* env.call<Answer>(1, createRequest(value), 10_000);
                 seen.push(`${value} -> ${result.ok ? result.message.value : 'silence'}`);
               })(),
             );
         }),
-        n2: answering(),
+        n2: createResponder(),
       },
     });
     simulation.run();
@@ -207,7 +209,7 @@ describe('a generator task', () => {
         n1: starting((env) => {
           env.spawn(
             (function* () {
-              const result = yield* env.call<Answer>(1, ask(env.incarnation), 50_000);
+              const result = yield* env.call<Answer>(1, createRequest(env.incarnation), 50_000);
               seen.push(`${env.incarnation} -> ${result.ok ? result.message.value : 'silence'}`);
             })(),
           );
@@ -218,7 +220,7 @@ describe('a generator task', () => {
             })(),
           );
         }),
-        n2: answering(2_000),
+        n2: createResponder(2_000),
       },
     });
     simulation.control(1_500, 'crash', () => {
@@ -305,12 +307,12 @@ describe('a generator task', () => {
         n1: starting((env) => {
           env.spawn(
             (function* () {
-              const result = yield* env.call<Answer>(1, ask(1), 3_000);
+              const result = yield* env.call<Answer>(1, createRequest(1), 3_000);
               seen.push(result.ok, simulation.nowUs);
             })(),
           );
         }),
-        n2: answering(),
+        n2: createResponder(),
       },
     });
     simulation.control(1_500, 'pause', () => {

@@ -6,7 +6,7 @@ import { firstDivergence } from '../../../src/sim/engine/divergence.ts';
 import type { Simulation } from '../../../src/sim/engine/simulation.ts';
 import { CHECKPOINT_EVENTS, Trace, type TraceLevel } from '../../../src/sim/engine/trace.ts';
 import { matchMessage } from '../../message.ts';
-import { buildWorld, handingOut, idle, rowsOf, starting } from '../support/build-world.ts';
+import { buildWorld, exposeEnv, idle, listRows, starting } from '../support/build-world.ts';
 
 /** Returns the hash of a three-node run in which n1 executes `step` at 10 µs. */
 function hashOf(step: (env: NodeEnv) => void): string {
@@ -142,7 +142,7 @@ describe('the trace', () => {
     let env: NodeEnv | null = null;
     const { simulation } = buildWorld({
       trace: level,
-      nodes: { n1: handingOut((given) => (env = given)), n2: idle },
+      nodes: { n1: exposeEnv((nodeEnv) => (env = nodeEnv)), n2: idle },
     });
     simulation.control(50, 'send', () => {
       for (const type of ['A', 'B', 'C']) env!.send(1, { type });
@@ -153,7 +153,7 @@ describe('the trace', () => {
 
   it('stores each row with its event, time and nodes', () => {
     const simulation = threeSends('full');
-    const rows = rowsOf(simulation).map(
+    const rows = listRows(simulation).map(
       ({ event, timeUs, kind, node, peer }) =>
         `${event} ${timeUs} ${KIND_NAMES[kind]!} ${node} ${peer}`,
     );
@@ -168,8 +168,8 @@ describe('the trace', () => {
       '5 1050 deliver 1 0',
       '6 1050 deliver 1 0',
     ]);
-    const sent = rowsOf(simulation).filter(({ kind }) => kind === SEND);
-    const delivered = rowsOf(simulation).filter(({ kind }) => kind === DELIVER);
+    const sent = listRows(simulation).filter(({ kind }) => kind === SEND);
+    const delivered = listRows(simulation).filter(({ kind }) => kind === DELIVER);
     expect(sent.map(({ payload }) => payload)).toEqual([
       { type: 'A' },
       { type: 'B' },
@@ -267,7 +267,7 @@ function leakyWorld(leakAt: number, ticks = 2_000, level: TraceLevel = 'events')
 
 /** Finds the event of n1's `nth` tick by scanning the whole trace. */
 function eventOfTick(simulation: Simulation, nth: number): number {
-  const ticks = rowsOf(simulation).filter(
+  const ticks = listRows(simulation).filter(
     ({ kind, node }) => KIND_NAMES[kind] === 'timer' && node === 0,
   );
   return ticks[nth - 1]!.event;

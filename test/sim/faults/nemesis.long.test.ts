@@ -5,14 +5,19 @@ import type { Fault } from '../../../src/sim/faults/fault.ts';
 import {
   NEMESIS_KINDS,
   NEMESIS_PROFILES,
-  touchesClients,
+  affectsClients,
   type NemesisProfile,
 } from '../../../src/sim/faults/nemesis-profile.ts';
-import { drawSchedule } from '../../../src/sim/faults/nemesis.ts';
+import { generateSchedule } from '../../../src/sim/faults/nemesis.ts';
 import { runHashWorld } from '../support/hash-world.ts';
 
 function drawn(profile: NemesisProfile, seed: string, untilUs = 10_000_000): Fault[] {
-  return drawSchedule(profile, 500_000, untilUs, new RandomStream(seed, 'faults/nemesis/schedule'));
+  return generateSchedule(
+    profile,
+    500_000,
+    untilUs,
+    new RandomStream(seed, 'faults/nemesis/schedule'),
+  );
 }
 
 describe.each(Object.entries(NEMESIS_PROFILES))('the nemesis with profile %s', (_name, profile) => {
@@ -54,7 +59,7 @@ describe('the nemesis', () => {
     for (const kind of NEMESIS_KINDS) {
       const profile = { ...NEMESIS_PROFILES['default']!, weights: { [kind]: 1 } };
       const drawnOfClients = JSON.stringify(drawn(profile, 's')).includes('clients');
-      expect([kind, drawnOfClients]).toEqual([kind, touchesClients(kind)]);
+      expect([kind, drawnOfClients]).toEqual([kind, affectsClients(kind)]);
     }
   });
 

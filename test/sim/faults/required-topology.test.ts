@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 
-import { NEMESIS_KINDS, touchesClients } from '../../../src/sim/faults/nemesis-profile.ts';
+import { NEMESIS_KINDS, affectsClients } from '../../../src/sim/faults/nemesis-profile.ts';
 import { findMissingTopology } from '../../../src/sim/faults/required-topology.ts';
 import { matchMessage } from '../../message.ts';
 import { runText } from '../../protocols/run-text.ts';
@@ -56,7 +56,7 @@ nemesis: { weights: { halves: 1, pause-one: 1 } }`);
       (kind) => findMissingTopology(kind, { servers: 1, linked: 3 }) !== null,
     );
     expect(omitted).toEqual(['ring', 'duplicate', 'reorder']);
-    expect(omitted.some(touchesClients)).toBe(false);
+    expect(omitted.some(affectsClients)).toBe(false);
   });
 
   it.each([

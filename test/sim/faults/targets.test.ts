@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 
 import { RandomStream } from '../../../src/sim/engine/random.ts';
-import { nodeNamed, resolveTarget } from '../../../src/sim/faults/fault-world.ts';
+import { findNode, resolveTarget } from '../../../src/sim/faults/fault-world.ts';
 import type { TargetSelector } from '../../../src/sim/faults/fault.ts';
 import { matchMessage } from '../../message.ts';
 import { faultWorld, nodes } from '../support/fault-world.ts';
 
 /** Resolves a selector in a running simulation and returns the node names. */
-function resolved(
+function resolveNames(
   selector: TargetSelector,
   settings: { servers?: number; leader?: number | null; seed?: string } = {},
 ): string[] {
@@ -19,18 +19,18 @@ function resolved(
 
 describe('a target selector', () => {
   it('selects the named nodes, including clients', () => {
-    expect(resolved(nodes('n2', 'c1'))).toEqual(['n2', 'c1']);
+    expect(resolveNames(nodes('n2', 'c1'))).toEqual(['n2', 'c1']);
   });
 
   it('rejects an unknown name and lists the valid ones', () => {
     const { world } = faultWorld({ schedule: [], servers: 2 });
-    expect(() => nodeNamed(world, 'n9')).toThrow(matchMessage("'n9'", 'n1, n2, c1, c2'));
+    expect(() => findNode(world, 'n9')).toThrow(matchMessage("'n9'", 'n1, n2, c1, c2'));
   });
 
   it('selects the current holder of a role, or no node if there is none', () => {
     const role = { kind: 'role', role: 'leader' } as const;
-    expect(resolved(role, { leader: 3 })).toEqual(['n4']);
-    expect(resolved(role, { leader: null })).toEqual([]);
+    expect(resolveNames(role, { leader: 3 })).toEqual(['n4']);
+    expect(resolveNames(role, { leader: null })).toEqual([]);
   });
 
   it('selects the higher rank if two nodes claim a role', () => {
@@ -55,19 +55,19 @@ describe('a target selector', () => {
 
   it('selects the given number of random clients, depending on the seed', () => {
     const one = { kind: 'random-clients', count: 1 } as const;
-    const drawn = new Set(['a', 'b', 'c', 'd', 'e'].flatMap((seed) => resolved(one, { seed })));
+    const drawn = new Set(['a', 'b', 'c', 'd', 'e'].flatMap((seed) => resolveNames(one, { seed })));
     expect(drawn).toEqual(new Set(['c1', 'c2']));
-    expect(resolved({ ...one, count: 2 })).toEqual(['c1', 'c2']);
+    expect(resolveNames({ ...one, count: 2 })).toEqual(['c1', 'c2']);
   });
 
   it('selects all servers or all clients', () => {
-    expect(resolved({ kind: 'servers' }, { servers: 3 })).toEqual(['n1', 'n2', 'n3']);
-    expect(resolved({ kind: 'clients' }, { servers: 3 })).toEqual(['c1', 'c2']);
+    expect(resolveNames({ kind: 'servers' }, { servers: 3 })).toEqual(['n1', 'n2', 'n3']);
+    expect(resolveNames({ kind: 'clients' }, { servers: 3 })).toEqual(['c1', 'c2']);
   });
 
   it.each([3, 4, 5, 6, 7])('picks a minority and a majority of %d servers', (servers) => {
-    const minority = resolved({ kind: 'minority' }, { servers });
-    const majority = resolved({ kind: 'majority' }, { servers });
+    const minority = resolveNames({ kind: 'minority' }, { servers });
+    const majority = resolveNames({ kind: 'majority' }, { servers });
     expect(minority.length * 2).toBeLessThan(servers);
     expect((minority.length + 1) * 2).toBeGreaterThanOrEqual(servers);
     expect(majority.length * 2).toBeGreaterThan(servers);
@@ -75,7 +75,7 @@ describe('a target selector', () => {
   });
 
   it('picks servers deterministically from the seed, in topology order', () => {
-    const draw = (seed: string): string[] => resolved({ kind: 'random', count: 2 }, { seed });
+    const draw = (seed: string): string[] => resolveNames({ kind: 'random', count: 2 }, { seed });
     const drawn = Array.from({ length: 40 }, (_, seed) => draw(String(seed)));
     for (const names of drawn) {
       expect(new Set(names).size).toBe(2);
@@ -84,6 +84,6 @@ describe('a target selector', () => {
     // All ten pairs of the five servers occur.
     expect(new Set(drawn.map(String)).size).toBeGreaterThanOrEqual(9);
     expect(draw('7')).toEqual(draw('7'));
-    expect(resolved({ kind: 'random', count: 9 })).toHaveLength(5);
+    expect(resolveNames({ kind: 'random', count: 9 })).toHaveLength(5);
   });
 });

@@ -48,58 +48,58 @@ class Disk {
 }
 
 /** Returns the distinct results of `inspect` after `setup` and a power loss, over many seeds. */
-function outcomesOf(
-  story: (disk: Disk) => void,
-  look: (disk: Disk) => string | null,
+function listOutcomes(
+  setup: (disk: Disk) => void,
+  inspect: (disk: Disk) => string | null,
   options: Partial<FileSystemOptions> = {},
   tornPpm = 0,
 ): (string | null)[] {
   const outcomes = new Set<string | null>();
   for (let seed = 0; seed < SEEDS; seed += 1) {
     const disk = new Disk(options);
-    story(disk);
+    setup(disk);
     disk.system.losePower({ stream: new RandomStream(String(seed), 'disk'), tornPpm });
-    outcomes.add(look(disk));
+    outcomes.add(inspect(disk));
   }
   return [...outcomes].sort((one, other) => (String(one) < String(other) ? -1 : 1));
 }
 
-const ofA = (disk: Disk): string | null => disk.read('/a');
+const readA = (disk: Disk): string | null => disk.read('/a');
 
 describe('after a power loss', () => {
   it('synced data always survives', () => {
-    const story = (disk: Disk): void => {
+    const setup = (disk: Disk): void => {
       disk.system.makeFolder('/data', 0o755);
       disk.write('/data/a', 'one');
       disk.sync('/data/a');
       disk.write('/data/b', 'two');
     };
-    expect(outcomesOf(story, (disk) => disk.read('/data/a'))).toEqual(['one']);
+    expect(listOutcomes(setup, (disk) => disk.read('/data/a'))).toEqual(['one']);
   });
 
   it('a new file is missing, empty or complete', () => {
-    const story = (disk: Disk): void => {
+    const setup = (disk: Disk): void => {
       disk.write('/a', 'text');
     };
-    expect(outcomesOf(story, ofA)).toEqual(['', null, 'text']);
+    expect(listOutcomes(setup, readA)).toEqual(['', null, 'text']);
   });
 
   it('an appended log keeps any prefix of its unsynced lines', () => {
-    const story = (disk: Disk): void => {
+    const setup = (disk: Disk): void => {
       disk.write('/a', '1');
       disk.sync('/a');
       for (const line of ['2', '3', '4']) disk.write('/a', line, { appends: true });
     };
-    expect(outcomesOf(story, ofA)).toEqual(['1', '12', '123', '1234']);
+    expect(listOutcomes(setup, readA)).toEqual(['1', '12', '123', '1234']);
   });
 
   it('a truncated and rewritten file is old, empty or new', () => {
-    const story = (disk: Disk): void => {
+    const setup = (disk: Disk): void => {
       disk.write('/a', 'old');
       disk.sync('/a');
       disk.write('/a', 'new');
     };
-    expect(outcomesOf(story, ofA)).toEqual(['', 'new', 'old']);
+    expect(listOutcomes(setup, readA)).toEqual(['', 'new', 'old']);
   });
 
   const replace = (disk: Disk): void => {
@@ -110,57 +110,57 @@ describe('after a power loss', () => {
   };
 
   it('a file that was renamed over another without a sync may be empty', () => {
-    expect(outcomesOf(replace, ofA)).toEqual(['', 'new', 'old']);
+    expect(listOutcomes(replace, readA)).toEqual(['', 'new', 'old']);
   });
 
   it('a renamed file is never empty with auto_da_alloc', () => {
-    expect(outcomesOf(replace, ofA, { autoDaAlloc: true })).toEqual(['new', 'old']);
+    expect(listOutcomes(replace, readA, { autoDaAlloc: true })).toEqual(['new', 'old']);
   });
 
   it('a file that was synced before the rename is complete', () => {
-    const story = (disk: Disk): void => {
+    const setup = (disk: Disk): void => {
       disk.write('/a', 'old');
       disk.sync('/a');
       disk.write('/a.tmp', 'new');
       disk.sync('/a.tmp');
       disk.system.rename('/a.tmp', '/a');
     };
-    expect(outcomesOf(story, ofA)).toEqual(['new', 'old']);
+    expect(listOutcomes(setup, readA)).toEqual(['new', 'old']);
   });
 
   it('each overwritten page is independently old or new', () => {
-    const story = (disk: Disk): void => {
+    const setup = (disk: Disk): void => {
       disk.write('/a', 'o'.repeat(2 * PAGE));
       disk.sync('/a');
       disk.write('/a', 'n'.repeat(2 * PAGE), {});
     };
     const ends = (disk: Disk): string => `${disk.read('/a')![0]}${disk.read('/a')!.at(-1)}`;
-    expect(outcomesOf(story, ends)).toEqual(['nn', 'no', 'on', 'oo']);
+    expect(listOutcomes(setup, ends)).toEqual(['nn', 'no', 'on', 'oo']);
     const kinds = (disk: Disk): string =>
       new Set(disk.read('/a')!.slice(0, PAGE)).size === 1 ? 'whole' : 'torn';
-    expect(outcomesOf(story, kinds)).toEqual(['whole']);
-    expect(outcomesOf(story, kinds, {}, 500_000)).toEqual(['torn', 'whole']);
+    expect(listOutcomes(setup, kinds)).toEqual(['whole']);
+    expect(listOutcomes(setup, kinds, {}, 500_000)).toEqual(['torn', 'whole']);
   });
 
   it('directory changes survive as a prefix', () => {
-    const story = (disk: Disk): void => {
+    const setup = (disk: Disk): void => {
       for (const path of ['/a', '/b', '/c']) disk.write(path, '');
     };
     const names = (disk: Disk): string =>
       [...disk.system.root.entries.keys()].filter((name) => name !== 'tmp').join('');
-    expect(outcomesOf(story, names)).toEqual(['', 'a', 'ab', 'abc']);
+    expect(listOutcomes(setup, names)).toEqual(['', 'a', 'ab', 'abc']);
   });
 
   it('old data survives without a sync', () => {
-    const story = (disk: Disk): void => {
+    const setup = (disk: Disk): void => {
       disk.write('/a', 'text');
       disk.nowUs += 60_000_000;
     };
-    expect(outcomesOf(story, ofA)).toEqual(['text']);
+    expect(listOutcomes(setup, readA)).toEqual(['text']);
   });
 
   it('the writes of a failed sync stay lost after a later sync', () => {
-    const story = (disk: Disk): void => {
+    const setup = (disk: Disk): void => {
       disk.write('/a', 'old');
       disk.sync('/a');
       disk.write('/a', 'new', {});
@@ -168,7 +168,7 @@ describe('after a power loss', () => {
       expect(disk.read('/a')).toBe('new');
       disk.sync('/a');
     };
-    expect(outcomesOf(story, ofA)).toEqual(['old']);
+    expect(listOutcomes(setup, readA)).toEqual(['old']);
   });
 
   it('project files survive unless their removal was committed', () => {
@@ -179,12 +179,12 @@ describe('after a power loss', () => {
       statOf: () => ({ sizeBytes: 4, isExecutable: false }),
       read: () => Buffer.from('main'),
     };
-    const story = (disk: Disk): void => {
+    const setup = (disk: Disk): void => {
       disk.system.removeFile('/app/main.js');
     };
-    const look = (disk: Disk): string | null => disk.read('/app/main.js');
-    expect(outcomesOf(story, look, { project })).toEqual(['main', null]);
-    expect(outcomesOf(() => undefined, look, { project })).toEqual(['main']);
+    const inspect = (disk: Disk): string | null => disk.read('/app/main.js');
+    expect(listOutcomes(setup, inspect, { project })).toEqual(['main', null]);
+    expect(listOutcomes(() => undefined, inspect, { project })).toEqual(['main']);
   });
 });
 

@@ -3,16 +3,16 @@ import { expect, it } from 'vitest';
 import { isHostWork } from '../../../src/sim/guard/callers.ts';
 
 /** Checks its caller, like the guard's replacements do. */
-function standIn(): boolean {
-  return isHostWork(standIn);
+function checkCaller(): boolean {
+  return isHostWork(checkCaller);
 }
 
 it('exempts calls that are made while a stack trace is being formatted', () => {
   const before: unknown = Reflect.get(Error, 'prepareStackTrace');
-  let asked: boolean | null = null;
+  let isExempt: boolean | null = null;
   // Test runners read source maps in this hook.
   Error.prepareStackTrace = () => {
-    asked = standIn();
+    isExempt = checkCaller();
     return 'told';
   };
   try {
@@ -20,6 +20,6 @@ it('exempts calls that are made while a stack trace is being formatted', () => {
   } finally {
     Reflect.set(Error, 'prepareStackTrace', before);
   }
-  expect(asked).toBe(true);
-  expect(standIn()).toBe(false);
+  expect(isExempt).toBe(true);
+  expect(checkCaller()).toBe(false);
 });

@@ -18,7 +18,7 @@ function inRun(access: () => unknown): unknown {
 // These tests need their own file, because the replacements stay installed for the rest of the
 // process.
 it('installed replacements throw during runs and forward to the originals between them', () => {
-  AmbientGuard.stayInPlace();
+  AmbientGuard.keepInstalled();
   const ambient: readonly (() => unknown)[] = [
     () => Date.now(),
     () => new Date(),
@@ -43,7 +43,7 @@ it('installed replacements throw during runs and forward to the originals betwee
 });
 
 it('restores globals that a program overwrote when its run ends', () => {
-  AmbientGuard.stayInPlace();
+  AmbientGuard.keepInstalled();
   const replaced = inRun(() => {
     Math.random = () => 7;
     performance.now = () => 7;

@@ -20,7 +20,7 @@ import { promisify } from 'node:util';
 import { describe, expect, it } from 'vitest';
 
 import { AmbientAccessError, AmbientGuard } from '../../../src/sim/guard/guard.ts';
-import { guardedModules } from '../../../src/sim/guard/modules.ts';
+import { guardModules } from '../../../src/sim/guard/modules.ts';
 import type * as Modules from '../../../src/sim/guard/modules.ts';
 import { Simulation } from '../../../src/sim/engine/simulation.ts';
 import { matchMessage } from '../../message.ts';
@@ -114,7 +114,7 @@ describe.each(Object.entries(FORBIDDEN))('%s in simulated code', (api, access) =
 
 /** Returns the own property descriptors of the guarded globals. Inherited ones are undefined. */
 function guardedDescriptors(): unknown[] {
-  const places: [object, string][] = [
+  const properties: [object, string][] = [
     [globalThis, 'Date'],
     [globalThis, 'setTimeout'],
     [globalThis, 'setInterval'],
@@ -130,7 +130,7 @@ function guardedDescriptors(): unknown[] {
     [crypto, 'getRandomValues'],
     [crypto, 'randomUUID'],
   ];
-  return places.map(([owner, name]) => Object.getOwnPropertyDescriptor(owner, name));
+  return properties.map(([owner, name]) => Object.getOwnPropertyDescriptor(owner, name));
 }
 
 describe('the guard', () => {
@@ -220,7 +220,7 @@ describe('the guard', () => {
   });
 
   it('restores the current globals, even if they changed since the previous run', () => {
-    const refused = (): unknown => {
+    const tryRealClock = (): unknown => {
       const guard = new AmbientGuard();
       guard.install();
       try {
@@ -234,15 +234,15 @@ describe('the guard', () => {
     const nowOfHost = (): unknown => Reflect.get(performance, 'now');
     const now = nowOfHost();
     const fake = (): number => 7;
-    expect(refused()).toBe('AmbientAccessError');
+    expect(tryRealClock()).toBe('AmbientAccessError');
     performance.now = fake;
     try {
-      expect(refused()).toBe('AmbientAccessError');
+      expect(tryRealClock()).toBe('AmbientAccessError');
       expect(nowOfHost()).toBe(fake);
     } finally {
       Reflect.deleteProperty(performance, 'now');
     }
-    expect(refused()).toBe('AmbientAccessError');
+    expect(tryRealClock()).toBe('AmbientAccessError');
     expect(nowOfHost()).toBe(now);
     expect(Object.hasOwn(performance, 'now')).toBe(false);
   });
@@ -271,14 +271,14 @@ describe('the guard', () => {
   });
 
   it('makes references captured during a run forward to the originals afterward', () => {
-    let kept: { now: () => number; date: DateConstructor } | null = null;
+    let captured: { now: () => number; date: DateConstructor } | null = null;
     expect(
       runWith(() => {
         const { now } = Date;
-        kept = { now, date: Date };
+        captured = { now, date: Date };
       }),
     ).toBeNull();
-    const { now, date } = kept!;
+    const { now, date } = captured!;
     expect(now()).toBeGreaterThan(0);
     expect(new date().getTime()).toBeGreaterThan(0);
   });
@@ -299,8 +299,8 @@ describe('the guard', () => {
     AmbientGuard.prepare();
     const again = '../../../src/sim/guard/modules.ts?again';
     const copy = (await import(again)) as typeof Modules;
-    expect(copy.guardedModules).not.toBe(guardedModules);
-    copy.guardedModules();
+    expect(copy.guardModules).not.toBe(guardModules);
+    copy.guardModules();
     expect(runWith(() => hrtime())).toBeInstanceOf(AmbientAccessError);
     expect(runWith(() => readFileSync(import.meta.filename))).toBeInstanceOf(AmbientAccessError);
   });

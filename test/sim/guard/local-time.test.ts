@@ -10,7 +10,7 @@ const local = (date: Date): string => `${date.getDate()} ${date.getHours()}:${da
  * Each case gets its own run, so that it is the first use of local time and must trigger the switch
  * to UTC.
  */
-const QUESTIONS: readonly (readonly [name: string, ask: () => unknown, answer: unknown])[] = [
+const CASES: readonly (readonly [name: string, ask: () => unknown, answer: unknown])[] = [
   ['the hour of a date', () => local(new Date(0)), '1 0:0'],
   ['the hour of a date made before the run', () => local(MADE_BEFORE), '1 0:0'],
   ['a date built from components', () => new Date(1970, 0, 2).getTime(), 86_400_000],
@@ -38,17 +38,17 @@ describe.each(ZONES)('on a machine in %s', (zone) => {
     else process.env['TZ'] = before;
   });
 
-  it.each(QUESTIONS)(
+  it.each(CASES)(
     '%s uses UTC during a run, and the local zone is restored afterward',
-    (_name, ask, answer) => {
+    (_name, evaluate, expected) => {
       const outside = [local(MADE_BEFORE), Intl.DateTimeFormat().resolvedOptions().timeZone];
       const methods = Object.getOwnPropertyDescriptors(Date.prototype);
       const seen: unknown[] = [];
       const onStart = (): void => {
-        seen.push(ask(), ask());
+        seen.push(evaluate(), evaluate());
       };
       simulate({ seed: '1', durationUs: 1, nodes: { n: () => ({ onStart }) } });
-      expect(seen).toEqual([answer, answer]);
+      expect(seen).toEqual([expected, expected]);
       expect([local(MADE_BEFORE), Intl.DateTimeFormat().resolvedOptions().timeZone]).toEqual(
         outside,
       );

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
 import { RandomStream } from '../../../src/sim/engine/random.ts';
-import { latencySampler, type LatencyModel } from '../../../src/sim/network/latency.ts';
+import { createLatencySampler, type LatencyModel } from '../../../src/sim/network/latency.ts';
 import {
   exponential,
   exponentialQuantiles,
@@ -15,7 +15,7 @@ const SAMPLES = 20_000;
 
 function samples(model: LatencyModel): number[] {
   const stream = new RandomStream('latency', 'network/n1>n2/latency');
-  const sampler = latencySampler(model);
+  const sampler = createLatencySampler(model);
   return Array.from({ length: SAMPLES }, () => sampler(stream)).sort((a, b) => a - b);
 }
 
@@ -24,8 +24,8 @@ function mean(values: readonly number[]): number {
 }
 
 /** Returns the value at this quantile of the sorted samples. */
-function quantile(sorted: readonly number[], share: number): number {
-  return sorted[Math.floor(share * sorted.length)]!;
+function quantile(sorted: readonly number[], fraction: number): number {
+  return sorted[Math.floor(fraction * sorted.length)]!;
 }
 
 function expectNear(value: number, expected: number, tolerance: number): void {
@@ -35,7 +35,7 @@ function expectNear(value: number, expected: number, tolerance: number): void {
 describe('a latency', () => {
   it('that is constant uses no random draws', () => {
     const stream = new RandomStream('s', 'x');
-    const sampler = latencySampler({ kind: 'constant', us: 700 });
+    const sampler = createLatencySampler({ kind: 'constant', us: 700 });
     expect([sampler(stream), sampler(stream), stream.draws]).toEqual([700, 700, 0]);
   });
 
@@ -50,12 +50,12 @@ describe('a latency', () => {
     const sorted = samples({ kind: 'exponential', minUs: 1_000, meanUs: 5_000 });
     expect(sorted[0]).toBeGreaterThanOrEqual(1_000);
     expectNear(mean(sorted), 5_000, 0.03);
-    for (const [share, factor] of [
+    for (const [fraction, factor] of [
       [0.5, 0.693],
       [0.9, 2.303],
       [0.99, 4.605],
     ] as const)
-      expectNear(quantile(sorted, share), 1_000 + 4_000 * factor, 0.06);
+      expectNear(quantile(sorted, fraction), 1_000 + 4_000 * factor, 0.06);
     // The table's last cell bounds the tail.
     expect(sorted.at(-1)).toBeLessThan(1_000 + 4_000 * 9.1);
   });
@@ -120,15 +120,15 @@ describe('the quantile tables', () => {
     const quantiles = (await import(uncached)) as typeof Quantiles;
     const cached = [exponentialQuantiles(), normalQuantiles()];
     const real = { log: Math.log, exp: Math.exp, pow: Math.pow };
-    const refuse = (): never => {
+    const fail = (): never => {
       throw new Error('a transcendental function was used');
     };
-    Object.assign(Math, { log: refuse, exp: refuse, pow: refuse });
+    Object.assign(Math, { log: fail, exp: fail, pow: fail });
     try {
       expect(quantiles.exponentialQuantiles()).not.toBe(cached[0]);
       expect(quantiles.normalQuantiles()).not.toBe(cached[1]);
-      latencySampler({ kind: 'exponential', minUs: 0, meanUs: 10 });
-      latencySampler({ kind: 'lognormal', medianUs: 10, sigmaPpm: 700_000 });
+      createLatencySampler({ kind: 'exponential', minUs: 0, meanUs: 10 });
+      createLatencySampler({ kind: 'lognormal', medianUs: 10, sigmaPpm: 700_000 });
     } finally {
       Object.assign(Math, real);
     }
@@ -139,7 +139,7 @@ describe('the quantile tables', () => {
     const model = { kind: 'lognormal', medianUs: 1_000_000, sigmaPpm: 400_000 } as const;
     const tail = { kind: 'exponential', minUs: 0, meanUs: 1_000_000 } as const;
     const at = (latency: LatencyModel): number[] => {
-      const sampler = latencySampler(latency);
+      const sampler = createLatencySampler(latency);
       return cells.map((cell) => sampler({ below: () => cell } as unknown as RandomStream));
     };
     expect(at(model)).toEqual(PINNED_LOGNORMAL);

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Message, NodeEnv } from '../../../src/sim/engine/env.ts';
 import { DROP, DROP_REASONS } from '../../../src/sim/engine/event-kind.ts';
 import type { LinkProfile } from '../../../src/sim/network/link.ts';
-import { buildWorld, handingOut, rowsOf, type BuiltWorld } from '../support/build-world.ts';
+import { buildWorld, exposeEnv, listRows, type BuiltWorld } from '../support/build-world.ts';
 
 interface Numbered extends Message {
   readonly number: number;
@@ -29,7 +29,7 @@ function sendMany(
     ties: options.ties ?? 'fifo',
     links: [{ from: 0, to: 1, profile }],
     nodes: {
-      n1: handingOut((given) => (env = given)),
+      n1: exposeEnv((nodeEnv) => (env = nodeEnv)),
       n2: () => ({
         onMessage: (_from, message) => {
           arrived.push((message as Numbered).number);
@@ -52,7 +52,7 @@ const jittery = { kind: 'uniform', minUs: 0, maxUs: 5_000 } as const;
 
 function reasonsOf(world: BuiltWorld): Map<string, number> {
   const counts = new Map<string, number>();
-  for (const row of rowsOf(world.simulation))
+  for (const row of listRows(world.simulation))
     if (row.kind === DROP) {
       const reason = DROP_REASONS[row.a]!;
       counts.set(reason, (counts.get(reason) ?? 0) + 1);
@@ -76,10 +76,10 @@ describe('a link', () => {
       10_000,
       10,
     );
-    const share = world.network.lost / 10_000;
+    const fraction = world.network.lost / 10_000;
     // The link is in the bad state 1/11 of the time and drops 90% there, which gives 8.2%.
-    expect(share).toBeGreaterThan(0.055);
-    expect(share).toBeLessThan(0.11);
+    expect(fraction).toBeGreaterThan(0.055);
+    expect(fraction).toBeLessThan(0.11);
     expect([...reasonsOf(world).keys()]).toEqual(['burst loss']);
     const got = new Set(world.arrived);
     let followed = 0;

@@ -5,7 +5,12 @@ import { DROP, DROP_REASONS } from '../../../src/sim/engine/event-kind.ts';
 import type { LinkRule } from '../../../src/sim/network/link.ts';
 import { wireSizeBytes } from '../../../src/sim/network/network.ts';
 import { matchMessage } from '../../message.ts';
-import { buildWorld, rowsOf, type BuiltWorld, type WorldOptions } from '../support/build-world.ts';
+import {
+  buildWorld,
+  listRows,
+  type BuiltWorld,
+  type WorldOptions,
+} from '../support/build-world.ts';
 
 interface Pair extends BuiltWorld {
   /** The messages that n2 and n3 received, as `<time> <type>`. */
@@ -44,7 +49,7 @@ function pair(options: Omit<WorldOptions, 'nodes'> = {}): Pair {
       world.simulation.control(atUs, 'test step', action);
     },
     reasons: () =>
-      rowsOf(world.simulation)
+      listRows(world.simulation)
         .filter(({ kind }) => kind === DROP)
         .map(({ a, timeUs }) => `${timeUs} ${DROP_REASONS[a]!}`),
   };

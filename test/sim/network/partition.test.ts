@@ -11,7 +11,7 @@ import {
 } from '../../../src/sim/network/partition.ts';
 
 /** Returns the nodes whose messages still reach `node`, including itself. */
-function heardBy(node: number, nodes: readonly number[], cuts: Cuts): number[] {
+function listReachable(node: number, nodes: readonly number[], cuts: Cuts): number[] {
   return nodes.filter((from) => !cuts.some(([a, b]) => a === from && b === node));
 }
 
@@ -26,9 +26,9 @@ function isSymmetric(cuts: Cuts): boolean {
 describe('a partition', () => {
   it('into groups separates them, and leaves ungrouped nodes connected', () => {
     const cuts = splitGroups([[0, 1], [2], [3]]);
-    expect(heardBy(0, numbers(5), cuts)).toEqual([0, 1, 4]);
-    expect(heardBy(2, numbers(5), cuts)).toEqual([2, 4]);
-    expect(heardBy(4, numbers(5), cuts)).toEqual([0, 1, 2, 3, 4]);
+    expect(listReachable(0, numbers(5), cuts)).toEqual([0, 1, 4]);
+    expect(listReachable(2, numbers(5), cuts)).toEqual([2, 4]);
+    expect(listReachable(4, numbers(5), cuts)).toEqual([0, 1, 2, 3, 4]);
     expect(isSymmetric(cuts)).toBe(true);
     expect(cuts).toHaveLength(10);
   });
@@ -46,12 +46,12 @@ describe('a partition', () => {
         const nodes = numbers(count);
         const cuts = bridge(nodes);
         const middle = Math.floor(count / 2);
-        expect(heardBy(middle, nodes, cuts)).toEqual(nodes);
+        expect(listReachable(middle, nodes, cuts)).toEqual(nodes);
         for (const node of nodes.filter((one) => one !== middle)) {
           const side = nodes.filter(
             (other) => other < middle === node < middle && other !== middle,
           );
-          expect(heardBy(node, nodes, cuts)).toEqual([...side, middle].sort((a, b) => a - b));
+          expect(listReachable(node, nodes, cuts)).toEqual([...side, middle].sort((a, b) => a - b));
         }
         expect(isSymmetric(cuts)).toBe(true);
       }),
@@ -67,13 +67,13 @@ describe('a partition', () => {
         (order) => {
           const cuts = majorityRing(order);
           const nodes = numbers(order.length);
-          const heard = nodes.map((node) => heardBy(node, nodes, cuts));
-          for (const [node, set] of heard.entries()) {
+          const reachable = nodes.map((node) => listReachable(node, nodes, cuts));
+          for (const [node, set] of reachable.entries()) {
             expect(set).toContain(node);
             expect(set.length).toBeGreaterThan(order.length / 2);
             expect(set.length).toBeLessThan(order.length);
           }
-          expect(new Set(heard.map(String)).size).toBe(order.length);
+          expect(new Set(reachable.map(String)).size).toBe(order.length);
           expect(isSymmetric(cuts)).toBe(true);
         },
       ),
@@ -91,13 +91,13 @@ describe('a partition', () => {
               fc.array(fc.tuple(fc.nat(count - 1), fc.nat(count - 1)), { maxLength: 10 }),
             ),
           ),
-        ([count, kept]) => {
+        ([count, connected]) => {
           const nodes = numbers(count);
-          const cuts = onlyLinks(nodes, kept);
+          const cuts = onlyLinks(nodes, connected);
           for (const a of nodes)
             for (const b of nodes) {
               const works =
-                a === b || kept.some(([c, d]) => (c === a && d === b) || (c === b && d === a));
+                a === b || connected.some(([c, d]) => (c === a && d === b) || (c === b && d === a));
               expect(cuts.filter(([c, d]) => c === a && d === b)).toHaveLength(works ? 0 : 1);
             }
         },

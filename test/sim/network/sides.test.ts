@@ -6,7 +6,7 @@ import {
   type CutChange,
   type Cuts,
 } from '../../../src/sim/network/partition.ts';
-import { dividedSpans } from '../../../src/sim/network/sides.ts';
+import { findPartitionPeriods } from '../../../src/sim/network/sides.ts';
 
 const SERVERS = [0, 1, 2, 3, 4];
 /** Five servers and two clients. */
@@ -23,7 +23,7 @@ describe('the sides of a partition', () => {
       [2, 3, 4],
     ]);
     const log = [...changes(10, true, links), ...changes(30, false, links)];
-    expect(dividedSpans(log, SERVERS, NODES, 100)).toEqual([
+    expect(findPartitionPeriods(log, SERVERS, NODES, 100)).toEqual([
       {
         startUs: 10,
         endUs: 30,
@@ -34,7 +34,7 @@ describe('the sides of a partition', () => {
 
   it('do not exist while a bridge connects the halves', () => {
     const log = changes(10, true, bridge([0, 1, 2, 3, 4]));
-    expect(dividedSpans(log, SERVERS, NODES, 100)).toEqual([]);
+    expect(findPartitionPeriods(log, SERVERS, NODES, 100)).toEqual([]);
   });
 
   it('last until both faults that cut the same links have ended', () => {
@@ -45,12 +45,12 @@ describe('the sides of a partition', () => {
       ...changes(30, false, links),
       ...changes(40, false, links),
     ];
-    const spans = dividedSpans(log, SERVERS, NODES, 100);
+    const spans = findPartitionPeriods(log, SERVERS, NODES, 100);
     expect(spans.map(({ startUs, endUs }) => [startUs, endUs])).toEqual([[10, 40]]);
   });
 
   it('end at the given end time', () => {
     const log = changes(10, true, splitGroups([[0], [1, 2, 3, 4]]));
-    expect(dividedSpans(log, SERVERS, NODES, 25).at(-1)?.endUs).toBe(25);
+    expect(findPartitionPeriods(log, SERVERS, NODES, 25).at(-1)?.endUs).toBe(25);
   });
 });

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 
 import type { NodeEnv } from '../../../src/sim/engine/env.ts';
-import type { DiskOptions, DiskTrouble } from '../../../src/sim/storage/disk-array.ts';
+import type { DiskOptions, DiskFault } from '../../../src/sim/storage/disk-array.ts';
 import { buildWorld, type BuiltWorld } from '../support/build-world.ts';
 
 interface DiskWorld extends BuiltWorld {
   /** The sync completions that the node received, as `<time> <incarnation>:<token> <error>`. */
-  readonly heard: string[];
+  readonly completions: string[];
   /** Runs `action` as an event, with the env of the current incarnation. */
   readonly at: (atUs: number, action: (env: NodeEnv) => void) => void;
 }
@@ -15,7 +15,7 @@ function diskWorld(
   disk: DiskOptions = { syncLatency: { kind: 'constant', us: 1_000 } },
   ties: 'fifo' | 'shuffled' = 'fifo',
 ): DiskWorld {
-  const heard: string[] = [];
+  const completions: string[] = [];
   let current: NodeEnv | null = null;
   const world = buildWorld({
     disk,
@@ -26,7 +26,7 @@ function diskWorld(
         return {
           onSynced: (token, error) => {
             const what = error === null ? '' : ` ${error}`;
-            heard.push(`${world.simulation.nowUs} ${env.incarnation}:${token}${what}`);
+            completions.push(`${world.simulation.nowUs} ${env.incarnation}:${token}${what}`);
           },
         };
       },
@@ -34,7 +34,7 @@ function diskWorld(
   });
   return {
     ...world,
-    heard,
+    completions,
     at: (atUs, action) => {
       world.simulation.control(atUs, 'test step', () => {
         action(current!);
@@ -43,13 +43,13 @@ function diskWorld(
   };
 }
 
-function trouble(parts: Partial<DiskTrouble>): DiskTrouble {
+function createFault(parts: Partial<DiskFault>): DiskFault {
   return { slowdown: 1, failSyncPpm: 0, stalled: false, effect: { count: 0 }, ...parts };
 }
 
 describe('a sync', () => {
   it('makes only the earlier writes durable, after its latency', () => {
-    const { simulation, disks, heard, at } = diskWorld();
+    const { simulation, disks, completions, at } = diskWorld();
     at(100, (env) => {
       env.disk.append('log', 'a');
       env.disk.sync(7);
@@ -61,7 +61,7 @@ describe('a sync', () => {
     });
     simulation.run();
     expect(disks.diskOf(0).readDurable('log')).toEqual(['a']);
-    expect(heard).toEqual(['1100 1:7']);
+    expect(completions).toEqual(['1100 1:7']);
     expect(disks.syncs).toBe(1);
   });
 
@@ -69,21 +69,21 @@ describe('a sync', () => {
     'never completes before an earlier one (%s ties)',
     (ties) => {
       const latency = { kind: 'uniform', minUs: 0, maxUs: 3_000 } as const;
-      const { simulation, heard, at } = diskWorld({ syncLatency: latency }, ties);
+      const { simulation, completions, at } = diskWorld({ syncLatency: latency }, ties);
       for (let token = 0; token < 200; token += 1)
         at(100 + token * 100, (env) => {
           env.disk.append('log', token);
           env.disk.sync(token);
         });
       simulation.run();
-      expect(heard.map((line) => Number(line.split(':')[1]))).toEqual(
+      expect(completions.map((line) => Number(line.split(':')[1]))).toEqual(
         Array.from({ length: 200 }, (_, token) => token),
       );
     },
   );
 
   it('of a killed process still completes, without a notification', () => {
-    const { simulation, disks, heard, hosts, at } = diskWorld();
+    const { simulation, disks, completions, hosts, at } = diskWorld();
     at(100, (env) => {
       env.disk.append('log', 'a');
       env.disk.sync(1);
@@ -99,11 +99,11 @@ describe('a sync', () => {
     });
     simulation.run();
     expect(disks.diskOf(0).readDurable('log')).toEqual(['a']);
-    expect(heard).toEqual([]);
+    expect(completions).toEqual([]);
   });
 
   it('never completes after a power loss', () => {
-    const { simulation, disks, heard, at } = diskWorld({
+    const { simulation, disks, completions, at } = diskWorld({
       syncLatency: { kind: 'constant', us: 1_000 },
       unsynced: 'none',
     });
@@ -121,12 +121,12 @@ describe('a sync', () => {
       env.disk.sync(2);
     });
     simulation.run();
-    expect(heard).toEqual(['1700 2:2']);
+    expect(completions).toEqual(['1700 2:2']);
     expect(disks.diskOf(0).readDurable('log')).toEqual(['b']);
   });
 
   it('completes on time for a paused process, which is notified on resume', () => {
-    const { simulation, disks, heard, hosts, at } = diskWorld();
+    const { simulation, disks, completions, hosts, at } = diskWorld();
     at(100, (env) => {
       env.disk.append('log', 'a');
       env.disk.sync(1);
@@ -136,18 +136,18 @@ describe('a sync', () => {
     });
     at(2_000, () => {
       expect(disks.diskOf(0).readDurable('log')).toEqual(['a']);
-      expect(heard).toEqual([]);
+      expect(completions).toEqual([]);
     });
     at(9_000, () => {
       hosts[0]!.resume();
     });
     simulation.run();
-    expect(heard).toEqual(['9000 1:1']);
+    expect(completions).toEqual(['9000 1:1']);
     expect(disks.syncs).toBe(1);
   });
 
   it('on the env of a crashed incarnation does nothing', () => {
-    const { simulation, heard, hosts, disks, at } = diskWorld();
+    const { simulation, completions, hosts, disks, at } = diskWorld();
     at(100, (env) => {
       hosts[0]!.crash('process-kill');
       env.disk.append('log', 'ghost');
@@ -157,14 +157,14 @@ describe('a sync', () => {
       env.disk.sync(1);
     });
     simulation.run();
-    expect([heard, disks.syncs, disks.diskOf(0).written()]).toEqual([[], 0, 0]);
+    expect([completions, disks.syncs, disks.diskOf(0).written()]).toEqual([[], 0, 0]);
   });
 });
 
 describe('a faulty disk', () => {
   it('that is slow multiplies the sync latency by the largest active factor', () => {
-    const { simulation, disks, heard, at } = diskWorld();
-    const [three, two] = [trouble({ slowdown: 3 }), trouble({ slowdown: 2 })];
+    const { simulation, disks, completions, at } = diskWorld();
+    const [three, two] = [createFault({ slowdown: 3 }), createFault({ slowdown: 2 })];
     at(50, () => {
       disks.addTrouble(0, three);
     });
@@ -181,13 +181,13 @@ describe('a faulty disk', () => {
       env.disk.sync(3);
     });
     simulation.run();
-    expect(heard).toEqual(['3100 1:1', '7000 1:2', '21000 1:3']);
+    expect(completions).toEqual(['3100 1:1', '7000 1:2', '21000 1:3']);
     expect([three.effect.count, two.effect.count]).toEqual([2, 1]);
   });
 
   it('that fails a sync reports the error and loses the writes, although they stay in the cache', () => {
-    const { simulation, disks, heard, at } = diskWorld();
-    const failing = trouble({ failSyncPpm: 1_000_000 });
+    const { simulation, disks, completions, at } = diskWorld();
+    const failing = createFault({ failSyncPpm: 1_000_000 });
     at(50, () => {
       disks.addTrouble(0, failing);
     });
@@ -202,7 +202,7 @@ describe('a faulty disk', () => {
       expect(env.disk.read('meta')).toEqual(['a']);
     });
     simulation.run();
-    expect(heard).toEqual(['1100 1:1 io-error', '4000 1:2']);
+    expect(completions).toEqual(['1100 1:1 io-error', '4000 1:2']);
     expect(disks.diskOf(0).readDurable('meta')).toEqual([]);
     expect(failing.effect.count).toBe(1);
   });
@@ -210,8 +210,8 @@ describe('a faulty disk', () => {
   it.each(['fifo', 'shuffled'] as const)(
     'that stalls completes its syncs in order after the fault ends (%s ties)',
     (ties) => {
-      const { simulation, disks, heard, at } = diskWorld(undefined, ties);
-      const stall = trouble({ stalled: true });
+      const { simulation, disks, completions, at } = diskWorld(undefined, ties);
+      const stall = createFault({ stalled: true });
       for (let token = 1; token <= 9; token += 1)
         at(token * 400, (env) => {
           env.disk.append('log', token);
@@ -222,12 +222,12 @@ describe('a faulty disk', () => {
         disks.addTrouble(0, stall);
       });
       at(5_000, () => {
-        expect(heard).toEqual(['1400 1:1']);
+        expect(completions).toEqual(['1400 1:1']);
         expect(disks.diskOf(0).readDurable('log')).toEqual([1]);
         disks.removeTrouble(0, stall);
       });
       simulation.run();
-      expect(heard.map((line) => line.split(':')[1])).toEqual([
+      expect(completions.map((line) => line.split(':')[1])).toEqual([
         '1',
         '2',
         '3',
@@ -243,9 +243,9 @@ describe('a faulty disk', () => {
   );
 
   it('that stalls briefly does not let a later sync overtake a pending one', () => {
-    const { simulation, disks, heard, at } = diskWorld();
-    const stall = trouble({ stalled: true });
-    const failing = trouble({ failSyncPpm: 1_000_000 });
+    const { simulation, disks, completions, at } = diskWorld();
+    const stall = createFault({ stalled: true });
+    const failing = createFault({ failSyncPpm: 1_000_000 });
     disks.addTrouble(0, failing);
     at(100, (env) => {
       env.disk.append('log', 'fails');
@@ -259,7 +259,7 @@ describe('a faulty disk', () => {
       disks.removeTrouble(0, stall);
     });
     simulation.run();
-    expect(heard.map((line) => line.split(' ').slice(1).join(' '))).toEqual([
+    expect(completions.map((line) => line.split(' ').slice(1).join(' '))).toEqual([
       '1:1 io-error',
       '1:2',
     ]);
@@ -270,10 +270,10 @@ describe('a faulty disk', () => {
 
 describe('a disk loss', () => {
   it('crashes the node, which restarts with an empty, working disk', () => {
-    const { simulation, disks, heard, hosts, at } = diskWorld({
+    const { simulation, disks, completions, hosts, at } = diskWorld({
       syncLatency: { kind: 'constant', us: 1_000 },
     });
-    const slow = trouble({ slowdown: 1_000 });
+    const slow = createFault({ slowdown: 1_000 });
     at(10, (env) => {
       env.disk.append('log', 'a');
       disks.addTrouble(0, slow);
@@ -291,7 +291,7 @@ describe('a disk loss', () => {
     });
     simulation.run();
     // The old disk's slow sync was discarded, so it does not delay the new one.
-    expect(heard).toEqual(['1300 2:2']);
+    expect(completions).toEqual(['1300 2:2']);
   });
 });
 

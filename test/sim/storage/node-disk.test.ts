@@ -104,10 +104,10 @@ function mayRemain(model: NaiveDisk, survival: UnsyncedSurvival, torn: boolean):
   if (survival === 'none' || survival === 'prefix') {
     const lengths = survival === 'none' ? [0] : pending.map((_, index) => index);
     const cut = lengths.flatMap((length) => {
-      const kept = after(pending.slice(0, length));
+      const surviving = after(pending.slice(0, length));
       const next = pending[length];
-      if (!torn || next?.kind !== 'append') return [kept];
-      return [{ ...kept, [next.file]: [...(kept[next.file] ?? []), TORN_RECORD] }];
+      if (!torn || next?.kind !== 'append') return [surviving];
+      return [{ ...surviving, [next.file]: [...(surviving[next.file] ?? []), TORN_RECORD] }];
     });
     return survival === 'none' ? cut : [...cut, after(pending)];
   }
@@ -204,7 +204,7 @@ describe('a power loss', () => {
       const left = records(disk);
       expect(left[0]).toBe(0);
       // Records keep their positions, and the file does not end in a hole.
-      for (const [place, record] of left.entries()) expect([place, TORN_RECORD]).toContain(record);
+      for (const [index, record] of left.entries()) expect([index, TORN_RECORD]).toContain(record);
       if (left.length > 1) expect(left.at(-1)).not.toBe(TORN_RECORD);
       expect(lost).toBe(4 - left.filter((record) => record !== TORN_RECORD).length);
       seen.add(left.map((record) => (record === TORN_RECORD ? '-' : String(record))).join(''));

@@ -50,15 +50,15 @@ export function starting(onStart: (env: NodeEnv) => void): NodeFactory {
 }
 
 /** A node that exposes its env at each boot, so that a test can act on its behalf. */
-export function handingOut(give: (env: NodeEnv) => void, program: NodeProgram = {}): NodeFactory {
+export function exposeEnv(onEnv: (env: NodeEnv) => void, program: NodeProgram = {}): NodeFactory {
   return (env) => {
-    give(env);
+    onEnv(env);
     return program;
   };
 }
 
 /** A node that logs `<time> <type>` for each message that it receives. */
-export function noting(log: string[], simulation: () => Simulation): NodeFactory {
+export function createLoggingNode(log: string[], simulation: () => Simulation): NodeFactory {
   return () => ({
     onMessage: (_from, message) => {
       log.push(`${simulation().nowUs} ${message.type}`);
@@ -66,7 +66,7 @@ export function noting(log: string[], simulation: () => Simulation): NodeFactory
   });
 }
 
-export function rowsOf(simulation: Simulation): TraceRow[] {
+export function listRows(simulation: Simulation): TraceRow[] {
   return Array.from({ length: simulation.trace.keptRows() }, (_, index) =>
     simulation.trace.row(index),
   );
@@ -74,5 +74,5 @@ export function rowsOf(simulation: Simulation): TraceRow[] {
 
 /** Counts the recorded rows of a kind. */
 export function countRows(simulation: Simulation, kind: number): number {
-  return rowsOf(simulation).filter((row) => row.kind === kind).length;
+  return listRows(simulation).filter((row) => row.kind === kind).length;
 }

@@ -3,7 +3,7 @@ import { Simulation, type SimulationOptions } from '../../../src/sim/engine/simu
 import { FaultEngine } from '../../../src/sim/faults/fault-engine.ts';
 import type { Fault } from '../../../src/sim/faults/fault.ts';
 import { NEMESIS_PROFILES } from '../../../src/sim/faults/nemesis-profile.ts';
-import { drawSchedule } from '../../../src/sim/faults/nemesis.ts';
+import { generateSchedule } from '../../../src/sim/faults/nemesis.ts';
 import { TriggerHub } from '../../../src/sim/faults/trigger-hub.ts';
 import { Network } from '../../../src/sim/network/network.ts';
 import { DiskArray } from '../../../src/sim/storage/disk-array.ts';
@@ -57,7 +57,7 @@ export interface HashWorldResult {
 export function runHashWorld(
   seed: string,
   options: Partial<SimulationOptions> = {},
-  given: readonly Fault[] | null = null,
+  fixedSchedule: readonly Fault[] | null = null,
 ): HashWorldResult {
   const simulation = new Simulation({ seed, ...options });
   const servers = ['n1', 'n2', 'n3', 'n4', 'n5'].map((name) => simulation.addNode(name, gossip).id);
@@ -90,13 +90,13 @@ export function runHashWorld(
     roleOf: (node: number) => (node === 0 ? 'leader' : 'follower'),
     rankOf: () => 1,
   };
-  const drawn = drawSchedule(
+  const drawn = generateSchedule(
     NEMESIS_PROFILES['default']!,
     0,
     1_200_000,
     simulation.streams.get('faults/nemesis/schedule'),
   );
-  const faults = new FaultEngine(world, hub, given ?? drawn);
+  const faults = new FaultEngine(world, hub, fixedSchedule ?? drawn);
   faults.arm();
   simulation.control(1_200_000, 'heal', () => {
     faults.heal();

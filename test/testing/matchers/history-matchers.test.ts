@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { historyMatchers, type HistoryEvent } from '../../../src/api/vitest.ts';
-import { OWN_HISTORIES } from '../../checker/shared-histories.ts';
+import { RECORDED_HISTORIES } from '../../checker/shared-histories.ts';
 import { matchMessage } from '../../message.ts';
 
 expect.extend(historyMatchers);
@@ -91,8 +91,8 @@ describe('toBeLinearizable', () => {
   test('passes on events that have a linearization, and on a recorded file', () => {
     expect(fresh).toBeLinearizable();
     expect(fresh).toBeLinearizable({ model: 'register' });
-    expect(`${OWN_HISTORIES}/register-ok.jsonl`).toBeLinearizable();
-    expect(`${OWN_HISTORIES}/register-stale.jsonl`).not.toBeLinearizable();
+    expect(`${RECORDED_HISTORIES}/register-ok.jsonl`).toBeLinearizable();
+    expect(`${RECORDED_HISTORIES}/register-stale.jsonl`).not.toBeLinearizable();
   });
 
   test('fails with the explanation', () => {

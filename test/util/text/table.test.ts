@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 
-import { clip, PLAIN, wrapBeside } from '../../../src/report/text/format.ts';
+import { clip, PLAIN, wrapAfterLabel } from '../../../src/report/text/format.ts';
 import { formatTable, measureWidth, truncateToWidth } from '../../../src/util/text/table.ts';
 
 test.each([
@@ -52,5 +52,5 @@ test('truncating never splits a character', () => {
 });
 
 test('wrapped text starts below the end of a wide label', () => {
-  expect(wrapBeside('订单 ', 'one two', 10)).toEqual(['订单 one', '     two']);
+  expect(wrapAfterLabel('订单 ', 'one two', 10)).toEqual(['订单 one', '     two']);
 });

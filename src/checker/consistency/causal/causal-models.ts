@@ -40,21 +40,25 @@ export class CausalOrder {
     this.execution = execution;
     this.relation = new HappensBefore(execution);
     this.writers = new KeyWriters(execution.memory);
-    this.broken = thinAir(execution) ?? (this.relation.settle() ? undefined : this.#cycle());
+    this.broken =
+      findThinAirRead(execution) ?? (this.relation.settle() ? undefined : this.#reportCycle());
   }
 
   /** Returns the first violation of weak causal consistency (CC), or undefined. */
-  weakCausal(): Violation | undefined {
+  checkWeakCausal(): Violation | undefined {
     if (this.broken !== undefined) return this.broken;
     let found: Violation | undefined;
     this.forEachOverwrite((read, write, writer) => {
       if (writer === INITIAL) {
-        found = this.#lost(read, write);
+        found = this.#reportLostWrite(read, write);
       } else if (this.relation.reaches(writer, write)) {
         const finder = new PathFinder(this.relation);
         found = {
           kind: 'cycle',
-          edges: [this.#past(finder, write, writer, read), ...finder.path(writer, write)!],
+          edges: [
+            this.#createPastEdge(finder, write, writer, read),
+            ...finder.path(writer, write)!,
+          ],
         };
       }
       return found === undefined;
@@ -66,7 +70,7 @@ export class CausalOrder {
    * Returns the first violation of causal convergence (CCv), or undefined. The execution must
    * satisfy CC.
    */
-  convergence(): Violation | undefined {
+  checkConvergence(): Violation | undefined {
     const convergent = new HappensBefore(this.execution);
     this.forEachOverwrite((read, write, writer) => {
       if (!this.relation.reaches(write, writer))
@@ -77,7 +81,7 @@ export class CausalOrder {
     // CCv derives all its edges in one round, so each is justified by a path in the causal order
     // alone.
     const causal = new PathFinder(this.relation);
-    const edges = new PathFinder(convergent).shortCycle(convergent.stepOnCycle(), (edge) =>
+    const edges = new PathFinder(convergent).findShortCycle(convergent.findStepOnCycle(), (edge) =>
       causal.path(edge.from, edge.read)!,
     );
     return { kind: 'cycle', edges };
@@ -96,12 +100,12 @@ export class CausalOrder {
       if (memory.read[step] === NO_VALUE) continue;
       const writer = from[step]!;
       const key = memory.key[step]!;
-      const own = memory.process[step]!;
+      const readerProcess = memory.process[step]!;
       const end = this.writers.endRun(key);
       for (let run = this.writers.firstRun(key); run < end; run += 1) {
-        const p = this.writers.processOf(run);
+        const p = this.writers.getProcess(run);
         // A compare-and-set does not have its own write in its causal past.
-        const count = clocks[step * processes + p]! - Number(p === own);
+        const count = clocks[step * processes + p]! - Number(p === readerProcess);
         if (count <= 0) continue;
         const write = this.writers.lastWithin(run, count);
         if (write < 0 || write === writer) continue;
@@ -110,22 +114,22 @@ export class CausalOrder {
     }
   }
 
-  #past(finder: PathFinder, from: number, to: number, read: number): Edge {
+  #createPastEdge(finder: PathFinder, from: number, to: number, read: number): Edge {
     return { from, to, reason: { by: 'past', read, path: finder.path(from, read)! } };
   }
 
-  #lost(read: number, write: number): Violation {
+  #reportLostWrite(read: number, write: number): Violation {
     return { kind: 'lost-from-past', read, path: new PathFinder(this.relation).path(write, read)! };
   }
 
-  #cycle(): Violation {
+  #reportCycle(): Violation {
     const finder = new PathFinder(this.relation);
-    return { kind: 'cycle', edges: finder.shortCycle(this.relation.stepOnCycle()) };
+    return { kind: 'cycle', edges: finder.findShortCycle(this.relation.findStepOnCycle()) };
   }
 }
 
 /** Finds the first read of a value that was never written. */
-export function thinAir(execution: Execution): Violation | undefined {
+export function findThinAirRead(execution: Execution): Violation | undefined {
   const read = execution.from.indexOf(THIN_AIR);
   return read < 0 ? undefined : { kind: 'thin-air', read };
 }

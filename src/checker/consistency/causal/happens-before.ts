@@ -61,7 +61,7 @@ export class HappensBefore {
   /**
    * Returns the write that `step` read from if this relation includes that edge, and otherwise -1.
    */
-  writerOf(step: number): number {
+  getWriter(step: number): number {
     const reader = this.#reader;
     if (reader !== ALL_READERS && this.execution.memory.process[step] !== reader) return -1;
     const writer = this.execution.from[step]!;
@@ -95,14 +95,14 @@ export class HappensBefore {
       const end = firstStep[p + 1]!;
       let step = cursor[p]!;
       while (step < end) {
-        const blocker = this.#blocker(step, done);
+        const blocker = this.#findBlocker(step, done);
         if (blocker >= 0) {
           nextWaiter[p] = waiters[blocker]!;
           waiters[blocker] = p;
           break;
         }
         if (step > firstStep[p]!) this.#join(step, step - 1);
-        const writer = this.writerOf(step);
+        const writer = this.getWriter(step);
         if (writer >= 0) this.#join(step, writer);
         for (let e = this.#derivedInto[step]!; e >= 0; e = this.#nextDerived[e]!)
           this.#join(step, this.derived[e]!.from);
@@ -119,11 +119,11 @@ export class HappensBefore {
 
   /** Whether all predecessors of `step`, apart from its program-order one, are marked in `done`. */
   predecessorsIn(step: number, done: Uint8Array): boolean {
-    return this.#blocker(step, done) < 0;
+    return this.#findBlocker(step, done) < 0;
   }
 
   /** Returns a step that lies on a cycle. Call it only after `settle()` returned false. */
-  stepOnCycle(): number {
+  findStepOnCycle(): number {
     const { firstStep, process } = this.execution.memory;
     const seen = new Set<number>();
     let step = this.#done.indexOf(0);
@@ -131,14 +131,16 @@ export class HappensBefore {
       seen.add(step);
       const previous = step > firstStep[process[step]!]! ? step - 1 : -1;
       step =
-        previous >= 0 && this.#done[previous] === 0 ? previous : this.#blocker(step, this.#done);
+        previous >= 0 && this.#done[previous] === 0
+          ? previous
+          : this.#findBlocker(step, this.#done);
     }
     return step;
   }
 
   /** Returns a predecessor of `step` that is not done, ignoring program order, or -1. */
-  #blocker(step: number, done: Uint8Array): number {
-    const writer = this.writerOf(step);
+  #findBlocker(step: number, done: Uint8Array): number {
+    const writer = this.getWriter(step);
     if (writer >= 0 && done[writer] === 0) return writer;
     for (let e = this.#derivedInto[step]!; e >= 0; e = this.#nextDerived[e]!) {
       const { from } = this.derived[e]!;

@@ -29,20 +29,20 @@ export class KeyWriters {
     this.#steps = new Int32Array(writes);
     for (let step = 0; step < steps; step += 1) {
       if (write[step] === NO_VALUE) continue;
-      const place = offsets[key[step]!]!;
-      this.#steps[place] = step;
-      offsets[key[step]!] = place + 1;
+      const index = offsets[key[step]!]!;
+      this.#steps[index] = step;
+      offsets[key[step]!] = index + 1;
     }
     const runStart: number[] = [];
     const runProcess: number[] = [];
     this.#keyRuns = new Int32Array(keys + 1);
-    let place = 0;
+    let index = 0;
     for (let k = 0; k < keys; k += 1) {
       this.#keyRuns[k] = runStart.length;
-      for (let last = -1; place < offsets[k]!; place += 1) {
-        const p = process[this.#steps[place]!]!;
+      for (let last = -1; index < offsets[k]!; index += 1) {
+        const p = process[this.#steps[index]!]!;
         if (p === last) continue;
-        runStart.push(place);
+        runStart.push(index);
         runProcess.push(p);
         last = p;
       }
@@ -63,7 +63,7 @@ export class KeyWriters {
   }
 
   /** Returns the run (the key and process) to which a write belongs. */
-  runOf(write: number): number {
+  getRun(write: number): number {
     return this.#runOf[write]!;
   }
 
@@ -76,7 +76,7 @@ export class KeyWriters {
     return this.#keyRuns[key + 1]!;
   }
 
-  processOf(run: number): number {
+  getProcess(run: number): number {
     return this.#runProcess[run]!;
   }
 

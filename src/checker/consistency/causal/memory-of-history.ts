@@ -1,11 +1,11 @@
 import { FAIL, INFO, OK, type History } from '../../../history/history.ts';
 import { ABSENT, NULL_VALUE } from '../../../history/value-table.ts';
-import { complain } from '../../linearizability/compile/complain.ts';
-import { casWasRefused, isPair, plainStoreDefinition } from '../../models/register.ts';
+import { throwInvalidValue } from '../../linearizability/compile/validate-operations.ts';
+import { isFailedComparison, isPair, plainStoreDefinition } from '../../models/register.ts';
 import { groupByProcess, NO_VALUE, type Memory } from './memory.ts';
 
 /** A history converted to register operations, or the reason why that is impossible. */
-export type MemoryReading =
+export type MemoryConversion =
   | {
       readonly kind: 'memory';
       readonly memory: Memory;
@@ -13,7 +13,7 @@ export type MemoryReading =
        * Compare-and-sets whose comparison failed. They constrain the state in a way that `memory`
        * cannot express.
        */
-      readonly refusedComparisons: readonly number[];
+      readonly failedComparisons: readonly number[];
       /**
        * Writes that failed and must have no effect. Reading one of their values is a dirty read.
        */
@@ -27,18 +27,18 @@ export type MemoryReading =
  * becomes an optional step.
  * @throws CheckError if the argument of a cas is not `[from, to]`.
  */
-export function memoryOf(history: History): MemoryReading {
+export function toMemory(history: History): MemoryConversion {
   const { columns, dialect, values } = history;
   const roleOf = columns.functions.map((name) => plainStoreDefinition.registerFunction(name));
-  const stranger = columns.f.findIndex((f) => roleOf[f] === undefined);
-  if (stranger >= 0)
+  const unsupported = columns.f.findIndex((f) => roleOf[f] === undefined);
+  if (unsupported >= 0)
     return {
       kind: 'not a memory',
-      reason: `operation "${columns.functions[columns.f[stranger]!]!}" (#${stranger}) is not one of ${plainStoreDefinition.functions.join(', ')}`,
+      reason: `operation "${columns.functions[columns.f[unsupported]!]!}" (#${unsupported}) is not one of ${plainStoreDefinition.functions.join(', ')}`,
     };
   const pairs = new CasPairs(history);
   const falseCode = values.intern(false);
-  const refusedComparisons: number[] = [];
+  const failedComparisons: number[] = [];
   const failedWrites: number[] = [];
   const n = history.length;
   const rows = {
@@ -56,8 +56,8 @@ export function memoryOf(history: History): MemoryReading {
     const role = roleOf[columns.f[index]!]!;
     const status = columns.status[index]!;
     if (status === FAIL) {
-      if (role === 'cas' && casWasRefused(errorOf(history, index), dialect))
-        refusedComparisons.push(index);
+      if (role === 'cas' && isFailedComparison(getError(history, index), dialect))
+        failedComparisons.push(index);
       else if (role !== 'read') failedWrites.push(index);
       continue;
     }
@@ -72,7 +72,7 @@ export function memoryOf(history: History): MemoryReading {
       if (unknown) continue;
     } else if (role === 'cas') {
       if (status === OK && columns.output[index] === falseCode) {
-        refusedComparisons.push(index);
+        failedComparisons.push(index);
         continue;
       }
       [read, write] = pairs.of(index);
@@ -99,10 +99,10 @@ export function memoryOf(history: History): MemoryReading {
     complete: rows.complete.subarray(0, count),
   };
   const memory = groupByProcess(used, values.intern(dialect.initial));
-  return { kind: 'memory', memory, refusedComparisons, failedWrites };
+  return { kind: 'memory', memory, failedComparisons, failedWrites };
 }
 
-function errorOf(history: History, index: number): string | null {
+function getError(history: History, index: number): string | null {
   const error = history.columns.error[index]!;
   return error === 0 ? null : history.columns.errors[error]!;
 }
@@ -122,7 +122,8 @@ class CasPairs {
     let pair = this.#known.get(code);
     if (pair === undefined) {
       const value: unknown = values.decode(code);
-      if (!isPair(value)) complain(this.#history, index, '[from, to] as the argument of a cas');
+      if (!isPair(value))
+        throwInvalidValue(this.#history, index, '[from, to] as the argument of a cas');
       pair = [values.intern(value[0]), values.intern(value[1])];
       this.#known.set(code, pair);
     }

@@ -54,8 +54,8 @@ export interface MemoryColumns {
  */
 export function groupByProcess(columns: MemoryColumns, initial: number): Memory {
   const steps = columns.process.length;
-  const processIds = denseIds(columns.process);
-  const keyIds = denseIds(columns.key);
+  const processIds = assignDenseIds(columns.process);
+  const keyIds = assignDenseIds(columns.key);
   const firstStep = new Int32Array(processIds.count + 1);
   for (const process of processIds.ids) firstStep[process + 1]! += 1;
   for (let p = 0; p < processIds.count; p += 1) firstStep[p + 1]! += firstStep[p]!;
@@ -93,16 +93,17 @@ export function groupByProcess(columns: MemoryColumns, initial: number): Memory 
 
 /** Returns a copy with only the steps for which `keep` is true. Operation indices are preserved. */
 export function restrict(memory: Memory, keep: (step: number) => boolean): Memory {
-  const kept: number[] = [];
-  for (let step = 0; step < memory.steps; step += 1) if (keep(step)) kept.push(step);
-  const pick = (column: Int32Array): Int32Array => Int32Array.from(kept, (step) => column[step]!);
+  const selected: number[] = [];
+  for (let step = 0; step < memory.steps; step += 1) if (keep(step)) selected.push(step);
+  const pick = (column: Int32Array): Int32Array =>
+    Int32Array.from(selected, (step) => column[step]!);
   return groupByProcess(
     {
       process: pick(memory.process),
       key: pick(memory.key),
       read: pick(memory.read),
       write: pick(memory.write),
-      optional: Uint8Array.from(kept, (step) => memory.optional[step]!),
+      optional: Uint8Array.from(selected, (step) => memory.optional[step]!),
       operation: pick(memory.operation),
       invoke: pick(memory.invoke),
       complete: pick(memory.complete),
@@ -111,7 +112,7 @@ export function restrict(memory: Memory, keep: (step: number) => boolean): Memor
   );
 }
 
-function denseIds(column: Int32Array): { ids: Int32Array; count: number } {
+function assignDenseIds(column: Int32Array): { ids: Int32Array; count: number } {
   const ids = new Int32Array(column.length);
   const known = new Map<number, number>();
   for (let row = 0; row < column.length; row += 1) {

@@ -36,7 +36,7 @@ export class PathFinder {
     this.#readers = new Int32Array(steps).fill(-1);
     this.#nextReader = new Int32Array(steps).fill(-1);
     for (let step = steps - 1; step >= 0; step -= 1) {
-      const writer = relation.writerOf(step);
+      const writer = relation.getWriter(step);
       if (writer < 0) continue;
       this.#nextReader[step] = this.#readers[writer]!;
       this.#readers[writer] = step;
@@ -50,23 +50,23 @@ export class PathFinder {
 
   /** Returns a shortest non-empty path from `from` to `to`, or undefined. */
   path(from: number, to: number, derivedLimit = Infinity): Edge[] | undefined {
-    return this.#arrivals(from, to, derivedLimit)?.map((hop) => this.#edge(hop));
+    return this.#findHops(from, to, derivedLimit)?.map((hop) => this.#toEdge(hop));
   }
 
   /**
    * Finds the shortest cycle through `step`, which must be on one, then tries its other steps for a
    * shorter cycle.
    */
-  shortCycle(step: number, premise?: Premise): Edge[] {
-    let best = this.#arrivals(step, step, Infinity)!;
+  findShortCycle(step: number, premise?: Premise): Edge[] {
+    let best = this.#findHops(step, step, Infinity)!;
     for (const { from } of [...best]) {
-      const cycle = this.#arrivals(from, from, Infinity)!;
+      const cycle = this.#findHops(from, from, Infinity)!;
       if (cycle.length < best.length) best = cycle;
     }
-    return best.map((hop) => this.#edge(hop, premise));
+    return best.map((hop) => this.#toEdge(hop, premise));
   }
 
-  #edge({ from, to, edge }: Hop, premise?: Premise): Edge {
+  #toEdge({ from, to, edge }: Hop, premise?: Premise): Edge {
     if (edge === PROGRAM) return { from, to, reason: { by: 'program' } };
     if (edge === READS) return { from, to, reason: { by: 'reads' } };
     const derived = this.#relation.derived[edge]!;
@@ -81,7 +81,7 @@ export class PathFinder {
     return { from, to, reason: { by: 'overwrite', path } };
   }
 
-  #arrivals(from: number, to: number, limit: number): Hop[] | undefined {
+  #findHops(from: number, to: number, limit: number): Hop[] | undefined {
     const arrivals = this.#search(from, to, limit);
     if (arrivals === undefined) return undefined;
     const hops: Hop[] = [];

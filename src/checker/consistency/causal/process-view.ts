@@ -1,4 +1,4 @@
-import { thinAir, type CausalOrder } from './causal-models.ts';
+import { findThinAirRead, type CausalOrder } from './causal-models.ts';
 import { ALL_READERS, HappensBefore } from './happens-before.ts';
 import { KeyWriters } from './key-writers.ts';
 import { NO_VALUE } from './memory.ts';
@@ -10,7 +10,7 @@ import type { Violation } from './violation.ts';
  * Checks causal memory (CM): each process's view must have an order that extends the causal order.
  * The execution must satisfy CC.
  */
-export function causalMemory(causal: CausalOrder): Violation | undefined {
+export function checkCausalMemory(causal: CausalOrder): Violation | undefined {
   const { execution, writers } = causal;
   const clocks = causal.relation.clocks.slice();
   for (let p = 0; p < execution.memory.processes; p += 1) {
@@ -26,15 +26,15 @@ export function causalMemory(causal: CausalOrder): Violation | undefined {
  * Checks PRAM (Lipton and Sandberg 1988). For each process, some order of all writes and its own
  * reads must respect program order and explain those reads.
  */
-export function pipelinedMemory(execution: Execution): Violation | undefined {
-  const nothing = thinAir(execution);
+export function checkPram(execution: Execution): Violation | undefined {
+  const nothing = findThinAirRead(execution);
   if (nothing !== undefined) return nothing;
   const { steps, processes } = execution.memory;
   const writers = new KeyWriters(execution.memory);
   const clocks = new Int32Array(steps * processes);
   for (let p = 0; p < processes; p += 1) {
     const relation = new HappensBefore(execution, p, clocks.fill(0));
-    if (!relation.settle()) return cycleIn(relation);
+    if (!relation.settle()) return reportCycle(relation);
     const violation = saturate(relation, writers, p);
     if (violation !== undefined) return violation;
   }
@@ -62,7 +62,7 @@ function saturate(
       const writer = from[read]!;
       const end = writers.endRun(memory.key[read]!);
       for (let run = writers.firstRun(memory.key[read]!); run < end; run += 1) {
-        const p = writers.processOf(run);
+        const p = writers.getProcess(run);
         const count = relation.clocks[read * processes + p]! - Number(p === process);
         if (count <= 0) continue;
         const write = writers.lastWithin(run, count);
@@ -78,10 +78,13 @@ function saturate(
       }
     }
     if (relation.derived.length === before) return undefined;
-    if (!relation.settle()) return cycleIn(relation);
+    if (!relation.settle()) return reportCycle(relation);
   }
 }
 
-function cycleIn(relation: HappensBefore): Violation {
-  return { kind: 'cycle', edges: new PathFinder(relation).shortCycle(relation.stepOnCycle()) };
+function reportCycle(relation: HappensBefore): Violation {
+  return {
+    kind: 'cycle',
+    edges: new PathFinder(relation).findShortCycle(relation.findStepOnCycle()),
+  };
 }

@@ -91,9 +91,9 @@ export function resolveReads(memory: Memory): Resolution {
   }
   for (let head = 0; head < pending.length; head += 1) {
     const step = pending[head]!;
-    const choices = candidates(memory, table, step, 2);
+    const choices = findCandidates(memory, table, step, 2);
     if (choices.length > 1) {
-      return { kind: 'ambiguous', step, executions: allExecutions(memory, table) };
+      return { kind: 'ambiguous', step, executions: enumerateExecutions(memory, table) };
     }
     const writer = choices[0]!;
     from[step] = writer;
@@ -111,10 +111,10 @@ export function resolveReads(memory: Memory): Resolution {
  * Removes the reads that have several possible writers. A violation in the result is a violation
  * under every reads-from relation.
  */
-export function withCertainReads(memory: Memory): Memory {
+export function dropAmbiguousReads(memory: Memory): Memory {
   const table = new WriterTable(memory);
   const read = memory.read.map((value, step) =>
-    value !== NO_VALUE && candidates(memory, table, step, 2).length > 1 ? NO_VALUE : value,
+    value !== NO_VALUE && findCandidates(memory, table, step, 2).length > 1 ? NO_VALUE : value,
   );
   return restrict(
     { ...memory, read },
@@ -122,12 +122,12 @@ export function withCertainReads(memory: Memory): Memory {
   );
 }
 
-function candidates(memory: Memory, table: WriterTable, step: number, atMost: number): number[] {
+function findCandidates(memory: Memory, table: WriterTable, step: number, limit: number): number[] {
   const value = memory.read[step]!;
   const found: number[] = [];
   for (let w = table.first(memory.key[step]!, value); w >= 0; w = table.next(w)) {
     if (w !== step) found.push(w);
-    if (found.length >= atMost) return found;
+    if (found.length >= limit) return found;
   }
   if (value === memory.initial) found.push(INITIAL);
   if (found.length === 0) found.push(THIN_AIR);
@@ -139,23 +139,23 @@ function dropDead(memory: Memory, from: Int32Array, live: Uint8Array): Execution
   let count = 0;
   for (let step = 0; step < memory.steps; step += 1)
     renumbered[step] = live[step] === 1 ? count++ : -1;
-  const kept = restrict(memory, (step) => live[step] === 1);
+  const remaining = restrict(memory, (step) => live[step] === 1);
   // `restrict` preserves the order of the processes, so the steps that remain are renumbered
   // consecutively.
-  const keptFrom = new Int32Array(count);
+  const remainingFrom = new Int32Array(count);
   for (let step = 0; step < memory.steps; step += 1) {
     if (live[step] === 0) continue;
     const writer = from[step]!;
-    keptFrom[renumbered[step]!] = writer >= 0 ? renumbered[writer]! : writer;
+    remainingFrom[renumbered[step]!] = writer >= 0 ? renumbered[writer]! : writer;
   }
-  return { memory: kept, from: keptFrom };
+  return { memory: remaining, from: remainingFrom };
 }
 
 /**
  * Sorts a read's possible writers by likelihood: the last one invoked before the read completed
  * comes first.
  */
-function byLikelihood({ invoke, complete }: Memory, read: number, writers: number[]): number[] {
+function sortByLikelihood({ invoke, complete }: Memory, read: number, writers: number[]): number[] {
   const rank = (writer: number): number =>
     writer < 0 ? -1 : invoke[writer]! > complete[read]! ? -2 : invoke[writer]!;
   return writers.sort((a, b) => rank(b) - rank(a));
@@ -165,7 +165,7 @@ function byLikelihood({ invoke, complete }: Memory, read: number, writers: numbe
  * Enumerates reads-from relations by backtracking over each read's writer. An optional write is
  * included once an included read chooses it.
  */
-function* allExecutions(memory: Memory, table: WriterTable): Iterable<Execution> {
+function* enumerateExecutions(memory: Memory, table: WriterTable): Iterable<Execution> {
   const from = new Int32Array(memory.steps).fill(READS_NOTHING);
   const live = new Uint8Array(memory.steps);
   const order: number[] = [];
@@ -201,7 +201,7 @@ function* allExecutions(memory: Memory, table: WriterTable): Iterable<Execution>
   for (;;) {
     while (stack.length < order.length) {
       const step = order[stack.length]!;
-      const options = byLikelihood(memory, step, candidates(memory, table, step, Infinity));
+      const options = sortByLikelihood(memory, step, findCandidates(memory, table, step, Infinity));
       const choice: Choice = { options, taken: 0, revived: -1 };
       stack.push(choice);
       apply(choice, stack.length - 1);

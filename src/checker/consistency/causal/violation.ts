@@ -28,7 +28,7 @@ export type Violation =
   | { readonly kind: 'cycle'; readonly edges: readonly Edge[] };
 
 /** Lists every step that a violation mentions, in ascending order. */
-export function stepsOf(violation: Violation): number[] {
+export function listSteps(violation: Violation): number[] {
   const found = new Set<number>();
   const visit = (edges: readonly Edge[]): void => {
     for (const edge of edges) {

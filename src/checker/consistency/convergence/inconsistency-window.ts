@@ -1,6 +1,6 @@
 import type { History } from '../../../history/history.ts';
 import type { Memory } from '../causal/memory.ts';
-import { measuredReads, type StaleRead } from './stale-reads.ts';
+import { measureReads, type StaleRead } from './stale-reads.ts';
 
 /** Statistics on how stale the reads of a history were. */
 export interface InconsistencyWindow {
@@ -20,35 +20,35 @@ export interface InconsistencyWindow {
   readonly worst: readonly StaleRead[];
 }
 
-const WORST = 10;
+const MAX_WORST_READS = 10;
 
 /** Computes lower bounds on the staleness of the values that reads returned. */
-export function inconsistencyWindow(history: History, memory: Memory): InconsistencyWindow {
+export function measureInconsistencyWindow(history: History, memory: Memory): InconsistencyWindow {
   let reads = 0;
   let staleReads = 0;
   let longestUs = 0;
   let longestEvents = 0;
-  let mostVersionsBehind = 0;
+  let maxVersionsBehind = 0;
   let worst: StaleRead[] = [];
-  for (const { stale } of measuredReads(history, memory)) {
+  for (const { stale } of measureReads(history, memory)) {
     reads += 1;
     if (stale === null) continue;
     staleReads += 1;
     longestUs = Math.max(longestUs, stale.ageUs);
     longestEvents = Math.max(longestEvents, stale.ageEvents);
-    mostVersionsBehind = Math.max(mostVersionsBehind, stale.versionsBehind);
+    maxVersionsBehind = Math.max(maxVersionsBehind, stale.versionsBehind);
     worst.push(stale);
-    if (worst.length >= 4 * WORST) worst = stalest(worst);
+    if (worst.length >= 4 * MAX_WORST_READS) worst = selectStalest(worst);
   }
   return {
     reads,
     staleReads,
     longestUs,
     longestEvents,
-    mostVersionsBehind,
-    worst: stalest(worst),
+    mostVersionsBehind: maxVersionsBehind,
+    worst: selectStalest(worst),
   };
 }
 
-const stalest = (reads: readonly StaleRead[]): StaleRead[] =>
-  reads.toSorted((a, b) => b.ageEvents - a.ageEvents || a.read - b.read).slice(0, WORST);
+const selectStalest = (reads: readonly StaleRead[]): StaleRead[] =>
+  reads.toSorted((a, b) => b.ageEvents - a.ageEvents || a.read - b.read).slice(0, MAX_WORST_READS);

@@ -25,12 +25,12 @@ export type ConvergenceOutcome =
  * replicas are up to date. Without `quietFrom`, a key with a write of unknown outcome never becomes
  * quiescent.
  */
-export function quiescentConvergence(
+export function checkQuiescentConvergence(
   history: History,
   memory: Memory,
   quietFrom?: number,
 ): ConvergenceOutcome {
-  const quiet = quietPositions(history, memory, quietFrom);
+  const quiet = findQuiescentPositions(history, memory, quietFrom);
   const resolution = resolveReads(memory);
   const execution = resolution.kind === 'unique' ? resolution.execution : undefined;
   const applied = execution?.memory ?? memory;
@@ -54,7 +54,7 @@ export function quiescentConvergence(
     if (execution === undefined || causal === undefined) continue;
     const writer = execution.from[step]!;
     if (writer === THIN_AIR) return violated(key, [operation], 'never written');
-    const newer = overwriting(causal, applied, writer, applied.key[step]!);
+    const newer = findOverwrite(causal, applied, writer, applied.key[step]!);
     if (newer < 0) continue;
     const writes = writer === INITIAL ? [newer] : [writer, newer];
     return violated(
@@ -84,7 +84,7 @@ function violated(
  * Returns, for each key, the position after which it is quiescent. It is NEVER if that is unknown
  * or the key was never written.
  */
-function quietPositions(history: History, memory: Memory, quietFrom?: number): Int32Array {
+function findQuiescentPositions(history: History, memory: Memory, quietFrom?: number): Int32Array {
   const quiet = new Int32Array(memory.keys).fill(-1);
   for (let step = 0; step < memory.steps; step += 1) {
     if (memory.write[step] === NO_VALUE) continue;
@@ -96,7 +96,7 @@ function quietPositions(history: History, memory: Memory, quietFrom?: number): I
 }
 
 /** Returns a write that causally overwrote the value of `writer`, or -1. */
-function overwriting(causal: CausalOrder, memory: Memory, writer: number, key: number): number {
+function findOverwrite(causal: CausalOrder, memory: Memory, writer: number, key: number): number {
   if (causal.broken !== undefined) return -1;
   for (let step = 0; step < memory.steps; step += 1) {
     if (memory.write[step] === NO_VALUE || memory.key[step] !== key || step === writer) continue;

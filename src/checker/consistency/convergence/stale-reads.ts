@@ -35,18 +35,18 @@ export interface MeasuredRead {
  * attributed to the newest write that it could have seen. Reads of values that were never written
  * are skipped.
  */
-export function* measuredReads(history: History, memory: Memory): Generator<MeasuredRead> {
+export function* measureReads(history: History, memory: Memory): Generator<MeasuredRead> {
   const { invoke, complete, invokeTimeUs, completeTimeUs } = history.columns;
-  const writes = writesByKey(history, memory);
+  const writes = groupWritesByKey(history, memory);
   const writers = new Writers(history, memory);
   for (let step = 0; step < memory.steps; step += 1) {
     if (memory.read[step] === NO_VALUE) continue;
     const read = memory.operation[step]!;
-    const writer = writers.newestSeenBy(step);
+    const writer = writers.findNewestSource(step);
     if (writer === undefined && memory.read[step] !== memory.initial) continue;
     const settled = writer === undefined ? -1 : complete[writer]!;
     const { operations, earliest } = writes[memory.key[step]!]!;
-    const first = firstInvokedAfter(operations, invoke, settled);
+    const first = findFirstInvokedAfter(operations, invoke, settled);
     const newer = earliest[first];
     if (newer === undefined || complete[newer]! >= invoke[read]!) {
       yield { read, stale: null };
@@ -101,19 +101,19 @@ class Writers {
    * Returns the last-completing write that the read could have returned, or undefined if there is
    * none.
    */
-  newestSeenBy(step: number): number | undefined {
+  findNewestSource(step: number): number | undefined {
     const { invoke, complete } = this.#history.columns;
     const { key, read, operation } = this.#memory;
     const same = this.#byValue.get(this.#slot(key[step]!, read[step]!));
     if (same === undefined) return undefined;
-    same.latest ??= latestUpTo(same.operations, complete);
+    same.latest ??= findLatestPerPrefix(same.operations, complete);
     const reader = operation[step]!;
-    const begun = firstInvokedAfter(same.operations, invoke, complete[reader]!);
+    const begun = findFirstInvokedAfter(same.operations, invoke, complete[reader]!);
     const newest = same.latest[begun - 1];
     if (newest !== reader) return newest;
     // A compare-and-set from a value to itself cannot have read its own write.
     const others = same.operations.slice(0, begun).filter((writer) => writer !== reader);
-    return latestUpTo(others, complete).at(-1);
+    return findLatestPerPrefix(others, complete).at(-1);
   }
 
   #slot(key: number, value: number): number {
@@ -121,7 +121,7 @@ class Writers {
   }
 }
 
-function latestUpTo(operations: number[], complete: Int32Array): Int32Array {
+function findLatestPerPrefix(operations: number[], complete: Int32Array): Int32Array {
   operations.sort((a, b) => a - b);
   const latest = new Int32Array(operations.length);
   let best = -1;
@@ -139,7 +139,7 @@ interface KeyWrites {
   readonly earliest: Int32Array;
 }
 
-function writesByKey(history: History, memory: Memory): KeyWrites[] {
+function groupWritesByKey(history: History, memory: Memory): KeyWrites[] {
   const lists: number[][] = Array.from({ length: memory.keys }, () => []);
   for (let step = 0; step < memory.steps; step += 1)
     if (memory.write[step] !== NO_VALUE) lists[memory.key[step]!]!.push(memory.operation[step]!);
@@ -160,7 +160,7 @@ function writesByKey(history: History, memory: Memory): KeyWrites[] {
 /**
  * Returns the index of the first write invoked after `position`, or the length if there is none.
  */
-function firstInvokedAfter(
+function findFirstInvokedAfter(
   operations: readonly number[],
   invoke: Int32Array,
   position: number,

@@ -7,21 +7,21 @@ import type { History } from '../../../history/history.ts';
 import { factText } from '../../verdict/fact.ts';
 import { CheckError } from '../../check-error.ts';
 import { check } from '../../check.ts';
-import { modelTasks } from '../../linearizability/compile/search-tasks.ts';
+import { compileModelTasks } from '../../linearizability/compile/search-tasks.ts';
 import {
-  inconsistencyWindow,
+  measureInconsistencyWindow,
   type InconsistencyWindow,
 } from '../convergence/inconsistency-window.ts';
-import { mayBeQueue, MODEL_NAMES, modelEntry } from '../../model-table.ts';
-import { modelNamed, variantFor } from '../../models/catalogue.ts';
+import { mayBeQueue, MODEL_NAMES, findModelEntry } from '../../model-table.ts';
+import { findModel, selectVariant } from '../../models/catalogue.ts';
 import type { Model } from '../../models/model.ts';
 import { prepareModel } from '../../models/prepare-model.ts';
 import { Specification } from '../../models/specification.ts';
 import { isRegisterModel } from '../../models/register.ts';
 import { chooseModel } from '../../recognition/choose-model.ts';
 import { readValues } from '../../recognition/read-values.ts';
-import { takenForGranted } from '../../recognition/silent-reads.ts';
-import { refuseTransactions } from '../../recognition/right-model.ts';
+import { listAssumptions } from '../../recognition/ignored-nil-reads.ts';
+import { requireTransactionSupport } from '../../recognition/suggest-model.ts';
 import type { Budget } from '../../linearizability/search/budget.ts';
 import { analyseTransactions } from '../../transactions/analysis.ts';
 import type { Anomaly } from '../../transactions/anomaly.ts';
@@ -33,16 +33,16 @@ import {
   warnOfUnusedOptions,
 } from '../../validate-options.ts';
 import type { Verdict } from '../../verdict/verdict.ts';
-import { dataTypeOf } from '../../workloads/catalogue.ts';
+import { getDataType } from '../../workloads/catalogue.ts';
 import { CONSISTENCIES, type Consistency } from './consistency.ts';
 import { applyImplications } from './implications.ts';
 import { DEFAULT_MEMORY_BUDGET, type MemoryBudget } from '../../work-budgets.ts';
 import { toStoredCasFail } from '../../../util/aliases.ts';
 import { MemoryVerdicts } from './memory-verdicts.ts';
 import type { ModelVerdict } from './model-verdict.ts';
-import { judgeSequential } from './sequential-verdict.ts';
-import { TransactionVerdicts, transactionWords } from './transaction-verdicts.ts';
-import { VerdictWords } from './verdict-words.ts';
+import { checkSequential } from './sequential-verdict.ts';
+import { TransactionVerdicts, createTransactionVerdictFactory } from './transaction-verdicts.ts';
+import { VerdictFactory } from './verdict-factory.ts';
 
 /** The options of `checkAll()`. */
 export interface CheckAllOptions {
@@ -145,48 +145,48 @@ export function checkAll(history: History, options: CheckAllOptions = {}): Latti
       'at least one invocation',
       'Nothing was checked. Record some operations first.',
     );
-  const own = typeof options.model === 'object' && options.independent === undefined;
-  const ownNames = !mayBeQueue(options.model);
-  const reading = own ? undefined : readValues(history, options.independent, ownNames);
+  const isUserDefined = typeof options.model === 'object' && options.independent === undefined;
+  const keepNames = !mayBeQueue(options.model);
+  const reading = isUserDefined ? undefined : readValues(history, options.independent, keepNames);
   const read = (reading?.history ?? history).withDialect({
     ...('initial' in options ? { initial: options.initial } : {}),
     ...(options.nilRead === undefined ? {} : { nilRead: options.nilRead }),
     ...(options.casFail === undefined ? {} : { casFail: toStoredCasFail(options.casFail) }),
   });
-  const asked = CONSISTENCIES.filter((name) => options.only?.includes(name) ?? true);
+  const requested = CONSISTENCIES.filter((name) => options.only?.includes(name) ?? true);
   const transactional =
     reading?.transactions === true &&
     (options.model === undefined || isTransactionModel(options.model));
-  const evidence = reading === undefined ? [] : takenForGranted(reading, read);
+  const evidence = reading === undefined ? [] : listAssumptions(reading, read);
   const model = transactional
     ? 'transactions'
-    : modelFor(read, options.model, reading?.transactions ?? false);
+    : resolveModel(read, options.model, reading?.transactions ?? false);
   if (typeof model === 'object') validateOptions(read, model, options);
   const prepared = typeof model === 'object' ? prepareModel(read, model) : undefined;
   // Computed only after a model has passed, because by then every value has been validated.
   let untested: Untested | undefined;
   const complete = (verdict: ModelVerdict): ModelVerdict => {
     if (verdict.verdict === 'not judged') return verdict;
-    const told = evidence.length === 0 ? verdict : { ...verdict, evidence };
-    if (verdict.verdict !== 'holds') return told;
+    const annotated = evidence.length === 0 ? verdict : { ...verdict, evidence };
+    if (verdict.verdict !== 'holds') return annotated;
     untested ??= findUntested(prepared?.history ?? read, prepared?.model ?? 'transactions');
-    return { ...told, ...untested };
+    return { ...annotated, ...untested };
   };
-  const known: Known = (verdict) => {
+  const report: ReportVerdict = (verdict) => {
     options.onVerdict?.(complete(verdict));
     return verdict;
   };
   const parts = transactional
-    ? transactionParts(read, asked, options, known)
-    : objectParts(read, asked, options, model, known);
+    ? checkIsolationLevels(read, requested, options, report)
+    : checkObjectModels(read, requested, options, model, report);
   const verdicts = applyImplications(
     new Map(parts.verdicts.map((verdict) => [verdict.consistency, verdict])),
-    parts.words,
+    parts.factory,
   );
   return {
     operations: history.length,
     model: parts.model,
-    verdicts: asked.map((name) =>
+    verdicts: requested.map((name) =>
       warnOfUnusedOptions(complete(verdicts.get(name)!), parts.model, options),
     ),
     anomalies: parts.anomalies,
@@ -195,75 +195,78 @@ export function checkAll(history: History, options: CheckAllOptions = {}): Latti
 }
 
 /** Reports a verdict to `onVerdict` and returns it unchanged. */
-type Known = (verdict: ModelVerdict) => ModelVerdict;
+type ReportVerdict = (verdict: ModelVerdict) => ModelVerdict;
 
-type Parts = Omit<LatticeReport, 'operations'> & { readonly words: VerdictWords };
+type Parts = Omit<LatticeReport, 'operations'> & { readonly factory: VerdictFactory };
 
 const isIsolationLevel = (name: Consistency): name is IsolationLevel =>
   (ISOLATION_LEVELS as readonly string[]).includes(name);
 
 const isTransactionModel = (model: string | Model): boolean =>
-  typeof model === 'string' && modelEntry(model)?.kind === 'transactions';
+  typeof model === 'string' && findModelEntry(model)?.kind === 'transactions';
 
-function transactionParts(
+function checkIsolationLevels(
   history: History,
-  asked: readonly Consistency[],
+  requested: readonly Consistency[],
   options: CheckAllOptions,
-  known: Known,
+  report: ReportVerdict,
 ): Parts {
   const analysis = analyseTransactions(history);
   const model = analysis.kind === 'not judged' ? 'transactions' : analysis.kind;
   validateOptions(history, model, options);
-  const words =
+  const factory =
     analysis.kind === 'not judged'
-      ? new VerdictWords(history, model)
-      : transactionWords(history, analysis);
-  const judge =
+      ? new VerdictFactory(history, model)
+      : createTransactionVerdictFactory(history, analysis);
+  const checker =
     analysis.kind === 'not judged'
       ? undefined
       : new TransactionVerdicts(history, analysis, options.transactionWork);
-  const verdicts = asked.map((name) => {
+  const verdicts = requested.map((name) => {
     if (!isIsolationLevel(name))
-      return words.notJudged(
+      return factory.notChecked(
         name,
         'this model applies to single operations, but the history contains transactions',
       );
-    if (analysis.kind === 'not judged') return words.notJudged(name, analysis.reason);
-    return known(judge!.judge(name));
+    if (analysis.kind === 'not judged') return factory.notChecked(name, analysis.reason);
+    return report(checker!.check(name));
   });
-  return { model, words, verdicts, anomalies: judge?.anomalies ?? [], window: undefined };
+  return { model, factory, verdicts, anomalies: checker?.anomalies ?? [], window: undefined };
 }
 
-function objectParts(
+function checkObjectModels(
   history: History,
-  asked: readonly Consistency[],
+  requested: readonly Consistency[],
   options: CheckAllOptions,
   model: Model | string,
-  known: Known,
+  report: ReportVerdict,
 ): Parts {
   const name = typeof model === 'string' ? 'unknown' : model.name;
-  const words = new VerdictWords(history, name);
-  const verdicts: ModelVerdict[] = asked
+  const factory = new VerdictFactory(history, name);
+  const verdicts: ModelVerdict[] = requested
     .filter(isIsolationLevel)
     .map((level) =>
-      words.notJudged(
+      factory.notChecked(
         level,
         'this isolation level applies to transactions, but the history contains single operations',
       ),
     );
-  const others = asked.filter((consistency) => !isIsolationLevel(consistency));
+  const others = requested.filter((consistency) => !isIsolationLevel(consistency));
   if (typeof model === 'string')
     return {
       model: name,
-      words,
-      verdicts: [...verdicts, ...others.map((consistency) => words.notJudged(consistency, model))],
+      factory,
+      verdicts: [
+        ...verdicts,
+        ...others.map((consistency) => factory.notChecked(consistency, model)),
+      ],
       anomalies: [],
       window: undefined,
     };
   if (others.includes('linearizable'))
     verdicts.push(
-      known(
-        linearizable(
+      report(
+        toLinearizableVerdict(
           check(history, {
             model,
             budget: options.linearizableBudget ?? {},
@@ -278,7 +281,7 @@ function objectParts(
   const skipped = linearized && options.independently !== true;
   const left = skipped ? others.filter((consistency) => consistency !== 'sequential') : others;
   if (skipped && others.includes('sequential'))
-    verdicts.push(known(words.holds('sequential', 'implication from linearizable')));
+    verdicts.push(report(factory.holds('sequential', 'implication from linearizable')));
   const budget = { ...DEFAULT_MEMORY_BUDGET, ...options.memoryBudget };
   const memory = isRegisterModel(model)
     ? MemoryVerdicts.of(history, model, budget, options.independently ?? false)
@@ -286,58 +289,58 @@ function objectParts(
   if (typeof memory !== 'string')
     return {
       model: name,
-      words,
-      verdicts: [...verdicts, ...memory.judge(left, options.quietFrom, known)],
+      factory,
+      verdicts: [...verdicts, ...memory.check(left, options.quietFrom, report)],
       anomalies: [],
-      window: inconsistencyWindow(history, memory.memory),
+      window: measureInconsistencyWindow(history, memory.memory),
     };
   const { history: parsed, searched } = prepareModel(history, model);
   for (const consistency of left) {
     if (consistency === 'linearizable') continue;
     verdicts.push(
       consistency === 'sequential'
-        ? judgeSequential({
+        ? checkSequential({
             history: parsed,
             model: searched,
-            tasks: modelTasks(parsed, searched, parsed.dialect),
+            tasks: compileModelTasks(parsed, searched, parsed.dialect),
             budget,
-            words,
+            factory,
             independently: options.independently ?? false,
           })
-        : words.notJudged(consistency, memory),
+        : factory.notChecked(consistency, memory),
     );
   }
-  return { model: name, words, verdicts, anomalies: [], window: undefined };
+  return { model: name, factory, verdicts, anomalies: [], window: undefined };
 }
 
 /** Returns the requested or detected model, or a string that explains why there is none. */
-function modelFor(
+function resolveModel(
   history: History,
-  asked: string | Model | undefined,
+  requested: string | Model | undefined,
   transactions: boolean,
 ): Model | string {
-  if (typeof asked === 'object') return Specification.of(asked);
-  const choice = asked === undefined ? chooseModel(history) : undefined;
-  const name = asked === undefined ? choice?.model : modelEntry(asked)?.name;
+  if (typeof requested === 'object') return Specification.of(requested);
+  const choice = requested === undefined ? chooseModel(history) : undefined;
+  const name = requested === undefined ? choice?.model : findModelEntry(requested)?.name;
   const { functions } = history.columns;
-  if (name === undefined && asked === undefined)
+  if (name === undefined && requested === undefined)
     return `cannot detect the model from the operations ${functions.join(', ')}; choose one with --model`;
-  const model = name === undefined ? undefined : modelNamed(dataTypeOf(name) ?? name);
+  const model = name === undefined ? undefined : findModel(getDataType(name) ?? name);
   if (model !== undefined) {
-    if (transactions) refuseTransactions(history, model);
-    return variantFor(model, functions);
+    if (transactions) requireTransactionSupport(history, model);
+    return selectVariant(model, functions);
   }
   if (name !== undefined)
     return `${name} is a workload with its own invariants; check it without a consistency model`;
   throw new CheckError(
     {},
-    `unknown model ${JSON.stringify(asked)}`,
+    `unknown model ${JSON.stringify(requested)}`,
     `one of ${MODEL_NAMES}`,
     'Choose one of these, or pass your own sequential specification.',
   );
 }
 
-function linearizable(verdict: Verdict): ModelVerdict {
+function toLinearizableVerdict(verdict: Verdict): ModelVerdict {
   return {
     verdict: verdict.verdict,
     consistency: 'linearizable',

@@ -79,7 +79,7 @@ const ALIASES: Readonly<Record<string, Consistency>> = {
  * Resolves a name or an alias to a consistency model. It ignores case and accepts spaces or
  * underscores for hyphens.
  */
-export function consistencyNamed(name: string): Consistency | undefined {
+export function findConsistency(name: string): Consistency | undefined {
   const plain = name.toLowerCase().replaceAll(/[\s_]+/g, '-');
   return CONSISTENCIES.find((known) => known === plain) ?? ALIASES[plain];
 }

@@ -4,11 +4,11 @@ import type { Memory } from '../causal/memory.ts';
 import { NO_VALUE } from '../causal/memory.ts';
 import type { Execution } from '../causal/reads-from.ts';
 import type { Edge, Violation } from '../causal/violation.ts';
-import { keyText } from '../../../history/formats/operation-text.ts';
-import { clientName } from '../../explain/operation-text.ts';
+import { formatKey } from '../../../history/formats/operation-text.ts';
+import { formatClient } from '../../explain/operation-text.ts';
 
 /** Explains a violation of a causal or session model as a summary and a chain of reasons. */
-export class MemoryWords {
+export class MemoryExplainer {
   readonly #history: History;
   readonly #memory: Memory;
   readonly #failedWrites: readonly number[];
@@ -20,7 +20,7 @@ export class MemoryWords {
   }
 
   /** Returns the failed write whose value the read returned, if there is one. */
-  dirtySource(read: number): number | undefined {
+  findFailedWrite(read: number): number | undefined {
     const { columns } = this.#history;
     const index = this.#memory.operation[read]!;
     return this.#failedWrites.find(
@@ -33,7 +33,7 @@ export class MemoryWords {
   anomaly(violation: Violation): Anomaly {
     switch (violation.kind) {
       case 'thin-air': {
-        const source = this.dirtySource(violation.read);
+        const source = this.findFailedWrite(violation.read);
         return source === undefined
           ? anomaly(
               'read of a value that was never written',
@@ -54,7 +54,7 @@ export class MemoryWords {
   reasons(violation: Violation): Fact[] {
     switch (violation.kind) {
       case 'thin-air': {
-        const source = this.dirtySource(violation.read);
+        const source = this.findFailedWrite(violation.read);
         return source === undefined
           ? [
               because(
@@ -82,11 +82,11 @@ export class MemoryWords {
       }
       case 'cycle': {
         const lines = this.#path(violation.edges);
-        const circle = [...violation.edges.map((edge) => edge.from), violation.edges[0]!.from];
+        const cycleSteps = [...violation.edges.map((edge) => edge.from), violation.edges[0]!.from];
         lines.push(
           because(
             'circle',
-            fact`This is a cycle: ${circle.map((step) => this.#id(step)).join(' before ')}.`,
+            fact`This is a cycle: ${cycleSteps.map((step) => this.#id(step)).join(' before ')}.`,
           ),
         );
         return lines;
@@ -244,12 +244,12 @@ export class MemoryWords {
   }
 
   #client(step: number): string {
-    return clientName(this.#history.operation(this.#memory.operation[step]!));
+    return formatClient(this.#history.operation(this.#memory.operation[step]!));
   }
 
   #key(step: number): string {
     const { key } = this.#history.operation(this.#memory.operation[step]!);
-    return key === undefined ? 'the value' : keyText(key);
+    return key === undefined ? 'the value' : formatKey(key);
   }
 
   #value(step: number): string {

@@ -2,14 +2,14 @@ import type { History } from '../../../history/history.ts';
 import { because, fact, type Anomaly, type Fact } from '../../verdict/fact.ts';
 import { explainViolation } from '../../explain/explain-violation.ts';
 import type { Specification } from '../../models/specification.ts';
-import { clientName } from '../../explain/operation-text.ts';
+import { formatClient } from '../../explain/operation-text.ts';
 import type { SequentialCore } from '../sequential/sequential-core.ts';
 
 /**
  * Kinds of reasons to drop from a linearizability explanation: real-time order, which sequential
  * consistency ignores, and the closing remarks.
  */
-const OF_REAL_TIME: readonly (string | undefined)[] = [
+const DROPPED_REASON_KINDS: readonly (string | undefined)[] = [
   'ended first',
   'all tried',
   'impossible alone',
@@ -20,7 +20,7 @@ const OF_REAL_TIME: readonly (string | undefined)[] = [
 /**
  * Program order is listed for at most this many operations, because a longer list is unreadable.
  */
-const MOST_ORDERED = 12;
+const MAX_ORDERED = 12;
 
 /**
  * Explains a violation of sequential consistency. It reuses the linearizability explanation, with
@@ -37,7 +37,7 @@ export function explainSequential(
 } {
   const { anomaly, reasons, context } = explainViolation(history, operations, model, minimal);
   const all = [...operations, ...context].sort((a, b) => a - b);
-  const own = (all.length > MOST_ORDERED ? [] : all).flatMap((index, at): Fact[] => {
+  const programOrder = (all.length > MAX_ORDERED ? [] : all).flatMap((index, at): Fact[] => {
     const op = history.operation(index);
     const next = all.slice(at + 1).find((other) => history.operation(other).process === op.process);
     return next === undefined
@@ -45,7 +45,7 @@ export function explainSequential(
       : [
           because(
             'program',
-            fact`#${index} comes before #${next}: ${clientName(op)} issued them in this order.`,
+            fact`#${index} comes before #${next}: ${formatClient(op)} issued them in this order.`,
           ),
         ];
   });
@@ -55,7 +55,11 @@ export function explainSequential(
   );
   return {
     anomaly,
-    reasons: [...own, ...reasons.filter(({ kind }) => !OF_REAL_TIME.includes(kind)), tried],
+    reasons: [
+      ...programOrder,
+      ...reasons.filter(({ kind }) => !DROPPED_REASON_KINDS.includes(kind)),
+      tried,
+    ],
     context,
   };
 }

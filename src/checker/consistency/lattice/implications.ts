@@ -1,6 +1,6 @@
 import { CONSISTENCIES, IMPLICATIONS, type Consistency } from './consistency.ts';
 import type { ModelVerdict } from './model-verdict.ts';
-import type { VerdictWords } from './verdict-words.ts';
+import type { VerdictFactory } from './verdict-factory.ts';
 
 /**
  * Thrown when two verdicts contradict each other. This is always a bug in the checker, whatever the
@@ -32,7 +32,7 @@ export function impliedBy(strong: Consistency): readonly Consistency[] {
  */
 export function applyImplications(
   verdicts: ReadonlyMap<Consistency, ModelVerdict>,
-  words: VerdictWords,
+  factory: VerdictFactory,
 ): Map<Consistency, ModelVerdict> {
   const result = new Map(verdicts);
   // The closure is transitive, because the caller may not have requested the intermediate models.
@@ -46,15 +46,15 @@ export function applyImplications(
     if (stronger.verdict === 'holds' && weaker.verdict === 'violated')
       throw new LatticeContradiction(stronger, weaker);
     if (stronger.verdict === 'holds' && weaker.verdict === 'inconclusive')
-      result.set(weak, impliedHolds(stronger, weaker));
+      result.set(weak, inferPassed(stronger, weaker));
     if (weaker.verdict !== 'violated') continue;
-    if (stronger.verdict === 'inconclusive' || smallerCore(weaker, stronger))
-      result.set(strong, impliedViolated(stronger, weaker, words));
+    if (stronger.verdict === 'inconclusive' || hasSmallerCore(weaker, stronger))
+      result.set(strong, inferViolated(stronger, weaker, factory));
   }
   return result;
 }
 
-function impliedHolds(stronger: ModelVerdict, weaker: ModelVerdict): ModelVerdict {
+function inferPassed(stronger: ModelVerdict, weaker: ModelVerdict): ModelVerdict {
   const summary = `${weaker.consistency} passed, because ${stronger.consistency} passed and implies it.`;
   return {
     ...weaker,
@@ -70,16 +70,16 @@ function impliedHolds(stronger: ModelVerdict, weaker: ModelVerdict): ModelVerdic
  * Whether the weaker model has the smaller counterexample. It also refutes the stronger model and
  * is easier to read.
  */
-function smallerCore(weaker: ModelVerdict, stronger: ModelVerdict): boolean {
+function hasSmallerCore(weaker: ModelVerdict, stronger: ModelVerdict): boolean {
   if (stronger.verdict !== 'violated' || stronger.consistency === 'linearizable') return false;
   if (weaker.core.length === 0) return false;
   return stronger.core.length === 0 || weaker.core.length < stronger.core.length;
 }
 
-function impliedViolated(
+function inferViolated(
   stronger: ModelVerdict,
   weaker: ModelVerdict,
-  words: VerdictWords,
+  factory: VerdictFactory,
 ): ModelVerdict {
   const procedure =
     stronger.verdict === 'violated'
@@ -87,7 +87,7 @@ function impliedViolated(
       : `implication from the violation of ${weaker.consistency} (${weaker.procedure})`;
   const core = { operations: weaker.core, minimal: weaker.coreIsMinimal };
   return {
-    ...words.violated(stronger.consistency, procedure, core, weaker.anomaly!, weaker.reasons),
+    ...factory.violated(stronger.consistency, procedure, core, weaker.anomaly!, weaker.reasons),
     anomalies: weaker.anomalies,
   };
 }

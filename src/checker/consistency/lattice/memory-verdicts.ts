@@ -1,25 +1,29 @@
 import type { History } from '../../../history/history.ts';
 import { restrict, type Memory } from '../causal/memory.ts';
-import { memoryOf, type MemoryReading } from '../causal/memory-of-history.ts';
-import { resolveReads, withCertainReads, type Execution } from '../causal/reads-from.ts';
+import { toMemory, type MemoryConversion } from '../causal/memory-of-history.ts';
+import { resolveReads, dropAmbiguousReads, type Execution } from '../causal/reads-from.ts';
 import type { Violation } from '../causal/violation.ts';
 import { compileRegisters } from '../../linearizability/compile/compile-registers.ts';
-import { registerTasks } from '../../linearizability/compile/search-tasks.ts';
+import { compileRegisterTasks } from '../../linearizability/compile/search-tasks.ts';
 import { anomaly, because, fact, type Fact } from '../../verdict/fact.ts';
-import { quiescentConvergence } from '../convergence/quiescent-convergence.ts';
-import { keyText } from '../../../history/formats/operation-text.ts';
+import { checkQuiescentConvergence } from '../convergence/quiescent-convergence.ts';
+import { formatKey } from '../../../history/formats/operation-text.ts';
 import type { Model } from '../../models/model.ts';
 import { plainStoreDefinition } from '../../models/register.ts';
-import { sequentialConsistency } from '../sequential/sequential-consistency.ts';
+import { checkSequentialMemory } from '../sequential/sequential-consistency.ts';
 import type { SequentialOutcome } from '../sequential/sequential-outcome.ts';
 import type { Consistency } from './consistency.ts';
-import { MemoryWords } from './explain-memory.ts';
+import { MemoryExplainer } from './explain-memory.ts';
 import type { MemoryBudget } from '../../work-budgets.ts';
-import { judgeMemory, type MemoryModel, type MemoryOutcome } from './memory-judge.ts';
-import { minimalMemoryCore, suspectsOf, type MemoryCore } from './minimal-memory-core.ts';
+import { checkMemoryModels, type MemoryModel, type MemoryOutcome } from './check-memory-models.ts';
+import {
+  shrinkMemoryViolation,
+  restrictToViolation,
+  type MemoryCore,
+} from './minimal-memory-core.ts';
 import type { ModelVerdict } from './model-verdict.ts';
-import { judgeSequential } from './sequential-verdict.ts';
-import { noOrder, VerdictWords } from './verdict-words.ts';
+import { checkSequential } from './sequential-verdict.ts';
+import { createNoOrderAnomaly, VerdictFactory } from './verdict-factory.ts';
 
 /** Maps the consistency models with polynomial-time checks to their short names. */
 const POLYNOMIAL: ReadonlyMap<Consistency, MemoryModel> = new Map([
@@ -42,9 +46,9 @@ const CORE_PAIRING_WORK = 50_000;
  */
 export class MemoryVerdicts {
   readonly #history: History;
-  readonly #reading: Extract<MemoryReading, { kind: 'memory' }>;
+  readonly #reading: Extract<MemoryConversion, { kind: 'memory' }>;
   readonly #budget: MemoryBudget;
-  readonly #words: VerdictWords;
+  readonly #factory: VerdictFactory;
   readonly #model: Model;
   readonly #independently: boolean;
 
@@ -58,7 +62,7 @@ export class MemoryVerdicts {
     budget: MemoryBudget,
     independently: boolean,
   ): MemoryVerdicts | string {
-    const reading = memoryOf(history);
+    const reading = toMemory(history);
     return reading.kind === 'memory'
       ? new MemoryVerdicts(history, reading, model, budget, independently)
       : reading.reason;
@@ -66,7 +70,7 @@ export class MemoryVerdicts {
 
   private constructor(
     history: History,
-    reading: Extract<MemoryReading, { kind: 'memory' }>,
+    reading: Extract<MemoryConversion, { kind: 'memory' }>,
     model: Model,
     budget: MemoryBudget,
     independently: boolean,
@@ -75,7 +79,7 @@ export class MemoryVerdicts {
     this.#history = history;
     this.#reading = reading;
     this.#budget = budget;
-    this.#words = new VerdictWords(history, model.name);
+    this.#factory = new VerdictFactory(history, model.name);
     this.#model = model;
   }
 
@@ -84,45 +88,45 @@ export class MemoryVerdicts {
   }
 
   /** Checks the requested models, and calls `report` with each verdict as soon as it is known. */
-  judge(
-    asked: readonly Consistency[],
+  check(
+    requested: readonly Consistency[],
     quietFrom: number | undefined,
-    known: (verdict: ModelVerdict) => ModelVerdict,
+    report: (verdict: ModelVerdict) => ModelVerdict,
   ): ModelVerdict[] {
-    const models = asked.flatMap((name) => POLYNOMIAL.get(name) ?? []);
-    const outcomes = judgeMemory(
+    const models = requested.flatMap((name) => POLYNOMIAL.get(name) ?? []);
+    const outcomes = checkMemoryModels(
       this.memory,
       models,
       this.#budget.pairingWork,
       this.#independently,
     );
-    return asked.flatMap((name): ModelVerdict[] => {
+    return requested.flatMap((name): ModelVerdict[] => {
       const model = POLYNOMIAL.get(name);
-      if (model !== undefined) return [known(this.#polynomial(name, model, outcomes.get(model)!))];
-      if (name === 'sequential') return [known(this.#sequential(outcomes))];
-      if (name === 'quiescent-convergence') return [known(this.#convergence(quietFrom))];
+      if (model !== undefined) return [report(this.#toVerdict(name, model, outcomes.get(model)!))];
+      if (name === 'sequential') return [report(this.#checkSequential(outcomes))];
+      if (name === 'quiescent-convergence') return [report(this.#checkConvergence(quietFrom))];
       return [];
     });
   }
 
-  #polynomial(name: Consistency, model: MemoryModel, outcome: MemoryOutcome): ModelVerdict {
+  #toVerdict(name: Consistency, model: MemoryModel, outcome: MemoryOutcome): ModelVerdict {
     const repeated = outcome.tried > 1;
     const procedure = repeated
-      ? `${procedureOf(model)}, for each of ${outcome.tried} possible reads-from relations (a value was written twice)`
-      : procedureOf(model);
+      ? `${describeProcedure(model)}, for each of ${outcome.tried} possible reads-from relations (a value was written twice)`
+      : describeProcedure(model);
     switch (outcome.verdict) {
       case 'holds': {
-        const refused = this.#reading.refusedComparisons.length;
-        if (refused === 0) return this.#words.holds(name, procedure);
-        return this.#words.notJudged(
+        const refused = this.#reading.failedComparisons.length;
+        if (refused === 0) return this.#factory.holds(name, procedure);
+        return this.#factory.notChecked(
           name,
-          `the comparison failed in ${refused} compare-and-set${refused === 1 ? '' : 's'} (first: #${this.#reading.refusedComparisons[0]!}), which the ` +
+          `the comparison failed in ${refused} compare-and-set${refused === 1 ? '' : 's'} (first: #${this.#reading.failedComparisons[0]!}), which the ` +
             'definition of this model does not cover; the other operations show no violation',
         );
       }
       case 'inconclusive': {
         const read = this.memory.operation[outcome.ambiguousStep]!;
-        return this.#words.inconclusive(
+        return this.#factory.inconclusive(
           name,
           procedure,
           `some values were written more than once, so the write that #${read} read is ambiguous. The budget ran out after ${outcome.tried} ` +
@@ -130,39 +134,41 @@ export class MemoryVerdicts {
         );
       }
       case 'violated': {
-        const suspects = repeated ? this.memory : suspectsOf(outcome.execution, outcome.violation);
+        const suspects = repeated
+          ? this.memory
+          : restrictToViolation(outcome.execution, outcome.violation);
         const violates = (memory: Memory): boolean =>
-          judgeMemory(memory, [model], CORE_PAIRING_WORK).get(model)!.verdict === 'violated';
-        const core = minimalMemoryCore(suspects, violates);
-        return this.#explained(name, procedure, core, (memory) => {
-          const small = judgeMemory(memory, [model], CORE_PAIRING_WORK).get(model)!;
+          checkMemoryModels(memory, [model], CORE_PAIRING_WORK).get(model)!.verdict === 'violated';
+        const core = shrinkMemoryViolation(suspects, violates);
+        return this.#explainCore(name, procedure, core, (memory) => {
+          const small = checkMemoryModels(memory, [model], CORE_PAIRING_WORK).get(model)!;
           return small.verdict === 'violated' && small.tried === 1 ? small : undefined;
         });
       }
     }
   }
 
-  #sequential(outcomes: ReadonlyMap<MemoryModel, MemoryOutcome>): ModelVerdict {
-    const outcome = this.#refutedBy(outcomes) ?? this.#orderOfCertain();
-    if (outcome.verdict !== 'violated' && !this.#isPlain) return this.#searched();
+  #checkSequential(outcomes: ReadonlyMap<MemoryModel, MemoryOutcome>): ModelVerdict {
+    const outcome = this.#findCausalViolation(outcomes) ?? this.#checkUnambiguousPart();
+    if (outcome.verdict !== 'violated' && !this.#isUnambiguous) return this.#searchValues();
     switch (outcome.verdict) {
       case 'holds':
-        return this.#words.holds('sequential', outcome.procedure, outcome.order);
+        return this.#factory.holds('sequential', outcome.procedure, outcome.order);
       case 'inconclusive':
-        return this.#words.inconclusive('sequential', outcome.procedure, outcome.reason);
+        return this.#factory.inconclusive('sequential', outcome.procedure, outcome.reason);
       case 'violated': {
         const { proof } = outcome;
         const suspects =
-          proof === undefined ? this.memory : suspectsOf(proof.execution, proof.violation);
+          proof === undefined ? this.memory : restrictToViolation(proof.execution, proof.violation);
         const budget = { ...this.#budget, searchStates: CORE_SEARCH_STATES };
-        const core = minimalMemoryCore(
+        const core = shrinkMemoryViolation(
           suspects,
-          (memory) => sequentialConsistency(memory, budget).verdict === 'violated',
+          (memory) => checkSequentialMemory(memory, budget).verdict === 'violated',
         );
-        return this.#explained('sequential', outcome.procedure, core, (memory) => {
-          const small = sequentialConsistency(memory, budget);
+        return this.#explainCore('sequential', outcome.procedure, core, (memory) => {
+          const small = checkSequentialMemory(memory, budget);
           if (small.verdict !== 'violated') return undefined;
-          return proofOfWeaker(memory) ?? small.proof;
+          return findWeakerViolation(memory) ?? small.proof;
         });
       }
     }
@@ -172,12 +178,14 @@ export class MemoryVerdicts {
    * Reuses a causal violation, which also violates sequential consistency: the saturation rules
    * include the causal ones.
    */
-  #refutedBy(outcomes: ReadonlyMap<MemoryModel, MemoryOutcome>): SequentialOutcome | undefined {
+  #findCausalViolation(
+    outcomes: ReadonlyMap<MemoryModel, MemoryOutcome>,
+  ): SequentialOutcome | undefined {
     if (this.#independently) return undefined;
     for (const model of ['CC', 'CCv', 'CM'] as const) {
       const outcome = outcomes.get(model);
       if (outcome?.verdict !== 'violated' || outcome.tried > 1) continue;
-      return { verdict: 'violated', procedure: procedureOf(model), proof: outcome };
+      return { verdict: 'violated', procedure: describeProcedure(model), proof: outcome };
     }
     return undefined;
   }
@@ -186,9 +194,9 @@ export class MemoryVerdicts {
    * Whether no compare-and-set failed its comparison and every read has exactly one possible
    * writer.
    */
-  get #isPlain(): boolean {
+  get #isUnambiguous(): boolean {
     return (
-      this.#reading.refusedComparisons.length === 0 && resolveReads(this.memory).kind === 'unique'
+      this.#reading.failedComparisons.length === 0 && resolveReads(this.memory).kind === 'unique'
     );
   }
 
@@ -196,42 +204,42 @@ export class MemoryVerdicts {
    * Checks only the unambiguous operations. A violation among them is a violation of the whole
    * history.
    */
-  #orderOfCertain(): SequentialOutcome {
-    if (this.#isPlain) return sequentialConsistency(this.memory, this.#budget);
-    const memory = withCertainReads(this.memory);
-    return sequentialConsistency(memory, { ...this.#budget, searchStates: CORE_SEARCH_STATES });
+  #checkUnambiguousPart(): SequentialOutcome {
+    if (this.#isUnambiguous) return checkSequentialMemory(this.memory, this.#budget);
+    const memory = dropAmbiguousReads(this.memory);
+    return checkSequentialMemory(memory, { ...this.#budget, searchStates: CORE_SEARCH_STATES });
   }
 
   /**
    * Searches over register values. This is needed if a read has several possible writers or a
    * comparison failed.
    */
-  #searched(): ModelVerdict {
+  #searchValues(): ModelVerdict {
     const registers = compileRegisters(this.#history, plainStoreDefinition, this.#history.dialect);
-    return judgeSequential({
+    return checkSequential({
       history: this.#history,
       model: this.#model,
-      tasks: registerTasks(this.#history, registers, new Set(registers.object)),
+      tasks: compileRegisterTasks(this.#history, registers, new Set(registers.object)),
       budget: this.#budget,
-      words: this.#words,
+      factory: this.#factory,
       independently: this.#independently,
     });
   }
 
-  #convergence(quietFrom: number | undefined): ModelVerdict {
+  #checkConvergence(quietFrom: number | undefined): ModelVerdict {
     const name = 'quiescent-convergence';
-    const outcome = quiescentConvergence(this.#history, this.memory, quietFrom);
+    const outcome = checkQuiescentConvergence(this.#history, this.memory, quietFrom);
     switch (outcome.verdict) {
       case 'holds':
-        return this.#words.holds(
+        return this.#factory.holds(
           name,
           `comparing ${outcome.reads} reads of ${outcome.keys} quiescent keys`,
         );
       case 'not judged':
-        return this.#words.notJudged(name, outcome.reason);
+        return this.#factory.notChecked(name, outcome.reason);
       case 'violated': {
         const { key } = this.#history.operation(outcome.operations[0]!);
-        const where = key === undefined ? 'the value' : keyText(key);
+        const where = key === undefined ? 'the value' : formatKey(key);
         const ids = outcome.operations.map((index) => `#${index}`);
         const last = ids.at(-1)!;
         const reasons: Record<typeof outcome.why, Fact> = {
@@ -240,7 +248,7 @@ export class MemoryVerdicts {
           'never written': fact`${last} read a value that was never written.`,
           'initial value': fact`${last} started after the last write of ${where} had completed, but it read the initial value, which ${ids[0]!} had overwritten.`,
         };
-        return this.#words.violated(
+        return this.#factory.violated(
           name,
           'comparing the reads of quiescent keys',
           { operations: outcome.operations, minimal: true },
@@ -257,7 +265,7 @@ export class MemoryVerdicts {
   /**
    * Explains a counterexample by checking it again in isolation, which gives the shortest proof.
    */
-  #explained(
+  #explainCore(
     name: Consistency,
     procedure: string,
     core: MemoryCore,
@@ -266,11 +274,13 @@ export class MemoryVerdicts {
     const inCore = new Set(core.operations);
     const proof = prove(restrict(this.memory, (step) => inCore.has(this.memory.operation[step]!)));
     if (proof === undefined)
-      return this.#words.violated(
+      return this.#factory.violated(
         name,
         procedure,
         core,
-        noOrder(fact`these ${core.operations.length} operations explains all their results`),
+        createNoOrderAnomaly(
+          fact`these ${core.operations.length} operations explains all their results`,
+        ),
         [
           core.minimal
             ? because(
@@ -283,17 +293,22 @@ export class MemoryVerdicts {
               ),
         ],
       );
-    const words = new MemoryWords(this.#history, proof.execution, this.#reading.failedWrites);
+    const explainer = new MemoryExplainer(
+      this.#history,
+      proof.execution,
+      this.#reading.failedWrites,
+    );
     const { violation } = proof;
-    const dirty = violation.kind === 'thin-air' ? words.dirtySource(violation.read) : undefined;
+    const dirty =
+      violation.kind === 'thin-air' ? explainer.findFailedWrite(violation.read) : undefined;
     const operations =
       dirty === undefined ? core.operations : [...core.operations, dirty].sort((a, b) => a - b);
-    return this.#words.violated(
+    return this.#factory.violated(
       name,
       procedure,
       { ...core, operations },
-      words.anomaly(violation),
-      words.reasons(violation),
+      explainer.anomaly(violation),
+      explainer.reasons(violation),
     );
   }
 }
@@ -314,9 +329,9 @@ const SIMPLEST_FIRST: readonly MemoryModel[] = [
  * Looks for a violation of a weaker model. It also violates sequential consistency and has a
  * shorter explanation.
  */
-function proofOfWeaker(memory: Memory): Proof | undefined {
+function findWeakerViolation(memory: Memory): Proof | undefined {
   for (const model of SIMPLEST_FIRST) {
-    const outcome = judgeMemory(memory, [model], CORE_PAIRING_WORK).get(model)!;
+    const outcome = checkMemoryModels(memory, [model], CORE_PAIRING_WORK).get(model)!;
     if (outcome.verdict === 'violated' && outcome.tried === 1) return outcome;
   }
   return undefined;
@@ -327,7 +342,7 @@ interface Proof {
   readonly violation: Violation;
 }
 
-function procedureOf(model: MemoryModel): string {
+function describeProcedure(model: MemoryModel): string {
   switch (model) {
     case 'CC':
     case 'CCv':

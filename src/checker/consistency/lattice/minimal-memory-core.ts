@@ -1,6 +1,6 @@
 import { NO_VALUE, restrict, type Memory } from '../causal/memory.ts';
 import type { Execution } from '../causal/reads-from.ts';
-import { stepsOf, type Violation } from '../causal/violation.ts';
+import { listSteps, type Violation } from '../causal/violation.ts';
 
 export interface MemoryCore {
   readonly operations: readonly number[];
@@ -12,17 +12,17 @@ export interface MemoryCore {
  * can always be removed, and a write only if no remaining read returned its value. That rule
  * ensures that shrinking never creates a violation.
  */
-export function minimalMemoryCore(
+export function shrinkMemoryViolation(
   memory: Memory,
   violates: (memory: Memory) => boolean,
-  judgements = 400,
+  maxChecks = 400,
 ): MemoryCore {
-  let left = judgements;
+  let left = maxChecks;
   let current = memory;
   // Removing large chunks first shrinks a long history in few checks.
   for (let chunk = current.steps >> 1; chunk >= 1 && left > 0; chunk >>= 1)
     for (let end = current.steps; end > 0 && left > 0; end -= chunk) {
-      const drop = droppable(current, Math.max(0, end - chunk), end);
+      const drop = findRemovableSteps(current, Math.max(0, end - chunk), end);
       if (drop === undefined) continue;
       const smaller = restrict(current, (step) => !drop.has(step));
       left -= 1;
@@ -33,7 +33,7 @@ export function minimalMemoryCore(
   for (let changed = true; changed && left > 0;) {
     changed = false;
     for (let step = current.steps - 1; step >= 0 && left > 0; step -= 1) {
-      const drop = droppable(current, step, step + 1);
+      const drop = findRemovableSteps(current, step, step + 1);
       if (drop === undefined) continue;
       const smaller = restrict(current, (other) => !drop.has(other));
       left -= 1;
@@ -50,7 +50,7 @@ export function minimalMemoryCore(
 /**
  * Returns the steps in [start, end) that can be removed together, or undefined if there are none.
  */
-function droppable(memory: Memory, start: number, end: number): Set<number> | undefined {
+function findRemovableSteps(memory: Memory, start: number, end: number): Set<number> | undefined {
   const drop = new Set<number>();
   for (let step = start; step < end; step += 1) drop.add(step);
   const name = (key: number, value: number): string => `${key} ${value}`;
@@ -74,8 +74,8 @@ function droppable(memory: Memory, start: number, end: number): Set<number> | un
  * Restricts an execution to the steps that a violation mentions, plus the writes that its reads
  * returned.
  */
-export function suspectsOf({ memory, from }: Execution, violation: Violation): Memory {
-  const keep = new Set(stepsOf(violation));
+export function restrictToViolation({ memory, from }: Execution, violation: Violation): Memory {
+  const keep = new Set(listSteps(violation));
   for (const step of keep) if (from[step]! >= 0) keep.add(from[step]!);
   return restrict(memory, (step) => keep.has(step));
 }

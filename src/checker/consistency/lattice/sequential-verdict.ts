@@ -4,22 +4,25 @@ import { check } from '../../check.ts';
 import type { ObjectTask } from '../../linearizability/compile/search-tasks.ts';
 import type { Model } from '../../models/model.ts';
 import { Specification } from '../../models/specification.ts';
-import { sequentialObjects, type SequentialBudget } from '../sequential/sequential-consistency.ts';
-import { sequentialCore, type SequentialCore } from '../sequential/sequential-core.ts';
-import { modelProblem } from '../sequential/sequential-problems.ts';
+import {
+  checkSequentialObjects,
+  type SequentialBudget,
+} from '../sequential/sequential-consistency.ts';
+import { findSequentialCore, type SequentialCore } from '../sequential/sequential-core.ts';
+import { createModelProblem } from '../sequential/sequential-problems.ts';
 import { explainSequential } from './explain-sequential.ts';
-import { statedOrder } from '../sequential/stated-order.ts';
+import { verifyReportedOrder } from '../sequential/reported-order.ts';
 import type { ModelVerdict } from './model-verdict.ts';
-import { noOrder, type VerdictWords } from './verdict-words.ts';
+import { createNoOrderAnomaly, type VerdictFactory } from './verdict-factory.ts';
 
 const STRICT_BUDGET = { configurations: 100_000 };
 
-export interface SequentialQuestion {
+export interface SequentialInput {
   readonly history: History;
   readonly model: Model;
   readonly tasks: readonly ObjectTask[];
   readonly budget: SequentialBudget;
-  readonly words: VerdictWords;
+  readonly factory: VerdictFactory;
   /** Searches for an order even if linearizability already implies the verdict. */
   readonly independently: boolean;
 }
@@ -29,43 +32,44 @@ export interface SequentialQuestion {
  * cheap checks run first: a linearizable history is sequentially consistent, and a counterexample
  * to linearizability often violates sequential consistency too.
  */
-export function judgeSequential(question: SequentialQuestion): ModelVerdict {
-  const { history, model, tasks, budget, words, independently } = question;
+export function checkSequential(input: SequentialInput): ModelVerdict {
+  const { history, model, tasks, budget, factory, independently } = input;
   const kind = model instanceof Specification ? model : model.name;
   const { place } = history.columns;
-  const stated = place === undefined ? null : statedOrder(modelProblem(history, tasks), place);
+  const stated =
+    place === undefined ? null : verifyReportedOrder(createModelProblem(history, tasks), place);
   if (stated !== null)
-    return words.holds('sequential', 'verifying the order that the store reported', stated);
+    return factory.holds('sequential', 'verifying the order that the store reported', stated);
   const strict = check(history, { model, budget: STRICT_BUDGET });
   if (strict.verdict === 'holds' && !independently)
-    return words.holds('sequential', `implication from linearizable (${strict.procedure})`);
-  const problem = modelProblem(history, tasks);
+    return factory.holds('sequential', `implication from linearizable (${strict.procedure})`);
+  const problem = createModelProblem(history, tasks);
   const suspects = new Set([...strict.core, ...strict.context]);
   const violated = (procedure: string, found: SequentialCore): ModelVerdict => {
     const { anomaly, reasons, context } = explainSequential(history, found, kind);
     const operations = [...found.operations, ...context].sort((a, b) => a - b);
     const shown = { ...found, operations };
     return {
-      ...words.violated('sequential', procedure, shown, anomaly, reasons),
+      ...factory.violated('sequential', procedure, shown, anomaly, reasons),
       core: found.operations,
     };
   };
-  const few = sequentialCore(history, problem, kind, (operation) => suspects.has(operation));
+  const few = findSequentialCore(history, problem, kind, (operation) => suspects.has(operation));
   if (few !== undefined) return violated('search over the counterexample to linearizability', few);
-  const outcome = sequentialObjects(history, tasks, budget);
+  const outcome = checkSequentialObjects(history, tasks, budget);
   switch (outcome.verdict) {
     case 'holds':
-      return words.holds('sequential', outcome.procedure, outcome.order);
+      return factory.holds('sequential', outcome.procedure, outcome.order);
     case 'inconclusive':
-      return words.inconclusive('sequential', outcome.procedure, outcome.reason);
+      return factory.inconclusive('sequential', outcome.procedure, outcome.reason);
     case 'violated': {
-      const core = sequentialCore(history, problem, kind, () => true);
+      const core = findSequentialCore(history, problem, kind, () => true);
       if (core !== undefined) return violated(outcome.procedure, core);
-      return words.violated(
+      return factory.violated(
         'sequential',
         outcome.procedure,
         { operations: [], minimal: false },
-        noOrder(fact`all ${history.length} operations explains every result`),
+        createNoOrderAnomaly(fact`all ${history.length} operations explains every result`),
         [
           because(
             'all tried',

@@ -2,31 +2,34 @@ import type { History } from '../../../history/history.ts';
 import { because, fact } from '../../verdict/fact.ts';
 import { analyse } from '../../transactions/analysis.ts';
 import type { Anomaly } from '../../transactions/anomaly.ts';
-import { anomalyOf } from '../../transactions/anomaly-words.ts';
+import { describeCycleAnomaly } from '../../transactions/describe-anomaly.ts';
 import { explainCore } from '../../transactions/explain-core.ts';
 import {
-  IsolationJudge,
+  IsolationChecker,
   type IsolationLevel,
   type IsolationOutcome,
 } from '../../transactions/isolation.ts';
 import { TransactionCores, type Analysed } from '../../transactions/transaction-core.ts';
-import { TransactionWords } from '../../transactions/transaction-words.ts';
-import { committedAlone } from '../../transactions/uncommitted.ts';
+import { TransactionFormatter } from '../../transactions/transaction-formatter.ts';
+import { keepCommitted } from '../../transactions/uncommitted.ts';
 import type { ModelVerdict } from './model-verdict.ts';
-import { noOrder, VerdictWords } from './verdict-words.ts';
+import { createNoOrderAnomaly, VerdictFactory } from './verdict-factory.ts';
 
 /** Creates a verdict factory that lists each transaction with its micro-operations. */
-export function transactionWords(history: History, analysis: Analysed): VerdictWords {
-  const words = new TransactionWords(history, analysis.all);
-  return new VerdictWords(history, analysis.kind, (operations) => words.lines(operations));
+export function createTransactionVerdictFactory(
+  history: History,
+  analysis: Analysed,
+): VerdictFactory {
+  const formatter = new TransactionFormatter(history, analysis.all);
+  return new VerdictFactory(history, analysis.kind, (operations) => formatter.lines(operations));
 }
 
 /** Checks a transactional history against isolation levels. */
 export class TransactionVerdicts {
   readonly #history: History;
   readonly #analysis: Analysed;
-  readonly #judge: IsolationJudge;
-  readonly #words: VerdictWords;
+  readonly #checker: IsolationChecker;
+  readonly #factory: VerdictFactory;
   readonly #work: number | undefined;
   #cores: TransactionCores | undefined;
   #anomalies: readonly Anomaly[] | undefined;
@@ -35,13 +38,13 @@ export class TransactionVerdicts {
     history: History,
     analysis: Analysed,
     work?: number,
-    factory = transactionWords(history, analysis),
+    factory = createTransactionVerdictFactory(history, analysis),
   ) {
     this.#history = history;
     this.#analysis = analysis;
     this.#work = work;
-    this.#judge = new IsolationJudge(analysis.dependencies, work);
-    this.#words = factory;
+    this.#checker = new IsolationChecker(analysis.dependencies, work);
+    this.#factory = factory;
   }
 
   /**
@@ -52,29 +55,31 @@ export class TransactionVerdicts {
     const lists = this.#analysis.kind === 'list-append';
     this.#anomalies ??= [
       ...this.#analysis.dependencies.anomalies,
-      ...this.#judge.cycles.map((cycle) => anomalyOf(cycle, this.#analysis.words, lists)),
+      ...this.#checker.cycles.map((cycle) =>
+        describeCycleAnomaly(cycle, this.#analysis.formatter, lists),
+      ),
     ];
     return this.#anomalies;
   }
 
-  judge(level: IsolationLevel): ModelVerdict {
-    if (level !== 'read-uncommitted') return this.#judged(level);
+  check(level: IsolationLevel): ModelVerdict {
+    if (level !== 'read-uncommitted') return this.#checkLevel(level);
     const { all, kind } = this.#analysis;
-    const committed = committedAlone(all);
-    if (committed === all) return this.#judged(level);
+    const committed = keepCommitted(all);
+    if (committed === all) return this.#checkLevel(level);
     // The full history could be analysed, so its committed subset can be too.
     const analysis = analyse(this.#history, kind, committed) as Analysed;
-    const alone = new TransactionVerdicts(this.#history, analysis, this.#work, this.#words);
-    return { ...alone.#judged(level), anomalies: this.anomalies };
+    const alone = new TransactionVerdicts(this.#history, analysis, this.#work, this.#factory);
+    return { ...alone.#checkLevel(level), anomalies: this.anomalies };
   }
 
-  #judged(level: IsolationLevel): ModelVerdict {
-    const outcome = this.#judge.judge(level);
+  #checkLevel(level: IsolationLevel): ModelVerdict {
+    const outcome = this.#checker.check(level);
     switch (outcome.verdict) {
       case 'holds':
-        return { ...this.#words.holds(level, outcome.procedure), anomalies: this.anomalies };
+        return { ...this.#factory.holds(level, outcome.procedure), anomalies: this.anomalies };
       case 'inconclusive':
-        return this.#words.inconclusive(level, outcome.procedure, outcome.reason);
+        return this.#factory.inconclusive(level, outcome.procedure, outcome.reason);
       case 'violated':
         return this.#violated(level, outcome);
     }
@@ -102,12 +107,14 @@ export class TransactionVerdicts {
       fact`Every version order that is compatible with the reads was tried.`,
     );
     return {
-      ...this.#words.violated(
+      ...this.#factory.violated(
         level,
         procedure,
         { operations: listed, minimal: core?.minimal ?? false },
         anomaly?.anomaly ??
-          noOrder(fact`versions lets these ${listed.length} transactions satisfy ${level}`),
+          createNoOrderAnomaly(
+            fact`versions lets these ${listed.length} transactions satisfy ${level}`,
+          ),
         anomaly?.reasons ?? [tried],
       ),
       anomalies: anomaly === undefined ? this.anomalies : [anomaly, ...this.anomalies],

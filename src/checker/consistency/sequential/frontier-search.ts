@@ -88,7 +88,7 @@ export class FrontierSearch {
           return { kind: 'witness', order: this.#trail.slice(), states: failed.size };
         known = failed.has(this.#state());
       }
-      if (!known) frames.push({ placed: this.#depth, candidates: this.#candidates(), next: 0 });
+      if (!known) frames.push({ placed: this.#depth, candidates: this.#listCandidates(), next: 0 });
       const frame = frames.at(-1);
       if (frame === undefined) return { kind: 'refuted', states: failed.size };
       this.#undoTo(frame.placed);
@@ -114,7 +114,7 @@ export class FrontierSearch {
         for (;;) {
           const step = this.#cursor[p]!;
           if (step >= memory.firstStep[p + 1]! || memory.write[step] !== NO_VALUE) break;
-          if (!this.#enabled(step)) break;
+          if (!this.#isEnabled(step)) break;
           this.#place(step);
           progress = true;
         }
@@ -122,19 +122,23 @@ export class FrontierSearch {
     }
   }
 
-  #candidates(): number[] {
+  #listCandidates(): number[] {
     const { memory } = this.#relation.execution;
     const candidates: number[] = [];
     for (let p = 0; p < memory.processes; p += 1) {
       const step = this.#cursor[p]!;
-      if (step < memory.firstStep[p + 1]! && memory.write[step] !== NO_VALUE && this.#enabled(step))
+      if (
+        step < memory.firstStep[p + 1]! &&
+        memory.write[step] !== NO_VALUE &&
+        this.#isEnabled(step)
+      )
         candidates.push(step);
     }
     const settled = this.#settled;
     return candidates.sort((a, b) => settled[a]! - settled[b]! || a - b);
   }
 
-  #enabled(step: number): boolean {
+  #isEnabled(step: number): boolean {
     const { memory, from } = this.#relation.execution;
     const key = memory.key[step]!;
     const held = this.#current[key]!;

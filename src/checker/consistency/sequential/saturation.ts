@@ -1,4 +1,4 @@
-import { thinAir } from '../causal/causal-models.ts';
+import { findThinAirRead } from '../causal/causal-models.ts';
 import { HappensBefore } from '../causal/happens-before.ts';
 import { KeyWriters } from '../causal/key-writers.ts';
 import { NO_VALUE } from '../causal/memory.ts';
@@ -27,12 +27,12 @@ export function saturate(execution: Execution, workLimit: number): Saturated {
     violation,
     work,
   });
-  const nothing = thinAir(execution);
+  const nothing = findThinAirRead(execution);
   if (nothing !== undefined) return found(nothing, 0);
   const { memory } = execution;
   const writers = new KeyWriters(memory);
   let work = memory.steps;
-  if (!relation.settle()) return found(cycleIn(relation), work);
+  if (!relation.settle()) return found(reportCycle(relation), work);
   while (work < workLimit) {
     const before = relation.derived.length;
     for (let read = 0; read < memory.steps; read += 1) {
@@ -41,7 +41,7 @@ export function saturate(execution: Execution, workLimit: number): Saturated {
     }
     if (relation.derived.length === before) break;
     work += memory.steps;
-    if (!relation.settle()) return found(cycleIn(relation), work);
+    if (!relation.settle()) return found(reportCycle(relation), work);
   }
   return found(undefined, work);
 }
@@ -55,11 +55,11 @@ function apply(relation: HappensBefore, writers: KeyWriters, read: number): void
   const { processes, process } = memory;
   const writer = from[read]!;
   const key = memory.key[read]!;
-  const own = process[read]!;
+  const readerProcess = process[read]!;
   const end = writers.endRun(key);
   for (let run = writers.firstRun(key); run < end; run += 1) {
-    const p = writers.processOf(run);
-    const count = relation.clocks[read * processes + p]! - Number(p === own);
+    const p = writers.getProcess(run);
+    const count = relation.clocks[read * processes + p]! - Number(p === readerProcess);
     const write = count > 0 ? writers.lastWithin(run, count) : -1;
     if (write >= 0 && writer !== INITIAL && write !== writer && !relation.reaches(write, writer))
       relation.derive({ from: write, to: writer, read, rule: 'write-before-writer' });
@@ -75,6 +75,9 @@ function apply(relation: HappensBefore, writers: KeyWriters, read: number): void
   }
 }
 
-function cycleIn(relation: HappensBefore): Violation {
-  return { kind: 'cycle', edges: new PathFinder(relation).shortCycle(relation.stepOnCycle()) };
+function reportCycle(relation: HappensBefore): Violation {
+  return {
+    kind: 'cycle',
+    edges: new PathFinder(relation).findShortCycle(relation.findStepOnCycle()),
+  };
 }

@@ -8,8 +8,8 @@ import { ALL_READERS, HappensBefore, WITHOUT_CLOCKS } from '../causal/happens-be
 import { resolveReads, type Execution } from '../causal/reads-from.ts';
 import { FrontierSearch } from './frontier-search.ts';
 import { saturate } from './saturation.ts';
-import { budgetReason, type SequentialOutcome } from './sequential-outcome.ts';
-import { memoryProblem, modelProblem } from './sequential-problems.ts';
+import { describeExhaustedBudget, type SequentialOutcome } from './sequential-outcome.ts';
+import { createMemoryProblem, createModelProblem } from './sequential-problems.ts';
 import { searchSpecification, type SequentialProblem } from './specification-search.ts';
 import type { History } from '../../../history/history.ts';
 import type { ObjectTask } from '../../linearizability/compile/search-tasks.ts';
@@ -37,21 +37,21 @@ export const DEFAULT_SEQUENTIAL_BUDGET: SequentialBudget = {
  * rest. The result is exact within the budget. If a value was written twice, the search runs over
  * register values instead.
  */
-export function sequentialConsistency(
+export function checkSequentialMemory(
   memory: Memory,
   budget: SequentialBudget = DEFAULT_SEQUENTIAL_BUDGET,
 ): SequentialOutcome {
   const resolution = resolveReads(memory);
   if (resolution.kind === 'ambiguous')
     return search(
-      memoryProblem(memory),
+      createMemoryProblem(memory),
       (step) => memory.operation[step]!,
       'search over values (a value was written twice)',
       budget,
     );
   const { execution } = resolution;
-  const asItHappened = firstDescent(execution);
-  if (asItHappened !== undefined) return asItHappened;
+  const greedy = tryGreedyOrder(execution);
+  if (greedy !== undefined) return greedy;
   const { relation, violation } = saturate(execution, budget.saturationWork);
   if (violation !== undefined)
     return { verdict: 'violated', procedure: 'saturation', proof: { execution, violation } };
@@ -74,7 +74,7 @@ export function sequentialConsistency(
       return {
         verdict: 'inconclusive',
         procedure: 'saturation, then search',
-        reason: budgetReason(result, execution.memory),
+        reason: describeExhaustedBudget(result, execution.memory),
       };
   }
 }
@@ -83,7 +83,7 @@ export function sequentialConsistency(
  * Tries one greedy pass in recorded order, without backtracking. This finds the order of most valid
  * histories.
  */
-function firstDescent(execution: Execution): SequentialOutcome | undefined {
+function tryGreedyOrder(execution: Execution): SequentialOutcome | undefined {
   const relation = new HappensBefore(execution, ALL_READERS, WITHOUT_CLOCKS());
   const result = new FrontierSearch(relation).search(1);
   if (result.kind !== 'witness') return undefined;
@@ -92,12 +92,12 @@ function firstDescent(execution: Execution): SequentialOutcome | undefined {
 }
 
 /** Checks sequential consistency for any data type, given one compiled search task per object. */
-export function sequentialObjects(
+export function checkSequentialObjects(
   history: History,
   tasks: readonly ObjectTask[],
   budget: SequentialBudget = DEFAULT_SEQUENTIAL_BUDGET,
 ): SequentialOutcome {
-  const problem = modelProblem(history, tasks);
+  const problem = createModelProblem(history, tasks);
   const procedure = 'search over the states of all objects';
   return search(problem, (step) => problem.operation[step]!, procedure, budget);
 }
@@ -115,6 +115,10 @@ function search(
     case 'refuted':
       return { verdict: 'violated', procedure, proof: undefined };
     case 'budget':
-      return { verdict: 'inconclusive', procedure, reason: budgetReason(result, problem) };
+      return {
+        verdict: 'inconclusive',
+        procedure,
+        reason: describeExhaustedBudget(result, problem),
+      };
   }
 }

@@ -25,7 +25,7 @@ const BY_ELEMENT: readonly string[] = ['queue', 'stack', 'set'];
  * Shrinks the suspects to a few operations that have no sequential order, whether or not the other
  * operations took effect. Returns undefined if the suspects show no violation within the budget.
  */
-export function sequentialCore(
+export function findSequentialCore(
   history: History,
   problem: ModelProblem,
   model: string | Specification,
@@ -35,10 +35,10 @@ export function sequentialCore(
   let undecided = 0;
   const elements =
     typeof model === 'string' && BY_ELEMENT.includes(model)
-      ? Array.from(problem.operation, (operation) => elementsOf(history, operation))
+      ? Array.from(problem.operation, (operation) => listElements(history, operation))
       : undefined;
   const fails = (required: ReadonlySet<number>): boolean => {
-    const steps = stepsBeside(problem, required, elements);
+    const steps = listRelevantSteps(problem, required, elements);
     const { refuted, states } = refutes(problem, required, steps, Math.min(left, TRIAL_STATES));
     left -= states;
     if (refuted === undefined) undecided += 1;
@@ -60,7 +60,7 @@ export function sequentialCore(
  * Lists, for each process, the required steps and the optional ones that can affect them. Reads and
  * updates of unrelated elements cannot.
  */
-function stepsBeside(
+function listRelevantSteps(
   problem: ModelProblem,
   required: ReadonlySet<number>,
   elements: readonly (ReadonlySet<string> | undefined)[] | undefined,
@@ -69,8 +69,8 @@ function stepsBeside(
   const matters = (step: number): boolean => {
     if (required.has(step)) return true;
     if (problem.isPure(step)) return false;
-    const own = elements?.[step];
-    return own === undefined || [...own].some((element) => named.has(element));
+    const ofProcess = elements?.[step];
+    return ofProcess === undefined || [...ofProcess].some((element) => named.has(element));
   };
   return Array.from({ length: problem.processes }, (_, p) => {
     const [from, to] = [problem.firstStep[p]!, problem.firstStep[p + 1]!];
@@ -82,7 +82,7 @@ function stepsBeside(
  * Returns the elements that an operation added, removed or returned. Returns undefined if it did
  * not succeed.
  */
-function elementsOf(history: History, operation: number): ReadonlySet<string> | undefined {
+function listElements(history: History, operation: number): ReadonlySet<string> | undefined {
   if (history.columns.status[operation] !== OK) return undefined;
   const { input, output } = history.operation(operation);
   const shown = Array.isArray(output) ? (output as readonly unknown[]) : [output];
@@ -98,10 +98,10 @@ function refutes(
   problem: ModelProblem,
   required: ReadonlySet<number>,
   steps: readonly (readonly number[])[],
-  mostStates: number,
+  maxStates: number,
 ): { readonly refuted: boolean | undefined; readonly states: number } {
   const { processes, objects } = problem;
-  const ends = steps.map((own) => own.findLastIndex((step) => required.has(step)) + 1);
+  const ends = steps.map((ofProcess) => ofProcess.findLastIndex((step) => required.has(step)) + 1);
   const start = new Int32Array(processes + objects);
   for (let object = 0; object < objects; object++)
     start[processes + object] = problem.initialState(object);
@@ -119,9 +119,9 @@ function refutes(
   for (let at = open.pop(); at !== undefined; at = open.pop()) {
     if (ends.every((end, process) => at[process]! >= end))
       return { refuted: false, states: seen.size };
-    if (seen.size > mostStates) return { refuted: undefined, states: seen.size };
-    for (const [process, own] of steps.entries()) {
-      const step = own[at[process]!];
+    if (seen.size > maxStates) return { refuted: undefined, states: seen.size };
+    for (const [process, ofProcess] of steps.entries()) {
+      const step = ofProcess[at[process]!];
       if (step === undefined) continue;
       const object = problem.objectOf(step);
       const state = at[processes + object]!;

@@ -20,7 +20,7 @@ export type SequentialOutcome =
   | { readonly verdict: 'inconclusive'; readonly procedure: string; readonly reason: string };
 
 /** Describes a search that ran out of budget: its progress and what the user can try. */
-export function budgetReason(
+export function describeExhaustedBudget(
   { states, longest }: { states: number; longest: number },
   { steps, processes }: { steps: number; processes: number },
 ): string {

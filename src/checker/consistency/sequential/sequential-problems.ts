@@ -8,7 +8,7 @@ import type { SequentialProblem } from './specification-search.ts';
  * Converts a register history to a search problem. Each key is an object whose state is its value
  * code, which is never -1.
  */
-export function memoryProblem(memory: Memory): SequentialProblem {
+export function createMemoryProblem(memory: Memory): SequentialProblem {
   const { read, write } = memory;
   return {
     steps: memory.steps,
@@ -37,7 +37,7 @@ export interface ModelProblem extends SequentialProblem {
  * Combines all objects into one search problem, because sequential consistency, unlike
  * linearizability, is not local.
  */
-export function modelProblem(history: History, tasks: readonly ObjectTask[]): ModelProblem {
+export function createModelProblem(history: History, tasks: readonly ObjectTask[]): ModelProblem {
   const rows = tasks.flatMap(({ task }, object) =>
     Array.from(task.op, (operation, at) => ({ operation, object, action: task.action[at]! })),
   );

@@ -54,7 +54,7 @@ export function searchSpecification(problem: SequentialProblem, stateLimit: numb
   const { firstStep, processes, objects } = problem;
   const cursor = firstStep.slice(0, processes);
   const states = Int32Array.from({ length: objects }, (_, object) => problem.initialState(object));
-  const processOf = processesOf(problem);
+  const processOf = mapStepsToProcesses(problem);
   const order: number[] = [];
   const before: number[] = [];
   const failed = new StateSet(processes + objects);
@@ -77,7 +77,7 @@ export function searchSpecification(problem: SequentialProblem, stateLimit: numb
     }
   };
   const heads = (): number[] => Array.from(cursor).filter((step, p) => step < firstStep[p + 1]!);
-  const placeHarmless = (): void => {
+  const placeReads = (): void => {
     for (let progress = true; progress;) {
       progress = false;
       for (const step of heads()) {
@@ -100,10 +100,12 @@ export function searchSpecification(problem: SequentialProblem, stateLimit: numb
         if (to === IMPOSSIBLE) return [];
         const start = problem.startOf(step);
         const missed =
-          from !== to && !values.returns(object, from) && values.lookers(object, from).some(isLeft);
+          from !== to &&
+          !values.canRecur(object, from) &&
+          values.findReaders(object, from).some(isLeft);
         // A step must have taken effect by the time a read that observed its result completed.
         const seen = left.filter(
-          (head) => start < problem.endOf(head) && values.lookers(object, to).includes(head),
+          (head) => start < problem.endOf(head) && values.findReaders(object, to).includes(head),
         );
         values.reached(object, to, step);
         const end = Math.min(problem.endOf(step), ...seen.map((head) => problem.endOf(head)));
@@ -120,7 +122,7 @@ export function searchSpecification(problem: SequentialProblem, stateLimit: numb
 
   for (let known = false; ;) {
     if (!known) {
-      placeHarmless();
+      placeReads();
       longest = Math.max(longest, order.length);
       const left = heads();
       if (left.every((step) => problem.isOptional(step)))
@@ -148,7 +150,11 @@ export function searchSpecification(problem: SequentialProblem, stateLimit: numb
 }
 
 /** Maps each step to its process. */
-export function processesOf({ steps, processes, firstStep }: SequentialProblem): Int32Array {
+export function mapStepsToProcesses({
+  steps,
+  processes,
+  firstStep,
+}: SequentialProblem): Int32Array {
   const processOf = new Int32Array(steps);
   for (let p = 0; p < processes; p += 1) processOf.fill(p, firstStep[p], firstStep[p + 1]);
   return processOf;
@@ -161,15 +167,15 @@ export function processesOf({ steps, processes, firstStep }: SequentialProblem):
 class SeenStates {
   readonly #problem: SequentialProblem;
   readonly #pure: number[][];
-  readonly #lookers: Map<number, readonly number[]>[];
+  readonly #readers: Map<number, readonly number[]>[];
   /** For each object, maps a state to the step that produces it, or to SEVERAL. */
-  readonly #makers: Map<number, number>[];
+  readonly #producers: Map<number, number>[];
 
   constructor(problem: SequentialProblem) {
     this.#problem = problem;
     this.#pure = Array.from({ length: problem.objects }, () => []);
-    this.#lookers = this.#pure.map(() => new Map<number, readonly number[]>());
-    this.#makers = this.#pure.map(() => new Map<number, number>());
+    this.#readers = this.#pure.map(() => new Map<number, readonly number[]>());
+    this.#producers = this.#pure.map(() => new Map<number, number>());
     for (let step = 0; step < problem.steps; step += 1) {
       const object = problem.objectOf(step);
       if (problem.isPure(step)) this.#pure[object]!.push(step);
@@ -178,24 +184,24 @@ class SeenStates {
   }
 
   /** Returns the read-only steps that are possible in this state. */
-  lookers(object: number, state: number): readonly number[] {
-    const known = this.#lookers[object]!.get(state);
+  findReaders(object: number, state: number): readonly number[] {
+    const known = this.#readers[object]!.get(state);
     if (known !== undefined) return known;
     const found = this.#pure[object]!.filter(
       (step) => this.#problem.after(state, step) !== IMPOSSIBLE,
     );
-    this.#lookers[object]!.set(state, found);
+    this.#readers[object]!.set(state, found);
     return found;
   }
 
   reached(object: number, state: number, by: number): void {
-    const makers = this.#makers[object]!;
-    const known = makers.get(state);
-    if (known !== by) makers.set(state, known === undefined ? by : SEVERAL);
+    const producers = this.#producers[object]!;
+    const known = producers.get(state);
+    if (known !== by) producers.set(state, known === undefined ? by : SEVERAL);
   }
 
   /** Whether several steps are known to produce this state. */
-  returns(object: number, state: number): boolean {
-    return this.#makers[object]!.get(state) === SEVERAL;
+  canRecur(object: number, state: number): boolean {
+    return this.#producers[object]!.get(state) === SEVERAL;
   }
 }

@@ -12,11 +12,11 @@ export class StateSet {
   }
 
   has(state: Int32Array): boolean {
-    return this.#slots[this.#slotOf(state)] !== -1;
+    return this.#slots[this.#findSlot(state)] !== -1;
   }
 
   add(state: Int32Array): void {
-    const slot = this.#slotOf(state);
+    const slot = this.#findSlot(state);
     if (this.#slots[slot] !== -1) return;
     const start = this.size * this.#length;
     if (start + this.#length > this.#rows.length) {
@@ -34,12 +34,12 @@ export class StateSet {
     this.#slots = new Int32Array(this.#slots.length * 2).fill(-1);
     for (let row = 0; row < this.size; row += 1) {
       const start = row * this.#length;
-      this.#slots[this.#slotOf(this.#rows.subarray(start, start + this.#length))] = row;
+      this.#slots[this.#findSlot(this.#rows.subarray(start, start + this.#length))] = row;
     }
   }
 
   /** Returns the slot that holds the state, or the empty slot where it would be inserted. */
-  #slotOf(state: Int32Array): number {
+  #findSlot(state: Int32Array): number {
     let hash = 0x811c9dc5;
     for (const part of state) hash = Math.imul(hash ^ part ^ (part >>> 15), 0x01000193) + 0x9e37;
     const mask = this.#slots.length - 1;

@@ -1,9 +1,9 @@
 // Overview: Checks the four session guarantees of Terry et al. (1994) for register histories. For
 // each read, a guarantee determines which writes must be visible, and so must precede the write
-// that the read returned. A cycle among these constraints is a violation. session-premise.ts
+// that the read returned. A cycle among these constraints is a violation. visibility-path.ts
 // defines the guarantees and reconstructs the path that explains each constraint.
 
-import { thinAir } from '../causal/causal-models.ts';
+import { findThinAirRead } from '../causal/causal-models.ts';
 import {
   ALL_READERS,
   HappensBefore,
@@ -16,7 +16,7 @@ import { NO_VALUE } from '../causal/memory.ts';
 import { PathFinder } from '../causal/path-finder.ts';
 import { INITIAL, type Execution } from '../causal/reads-from.ts';
 import type { Edge, Violation } from '../causal/violation.ts';
-import { premise, type SessionGuarantee } from './session-premise.ts';
+import { findVisibilityPath, type SessionGuarantee } from './visibility-path.ts';
 
 /**
  * Calls `require(read, write)` for each read of a session and each write to its key that must be
@@ -30,21 +30,21 @@ type Requirements = (
 ) => void;
 
 const requirements: Readonly<Record<SessionGuarantee, Requirements>> = {
-  'read-your-writes': ownWrites,
-  'monotonic-reads': earlierReads,
-  'monotonic-writes': writesBeforeSeen,
-  'writes-follow-reads': readsBeforeSeen,
+  'read-your-writes': requireOwnWrites,
+  'monotonic-reads': requireEarlierReads,
+  'monotonic-writes': requireEarlierWrites,
+  'writes-follow-reads': requireWritersReads,
 };
 
 /**
  * Returns the first violation of the guarantee, or undefined. The cost is linear in the steps times
  * the writers per key.
  */
-export function sessionGuarantee(
+export function checkSessionGuarantee(
   execution: Execution,
   guarantee: SessionGuarantee,
 ): Violation | undefined {
-  const nothing = thinAir(execution);
+  const nothing = findThinAirRead(execution);
   if (nothing !== undefined) return nothing;
   const writers = new KeyWriters(execution.memory);
   const sessions: DerivedEdge[][] = [];
@@ -54,7 +54,11 @@ export function sessionGuarantee(
     requirements[guarantee](execution, writers, session, (read, write) => {
       const writer = execution.from[read]!;
       if (writer === INITIAL)
-        lost ??= { kind: 'lost-from-past', read, path: premise(execution, guarantee, write, read) };
+        lost ??= {
+          kind: 'lost-from-past',
+          read,
+          path: findVisibilityPath(execution, guarantee, write, read),
+        };
       else if (write !== writer)
         edges.push({ from: write, to: writer, read, rule: 'write-before-writer' });
     });
@@ -62,15 +66,15 @@ export function sessionGuarantee(
     if (edges.length > 0 || session === 0) sessions.push(edges);
   }
   // Try one write order for all sessions first. Sessions are checked separately only if that fails.
-  if (cycle(execution, guarantee, sessions.flat()) === undefined) return undefined;
+  if (findCycle(execution, guarantee, sessions.flat()) === undefined) return undefined;
   for (const edges of sessions) {
-    const edgesOfCycle = cycle(execution, guarantee, edges);
+    const edgesOfCycle = findCycle(execution, guarantee, edges);
     if (edgesOfCycle !== undefined) return { kind: 'cycle', edges: edgesOfCycle };
   }
   return undefined;
 }
 
-function cycle(
+function findCycle(
   execution: Execution,
   guarantee: SessionGuarantee,
   edges: readonly DerivedEdge[],
@@ -79,12 +83,12 @@ function cycle(
   const order = new HappensBefore(execution, readers, WITHOUT_CLOCKS());
   for (const edge of edges) order.derive(edge);
   if (order.settle()) return undefined;
-  return new PathFinder(order).shortCycle(order.stepOnCycle(), (edge) =>
-    premise(execution, guarantee, edge.from, edge.read),
+  return new PathFinder(order).findShortCycle(order.findStepOnCycle(), (edge) =>
+    findVisibilityPath(execution, guarantee, edge.from, edge.read),
   );
 }
 
-function ownWrites(
+function requireOwnWrites(
   { memory }: Execution,
   _writers: KeyWriters,
   session: number,
@@ -92,13 +96,13 @@ function ownWrites(
 ): void {
   const last = new Map<number, number>();
   for (let step = memory.firstStep[session]!; step < memory.firstStep[session + 1]!; step += 1) {
-    const own = last.get(memory.key[step]!);
-    if (memory.read[step] !== NO_VALUE && own !== undefined) require(step, own);
+    const lastWrite = last.get(memory.key[step]!);
+    if (memory.read[step] !== NO_VALUE && lastWrite !== undefined) require(step, lastWrite);
     if (memory.write[step] !== NO_VALUE) last.set(memory.key[step]!, step);
   }
 }
 
-function earlierReads(
+function requireEarlierReads(
   { memory, from }: Execution,
   _writers: KeyWriters,
   session: number,
@@ -115,7 +119,7 @@ function earlierReads(
   }
 }
 
-function writesBeforeSeen(
+function requireEarlierWrites(
   { memory, from }: Execution,
   writers: KeyWriters,
   session: number,
@@ -136,13 +140,13 @@ function writesBeforeSeen(
     }
     const end = writers.endRun(key[step]!);
     for (let run = writers.firstRun(key[step]!); run < end; run += 1) {
-      const write = writers.lastWithin(run, before[writers.processOf(run)]!);
+      const write = writers.lastWithin(run, before[writers.getProcess(run)]!);
       if (write >= 0) require(step, write);
     }
   }
 }
 
-function readsBeforeSeen(
+function requireWritersReads(
   { memory, from }: Execution,
   writers: KeyWriters,
   session: number,
@@ -161,7 +165,7 @@ function readsBeforeSeen(
         searched[p] = step - firstStep[p]! + 1;
         const source = from[step]!;
         if (source < 0) continue;
-        const run = writers.runOf(source);
+        const run = writers.getRun(source);
         latest[run] = Math.max(latest[run]!, source);
         reached.push(source);
       }

@@ -2,9 +2,9 @@ import { FAIL, INFO, NO_KEY } from '../../../history/history.ts';
 import type { Dialect, History } from '../../../history/history.ts';
 import { ABSENT, NULL_VALUE } from '../../../history/value-table.ts';
 import { CAS, OTHER, READ, WRITE } from '../search/machine.ts';
-import { casWasRefused, isPair } from '../../models/register.ts';
+import { isFailedComparison, isPair } from '../../models/register.ts';
 import type { RegisterModel } from '../../models/register.ts';
-import { complain } from './complain.ts';
+import { throwInvalidValue } from './validate-operations.ts';
 
 /** Marks an operation that has no effect and observes nothing, so the checker skips it. */
 export const DROPPED = 255;
@@ -48,8 +48,8 @@ export function compileRegisters(
   const from = compares ? c.output.slice() : c.output;
   let to = compares ? c.input.slice() : c.input;
   const falseCode = history.values.intern(false);
-  const refusals = Array.from(c.errors, (error, at) =>
-    casWasRefused(at === 0 ? null : error, dialect),
+  const failedComparisons = Array.from(c.errors, (error, at) =>
+    isFailedComparison(at === 0 ? null : error, dialect),
   );
   const pairs = new Map<number, readonly [number, number]>();
   const pairOf = (index: number): readonly [number, number] => {
@@ -57,7 +57,8 @@ export function compileRegisters(
     let pair = pairs.get(code);
     if (pair === undefined) {
       const value = history.values.decode(code);
-      if (!isPair(value)) return complain(history, index, '[from, to] as the argument of a cas');
+      if (!isPair(value))
+        return throwInvalidValue(history, index, '[from, to] as the argument of a cas');
       pair = [history.values.intern(value[0]), history.values.intern(value[1])];
       pairs.set(code, pair);
     }
@@ -78,7 +79,9 @@ export function compileRegisters(
     } else if (f === 'cas') {
       const pair = pairOf(i);
       const comparisonFailed =
-        status === FAIL ? refusals[c.error[i]!]! : c.output[i] === falseCode && status !== INFO;
+        status === FAIL
+          ? failedComparisons[c.error[i]!]!
+          : c.output[i] === falseCode && status !== INFO;
       if (status === FAIL && !comparisonFailed) continue;
       kind[i] = comparisonFailed ? OTHER : CAS;
       from[i] = pair[0];

@@ -1,7 +1,7 @@
 // Overview: Compiles a history to the integer arrays that the linearizability algorithms use. This
 // file partitions the operations by object and builds one search task for each.
-// compile-registers.ts has the faster path for registers, and complain.ts reports operations that
-// do not fit the model.
+// compile-registers.ts has the faster path for registers, and validate-operations.ts reports
+// operations that do not fit the model.
 
 import { FAIL, NEVER } from '../../../history/history.ts';
 import type { Dialect, History } from '../../../history/history.ts';
@@ -10,7 +10,7 @@ import type { Call, Model } from '../../models/model.ts';
 import { ModelMachine } from '../search/model-machine.ts';
 import { RegisterMachine } from '../search/register-machine.ts';
 import type { SearchTask } from '../search/search-task.ts';
-import { complain } from './complain.ts';
+import { throwInvalidValue } from './validate-operations.ts';
 import { DROPPED } from './compile-registers.ts';
 import type { RegisterColumns } from './compile-registers.ts';
 
@@ -24,7 +24,7 @@ export interface ObjectTask {
 }
 
 /** Builds a search task for each register in `wanted`. */
-export function registerTasks(
+export function compileRegisterTasks(
   history: History,
   columns: RegisterColumns,
   wanted: ReadonlySet<number>,
@@ -47,9 +47,9 @@ export function registerTasks(
       action[at] = machine.action(kind[i]!, columns.from[i]!, columns.to[i]!);
     }
     tasks.push({
-      name: number === 0 ? undefined : nameOf(history.columns.keys[number - 1]),
+      name: number === 0 ? undefined : formatObjectName(history.columns.keys[number - 1]),
       op: new Int32Array(list),
-      task: { machine, starts: [columns.initial], action, ...timesOf(history, list) },
+      task: { machine, starts: [columns.initial], action, ...gatherPositions(history, list) },
     });
   }
   return tasks;
@@ -59,7 +59,7 @@ export function registerTasks(
  * Builds a search task for each object of a history whose model is not a register.
  * @throws CheckError if a value has the wrong shape.
  */
-export function modelTasks(history: History, model: Model, dialect: Dialect): ObjectTask[] {
+export function compileModelTasks(history: History, model: Model, dialect: Dialect): ObjectTask[] {
   const objects = new Map<string, { name: string | undefined; ops: number[]; calls: Call[] }>();
   for (let i = 0; i < history.length; i++) {
     const op = history.operation(i);
@@ -75,9 +75,9 @@ export function modelTasks(history: History, model: Model, dialect: Dialect): Ob
     if (history.columns.status[i] === FAIL) {
       if (model.refuses?.(call, op.error, dialect) !== true) continue;
       call = { ...call, outcome: 'refused' };
-    } else if (isRefusal(model, call)) call = { ...call, outcome: 'refused' };
-    const complaint = model.complaint?.(call);
-    if (complaint !== undefined) complain(history, i, complaint);
+    } else if (returnedFalse(model, call)) call = { ...call, outcome: 'refused' };
+    const expected = model.complaint?.(call);
+    if (expected !== undefined) throwInvalidValue(history, i, expected);
     const pure = model.isPure?.(call) ?? false;
     if (pure && (crashed || (isRead(call) && isUnknownRead(call, dialect)))) continue;
     const partition =
@@ -86,7 +86,7 @@ export function modelTasks(history: History, model: Model, dialect: Dialect): Ob
     let object = objects.get(id);
     if (object === undefined) {
       object = {
-        name: partition === undefined ? undefined : nameOf(partition),
+        name: partition === undefined ? undefined : formatObjectName(partition),
         ops: [],
         calls: [],
       };
@@ -97,14 +97,14 @@ export function modelTasks(history: History, model: Model, dialect: Dialect): Ob
   }
   return [...objects.values()].map(
     ({ name, ops, calls }) =>
-      new CompiledLater(name, Int32Array.from(ops), () =>
-        taskOf(history, model, dialect, ops, calls),
+      new LazyObjectTask(name, Int32Array.from(ops), () =>
+        compileTask(history, model, dialect, ops, calls),
       ),
   );
 }
 
 /** Compiles the search task on first use, because monitors decide most objects without a search. */
-class CompiledLater implements ObjectTask {
+class LazyObjectTask implements ObjectTask {
   readonly name: string | undefined;
   readonly op: Int32Array;
   readonly #compile: () => SearchTask;
@@ -121,18 +121,18 @@ class CompiledLater implements ObjectTask {
   }
 }
 
-function taskOf(
+function compileTask(
   history: History,
   model: Model,
   dialect: Dialect,
   ops: readonly number[],
   calls: readonly Call[],
 ): SearchTask {
-  const telling = model.telling?.(calls) ?? model;
-  const machine = new ModelMachine(telling, ops.length);
-  const start = machine.state(telling.init(dialect.initial ?? null));
+  const specialized = model.telling?.(calls) ?? model;
+  const machine = new ModelMachine(specialized, ops.length);
+  const start = machine.state(specialized.init(dialect.initial ?? null));
   const action = Int32Array.from(calls, (call) => machine.action(call));
-  return { machine, starts: [start], action, ...timesOf(history, ops) };
+  return { machine, starts: [start], action, ...gatherPositions(history, ops) };
 }
 
 function isRead(call: Call): boolean {
@@ -144,28 +144,28 @@ function isUnknownRead(call: Call, dialect: Dialect): boolean {
 }
 
 /** Whether a cas completed with the result false, which means that its comparison failed. */
-function isRefusal(model: Model, call: Call): boolean {
+function returnedFalse(model: Model, call: Call): boolean {
   return call.f === 'cas' && call.output === false && model.functions.includes('cas');
 }
 
-function nameOf(key: unknown): string {
+function formatObjectName(key: unknown): string {
   return typeof key === 'string' ? key : canonicalJson(key);
 }
 
-function timesOf(
+function gatherPositions(
   history: History,
   list: readonly number[],
 ): Pick<SearchTask, 'op' | 'invoke' | 'complete' | 'optional'> {
   const op = new Int32Array(list);
   const { invoke, complete } = history.columns;
-  return { op, invoke: picked(invoke, op), complete: picked(complete, op), optional: undefined };
+  return { op, invoke: gather(invoke, op), complete: gather(complete, op), optional: undefined };
 }
 
 /**
  * Gathers entries with a plain loop. `TypedArray.map` is several times slower, and every fuzz run
  * calls this.
  */
-function picked(column: Int32Array, indices: Int32Array): Int32Array {
+function gather(column: Int32Array, indices: Int32Array): Int32Array {
   const values = new Int32Array(indices.length);
   for (let at = 0; at < indices.length; at++) values[at] = column[indices[at]!]!;
   return values;

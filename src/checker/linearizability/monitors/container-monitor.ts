@@ -1,21 +1,21 @@
 // Overview: A monitor decides linearizability for one data type in polynomial time, without a
-// search. This file covers queues and stacks (with queue-monitor.ts and nesting.ts), shown-order.ts
-// covers append-only collections, and counter-monitor.ts covers counters. If its preconditions do
-// not hold, for example because values repeat, a monitor gives no verdict and the caller falls back
-// to the search.
+// search. This file covers queues and stacks (with queue-monitor.ts and nesting.ts),
+// append-only-monitor.ts covers append-only collections, and counter-monitor.ts covers counters. If
+// its preconditions do not hold, for example because values repeat, a monitor gives no verdict and
+// the caller falls back to the search.
 
 import type { History } from '../../../history/history.ts';
 import { shrink } from '../../explain/shrink.ts';
-import { passagesOf } from './put-take-pairs.ts';
-import type { ContainerFinding, Passage, Passages } from './put-take-pairs.ts';
+import { pairPutsAndTakes } from './put-take-pairs.ts';
+import type { MonitorResult, PutTakePair, PutTakePairs } from './put-take-pairs.ts';
 
 /**
  * Checks FIFO or LIFO order. Returns the indices in `held` of elements that violate it, or
  * undefined if there are none.
  */
-export type Discipline = (passages: Passages) => readonly number[] | undefined;
+export type OrderCheck = (pairs: PutTakePairs) => readonly number[] | undefined;
 
-const LINEARIZABLE: ContainerFinding = { outcome: 'linearizable' };
+const LINEARIZABLE: MonitorResult = { outcome: 'linearizable' };
 
 /**
  * Checks a queue or a stack by pairing each put with its take. This is exact and takes O(n log n)
@@ -26,29 +26,30 @@ const LINEARIZABLE: ContainerFinding = { outcome: 'linearizable' };
  * values are also paired heuristically. A heuristic pairing can prove linearizability but cannot
  * refute it.
  */
-export function containerMonitor(
+export function checkContainer(
   history: History,
   ops: Int32Array,
   kind: 'queue' | 'stack',
-  discipline: Discipline,
-): ContainerFinding {
-  const all = passagesOf(history, ops, kind === 'stack');
+  checkOrder: OrderCheck,
+): MonitorResult {
+  const all = pairPutsAndTakes(history, ops, kind === 'stack');
   if ('outcome' in all) return all;
-  const answered: Passages = {
+  const completed: PutTakePairs = {
     ...all,
     held: all.held.filter(({ put, take }) => take >= 0 || all.end(put) < Infinity),
   };
-  const found = judge(answered, discipline);
+  const found = findViolation(completed, checkOrder);
   if (found === undefined) return LINEARIZABLE;
   const guesses = all.unknown.length > 0;
-  if (guesses && judge(withGuesses(answered, kind), discipline) === undefined) return LINEARIZABLE;
+  if (guesses && findViolation(assignUnknownTakes(completed, kind), checkOrder) === undefined)
+    return LINEARIZABLE;
   if (all.guessed) return { outcome: 'not-judged', because: 'values repeat' };
   if (!guesses) return { outcome: 'violated', operations: found };
   // A take with an unknown outcome can only have removed a value that no other take returned.
   // Without those values the check is exact.
-  const certain = judge(
-    { ...answered, held: answered.held.filter(({ take }) => take >= 0) },
-    discipline,
+  const certain = findViolation(
+    { ...completed, held: completed.held.filter(({ take }) => take >= 0) },
+    checkOrder,
   );
   if (certain !== undefined) return { outcome: 'violated', operations: certain };
   return {
@@ -58,30 +59,30 @@ export function containerMonitor(
 }
 
 /** Returns the operations of a counterexample, or undefined if the pairs are linearizable. */
-function judge(passages: Passages, discipline: Discipline): readonly number[] | undefined {
-  const empty = falseEmpty(passages);
+function findViolation(pairs: PutTakePairs, checkOrder: OrderCheck): readonly number[] | undefined {
+  const empty = findFalseEmpty(pairs);
   if (empty !== undefined) return empty;
-  const wrong = discipline(passages);
+  const wrong = checkOrder(pairs);
   if (wrong === undefined) return undefined;
-  const { held } = passages;
+  const { held } = pairs;
   // Removing an element's put and take preserves linearizability, so a violation in a subset is a
   // violation of the whole.
-  const fails = (places: ReadonlySet<number>): boolean =>
-    discipline({ ...passages, held: [...places].map((place) => held[place]!) }) !== undefined;
-  const few = wrong.length <= 2 ? wrong : shrink(window(wrong, fails), fails, () => true);
-  return few.flatMap((place) => operationsOf(held[place]!));
+  const fails = (indices: ReadonlySet<number>): boolean =>
+    checkOrder({ ...pairs, held: [...indices].map((index) => held[index]!) }) !== undefined;
+  const few = wrong.length <= 2 ? wrong : shrink(narrowWindow(wrong, fails), fails, () => true);
+  return few.flatMap((index) => listOperations(held[index]!));
 }
 
 /**
  * Finds the shortest failing prefix of `indices`, then the shortest failing suffix of that, by
  * binary search.
  */
-function window(
-  places: readonly number[],
-  fails: (places: ReadonlySet<number>) => boolean,
+function narrowWindow(
+  indices: readonly number[],
+  fails: (indices: ReadonlySet<number>) => boolean,
 ): number[] {
   const least = (enough: (count: number) => boolean): number => {
-    let [low, high] = [1, places.length];
+    let [low, high] = [1, indices.length];
     while (low < high) {
       const middle = (low + high) >> 1;
       if (enough(middle)) high = middle;
@@ -89,69 +90,69 @@ function window(
     }
     return low;
   };
-  const upTo = least((count) => fails(new Set(places.slice(0, count))));
-  const from = least((count) => fails(new Set(places.slice(Math.max(0, upTo - count), upTo))));
-  return places.slice(Math.max(0, upTo - from), upTo);
+  const upTo = least((count) => fails(new Set(indices.slice(0, count))));
+  const from = least((count) => fails(new Set(indices.slice(Math.max(0, upTo - count), upTo))));
+  return indices.slice(Math.max(0, upTo - from), upTo);
 }
 
 /**
  * Assigns the takes with unknown outcomes to elements that never came out: the earliest take gets
  * the earliest deadline.
  */
-function withGuesses(passages: Passages, kind: 'queue' | 'stack'): Passages {
-  const { held, unknown, begin, end } = passages;
+function assignUnknownTakes(pairs: PutTakePairs, kind: 'queue' | 'stack'): PutTakePairs {
+  const { held, unknown, begin, end } = pairs;
   const left = held.filter(({ take }) => take < 0);
-  const due = new Map(left.map((passage) => [passage, Infinity]));
-  const urge = (passage: Passage, by: number): void => {
-    if (by < due.get(passage)!) due.set(passage, by);
+  const due = new Map(left.map((pair) => [pair, Infinity]));
+  const setDeadline = (pair: PutTakePair, by: number): void => {
+    if (by < due.get(pair)!) due.set(pair, by);
   };
   const taken = held.filter(({ take }) => take >= 0);
-  if (kind === 'queue') dueOnQueue(left, taken, passages, urge);
-  else dueOnStack(left, taken, passages, urge);
-  const emptyEnds = passages.empties.map(end).sort((a, b) => a - b);
-  for (const passage of left) {
-    const next = emptyEnds[firstAbove(emptyEnds, end(passage.put))];
-    if (next !== undefined) urge(passage, next);
+  if (kind === 'queue') setQueueDeadlines(left, taken, pairs, setDeadline);
+  else setStackDeadlines(left, taken, pairs, setDeadline);
+  const emptyEnds = pairs.empties.map(end).sort((a, b) => a - b);
+  for (const pair of left) {
+    const next = emptyEnds[firstAbove(emptyEnds, end(pair.put))];
+    if (next !== undefined) setDeadline(pair, next);
   }
   left.sort((a, b) => compare(due.get(a)!, due.get(b)!) || end(a.put) - end(b.put));
   const takes = [...unknown].sort((a, b) => begin(a) - begin(b));
   return {
-    ...passages,
+    ...pairs,
     held: [...taken, ...left.map(({ put }, at) => ({ put, take: takes[at] ?? -1 }))],
   };
 }
 
-type Urge = (passage: Passage, by: number) => void;
+type SetDeadline = (pair: PutTakePair, by: number) => void;
 
 /**
  * Sets deadlines for a queue: an element must leave before any element enqueued after it is
  * dequeued.
  */
-function dueOnQueue(
-  left: readonly Passage[],
-  taken: readonly Passage[],
-  { begin, end }: Passages,
-  urge: Urge,
+function setQueueDeadlines(
+  left: readonly PutTakePair[],
+  taken: readonly PutTakePair[],
+  { begin, end }: PutTakePairs,
+  setDeadline: SetDeadline,
 ): void {
   const byBegin = taken.toSorted((a, b) => begin(a.put) - begin(b.put));
   const begins = byBegin.map(({ put }) => begin(put));
   /** For each index, the earliest completion of a take at or after it. */
   const soonest = byBegin.map(({ take }) => end(take));
   for (let i = soonest.length - 2; i >= 0; i--) soonest[i] = Math.min(soonest[i]!, soonest[i + 1]!);
-  for (const passage of left)
-    urge(passage, soonest[firstAbove(begins, end(passage.put))] ?? Infinity);
+  for (const pair of left)
+    setDeadline(pair, soonest[firstAbove(begins, end(pair.put))] ?? Infinity);
 }
 
 /** Sets deadlines for a stack: an element must leave before any element below it is popped. */
-function dueOnStack(
-  left: readonly Passage[],
-  taken: readonly Passage[],
-  { begin, end }: Passages,
-  urge: Urge,
+function setStackDeadlines(
+  left: readonly PutTakePair[],
+  taken: readonly PutTakePair[],
+  { begin, end }: PutTakePairs,
+  setDeadline: SetDeadline,
 ): void {
   const byTake = taken.toSorted((a, b) => end(a.take) - end(b.take));
   const ends = byTake.map(({ take }) => end(take));
-  const place = new Map(byTake.map((passage, at) => [passage, at]));
+  const index = new Map(byTake.map((pair, at) => [pair, at]));
   const latestFirst = taken.toSorted((a, b) => compare(end(b.put), end(a.put)));
   /**
    * Union-find pointers to the next index whose element was pushed earlier. Indices are removed as
@@ -164,13 +165,13 @@ function dueOnStack(
     return root;
   };
   let struck = 0;
-  for (const passage of left.toSorted((a, b) => begin(b.put) - begin(a.put))) {
+  for (const pair of left.toSorted((a, b) => begin(b.put) - begin(a.put))) {
     for (; struck < latestFirst.length; struck++) {
       const other = latestFirst[struck]!;
-      if (end(other.put) < begin(passage.put)) break;
-      next[place.get(other)!] = place.get(other)! + 1;
+      if (end(other.put) < begin(pair.put)) break;
+      next[index.get(other)!] = index.get(other)! + 1;
     }
-    urge(passage, ends[from(firstAbove(ends, end(passage.put)))] ?? Infinity);
+    setDeadline(pair, ends[from(firstAbove(ends, end(pair.put)))] ?? Infinity);
   }
 }
 
@@ -196,7 +197,12 @@ function compare(a: number, b: number): number {
  * Finds a take that returned "empty" although a chain of elements kept the container non-empty
  * throughout its interval.
  */
-function falseEmpty({ held, empties, begin, end }: Passages): readonly number[] | undefined {
+function findFalseEmpty({
+  held,
+  empties,
+  begin,
+  end,
+}: PutTakePairs): readonly number[] | undefined {
   const inside = held
     .filter(({ put, take }) => end(put) < begin(take))
     .sort((a, b) => end(a.put) - end(b.put));
@@ -204,15 +210,15 @@ function falseEmpty({ held, empties, begin, end }: Passages): readonly number[] 
   let next = 0;
   let from = -1;
   let until = -1;
-  let chain: Passage[] = [];
-  const extend = (passage: Passage): void => {
-    if (end(passage.put) > until) {
-      from = end(passage.put);
-      until = begin(passage.take);
-      chain = [passage];
-    } else if (begin(passage.take) > until) {
-      until = begin(passage.take);
-      chain.push(passage);
+  let chain: PutTakePair[] = [];
+  const extend = (pair: PutTakePair): void => {
+    if (end(pair.put) > until) {
+      from = end(pair.put);
+      until = begin(pair.take);
+      chain = [pair];
+    } else if (begin(pair.take) > until) {
+      until = begin(pair.take);
+      chain.push(pair);
     }
   };
   for (const empty of waiting) {
@@ -228,11 +234,11 @@ function falseEmpty({ held, empties, begin, end }: Passages): readonly number[] 
       }
     if (reach < end(empty)) continue;
     const needed = links.filter(({ take }) => begin(take) > begin(empty));
-    return [empty, ...needed.flatMap(operationsOf)];
+    return [empty, ...needed.flatMap(listOperations)];
   }
   return undefined;
 }
 
-function operationsOf({ put, take }: Passage): number[] {
+function listOperations({ put, take }: PutTakePair): number[] {
   return take < 0 ? [put] : [put, take];
 }

@@ -7,9 +7,9 @@ export class CoverTree {
   readonly #least: Int32Array;
   readonly #whole: Int32Array;
 
-  constructor(moments: number) {
+  constructor(points: number) {
     let size = 1;
-    while (size < moments) size *= 2;
+    while (size < points) size *= 2;
     this.#size = size;
     this.#least = new Int32Array(2 * size);
     this.#whole = new Int32Array(2 * size);
@@ -21,7 +21,7 @@ export class CoverTree {
   }
 
   /** Returns a point in [first, end) that no interval covers, or -1. */
-  uncovered(first: number, end: number): number {
+  findUncovered(first: number, end: number): number {
     return first < end ? this.#find(1, 0, this.#size, first, end, 0) : -1;
   }
 

@@ -1,12 +1,12 @@
 import { NEVER } from '../../../history/history.ts';
 import type { History } from '../../../history/history.ts';
 import { ABSENT, NULL_VALUE } from '../../../history/value-table.ts';
-import type { Must } from './log-monitor.ts';
-import type { ContainerFinding } from './put-take-pairs.ts';
-import { againstTime } from './ranked-order.ts';
+import type { IsRequired } from './log-monitor.ts';
+import type { MonitorResult } from './put-take-pairs.ts';
+import { findRealTimeConflict } from './ranked-order.ts';
 import type { Ranked } from './ranked-order.ts';
 
-const violated = (...operations: number[]): ContainerFinding => ({
+const violated = (...operations: number[]): MonitorResult => ({
   outcome: 'violated',
   operations: [...new Set(operations)],
 });
@@ -16,7 +16,11 @@ const violated = (...operations: number[]): ContainerFinding => ({
  * which orders them and places each add between two of them. Runs in time linear in the history and
  * the elements read.
  */
-export function growingSetMonitor(history: History, ops: Int32Array, must: Must): ContainerFinding {
+export function checkGrowOnlySet(
+  history: History,
+  ops: Int32Array,
+  isRequired: IsRequired,
+): MonitorResult {
   const { f, functions, input, output, invoke, complete } = history.columns;
   const { values } = history;
   const begin = (i: number): number => invoke[ops[i]!]!;
@@ -41,7 +45,7 @@ export function growingSetMonitor(history: History, ops: Int32Array, must: Must)
       else same.push(i);
     } else if (name !== 'read' && name !== 'get')
       return { outcome: 'not-judged', because: `the history also contains ${name}` };
-    else if (must(i) && complete[op] !== NEVER) {
+    else if (isRequired(i) && complete[op] !== NEVER) {
       const seen = values.decode(output[op]!);
       if (seen === undefined) continue;
       reads.push({ operation: i, size: elementsOf(i).size });
@@ -79,7 +83,7 @@ export function growingSetMonitor(history: History, ops: Int32Array, must: Must)
     // any point after that.
     const source = seen === undefined ? -1 : same.reduce((a, b) => (begin(b) < begin(a) ? b : a));
     for (const i of same) {
-      const happened = must(i) && end(i) < Infinity;
+      const happened = isRequired(i) && end(i) < Infinity;
       if (!happened && i !== source) continue;
       items.push({
         operation: i,
@@ -88,6 +92,6 @@ export function growingSetMonitor(history: History, ops: Int32Array, must: Must)
       });
     }
   }
-  const pair = againstTime(items, begin, end);
+  const pair = findRealTimeConflict(items, begin, end);
   return pair === undefined ? { outcome: 'linearizable' } : violated(...pair);
 }

@@ -1,18 +1,18 @@
 import { NEVER } from '../../../history/history.ts';
 import type { History } from '../../../history/history.ts';
 import { ABSENT, NULL_VALUE } from '../../../history/value-table.ts';
-import type { ContainerFinding } from './put-take-pairs.ts';
-import { againstTime } from './ranked-order.ts';
+import type { MonitorResult } from './put-take-pairs.ts';
+import { findRealTimeConflict } from './ranked-order.ts';
 import type { Ranked } from './ranked-order.ts';
 
 /**
  * Whether an operation must have taken effect. Any other operation may be dropped unless a read
  * observed it.
  */
-export type Must = (operation: number) => boolean;
+export type IsRequired = (operation: number) => boolean;
 
-const notJudged = (because: string): ContainerFinding => ({ outcome: 'not-judged', because });
-const violated = (...operations: (number | undefined)[]): ContainerFinding => ({
+const undecided = (because: string): MonitorResult => ({ outcome: 'not-judged', because });
+const violated = (...operations: (number | undefined)[]): MonitorResult => ({
   outcome: 'violated',
   operations: [...new Set(operations.filter((i) => i !== undefined))],
 });
@@ -23,7 +23,7 @@ const violated = (...operations: (number | undefined)[]): ContainerFinding => ({
  * two ranks contradict real-time order. Entries that no read returned rank last. Runs in time
  * linear in the history and the entries read.
  */
-export function logMonitor(history: History, ops: Int32Array, must: Must): ContainerFinding {
+export function checkLog(history: History, ops: Int32Array, isRequired: IsRequired): MonitorResult {
   const { f, functions, input, output, invoke, complete, status } = history.columns;
   const { values } = history;
   const appends: number[] = [];
@@ -33,7 +33,7 @@ export function logMonitor(history: History, ops: Int32Array, must: Must): Conta
   for (let i = 0; i < ops.length; i++) {
     const op = ops[i]!;
     if (functions[f[op]!] === 'append') appends.push(i);
-    else if (!must(i) || status[op] !== 0 || output[op] === ABSENT) continue;
+    else if (!isRequired(i) || status[op] !== 0 || output[op] === ABSENT) continue;
     else if (functions[f[op]!] === 'length' || typeof values.decode(input[op]!) === 'number')
       others.push(i);
     else {
@@ -70,7 +70,7 @@ export function logMonitor(history: History, ops: Int32Array, must: Must): Conta
       continue;
     }
     // An optional append occupies its offset only if it took effect.
-    if (!must(i)) {
+    if (!isRequired(i)) {
       const same = spare.get(offset);
       if (same === undefined) spare.set(offset, [i]);
       else same.push(i);
@@ -80,7 +80,7 @@ export function logMonitor(history: History, ops: Int32Array, must: Must): Conta
     if (filled[offset] !== undefined) return violated(i, filled[offset]);
     if (offset < shown.length && shown[offset] !== input[ops[i]!])
       return violated(i, longest!.operation);
-    if (offset > 4 * ops.length) return notJudged('there are gaps between the known offsets');
+    if (offset > 4 * ops.length) return undecided('there are gaps between the known offsets');
     filled[offset] = i;
     certain = Math.max(certain, offset + 1);
   }
@@ -94,10 +94,10 @@ export function logMonitor(history: History, ops: Int32Array, must: Must): Conta
     );
     if (same.length + here.length === 0)
       return value === undefined
-        ? notJudged('there are gaps between the known offsets')
+        ? undecided('there are gaps between the known offsets')
         : violated(longest!.operation);
     if (same.length + here.length > 1)
-      return notJudged('more than one append may have written an offset');
+      return undecided('more than one append may have written an offset');
     filled[at] = here[0] ?? same[0]!;
     if (here.length === 0) unplaced.delete(input[ops[same[0]!]!]!);
   }
@@ -110,33 +110,33 @@ export function logMonitor(history: History, ops: Int32Array, must: Must): Conta
   let late = 0;
   for (const same of unplaced.values())
     for (const i of same) {
-      if (!must(i) || complete[ops[i]!] === NEVER) continue;
+      if (!isRequired(i) || complete[ops[i]!] === NEVER) continue;
       exactly(i, 2 * known + 1);
       late++;
     }
   for (const { operation, entries } of reads) exactly(operation, 2 * entries.length);
   for (const i of others) {
     const op = ops[i]!;
-    const answer = values.decode(output[op]!);
+    const result = values.decode(output[op]!);
     if (functions[f[op]!] === 'length') {
-      if (typeof answer !== 'number' || answer > known)
-        return notJudged('a length exceeds the number of known entries');
-      exactly(i, 2 * answer);
+      if (typeof result !== 'number' || result > known)
+        return undecided('a length exceeds the number of known entries');
+      exactly(i, 2 * result);
       continue;
     }
     const at = values.decode(input[op]!) as number;
     const entry = filled[at];
     if (entry === undefined) {
-      if (late > 0 || answer !== null)
-        return notJudged('a read by offset returned an entry that no other operation observed');
+      if (late > 0 || result !== null)
+        return undecided('a read by offset returned an entry that no other operation observed');
       continue;
     }
     if (input[ops[entry]!] === output[op])
       items.push({ operation: i, after: 2 * at + 2, before: Infinity });
-    else if (answer === null) items.push({ operation: i, after: -Infinity, before: 2 * at });
+    else if (result === null) items.push({ operation: i, after: -Infinity, before: 2 * at });
     else return violated(i, entry, longest?.operation);
   }
-  const pair = againstTime(
+  const pair = findRealTimeConflict(
     items,
     (i) => invoke[ops[i]!]!,
     (i) => (complete[ops[i]!] === NEVER ? Infinity : complete[ops[i]!]!),

@@ -1,6 +1,6 @@
 import { CoverTree } from './cover-tree.ts';
-import { ExtremeTree } from './extreme-tree.ts';
-import type { Passages } from './put-take-pairs.ts';
+import { RangeMaxTree } from './range-max-tree.ts';
+import type { PutTakePairs } from './put-take-pairs.ts';
 
 /**
  * The event positions of one element's push and pop. A position is `Infinity` if the event never
@@ -26,12 +26,12 @@ interface Stay {
  * Removing elements one at a time follows Lee and Mathur, "Efficient decrease-and-conquer
  * linearizability monitoring" (OOPSLA 2025). The rule for stacks was derived independently.
  */
-function impossibleNesting(stays: readonly Stay[]): number[] | undefined {
+function findImpossibleNesting(stays: readonly Stay[]): number[] | undefined {
   const sure = [...stays.keys()]
     .filter((i) => stays[i]!.pushEnded < stays[i]!.popBegan)
     .sort((a, b) => stays[a]!.pushEnded - stays[b]!.pushEnded);
   if (sure.length < 2) return undefined;
-  return new Nesting(sure.map((i) => stays[i]!)).stuck()?.map((index) => sure[index]!);
+  return new Nesting(sure.map((i) => stays[i]!)).findStuckElements()?.map((index) => sure[index]!);
 }
 
 class Nesting {
@@ -44,9 +44,9 @@ class Nesting {
    * Range-maximum trees over the remaining elements: pop invocations, negated push invocations, and
    * pop completions.
    */
-  readonly #popBegan: ExtremeTree;
-  readonly #pushBegan: ExtremeTree;
-  readonly #popEnded: ExtremeTree;
+  readonly #popBegan: RangeMaxTree;
+  readonly #pushBegan: RangeMaxTree;
+  readonly #popEnded: RangeMaxTree;
   /** Union-find pointers to the next remaining element at or after each index. */
   readonly #next: Int32Array;
 
@@ -59,15 +59,15 @@ class Nesting {
     this.#until = new Int32Array(n);
     const numbers = new Map<number, number>();
     let push = 0;
-    let moment = 0;
+    let point = 0;
     for (const position of began) {
-      while (push < n && stays[push]!.pushEnded < position) this.#from[push++] = moment++;
-      numbers.set(position, moment++);
+      while (push < n && stays[push]!.pushEnded < position) this.#from[push++] = point++;
+      numbers.set(position, point++);
     }
-    this.#cover = new CoverTree(moment + 1);
-    this.#popBegan = new ExtremeTree(n);
-    this.#pushBegan = new ExtremeTree(n);
-    this.#popEnded = new ExtremeTree(n);
+    this.#cover = new CoverTree(point + 1);
+    this.#popBegan = new RangeMaxTree(n);
+    this.#pushBegan = new RangeMaxTree(n);
+    this.#popEnded = new RangeMaxTree(n);
     this.#next = new Int32Array(n + 1);
     this.#next[n] = n;
     for (let i = 0; i < n; i++) {
@@ -84,20 +84,20 @@ class Nesting {
    * Returns a set of elements of which none can be at the bottom of the stack, or undefined if all
    * can be removed.
    */
-  stuck(): number[] | undefined {
+  findStuckElements(): number[] | undefined {
     const ranges: [first: number, last: number][] = [[0, this.#stays.length - 1]];
     for (let range = ranges.pop(); range !== undefined; range = ranges.pop()) {
-      const first = this.#leftFrom(range[0]);
+      const first = this.#findRemaining(range[0]);
       const last = range[1];
       if (first > last) continue;
-      const latest = this.#popBegan.greatest(first, last);
-      const gap = this.#cover.uncovered(this.#from[first]!, this.#until[latest]!);
+      const latest = this.#popBegan.findMax(first, last);
+      const gap = this.#cover.findUncovered(this.#from[first]!, this.#until[latest]!);
       if (gap >= 0) {
-        const split = this.#lastPushedBy(gap, first, last);
+        const split = this.#findLastPushed(gap, first, last);
         ranges.push([first, split], [split + 1, last]);
         continue;
       }
-      const outermost = this.#outermost(first, last, this.#stays[latest]!.popBegan);
+      const outermost = this.#findOutermost(first, last, this.#stays[latest]!.popBegan);
       if (outermost < 0) return this.#listRemaining(first, last);
       this.#remove(outermost);
       ranges.push([first, last]);
@@ -106,17 +106,17 @@ class Nesting {
   }
 
   /** Returns an element that can be pushed first and popped last within the range, or -1. */
-  #outermost(first: number, last: number, lastPopBegan: number): number {
+  #findOutermost(first: number, last: number, lastPopBegan: number): number {
     const firstPushEnded = this.#stays[first]!.pushEnded;
     for (;;) {
-      const index = this.#pushBegan.greatest(first, last);
+      const index = this.#pushBegan.findMax(first, last);
       if (index < 0 || -this.#pushBegan.at(index) > firstPushEnded) break;
       // An element that can be pushed first in this range can also be first in any subrange, so it
       // is examined only once.
       this.#pushBegan.set(index, -Infinity);
       this.#popEnded.set(index, this.#stays[index]!.popEnded);
     }
-    const index = this.#popEnded.greatest(first, last);
+    const index = this.#popEnded.findMax(first, last);
     if (index < 0) return -1;
     const ended = this.#popEnded.at(index);
     return ended > lastPopBegan || ended === Infinity ? index : -1;
@@ -130,12 +130,13 @@ class Nesting {
   }
 
   #listRemaining(first: number, last: number): number[] {
-    const places: number[] = [];
-    for (let i = this.#leftFrom(first); i <= last; i = this.#leftFrom(i + 1)) places.push(i);
-    return places;
+    const indices: number[] = [];
+    for (let i = this.#findRemaining(first); i <= last; i = this.#findRemaining(i + 1))
+      indices.push(i);
+    return indices;
   }
 
-  #leftFrom(index: number): number {
+  #findRemaining(index: number): number {
     const next = this.#next;
     let root = index;
     while (next[root] !== root) root = next[root]!;
@@ -148,12 +149,12 @@ class Nesting {
   }
 
   /** Returns the last index in the range whose push had completed by `point`. */
-  #lastPushedBy(moment: number, first: number, last: number): number {
+  #findLastPushed(point: number, first: number, last: number): number {
     let low = first;
     let high = last;
     while (low < high) {
       const middle = (low + high + 1) >> 1;
-      if (this.#from[middle]! <= moment) low = middle;
+      if (this.#from[middle]! <= point) low = middle;
       else high = middle - 1;
     }
     return low;
@@ -167,8 +168,12 @@ function ascending(a: number, b: number): number {
 /**
  * Checks LIFO order. Returns elements whose lifetimes on the stack cannot be nested, or undefined.
  */
-export function outOfNest({ held, begin, end }: Passages): readonly number[] | undefined {
-  return impossibleNesting(
+export function findLifoViolation({
+  held,
+  begin,
+  end,
+}: PutTakePairs): readonly number[] | undefined {
+  return findImpossibleNesting(
     held.map(({ put, take }) => ({
       pushBegan: begin(put),
       pushEnded: end(put),

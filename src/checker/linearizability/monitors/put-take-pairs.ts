@@ -3,7 +3,7 @@ import type { History } from '../../../history/history.ts';
 import { NULL_VALUE } from '../../../history/value-table.ts';
 
 /** The result of a monitor for one object. Operation numbers refer to the object's search task. */
-export type ContainerFinding =
+export type MonitorResult =
   | { readonly outcome: 'linearizable' }
   | {
       readonly outcome: 'violated';
@@ -20,14 +20,14 @@ export type ContainerFinding =
  * The put and the take of one element of a queue or stack, as operation numbers. `take` is -1 if it
  * never came out.
  */
-export interface Passage {
+export interface PutTakePair {
   readonly put: number;
   readonly take: number;
 }
 
 /** The operations of a queue or stack, paired by element. */
-export interface Passages {
-  readonly held: readonly Passage[];
+export interface PutTakePairs {
+  readonly held: readonly PutTakePair[];
   /** Takes that returned "empty". */
   readonly empties: readonly number[];
   /** Takes with an unknown outcome. Each removed the next element or nothing. */
@@ -48,11 +48,11 @@ const PUTS: readonly string[] = ['enqueue', 'add', 'push'];
  * Pairs each put with the take of the same value. Returns a result instead if no pairing exists or
  * the history has a `peek`. With `lastFirst`, equal values are paired in stack order.
  */
-export function passagesOf(
+export function pairPutsAndTakes(
   history: History,
   ops: Int32Array,
   lastFirst: boolean,
-): Passages | ContainerFinding {
+): PutTakePairs | MonitorResult {
   const { f, functions, input, output, invoke, complete } = history.columns;
   const isPut = functions.map((name) => PUTS.includes(name));
   const begin = (i: number): number => (i < 0 ? Infinity : invoke[ops[i]!]!);
@@ -60,17 +60,17 @@ export function passagesOf(
     const at = i < 0 ? NEVER : complete[ops[i]!]!;
     return at === NEVER ? Infinity : at;
   };
-  const ways = new Map<number, { puts: number[]; takes: number[] }>();
-  const wayOf = (value: number): { puts: number[]; takes: number[] } => {
-    let way = ways.get(value);
-    if (way === undefined) ways.set(value, (way = { puts: [], takes: [] }));
-    return way;
+  const byValue = new Map<number, { puts: number[]; takes: number[] }>();
+  const getEntry = (value: number): { puts: number[]; takes: number[] } => {
+    let entry = byValue.get(value);
+    if (entry === undefined) byValue.set(value, (entry = { puts: [], takes: [] }));
+    return entry;
   };
   const empties: number[] = [];
   const unknown: number[] = [];
   for (let i = 0; i < ops.length; i++) {
     const op = ops[i]!;
-    if (isPut[f[op]!] === true) wayOf(input[op]!).puts.push(i);
+    if (isPut[f[op]!] === true) getEntry(input[op]!).puts.push(i);
     else if (functions[f[op]!] === 'peek')
       return {
         outcome: 'not-judged',
@@ -78,11 +78,11 @@ export function passagesOf(
       };
     else if (complete[op] === NEVER) unknown.push(i);
     else if (output[op] === NULL_VALUE) empties.push(i);
-    else wayOf(output[op]!).takes.push(i);
+    else getEntry(output[op]!).takes.push(i);
   }
-  const held: Passage[] = [];
+  const held: PutTakePair[] = [];
   let guessed = false;
-  for (const { puts, takes } of ways.values()) {
+  for (const { puts, takes } of byValue.values()) {
     takes.sort((a, b) => end(a) - end(b));
     // The nth take of a value requires n puts of it that started before the take completed.
     if (takes.some((take, at) => !(begin(puts[at] ?? -1) < end(take))))
@@ -102,7 +102,7 @@ function pair(
   lastFirst: boolean,
   begin: (i: number) => number,
   end: (i: number) => number,
-  held: Passage[],
+  held: PutTakePair[],
 ): void {
   const free: number[] = [];
   let next = 0;

@@ -1,4 +1,4 @@
-import type { Passages } from './put-take-pairs.ts';
+import type { PutTakePairs } from './put-take-pairs.ts';
 
 /**
  * Checks FIFO order by looking for elements `a` and `b` where `a` was enqueued strictly before `b`,
@@ -6,13 +6,17 @@ import type { Passages } from './put-take-pairs.ts';
  * only possible order violation (Henzinger, Sezgin and Vafeiadis 2013; Bouajjani, Emmi, Enea and
  * Hamza 2015).
  */
-export function outOfTurn({ held, begin, end }: Passages): readonly number[] | undefined {
-  const places = [...held.keys()];
-  const byEnd = places.toSorted((a, b) => compare(end(held[a]!.put), end(held[b]!.put)));
-  const byBegin = places.toSorted((a, b) => begin(held[a]!.put) - begin(held[b]!.put));
+export function findFifoViolation({
+  held,
+  begin,
+  end,
+}: PutTakePairs): readonly number[] | undefined {
+  const indices = [...held.keys()];
+  const byEnd = indices.toSorted((a, b) => compare(end(held[a]!.put), end(held[b]!.put)));
+  const byBegin = indices.toSorted((a, b) => begin(held[a]!.put) - begin(held[b]!.put));
   let next = 0;
   let latest = -1;
-  const popped = (place: number): number => (place < 0 ? -1 : begin(held[place]!.take));
+  const popped = (index: number): number => (index < 0 ? -1 : begin(held[index]!.take));
   for (const b of byBegin) {
     const { put, take } = held[b]!;
     for (; next < byEnd.length && end(held[byEnd[next]!]!.put) < begin(put); next++)

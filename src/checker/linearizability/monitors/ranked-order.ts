@@ -19,7 +19,7 @@ export interface Ranked {
  * there are none, a linearization exists: each operation takes effect at the latest invocation
  * among its own and all lower ranks.
  */
-export function againstTime(
+export function findRealTimeConflict(
   items: readonly Ranked[],
   begin: (operation: number) => number,
   end: (operation: number) => number,

@@ -1,13 +1,13 @@
 import { NEVER } from '../../../history/history.ts';
 import type { History } from '../../../history/history.ts';
 import { ABSENT } from '../../../history/value-table.ts';
-import type { Must } from './log-monitor.ts';
-import type { ContainerFinding } from './put-take-pairs.ts';
-import { againstTime } from './ranked-order.ts';
+import type { IsRequired } from './log-monitor.ts';
+import type { MonitorResult } from './put-take-pairs.ts';
+import { findRealTimeConflict } from './ranked-order.ts';
 import type { Ranked } from './ranked-order.ts';
 
-const notJudged = (because: string): ContainerFinding => ({ outcome: 'not-judged', because });
-const violated = (...operations: number[]): ContainerFinding => ({
+const undecided = (because: string): MonitorResult => ({ outcome: 'not-judged', because });
+const violated = (...operations: number[]): MonitorResult => ({
   outcome: 'violated',
   operations: [...new Set(operations)],
 });
@@ -17,7 +17,11 @@ const violated = (...operations: number[]): ContainerFinding => ({
  * way, that gives the order of the appends, and the history is linearizable unless this order
  * contradicts real time. Runs in time linear in the history and the strings read.
  */
-export function textMonitor(history: History, ops: Int32Array, must: Must): ContainerFinding {
+export function checkAppendString(
+  history: History,
+  ops: Int32Array,
+  isRequired: IsRequired,
+): MonitorResult {
   const { f, functions, input, output, invoke, complete } = history.columns;
   const { values } = history;
   const start = typeof history.dialect.initial === 'string' ? history.dialect.initial : '';
@@ -30,12 +34,12 @@ export function textMonitor(history: History, ops: Int32Array, must: Must): Cont
     const name = functions[f[op]!]!;
     if (name === 'append') {
       const piece = values.decode(input[op]!) as string;
-      if (piece === '') return notJudged('an empty string was appended');
-      if (pieces.has(piece)) return notJudged('the same string was appended twice');
+      if (piece === '') return undecided('an empty string was appended');
+      if (pieces.has(piece)) return undecided('the same string was appended twice');
       pieces.set(piece, i);
     } else if (name !== 'get' && name !== 'read' && name !== 'r')
-      return notJudged('the history also overwrites the whole value');
-    else if (must(i) && complete[op] !== NEVER && output[op] !== ABSENT) readers.push(i);
+      return undecided('the history also overwrites the whole value');
+    else if (isRequired(i) && complete[op] !== NEVER && output[op] !== ABSENT) readers.push(i);
   }
   const reads: { operation: number; text: string }[] = [];
   for (const i of readers) {
@@ -61,7 +65,7 @@ export function textMonitor(history: History, ops: Int32Array, must: Must): Cont
       .filter((piece, i) => piece.length === lengths[i] && unseen.has(piece));
     if (next.length === 0) return violated(longest!.operation);
     if (next.length > 1)
-      return notJudged('the strings read can be split into appends in several ways');
+      return undecided('the strings read can be split into appends in several ways');
     const rank = 2 * ends.size - 1;
     items.push({ operation: unseen.get(next[0]!)!, before: rank, after: rank });
     unseen.delete(next[0]!);
@@ -70,7 +74,7 @@ export function textMonitor(history: History, ops: Int32Array, must: Must): Cont
   }
   const last = 2 * ends.size - 1;
   for (const i of unseen.values())
-    if (must(i) && complete[ops[i]!] !== NEVER)
+    if (isRequired(i) && complete[ops[i]!] !== NEVER)
       items.push({ operation: i, before: last, after: last });
   for (const { operation, text } of reads) {
     const before = ends.get(text.length);
@@ -78,7 +82,7 @@ export function textMonitor(history: History, ops: Int32Array, must: Must): Cont
       return violated(operation, longest!.operation);
     items.push({ operation, before: 2 * before, after: 2 * before });
   }
-  const pair = againstTime(
+  const pair = findRealTimeConflict(
     items,
     (i) => invoke[ops[i]!]!,
     (i) => (complete[ops[i]!] === NEVER ? Infinity : complete[ops[i]!]!),

@@ -28,7 +28,7 @@ export class ConfigTable {
   add(source: Int32Array, offset: number): number {
     const { stride } = this;
     const mask = this.#index.length - 1;
-    let slot = hashOf(source, offset, stride) & mask;
+    let slot = hashRecord(source, offset, stride) & mask;
     for (;;) {
       const entry = this.#index[slot]!;
       if (entry === 0) break;
@@ -53,7 +53,7 @@ export class ConfigTable {
   /** Returns the number of the record at `offset` in `source`, or -1 if it is not present. */
   find(source: Int32Array, offset: number): number {
     const mask = this.#index.length - 1;
-    let slot = hashOf(source, offset, this.stride) & mask;
+    let slot = hashRecord(source, offset, this.stride) & mask;
     for (;;) {
       const entry = this.#index[slot]!;
       if (entry === 0) return -1;
@@ -79,7 +79,7 @@ export class ConfigTable {
     this.#index = new Int32Array(this.#capacity * LOAD);
     const mask = this.#index.length - 1;
     for (let id = 0; id < this.count; id++) {
-      let slot = hashOf(data, id * this.stride, this.stride) & mask;
+      let slot = hashRecord(data, id * this.stride, this.stride) & mask;
       while (this.#index[slot] !== 0) slot = (slot + 1) & mask;
       this.#index[slot] = id + 1;
       this.#slotOf[id] = slot;
@@ -87,7 +87,7 @@ export class ConfigTable {
   }
 }
 
-function hashOf(source: Int32Array, offset: number, stride: number): number {
+function hashRecord(source: Int32Array, offset: number, stride: number): number {
   let hash = 0x9e3779b9;
   for (let i = 0; i < stride; i++) {
     hash = Math.imul(hash ^ source[offset + i]!, 0x85ebca6b);

@@ -4,7 +4,7 @@ import type { SearchResult } from './search-result.ts';
 import { STATE } from './open-operations.ts';
 import type { SearchTask } from './search-task.ts';
 import { Timeline } from './timeline.ts';
-import { orderOf } from './witness-order.ts';
+import { buildLinearization } from './witness-order.ts';
 
 /**
  * A backtracking search with a cache of visited configurations (Wing and Gong 1993, Lowe 2017). It
@@ -58,7 +58,7 @@ export function depthFirstSearch(task: SearchTask, budget: Budget, witness = fal
       let at = number;
       for (; parents[at]! >= 0; at = parents[at]!) steps.push(used[at]!);
       const start = visited.data[at * (stride + 1) + STATE]!;
-      const order = orderOf(timeline, steps.reverse(), start);
+      const order = buildLinearization(timeline, steps.reverse(), start);
       return { outcome: 'linearizable', work: engine.work, order };
     }
     const first = stack.length;

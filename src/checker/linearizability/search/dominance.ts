@@ -7,7 +7,7 @@ import { CRASH, STATE, USED } from './open-operations.ts';
  * The maximum number of dominance tests per configuration. The limit saves time and does not affect
  * the verdict.
  */
-const MOST_COMPARISONS = 128;
+const MAX_COMPARISONS = 128;
 
 /**
  * Copies the configurations that no other one dominates. `a` dominates `b` if they have the same
@@ -50,7 +50,7 @@ export function keepUndominated(
       state = data[base + STATE]!;
       first = to.count;
     }
-    const last = Math.min(to.count, first + MOST_COMPARISONS);
+    const last = Math.min(to.count, first + MAX_COMPARISONS);
     let dominated = false;
     for (let other = first; other < last && !dominated; other++)
       dominated = dominates(to.data, other * stride, data, base, words, crash);

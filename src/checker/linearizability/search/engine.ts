@@ -181,7 +181,7 @@ export class JitEngine implements OpenOperations {
     const base = id * this.stride;
     const data = this.#open.data;
     const state = data[base + STATE]!;
-    if (this.#orderIsIdle(data, base, goal)) {
+    if (this.#isOrderIrrelevant(data, base, goal)) {
       const action = this.slotAction[goal]!;
       this.#move(id, goal, action, machine.step(state, action), -1, goal, found);
       return;
@@ -218,7 +218,7 @@ export class JitEngine implements OpenOperations {
    * Whether the goal commutes with all operations that are not yet linearized. If so, their order
    * is unobservable, and the goal can go first.
    */
-  #orderIsIdle(data: Int32Array, base: number, goal: number): boolean {
+  #isOrderIrrelevant(data: Int32Array, base: number, goal: number): boolean {
     const { machine, words } = this;
     if (machine.commutes?.(this.slotAction[goal]!) !== true) return false;
     for (let word = 0; word < words; word++) {
@@ -287,27 +287,27 @@ export class JitEngine implements OpenOperations {
       const added = this.#open.add(config, 0);
       if (this.#tracing && added >= 0) {
         this.#traceParent[added] = id;
-        this.#traceOp[added] = this.#operationOf(slot, kind, data[base + CRASH]!);
+        this.#traceOp[added] = this.#getOperation(slot, kind, data[base + CRASH]!);
       }
       if (!goalSpared || (data[base + word + words]! & bit) !== 0) return;
     }
     config[word]! &= ~bit;
     config[word + words]! &= ~bit;
-    found(config, this.#tracing ? this.#wayOf(id, slot, kind, data[base + CRASH]!) : UNTRACED);
+    found(config, this.#tracing ? this.#tracePath(id, slot, kind, data[base + CRASH]!) : UNTRACED);
   }
 
   /**
    * Returns the operations that led to configuration `id`, followed by the one in `slot` or of the
    * crashed `kind`.
    */
-  #wayOf(id: number, slot: number, kind: number, crash: number): number[] {
-    const used = [this.#operationOf(slot, kind, crash)];
+  #tracePath(id: number, slot: number, kind: number, crash: number): number[] {
+    const used = [this.#getOperation(slot, kind, crash)];
     for (let at = id; this.#traceParent[at]! >= 0; at = this.#traceParent[at]!)
       used.push(this.#traceOp[at]!);
     return used.reverse();
   }
 
-  #operationOf(slot: number, kind: number, crash: number): number {
+  #getOperation(slot: number, kind: number, crash: number): number {
     return slot >= 0 ? this.slotOp[slot]! : this.crashOps[kind]![this.crash.count(crash, kind)]!;
   }
 }

@@ -5,7 +5,7 @@ import { STATE } from './open-operations.ts';
 import type { SearchResult } from './search-result.ts';
 import type { SearchTask } from './search-task.ts';
 import { Timeline } from './timeline.ts';
-import { orderOf } from './witness-order.ts';
+import { buildLinearization } from './witness-order.ts';
 
 /**
  * A breadth-first search that keeps all undominated configurations after each completion. It is
@@ -16,12 +16,13 @@ export function frontierSearch(task: SearchTask, budget: Budget, witness = false
   const timeline = new Timeline(task, witness);
   const { engine } = timeline;
   let current = new ConfigTable(engine.stride);
-  let kept = new ConfigTable(engine.stride);
+  let undominated = new ConfigTable(engine.stride);
   const found = new ConfigTable(engine.stride);
   timeline.start(current);
   const links: { parent: Int32Array; used: (readonly number[])[] }[] = [];
   let linkBytes = 0;
-  const bytes = (): number => engine.bytes + current.bytes + kept.bytes + found.bytes + linkBytes;
+  const bytes = (): number =>
+    engine.bytes + current.bytes + undominated.bytes + found.bytes + linkBytes;
   const isSpent = (): boolean => engine.work > budget.configurations || bytes() > budget.bytes;
   for (let r = 0; r < timeline.returns.length; r++) {
     found.clear();
@@ -53,15 +54,15 @@ export function frontierSearch(task: SearchTask, budget: Budget, witness = false
         work: engine.work,
         failedReturn: r,
         failedOperation: timeline.operationAt(r),
-        statesBefore: statesOf(current),
+        statesBefore: listStates(current),
       };
-    keepUndominated(found, kept, engine.words, engine.crash);
+    keepUndominated(found, undominated, engine.words, engine.crash);
     if (witness) {
-      const link = linksOf(found, kept, parents, used);
+      const link = buildLinks(found, undominated, parents, used);
       links.push(link);
       linkBytes += link.parent.byteLength * 8 + 64;
     }
-    [current, kept] = [kept, current];
+    [current, undominated] = [undominated, current];
   }
   let order: number[] | undefined;
   if (witness) {
@@ -71,32 +72,36 @@ export function frontierSearch(task: SearchTask, budget: Budget, witness = false
       steps.push(links[r]!.used[at]!);
       at = links[r]!.parent[at]!;
     }
-    order = orderOf(timeline, steps.reverse(), current.count > 0 ? startOf(timeline, at) : 0);
+    order = buildLinearization(
+      timeline,
+      steps.reverse(),
+      current.count > 0 ? getStartState(timeline, at) : 0,
+    );
   }
   return { outcome: 'linearizable', work: engine.work, order };
 }
 
-function startOf(timeline: Timeline, id: number): number {
+function getStartState(timeline: Timeline, id: number): number {
   return timeline.task.starts[id] ?? 0;
 }
 
-function linksOf(
+function buildLinks(
   found: ConfigTable,
-  kept: ConfigTable,
+  undominated: ConfigTable,
   parents: readonly number[],
   used: readonly (readonly number[])[],
 ): { parent: Int32Array; used: (readonly number[])[] } {
-  const parent = new Int32Array(kept.count);
+  const parent = new Int32Array(undominated.count);
   const usedOf: (readonly number[])[] = [];
-  for (let id = 0; id < kept.count; id++) {
-    const number = found.find(kept.data, id * kept.stride);
+  for (let id = 0; id < undominated.count; id++) {
+    const number = found.find(undominated.data, id * undominated.stride);
     parent[id] = parents[number]!;
     usedOf.push(used[number]!);
   }
   return { parent, used: usedOf };
 }
 
-function statesOf(table: ConfigTable): number[] {
+function listStates(table: ConfigTable): number[] {
   const states = new Set<number>();
   for (let id = 0; id < table.count; id++) states.add(table.data[id * table.stride + STATE]!);
   return [...states];

@@ -4,7 +4,7 @@ import { IMPOSSIBLE } from './machine.ts';
 import type { Machine } from './machine.ts';
 
 /** The maximum number of cached transitions. Further ones are recomputed each time. */
-const MOST_REMEMBERED = 4_000_000;
+const MAX_CACHED_TRANSITIONS = 4_000_000;
 const BYTES_PER_STATE = 240;
 const BYTES_PER_TRANSITION = 80;
 
@@ -77,7 +77,7 @@ export class ModelMachine implements Machine {
     if (next === undefined) {
       const after = this.#model.step(this.#states[state], this.#calls[action]!);
       next = after === undefined ? IMPOSSIBLE : this.state(after);
-      if (this.#next.size < MOST_REMEMBERED) this.#next.set(transition, next);
+      if (this.#next.size < MAX_CACHED_TRANSITIONS) this.#next.set(transition, next);
     }
     return next;
   }
@@ -86,7 +86,7 @@ export class ModelMachine implements Machine {
    * Applies an action while ignoring its recorded result. If it is impossible even then, the state
    * is unchanged.
    */
-  stepWhateverAnswered(state: number, action: number): number {
+  stepIgnoringResult(state: number, action: number): number {
     const call: Call = { ...this.#calls[action]!, output: undefined, outcome: 'unknown' };
     const after = this.#model.step(this.#states[state], call);
     return after === undefined ? state : this.state(after);

@@ -9,7 +9,7 @@ export type PortfolioResult = SearchResult & { readonly by: 'depth-first' | 'fro
 
 /** The budget of the first depth-first attempt, in configurations per operation. */
 const FIRST_TRY = 8;
-const FIRST_TRY_LEAST = 4_000;
+const MIN_FIRST_TRY = 4_000;
 
 /**
  * Runs a short depth-first search, which decides most linearizable histories quickly. If that is
@@ -24,7 +24,7 @@ export function portfolioSearch(
   const { bytes } = budget;
   const tryFirst = Math.min(
     budget.configurations,
-    Math.max(FIRST_TRY_LEAST, FIRST_TRY * task.op.length),
+    Math.max(MIN_FIRST_TRY, FIRST_TRY * task.op.length),
   );
   const first = depthFirstSearch(task, { configurations: tryFirst, bytes }, witness);
   if (first.outcome !== 'exhausted') return { ...first, by: 'depth-first' };
@@ -43,10 +43,10 @@ export function portfolioSearch(
     { ...second, by: 'frontier' },
     { ...third, by: 'depth-first' },
   ];
-  const best = tries.reduce((a, b) => (proven(b) > proven(a) ? b : a));
+  const best = tries.reduce((a, b) => (getProvenLength(b) > getProvenLength(a) ? b : a));
   return { ...best, work };
 }
 
-function proven(result: SearchResult): number {
+function getProvenLength(result: SearchResult): number {
   return result.outcome === 'exhausted' ? result.provenReturns : 0;
 }

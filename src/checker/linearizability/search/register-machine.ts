@@ -15,7 +15,7 @@ export class RegisterMachine implements Machine, RegisterActions {
   readonly #froms: number[] = [];
   readonly #tos: number[] = [];
   readonly #known = new ConfigTable(3, FIRST_ACTIONS);
-  readonly #asked = new Int32Array(3);
+  readonly #lookupKey = new Int32Array(3);
 
   /**
    * Interns an action and returns its number. `from` or `to` is ignored if the kind does not use
@@ -24,13 +24,13 @@ export class RegisterMachine implements Machine, RegisterActions {
   action(kind: number, from: number, to: number): number {
     const a = kind === WRITE ? 0 : from;
     const b = kind === READ || kind === OTHER ? a : to;
-    const asked = this.#asked;
-    asked[0] = kind;
-    asked[1] = a;
-    asked[2] = b;
-    let action = this.#known.find(asked, 0);
+    const lookupKey = this.#lookupKey;
+    lookupKey[0] = kind;
+    lookupKey[1] = a;
+    lookupKey[2] = b;
+    let action = this.#known.find(lookupKey, 0);
     if (action < 0) {
-      action = this.#known.add(asked, 0);
+      action = this.#known.add(lookupKey, 0);
       this.#kinds.push(kind === CAS && a === b ? READ : kind);
       this.#froms.push(a);
       this.#tos.push(b);

@@ -22,12 +22,12 @@ export interface SearchTask {
   readonly optional: Uint8Array | undefined;
 }
 
-const MOST_OVERTAKEN = 32;
+const MAX_SHIFTS_PER_OPERATION = 32;
 
 /** Lists a task's events in order, each encoded as `2 * operation`, plus 1 for a completion. */
-export function eventsOf(task: SearchTask): Int32Array {
+export function listEvents(task: SearchTask): Int32Array {
   const n = task.op.length;
-  const completed = inOrderOfCompletion(task.complete);
+  const completed = sortByCompletion(task.complete);
   const events = new Int32Array(n + completed.length);
   let at = 0;
   let next = 0;
@@ -44,9 +44,9 @@ export function eventsOf(task: SearchTask): Int32Array {
  * Sorts the completed operations by completion. The input is nearly sorted, so it uses insertion
  * sort until that becomes too expensive.
  */
-function inOrderOfCompletion(complete: Int32Array): number[] {
+function sortByCompletion(complete: Int32Array): number[] {
   const completed: number[] = [];
-  let steps = MOST_OVERTAKEN * complete.length;
+  let steps = MAX_SHIFTS_PER_OPERATION * complete.length;
   for (let i = 0; i < complete.length; i++) {
     const end = complete[i]!;
     if (end === NEVER) continue;
@@ -60,8 +60,8 @@ function inOrderOfCompletion(complete: Int32Array): number[] {
 
 /** Returns a task with only the given operations. */
 export function subTask(task: SearchTask, operations: readonly number[]): SearchTask {
-  const kept = [...operations].sort((a, b) => a - b);
-  const take = (column: Int32Array): Int32Array => Int32Array.from(kept, (i) => column[i]!);
+  const selected = [...operations].sort((a, b) => a - b);
+  const take = (column: Int32Array): Int32Array => Int32Array.from(selected, (i) => column[i]!);
   return {
     machine: task.machine,
     starts: task.starts,

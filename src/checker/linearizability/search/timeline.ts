@@ -3,7 +3,7 @@ import type { ConfigTable } from './config-table.ts';
 import { JitEngine } from './engine.ts';
 import type { Found } from './engine.ts';
 import { STATE, WORD_BITS } from './open-operations.ts';
-import { eventsOf } from './search-task.ts';
+import { listEvents } from './search-task.ts';
 import type { SearchTask } from './search-task.ts';
 
 /**
@@ -24,7 +24,7 @@ export class Timeline {
 
   constructor(task: SearchTask, tracing = false) {
     this.task = task;
-    this.events = eventsOf(task);
+    this.events = listEvents(task);
     this.slotOf = new Int32Array(task.op.length).fill(-1);
     const returns: number[] = [];
     const free: number[] = [];

@@ -5,7 +5,7 @@ import type { Timeline } from './timeline.ts';
  * effects were needed before completion `r`. Every other operation is inserted at the first point
  * where it changes nothing.
  */
-export function orderOf(
+export function buildLinearization(
   timeline: Timeline,
   steps: readonly (readonly number[])[],
   start: number,

@@ -3,14 +3,14 @@ import { ValueTable } from '../../../history/value-table.ts';
 import type { Call, Model } from '../../models/model.ts';
 import { isRegisterModel } from '../../models/register.ts';
 import type { RegisterModel } from '../../models/register.ts';
-import { casWasRefused } from '../../models/register.ts';
+import { isFailedComparison } from '../../models/register.ts';
 import { CAS, OTHER, READ, WRITE } from '../search/machine.ts';
 import type { Machine } from '../search/machine.ts';
 import { ModelMachine } from '../search/model-machine.ts';
 import { RegisterMachine } from '../search/register-machine.ts';
 
 /** The maximum number of distinct calls between two quiescent points. */
-const MOST_CALLS = 1 << 24;
+const MAX_CALLS = 1 << 24;
 
 /**
  * An operation of a history that is still being recorded. `status` is undefined until it completes.
@@ -38,7 +38,7 @@ export class CallCompiler {
     this.#model = model;
     this.#dialect = dialect;
     if (isRegisterModel(model)) this.machine = this.#registers = new RegisterMachine();
-    else this.machine = this.#others = new ModelMachine(model, MOST_CALLS);
+    else this.machine = this.#others = new ModelMachine(model, MAX_CALLS);
   }
 
   /** Interns a state and returns its number. */
@@ -82,12 +82,12 @@ export class CallCompiler {
     }
     if (f === 'cas') {
       const [from, to] = call.input as [unknown, unknown];
-      const refused =
+      const comparisonFailed =
         call.status === 'fail'
-          ? casWasRefused(call.error, this.#dialect)
+          ? isFailedComparison(call.error, this.#dialect)
           : known && call.output === false;
-      if (call.status === 'fail' && !refused) return -1;
-      return machine.action(refused ? OTHER : CAS, code(from), code(to));
+      if (call.status === 'fail' && !comparisonFailed) return -1;
+      return machine.action(comparisonFailed ? OTHER : CAS, code(from), code(to));
     }
     if (call.status === 'fail') return -1;
     return machine.action(WRITE, 0, f === 'delete' ? code(null) : code(call.input));

@@ -7,7 +7,7 @@ import { DEFAULT_DIALECT } from '../../../history/history.ts';
 import type { Dialect, Status } from '../../../history/history.ts';
 import { CheckError } from '../../check-error.ts';
 import { appendStore } from '../../models/kv-store.ts';
-import { modelNamed } from '../../models/catalogue.ts';
+import { findModel } from '../../models/catalogue.ts';
 import type { Model } from '../../models/model.ts';
 import { Specification } from '../../models/specification.ts';
 import { plainStoreDefinition } from '../../models/register.ts';
@@ -41,7 +41,7 @@ export class IncrementalChecker {
 
   /** @throws CheckError if the model is unknown. */
   constructor(model: string | Model, dialect: Partial<Dialect> = {}) {
-    const known = typeof model === 'string' ? modelNamed(model) : Specification.of(model);
+    const known = typeof model === 'string' ? findModel(model) : Specification.of(model);
     if (known === undefined)
       throw new CheckError(
         {},
@@ -105,7 +105,7 @@ export class IncrementalChecker {
       error: null,
     };
     this.#open.set(process, { call, operation: this.#operations++ });
-    this.#objectOf(call).invoke(call, this.#events++);
+    this.#getStream(call).invoke(call, this.#events++);
   }
 
   /**
@@ -132,12 +132,12 @@ export class IncrementalChecker {
     call.error = error;
     call.status = status;
     const event = this.#events++;
-    if (this.#violation === undefined && !this.#objectOf(call).complete(call, event))
+    if (this.#violation === undefined && !this.#getStream(call).complete(call, event))
       this.#violation = { event, operation, process, key: call.key };
     return this.#violation;
   }
 
-  #objectOf(call: RunningCall): ObjectStream {
+  #getStream(call: RunningCall): ObjectStream {
     const { partition } = this.#model;
     const whole = { ...call, outcome: 'unknown' as const };
     const name = partition === null ? '' : canonicalJson(partition?.(whole) ?? call.key ?? null);

@@ -12,13 +12,13 @@ import type { RunningCall } from './call-compiler.ts';
  * If more entries than this are interned at a quiescent point, the caches are rebuilt from the
  * possible states.
  */
-const FORGET_AT = 2_000;
+const MAX_INTERNED = 2_000;
 const WORDS = 4;
 /**
  * The budget for one completion. It is small, because an offline search knows all outcomes and
  * handles hard cases better.
  */
-const AN_EVENT: Budget = { configurations: 200_000, bytes: 64 * 1024 * 1024 };
+const EVENT_BUDGET: Budget = { configurations: 200_000, bytes: 64 * 1024 * 1024 };
 
 interface StreamEvent {
   readonly call: RunningCall;
@@ -101,15 +101,15 @@ export class ObjectStream {
       if (event.isReturn) this.#completes.delete(event.call);
     }
     this.#queue = this.#queue.slice(settled);
-    if (this.#queue.length === 0 && this.#slots.size === 0 && this.#compiler.size > FORGET_AT)
-      this.#forget();
+    if (this.#queue.length === 0 && this.#slots.size === 0 && this.#compiler.size > MAX_INTERNED)
+      this.#compact();
     return true;
   }
 
   /** Tentatively checks the unsettled events, then restores the previous state. */
   #lookAhead(): boolean {
     if (this.#queue.length === 0) return true;
-    const kept = {
+    const saved = {
       current: this.#current,
       slots: new Map(this.#slots),
       freeSlots: [...this.#freeSlots],
@@ -121,22 +121,22 @@ export class ObjectStream {
       action: [...this.#engine.slotAction],
       deadline: [...this.#engine.slotDeadline],
     };
-    this.#current = copyOf(this.#current);
+    this.#current = copyTable(this.#current);
     const holds = this.#queue.every((event) => this.#apply(event, true));
-    this.#current = kept.current;
-    this.#slots = kept.slots;
-    this.#freeSlots = kept.freeSlots;
-    this.#slotCount = kept.slotCount;
-    this.#fresh = kept.fresh;
-    this.#crashed.length = kept.crashed;
+    this.#current = saved.current;
+    this.#slots = saved.slots;
+    this.#freeSlots = saved.freeSlots;
+    this.#slotCount = saved.slotCount;
+    this.#fresh = saved.fresh;
+    this.#crashed.length = saved.crashed;
     const engine = this.#engine;
     engine.crashAvailable.forEach((_, kind) => {
-      engine.crashAvailable[kind] = kept.available[kind] ?? 0;
+      engine.crashAvailable[kind] = saved.available[kind] ?? 0;
     });
     for (let slot = 0; slot < engine.slotOp.length; slot++) {
       engine.close(slot);
-      const op = kept.op[slot] ?? -1;
-      if (op >= 0) engine.open(slot, op, kept.action[slot]!, kept.deadline[slot]!, false);
+      const op = saved.op[slot] ?? -1;
+      if (op >= 0) engine.open(slot, op, saved.action[slot]!, saved.deadline[slot]!, false);
     }
     return holds;
   }
@@ -168,8 +168,8 @@ export class ObjectStream {
     const found = new ConfigTable(stride);
     const { work, bytes } = this.#engine;
     const isSpent = (): boolean =>
-      this.#engine.work - work > AN_EVENT.configurations ||
-      this.#engine.bytes - bytes + found.bytes > AN_EVENT.bytes;
+      this.#engine.work - work > EVENT_BUDGET.configurations ||
+      this.#engine.bytes - bytes + found.bytes > EVENT_BUDGET.bytes;
     const accept = (config: Int32Array): void => {
       found.add(config, 0);
     };
@@ -184,9 +184,9 @@ export class ObjectStream {
     this.#slots.delete(call);
     this.#freeSlots.push(slot);
     if (found.count === 0) return false;
-    const kept = new ConfigTable(stride);
-    keepUndominated(found, kept, words, crash);
-    this.#current = kept;
+    const saved = new ConfigTable(stride);
+    keepUndominated(found, saved, words, crash);
+    this.#current = saved;
     return true;
   }
 
@@ -194,7 +194,7 @@ export class ObjectStream {
    * Rebuilds the compiler and the engine from the possible states and the crashed operations, to
    * free their caches.
    */
-  #forget(): void {
+  #compact(): void {
     const [before, old] = [this.#compiler, this.#engine];
     this.#compiler = new CallCompiler(this.#model, this.#dialect);
     this.#engine = new JitEngine(this.#compiler.machine, WORDS);
@@ -224,7 +224,7 @@ export class ObjectStream {
   }
 }
 
-function copyOf(table: ConfigTable): ConfigTable {
+function copyTable(table: ConfigTable): ConfigTable {
   const copy = new ConfigTable(table.stride);
   for (let id = 0; id < table.count; id++) copy.add(table.data, id * table.stride);
   return copy;

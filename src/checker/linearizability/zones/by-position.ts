@@ -5,7 +5,7 @@ import { bitCount } from '../search/bit-count.ts';
  * `positions`. It is a counting sort with one bit per position, so it takes linear time and little
  * memory.
  */
-export function byPosition(
+export function sortByPosition(
   operations: number,
   positions: number,
   positionOf: (operation: number) => number,

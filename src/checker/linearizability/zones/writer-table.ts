@@ -42,7 +42,7 @@ export class WriterTable {
     this.#lowest = lowest;
     const span = Math.floor((highest - lowest) / (1 + this.#shift)) + 1;
     if (span <= SPREAD * kind.length + 4096) this.#byCode = new Int32Array(span);
-    else this.#byBoth = this.#places();
+    else this.#byBoth = this.#allocateSlots();
   }
 
   /** Adds a write. Returns false if its value was already written to its register. */
@@ -58,41 +58,41 @@ export class WriterTable {
       if (object[other] === object[write]) return false;
       const before = this.#byCode;
       this.#byCode = undefined;
-      this.#byBoth = this.#places();
+      this.#byBoth = this.#allocateSlots();
       for (const op of before) if (op > 0) this.add(op - 1);
     }
-    const place = this.#placeOf(object[write]!, to[write]!);
-    if (this.#byBoth[place] !== 0) return false;
-    this.#byBoth[place] = write + 1;
+    const slot = this.#findSlot(object[write]!, to[write]!);
+    if (this.#byBoth[slot] !== 0) return false;
+    this.#byBoth[slot] = write + 1;
     return true;
   }
 
   /** Returns the write of a value code to a register, or -1. */
   find(register: number, code: number): number {
-    if (this.#byCode === undefined) return this.#byBoth[this.#placeOf(register, code)]! - 1;
+    if (this.#byCode === undefined) return this.#byBoth[this.#findSlot(register, code)]! - 1;
     const write = (this.#byCode[(code - this.#lowest) >> this.#shift] ?? 0) - 1;
     const { to, object } = this.#columns;
     return write >= 0 && to[write] === code && object[write] === register ? write : -1;
   }
 
   /** Allocates a hash table with a load factor of at most one half. */
-  #places(): Int32Array<ArrayBuffer> {
-    let places = 2;
-    while (places < 2 * this.#writes + 2) places *= 2;
-    return new Int32Array(places);
+  #allocateSlots(): Int32Array<ArrayBuffer> {
+    let slots = 2;
+    while (slots < 2 * this.#writes + 2) slots *= 2;
+    return new Int32Array(slots);
   }
 
   /**
    * Returns the slot that holds the write of `code` to `register`, or the empty slot where it would
    * go.
    */
-  #placeOf(register: number, code: number): number {
+  #findSlot(register: number, code: number): number {
     const { to, object } = this.#columns;
     const mask = this.#byBoth.length - 1;
     const hash = Math.imul(code, SPREAD_CODES) + Math.imul(register, SPREAD_REGISTERS);
-    for (let place = (hash ^ (hash >>> 15)) & mask; ; place = (place + 1) & mask) {
-      const write = this.#byBoth[place]! - 1;
-      if (write < 0 || (to[write] === code && object[write] === register)) return place;
+    for (let slot = (hash ^ (hash >>> 15)) & mask; ; slot = (slot + 1) & mask) {
+      const write = this.#byBoth[slot]! - 1;
+      if (write < 0 || (to[write] === code && object[write] === register)) return slot;
     }
   }
 }

@@ -8,14 +8,14 @@ import { NEVER } from '../../../history/history.ts';
 import type { HistoryColumns } from '../../../history/history.ts';
 import { CAS, OTHER, READ, WRITE } from '../search/machine.ts';
 import type { RegisterColumns } from '../compile/compile-registers.ts';
-import { byPosition } from './by-position.ts';
+import { sortByPosition } from './by-position.ts';
 import { WriterTable } from './writer-table.ts';
 
 /**
  * The reason why the zone check does not apply to a register: it uses cas, or a written value
  * repeats or equals the initial one.
  */
-type Unjudged = 'cas' | 'repeated';
+type SkipReason = 'cas' | 'repeated';
 
 /**
  * A violation found by the zone check. `first` and `second` identify values by their writes, with
@@ -41,7 +41,7 @@ export type ZoneViolation =
     };
 
 export interface ZoneResult {
-  readonly undecided: ReadonlyMap<number, Unjudged>;
+  readonly undecided: ReadonlyMap<number, SkipReason>;
   /** The earliest violation. Undefined if every register that was checked is linearizable. */
   readonly violation: ZoneViolation | undefined;
   /**
@@ -75,7 +75,7 @@ const ONE_WITH_CAS: ZoneResult = {
  * The initial value counts as a write before all operations. A crashed write never completes if it
  * was read, and is dropped otherwise.
  */
-export function zoneCheck(columns: HistoryColumns, registers: RegisterColumns): ZoneResult {
+export function checkZones(columns: HistoryColumns, registers: RegisterColumns): ZoneResult {
   const { kind, from, to, object, objects, initial } = registers;
   const { invoke, complete } = columns;
   const n = kind.length;
@@ -119,13 +119,13 @@ export function zoneCheck(columns: HistoryColumns, registers: RegisterColumns): 
     if (end < firstEnd[w]!) firstEnd[w] = end;
     if (begin > lastBegin[w]!) lastBegin[w] = begin;
   }
-  const undecided = new Map<number, Unjudged>();
+  const undecided = new Map<number, SkipReason>();
   for (let o = 0; o < objects; o++)
     if (reasons[o] !== 0) undecided.set(o, reasons[o] === 1 ? 'cas' : 'repeated');
   const result = { undecided, firstEnd, lastBegin, initialLastBegin, violation };
   if (violation !== undefined) return result;
 
-  const zones = byPosition(n, positions, (i) => {
+  const zones = sortByPosition(n, positions, (i) => {
     if (kind[i] !== WRITE || reasons[object[i]!] !== 0) return -1;
     if (complete[i] === NEVER && wasRead[i] === 0) return -1;
     return Math.min(firstEnd[i]!, lastBegin[i]!);

@@ -2,7 +2,7 @@ import type { History } from '../../../history/history.ts';
 import { NEVER } from '../../../history/history.ts';
 import type { RegisterColumns } from '../compile/compile-registers.ts';
 import { READ, WRITE } from '../search/machine.ts';
-import type { VerdictMaker } from '../../verdict/verdict-maker.ts';
+import type { VerdictBuilder } from '../../verdict/verdict-builder.ts';
 import { WriterTable } from './writer-table.ts';
 import type { ZoneResult } from './zone-check.ts';
 
@@ -11,11 +11,11 @@ import type { ZoneResult } from './zone-check.ts';
  * order, and each backward zone goes at a point that no forward zone covers. Within a zone the
  * write comes first, then the reads in invocation order.
  */
-export function zoneOrder(
+export function recordZoneOrders(
   history: History,
   registers: RegisterColumns,
   zones: ZoneResult,
-  maker: VerdictMaker,
+  builder: VerdictBuilder,
 ): void {
   const { kind, from, object } = registers;
   const { invoke, complete } = history.columns;
@@ -44,18 +44,18 @@ export function zoneOrder(
     else list.push(w);
   }
   for (const [o, order] of orders) {
-    const moments = momentsOf(clusters.get(o) ?? [], zones, o);
-    for (const { write } of moments) {
+    const points = findLinearizationPoints(clusters.get(o) ?? [], zones, o);
+    for (const { write } of points) {
       order.push(write);
       const reads = readers.get(write) ?? [];
       reads.sort((a, b) => invoke[a]! - invoke[b]!);
       for (const read of reads) order.push(read);
     }
-    maker.ordered(order);
+    builder.recordOrder(order);
   }
 }
 
-function momentsOf(
+function findLinearizationPoints(
   writes: readonly number[],
   zones: ZoneResult,
   object: number,
@@ -66,13 +66,13 @@ function momentsOf(
       Math.min(firstEnd[a]!, lastBegin[a]!) - Math.min(firstEnd[b]!, lastBegin[b]!) || a - b,
   );
   let heldUntil = zones.initialLastBegin[object]!;
-  const moments: { write: number; at: number }[] = [];
+  const points: { write: number; at: number }[] = [];
   for (const write of sorted) {
     const forward = firstEnd[write]! < lastBegin[write]!;
     if (forward) heldUntil = lastBegin[write]!;
     // A backward zone goes at its start, or just after the forward zone that covers its start.
     const at = forward ? firstEnd[write]! : Math.max(lastBegin[write]!, heldUntil + 0.5);
-    moments.push({ write, at });
+    points.push({ write, at });
   }
-  return moments.sort((a, b) => a.at - b.at || a.write - b.write);
+  return points.sort((a, b) => a.at - b.at || a.write - b.write);
 }

@@ -22,7 +22,7 @@ export interface ZoneTask {
  * read/write register preserves linearizability, so a violation of this task is a violation of the
  * history.
  */
-export function zoneTask(
+export function createZoneTask(
   history: History,
   registers: RegisterColumns,
   violation: ZoneViolation,
@@ -60,16 +60,16 @@ export function zoneTask(
     for (const value of values) {
       const cluster = ops.map((_, at) => at).filter((at) => valueOf(ops[at]!) === value);
       note(cluster.find((at) => kind[ops[at]!] === WRITE) ?? -1);
-      note(least(cluster, task.complete));
+      note(findMin(cluster, task.complete));
       note(
-        least(
+        findMin(
           cluster,
           task.invoke.map((position) => -position),
         ),
       );
     }
   const list = [...candidates].sort((a, b) => a - b);
-  const failed = least(
+  const failed = findMin(
     list,
     task.complete.map((position) => -position),
   );
@@ -78,7 +78,7 @@ export function zoneTask(
   return { task: { name, op: task.op, task }, candidates: list, failed };
 }
 
-function least(among: readonly number[], by: Int32Array): number {
+function findMin(among: readonly number[], by: Int32Array): number {
   let best = -1;
   for (const i of among) if (best < 0 || by[i]! < by[best]!) best = i;
   return best;

@@ -15,11 +15,11 @@ const SEPARATORS = [',', ';', '\t'];
  * The number of lines searched for the header, because a title, an empty line or `sep=;` may
  * precede it.
  */
-const MOST_LINES_ABOVE = 5;
+const MAX_HEADER_LINES = 5;
 /**
  * An empty cell in these columns means null. In any other column it means that the field is absent.
  */
-const ANSWERS: readonly string[] = [...COLUMNS.value, ...COLUMNS.answer];
+const RESULT_COLUMNS: readonly string[] = [...COLUMNS.value, ...COLUMNS.result];
 /**
  * These fields are set to undefined when empty, so that an error about them can name the column.
  */
@@ -27,7 +27,7 @@ const REQUIRED: readonly string[] = [...COLUMNS.name, ...COLUMNS.begin, ...COLUM
 const KNOWN: readonly string[] = Object.values(COLUMNS).flat();
 const LINE_BREAK = /\r*\n|\r/;
 
-interface Head {
+interface Header {
   readonly separator: string;
   /** The column names as the file spells them. */
   readonly columns: readonly string[];
@@ -39,11 +39,11 @@ interface Head {
  * Whether the text starts with a CSV header that has columns for the operation name and the start
  * time.
  */
-export function beginsAsTable(text: string): boolean {
-  return text.split(LINE_BREAK, MOST_LINES_ABOVE).some((line) => headOf(line) !== undefined);
+export function startsWithCsvHeader(text: string): boolean {
+  return text.split(LINE_BREAK, MAX_HEADER_LINES).some((line) => parseHeader(line) !== undefined);
 }
 
-function headOf(line: string): Head | undefined {
+function parseHeader(line: string): Header | undefined {
   for (const separator of SEPARATORS) {
     const scan = scanRow(`${line.replace(/^\ufeff/, '')}\n`, 0, separator);
     if (scan.kind !== 'row') continue;
@@ -58,8 +58,8 @@ function headOf(line: string): Head | undefined {
 /** A streaming parser that splits CSV (RFC 4180, also with `;` or tabs) into operations. */
 export class CsvRows {
   readonly #file: string | undefined;
-  readonly #each: (fields: Fields, place: { line: number; column: number }) => void;
-  #head: Head | undefined;
+  readonly #each: (fields: Fields, position: { line: number; column: number }) => void;
+  #header: Header | undefined;
   #text = '';
   /** The line number at the start of `#text`. */
   #line = 1;
@@ -68,15 +68,15 @@ export class CsvRows {
 
   constructor(
     file: string | undefined,
-    each: (fields: Fields, place: { line: number; column: number }) => void,
+    each: (fields: Fields, position: { line: number; column: number }) => void,
   ) {
     this.#file = file;
     this.#each = each;
   }
 
   /** Returns a column's name as the file spells it. */
-  spelled(name: string): string {
-    return this.#head?.columns[this.#head.names.indexOf(name)] ?? name;
+  getOriginalName(name: string): string {
+    return this.#header?.columns[this.#header.names.indexOf(name)] ?? name;
   }
 
   get line(): number {
@@ -95,19 +95,19 @@ export class CsvRows {
    */
   push(text: string): void {
     this.#text += text;
-    const head = this.#head ?? this.#findHead();
+    const head = this.#header ?? this.#findHeader();
     if (head === undefined) return;
     let start = 0;
     for (;;) {
       const scan = scanRow(this.#text, start, head.separator);
       if (scan.kind === 'incomplete') break;
       if (scan.kind === 'stray text')
-        this.#refuse(
-          `the cell in the column ${this.#nameOf(scan.cell)} has text after its closing quote`,
+        this.#fail(
+          `the cell in the column ${this.#formatColumn(scan.cell)} has text after its closing quote`,
           'a separator',
           'Put the whole cell in quotes, and double each quote inside it.',
         );
-      this.#row(head, scan.cells);
+      this.#emitRow(head, scan.cells);
       this.#line += this.#text.slice(start, scan.end).split(LINE_BREAK).length - 1;
       start = scan.end;
     }
@@ -121,52 +121,52 @@ export class CsvRows {
    */
   end(): void {
     this.push('\n');
-    if (this.#head === undefined || this.#text === '') return;
-    const scan = scanRow(this.#text, 0, this.#head.separator);
-    this.#refuse(
-      `unterminated quoted cell in the column ${this.#nameOf(scan.kind === 'row' ? 0 : scan.cell)}`,
+    if (this.#header === undefined || this.#text === '') return;
+    const scan = scanRow(this.#text, 0, this.#header.separator);
+    this.#fail(
+      `unterminated quoted cell in the column ${this.#formatColumn(scan.kind === 'row' ? 0 : scan.cell)}`,
       'a closing quote',
       'The file may be truncated. Export it again.',
     );
   }
 
   /** Consumes lines up to and including the header. */
-  #findHead(): Head | undefined {
-    while (this.#head === undefined) {
+  #findHeader(): Header | undefined {
+    while (this.#header === undefined) {
       const end = LINE_BREAK.exec(this.#text);
       if (end === null) return undefined;
-      this.#head = headOf(this.#text.slice(0, end.index));
-      const { names = [] } = this.#head ?? {};
+      this.#header = parseHeader(this.#text.slice(0, end.index));
+      const { names = [] } = this.#header ?? {};
       const twice = names.findIndex((name, at) => KNOWN.includes(name) && names.indexOf(name) < at);
       if (twice >= 0)
-        this.#refuse(
-          `the column ${this.#nameOf(twice)} occurs twice`,
+        this.#fail(
+          `the column ${this.#formatColumn(twice)} occurs twice`,
           'unique column names',
           'Rename or remove one of them.',
         );
       this.#text = this.#text.slice(end.index + end[0].length);
       this.#line++;
     }
-    return this.#head;
+    return this.#header;
   }
 
-  #row({ names, separator }: Head, cells: readonly string[]): void {
+  #emitRow({ names, separator }: Header, cells: readonly string[]): void {
     if (cells.every((cell) => cell === '')) return;
     const extra = cells.slice(names.length).find((cell) => cell !== '');
     if (extra !== undefined)
-      this.#refuse(
+      this.#fail(
         `the cell ${JSON.stringify(extra)} has no column`,
         `${names.length} cells, as in the header`,
         `Put quotes around each cell that contains ${JSON.stringify(separator)}.`,
       );
     const lacking = names.findIndex((name, at) => at >= cells.length && KNOWN.includes(name));
     if (lacking >= 0 && this.#shortRows++ === 0)
-      this.#firstShortRow = `line ${this.#line} has no cell for the column ${this.#nameOf(lacking)}`;
+      this.#firstShortRow = `line ${this.#line} has no cell for the column ${this.#formatColumn(lacking)}`;
     const fields: Record<string, unknown> = {};
     names.forEach((name, index) => {
       const cell = cells[index] ?? '';
-      if (cell !== '') fields[name] = this.#value(cell);
-      else if (ANSWERS.includes(name)) fields[name] = null;
+      if (cell !== '') fields[name] = this.#parseCell(cell);
+      else if (RESULT_COLUMNS.includes(name)) fields[name] = null;
       else if (REQUIRED.includes(name)) fields[name] = undefined;
     });
     this.#each(fields, { line: this.#line, column: 1 });
@@ -176,7 +176,7 @@ export class CsvRows {
    * Parses a cell as JSON if possible, which covers numbers and the output of `export`. Any other
    * cell is a string.
    */
-  #value(cell: string): unknown {
+  #parseCell(cell: string): unknown {
     if (/^(?:true|false|null)$/i.test(cell)) return JSON.parse(cell.toLowerCase()) as unknown;
     if (!/^[-\d["{]/.test(cell)) return cell;
     try {
@@ -186,11 +186,11 @@ export class CsvRows {
     }
   }
 
-  #nameOf(index: number): string {
-    return JSON.stringify(this.#head?.columns[index] ?? `#${index + 1}`);
+  #formatColumn(index: number): string {
+    return JSON.stringify(this.#header?.columns[index] ?? `#${index + 1}`);
   }
 
-  #refuse(problem: string, expected: string, fix: string): never {
+  #fail(problem: string, expected: string, fix: string): never {
     throw new HistoryError({ file: this.#file, line: this.#line }, problem, expected, fix);
   }
 }

@@ -1,8 +1,8 @@
 import { canonicalJson } from '../../canonical-json.ts';
 import type { Status } from '../../history.ts';
 import { HistoryError, type SourcePlace } from '../../history-error.ts';
-import { swapIn, swapNames } from '../../keyed-value.ts';
-import { answers } from '../operation-text.ts';
+import { readCasPair, findCasFields } from '../../keyed-value.ts';
+import { isQuery } from '../operation-text.ts';
 import {
   HTTP_STATUS_NOTE,
   isError,
@@ -18,7 +18,7 @@ import { COLUMNS, EVENT_TYPE, type Fields } from '../timed-operation.ts';
 export type Spell = (name: string) => string;
 
 /** Operations of workloads whose `value` is their result. */
-const RETURNING: readonly string[] = [
+const VALUE_IS_RESULT: readonly string[] = [
   'drain',
   'generate',
   'strong-read',
@@ -32,7 +32,7 @@ const RETURNING: readonly string[] = [
   'consume',
 ];
 /** Operations that require an argument. */
-const CARRYING: readonly string[] = [
+const REQUIRES_ARGUMENT: readonly string[] = [
   'write',
   'put',
   'w',
@@ -57,7 +57,7 @@ export class RowReader {
    * The optional fields that some row provides. `#blankLines` has the first line that omits each
    * one.
    */
-  readonly #given = new Set<string>();
+  readonly #provided = new Set<string>();
   readonly #blankLines = new Map<string, number | undefined>();
   #hasHttpStatus = false;
   #hasValues = false;
@@ -68,7 +68,7 @@ export class RowReader {
    * Converts one row. The names in `fields` must be normalized by `lowerCaseKeys`.
    * @throws HistoryError if the status is not recognized.
    */
-  convert(fields: Fields, place: SourcePlace, spell: Spell): Fields {
+  convert(fields: Fields, position: SourcePlace, spell: Spell): Fields {
     const used: string[] = [];
     const pick = (names: readonly string[]): string | undefined => {
       const name =
@@ -81,66 +81,78 @@ export class RowReader {
     const name = read(isEventType ? COLUMNS.name.filter((one) => one !== 'type') : COLUMNS.name);
     const f = typeof name === 'string' ? name.replace(/^:/, '') : name;
     const plain = typeof f === 'string' ? f.toLowerCase() : '';
-    const asks = (answers({ f: plain }) && plain !== 'contains') || RETURNING.includes(plain);
-    const [argument, answer] = [read(COLUMNS.argument), read(COLUMNS.answer)];
+    const expectsResult =
+      (isQuery({ f: plain }) && plain !== 'contains') || VALUE_IS_RESULT.includes(plain);
+    const [argument, result] = [read(COLUMNS.argument), read(COLUMNS.result)];
     // The `value` column is the fallback for the argument or result. A null in it is a valid
     // result: nothing was found.
-    const needsValue = ((asks ? answer : argument) ?? null) === null;
+    const needsValue = ((expectsResult ? result : argument) ?? null) === null;
     const cell = needsValue ? read(COLUMNS.value) : undefined;
-    const value = needsValue ? (cell ?? swapIn(fields) ?? cell) : undefined;
-    if (value !== cell) used.push(...swapNames(fields)!);
+    const value = needsValue ? (cell ?? readCasPair(fields) ?? cell) : undefined;
+    if (value !== cell) used.push(...findCasFields(fields)!);
     const hasSteps = plain === 'txn' || (plain === 'send' && Array.isArray(value));
-    const output = (asks || hasSteps) && value !== undefined ? (answer ?? value) : answer;
-    const input = argument ?? (asks ? undefined : value);
+    const output = (expectsResult || hasSteps) && value !== undefined ? (result ?? value) : result;
+    const input = argument ?? (expectsResult ? undefined : value);
     const error = read(COLUMNS.error);
     const column = pick(isEventType ? [...COLUMNS.status, 'type'] : COLUMNS.status);
-    const refuse = (name: string, problem: string, expected: string, fix: string): never => {
+    const throwInvalidCell = (
+      name: string,
+      problem: string,
+      expected: string,
+      fix: string,
+    ): never => {
       const subject = `${canonicalJson(fields[name])} in the column ${JSON.stringify(spell(name))}`;
-      throw new HistoryError(place, `${subject} ${problem}`, expected, fix);
+      throw new HistoryError(position, `${subject} ${problem}`, expected, fix);
     };
-    let said: RowStatus | undefined;
+    let parsedStatus: RowStatus | undefined;
     if (column !== undefined && (fields[column] ?? '') !== '')
-      said =
+      parsedStatus =
         this.#parseStatus(column, fields[column]) ??
-        refuse(
+        throwInvalidCell(
           column,
           'is not a status',
           STATUS_CHOICES,
           'Write fail only if the operation had no effect, and info if that is unknown.',
         );
     else if (
-      !asks &&
-      typeof answer === 'string' &&
-      answer !== input &&
-      (parseStatusWord(answer) ?? 'ok') !== 'ok'
+      !expectsResult &&
+      typeof result === 'string' &&
+      result !== input &&
+      (parseStatusWord(result) ?? 'ok') !== 'ok'
     )
-      refuse(
-        pick(COLUMNS.answer)!,
+      throwInvalidCell(
+        pick(COLUMNS.result)!,
         'looks like a status',
         'the result of the operation',
         'If the column holds the outcome of each operation, name it "status".',
       );
     // An error without a status does not show that the operation had no effect, so the outcome is
     // unknown.
-    said ??= isError(error) ? 'info' : 'ok';
-    const status: Status = said === 'not-found' ? (asks ? 'ok' : 'fail') : said;
-    if ([argument, answer, value].some((one) => one !== undefined)) this.#hasValues = true;
-    else if (status === 'ok' && said !== 'not-found' && (asks || CARRYING.includes(plain)))
-      this.#valueless ??= { f: plain, place };
+    parsedStatus ??= isError(error) ? 'info' : 'ok';
+    const status: Status =
+      parsedStatus === 'not-found' ? (expectsResult ? 'ok' : 'fail') : parsedStatus;
+    if ([argument, result, value].some((one) => one !== undefined)) this.#hasValues = true;
+    else if (
+      status === 'ok' &&
+      parsedStatus !== 'not-found' &&
+      (expectsResult || REQUIRES_ARGUMENT.includes(plain))
+    )
+      this.#valueless ??= { f: plain, place: position };
     const converted = {
       clientid: read(COLUMNS.client),
       input: { f, key: read(COLUMNS.key), value: input },
       call: read(COLUMNS.begin),
       output: {
-        value: said === 'not-found' ? null : output,
+        value: parsedStatus === 'not-found' ? null : output,
         status,
         error: isError(error) ? error : undefined,
       },
       return: read(COLUMNS.end),
     };
-    this.#noteBlank('"client"', converted.clientid, place);
-    if (plain === 'add') this.#noteBlank('"value" for its add', input, place);
-    if (asks || CARRYING.includes(plain)) this.#noteBlank('"key"', converted.input.key, place);
+    this.#noteBlank('"client"', converted.clientid, position);
+    if (plain === 'add') this.#noteBlank('"value" for its add', input, position);
+    if (expectsResult || REQUIRES_ARGUMENT.includes(plain))
+      this.#noteBlank('"key"', converted.input.key, position);
     // `splitbrain export` numbers its rows in this column.
     if (typeof fields['operation'] === 'number') used.push('operation');
     this.noteIgnored(fields, used, spell);
@@ -179,7 +191,7 @@ export class RowReader {
             `Warning: ignored the ${ignored}. The verdict uses only client, op, key, value (or input and output), start, end, status and error; rename a column that holds one of these.`,
           ]),
       ...[...this.#blankLines]
-        .filter(([part]) => this.#given.has(part))
+        .filter(([part]) => this.#provided.has(part))
         .map(
           ([part, line]) => `Warning: line ${line} has no ${part}, although other rows have one.`,
         ),
@@ -188,7 +200,7 @@ export class RowReader {
   }
 
   #noteBlank(part: string, value: unknown, { line }: SourcePlace): void {
-    if (value !== undefined && value !== null) this.#given.add(part);
+    if (value !== undefined && value !== null) this.#provided.add(part);
     else if (!this.#blankLines.has(part)) this.#blankLines.set(part, line);
   }
 

@@ -6,7 +6,7 @@ import type { Status } from '../../history.ts';
  */
 export type RowStatus = Status | 'not-found';
 
-const WORDS: Readonly<Record<Status, readonly string[]>> = {
+const STATUS_NAMES: Readonly<Record<Status, readonly string[]>> = {
   ok: ['ok', 'success', 'succeeded', 'successful', 'committed', 'true', 'yes'],
   fail: ['fail', 'failed', 'failure', 'aborted', 'rejected', 'false', 'no'],
   info: ['info', 'unknown', 'timeout', 'timedout', 'error', 'pending', 'indeterminate'],
@@ -27,7 +27,7 @@ export function parseStatusWord(cell: unknown): Status | undefined {
   const word = String(cell)
     .toLowerCase()
     .replaceAll(/[\s:_-]/g, '');
-  return (['ok', 'fail', 'info'] as const).find((status) => WORDS[status].includes(word));
+  return (['ok', 'fail', 'info'] as const).find((status) => STATUS_NAMES[status].includes(word));
 }
 
 /**

@@ -1,10 +1,10 @@
 // The edn-data package is not used, because it rounds 64-bit integers and returns null for
 // malformed input.
 import { canonicalJson } from '../../canonical-json.ts';
-import { characterOf, stringOf } from './edn-text.ts';
-import { exactNumber, digitsEnd, integerOf } from '../exact-number.ts';
+import { decodeCharacter, decodeString } from './edn-text.ts';
+import { parseExactNumber, findDigitsEnd, parseDigits } from '../exact-number.ts';
 import { HistoryError } from '../../history-error.ts';
-import { checkLength, DEEPEST, refuseDepth } from '../../limits.ts';
+import { checkLength, MAX_DEPTH, throwTooDeep } from '../../limits.ts';
 import { setField } from '../set-field.ts';
 
 /**
@@ -27,7 +27,7 @@ const SYMBOLIC: Readonly<Record<string, number>> = { NaN, Inf: Infinity, '-Inf':
  */
 export class EdnParser {
   #text = '';
-  #at = 0;
+  #offset = 0;
   #line = 1;
   #column = 1;
   #final = false;
@@ -36,10 +36,10 @@ export class EdnParser {
    * The buffer length at which an incomplete form is parsed again. Doubling it keeps the total time
    * linear.
    */
-  #enough = 0;
+  #retryLength = 0;
   readonly #file: string | undefined;
   /** The source positions of event maps that are nested in other forms. */
-  readonly #places = new WeakMap<object, { readonly line: number; readonly column: number }>();
+  readonly #positions = new WeakMap<object, { readonly line: number; readonly column: number }>();
 
   /** `line` and `column` give the position of the first character in the file. */
   constructor(file: string | undefined, line = 1, column = 1) {
@@ -57,27 +57,27 @@ export class EdnParser {
   }
 
   /** Returns the source position of an event map that was nested in a result of {@link form}. */
-  placeOf(event: object): { readonly line: number; readonly column: number } | undefined {
-    return this.#places.get(event);
+  getPosition(event: object): { readonly line: number; readonly column: number } | undefined {
+    return this.#positions.get(event);
   }
 
   /** The line number at which the next chunk will start. */
-  get lineOfNext(): number {
-    return this.#line + this.#text.slice(this.#at).split('\n').length - 1;
+  get nextLine(): number {
+    return this.#line + this.#text.slice(this.#offset).split('\n').length - 1;
   }
 
   /**
    * Appends a chunk and discards the text that was already parsed. `final` marks the last chunk.
    */
   push(text: string, final: boolean): void {
-    this.#text = this.#text.slice(this.#at) + text;
-    this.#at = 0;
+    this.#text = this.#text.slice(this.#offset) + text;
+    this.#offset = 0;
     this.#final = final;
   }
 
   /** Whether enough text is buffered to try parsing again. */
   get ready(): boolean {
-    return this.#final || this.#text.length - this.#at >= this.#enough;
+    return this.#final || this.#text.length - this.#offset >= this.#retryLength;
   }
 
   /**
@@ -85,15 +85,15 @@ export class EdnParser {
    * undefined at the end.
    */
   peek(): string | undefined {
-    this.#whole(() => {
-      this.#space();
+    this.#parseAtomically(() => {
+      this.#skipSpace();
     });
-    return this.#text[this.#at];
+    return this.#text[this.#offset];
   }
 
   /** Returns the text that has not been parsed. */
   rest(): string {
-    return this.#text.slice(this.#at);
+    return this.#text.slice(this.#offset);
   }
 
   /** Consumes the character that {@link peek} returned. */
@@ -106,9 +106,9 @@ export class EdnParser {
    * @throws EdnNeedsMore if the line is incomplete.
    */
   skipLine(): void {
-    const end = this.#text.indexOf('\n', this.#at);
+    const end = this.#text.indexOf('\n', this.#offset);
     if (end < 0 && !this.#final) throw new EdnNeedsMore();
-    this.#advance((end < 0 ? this.#text.length : end) - this.#at);
+    this.#advance((end < 0 ? this.#text.length : end) - this.#offset);
   }
 
   /**
@@ -117,29 +117,29 @@ export class EdnParser {
    * @throws HistoryError with the line and column if the form is malformed.
    */
   form(): unknown {
-    return this.#whole(() => this.#form());
+    return this.#parseAtomically(() => this.#form());
   }
 
   /** Runs `read`, and restores the position if it needs more input. */
-  #whole<T>(read: () => T): T {
-    const [at, line, column] = [this.#at, this.#line, this.#column];
+  #parseAtomically<T>(read: () => T): T {
+    const [at, line, column] = [this.#offset, this.#line, this.#column];
     this.#depth = 0;
-    this.#enough = 0;
+    this.#retryLength = 0;
     try {
       return read();
     } catch (error) {
       if (error instanceof EdnNeedsMore) {
-        [this.#at, this.#line, this.#column] = [at, line, column];
+        [this.#offset, this.#line, this.#column] = [at, line, column];
         const length = this.#text.length - at;
         checkLength(length, { file: this.#file, line, column });
-        this.#enough = 2 * length;
+        this.#retryLength = 2 * length;
       }
       throw error;
     }
   }
 
   /** Throws a HistoryError at the current position. */
-  refuse(problem: string, expected: string, fix: string): never {
+  fail(problem: string, expected: string, fix: string): never {
     throw new HistoryError(
       { file: this.#file, line: this.#line, column: this.#column },
       problem,
@@ -149,17 +149,17 @@ export class EdnParser {
   }
 
   #form(): unknown {
-    if (++this.#depth > DEEPEST)
-      refuseDepth({ file: this.#file, line: this.#line, column: this.#column });
+    if (++this.#depth > MAX_DEPTH)
+      throwTooDeep({ file: this.#file, line: this.#line, column: this.#column });
     const form = this.#anyForm();
     this.#depth--;
     return form;
   }
 
   #anyForm(): unknown {
-    this.#space();
-    const c = this.#text[this.#at];
-    if (c === undefined) return this.#ended('an EDN value');
+    this.#skipSpace();
+    const c = this.#text[this.#offset];
+    if (c === undefined) return this.#handleEndOfInput('an EDN value');
     if (c === '{') return this.#map();
     if (c === '[') return this.#sequence(']');
     if (c === '(') return this.#sequence(')');
@@ -167,7 +167,7 @@ export class EdnParser {
     if (c === '#') return this.#dispatch();
     if (c === '\\') return this.#character();
     if (')]}'.includes(c))
-      this.refuse(
+      this.fail(
         `unexpected "${c}"`,
         'an EDN value',
         'Remove it, or add the matching opening bracket.',
@@ -179,10 +179,10 @@ export class EdnParser {
     const items: unknown[] = [];
     this.#advance(1);
     for (;;) {
-      if (this.#depth < DEEPEST) this.#integers(items);
-      this.#space();
-      const c = this.#text[this.#at];
-      if (c === undefined) return this.#ended(`"${close}"`);
+      if (this.#depth < MAX_DEPTH) this.#integers(items);
+      this.#skipSpace();
+      const c = this.#text[this.#offset];
+      if (c === undefined) return this.#handleEndOfInput(`"${close}"`);
       if (c === close) {
         this.#advance(1);
         return items;
@@ -192,10 +192,10 @@ export class EdnParser {
   }
 
   #map(namespace = ''): Record<string, unknown> {
-    const place = { line: this.#line, column: this.#column };
+    const position = { line: this.#line, column: this.#column };
     const items = this.#sequence('}');
     if (items.length % 2 === 1)
-      this.refuse('a map with a key but no value', 'a value for every key', 'Add the value.');
+      this.fail('a map with a key but no value', 'a value for every key', 'Add the value.');
     const map: Record<string, unknown> = {};
     const prefix = namespace === '' ? '' : `${namespace}/`;
     for (let i = 0; i < items.length; i += 2) {
@@ -203,13 +203,13 @@ export class EdnParser {
       const name = typeof key === 'string' ? key : canonicalJson(key);
       setField(map, name.includes('/') ? name : prefix + name, items[i + 1]);
     }
-    if (this.#depth > 1 && ('type' in map || 'op/type' in map)) this.#places.set(map, place);
+    if (this.#depth > 1 && ('type' in map || 'op/type' in map)) this.#positions.set(map, position);
     return map;
   }
 
   #dispatch(): unknown {
-    const next = this.#text[this.#at + 1];
-    if (next === undefined) return this.#ended('an EDN value after "#"');
+    const next = this.#text[this.#offset + 1];
+    if (next === undefined) return this.#handleEndOfInput('an EDN value after "#"');
     if (next === '{') {
       this.#advance(1);
       return this.#set();
@@ -221,12 +221,12 @@ export class EdnParser {
       const value = SYMBOLIC[name];
       return (
         value ??
-        this.refuse(`##${name} is not a number`, '##NaN, ##Inf or ##-Inf', 'Correct the value.')
+        this.fail(`##${name} is not a number`, '##NaN, ##Inf or ##-Inf', 'Correct the value.')
       );
     }
     const tag = this.#token();
     // `#:user{:name 1}` means `{:user/name 1}`. Any other tag only names a type and is ignored.
-    if (tag.startsWith(':') && this.#text[this.#at] === '{')
+    if (tag.startsWith(':') && this.#text[this.#offset] === '{')
       return this.#map(tag.replace(/^:+/, ''));
     return this.#form();
   }
@@ -243,28 +243,28 @@ export class EdnParser {
   }
 
   #string(): string {
-    const start = this.#at;
+    const start = this.#offset;
     let end = start + 1;
     for (;;) {
       const c = this.#text[end];
-      if (c === undefined) return this.#ended('the closing quote of a string');
+      if (c === undefined) return this.#handleEndOfInput('the closing quote of a string');
       if (c === '"') break;
       end += c === '\\' ? 2 : 1;
     }
     const literal = this.#text.slice(start, end + 1);
     this.#advance(literal.length);
     return (
-      stringOf(literal.slice(1, -1)) ??
-      this.refuse('a string with an unknown escape', 'a valid string', 'Correct the string.')
+      decodeString(literal.slice(1, -1)) ??
+      this.fail('a string with an unknown escape', 'a valid string', 'Correct the string.')
     );
   }
 
   #character(): string {
     this.#advance(1);
-    const token = this.#text[this.#at] === undefined ? '' : this.#token(1);
+    const token = this.#text[this.#offset] === undefined ? '' : this.#token(1);
     return (
-      characterOf(token) ??
-      this.refuse(
+      decodeCharacter(token) ??
+      this.fail(
         `\\${token} is not a valid character`,
         '\\a, \\newline or \\u0041',
         'Correct the value.',
@@ -278,16 +278,16 @@ export class EdnParser {
    */
   #integers(items: unknown[]): void {
     const text = this.#text;
-    let at = this.#at;
+    let at = this.#offset;
     for (;;) {
       const start = text[at] === ' ' ? at + 1 : at;
-      const end = digitsEnd(text, start);
+      const end = findDigitsEnd(text, start);
       if (end === start || end === text.length || !isDelimiter(text.charCodeAt(end))) break;
-      items.push(integerOf(text, start, end));
+      items.push(parseDigits(text, start, end));
       at = end;
     }
-    this.#column += at - this.#at;
-    this.#at = at;
+    this.#column += at - this.#offset;
+    this.#offset = at;
   }
 
   #atom(): unknown {
@@ -298,10 +298,10 @@ export class EdnParser {
     if (token === 'false') return false;
     if (token.startsWith(':') && token.length > 1) return token.slice(1);
     if (/^[+-]?\d+N?$/.test(token) || /^[+-]?\d+(\.\d*)?([eE][+-]?\d+)?M?$/.test(token))
-      return exactNumber(token.replace(/^\+|[NM]$/g, ''));
+      return parseExactNumber(token.replace(/^\+|[NM]$/g, ''));
     if (/^[+-]?\d+\/\d+$/.test(token) || /^[\p{L}*!_?$%&=<>./+|-]/u.test(token)) return token;
     [this.#line, this.#column] = [line, column];
-    return this.refuse(
+    return this.fail(
       `"${token}" is not valid EDN`,
       'nil, a number, a :keyword or a string',
       'Correct the value.',
@@ -309,22 +309,22 @@ export class EdnParser {
   }
 
   #token(atLeast = 0): string {
-    let end = this.#at + atLeast;
+    let end = this.#offset + atLeast;
     while (end < this.#text.length && !isDelimiter(this.#text.charCodeAt(end))) end++;
     if (end >= this.#text.length && !this.#final) throw new EdnNeedsMore();
-    const token = this.#text.slice(this.#at, end);
+    const token = this.#text.slice(this.#offset, end);
     this.#advance(token.length);
     return token;
   }
 
-  #space(): void {
+  #skipSpace(): void {
     for (;;) {
-      const c = this.#text[this.#at];
+      const c = this.#text[this.#offset];
       if (c === ';' || this.#isForeignComment(c)) {
-        const end = this.#text.indexOf('\n', this.#at);
+        const end = this.#text.indexOf('\n', this.#offset);
         if (end < 0 && !this.#final) throw new EdnNeedsMore();
-        this.#advance((end < 0 ? this.#text.length : end) - this.#at);
-      } else if (c === '#' && this.#text[this.#at + 1] === '_') {
+        this.#advance((end < 0 ? this.#text.length : end) - this.#offset);
+      } else if (c === '#' && this.#text[this.#offset + 1] === '_') {
         this.#advance(2);
         this.#form();
       } else if (c === ' ' || c === '\n' || c === ',' || c === '\t' || c === '\r' || c === '\ufeff')
@@ -338,22 +338,22 @@ export class EdnParser {
    * histories of any format.
    */
   #isForeignComment(c: string | undefined): boolean {
-    const next = this.#text[this.#at + 1];
+    const next = this.#text[this.#offset + 1];
     return c === '/' ? next === '/' : c === '#' && next !== undefined && ' \t!\n'.includes(next);
   }
 
   #advance(count: number): void {
     for (let i = 0; i < count; i++) {
-      if (this.#text[this.#at++] === '\n') {
+      if (this.#text[this.#offset++] === '\n') {
         this.#line++;
         this.#column = 1;
       } else this.#column++;
     }
   }
 
-  #ended(expected: string): never {
+  #handleEndOfInput(expected: string): never {
     if (!this.#final) throw new EdnNeedsMore();
-    return this.refuse(
+    return this.fail(
       'the file ends in the middle of an EDN value',
       expected,
       'The file may be truncated. Record it again, or close the open brackets.',

@@ -4,10 +4,10 @@
 
 import type { Buffer } from 'node:buffer';
 import { EdnNeedsMore, EdnParser } from './edn-parser.ts';
-import { recordEvent, timeOf } from '../event-record.ts';
+import { recordEvent, parseEventTime } from '../event-record.ts';
 import type { EventOptions } from '../event-record.ts';
 import type { HistoryBuilder } from '../../history-builder.ts';
-import { momentOfNanoseconds, type Moment } from '../moment.ts';
+import { fromNanoseconds, type Timestamp } from '../timestamp.ts';
 
 const NANOSECONDS_PER_MICROSECOND = 1000;
 /**
@@ -38,7 +38,7 @@ export class EdnReader {
   }
 
   get line(): number {
-    return this.#parser.lineOfNext;
+    return this.#parser.nextLine;
   }
 
   push(chunk: Buffer): void {
@@ -50,7 +50,7 @@ export class EdnReader {
     this.#parser.push('', true);
     this.#drain();
     if (this.#close !== '' && !this.#closed)
-      this.#parser.refuse(
+      this.#parser.fail(
         'the file ends inside the vector of operations',
         `"${this.#close}"`,
         'The file may be truncated. Record it again, or add the closing bracket.',
@@ -76,42 +76,42 @@ export class EdnReader {
           this.#parser.skip();
           this.#closed = true;
         } else if (this.#closed)
-          this.#parser.refuse(
+          this.#parser.fail(
             'unexpected text after the vector of operations',
             'the end of the file',
             'Put each history in its own file.',
           );
-        else this.#event(this.#parser.form(), line, column);
+        else this.#recordForm(this.#parser.form(), line, column);
       }
     } catch (error) {
       if (!(error instanceof EdnNeedsMore)) throw error;
     }
   }
 
-  #event(form: unknown, line: number, column: number): void {
+  #recordForm(form: unknown, line: number, column: number): void {
     if (typeof form !== 'object' || form === null || Array.isArray(form))
-      this.#parser.refuse(
+      this.#parser.fail(
         'a value that is not a map',
         '{:process 0, :type :invoke, :f :read, :value nil}',
         'Write one operation map per event.',
       );
-    const event = withoutNamespaces(form as Record<string, unknown>);
+    const event = stripNamespaces(form as Record<string, unknown>);
     const { history } = event;
     if (Array.isArray(history) && !('type' in event)) {
       // Jepsen stores and prints a whole test as one map, with the events under `:history`.
       for (const one of history as unknown[]) {
-        const place = typeof one === 'object' && one !== null && this.#parser.placeOf(one);
-        if (place) this.#event(one, place.line, place.column);
-        else this.#event(one, line, column);
+        const position = typeof one === 'object' && one !== null && this.#parser.getPosition(one);
+        if (position) this.#recordForm(one, position.line, position.column);
+        else this.#recordForm(one, line, column);
       }
       return;
     }
     this.#checkIndex(event['index']);
-    const time = this.#timeOf(event['time'], { line, column });
+    const time = this.#parseTime(event['time'], { line, column });
     const recorded = recordEvent(
       this.#builder,
       {
-        process: this.#processOf(event),
+        process: this.#resolveProcess(event),
         type: event['type'],
         f: event['f'] ?? undefined,
         key: event['key'],
@@ -129,14 +129,14 @@ export class EdnReader {
   }
 
   /** Converts a `:time`, which Jepsen records in nanoseconds. */
-  #timeOf(time: unknown, place: { line: number; column: number }): Moment | undefined {
+  #parseTime(time: unknown, position: { line: number; column: number }): Timestamp | undefined {
     if (typeof time === 'bigint' || Number.isSafeInteger(time))
-      return momentOfNanoseconds(BigInt(time as number | bigint));
+      return fromNanoseconds(BigInt(time as number | bigint));
     if (typeof time === 'number') return { us: time / NANOSECONDS_PER_MICROSECOND, restUs: 0 };
-    return timeOf(time, undefined, place, this.#options);
+    return parseEventTime(time, undefined, position, this.#options);
   }
 
-  #processOf(event: Record<string, unknown>): unknown {
+  #resolveProcess(event: Record<string, unknown>): unknown {
     if ('process' in event) return event['process'];
     if (event['type'] === 'invoke' || this.#builder.length === 0 || this.#builder.startless)
       this.#anonymous++;
@@ -147,7 +147,7 @@ export class EdnReader {
     // A history that was never indexed has -1 in every `:index`.
     if (typeof index !== 'number' || index < 0) return;
     if (index <= this.#lastIndex)
-      this.#parser.refuse(
+      this.#parser.fail(
         `:index ${index} comes after :index ${this.#lastIndex}`,
         'strictly increasing indices',
         'Sort the events by :index, or remove the indices if the order of the lines is right.',
@@ -157,7 +157,7 @@ export class EdnReader {
 }
 
 /** Strips namespaces from the keys, so that `{:op/process 0}` is read as `{:process 0}`. */
-function withoutNamespaces(event: Record<string, unknown>): Record<string, unknown> {
+function stripNamespaces(event: Record<string, unknown>): Record<string, unknown> {
   if ('type' in event || 'process' in event) return event;
   return Object.fromEntries(
     Object.entries(event).map(([name, value]) => [name.slice(name.lastIndexOf('/') + 1), value]),

@@ -22,7 +22,7 @@ const ESCAPES: Readonly<Record<string, string>> = {
  * Decodes a character literal such as `\a`, `\newline`, `\u00e9` or `\o101`, given without its
  * backslash. Returns undefined if it is invalid.
  */
-export function characterOf(token: string): string | undefined {
+export function decodeCharacter(token: string): string | undefined {
   const code = /^u([0-9a-fA-F]{4})$/.exec(token)?.[1];
   if (code !== undefined) return String.fromCharCode(parseInt(code, 16));
   const octal = /^o([0-3]?[0-7]{1,2})$/.exec(token)?.[1];
@@ -31,7 +31,7 @@ export function characterOf(token: string): string | undefined {
 }
 
 /** Decodes the contents of a string literal. Returns undefined if it has an unknown escape. */
-export function stringOf(literal: string): string | undefined {
+export function decodeString(literal: string): string | undefined {
   if (!literal.includes('\\')) return literal;
   const unknown: string[] = [];
   const text = literal.replace(

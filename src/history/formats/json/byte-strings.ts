@@ -43,9 +43,9 @@ export class ByteStrings {
 
   #equals(slot: number, bytes: Buffer, from: number, to: number): boolean {
     if (this.#slots[slot + LENGTH]! - 1 !== to - from) return false;
-    const own = this.#bytes;
+    const stored = this.#bytes;
     for (let i = this.#slots[slot + START]!, at = from; at < to; i++, at++)
-      if (own[i] !== bytes[at]) return false;
+      if (stored[i] !== bytes[at]) return false;
     return true;
   }
 

@@ -1,5 +1,5 @@
 import { HistoryError } from '../../history-error.ts';
-import { DEEPEST, refuseDepth } from '../../limits.ts';
+import { MAX_DEPTH, throwTooDeep } from '../../limits.ts';
 
 /** The source text of one JSON element, and its position in the file. */
 export interface JsonElement {
@@ -13,9 +13,9 @@ export interface JsonElement {
  * ignored.
  */
 const LIST = /"(?:history|events|operations|ops)"\s*:\s*$/i;
-const LONGEST_NAME = 40;
+const MAX_NAME_LENGTH = 40;
 /** Characters that start a line to skip: a Markdown code fence or a comment. */
-const NO_JSON = '`#/;';
+const SKIPPED_LINE_STARTS = '`#/;';
 
 /**
  * A streaming splitter that extracts the objects of a history from JSON. It accepts an array, an
@@ -25,7 +25,7 @@ export class JsonElements {
   readonly #file: string | undefined;
   readonly #each: (element: JsonElement) => void;
   #text = '';
-  #at = 0;
+  #offset = 0;
   #line = 1;
   /**
    * The offset in `#text` at which the current line starts. It is negative once that text has been
@@ -37,7 +37,7 @@ export class JsonElements {
   #startColumn = 0;
   #depth = 0;
   #inString = false;
-  #passing = false;
+  #skippingLine = false;
   #list: 'none yet' | 'open' | 'closed' = 'none yet';
   #wrapped = false;
   #seen = false;
@@ -53,19 +53,19 @@ export class JsonElements {
   }
 
   push(text: string): void {
-    const keep = this.#start < 0 ? this.#at : this.#start;
+    const keep = this.#start < 0 ? this.#offset : this.#start;
     this.#text = this.#text.slice(keep) + text;
-    this.#at -= keep;
+    this.#offset -= keep;
     this.#lineStart -= keep;
     if (this.#start >= 0) this.#start = 0;
-    while (this.#at < this.#text.length) this.#step();
+    while (this.#offset < this.#text.length) this.#step();
   }
 
   /** @throws HistoryError if an element or the array is not closed. */
   end(): void {
     if (this.#start < 0 && this.#list !== 'open') return;
     throw new HistoryError(
-      this.#place(),
+      this.#getPosition(),
       this.#start < 0
         ? 'the file ends inside the array of events'
         : 'the file ends in the middle of a JSON value',
@@ -75,69 +75,71 @@ export class JsonElements {
   }
 
   #step(): void {
-    const c = this.#text[this.#at]!;
+    const c = this.#text[this.#offset]!;
     if (c === '\n') {
       this.#line++;
-      this.#lineStart = this.#at + 1;
-      this.#passing = false;
+      this.#lineStart = this.#offset + 1;
+      this.#skippingLine = false;
     } else if (this.#inString) {
-      if (c === '\\') this.#at++;
+      if (c === '\\') this.#offset++;
       else if (c === '"') this.#inString = false;
-    } else if (this.#start >= 0) this.#within(c);
-    else if (!this.#passing) this.#between(c);
-    this.#at++;
+    } else if (this.#start >= 0) this.#scanInsideElement(c);
+    else if (!this.#skippingLine) this.#scanBetweenElements(c);
+    this.#offset++;
   }
 
-  #within(c: string): void {
+  #scanInsideElement(c: string): void {
     if (c === '"') this.#inString = true;
     else if (c === '{' || c === '[') {
       if (c === '[' && this.#depth === 1 && this.#isList()) {
         this.#start = -1;
         this.#list = 'open';
         this.#wrapped = true;
-      } else if (++this.#depth > DEEPEST) refuseDepth(this.#place());
+      } else if (++this.#depth > MAX_DEPTH) throwTooDeep(this.#getPosition());
     } else if ((c === '}' || c === ']') && --this.#depth === 0) {
-      const text = this.#text.slice(this.#start, this.#at + 1);
+      const text = this.#text.slice(this.#start, this.#offset + 1);
       this.#start = -1;
       this.#seen = true;
       this.#each({ text, line: this.#startLine, column: this.#startColumn });
     }
   }
 
-  #between(c: string): void {
+  #scanBetweenElements(c: string): void {
     if (this.#wrapped && this.#list === 'closed') return;
     if (c === '[' && this.#list === 'none yet' && !this.#seen) this.#list = 'open';
     else if (c === ']' && this.#list === 'open') this.#list = 'closed';
-    else if (NO_JSON.includes(c)) this.#passing = true;
+    else if (SKIPPED_LINE_STARTS.includes(c)) this.#skippingLine = true;
     else if (' \t\r,\ufeff'.includes(c)) return;
     else if (this.#list === 'closed')
-      this.#refuse(
+      this.#fail(
         c,
         'the end of the file after the array of events',
         'Put each history in its own file.',
       );
     else if (c === '{' || c === '[') {
-      this.#start = this.#at;
+      this.#start = this.#offset;
       this.#startLine = this.#line;
-      this.#startColumn = this.#at - this.#lineStart + 1;
+      this.#startColumn = this.#offset - this.#lineStart + 1;
       this.#depth = 1;
-    } else this.#refuse(c, 'one JSON object per event', 'Correct or remove this text.');
+    } else this.#fail(c, 'one JSON object per event', 'Correct or remove this text.');
   }
 
   #isList(): boolean {
     return (
       this.#list === 'none yet' &&
       !this.#seen &&
-      LIST.test(this.#text.slice(Math.max(this.#start, this.#at - LONGEST_NAME), this.#at))
+      LIST.test(
+        this.#text.slice(Math.max(this.#start, this.#offset - MAX_NAME_LENGTH), this.#offset),
+      )
     );
   }
 
-  #place(): { file: string | undefined; line: number; column: number } {
-    return { file: this.#file, line: this.#line, column: this.#at - this.#lineStart + 1 };
+  #getPosition(): { file: string | undefined; line: number; column: number } {
+    return { file: this.#file, line: this.#line, column: this.#offset - this.#lineStart + 1 };
   }
 
-  #refuse(c: string, expected: string, fix: string): never {
-    const shown = JSON.stringify(this.#text.slice(this.#at, this.#at + 12) || c);
-    throw new HistoryError(this.#place(), `invalid JSON at ${shown}`, expected, fix);
+  #fail(c: string, expected: string, fix: string): never {
+    const shown = JSON.stringify(this.#text.slice(this.#offset, this.#offset + 12) || c);
+    throw new HistoryError(this.#getPosition(), `invalid JSON at ${shown}`, expected, fix);
   }
 }

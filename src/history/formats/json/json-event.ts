@@ -1,6 +1,6 @@
-import { recordEvent, timeOf, type EventOptions } from '../event-record.ts';
+import { recordEvent, parseEventTime, type EventOptions } from '../event-record.ts';
 import type { HistoryBuilder } from '../../history-builder.ts';
-import type { NamelessProcesses } from '../nameless-processes.ts';
+import type { AnonymousProcesses } from '../anonymous-processes.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -9,38 +9,38 @@ export function recordJsonEvent(
   builder: HistoryBuilder,
   object: Fields,
   timeText: string | undefined,
-  place: { readonly line: number; readonly column: number },
+  position: { readonly line: number; readonly column: number },
   options: EventOptions,
-  nameless: NamelessProcesses,
+  anonymous: AnonymousProcesses,
 ): boolean {
-  const event = 'process' in object || 'type' in object ? object : withLowerNames(object);
-  const moment = timeOf(event['time'], timeText, place, options);
+  const event = 'process' in object || 'type' in object ? object : lowerCaseKeys(object);
+  const timestamp = parseEventTime(event['time'], timeText, position, options);
   return recordEvent(
     builder,
     {
-      process: nameless.of(event, { file: options.file, ...place }),
+      process: anonymous.resolve(event, { file: options.file, ...position }),
       type: event['type'],
       f: event['f'] ?? undefined,
       key: event['key'],
       value: event['value'],
       error: event['error'] ?? undefined,
       final: event['final?'] ?? event['final'],
-      timeUs: moment?.us ?? NaN,
-      restUs: moment?.restUs,
-      ...place,
+      timeUs: timestamp?.us ?? NaN,
+      restUs: timestamp?.restUs,
+      ...position,
     },
     options,
   );
 }
 
 /** Normalizes field names, so that Go's `Process` and `Type` are accepted. */
-export function withLowerNames(object: Fields): Fields {
+export function lowerCaseKeys(object: Fields): Fields {
   const named: Record<string, unknown> = {};
-  for (const name of Object.keys(object)) named[lowerName(name)] = object[name];
+  for (const name of Object.keys(object)) named[normalizeFieldName(name)] = object[name];
   return named;
 }
 
 /** Converts a field name to lower case and removes its underscores. */
-export function lowerName(name: string): string {
+export function normalizeFieldName(name: string): string {
   return /^[a-z]+$/.test(name) ? name : name.toLowerCase().replaceAll('_', '');
 }

@@ -5,7 +5,7 @@ import { HistoryError } from '../../history-error.ts';
 import { JsonElements, type JsonElement } from './json-elements.ts';
 import { recordJsonEvent } from './json-event.ts';
 import { JsonParser } from './json-parser.ts';
-import { NamelessProcesses } from '../nameless-processes.ts';
+import { AnonymousProcesses } from '../anonymous-processes.ts';
 
 /**
  * Reads JSON events that are not one per line: an array, an object that contains an array, or
@@ -15,15 +15,15 @@ export class JsonReader {
   skipped = 0;
   readonly #builder: HistoryBuilder;
   readonly #options: EventOptions;
-  readonly #nameless: NamelessProcesses;
+  readonly #nameless: AnonymousProcesses;
   readonly #elements: JsonElements;
 
   constructor(builder: HistoryBuilder, options: EventOptions) {
     this.#builder = builder;
     this.#options = options;
-    this.#nameless = new NamelessProcesses(builder);
+    this.#nameless = new AnonymousProcesses(builder);
     this.#elements = new JsonElements(options.file, (element) => {
-      this.#event(element);
+      this.#recordElement(element);
     });
   }
 
@@ -39,7 +39,7 @@ export class JsonReader {
     this.#elements.end();
   }
 
-  #event({ text, line, column }: JsonElement): void {
+  #recordElement({ text, line, column }: JsonElement): void {
     const parser = new JsonParser(text, this.#options.file, line, column);
     const value = parser.parse();
     if (Array.isArray(value))
@@ -50,9 +50,9 @@ export class JsonReader {
         'Write the events as one flat array.',
       );
     const object = value as Record<string, unknown>;
-    const place = { line, column };
+    const position = { line, column };
     const { timeText } = parser;
-    if (!recordJsonEvent(this.#builder, object, timeText, place, this.#options, this.#nameless))
+    if (!recordJsonEvent(this.#builder, object, timeText, position, this.#options, this.#nameless))
       this.skipped++;
   }
 }

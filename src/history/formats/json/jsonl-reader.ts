@@ -9,7 +9,7 @@ import type { HistoryBuilder } from '../../history-builder.ts';
 import { HistoryError } from '../../history-error.ts';
 import { recordJsonEvent } from './json-event.ts';
 import { JsonParser } from './json-parser.ts';
-import { NamelessProcesses } from '../nameless-processes.ts';
+import { AnonymousProcesses } from '../anonymous-processes.ts';
 import { checkLength } from '../../limits.ts';
 import { JsonlScanner } from './jsonl-scanner.ts';
 
@@ -26,7 +26,7 @@ export class JsonlReader {
   skipped = 0;
   readonly #builder: HistoryBuilder;
   readonly #options: EventOptions;
-  readonly #nameless: NamelessProcesses;
+  readonly #nameless: AnonymousProcesses;
   readonly #scanner: JsonlScanner;
   /** The chunks of an incomplete line. */
   #carry: Buffer[] = [];
@@ -35,7 +35,7 @@ export class JsonlReader {
   constructor(builder: HistoryBuilder, options: EventOptions) {
     this.#builder = builder;
     this.#options = options;
-    this.#nameless = new NamelessProcesses(builder);
+    this.#nameless = new AnonymousProcesses(builder);
     this.#scanner = new JsonlScanner(builder);
   }
 
@@ -48,37 +48,37 @@ export class JsonlReader {
     let start = 0;
     if (this.#carry.length > 0 && end > 0) {
       start = chunk.indexOf(NEWLINE) + 1;
-      this.#keep(chunk.subarray(0, start));
-      this.#carried();
+      this.#appendCarry(chunk.subarray(0, start));
+      this.#flushCarry();
     }
-    this.#lines(chunk, start, end);
-    if (end < chunk.length) this.#keep(chunk.subarray(end));
+    this.#readLines(chunk, start, end);
+    if (end < chunk.length) this.#appendCarry(chunk.subarray(end));
   }
 
   end(): void {
     if (this.#carry.length === 0) return;
-    this.#keep(LINE_END);
-    this.#carried();
+    this.#appendCarry(LINE_END);
+    this.#flushCarry();
   }
 
-  #keep(piece: Buffer): void {
+  #appendCarry(piece: Buffer): void {
     this.#carry.push(Buffer.from(piece));
     this.#length += piece.length;
     checkLength(this.#length, { file: this.#options.file, line: this.line });
   }
 
-  #carried(): void {
+  #flushCarry(): void {
     const line = Buffer.concat(this.#carry);
     this.#carry = [];
     this.#length = 0;
-    this.#lines(line, 0, line.length);
+    this.#readLines(line, 0, line.length);
   }
 
   /** Records the complete lines in `bytes[start, end)`. */
-  #lines(bytes: Buffer, start: number, end: number): void {
+  #readLines(bytes: Buffer, start: number, end: number): void {
     const scans = this.#options.independent !== true;
     for (let at = start; at < end;) {
-      if (scans && !this.#nameless.some) at = this.#scanner.scan(bytes, at, end);
+      if (scans && !this.#nameless.hasAssigned) at = this.#scanner.scan(bytes, at, end);
       if (at === end) return;
       const newline = bytes.indexOf(NEWLINE, at);
       if (scans) this.#scanner.learn(bytes.subarray(at, newline + 1));
@@ -92,7 +92,7 @@ export class JsonlReader {
     if (text.trim() === '' || NO_EVENT.test(text)) return;
     const parser = new JsonParser(text, this.#options.file, line);
     const value = parser.parse();
-    const place = { line, column: text.search(/\S/) + 1 };
+    const position = { line, column: text.search(/\S/) + 1 };
     if (typeof value !== 'object' || value === null || Array.isArray(value))
       throw new HistoryError(
         { file: this.#options.file, line, column: 1 },
@@ -102,7 +102,7 @@ export class JsonlReader {
       );
     const object = value as Record<string, unknown>;
     const { timeText } = parser;
-    if (!recordJsonEvent(this.#builder, object, timeText, place, this.#options, this.#nameless))
+    if (!recordJsonEvent(this.#builder, object, timeText, position, this.#options, this.#nameless))
       this.skipped++;
   }
 }

@@ -2,7 +2,7 @@
 import type { Buffer } from 'node:buffer';
 
 import { ByteStrings } from './byte-strings.ts';
-import { normalTransaction } from '../event-record.ts';
+import { normalizeTransaction } from '../event-record.ts';
 import type { HistoryBuilder } from '../../history-builder.ts';
 import { JsonParser } from './json-parser.ts';
 import {
@@ -18,7 +18,7 @@ import {
   type Piece,
 } from './line-shapes.ts';
 import { TransactionScanner, UNKNOWN } from './transaction-scanner.ts';
-import { valueEnd } from './value-end.ts';
+import { findValueEnd } from './value-end.ts';
 import { ABSENT, NULL_VALUE, type ValueTable } from '../../value-table.ts';
 
 const QUOTE = 0x22;
@@ -29,7 +29,7 @@ const BRACKET = 0x5b;
 /** The column of every scanned event, because a scanned line starts with its opening brace. */
 const EVENT_COLUMN = 1;
 /** Integers with more digits are left to the parser, which keeps them exact. */
-const LONGEST_INTEGER = 15;
+const MAX_INTEGER_DIGITS = 15;
 /** The number of digits that always fit in a V8 small integer, for which arithmetic is faster. */
 const SMALL_DIGITS = 9;
 const SMALL_PROCESSES = 4096;
@@ -37,8 +37,8 @@ const SMALL_PROCESSES = 4096;
  * The maximum length of a cached array or object. Longer ones rarely repeat, so caching them costs
  * more than it saves.
  */
-const LONGEST_COMPOSITE = 64;
-const NOT_OURS: readonly string[] = ['nemesis', ':nemesis'];
+const MAX_CACHED_LENGTH = 64;
+const NEMESIS_NAMES: readonly string[] = ['nemesis', ':nemesis'];
 
 /**
  * Records events directly from bytes, for lines that have the same layout as an earlier line. It
@@ -55,7 +55,7 @@ export class JsonlScanner {
   readonly #processNames: ByteStrings;
   readonly #composites: ByteStrings;
   readonly #transactions: TransactionScanner;
-  #at = 0;
+  #offset = 0;
   /** Whether the current line's value was scanned as a packed transaction. */
   #isPacked = false;
   /** The `error` field of the current line. */
@@ -64,9 +64,9 @@ export class JsonlScanner {
   constructor(builder: HistoryBuilder) {
     this.#builder = builder;
     this.#processNames = new ByteStrings((name) =>
-      NOT_OURS.includes(name) ? UNKNOWN : builder.processIndex(name),
+      NEMESIS_NAMES.includes(name) ? UNKNOWN : builder.processIndex(name),
     );
-    this.#composites = new ByteStrings((text) => codeOfJson(text, builder.values));
+    this.#composites = new ByteStrings((text) => internJson(text, builder.values));
     this.#transactions = new TransactionScanner(builder.values);
   }
 
@@ -84,8 +84,8 @@ export class JsonlScanner {
   scan(bytes: Buffer, start: number, end: number): number {
     const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
     const { values } = this.#builder;
-    for (let begin = start; begin < end; begin = this.#at) {
-      this.#at = begin;
+    for (let begin = start; begin < end; begin = this.#offset) {
+      this.#offset = begin;
       let pieces = this.#shapes.first;
       let process = UNKNOWN;
       let key = ABSENT;
@@ -94,23 +94,23 @@ export class JsonlScanner {
       this.#error = undefined;
       this.#isPacked = false;
       for (;;) {
-        const piece = pieceAt(bytes, view, this.#at, end, pieces);
+        const piece = matchPiece(bytes, view, this.#offset, end, pieces);
         if (piece === undefined) return begin;
-        this.#at += piece.text.length;
+        this.#offset += piece.text.length;
         const { next } = piece;
         if (next === END) {
           if (!this.#record(piece, process, key, value, time)) return begin;
           break;
         }
         pieces = piece.after;
-        const c = bytes[this.#at]!;
+        const c = bytes[this.#offset]!;
         if (c <= NINE && next !== ERROR && c !== QUOTE) {
           const integer = this.#integer(bytes);
           if (Number.isNaN(integer)) return begin;
           if (next === TIME) time = integer;
           else if (next === VALUE) value = values.intern(integer);
           else if (next === KEY) key = values.intern(integer);
-          else if (next === PROCESS) process = this.#processOf(integer);
+          else if (next === PROCESS) process = this.#getProcessIndex(integer);
         } else {
           const code = this.#code(bytes, c, next);
           if (code === UNKNOWN) return begin;
@@ -124,7 +124,7 @@ export class JsonlScanner {
   }
 
   #record(piece: Piece, process: number, key: number, written: number, time: number): boolean {
-    const value = this.#valueFor(piece, written);
+    const value = this.#normalizeValue(piece, written);
     if (process === UNKNOWN || value === UNKNOWN) return false;
     const line = this.line + 1;
     const builder = this.#builder;
@@ -147,12 +147,12 @@ export class JsonlScanner {
    * Normalizes the value once the operation name is known, which may come last. Only a `txn` gets
    * short micro-operation names.
    */
-  #valueFor({ isTransaction }: Piece, code: number): number {
+  #normalizeValue({ isTransaction }: Piece, code: number): number {
     if (this.#isPacked) return isTransaction || !this.#transactions.isRenamed ? code : UNKNOWN;
     if (!isTransaction) return code;
     const { values } = this.#builder;
     const value = values.decode(code);
-    const normal = normalTransaction(value);
+    const normal = normalizeTransaction(value);
     return normal === value ? code : values.intern(normal);
   }
 
@@ -161,7 +161,7 @@ export class JsonlScanner {
    * exact arithmetic.
    */
   #integer(bytes: Buffer): number {
-    let at = this.#at;
+    let at = this.#offset;
     const isNegative = bytes[at] === MINUS;
     if (isNegative) at++;
     const first = at;
@@ -172,10 +172,10 @@ export class JsonlScanner {
     let integer = small;
     for (; digit >= 0 && digit <= 9; digit = bytes[++at]! - ZERO) integer = integer * 10 + digit;
     const digits = at - first;
-    if (digits === 0 || digits > LONGEST_INTEGER) return NaN;
+    if (digits === 0 || digits > MAX_INTEGER_DIGITS) return NaN;
     // Leading zeros are invalid JSON, and negative zero needs the parser.
     if (bytes[first] === ZERO && (digits > 1 || isNegative)) return NaN;
-    this.#at = at;
+    this.#offset = at;
     return isNegative ? -integer : integer;
   }
 
@@ -183,42 +183,42 @@ export class JsonlScanner {
    * Scans a non-integer field and returns its process index or value code. Returns {@link UNKNOWN}
    * if it needs the parser.
    */
-  #code(bytes: Buffer, first: number, meant: number): number {
-    const at = this.#at;
+  #code(bytes: Buffer, first: number, field: number): number {
+    const at = this.#offset;
     if (
       first === 0x6e &&
       bytes[at + 1] === 0x75 &&
       bytes[at + 2] === 0x6c &&
       bytes[at + 3] === 0x6c
     ) {
-      this.#at = at + 4;
-      return meant === PROCESS ? UNKNOWN : NULL_VALUE;
+      this.#offset = at + 4;
+      return field === PROCESS ? UNKNOWN : NULL_VALUE;
     }
-    if (first === BRACKET && meant === VALUE) {
+    if (first === BRACKET && field === VALUE) {
       const code = this.#transactions.scan(bytes, at);
       this.#isPacked = code !== UNKNOWN;
-      this.#at = this.#transactions.end;
+      this.#offset = this.#transactions.end;
       if (this.#isPacked) return code;
     }
-    const end = valueEnd(bytes, at);
+    const end = findValueEnd(bytes, at);
     if (end < 0) return UNKNOWN;
-    this.#at = end;
+    this.#offset = end;
     if (first === QUOTE) {
-      if (meant === PROCESS) return this.#processNames.code(bytes, at + 1, end - 1);
-      if (meant === ERROR) this.#error = bytes.toString('utf8', at + 1, end - 1);
+      if (field === PROCESS) return this.#processNames.code(bytes, at + 1, end - 1);
+      if (field === ERROR) this.#error = bytes.toString('utf8', at + 1, end - 1);
       // A time given as a string may be a date, which only the parser handles.
-      if (meant === TIME) return UNKNOWN;
-      return meant === VALUE || meant === KEY
+      if (field === TIME) return UNKNOWN;
+      return field === VALUE || field === KEY
         ? this.#builder.values.internBytes(bytes, at + 1, end - 1)
         : NULL_VALUE;
     }
-    if (meant === PROCESS || meant === TIME || meant === ERROR) return UNKNOWN;
-    return end - at > LONGEST_COMPOSITE
-      ? codeOfJson(bytes.toString('utf8', at, end), this.#builder.values)
+    if (field === PROCESS || field === TIME || field === ERROR) return UNKNOWN;
+    return end - at > MAX_CACHED_LENGTH
+      ? internJson(bytes.toString('utf8', at, end), this.#builder.values)
       : this.#composites.code(bytes, at, end);
   }
 
-  #processOf(name: number): number {
+  #getProcessIndex(name: number): number {
     if (name < 0) return UNKNOWN;
     if (name >= SMALL_PROCESSES) return this.#builder.processIndex(name);
     let process = this.#processes[name]!;
@@ -234,7 +234,7 @@ export class JsonlScanner {
  * Parses and interns a JSON value. It is wrapped in an object so that the depth limit matches that
  * of a whole event.
  */
-function codeOfJson(text: string, values: ValueTable): number {
+function internJson(text: string, values: ValueTable): number {
   try {
     const event = new JsonParser(`{"value":${text}}`, undefined, 1).parse();
     return values.intern((event as { readonly value: unknown }).value);
@@ -244,7 +244,7 @@ function codeOfJson(text: string, values: ValueTable): number {
 }
 
 /** Returns the piece whose text occurs at offset `at` and ends by `end`, or undefined. */
-function pieceAt(
+function matchPiece(
   bytes: Buffer,
   view: DataView,
   at: number,

@@ -1,7 +1,7 @@
 import { Buffer } from 'node:buffer';
 
 import { FAIL, INFO, OK } from '../../history.ts';
-import { valueEnd } from './value-end.ts';
+import { findValueEnd } from './value-end.ts';
 
 /** The fields that can follow a constant piece of a line. `END` marks the end of the line. */
 export const PROCESS = 0;
@@ -68,8 +68,8 @@ const LINE_END = / *\} *\r?\n$/y;
 /**
  * Limits on learning. Most files have only a few layouts, so learning stops if every line differs.
  */
-const MOST_LINES = 4096;
-const MOST_SHAPES = 256;
+const MAX_LINES = 4096;
+const MAX_SHAPES = 256;
 export const WORD = 8;
 
 /**
@@ -83,9 +83,9 @@ export class LineShapes {
 
   /** Adds the layout of a line, including its newline, if the scanner can handle it. */
   learn(line: Buffer): void {
-    if (this.#shapes === MOST_SHAPES || this.#lines === MOST_LINES) return;
+    if (this.#shapes === MAX_SHAPES || this.#lines === MAX_LINES) return;
     this.#lines++;
-    const shape = shapeOf(line);
+    const shape = parseShape(line);
     if (shape === undefined) return;
     this.#shapes++;
     let pieces = this.first;
@@ -96,7 +96,7 @@ export class LineShapes {
         const { type, f: name } = shape;
         piece = {
           text,
-          words: wordsOf(text),
+          words: toDoubles(text),
           next,
           after: [],
           type,
@@ -111,10 +111,10 @@ export class LineShapes {
   }
 }
 
-function shapeOf(bytes: Buffer): Shape | undefined {
+function parseShape(bytes: Buffer): Shape | undefined {
   const line = bytes.toString('latin1');
   const pieces: [string, number][] = [];
-  const said = new Map<string, string>();
+  const fields = new Map<string, string>();
   let piece = 0;
   let at = 0;
   for (;;) {
@@ -122,26 +122,26 @@ function shapeOf(bytes: Buffer): Shape | undefined {
     const [before, name] = NAME.exec(line) ?? [];
     if (before === undefined) break;
     const value = at + before.length;
-    at = valueEnd(bytes, value);
-    if (at < 0 || said.has(name!)) return undefined;
-    said.set(name!, line.slice(value, at));
+    at = findValueEnd(bytes, value);
+    if (at < 0 || fields.has(name!)) return undefined;
+    fields.set(name!, line.slice(value, at));
     if (name === 'type' || name === 'f') continue;
     // The key of a completion is ignored, because its invocation already gave it.
-    const isRepeated = name === 'key' && said.has('type') && said.get('type') !== '"invoke"';
+    const isRepeated = name === 'key' && fields.has('type') && fields.get('type') !== '"invoke"';
     pieces.push([line.slice(piece, value), isRepeated ? OTHER : (HOLES.get(name!) ?? OTHER)]);
     piece = at;
   }
   LINE_END.lastIndex = at;
   if (!LINE_END.test(line)) return undefined;
   pieces.push([line.slice(piece), END]);
-  const type = TYPES.get(said.get('type') ?? '');
-  const f = FUNCTION.exec(said.get('f') ?? '')?.[1];
+  const type = TYPES.get(fields.get('type') ?? '');
+  const f = FUNCTION.exec(fields.get('f') ?? '')?.[1];
   if (type === undefined || f === undefined) return undefined;
-  if (!said.has('process') || said.has('final') || said.has('final?')) return undefined;
+  if (!fields.has('process') || fields.has('final') || fields.has('final?')) return undefined;
   return { pieces, type, f };
 }
 
-function wordsOf(text: Buffer): Float64Array {
+function toDoubles(text: Buffer): Float64Array {
   const count = text.length < WORD ? 0 : Math.ceil(text.length / WORD);
   return Float64Array.from({ length: count }, (_, index) =>
     text.readDoubleLE(Math.min(index * WORD, text.length - WORD)),

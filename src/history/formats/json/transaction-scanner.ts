@@ -1,7 +1,7 @@
 import type { Buffer } from 'node:buffer';
 
-import { OF_LIST, READ_STEP, STEP_FUNCTIONS, WRITE_STEP } from '../../packed-transactions.ts';
-import { stringEnd } from './value-end.ts';
+import { LIST_FLAG, READ_STEP, STEP_FUNCTIONS, WRITE_STEP } from '../../packed-transactions.ts';
+import { findStringEnd } from './value-end.ts';
 import { NULL_VALUE, type ValueTable } from '../../value-table.ts';
 
 const SPACE = 0x20;
@@ -12,7 +12,7 @@ const ZERO = 0x30;
 const OPEN = 0x5b;
 const CLOSE = 0x5d;
 /** Integers with more digits are left to the parser, which keeps them exact. */
-const LONGEST_INTEGER = 15;
+const MAX_INTEGER_DIGITS = 15;
 /** Returned instead of a code if the value needs the parser. */
 export const UNKNOWN = -1;
 
@@ -59,7 +59,7 @@ export class TransactionScanner {
       const isList = this.#take(bytes, OPEN);
       const value = isList ? this.#restOfList(bytes) : this.#scalar(bytes);
       if (value === UNKNOWN || !this.#take(bytes, CLOSE)) return UNKNOWN;
-      steps[length++] = isList ? f + OF_LIST : f;
+      steps[length++] = isList ? f + LIST_FLAG : f;
       steps[length++] = key;
       steps[length++] = value;
     } while (this.#take(bytes, COMMA));
@@ -99,17 +99,18 @@ export class TransactionScanner {
     let integer = 0;
     for (let digit = bytes[at]! - ZERO; digit >= 0 && digit <= 9; digit = bytes[++at]! - ZERO)
       integer = integer * 10 + digit;
-    if (at === first) return this.#word(bytes);
+    if (at === first) return this.#stringOrNull(bytes);
     // Leave leading zeros, negative zero and very large integers to the parser.
-    if ((bytes[first] === ZERO && at - start > 1) || at - first > LONGEST_INTEGER) return UNKNOWN;
+    if ((bytes[first] === ZERO && at - start > 1) || at - first > MAX_INTEGER_DIGITS)
+      return UNKNOWN;
     this.end = at;
     return this.#values.internNumber(isNegative ? -integer : integer);
   }
 
-  #word(bytes: Buffer): number {
+  #stringOrNull(bytes: Buffer): number {
     const start = this.end;
     if (bytes[start] !== QUOTE) return this.#takeText(bytes, 'null') ? NULL_VALUE : UNKNOWN;
-    this.end = stringEnd(bytes, start);
+    this.end = findStringEnd(bytes, start);
     return this.end < 0 ? UNKNOWN : this.#values.internBytes(bytes, start + 1, this.end - 1);
   }
 

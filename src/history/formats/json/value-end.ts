@@ -8,15 +8,15 @@ const BACKSLASH = 0x5c;
  * Returns the offset after the JSON value that starts at `at`, without validating it. Returns -1 if
  * it contains an escape or the line ends first.
  */
-export function valueEnd(bytes: Buffer, at: number): number {
+export function findValueEnd(bytes: Buffer, at: number): number {
   const first = bytes[at]!;
-  if (first === QUOTE) return stringEnd(bytes, at);
+  if (first === QUOTE) return findStringEnd(bytes, at);
   const nests = first === 0x5b || first === 0x7b;
   let depth = 0;
   for (let i = at; i < bytes.length; i++) {
     const c = bytes[i]!;
     if (c === QUOTE) {
-      i = stringEnd(bytes, i) - 1;
+      i = findStringEnd(bytes, i) - 1;
       if (i < 0) return -1;
     } else if (c === 0x5b || c === 0x7b) depth++;
     else if (c === 0x5d || c === 0x7d) {
@@ -32,7 +32,7 @@ export function valueEnd(bytes: Buffer, at: number): number {
  * Returns the offset after the string that starts at `at`, or -1 if it contains an escape or is not
  * terminated.
  */
-export function stringEnd(bytes: Buffer, at: number): number {
+export function findStringEnd(bytes: Buffer, at: number): number {
   for (let i = at + 1; i < bytes.length; i++) {
     const c = bytes[i]!;
     if (c === QUOTE) return i + 1;

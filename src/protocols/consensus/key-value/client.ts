@@ -6,7 +6,7 @@ import type {
   Outcome,
 } from '../../kit/protocol.ts';
 import type { ClientReply, ClientRequest } from './messages.ts';
-import type { ClientConfig } from './rows.ts';
+import type { ClientConfig } from './client-config.ts';
 import type { Witness } from './witness.ts';
 
 /** Client context whose monitor has a witness that records requests and outcomes. */
@@ -65,8 +65,8 @@ export class StoreClient implements ClientProgram {
       value: operation.value ?? null,
     };
     if (witnessed !== null) this.#witness!.requested(witnessed, request);
-    const answer = yield* this.#attempt(request, deadlineUs);
-    const outcome = this.outcome(answer, changes);
+    const response = yield* this.#attempt(request, deadlineUs);
+    const outcome = this.outcome(response, changes);
     if (witnessed !== null) this.#witness!.completed(witnessed, request, outcome);
     this.report(token, outcome);
   }
@@ -86,8 +86,8 @@ export class StoreClient implements ClientProgram {
       key: '',
       value: null,
     };
-    const answer = yield* this.#attempt(request, deadlineUs);
-    if (answer.status === 'ok') this.#session = answer.value as number;
+    const response = yield* this.#attempt(request, deadlineUs);
+    if (response.status === 'ok') this.#session = response.value as number;
     this.#sequence = 0;
     this.mayHaveHappened = false;
   }
@@ -105,7 +105,7 @@ export class StoreClient implements ClientProgram {
         Math.min(leftUs, config.attemptTimeoutUs),
       );
       const reply = result.ok ? result.message : UNKNOWN;
-      if (this.#ends(request, server, reply)) return reply;
+      if (this.#handleReply(request, server, reply)) return reply;
       if (result.ok && this.#leader === null)
         yield* env.sleep(Math.min(leftUs, config.retryBackoffUs));
     }
@@ -114,7 +114,7 @@ export class StoreClient implements ClientProgram {
   /**
    * Updates the leader hint and session from a reply. Returns true if the client must not retry.
    */
-  #ends(request: ClientRequest, server: NodeId, { status, leader }: ClientReply): boolean {
+  #handleReply(request: ClientRequest, server: NodeId, { status, leader }: ClientReply): boolean {
     switch (status) {
       case 'ok':
       case 'compare':
@@ -149,10 +149,10 @@ export class StoreClient implements ClientProgram {
   /**
    * A timeout does not prove failure: a command that may have reached a log has an unknown outcome.
    */
-  protected outcome(answer: ClientReply, changes: boolean): Outcome {
-    switch (answer.status) {
+  protected outcome(response: ClientReply, changes: boolean): Outcome {
+    switch (response.status) {
       case 'ok':
-        return { type: 'ok', value: answer.value };
+        return { type: 'ok', value: response.value };
       case 'compare':
         return { type: 'fail', error: 'compare' };
       case 'sessionExpired':

@@ -5,11 +5,11 @@
  * using the log as the order of operations.
  */
 export { StoreClient } from './client.ts';
-export { answerInvariants } from './invariants.ts';
+export { responseInvariants } from './invariants.ts';
 export type { ClientReply, ClientRequest, ForwardReply, ForwardRequest } from './messages.ts';
-export { Reads } from './reads.ts';
+export { ReadQueue } from './reads.ts';
 export type { Caller, PendingRead } from './reads.ts';
-export { clientRows, refuseUselessClient } from './rows.ts';
+export { clientOptions, validateClientConfig } from './client-config.ts';
 export { describeCommand, KeyValueMachine } from './state-machine.ts';
 export type { ApplyResult, Command, StateMachine } from './state-machine.ts';
 export { Witness } from './witness.ts';

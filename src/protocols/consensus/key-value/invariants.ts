@@ -1,7 +1,7 @@
 import type { InvariantDefinition } from '../../kit/protocol.ts';
 
 /** Invariants that `Witness` checks. */
-export const answerInvariants: readonly InvariantDefinition[] = [
+export const responseInvariants: readonly InvariantDefinition[] = [
   {
     name: 'values-were-written',
     statement: 'A read returns only a value that some client has tried to write.',

@@ -27,7 +27,7 @@ const NONE: readonly PendingRead[] = [];
  * A leader's queue of reads that wait for a quorum to confirm its leadership. It also tracks the
  * lease that lets later reads skip this wait.
  */
-export class Reads implements WithInnerState {
+export class ReadQueue implements WithInnerState {
   /** Start time of the latest heartbeat round that a quorum has acknowledged. */
   leaseStartUs = Number.NEGATIVE_INFINITY;
   /** Unconfirmed heartbeat round that was started for reads, or 0 if there is none. */
@@ -73,13 +73,13 @@ export class Reads implements WithInnerState {
   takeConfirmed(confirmed: number): readonly PendingRead[] {
     const pending = this.#pending;
     let released: PendingRead[] | null = null;
-    let kept = 0;
-    for (let at = 0; at < pending.length; at += 1) {
-      const read = pending[at]!;
+    let remaining = 0;
+    for (let i = 0; i < pending.length; i += 1) {
+      const read = pending[i]!;
       if (read.round > 0 && read.round <= confirmed) (released ??= []).push(read);
-      else pending[kept++] = read;
+      else pending[remaining++] = read;
     }
-    while (pending.length > kept) pending.pop();
+    while (pending.length > remaining) pending.pop();
     // Most acknowledgements release no read, so the empty result is shared.
     return released ?? NONE;
   }

@@ -1,5 +1,5 @@
-import { requestText } from '../../../history/formats/operation-text.ts';
-import { changeOf } from '../../kit/key-value.ts';
+import { formatRequest } from '../../../history/formats/operation-text.ts';
+import { applyOperation } from '../../kit/key-value.ts';
 
 /**
  * A client's operation on the store. `session` is 0 if sessions are disabled, and for `register`.
@@ -101,19 +101,19 @@ export class KeyValueMachine implements StateMachine {
   protected applyOnce(command: Command): ApplyResult {
     const session = this.#sessions.get(command.session);
     if (session === undefined) return EXPIRED;
-    if (this.tookEffect(command, session.lastSequence))
-      return this.#rememberedAnswer(command, session);
+    if (this.isDuplicate(command, session.lastSequence))
+      return this.#cachedResult(command, session);
     const result = this.execute(command);
-    this.#remember(session, command.sequence, result);
+    this.#cacheResult(session, command.sequence, result);
     return result;
   }
 
-  protected tookEffect(command: Command, lastSequence: number): boolean {
+  protected isDuplicate(command: Command, lastSequence: number): boolean {
     return command.sequence <= lastSequence;
   }
 
   /** Only the latest result is cached, because the client no longer waits for earlier commands. */
-  #rememberedAnswer(command: Command, session: Session): ApplyResult {
+  #cachedResult(command: Command, session: Session): ApplyResult {
     return command.sequence === session.lastSequence ? session.lastResult : EXPIRED;
   }
 
@@ -121,7 +121,7 @@ export class KeyValueMachine implements StateMachine {
   protected execute(command: Command): ApplyResult {
     const { f, key, value } = command;
     if (f === 'read') return { status: 'ok', value: this.read(key) };
-    const change = changeOf(f, this.read(key), value);
+    const change = applyOperation(f, this.read(key), value);
     if (change === null) return MISMATCH;
     this.#set(key, change.value);
     return DONE;
@@ -177,7 +177,7 @@ export class KeyValueMachine implements StateMachine {
     return { status: 'ok', value: index };
   }
 
-  #remember(session: Session, sequence: number, result: ApplyResult): void {
+  #cacheResult(session: Session, sequence: number, result: ApplyResult): void {
     this.#mix(-sessionHash(session.id, session.lastSequence));
     session.lastSequence = sequence;
     session.lastResult = result;
@@ -232,7 +232,7 @@ export class KeyValueMachine implements StateMachine {
 
 export function describeCommand(command: unknown): string {
   const { f, key, value } = command as Command;
-  return requestText({ f, key, input: value });
+  return formatRequest({ f, key, input: value });
 }
 
 function sessionHash(id: number, sequence: number): number {
@@ -249,7 +249,6 @@ function valueHash(key: string, value: unknown): number {
 /** Computes FNV-1a over UTF-16 code units. */
 function textHash(text: string, seed: number): number {
   let hash = seed;
-  for (let at = 0; at < text.length; at += 1)
-    hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
+  for (let i = 0; i < text.length; i += 1) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
   return hash | 0;
 }

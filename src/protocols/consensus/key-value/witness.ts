@@ -1,19 +1,19 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
 import { INNER_STATE } from '../../../sim/engine/inner-state.ts';
-import { fact, factText, type Fact, type Sentence } from '../../../checker/verdict/fact.ts';
+import { fact, factText, type Fact, type FactOrText } from '../../../checker/verdict/fact.ts';
 import type { OperationRequest, Outcome, WitnessVerdict } from '../../kit/protocol.ts';
 import type { ClientRequest } from './messages.ts';
 import type { ApplyResult, Command } from './state-machine.ts';
-import { Writes } from './writes.ts';
+import { WriteTracker } from './writes.ts';
 import type { SeenWrite } from './writes.ts';
 
 /** Receives the violations that the witness finds. */
-interface Judge {
+interface ViolationSink {
   violated(
     invariant: string,
     nodes: readonly NodeId[],
-    sentence: Sentence,
-    because: readonly Sentence[],
+    message: FactOrText,
+    because: readonly FactOrText[],
   ): void;
 }
 
@@ -36,7 +36,7 @@ export interface WitnessedOperation {
   readonly latestWrite: SeenWrite | null;
   readonly write: SeenWrite | null;
   /** Log index at which the operation took effect, or 0 if it has not. */
-  place: number;
+  logIndex: number;
   result: ApplyResult | null;
   /**
    * True if the operation has no session and took effect again when its request was redelivered.
@@ -67,12 +67,12 @@ interface Proposal {
  * the log proves that the history is linearizable.
  */
 export class Witness {
-  readonly #judge: Judge;
+  readonly #reporter: ViolationSink;
   /**
    * False if the configuration allows stale reads, in which case a stale read is not a violation.
    */
-  readonly #promised: boolean;
-  readonly #writes = new Writes();
+  readonly #requiresFreshReads: boolean;
+  readonly #writes = new WriteTracker();
   readonly #byRequest = new Map<ClientRequest, WitnessedOperation>();
   /**
    * Proposals by log index. Each list is sorted by descending term, so that equal states hash
@@ -83,18 +83,18 @@ export class Witness {
   #floor = 0;
   #explained = 0;
   /** The first response that the log order does not explain. */
-  #misfit: Fact | null = null;
+  #firstMismatch: Fact | null = null;
   /** The first response that no order of the operations could explain. */
   #impossible: string | null = null;
 
   [INNER_STATE](): unknown {
-    const answers = [this.#misfit, this.#impossible];
-    return [this.#writes, this.#byRequest, this.#proposals, this.#changes, this.#floor, answers];
+    const findings = [this.#firstMismatch, this.#impossible];
+    return [this.#writes, this.#byRequest, this.#proposals, this.#changes, this.#floor, findings];
   }
 
-  constructor(judge: Judge, promised: boolean) {
-    this.#judge = judge;
-    this.#promised = promised;
+  constructor(reporter: ViolationSink, requiresFreshReads: boolean) {
+    this.#reporter = reporter;
+    this.#requiresFreshReads = requiresFreshReads;
   }
 
   /** Starts tracking an operation that a client has invoked. */
@@ -104,7 +104,7 @@ export class Witness {
       floor: this.#floor,
       latestWrite: this.#writes.latest(operation.key ?? ''),
       write: this.#writes.invoked(operation),
-      place: 0,
+      logIndex: 0,
       result: null,
       repeated: false,
       failed: false,
@@ -150,37 +150,37 @@ export class Witness {
   applied(entry: Entry, result: ApplyResult, value: unknown): void {
     const { index, term } = entry;
     const command = entry.command as Command;
-    this.#remember(command.key, index, value);
+    this.#recordValue(command.key, index, value);
     const witnessed = this.#takeProposal(index, term);
     if (witnessed === undefined) return;
-    if (witnessed.place > 0) {
-      if (command.session === 0) this.#tookEffectAgain(witnessed);
+    if (witnessed.logIndex > 0) {
+      if (command.session === 0) this.#recordDuplicate(witnessed);
       // A session answers a duplicate from its cache, so the command took effect at its first
       // index.
       return;
     }
     if (result.status === 'sessionExpired') return;
-    witnessed.place = index;
+    witnessed.logIndex = index;
     witnessed.result = result;
     if (index <= witnessed.floor)
-      this.#doesNotFit(
+      this.#reportMismatch(
         'answers-follow-the-log',
         fact`${describe(witnessed)} took effect at index ${index}, but index ${witnessed.floor} had already been acknowledged to a client when it began.`,
       );
-    if (witnessed.failed && result.status === 'ok') this.#failedTookEffect(witnessed);
+    if (witnessed.failed && result.status === 'ok') this.#reportFailedWriteApplied(witnessed);
   }
 
   /**
    * A command without a session may be in the log twice (Raft §8), and the response may come from
    * either entry.
    */
-  #tookEffectAgain(witnessed: WitnessedOperation): void {
+  #recordDuplicate(witnessed: WitnessedOperation): void {
     if (witnessed.operation.f === 'read') return;
     witnessed.repeated = true;
-    this.#misfit ??= fact`${describe(witnessed)} has no session and took effect more than once`;
+    this.#firstMismatch ??= fact`${describe(witnessed)} has no session and took effect more than once`;
   }
 
-  #remember(key: string, index: number, value: unknown): void {
+  #recordValue(key: string, index: number, value: unknown): void {
     let changes = this.#changes.get(key);
     if (changes === undefined) this.#changes.set(key, (changes = [{ index: 0, value: null }]));
     if (!same(changes[changes.length - 1]!.value, value)) changes.push({ index, value });
@@ -202,45 +202,46 @@ export class Witness {
     if (witnessed.operation.f === 'read') return;
     witnessed.failed = true;
     this.#writes.failed(witnessed.write);
-    if (witnessed.place > 0 && witnessed.result?.status === 'ok') this.#failedTookEffect(witnessed);
+    if (witnessed.logIndex > 0 && witnessed.result?.status === 'ok')
+      this.#reportFailedWriteApplied(witnessed);
   }
 
-  #failedTookEffect(witnessed: WitnessedOperation): void {
-    this.#doesNotFit(
+  #reportFailedWriteApplied(witnessed: WitnessedOperation): void {
+    this.#reportMismatch(
       'failures-have-no-effect',
-      fact`${describe(witnessed)} was reported to the client as failed, but it took effect at index ${witnessed.place}.`,
+      fact`${describe(witnessed)} was reported to the client as failed, but it took effect at index ${witnessed.logIndex}.`,
     );
   }
 
   /** Checks the response to a write, append, delete or compare-and-set. */
   #changed(witnessed: WitnessedOperation, outcome: Outcome): void {
     this.#writes.completed(witnessed.write);
-    const { place, result } = witnessed;
+    const { logIndex, result } = witnessed;
     const status = outcome.type === 'ok' ? 'ok' : 'compare';
-    if (place === 0)
-      this.#doesNotFit(
+    if (logIndex === 0)
+      this.#reportMismatch(
         'answers-follow-the-log',
         fact`A client received "${status}" for ${describe(witnessed)}, but no applied log entry contains that operation.`,
       );
     else if (result!.status !== status && !witnessed.repeated)
-      this.#doesNotFit(
+      this.#reportMismatch(
         'answers-follow-the-log',
-        fact`A client received "${status}" for ${describe(witnessed)}, but its result at index ${place} is "${result!.status}".`,
+        fact`A client received "${status}" for ${describe(witnessed)}, but its result at index ${logIndex} is "${result!.status}".`,
       );
-    else this.#explain(place);
+    else this.#explain(logIndex);
   }
 
   #read(witnessed: WitnessedOperation, value: unknown): void {
     const key = witnessed.operation.key ?? '';
     this.#refute(witnessed, key, value);
-    const place = this.#placeOf(key, value, witnessed.floor);
-    if (place !== null) {
-      this.#explain(place);
+    const logIndex = this.#findIndex(key, value, witnessed.floor);
+    if (logIndex !== null) {
+      this.#explain(logIndex);
       return;
     }
-    this.#misfit ??= fact`a read of ${key} does not match the log order`;
-    if (!this.#promised) return;
-    this.#doesNotFit(
+    this.#firstMismatch ??= fact`a read of ${key} does not match the log order`;
+    if (!this.#requiresFreshReads) return;
+    this.#reportMismatch(
       'answers-follow-the-log',
       fact`A client read ${key} = ${JSON.stringify(value)}, but the key did not have that value at index ${witnessed.floor} (the last index acknowledged before the read began) or later.`,
     );
@@ -248,42 +249,43 @@ export class Witness {
 
   /** Detects a read that no order of the operations could explain. */
   #refute(witnessed: WitnessedOperation, key: string, value: unknown): void {
-    const reason = this.#writes.refutes(key, value, witnessed.latestWrite);
+    const reason = this.#writes.findContradiction(key, value, witnessed.latestWrite);
     if (reason === null) return;
     this.#impossible ??= `read ${key} = ${JSON.stringify(value)}: ${reason}`;
     if (this.#writes.isUnknown(key, value))
-      this.#doesNotFit(
+      this.#reportMismatch(
         'values-were-written',
         fact`A client read ${key} = ${JSON.stringify(value)}: ${reason}.`,
       );
   }
 
   /** Returns the first index at or after `floor` at which the key has this value, or null. */
-  #placeOf(key: string, value: unknown, floor: number): number | null {
+  #findIndex(key: string, value: unknown, floor: number): number | null {
     const changes = this.#changes.get(key);
     if (changes === undefined) return value === null ? floor : null;
-    let at = changes.length - 1;
-    while (changes[at]!.index > floor) at -= 1;
-    if (same(changes[at]!.value, value)) return floor;
-    for (at += 1; at < changes.length; at += 1)
-      if (same(changes[at]!.value, value)) return changes[at]!.index;
+    let i = changes.length - 1;
+    while (changes[i]!.index > floor) i -= 1;
+    if (same(changes[i]!.value, value)) return floor;
+    for (i += 1; i < changes.length; i += 1)
+      if (same(changes[i]!.value, value)) return changes[i]!.index;
     return null;
   }
 
-  #explain(place: number): void {
+  #explain(logIndex: number): void {
     this.#explained += 1;
-    if (place > this.#floor) this.#floor = place;
+    if (logIndex > this.#floor) this.#floor = logIndex;
   }
 
-  #doesNotFit(invariant: string, sentence: Fact): void {
-    this.#misfit ??= sentence;
-    this.#judge.violated(invariant, [], sentence, []);
+  #reportMismatch(invariant: string, message: Fact): void {
+    this.#firstMismatch ??= message;
+    this.#reporter.violated(invariant, [], message, []);
   }
 
   /** Returns whether the log order proves or refutes linearizability so far, or leaves it open. */
   verdict(): WitnessVerdict {
     if (this.#impossible !== null) return { verdict: 'refuted', sentence: this.#impossible };
-    if (this.#misfit !== null) return { verdict: 'open', sentence: factText(this.#misfit) };
+    if (this.#firstMismatch !== null)
+      return { verdict: 'open', sentence: factText(this.#firstMismatch) };
     return {
       verdict: 'proved',
       sentence: `the log order explains all ${this.#explained} responses`,

@@ -26,7 +26,7 @@ interface KeyWrites {
 /**
  * Black-box record of client writes, used to detect reads that no order of the writes can explain.
  */
-export class Writes {
+export class WriteTracker {
   readonly #keys = new Map<string, KeyWrites>();
   #clock = 0;
 
@@ -38,7 +38,7 @@ export class Writes {
   invoked({ f, key, value }: OperationRequest): SeenWrite | null {
     this.#clock += 1;
     if (f === 'read') return null;
-    const writes = this.#of(key ?? '');
+    const writes = this.#getOrCreate(key ?? '');
     if (f !== 'write' && f !== 'cas') {
       writes.opaque = true;
       return null;
@@ -65,7 +65,7 @@ export class Writes {
     if (write === null) return;
     this.#clock += 1;
     write.completedAt = this.#clock;
-    const writes = this.#of(write.key);
+    const writes = this.#getOrCreate(write.key);
     if (writes.latest === null || write.invokedAt > writes.latest.invokedAt) writes.latest = write;
   }
 
@@ -87,7 +87,7 @@ export class Writes {
    * the value was never written, if its write failed, or if `before` overwrote it: `before` began
    * after the value's write completed, and completed before the read began.
    */
-  refutes(key: string, value: unknown, before: SeenWrite | null): string | null {
+  findContradiction(key: string, value: unknown, before: SeenWrite | null): string | null {
     if (this.isUnknown(key, value)) return 'no client wrote this value';
     const writes = this.#keys.get(key);
     if (writes === undefined || writes.opaque) return null;
@@ -102,7 +102,7 @@ export class Writes {
     return `it was overwritten with ${JSON.stringify(before.value)} before the read began`;
   }
 
-  #of(key: string): KeyWrites {
+  #getOrCreate(key: string): KeyWrites {
     let writes = this.#keys.get(key);
     if (writes === undefined)
       this.#keys.set(key, (writes = { byValue: new Map(), latest: null, opaque: false }));

@@ -64,8 +64,8 @@ class PromisesTwice extends Acceptor {
 }
 
 class SharesBallots extends KeyValueServer {
-  protected override createBallots(place: number): Ballots {
-    return new SharedBallots(place, this.servers.length);
+  protected override createBallots(serverIndex: number): Ballots {
+    return new SharedBallots(serverIndex, this.servers.length);
   }
 
   protected override createAcceptor(): Acceptor {
@@ -93,13 +93,13 @@ class SkipsGaps extends KeyValueServer {
   }
 }
 
-class AnswersAtOnce extends KeyValueServer {
+class RepliesBeforeChosen extends KeyValueServer {
   protected override proposeCommand(caller: Caller, request: ClientRequest): void {
     const slot = this.nextSlot;
     super.proposeCommand(caller, request);
     const open = this.open.get(slot);
     if (open !== undefined && request.f === 'write')
-      this.answerCommand(caller, slot, open.value, { status: 'ok', value: null });
+      this.replyToCommand(caller, slot, open.value, { status: 'ok', value: null });
   }
 }
 
@@ -115,7 +115,7 @@ class ReadsTooSoon extends KeyValueServer {
   }
 }
 
-class TalksBeforeDisk extends KeyValueServer {
+class SendsBeforeSync extends KeyValueServer {
   protected override whenDurable(then: () => void): void {
     super.whenDurable(() => undefined);
     then();
@@ -123,7 +123,7 @@ class TalksBeforeDisk extends KeyValueServer {
 }
 
 class TrustsItsOwnValue extends KeyValueServer {
-  protected override isWhatWasChosen(): boolean {
+  protected override isChosenValue(): boolean {
     return true;
   }
 }
@@ -134,15 +134,15 @@ class TrustsEmptyDisk extends KeyValueServer {
   }
 }
 
-class StandsAtOnce extends KeyValueServer {
-  protected override onRefused(...refused: Parameters<KeyValueServer['onRefused']>): void {
-    super.onRefused(...refused);
+class CampaignsImmediately extends KeyValueServer {
+  protected override onRefused(...args: Parameters<KeyValueServer['onRefused']>): void {
+    super.onRefused(...args);
     if (this.role === 'follower') this.campaign();
   }
 }
 
 class ForgetfulMachine extends KeyValueMachine {
-  protected override tookEffect(): boolean {
+  protected override isDuplicate(): boolean {
     return false;
   }
 }
@@ -183,7 +183,7 @@ const unawareLeader: NonNullable<BugSetup['faults']> = [300, 800, 1_300, 1_800].
 ]);
 
 /** Takes servers down for 5 ms shortly after a server becomes a candidate. */
-const gone = (
+const briefOutages = (
   kind: string,
   target: string,
   times: readonly number[],
@@ -201,7 +201,7 @@ const gone = (
 /**
  * Drops the leader's Accept messages briefly, lets later ones through, and then kills the leader.
  */
-const overtaken: NonNullable<BugSetup['faults']> = [500, 1_100, 1_700].flatMap((atMs) => [
+const gapThenLeaderCrash: NonNullable<BugSetup['faults']> = [500, 1_100, 1_700].flatMap((atMs) => [
   {
     id: `lost-${atMs}`,
     at: `${atMs}ms`,
@@ -224,7 +224,7 @@ export const bugs: readonly PlantedBug<PaxosClasses>[] = [
     caughtBy: ['promise-kept'],
     needs: ['a ballot', 'crash'],
     rarity: 'medium',
-    setup: { faults: [...unawareLeader, ...gone('kill', 'random 2', [2, 3, 4, 5])] },
+    setup: { faults: [...unawareLeader, ...briefOutages('kill', 'random 2', [2, 3, 4, 5])] },
     classes: { server: ForgetsPromises },
   },
   {
@@ -281,7 +281,7 @@ export const bugs: readonly PlantedBug<PaxosClasses>[] = [
     caughtBy: ['servers-catch-up', 'liveness'],
     needs: ['a leader crash after one command was lost and the next was delivered'],
     rarity: 'medium',
-    setup: { faults: overtaken },
+    setup: { faults: gapThenLeaderCrash },
     classes: { server: LeavesGaps },
   },
   {
@@ -300,7 +300,7 @@ export const bugs: readonly PlantedBug<PaxosClasses>[] = [
     caughtBy: ['answered-when-chosen'],
     needs: [],
     rarity: 'easy',
-    classes: { server: AnswersAtOnce },
+    classes: { server: RepliesBeforeChosen },
   },
   {
     id: 'reads-at-deposed-leader',
@@ -327,7 +327,7 @@ export const bugs: readonly PlantedBug<PaxosClasses>[] = [
     caughtBy: ['durable-before-talk'],
     needs: [],
     rarity: 'easy',
-    classes: { server: TalksBeforeDisk },
+    classes: { server: SendsBeforeSync },
   },
   {
     id: 'own-value-trusted',
@@ -346,7 +346,7 @@ export const bugs: readonly PlantedBug<PaxosClasses>[] = [
     caughtBy: ['promise-kept'],
     needs: ['disk loss'],
     rarity: 'medium',
-    setup: { faults: [...unawareLeader, ...gone('disk-loss', 'random 1', [2, 3])] },
+    setup: { faults: [...unawareLeader, ...briefOutages('disk-loss', 'random 1', [2, 3])] },
     classes: { server: TrustsEmptyDisk },
   },
   {
@@ -357,7 +357,7 @@ export const bugs: readonly PlantedBug<PaxosClasses>[] = [
     needs: ['two proposers in lockstep'],
     rarity: 'hard',
     setup: { byScript: true },
-    classes: { server: StandsAtOnce },
+    classes: { server: CampaignsImmediately },
   },
   {
     id: 'repeated-command-executed',

@@ -1,6 +1,6 @@
 import type { CampaignHints } from '../../kit/protocol.ts';
 import type { NodeProgram } from '../../../sim/engine/env.ts';
-import { serverOf } from './view.ts';
+import { asServer } from './view.ts';
 
 const PARTITIONS = ['isolate-leader', 'halves', 'bridge', 'one-way', 'drop', 'clog'];
 const CRASHES = ['kill-leader', 'kill-one', 'power-loss-one', 'power-loss-majority'];
@@ -41,7 +41,7 @@ export const campaign: CampaignHints = {
  * Names the legal but risky states that the cluster is in, where a bug would become a violation.
  */
 function nearMisses(programs: readonly NodeProgram[]): readonly string[] {
-  const servers = programs.map(serverOf);
+  const servers = programs.map(asServer);
   const near: string[] = [];
   if (servers.filter(({ role }) => role === 'leader').length > 1) near.push('two leaders');
   if (servers.filter(({ role }) => role === 'candidate').length > 1) near.push('two candidates');

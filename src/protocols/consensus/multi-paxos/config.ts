@@ -3,9 +3,9 @@ import type { ConfigOf } from '../../kit/config/config-table.ts';
 import {
   electionTimeout,
   type ElectionTimeouts,
-  refuseUselessTimeouts,
+  validateElectionTimeouts,
 } from '../../kit/election-timeout.ts';
-import { clientRows, refuseUselessClient } from '../key-value/index.ts';
+import { clientOptions, validateClientConfig } from '../key-value/index.ts';
 
 export const configTable = {
   electionTimeout: electionTimeout(
@@ -23,7 +23,7 @@ export const configTable = {
     [1],
   ),
   slotsPerMessage: count(64, 'Maximum number of chosen slots in one catch-up message.', [1]),
-  ...clientRows,
+  ...clientOptions,
 };
 
 /** Resolved configuration. Durations are in microseconds. */
@@ -48,7 +48,7 @@ export function resolveConfig({
     electionTimeoutMaxUs,
     followerReads: false,
   } as const;
-  refuseUselessTimeouts(config);
-  refuseUselessClient(config);
+  validateElectionTimeouts(config);
+  validateClientConfig(config);
   return config;
 }

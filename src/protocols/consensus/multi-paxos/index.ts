@@ -4,7 +4,7 @@
 // the planted bugs.
 
 import { defineProtocol } from '../../kit/define-protocol.ts';
-import { storeMisfit } from '../../kit/operation-values.ts';
+import { validateStoreValue } from '../../kit/operation-values.ts';
 import type { ProtocolDefinition } from '../../kit/protocol.ts';
 import { bugs, CORRECT } from './bugs.ts';
 import { campaign } from './campaign.ts';
@@ -40,7 +40,7 @@ export const multiPaxos: ProtocolDefinition<PaxosConfig, PaxosMonitor> = defineP
   },
   workload: {
     operations: ['read', 'write', 'cas', 'append', 'delete', 'add'],
-    validateValue: storeMisfit,
+    validateValue: validateStoreValue,
   },
   checks: { model: 'kv', invariants, witness: (monitor) => monitor.witness.verdict() },
   liveness: {

@@ -1,4 +1,4 @@
-import { answerInvariants } from '../key-value/index.ts';
+import { responseInvariants } from '../key-value/index.ts';
 import type { InvariantDefinition } from '../../kit/protocol.ts';
 
 /**
@@ -68,7 +68,7 @@ export const invariants: readonly InvariantDefinition[] = [
       'A read reflects every write acknowledged before it arrived, unless the configuration allows stale reads.',
     source: "Ongaro's dissertation, §6.4",
   },
-  ...answerInvariants,
+  ...responseInvariants,
   {
     name: 'leader-within-bound',
     from: 'healed',

@@ -7,7 +7,7 @@ import {
   type ForwardReply,
   KeyValueMachine,
   type PendingRead,
-  Reads,
+  ReadQueue,
 } from '../key-value/index.ts';
 import type { PaxosRecord } from './acceptor.ts';
 import type { PaxosMessage } from './messages.ts';
@@ -22,7 +22,7 @@ interface WaitingCommand {
 
 /** Multi-Paxos server that replicates a key-value store and handles client requests. */
 export class KeyValueServer extends PaxosServer {
-  readonly #reads = new Reads();
+  readonly #reads = new ReadQueue();
   /** The leader's waiting commands, by slot. */
   readonly #waiting = new Map<number, WaitingCommand>();
   /** Callers of the requests that this follower has forwarded, by ticket. */
@@ -47,11 +47,11 @@ export class KeyValueServer extends PaxosServer {
     else if (message.type === 'ForwardRequest')
       this.serve({ from, replyTo, ticket: message.ticket }, message.request);
     else if (message.type === 'ForwardReply') this.#forwardReplied(message);
-    else if (message.type !== 'ClientReply') this.hear(from, message);
+    else if (message.type !== 'ClientReply') this.handlePeerMessage(from, message);
   }
 
   protected serve(caller: Caller, request: ClientRequest): void {
-    if (this.role !== 'leader') this.#passOn(caller, request);
+    if (this.role !== 'leader') this.#redirectOrForward(caller, request);
     else if (request.f === 'read' && this.config.reads !== 'log') this.read(caller, request.key);
     else this.proposeCommand(caller, request);
   }
@@ -62,7 +62,7 @@ export class KeyValueServer extends PaxosServer {
    */
   protected proposeCommand(caller: Caller, request: ClientRequest): void {
     if (this.nextSlot > this.chosenUpTo + this.config.window) {
-      this.answer(caller, 'busy', null);
+      this.reply(caller, 'busy', null);
       return;
     }
     const { session, sequence, f, key, value: operand } = request;
@@ -78,25 +78,25 @@ export class KeyValueServer extends PaxosServer {
    * The client gets its response once its command is executed, so that slot and all earlier ones
    * are chosen.
    */
-  protected override tellExecuted(slot: number, value: Value, result: ApplyResult): void {
+  protected override onExecuted(slot: number, value: Value, result: ApplyResult): void {
     const waiting = this.#waiting.get(slot);
     if (waiting === undefined) return;
     this.#waiting.delete(slot);
-    if (this.isAnswer(waiting.value, value))
-      this.answerCommand(waiting.caller, slot, waiting.value, result);
-    else this.answer(waiting.caller, 'unknown', null);
+    if (this.isProposedValue(waiting.value, value))
+      this.replyToCommand(waiting.caller, slot, waiting.value, result);
+    else this.reply(waiting.caller, 'unknown', null);
   }
 
   /**
    * The slot is not enough to match a response: a deposed leader may learn another command for it.
    */
-  protected isAnswer(proposed: Value, executed: Value): boolean {
+  protected isProposedValue(proposed: Value, executed: Value): boolean {
     return proposed === executed;
   }
 
-  protected answerCommand(caller: Caller, slot: number, value: Value, result: ApplyResult): void {
+  protected replyToCommand(caller: Caller, slot: number, value: Value, result: ApplyResult): void {
     this.observer?.acknowledged(this, slot, value);
-    this.answer(caller, result.status, result.value);
+    this.reply(caller, result.status, result.value);
   }
 
   protected override leadershipWon(): void {
@@ -107,12 +107,12 @@ export class KeyValueServer extends PaxosServer {
   /** The next leader may or may not choose the proposed commands, so their outcome is unknown. */
   protected override leadershipLost(): void {
     super.leadershipLost();
-    for (const { caller } of this.#reads.takeAll()) this.answer(caller, 'notLeader', null);
-    for (const { caller } of this.#waiting.values()) this.answer(caller, 'unknown', null);
+    for (const { caller } of this.#reads.takeAll()) this.reply(caller, 'notLeader', null);
+    for (const { caller } of this.#waiting.values()) this.reply(caller, 'unknown', null);
     this.#waiting.clear();
   }
 
-  protected answer(caller: Caller, status: ClientReply['status'], value: unknown): void {
+  protected reply(caller: Caller, status: ClientReply['status'], value: unknown): void {
     const reply: ClientReply = { type: 'ClientReply', status, value, leader: this.leaderId };
     if (caller.ticket === 0) this.env.reply(caller.from, caller.replyTo, reply);
     else this.transmit(caller.from, { type: 'ForwardReply', ticket: caller.ticket, reply });
@@ -120,9 +120,9 @@ export class KeyValueServer extends PaxosServer {
 
   // --- Requests that reach a non-leader ---
 
-  #passOn(caller: Caller, request: ClientRequest): void {
+  #redirectOrForward(caller: Caller, request: ClientRequest): void {
     if (this.config.requests === 'redirect' || caller.ticket > 0 || this.leaderId === null) {
-      this.answer(caller, 'notLeader', null);
+      this.reply(caller, 'notLeader', null);
       return;
     }
     this.#lastTicket += 1;
@@ -136,7 +136,7 @@ export class KeyValueServer extends PaxosServer {
     const caller = this.#forwarded.get(ticket);
     if (caller === undefined) return;
     this.#forwarded.delete(ticket);
-    this.answer(caller, reply.status, reply.value);
+    this.reply(caller, reply.status, reply.value);
   }
 
   /** Drops the forwarded requests, because the old leader may be down. The clients will retry. */
@@ -156,7 +156,7 @@ export class KeyValueServer extends PaxosServer {
   protected read(caller: Caller, key: string): void {
     const floor = this.observer?.acknowledgedSlot() ?? 0;
     const read: PendingRead = { caller, key, floor, round: 0, readIndex: 0 };
-    if (this.readsUnchecked()) this.#answerRead(read);
+    if (this.readsUnchecked()) this.#serveRead(read);
     else {
       this.#reads.add(read);
       this.#registerReads();
@@ -200,13 +200,13 @@ export class KeyValueServer extends PaxosServer {
   protected override roundConfirmed(): void {
     const confirmed = this.confirmedRound();
     if (confirmed >= this.#reads.openRound) this.#reads.openRound = 0;
-    for (const read of this.#reads.takeConfirmed(confirmed)) this.#answerRead(read);
+    for (const read of this.#reads.takeConfirmed(confirmed)) this.#serveRead(read);
     this.#registerReads();
   }
 
-  #answerRead({ caller, key, floor }: PendingRead): void {
+  #serveRead({ caller, key, floor }: PendingRead): void {
     this.observer?.readServed(this, key!, this.chosenUpTo, floor);
     this.observer?.acknowledged(this, this.chosenUpTo, null);
-    this.answer(caller, 'ok', this.learner.machine.read(key!));
+    this.reply(caller, 'ok', this.learner.machine.read(key!));
   }
 }

@@ -2,7 +2,7 @@ import type { NodeProgram } from '../../../sim/engine/env.ts';
 import { electionBoundUs } from '../../kit/election-timeout.ts';
 import type { CommitRule } from '../../kit/protocol.ts';
 import type { PaxosConfig } from './config.ts';
-import { leaderOf, serverOf } from './view.ts';
+import { findLeader, asServer } from './view.ts';
 
 /**
  * Number of round trips that a new leader gets to decide its open slots. Each includes an fsync,
@@ -27,11 +27,11 @@ export const quorumCommits: CommitRule<PaxosConfig> = {
       : `phase 1 can take ${ballotUs / 1_000} ms with this network and disk latency, which reaches the election timeout`;
   },
 
-  takesPart: (program) => !serverOf(program).inert,
+  takesPart: (program) => !asServer(program).inert,
 
   progress: (programs: readonly NodeProgram[]) => {
-    const servers = programs.map(serverOf);
-    const leader = leaderOf(servers);
+    const servers = programs.map(asServer);
+    const leader = findLeader(servers);
     return {
       reached: Math.max(0, ...servers.map(({ chosenUpTo }) => chosenUpTo)),
       open: leader === null || leader.openSlots > 0,

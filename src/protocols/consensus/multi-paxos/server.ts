@@ -2,7 +2,7 @@ import type { NodeEnv, NodeId } from '../../../sim/engine/env.ts';
 import type { RandomStream } from '../../../sim/engine/random.ts';
 import type { ApplyResult, Command, KeyValueMachine } from '../key-value/index.ts';
 import { LoggedNode } from '../../kit/logged-node.ts';
-import { reachedBy } from '../../kit/reached-by.ts';
+import { findQuorumValue } from '../../kit/reached-by.ts';
 import { Acceptor, type PaxosRecord } from './acceptor.ts';
 import { Ballots } from './ballots.ts';
 import type { PaxosConfig } from './config.ts';
@@ -21,7 +21,7 @@ import type {
   Refused,
 } from './messages.ts';
 import type { PaxosObserver, PaxosView } from './observer.ts';
-import { SharedForce } from './shared-force.ts';
+import { GroupSync } from './group-sync.ts';
 import type { Proposal, Value } from './value.ts';
 
 /** A leader's proposal that is not chosen yet. */
@@ -70,12 +70,12 @@ export abstract class PaxosServer extends LoggedNode<PaxosRecord> implements Pax
    * round.
    */
   protected round = 0;
-  protected answered: number[] = [];
+  protected ackedRounds: number[] = [];
   /** On a leader, the time when a majority last acknowledged a new heartbeat round. */
-  #heardUs = 0;
+  #lastQuorumAckUs = 0;
   /** Highest ballot that any rejection has reported. */
   #highestSeen = 0;
-  #force: SharedForce;
+  #groupSync: GroupSync;
   readonly #electionRandom: RandomStream;
 
   constructor(
@@ -92,7 +92,7 @@ export abstract class PaxosServer extends LoggedNode<PaxosRecord> implements Pax
     this.ballots = this.createBallots(servers.indexOf(env.id));
     this.acceptor = this.createAcceptor();
     this.learner = this.createLearner();
-    this.#force = new SharedForce(this.log);
+    this.#groupSync = new GroupSync(this.log);
     this.#electionRandom = env.random('election');
   }
 
@@ -123,8 +123,8 @@ export abstract class PaxosServer extends LoggedNode<PaxosRecord> implements Pax
     return new Learner(this.createMachine());
   }
 
-  protected createBallots(place: number): Ballots {
-    return new Ballots(place, this.servers.length);
+  protected createBallots(serverIndex: number): Ballots {
+    return new Ballots(serverIndex, this.servers.length);
   }
 
   /** Any two majorities intersect, so a new leader always finds a chosen value (§2.2). */
@@ -140,7 +140,7 @@ export abstract class PaxosServer extends LoggedNode<PaxosRecord> implements Pax
     this.leaderId = null;
     this.acceptor = this.createAcceptor();
     this.learner = this.createLearner();
-    this.#force = new SharedForce(this.log);
+    this.#groupSync = new GroupSync(this.log);
     this.inert = records.length === 0;
     for (const record of records) this.redo(record);
     this.observer?.started(this);
@@ -175,13 +175,13 @@ export abstract class PaxosServer extends LoggedNode<PaxosRecord> implements Pax
    * response" (§2.5).
    */
   protected whenDurable(then: () => void): void {
-    this.#force.whenDurable(then);
+    this.#groupSync.whenDurable(then);
   }
 
   // --- Message handling ---
 
   /** Dispatches a message from a peer. */
-  protected hear(from: NodeId, message: PeerMessage): void {
+  protected handlePeerMessage(from: NodeId, message: PeerMessage): void {
     switch (message.type) {
       case 'Prepare':
         this.onPrepare(from, message);
@@ -230,8 +230,8 @@ export abstract class PaxosServer extends LoggedNode<PaxosRecord> implements Pax
    * timeout is randomized on every reset, so that two candidates do not keep colliding.
    */
   protected resetElectionTimer(): void {
-    const { electionTimeoutMinUs: leastUs, electionTimeoutMaxUs: mostUs } = this.config;
-    this.env.setTimer('election', leastUs + this.#electionRandom.below(mostUs - leastUs));
+    const { electionTimeoutMinUs: minUs, electionTimeoutMaxUs: maxUs } = this.config;
+    this.env.setTimer('election', minUs + this.#electionRandom.below(maxUs - minUs));
   }
 
   /**
@@ -294,7 +294,7 @@ export abstract class PaxosServer extends LoggedNode<PaxosRecord> implements Pax
 
   /** Phase 1b: "a promise not to accept any more proposals numbered less than n" (§2.2). */
   protected onPrepare(from: NodeId, prepare: Prepare): void {
-    if (prepare.ballot < this.acceptor.promised) this.refuse(from, prepare.ballot);
+    if (prepare.ballot < this.acceptor.promised) this.reject(from, prepare.ballot);
     else if (this.acceptor.mayPromise(prepare.ballot)) {
       this.stepDown();
       this.leaderId = null;
@@ -318,7 +318,7 @@ export abstract class PaxosServer extends LoggedNode<PaxosRecord> implements Pax
     });
   }
 
-  protected refuse(to: NodeId, ballot: number): void {
+  protected reject(to: NodeId, ballot: number): void {
     this.transmit(to, { type: 'Refused', ballot, promised: this.acceptor.promised });
   }
 
@@ -350,8 +350,8 @@ export abstract class PaxosServer extends LoggedNode<PaxosRecord> implements Pax
     this.role = 'leader';
     this.leaderId = this.id;
     this.round = 0;
-    this.answered = [];
-    this.#heardUs = this.env.monotonicUs();
+    this.ackedRounds = [];
+    this.#lastQuorumAckUs = this.env.monotonicUs();
     this.env.mark('leader', { ballot: this.ballot });
     const values = this.valuesToPropose();
     this.recoveredUpTo = Math.max(this.chosenUpTo, ...values.keys());
@@ -414,12 +414,12 @@ export abstract class PaxosServer extends LoggedNode<PaxosRecord> implements Pax
       this.open.set(slot, { value, accepts: new Set(), round: this.round });
       this.observer?.proposed(this, slot, value);
     }
-    const accept = this.#acceptOf(values);
+    const accept = this.#createAccept(values);
     for (const peer of this.peers) this.transmit(peer, accept);
     this.onAccept(this.id, accept);
   }
 
-  #acceptOf(values: ReadonlyMap<number, Value>): Accept {
+  #createAccept(values: ReadonlyMap<number, Value>): Accept {
     const { ballot, chosenUpTo } = this;
     const [slots, proposed] = [[...values.keys()], [...values.values()]];
     return { type: 'Accept', ballot, slots, values: proposed, chosenUpTo };
@@ -434,7 +434,7 @@ export abstract class PaxosServer extends LoggedNode<PaxosRecord> implements Pax
       const missing = new Map<number, Value>();
       for (const [slot, { value, accepts, round }] of this.open)
         if (round < this.round - 1 && !accepts.has(peer)) missing.set(slot, value);
-      if (missing.size > 0) this.transmit(peer, this.#acceptOf(missing));
+      if (missing.size > 0) this.transmit(peer, this.#createAccept(missing));
     }
   }
 
@@ -460,7 +460,7 @@ export abstract class PaxosServer extends LoggedNode<PaxosRecord> implements Pax
    */
   protected onAccept(from: NodeId, { ballot, slots, values, chosenUpTo }: Accept): void {
     if (!this.acceptor.mayAccept(ballot)) {
-      this.refuse(from, ballot);
+      this.reject(from, ballot);
       return;
     }
     this.follow(from, ballot);
@@ -486,14 +486,14 @@ export abstract class PaxosServer extends LoggedNode<PaxosRecord> implements Pax
   protected learnUpTo(ballot: number, chosenUpTo: number): void {
     for (let slot = this.chosenUpTo + 1; slot <= chosenUpTo; slot += 1) {
       const accepted = this.acceptor.accepted[slot];
-      if (accepted !== undefined && this.isWhatWasChosen(accepted, ballot))
+      if (accepted !== undefined && this.isChosenValue(accepted, ballot))
         this.learn(slot, accepted.value);
     }
     this.execute();
   }
 
   /** A value that was accepted in a ballot other than the leader's may not be the chosen one. */
-  protected isWhatWasChosen(accepted: Proposal, leadersBallot: number): boolean {
+  protected isChosenValue(accepted: Proposal, leadersBallot: number): boolean {
     return accepted.ballot === leadersBallot;
   }
 
@@ -507,11 +507,11 @@ export abstract class PaxosServer extends LoggedNode<PaxosRecord> implements Pax
   protected execute(): void {
     this.learner.execute((slot, value, result) => {
       this.observer?.executed(this, slot, value, result, this.learner.machine.stateHash);
-      this.tellExecuted(slot, value, result);
+      this.onExecuted(slot, value, result);
     });
   }
 
-  protected abstract tellExecuted(slot: number, value: Value, result: ApplyResult): void;
+  protected abstract onExecuted(slot: number, value: Value, result: ApplyResult): void;
 
   /**
    * A lagging server requests the missing values: "it is easy for one learner to find out from
@@ -554,20 +554,20 @@ export abstract class PaxosServer extends LoggedNode<PaxosRecord> implements Pax
    * majority" (§2.4), so a leader that cannot steps down.
    */
   protected isCutOff(): boolean {
-    return this.env.monotonicUs() - this.#heardUs > this.config.electionTimeoutMaxUs;
+    return this.env.monotonicUs() - this.#lastQuorumAckUs > this.config.electionTimeoutMaxUs;
   }
 
   protected startRound(): void {
     this.round += 1;
     const { ballot, round, chosenUpTo } = this;
-    this.answered[this.id] = round;
+    this.ackedRounds[this.id] = round;
     for (const peer of this.peers)
       this.transmit(peer, { type: 'Heartbeat', ballot, round, chosenUpTo });
   }
 
   protected onHeartbeat(from: NodeId, { ballot, round, chosenUpTo }: Heartbeat): void {
     if (!this.acceptor.mayAccept(ballot)) {
-      this.refuse(from, ballot);
+      this.reject(from, ballot);
       return;
     }
     this.follow(from, ballot);
@@ -579,9 +579,9 @@ export abstract class PaxosServer extends LoggedNode<PaxosRecord> implements Pax
   protected onHeartbeatReply(from: NodeId, { ballot, round }: HeartbeatReply): void {
     if (this.role !== 'leader' || !this.isCurrent(ballot)) return;
     const before = this.confirmedRound();
-    this.answered[from] = Math.max(this.answered[from] ?? 0, round);
+    this.ackedRounds[from] = Math.max(this.ackedRounds[from] ?? 0, round);
     if (this.confirmedRound() === before) return;
-    this.#heardUs = this.env.monotonicUs();
+    this.#lastQuorumAckUs = this.env.monotonicUs();
     this.roundConfirmed();
   }
 
@@ -590,9 +590,9 @@ export abstract class PaxosServer extends LoggedNode<PaxosRecord> implements Pax
    * ballot then.
    */
   protected confirmedRound(): number {
-    return reachedBy(
+    return findQuorumValue(
       this.quorum(),
-      this.servers.map((id) => this.answered[id] ?? 0),
+      this.servers.map((id) => this.ackedRounds[id] ?? 0),
     );
   }
 

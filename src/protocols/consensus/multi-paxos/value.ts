@@ -19,7 +19,7 @@ export interface Proposal {
   readonly value: Value;
 }
 
-export function valueText({ command }: Value): string {
+export function formatValue({ command }: Value): string {
   return command === null ? 'no-op' : describeCommand(command);
 }
 

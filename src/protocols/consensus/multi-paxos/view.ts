@@ -1,9 +1,9 @@
 import type { NodeProgram } from '../../../sim/engine/env.ts';
 import { COMMIT_FIELD, LOG_FIELD, LOG_FIRST_FIELD, type LaneTone } from '../../kit/lane.ts';
-import { tellPrograms, told } from '../../kit/program-view.ts';
+import { combineViews, defineView } from '../../kit/program-view.ts';
 import { KeyValueServer } from './key-value-server.ts';
 import type { PaxosView } from './observer.ts';
-import { valueText } from './value.ts';
+import { formatValue } from './value.ts';
 
 const TONES: Readonly<Record<KeyValueServer['role'], LaneTone>> = {
   leader: 'lead',
@@ -11,13 +11,13 @@ const TONES: Readonly<Record<KeyValueServer['role'], LaneTone>> = {
   follower: 'rest',
 };
 
-export function serverOf(program: NodeProgram): KeyValueServer {
+export function asServer(program: NodeProgram): KeyValueServer {
   if (program instanceof KeyValueServer) return program;
   throw new TypeError('the program is not a Multi-Paxos server');
 }
 
 /** Returns the self-declared leader with the highest ballot, or null if there is none. */
-export function leaderOf<Server extends PaxosView>(servers: readonly Server[]): Server | null {
+export function findLeader<Server extends PaxosView>(servers: readonly Server[]): Server | null {
   let leader: Server | null = null;
   for (const server of servers)
     if (server.role === 'leader' && server.ballot > (leader?.ballot ?? 0)) leader = server;
@@ -25,24 +25,24 @@ export function leaderOf<Server extends PaxosView>(servers: readonly Server[]): 
 }
 
 /** Displays a server's role, ballot and slots in timelines and reports. */
-export const { view, lane } = tellPrograms([
-  told(KeyValueServer, {
-    role: roleOf,
+export const { view, lane } = combineViews([
+  defineView(KeyValueServer, {
+    role: formatRole,
     rank: ({ currentBallot }) => currentBallot,
     line: (server) => {
       const { acceptor, chosenUpTo } = server;
       const last = Math.max(chosenUpTo, acceptor.accepted.length - 1);
-      return `${roleOf(server)} b${server.currentBallot} log 1..${last} chosen ${chosenUpTo}`;
+      return `${formatRole(server)} b${server.currentBallot} log 1..${last} chosen ${chosenUpTo}`;
     },
     lane: (server, nameOf) => {
       const { acceptor, learner, leaderId, chosenUpTo } = server;
       const { chosen } = learner;
       return {
         tone: server.inert ? 'off' : TONES[server.role],
-        role: roleOf(server),
+        role: formatRole(server),
         label: `b${server.currentBallot}`,
         fields: {
-          role: roleOf(server),
+          role: formatRole(server),
           ballot: server.currentBallot,
           promised: acceptor.promised,
           leader: leaderId === null ? null : nameOf(leaderId),
@@ -56,7 +56,7 @@ export const { view, lane } = tellPrograms([
             lineage: acceptor.lineage,
             at: (index) => {
               const value = chosen[index + 1] ?? acceptor.accepted[index + 1]?.value;
-              return value === undefined ? '0 nothing' : `${value.madeIn} ${valueText(value)}`;
+              return value === undefined ? '0 nothing' : `${value.madeIn} ${formatValue(value)}`;
             },
           },
         },
@@ -65,6 +65,6 @@ export const { view, lane } = tellPrograms([
   }),
 ]);
 
-function roleOf({ inert, role }: KeyValueServer): string {
+function formatRole({ inert, role }: KeyValueServer): string {
   return inert ? 'inert' : role;
 }

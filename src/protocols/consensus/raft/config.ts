@@ -1,7 +1,14 @@
-import { choice, count, duration, flag, row, workedOut } from '../../kit/config/config-rows.ts';
+import {
+  choice,
+  count,
+  duration,
+  flag,
+  row,
+  computedDefault,
+} from '../../kit/config/config-rows.ts';
 import type { ConfigOf } from '../../kit/config/config-table.ts';
 import { electionTimeout, type ElectionTimeouts } from '../../kit/election-timeout.ts';
-import { clientRows } from '../key-value/index.ts';
+import { clientOptions } from '../key-value/index.ts';
 import { parseMembershipSteps } from './membership-steps.ts';
 import { parseLogs } from './planted-logs.ts';
 
@@ -32,7 +39,7 @@ export const configTable = {
   ),
   learners: count(0, 'Number of servers, following the voters, that start as learners.'),
   voters: count(
-    workedOut('all servers except the learners', ({ config, servers }) =>
+    computedDefault('all servers except the learners', ({ config, servers }) =>
       Math.max(1, servers - Number(config['learners'])),
     ),
     'Number of servers, from the start of the topology, that start as voters.',
@@ -80,7 +87,7 @@ export const configTable = {
   ),
   snapshotEvery: count(0, 'Number of applied entries between snapshots; 0 disables snapshots.'),
   snapshotChunk: count(64, 'Number of records per InstallSnapshot chunk.', [1]),
-  ...clientRows,
+  ...clientOptions,
   logs: row(
     {
       type: 'a list of terms for each server',

@@ -9,7 +9,7 @@ export interface HeldMessage {
   readonly message: RaftMessage;
 }
 
-interface SyncUnderWay {
+interface PendingSync {
   readonly write: number;
   /** Last log index that this fsync makes durable. A truncation during the fsync lowers it. */
   logIndex: number;
@@ -30,7 +30,7 @@ export class Durability implements WithInnerState {
   /** Sequence number of the write that persists the current term. */
   #termWrite = 0;
   #lastToken = 0;
-  readonly #syncs: SyncUnderWay[] = [];
+  readonly #syncs: PendingSync[] = [];
   readonly #held: HeldMessage[] = [];
 
   /**
@@ -48,14 +48,14 @@ export class Durability implements WithInnerState {
   }
 
   /** Records a write and returns its sequence number. */
-  wrote(): number {
+  recordWrite(): number {
     this.#written += 1;
     return this.#written;
   }
 
   /** Records a write of the term and vote, and returns its sequence number. */
-  wroteTerm(): number {
-    this.#termWrite = this.wrote();
+  recordTermWrite(): number {
+    this.#termWrite = this.recordWrite();
     return this.#termWrite;
   }
 

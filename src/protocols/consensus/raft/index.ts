@@ -4,7 +4,7 @@
 // ghost state, which no server can see. Each planted bug in bugs/ is a subclass that overrides one
 // rule.
 
-import { storeMisfit } from '../../kit/operation-values.ts';
+import { validateStoreValue } from '../../kit/operation-values.ts';
 import { defineProtocol } from '../../kit/define-protocol.ts';
 import type { ProtocolDefinition } from '../../kit/protocol.ts';
 import { bugs } from './bugs.ts';
@@ -19,7 +19,7 @@ import { CORRECT, RaftNode, initialMembership } from './node.ts';
 import { resolveConfig } from './parse-config.ts';
 import { quorumCommits } from './quorum-commits.ts';
 import { recovery } from './recovery.ts';
-import { lane, raftOf, view } from './view.ts';
+import { lane, asRaft, view } from './view.ts';
 
 /** Raft with a replicated key-value store. */
 export const raft: ProtocolDefinition<RaftConfig, RaftMonitor> = defineProtocol({
@@ -49,13 +49,13 @@ export const raft: ProtocolDefinition<RaftConfig, RaftMonitor> = defineProtocol(
   },
   workload: {
     operations: ['read', 'write', 'cas', 'append', 'delete', 'add'],
-    validateValue: storeMisfit,
+    validateValue: validateStoreValue,
   },
   checks: {
     model: 'kv',
     invariants,
     witness: (monitor) => monitor.witness.verdict(),
-    findExemption: (monitor, property) => monitor.excuse(property),
+    findExemption: (monitor, property) => monitor.findExemption(property),
   },
   liveness: {
     recovery,
@@ -85,7 +85,7 @@ export const raft: ProtocolDefinition<RaftConfig, RaftMonitor> = defineProtocol(
   search: {
     campaign,
     states: {
-      server: raftOf,
+      server: asRaft,
       monitor: (monitor) => monitor,
       learned: (monitor) => monitor.acknowledgedIndex(),
       decides: ({ transferEveryUs, reconfigureEveryUs, reconfigure }: RaftConfig) =>

@@ -1,4 +1,4 @@
-import { answerInvariants } from '../key-value/index.ts';
+import { responseInvariants } from '../key-value/index.ts';
 import type { InvariantDefinition } from '../../kit/protocol.ts';
 
 /**
@@ -165,7 +165,7 @@ export const invariants: readonly InvariantDefinition[] = [
     statement: 'No later term has a leader while a read is served under a lease.',
     source: 'dissertation §6.4.1',
   },
-  ...answerInvariants,
+  ...responseInvariants,
   {
     name: 'resources-are-bounded',
     statement:

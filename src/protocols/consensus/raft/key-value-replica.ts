@@ -1,9 +1,9 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
 import { INNER_STATE } from '../../../sim/engine/inner-state.ts';
-import { Numbered } from '../../../sim/engine/numbered.ts';
+import { SequenceMap } from '../../../sim/engine/sequence-map.ts';
 import {
   KeyValueMachine,
-  Reads,
+  ReadQueue,
   type ApplyResult,
   type Caller,
   type ClientReply,
@@ -27,18 +27,18 @@ interface WaitingCommand {
  */
 export class KeyValueReplica extends Raft {
   declare machine: KeyValueMachine;
-  readonly reads = new Reads();
+  readonly reads = new ReadQueue();
   /** The leader's waiting commands, by log index. */
-  #waiting = new Numbered<WaitingCommand>();
+  #waiting = new SequenceMap<WaitingCommand>();
   /** Reads for which this follower has requested a read index, by ticket. */
-  readonly #asked = new Map<number, PendingRead>();
+  readonly #followerReads = new Map<number, PendingRead>();
   /** Callers of the requests that this follower has forwarded, by ticket. */
   readonly #forwarded = new Map<number, Caller>();
   #lastTicket = 1;
 
   override [INNER_STATE](): unknown {
     const waiting = this.#waiting.entries();
-    return [super[INNER_STATE](), waiting, this.#asked, this.#forwarded, this.#lastTicket];
+    return [super[INNER_STATE](), waiting, this.#followerReads, this.#forwarded, this.#lastTicket];
   }
 
   protected override createMachine(): KeyValueMachine {
@@ -96,7 +96,7 @@ export class KeyValueReplica extends Raft {
       else this.proposeCommand(caller, request);
     } else if (read && this.config.followerReads) this.followerRead(caller, request.key);
     else if (this.mayForward(caller)) this.#forward(caller, request);
-    else this.answer(caller, 'notLeader', null);
+    else this.reply(caller, 'notLeader', null);
   }
 
   /**
@@ -105,7 +105,7 @@ export class KeyValueReplica extends Raft {
    */
   protected proposeCommand(caller: Caller, request: ClientRequest): void {
     if (!this.acceptsProposals()) {
-      this.answer(caller, 'busy', null);
+      this.reply(caller, 'busy', null);
       return;
     }
     const { session, sequence, f, key, value } = request;
@@ -125,20 +125,20 @@ export class KeyValueReplica extends Raft {
   }
 
   /** "Respond after entry applied to state machine" (Raft Figure 2). */
-  protected override tellApplied(entry: Entry, result: ApplyResult): void {
+  protected override notifyApplied(entry: Entry, result: ApplyResult): void {
     const waiting = this.#waiting.take(entry.index);
     if (waiting !== undefined) {
-      if (this.answersEntry(waiting.entry, entry)) {
+      if (this.isProposedEntry(waiting.entry, entry)) {
         this.observer?.acknowledged(this, entry.index, waiting.entry);
-        this.answer(waiting.caller, result.status, result.value);
-      } else this.answer(waiting.caller, 'unknown', null);
+        this.reply(waiting.caller, result.status, result.value);
+      } else this.reply(waiting.caller, 'unknown', null);
     }
   }
 
   /**
    * The index is not enough to match a response: after a leader change it may hold another command.
    */
-  protected answersEntry(proposed: Entry, applied: Entry): boolean {
+  protected isProposedEntry(proposed: Entry, applied: Entry): boolean {
     return proposed === applied;
   }
 
@@ -148,8 +148,8 @@ export class KeyValueReplica extends Raft {
   protected abandonWaiting(): void {
     if (this.#waiting.size === 0) return;
     const waiting = this.#waiting.entries();
-    this.#waiting = new Numbered();
-    for (const [, { caller }] of waiting) this.answer(caller, 'unknown', null);
+    this.#waiting = new SequenceMap();
+    for (const [, { caller }] of waiting) this.reply(caller, 'unknown', null);
   }
 
   protected mayForward(caller: Caller): boolean {
@@ -166,25 +166,25 @@ export class KeyValueReplica extends Raft {
     const caller = this.#forwarded.get(message.ticket);
     if (caller === undefined) return;
     this.#forwarded.delete(message.ticket);
-    this.answer(caller, message.reply.status, message.reply.value);
+    this.reply(caller, message.reply.status, message.reply.value);
   }
 
-  protected answer(caller: Caller, status: ClientReply['status'], value: unknown): void {
+  protected reply(caller: Caller, status: ClientReply['status'], value: unknown): void {
     const reply: ClientReply = { type: 'ClientReply', status, value, leader: this.leaderId };
     if (caller.ticket === 0) this.port.reply(caller.from, caller.replyTo, reply);
     else this.transmit(caller.from, { type: 'ForwardReply', ticket: caller.ticket, reply });
   }
 
   protected onAdminRequest(caller: Caller, request: AdminRequest): void {
-    if (this.role !== 'leader') this.answer(caller, 'notLeader', null);
+    if (this.role !== 'leader') this.reply(caller, 'notLeader', null);
     else if (request.type === 'TransferLeadership')
-      this.answer(caller, this.transferLeadership(request.target) ? 'ok' : 'busy', null);
+      this.reply(caller, this.transferLeadership(request.target) ? 'ok' : 'busy', null);
     else {
-      const refusal =
+      const rejection =
         request.type === 'LeaveJoint'
           ? this.leaveJoint()
           : this.changeMembership(request.voters, request.learners);
-      this.answer(caller, refusal === null ? 'ok' : 'busy', refusal);
+      this.reply(caller, rejection === null ? 'ok' : 'busy', rejection);
     }
   }
 
@@ -196,7 +196,7 @@ export class KeyValueReplica extends Raft {
   /** Fails all waiting requests, so that their clients look for the next leader. */
   protected override leadershipLost(): void {
     super.leadershipLost();
-    for (const read of this.reads.takeAll()) this.refuseRead(read);
+    for (const read of this.reads.takeAll()) this.rejectRead(read);
     this.abandonWaiting();
   }
 
@@ -207,12 +207,12 @@ export class KeyValueReplica extends Raft {
 
   protected override advanceCommit(index: number, counted: boolean): void {
     super.advanceCommit(index, counted);
-    if (this.#asked.size > 0) this.serveAskedReads();
+    if (this.#followerReads.size > 0) this.serveFollowerReads();
   }
 
   /** Drops the requests that wait for the leader, which may be down. The clients will retry. */
   protected override electionTimedOut(): void {
-    if (this.#asked.size > 0) this.dropAskedReads();
+    if (this.#followerReads.size > 0) this.dropFollowerReads();
     if (this.#forwarded.size > 0) this.#forwarded.clear();
     super.electionTimedOut();
   }
@@ -267,9 +267,9 @@ export class KeyValueReplica extends Raft {
     this.startRound();
     this.reads.openRound = this.round;
     const { peers } = this;
-    for (let at = 0; at < peers.length; at += 1)
-      this.sendHeartbeat(peers[at]!, this.progress[peers[at]!]!);
-    this.roundAnswered();
+    for (let i = 0; i < peers.length; i += 1)
+      this.sendHeartbeat(peers[i]!, this.progress[peers[i]!]!);
+    this.onRoundAcknowledged();
   }
 
   /** Also records the round's start time, from which a lease is measured. */
@@ -279,15 +279,15 @@ export class KeyValueReplica extends Raft {
   }
 
   /** Releases the reads whose round a quorum has now acknowledged, and extends the lease. */
-  protected override roundAnswered(): void {
+  protected override onRoundAcknowledged(): void {
     if (this.reads.idle) return;
     const confirmed = this.confirmedRound();
     const sentUs = this.reads.takeRoundStart(confirmed);
     if (sentUs !== null) this.reads.leaseStartUs = this.leaseStart(sentUs);
     if (confirmed >= this.reads.openRound) this.reads.openRound = 0;
     const released = this.reads.takeConfirmed(confirmed);
-    for (let at = 0; at < released.length; at += 1)
-      this.finishRead(released[at]!, released[at]!.readIndex, false);
+    for (let i = 0; i < released.length; i += 1)
+      this.finishRead(released[i]!, released[i]!.readIndex, false);
     if (this.reads.openRound === 0 && this.reads.waitsForRound) this.#confirmLeadership();
   }
 
@@ -295,7 +295,7 @@ export class KeyValueReplica extends Raft {
   protected releaseWaitingReads(): void {
     if (this.reads.idle || !this.knowsCommitted()) return;
     const waiting = this.reads.withoutIndex();
-    for (let at = 0; at < waiting.length; at += 1) this.#register(waiting[at]!);
+    for (let i = 0; i < waiting.length; i += 1) this.#register(waiting[i]!);
   }
 
   /**
@@ -314,7 +314,7 @@ export class KeyValueReplica extends Raft {
    * TimeoutNow revokes the lease, because the election that it starts bypasses leader stickiness.
    */
   protected leaseRevoked(): boolean {
-    return this.toldToCampaign;
+    return this.sentTimeoutNow;
   }
 
   /** The lease starts when the confirmed round was sent, not when its acknowledgements arrived. */
@@ -347,11 +347,11 @@ export class KeyValueReplica extends Raft {
   protected serveRead(caller: Caller, key: string, floor: number, leased: boolean): void {
     this.observer?.readServed(this, key, this.lastApplied, floor, leased);
     this.observer?.acknowledged(this, this.lastApplied, null);
-    this.answer(caller, 'ok', this.machine.read(key));
+    this.reply(caller, 'ok', this.machine.read(key));
   }
 
-  protected refuseRead(read: PendingRead): void {
-    if (read.key !== null) this.answer(read.caller, 'notLeader', null);
+  protected rejectRead(read: PendingRead): void {
+    if (read.key !== null) this.reply(read.caller, 'notLeader', null);
   }
 
   /**
@@ -360,12 +360,12 @@ export class KeyValueReplica extends Raft {
    */
   protected followerRead(caller: Caller, key: string): void {
     if (this.leaderId === null) {
-      this.answer(caller, 'notLeader', null);
+      this.reply(caller, 'notLeader', null);
       return;
     }
     const ticket = this.newTicket();
-    this.#asked.set(ticket, this.#newRead(caller, key));
-    this.sendOfTerm(this.leaderId, {
+    this.#followerReads.set(ticket, this.#newRead(caller, key));
+    this.sendWhenTermDurable(this.leaderId, {
       type: 'ReadIndexRequest',
       term: this.currentTerm,
       ticket,
@@ -388,20 +388,20 @@ export class KeyValueReplica extends Raft {
 
   protected onReadIndexReply(reply: ReadIndexReply): void {
     this.observeTerm(reply.term);
-    const read = this.#asked.get(reply.ticket);
+    const read = this.#followerReads.get(reply.ticket);
     if (read === undefined || reply.readIndex === 0) return;
     read.readIndex = reply.readIndex;
-    this.serveAskedReads();
+    this.serveFollowerReads();
   }
 
   /**
    * "Wait for the state machine to advance at least as far as the readIndex" (dissertation §6.4,
    * step 4).
    */
-  protected serveAskedReads(): void {
-    for (const [ticket, read] of this.#asked)
+  protected serveFollowerReads(): void {
+    for (const [ticket, read] of this.#followerReads)
       if (read.readIndex > 0 && this.hasApplied(read.readIndex)) {
-        this.#asked.delete(ticket);
+        this.#followerReads.delete(ticket);
         this.serveRead(read.caller, read.key!, read.floor, false);
       }
   }
@@ -413,8 +413,8 @@ export class KeyValueReplica extends Raft {
   /**
    * Rejects the pending follower reads so that the clients retry, because the leader may be down.
    */
-  protected dropAskedReads(): void {
-    for (const read of this.#asked.values()) this.refuseRead(read);
-    this.#asked.clear();
+  protected dropFollowerReads(): void {
+    for (const read of this.#followerReads.values()) this.rejectRead(read);
+    this.#followerReads.clear();
   }
 }

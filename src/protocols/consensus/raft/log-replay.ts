@@ -30,8 +30,8 @@ export class LogReplay {
     const header = records[0]!;
     if (header === TORN_RECORD || 'index' in header || !this.#follows(header)) return;
     this.#started = true;
-    for (let at = 1; at < records.length; at += 1) {
-      const record = records[at]!;
+    for (let i = 1; i < records.length; i += 1) {
+      const record = records[i]!;
       if (record !== TORN_RECORD && 'index' in record) this.#take(record);
     }
   }

@@ -56,9 +56,9 @@ export class RaftLog {
 
   /** Removes the entry at `index` and all that follow it. */
   truncateFrom(index: number): void {
-    const kept = Math.max(0, index - this.compactedIndex - 1);
-    if (kept < this.#entries.length) this.#lineage = {};
-    this.#entries.length = kept;
+    const remaining = Math.max(0, index - this.compactedIndex - 1);
+    if (remaining < this.#entries.length) this.#lineage = {};
+    this.#entries.length = remaining;
     this.lastIndex = this.compactedIndex + this.#entries.length;
   }
 

@@ -23,25 +23,25 @@ export function parseMembershipSteps(value: unknown): readonly MembershipStep[] 
   return steps.sort((a, b) => a.atUs - b.atUs);
 }
 
-function parseStep(entry: unknown, place: string): MembershipStep {
-  const refuse = (reason: string): never => {
-    throw new ConfigError(KEY, `${place} ${reason}`, EXAMPLE);
+function parseStep(entry: unknown, path: string): MembershipStep {
+  const fail = (reason: string): never => {
+    throw new ConfigError(KEY, `${path} ${reason}`, EXAMPLE);
   };
   if (typeof entry !== 'object' || entry === null || Array.isArray(entry))
-    return refuse('must be a mapping with at, and add or remove');
+    return fail('must be a mapping with at, and add or remove');
   const step = entry as Readonly<Record<string, unknown>>;
   for (const key of Object.keys(step))
-    if (!['at', 'add', 'remove'].includes(key)) refuse(`has an unknown key "${key}"`);
-  const [add, remove] = [namesIn(step['add']), namesIn(step['remove'])];
-  if (add === null || remove === null) return refuse('must have server names in add and remove');
-  if (add.length + remove.length === 0) refuse('neither adds nor removes a server');
+    if (!['at', 'add', 'remove'].includes(key)) fail(`has an unknown key "${key}"`);
+  const [add, remove] = [parseNames(step['add']), parseNames(step['remove'])];
+  if (add === null || remove === null) return fail('must have server names in add and remove');
+  if (add.length + remove.length === 0) fail('neither adds nor removes a server');
   const both = add.find((name) => remove.includes(name));
-  if (both !== undefined) refuse(`both adds and removes ${both}`);
-  return { atUs: durationUs(KEY, step['at'], `${place}.at`), add, remove };
+  if (both !== undefined) fail(`both adds and removes ${both}`);
+  return { atUs: durationUs(KEY, step['at'], `${path}.at`), add, remove };
 }
 
 /** Normalizes a name or a list of names to a list. Returns null for any other value. */
-function namesIn(value: unknown): readonly string[] | null {
+function parseNames(value: unknown): readonly string[] | null {
   const names: readonly unknown[] = Array.isArray(value)
     ? value
     : value === undefined
@@ -56,7 +56,7 @@ export function serversInSteps(value: unknown): readonly string[] {
   return value.flatMap((entry: unknown) => {
     if (typeof entry !== 'object' || entry === null) return [];
     const { add, remove } = entry as Readonly<Record<string, unknown>>;
-    return [...(namesIn(add) ?? []), ...(namesIn(remove) ?? [])];
+    return [...(parseNames(add) ?? []), ...(parseNames(remove) ?? [])];
   });
 }
 
@@ -71,7 +71,7 @@ interface NextMembership {
  * reached. A new server joins as a learner first. With `atOnce`, all voters change together instead
  * of one at a time.
  */
-export function nextTowards(
+export function planNextChange(
   due: readonly MembershipStep[],
   { voters, learners }: Membership,
   idOf: (name: string) => NodeId,

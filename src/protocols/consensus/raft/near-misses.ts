@@ -1,6 +1,6 @@
 import type { NodeProgram } from '../../../sim/engine/env.ts';
 import type { Raft } from './raft.ts';
-import { raftOf } from './view.ts';
+import { asRaft } from './view.ts';
 
 /**
  * Names the legal but risky states that the cluster is in, where a bug would become a violation.
@@ -8,21 +8,21 @@ import { raftOf } from './view.ts';
  * overlaps a newer leader, and several active memberships.
  */
 export function nearMisses(programs: readonly NodeProgram[]): readonly string[] {
-  const servers = programs.map(raftOf);
+  const servers = programs.map(asRaft);
   const leaders = servers.filter(({ role }) => role === 'leader');
   const near: string[] = [];
-  if (leaders.length > 1) near.push(...ofTwoLeaders(leaders));
+  if (leaders.length > 1) near.push(...findDualLeaderRisks(leaders));
   for (const server of servers) {
-    if (server.role === 'leader') near.push(...ofLeader(server));
+    if (server.role === 'leader') near.push(...findLeaderRisks(server));
     if (isBehind(server, servers)) near.push(`a ${server.role} behind what is committed`);
   }
   const memberships = new Set(servers.map(({ membership }) => JSON.stringify(membership)));
   if (memberships.size > 1) near.push(`${memberships.size} memberships in force`);
-  if (divergentTails(servers)) near.push('uncommitted tails that differ');
+  if (hasDivergentTails(servers)) near.push('uncommitted tails that differ');
   return near;
 }
 
-function ofTwoLeaders(leaders: readonly Raft[]): string[] {
+function findDualLeaderRisks(leaders: readonly Raft[]): string[] {
   const active = leaders.filter((leader) =>
     leader.isQuorum((id) => id === leader.id || leader.progress[id]?.active === true),
   );
@@ -33,7 +33,7 @@ function ofTwoLeaders(leaders: readonly Raft[]): string[] {
   return near;
 }
 
-function ofLeader(leader: Raft): string[] {
+function findLeaderRisks(leader: Raft): string[] {
   const near: string[] = [];
   const replicated = leader.quorumValue(({ matchIndex }) => matchIndex);
   const term = leader.log.termAt(replicated);
@@ -55,7 +55,7 @@ function isBehind(server: Raft, servers: readonly Raft[]): boolean {
 }
 
 /** Returns true if two logs have different terms at the same index. */
-function divergentTails(servers: readonly Raft[]): boolean {
+function hasDivergentTails(servers: readonly Raft[]): boolean {
   return servers.some((one) =>
     servers.some((other) => {
       const last = Math.min(one.log.lastIndex, other.log.lastIndex);

@@ -1,6 +1,6 @@
 import type { NodeEnv, NodeId } from '../../../sim/engine/env.ts';
 import type { Raft } from './raft.ts';
-import { nextTowards } from './membership-steps.ts';
+import { planNextChange } from './membership-steps.ts';
 
 const TRANSFER = 'operator-transfer';
 const RECONFIGURE = 'operator-reconfigure';
@@ -64,7 +64,7 @@ export class Operator {
   #takeStep(): void {
     const { config, membership } = this.#raft;
     const nowUs = this.#env.monotonicUs();
-    const next = nextTowards(
+    const next = planNextChange(
       config.reconfigure.filter(({ atUs }) => atUs <= nowUs),
       membership,
       (name) => this.#servers.find((id) => this.#env.nameOf(id) === name)!,

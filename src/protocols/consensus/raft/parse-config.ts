@@ -1,6 +1,6 @@
 import type { ConfigOf } from '../../kit/config/config-table.ts';
-import { refuseUselessTimeouts } from '../../kit/election-timeout.ts';
-import { refuseUselessClient } from '../key-value/index.ts';
+import { validateElectionTimeouts } from '../../kit/election-timeout.ts';
+import { validateClientConfig } from '../key-value/index.ts';
 import { ConfigError, type ConfigContext } from '../../kit/protocol.ts';
 import { configTable, type RaftConfig } from './config.ts';
 
@@ -14,54 +14,54 @@ export function resolveConfig(
 ): RaftConfig {
   const [electionTimeoutMinUs, electionTimeoutMaxUs] = electionTimeoutUs;
   const config = { ...section, electionTimeoutMinUs, electionTimeoutMaxUs };
-  refuseUnworkable(config, input['voters'] !== undefined, serverCount);
-  refuseOtherQuorum(config, quorum);
+  validateConfig(config, input['voters'] !== undefined, serverCount);
+  validateQuorum(config, quorum);
   return config;
 }
 
-function refuseUnworkable(config: RaftConfig, votersChosen: boolean, serverCount: number): void {
-  const refuse = (key: string, reason: string, fix: string): never => {
+function validateConfig(config: RaftConfig, votersChosen: boolean, serverCount: number): void {
+  const fail = (key: string, reason: string, fix: string): never => {
     throw new ConfigError(key, reason, fix);
   };
-  refuseUselessTimeouts(config);
+  validateElectionTimeouts(config);
   if (config.voters + config.learners > serverCount)
-    refuse(
+    fail(
       votersChosen ? 'voters' : 'learners',
       `${config.voters} voters and ${config.learners} learners exceed the ${serverCount} servers`,
       'lower them, or add servers to the topology',
     );
   if (config.reads === 'lease' && !config.checkQuorum)
-    refuse(
+    fail(
       'reads',
       'lease reads require checkQuorum; otherwise a leader that lost its quorum would not step down',
       'set checkQuorum: true',
     );
   if (config.reads === 'lease' && !config.stickyLeader)
-    refuse(
+    fail(
       'reads',
       'lease reads require stickyLeader; otherwise followers could elect a second leader during the lease',
       'set stickyLeader: true',
     );
   if (config.followerReads && config.reads !== 'readIndex')
-    refuse(
+    fail(
       'followerReads',
       `follower reads require a read index, but reads is ${config.reads}`,
       'set reads: readIndex, or followerReads: false',
     );
   if (config.reconfigure.length > 0 && config.reconfigureEveryUs > 0)
-    refuse(
+    fail(
       'reconfigureEvery',
       'random and scheduled membership changes would undo each other',
       'use either reconfigure or reconfigureEvery',
     );
-  refuseUselessClient(config);
+  validateClientConfig(config);
 }
 
 /**
  * Accepts only a majority. Any two quorums must intersect, so half of an even number of voters is
  * not enough.
  */
-function refuseOtherQuorum({ voters }: RaftConfig, quorum: unknown): void {
+function validateQuorum({ voters }: RaftConfig, quorum: unknown): void {
   const majority = Math.floor(voters / 2) + 1;
   if (quorum === 'majority' || quorum === majority) return;
   const fix = `set quorum: majority (${majority} of ${voters} voters)`;

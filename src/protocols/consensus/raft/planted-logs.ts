@@ -12,27 +12,27 @@ export type LogTerms = readonly number[];
  * @throws ConfigError if the logs are malformed or impossible.
  */
 export function parseLogs(value: unknown, serverCount: number): readonly LogTerms[] {
-  const refuse = (reason: string, fix: string): never => {
+  const fail = (reason: string, fix: string): never => {
     throw new ConfigError('logs', reason, fix);
   };
   if (!Array.isArray(value) || !value.every(isLog))
-    return refuse(
+    return fail(
       'logs must be a list of logs, each a non-decreasing list of terms (integers of 1 or more)',
       'give one log per server, for example [[1, 1, 2], [1, 1], []]',
     );
   if (value.length > serverCount)
-    return refuse(
+    return fail(
       `there are ${value.length} logs for ${serverCount} servers`,
       'remove some, or add servers to the topology',
     );
   const before = new Map<string, number>();
   for (const log of value)
-    for (const [at, term] of log.entries()) {
-      const entry = `${at + 1}/${term}`;
-      const prevTerm = log[at - 1] ?? 0;
+    for (const [i, term] of log.entries()) {
+      const entry = `${i + 1}/${term}`;
+      const prevTerm = log[i - 1] ?? 0;
       if ((before.get(entry) ?? prevTerm) !== prevTerm)
-        return refuse(
-          `two logs have an entry of term ${term} at index ${at + 1}, but different entries before it`,
+        return fail(
+          `two logs have an entry of term ${term} at index ${i + 1}, but different entries before it`,
           'make the logs identical up to that entry (Log Matching), or use another term',
         );
       before.set(entry, prevTerm);
@@ -44,9 +44,9 @@ function isLog(value: unknown): value is number[] {
   return (
     Array.isArray(value) &&
     value.every(
-      (term, at) =>
+      (term, i) =>
         Number.isSafeInteger(term) &&
-        (term as number) >= Math.max(1, (value[at - 1] as number) || 1),
+        (term as number) >= Math.max(1, (value[i - 1] as number) || 1),
     )
   );
 }
@@ -59,13 +59,13 @@ export function plantLog(disk: Disk, logs: readonly LogTerms[], server: number):
   disk.put('state', { term: Math.max(...logs.flat(), 0), votedFor: null });
   disk.append('log-0', { baseIndex: 0, baseTerm: 0 } satisfies SegmentHeader);
   const terms = logs[server] ?? [];
-  for (const [at, term] of terms.entries())
+  for (const [i, term] of terms.entries())
     disk.append('log-0', {
-      index: at + 1,
+      index: i + 1,
       term,
-      prevTerm: terms[at - 1] ?? 0,
+      prevTerm: terms[i - 1] ?? 0,
       // No client writes this key, so the entry does not affect the history.
-      command: { session: 0, sequence: 0, f: 'write', key: 'planted', value: `${at + 1}/${term}` },
+      command: { session: 0, sequence: 0, f: 'write', key: 'planted', value: `${i + 1}/${term}` },
       membership: null,
       timeUs: 0,
     } satisfies Entry);

@@ -27,7 +27,7 @@ export class Progress {
    */
   matchAtHeartbeat = 0;
   /** Number of times since the last heartbeat that pipelined entries had to be resent. */
-  sentBack = 0;
+  resends = 0;
   /** In `snapshot` mode, the snapshot being sent. A newer one waits until this one is installed. */
   snapshot: Snapshot | null = null;
   /** In `snapshot` mode, the number of acknowledged records. */

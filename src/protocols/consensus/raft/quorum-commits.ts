@@ -2,7 +2,7 @@ import type { NodeProgram } from '../../../sim/engine/env.ts';
 import { electionBoundUs } from '../../kit/election-timeout.ts';
 import type { CommitRule } from '../../kit/protocol.ts';
 import type { RaftConfig } from './config.ts';
-import { raftOf } from './view.ts';
+import { asRaft } from './view.ts';
 
 /**
  * Number of round trips that a new leader gets to bring a quorum up to date. Each includes an
@@ -32,10 +32,10 @@ export const quorumCommits: CommitRule<RaftConfig> = {
     return null;
   },
 
-  takesPart: (program) => !raftOf(program).inert,
+  takesPart: (program) => !asRaft(program).inert,
 
   progress: (programs: readonly NodeProgram[]) => {
-    const servers = programs.map(raftOf);
+    const servers = programs.map(asRaft);
     const leads = servers.filter(({ role }) => role === 'leader');
     const leader = leads.reduce<(typeof leads)[number] | null>(
       (best, one) => (best === null || one.currentTerm > best.currentTerm ? one : best),

@@ -42,10 +42,10 @@ const NO_ENTRIES: readonly Entry[] = [];
  * messages, each rejection would otherwise resend everything and cause as many new rejections. Real
  * servers avoid this by using TCP.
  */
-const SENT_BACK = 8;
+const MAX_RESENDS = 8;
 
-const matchOf = (progress: Progress): number => progress.matchIndex;
-const roundOf = (progress: Progress): number => progress.round;
+const getMatchIndex = (progress: Progress): number => progress.matchIndex;
+const getRound = (progress: Progress): number => progress.round;
 
 /**
  * A Raft server that does no I/O itself. Its inputs are messages, timers and completed fsyncs, and
@@ -138,7 +138,7 @@ export abstract class Raft implements RaftView, WithInnerState {
    * True if TimeoutNow was sent in this term. It may arrive at any time and bypasses the stickiness
    * that leases rely on.
    */
-  protected toldToCampaign = false;
+  protected sentTimeoutNow = false;
 
   readonly id: NodeId;
   readonly port: RaftPort;
@@ -201,8 +201,8 @@ export abstract class Raft implements RaftView, WithInnerState {
       this.log.resetTo(found.snapshot.lastIncludedIndex, found.snapshot.lastIncludedTerm);
       this.loadSnapshot(found.snapshot);
     }
-    for (let at = 0; at < found.entries.length; at += 1) {
-      const entry = found.entries[at]!;
+    for (let i = 0; i < found.entries.length; i += 1) {
+      const entry = found.entries[i]!;
       this.log.append(entry);
       if (entry.membership !== null) this.memberships.add(entry.index, entry.membership);
     }
@@ -298,9 +298,9 @@ export abstract class Raft implements RaftView, WithInnerState {
    * rejection.
    */
   requestMembership(voters: readonly NodeId[], learners: readonly NodeId[]): string | null {
-    const refusal = this.changeMembership(voters, learners);
+    const rejection = this.changeMembership(voters, learners);
     this.syncWrites();
-    return refusal;
+    return rejection;
   }
 
   // --- AppendEntries, receiver implementation (Figure 2, §5.3) ---
@@ -313,7 +313,7 @@ export abstract class Raft implements RaftView, WithInnerState {
     }
     this.observeTerm(request.term);
     this.heardFromLeader(request.leaderId);
-    if (!this.consistent(request)) {
+    if (!this.isConsistent(request)) {
       this.rejectInconsistent(from, request);
       return;
     }
@@ -332,7 +332,7 @@ export abstract class Raft implements RaftView, WithInnerState {
    * "Reply false if log doesn't contain an entry at prevLogIndex whose term matches prevLogTerm"
    * (Raft §5.3).
    */
-  protected consistent(request: AppendEntries): boolean {
+  protected isConsistent(request: AppendEntries): boolean {
     // A compacted prefix is committed, so it matches the log of every leader.
     if (request.prevLogIndex < this.log.compactedIndex) return true;
     return this.log.termAt(request.prevLogIndex) === request.prevLogTerm;
@@ -343,8 +343,8 @@ export abstract class Raft implements RaftView, WithInnerState {
    * delayed (Raft §5.3).
    */
   protected storeEntries(entries: readonly Entry[]): void {
-    for (let at = 0; at < entries.length; at += 1) {
-      const entry = entries[at]!;
+    for (let i = 0; i < entries.length; i += 1) {
+      const entry = entries[i]!;
       if (entry.index <= this.log.compactedIndex) continue;
       if (entry.index <= this.log.lastIndex) {
         if (!this.conflicts(entry)) continue;
@@ -376,7 +376,7 @@ export abstract class Raft implements RaftView, WithInnerState {
   }
 
   protected acknowledge(from: NodeId, request: AppendEntries, matchIndex: number): void {
-    this.sendPromise(from, {
+    this.sendWhenDurable(from, {
       type: 'AppendEntriesReply',
       term: this.currentTerm,
       success: true,
@@ -405,7 +405,7 @@ export abstract class Raft implements RaftView, WithInnerState {
     conflictTerm: number,
     conflictIndex: number,
   ): void {
-    this.sendPromise(from, {
+    this.sendWhenDurable(from, {
       type: 'AppendEntriesReply',
       term: this.currentTerm,
       success: false,
@@ -425,7 +425,7 @@ export abstract class Raft implements RaftView, WithInnerState {
     this.observeTerm(request.term);
     const granted = this.mayGrantVote(request);
     if (granted) this.grantVote(request);
-    this.sendPromise(from, {
+    this.sendWhenDurable(from, {
       type: 'RequestVoteReply',
       term: this.currentTerm,
       voteGranted: granted,
@@ -549,13 +549,13 @@ export abstract class Raft implements RaftView, WithInnerState {
 
   /** Runs the follow-up actions for an applied entry. */
   protected entryApplied(entry: Entry, result: ApplyResult): void {
-    this.tellApplied(entry, result);
+    this.notifyApplied(entry, result);
     if (entry.membership !== null) this.resignIfRemoved();
     if (this.role === 'leader') this.leaderApplied();
   }
 
   /** Notifies the caller that is waiting for the entry at this index. */
-  protected abstract tellApplied(entry: Entry, result: ApplyResult): void;
+  protected abstract notifyApplied(entry: Entry, result: ApplyResult): void;
 
   /** Resumes leader work that was waiting for an entry to commit. */
   protected leaderApplied(): void {
@@ -643,14 +643,14 @@ export abstract class Raft implements RaftView, WithInnerState {
       lastLogTerm: this.log.lastTerm,
       leadershipTransfer,
     };
-    this.#askVoters(request);
+    this.#sendToVoters(request);
     this.countOwnVote();
   }
 
-  #askVoters(request: RequestVote | RequestPreVote): void {
+  #sendToVoters(request: RequestVote | RequestPreVote): void {
     const { peers, membership } = this;
-    for (let at = 0; at < peers.length; at += 1)
-      if (isVoter(membership, peers[at]!)) this.sendPromise(peers[at]!, request);
+    for (let i = 0; i < peers.length; i += 1)
+      if (isVoter(membership, peers[i]!)) this.sendWhenDurable(peers[i]!, request);
   }
 
   /** Like any other vote, the candidate's own vote counts only once it is durable. */
@@ -698,13 +698,13 @@ export abstract class Raft implements RaftView, WithInnerState {
   /** Initializes each member with "nextIndex = last log index + 1, matchIndex = 0" (Figure 2). */
   protected leadershipWon(): void {
     this.transferTarget = null;
-    this.toldToCampaign = false;
+    this.sentTimeoutNow = false;
     this.progress = [];
     this.round = 0;
     this.membershipChanged();
     this.startRound();
     this.proposeNoop();
-    this.announce();
+    this.broadcast();
     if (this.config.checkQuorum)
       this.port.setTimer('checkQuorum', this.config.electionTimeoutMinUs);
   }
@@ -763,20 +763,20 @@ export abstract class Raft implements RaftView, WithInnerState {
    */
   protected heartbeat(): void {
     this.startRound();
-    for (let at = 0; at < this.peers.length; at += 1) {
-      const progress = this.progress[this.peers[at]!]!;
-      this.noticeLoss(progress);
+    for (let i = 0; i < this.peers.length; i += 1) {
+      const progress = this.progress[this.peers[i]!]!;
+      this.detectLoss(progress);
       progress.probing = false;
-      progress.sentBack = 0;
+      progress.resends = 0;
     }
-    this.announce();
+    this.broadcast();
   }
 
   /** Sends entries or a heartbeat to every member that has no probe in flight. */
-  protected announce(): void {
+  protected broadcast(): void {
     this.port.setTimer('heartbeat', this.config.heartbeatUs);
-    for (let at = 0; at < this.peers.length; at += 1) {
-      const peer = this.peers[at]!;
+    for (let i = 0; i < this.peers.length; i += 1) {
+      const peer = this.peers[i]!;
       const progress = this.progress[peer]!;
       if (!progress.probing && !this.sendNext(peer, progress)) this.sendHeartbeat(peer, progress);
     }
@@ -786,7 +786,7 @@ export abstract class Raft implements RaftView, WithInnerState {
    * Falls back to probing from `matchIndex` if entries are in flight but none was acknowledged
    * since the last heartbeat.
    */
-  protected noticeLoss(progress: Progress): void {
+  protected detectLoss(progress: Progress): void {
     const stalled =
       progress.mode === 'replicate' &&
       progress.nextIndex > progress.matchIndex + 1 &&
@@ -797,8 +797,8 @@ export abstract class Raft implements RaftView, WithInnerState {
 
   protected replicateToAll(): void {
     const { peers } = this;
-    for (let at = 0; at < peers.length; at += 1)
-      this.replicateTo(peers[at]!, this.progress[peers[at]!]!);
+    for (let i = 0; i < peers.length; i += 1)
+      this.replicateTo(peers[i]!, this.progress[peers[i]!]!);
   }
 
   /**
@@ -877,14 +877,14 @@ export abstract class Raft implements RaftView, WithInnerState {
 
   protected onAppendEntriesReply(from: NodeId, reply: AppendEntriesReply): void {
     this.observeTerm(reply.term);
-    if (this.role !== 'leader' || !this.answersThisTerm(reply)) return;
+    if (this.role !== 'leader' || !this.isFromCurrentTerm(reply)) return;
     const progress = this.progress[from];
-    if (progress === undefined || !this.answersThisSession(progress, reply)) return;
+    if (progress === undefined || !this.isFromCurrentSession(progress, reply)) return;
     progress.active = true;
     this.noteRound(progress, reply.round);
     if (reply.success) this.onAccepted(from, progress, reply);
-    else if (this.rejectionIsNews(progress, reply)) {
-      if (progress.mode === 'replicate') progress.sentBack += 1;
+    else if (this.isCurrentRejection(progress, reply)) {
+      if (progress.mode === 'replicate') progress.resends += 1;
       progress.becomeProbe(this.nextAfterRejection(progress, reply));
       this.observer?.backtracked(this, from, progress.nextIndex, progress.matchIndex);
       this.sendNext(from, progress);
@@ -892,7 +892,7 @@ export abstract class Raft implements RaftView, WithInnerState {
   }
 
   /** A reply from an earlier term says nothing about the log of this term. */
-  protected answersThisTerm(reply: AppendEntriesReply): boolean {
+  protected isFromCurrentTerm(reply: AppendEntriesReply): boolean {
     return reply.term === this.currentTerm;
   }
 
@@ -900,7 +900,7 @@ export abstract class Raft implements RaftView, WithInnerState {
    * A reply from before the member was removed and re-added may describe a log that no longer
    * exists (etcd raft#349).
    */
-  protected answersThisSession(progress: Progress, reply: { readonly session: number }): boolean {
+  protected isFromCurrentSession(progress: Progress, reply: { readonly session: number }): boolean {
     return reply.session === progress.session;
   }
 
@@ -913,7 +913,7 @@ export abstract class Raft implements RaftView, WithInnerState {
       this.matchAdvanced(from, progress);
     }
     if (this.role !== 'leader') return;
-    if (progress.mode === 'probe') this.probed(progress, raised);
+    if (progress.mode === 'probe') this.onProbeAccepted(progress, raised);
     else if (progress.mode === 'snapshot' && progress.matchIndex >= this.log.compactedIndex)
       progress.becomeProbe(progress.matchIndex + 1);
     this.replicateTo(from, progress);
@@ -924,8 +924,8 @@ export abstract class Raft implements RaftView, WithInnerState {
    * mode until the next heartbeat. In that mode, only a reply that raised `matchIndex` triggers the
    * next message; otherwise duplicated replies would multiply the traffic.
    */
-  protected probed(progress: Progress, raised: boolean): void {
-    if (progress.sentBack < SENT_BACK) progress.becomeReplicate();
+  protected onProbeAccepted(progress: Progress, raised: boolean): void {
+    if (progress.resends < MAX_RESENDS) progress.becomeReplicate();
     else if (raised) progress.becomeProbe(progress.matchIndex + 1);
   }
 
@@ -940,11 +940,11 @@ export abstract class Raft implements RaftView, WithInnerState {
 
   protected matchAdvanced(peer: NodeId, progress: Progress): void {
     if (progress.matchIndex > this.commitIndex) this.commitByCounting();
-    if (peer === this.transferTarget) this.tellToCampaign(peer, progress);
+    if (peer === this.transferTarget) this.sendTimeoutNow(peer, progress);
   }
 
   /** Returns false for a delayed rejection of a message that has since been superseded. */
-  protected rejectionIsNews(progress: Progress, reply: AppendEntriesReply): boolean {
+  protected isCurrentRejection(progress: Progress, reply: AppendEntriesReply): boolean {
     if (progress.mode === 'replicate') return reply.rejectedIndex > progress.matchIndex;
     return progress.mode === 'probe' && reply.rejectedIndex === progress.nextIndex - 1;
   }
@@ -983,7 +983,7 @@ export abstract class Raft implements RaftView, WithInnerState {
 
   /** Returns the highest index that is replicated on a quorum. */
   protected replicatedIndex(): number {
-    return this.quorumValue(matchOf);
+    return this.quorumValue(getMatchIndex);
   }
 
   /**
@@ -1029,19 +1029,19 @@ export abstract class Raft implements RaftView, WithInnerState {
   protected noteRound(progress: Progress, round: number): void {
     if (round <= progress.round) return;
     progress.round = round;
-    this.roundAnswered();
+    this.onRoundAcknowledged();
   }
 
   /** Returns the latest round that a quorum has acknowledged. */
   protected confirmedRound(): number {
-    return this.quorumValue(roundOf);
+    return this.quorumValue(getRound);
   }
 
   /**
    * Hook that is called when a round may have become confirmed, because a member replied or the
    * quorum shrank.
    */
-  protected roundAnswered(): void {
+  protected onRoundAcknowledged(): void {
     // The core itself does not wait for rounds.
   }
 
@@ -1065,7 +1065,7 @@ export abstract class Raft implements RaftView, WithInnerState {
 
   protected isMajorityOf(voters: readonly NodeId[], test: (id: NodeId) => boolean): boolean {
     let count = 0;
-    for (let at = 0; at < voters.length; at += 1) if (test(voters[at]!)) count += 1;
+    for (let i = 0; i < voters.length; i += 1) if (test(voters[i]!)) count += 1;
     return count >= this.majority(voters.length);
   }
 
@@ -1083,13 +1083,13 @@ export abstract class Raft implements RaftView, WithInnerState {
   protected majorityValue(voters: readonly NodeId[], read: (progress: Progress) => number): number {
     // Insertion sort is used because this runs for every reply and there are few voters.
     const descending: number[] = [];
-    for (let at = 0; at < voters.length; at += 1) {
-      const progress = this.progress[voters[at]!];
+    for (let i = 0; i < voters.length; i += 1) {
+      const progress = this.progress[voters[i]!];
       const value = progress === undefined ? 0 : read(progress);
-      let place = descending.push(value) - 1;
-      for (; place > 0 && descending[place - 1]! < value; place -= 1)
-        descending[place] = descending[place - 1]!;
-      descending[place] = value;
+      let position = descending.push(value) - 1;
+      for (; position > 0 && descending[position - 1]! < value; position -= 1)
+        descending[position] = descending[position - 1]!;
+      descending[position] = value;
     }
     return descending[this.majority(voters.length) - 1] ?? 0;
   }
@@ -1099,14 +1099,14 @@ export abstract class Raft implements RaftView, WithInnerState {
   /** Writes the term and the vote. */
   protected persistHardState(): void {
     this.store.saveHardState(this.currentTerm, this.votedFor);
-    this.durability.wroteTerm();
+    this.durability.recordTermWrite();
   }
 
   protected appendEntry(entry: Entry): void {
     const prevTerm = this.log.lastTerm;
     this.log.append(entry);
     this.store.append(entry);
-    this.durability.wrote();
+    this.durability.recordWrite();
     if (entry.membership !== null) this.activateMembership(entry);
     this.observer?.appended(this, entry, prevTerm);
   }
@@ -1116,7 +1116,7 @@ export abstract class Raft implements RaftView, WithInnerState {
     this.observer?.truncating(this, index);
     this.log.truncateFrom(index);
     this.store.truncateFrom(index);
-    this.durability.wrote();
+    this.durability.recordWrite();
     this.forgetDurable(index);
     this.rollBackMembership(index);
   }
@@ -1131,13 +1131,13 @@ export abstract class Raft implements RaftView, WithInnerState {
   /**
    * Sends a message that depends on persistent state, as soon as all earlier writes are durable.
    */
-  sendPromise(to: NodeId, message: RaftMessage): void {
+  sendWhenDurable(to: NodeId, message: RaftMessage): void {
     if (this.durability.complete) this.transmit(to, message);
     else this.durability.hold(to, message);
   }
 
   /** Sends a message that depends only on the term, as soon as the term is durable. */
-  protected sendOfTerm(to: NodeId, message: RaftMessage): void {
+  protected sendWhenTermDurable(to: NodeId, message: RaftMessage): void {
     if (this.durability.termComplete) this.transmit(to, message);
     else this.durability.holdForTerm(to, message);
   }
@@ -1170,7 +1170,7 @@ export abstract class Raft implements RaftView, WithInnerState {
     for (;;) {
       const held = this.durability.release();
       if (held === undefined) return;
-      if (!this.outdated(held.message)) this.transmit(held.to, held.message);
+      if (!this.isOutdated(held.message)) this.transmit(held.to, held.message);
     }
   }
 
@@ -1178,7 +1178,7 @@ export abstract class Raft implements RaftView, WithInnerState {
    * Returns true for a held message that became obsolete: an acknowledgement from an earlier term
    * (the log may have been truncated since), or a vote request for an election that is over.
    */
-  protected outdated(message: RaftMessage): boolean {
+  protected isOutdated(message: RaftMessage): boolean {
     if (message.type === 'AppendEntriesReply' || message.type === 'InstallSnapshotReply')
       return message.term < this.currentTerm;
     if (message.type === 'RequestVote')
@@ -1203,7 +1203,7 @@ export abstract class Raft implements RaftView, WithInnerState {
     };
     this.snapshot = snapshot;
     this.store.saveSnapshot(snapshot, this.log.lastIndex, this.log.lastTerm);
-    this.#compactAfterWrite = this.durability.wrote();
+    this.#compactAfterWrite = this.durability.recordWrite();
     this.observer?.snapshotTaken(this, snapshot);
   }
 
@@ -1256,7 +1256,7 @@ export abstract class Raft implements RaftView, WithInnerState {
     this.observeTerm(reply.term);
     if (this.role !== 'leader' || reply.term !== this.currentTerm) return;
     const progress = this.progress[from];
-    if (progress === undefined || !this.answersThisSession(progress, reply)) return;
+    if (progress === undefined || !this.isFromCurrentSession(progress, reply)) return;
     progress.active = true;
     this.noteRound(progress, reply.round);
     if (progress.snapshot?.lastIncludedIndex !== reply.lastIncludedIndex) return;
@@ -1281,27 +1281,27 @@ export abstract class Raft implements RaftView, WithInnerState {
   protected onInstallSnapshot(from: NodeId, request: InstallSnapshot): void {
     if (this.inert) return;
     if (this.isStale(request.term)) {
-      this.answerSnapshot(from, request, 0, false);
+      this.replyToSnapshot(from, request, 0, false);
       return;
     }
     this.observeTerm(request.term);
     this.heardFromLeader(request.leaderId);
-    if (!this.snapshotIsNews(request)) this.answerSnapshot(from, request, 0, true);
+    if (!this.isNewerSnapshot(request)) this.replyToSnapshot(from, request, 0, true);
     else if (!this.takeChunk(request))
-      this.answerSnapshot(from, request, this.#held(request), false);
+      this.replyToSnapshot(from, request, this.#receivedRecords(request), false);
     else if (!request.done)
-      this.answerSnapshot(from, request, this.#incoming!.records.length, false);
+      this.replyToSnapshot(from, request, this.#incoming!.records.length, false);
     else {
       const { records } = this.#incoming!;
       this.#incoming = null;
       const { lastIncludedIndex, lastIncludedTerm, membership } = request;
       this.install({ lastIncludedIndex, lastIncludedTerm, membership, records });
-      this.answerSnapshot(from, request, records.length, true);
+      this.replyToSnapshot(from, request, records.length, true);
     }
   }
 
   /** A snapshot of already committed entries is ignored, so that the state never rolls back. */
-  protected snapshotIsNews(request: InstallSnapshot): boolean {
+  protected isNewerSnapshot(request: InstallSnapshot): boolean {
     return request.lastIncludedIndex > this.commitIndex;
   }
 
@@ -1313,7 +1313,7 @@ export abstract class Raft implements RaftView, WithInnerState {
         term: request.lastIncludedTerm,
         records: [],
       };
-    if (request.offset !== this.#held(request)) return false;
+    if (request.offset !== this.#receivedRecords(request)) return false;
     this.#incoming!.records.push(...request.data);
     return true;
   }
@@ -1324,7 +1324,7 @@ export abstract class Raft implements RaftView, WithInnerState {
   }
 
   /** Returns the number of records received so far for the snapshot that `request` belongs to. */
-  #held(request: InstallSnapshot): number {
+  #receivedRecords(request: InstallSnapshot): number {
     const incoming = this.#incoming;
     return incoming !== null && this.sameSnapshot(incoming, request) ? incoming.records.length : 0;
   }
@@ -1350,7 +1350,7 @@ export abstract class Raft implements RaftView, WithInnerState {
     const commitBefore = this.commitIndex;
     this.snapshot = snapshot;
     this.store.replaceBySnapshot(snapshot);
-    this.#compactAfterWrite = this.durability.wrote();
+    this.#compactAfterWrite = this.durability.recordWrite();
     this.forgetDurable(this.log.compactedIndex + 1);
     this.log.resetTo(index, term);
     this.loadSnapshot(snapshot);
@@ -1369,13 +1369,13 @@ export abstract class Raft implements RaftView, WithInnerState {
     this.adoptLatestMembership();
   }
 
-  protected answerSnapshot(
+  protected replyToSnapshot(
     from: NodeId,
     request: InstallSnapshot,
     received: number,
     installed: boolean,
   ): void {
-    this.sendPromise(from, {
+    this.sendWhenDurable(from, {
       type: 'InstallSnapshotReply',
       term: this.currentTerm,
       lastIncludedIndex: request.lastIncludedIndex,
@@ -1406,13 +1406,13 @@ export abstract class Raft implements RaftView, WithInnerState {
       lastLogIndex: this.log.lastIndex,
       lastLogTerm: this.log.lastTerm,
     };
-    this.#askVoters(request);
+    this.#sendToVoters(request);
   }
 
   /** Replies without changing the term, the vote or the election timer. */
   protected onRequestPreVote(from: NodeId, request: RequestPreVote): void {
     if (this.inert) return;
-    this.sendPromise(from, {
+    this.sendWhenDurable(from, {
       type: 'RequestPreVoteReply',
       term: this.currentTerm,
       proposedTerm: request.term,
@@ -1502,8 +1502,8 @@ export abstract class Raft implements RaftView, WithInnerState {
   /** Proposes a membership change. Returns null on success, or the reason for the rejection. */
   changeMembership(voters: readonly NodeId[], learners: readonly NodeId[]): string | null {
     if (this.role !== 'leader') return 'not the leader';
-    const refusal = this.refusesMembership(voters);
-    if (refusal !== null) return refusal;
+    const rejection = this.validateMembershipChange(voters);
+    if (rejection !== null) return rejection;
     this.proposeMembership(this.nextMembership(voters, learners));
     return null;
   }
@@ -1520,7 +1520,7 @@ export abstract class Raft implements RaftView, WithInnerState {
     return null;
   }
 
-  protected refusesMembership(voters: readonly NodeId[]): string | null {
+  protected validateMembershipChange(voters: readonly NodeId[]): string | null {
     if (voters.length === 0) return 'a cluster needs a voter';
     if (this.membership.outgoing !== null) return 'a joint phase is under way';
     if (!this.previousChangeCommitted()) return 'the last change is not committed yet';
@@ -1588,7 +1588,7 @@ export abstract class Raft implements RaftView, WithInnerState {
    */
   protected proposeMembership(membership: Membership): void {
     this.propose({ command: null, membership });
-    this.roundAnswered();
+    this.onRoundAcknowledged();
   }
 
   /**
@@ -1623,7 +1623,7 @@ export abstract class Raft implements RaftView, WithInnerState {
     if (this.role !== 'leader' || !this.mayTransferTo(target)) return false;
     this.transferTarget = target;
     this.port.setTimer('transfer', this.config.electionTimeoutMinUs);
-    this.tellToCampaign(target, this.progress[target]!);
+    this.sendTimeoutNow(target, this.progress[target]!);
     return true;
   }
 
@@ -1632,9 +1632,9 @@ export abstract class Raft implements RaftView, WithInnerState {
   }
 
   /** Sends TimeoutNow once the target has the whole log, without which it could not win. */
-  protected tellToCampaign(target: NodeId, progress: Progress): void {
+  protected sendTimeoutNow(target: NodeId, progress: Progress): void {
     if (progress.matchIndex !== this.log.lastIndex) return;
-    this.toldToCampaign = true;
+    this.sentTimeoutNow = true;
     this.transmit(target, { type: 'TimeoutNow', term: this.currentTerm });
   }
 

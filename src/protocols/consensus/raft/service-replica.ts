@@ -125,20 +125,20 @@ export abstract class ServiceReplica<
   protected override advanceCommit(index: number, counted: boolean): void {
     const before = this.commitIndex;
     super.advanceCommit(index, counted);
-    if (this.role === 'leader' && this.commitIndex > before) this.#tellCommit();
+    if (this.role === 'leader' && this.commitIndex > before) this.#broadcastCommit();
   }
 
   /** The message refers to the entries in flight, which arrive first on an ordered link. */
-  #tellCommit(): void {
-    for (let at = 0; at < this.peers.length; at += 1) {
-      const peer = this.peers[at]!;
+  #broadcastCommit(): void {
+    for (let i = 0; i < this.peers.length; i += 1) {
+      const peer = this.peers[i]!;
       const progress = this.progress[peer];
       if (progress?.mode !== 'replicate') continue;
       this.transmit(peer, this.appendFrom(progress.nextIndex - 1, 0, progress));
     }
   }
 
-  protected override tellApplied(entry: Entry): void {
+  protected override notifyApplied(entry: Entry): void {
     const logged = entry.command as Logged<Change> | null;
     const { outcome } = this.machine;
     if (logged !== null && outcome !== null) this.listener?.applied(entry, logged, outcome);

@@ -114,8 +114,7 @@ export class RaftStore {
     const base = this.#snapshot;
     if (base !== null) this.#putSnapshotFile();
     this.#beginSegment(base?.lastIncludedIndex ?? 0, base?.lastIncludedTerm ?? 0);
-    for (let at = 0; at < entries.length; at += 1)
-      this.#disk.append(this.#segmentFile, entries[at]);
+    for (let i = 0; i < entries.length; i += 1) this.#disk.append(this.#segmentFile, entries[i]);
     if (this.#segment === old) return;
     const fresh = this.#segment;
     this.#segmentEnds = new Array<number>(fresh - old).fill(Number.MAX_SAFE_INTEGER);
@@ -209,7 +208,7 @@ export class RaftStore {
     this.#firstSegment = segment;
     this.#putSnapshotFile();
     this.whenDurable(() => {
-      for (let at = from; at < segment; at += 1) this.#disk.remove(`log-${at}`);
+      for (let i = from; i < segment; i += 1) this.#disk.remove(`log-${i}`);
     });
   }
 

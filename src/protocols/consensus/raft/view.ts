@@ -8,7 +8,7 @@ import {
   type LaneTone,
   type LaneValue,
 } from '../../kit/lane.ts';
-import { tellPrograms, told } from '../../kit/program-view.ts';
+import { combineViews, defineView } from '../../kit/program-view.ts';
 import { describeEntry, type Entry } from './entry.ts';
 import { isVoter, isMember } from './membership.ts';
 import { RaftNode } from './node.ts';
@@ -24,15 +24,15 @@ const TONES: Readonly<Record<string, LaneTone>> = {
   inert: 'off',
 };
 
-export function raftOf(program: NodeProgram): RaftNode['raft'] {
+export function asRaft(program: NodeProgram): RaftNode['raft'] {
   if (program instanceof RaftNode) return program.raft;
   throw new TypeError('the program is not a Raft server');
 }
 
 /** Displays a server's role, term and log in timelines and reports. */
-export const { view, lane } = tellPrograms([
-  told(RaftNode, {
-    role: ({ raft }) => roleOf(raft),
+export const { view, lane } = combineViews([
+  defineView(RaftNode, {
+    role: ({ raft }) => formatRole(raft),
     rank: ({ raft }) => raft.currentTerm,
     line: ({ raft }) => {
       const { log, currentTerm, commitIndex } = raft;
@@ -40,13 +40,13 @@ export const { view, lane } = tellPrograms([
         log.size === 0
           ? `log ends at ${log.lastIndex}`
           : `log ${log.compactedIndex + 1}..${log.lastIndex}`;
-      return `${roleOf(raft)} t${currentTerm} ${entries} commit ${commitIndex}`;
+      return `${formatRole(raft)} t${currentTerm} ${entries} commit ${commitIndex}`;
     },
-    lane: ({ raft }, nameOf) => replicaLane(raft, roleOf(raft), nameOf),
+    lane: ({ raft }, nameOf) => replicaLane(raft, formatRole(raft), nameOf),
   }),
 ]);
 
-function roleOf(raft: RaftNode['raft']): string {
+function formatRole(raft: RaftNode['raft']): string {
   if (raft.inert) return 'inert';
   if (raft.role === 'leader' || isVoter(raft.membership, raft.id)) return raft.role;
   return isMember(raft.membership, raft.id) ? 'learner' : 'removed';
@@ -57,7 +57,7 @@ function roleOf(raft: RaftNode['raft']): string {
 const entryTexts = new WeakMap<Entry, string>();
 
 /** Formats an entry as its term and content. */
-function textOf(entry: Entry, machine: StateMachine): string {
+function formatEntry(entry: Entry, machine: StateMachine): string {
   let text = entryTexts.get(entry);
   if (text === undefined) {
     text = `${entry.term} ${describeEntry(entry, (command) => machine.describe(command))}`;
@@ -90,7 +90,7 @@ export function replicaLane(raft: Raft, role: string, nameOf: (node: number) => 
       [LOG_FIELD]: {
         length: log.size,
         lineage: log.lineage,
-        at: (index) => textOf(log.at(first + index)!, raft.machine),
+        at: (index) => formatEntry(log.at(first + index)!, raft.machine),
         sourceAt: (index) => log.at(first + index)!,
       },
     },

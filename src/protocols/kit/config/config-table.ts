@@ -1,10 +1,10 @@
-import { nearestWord } from '../../../util/nearest.ts';
+import { findNearest } from '../../../util/nearest.ts';
 import { ConfigError } from '../definition/config.ts';
 
 /**
  * The inputs of a computed default: the parsed values of earlier rows, and the number of servers.
  */
-export interface Above {
+export interface RowContext {
   readonly config: Readonly<Record<string, unknown>>;
   readonly servers: number;
 }
@@ -35,7 +35,7 @@ export interface ConfigRow<Value = unknown, Unit extends string = string> {
    * Parses a value, which is `undefined` if the scenario omits the key.
    * @throws ConfigError
    */
-  read(key: string, value: unknown, above: Above): Value;
+  read(key: string, value: unknown, context: RowContext): Value;
 }
 
 export type ConfigTable = Readonly<Record<string, ConfigRow>>;
@@ -57,19 +57,19 @@ export function readConfig<Table extends ConfigTable>(
   input: Readonly<Record<string, unknown>>,
   servers: number,
 ): ConfigOf<Table> {
-  refuseUnknown(protocol, table, input);
+  validateKeys(protocol, table, input);
   return readRows(table, input, servers);
 }
 
 /** @throws ConfigError for an unknown key or a key without a value */
-function refuseUnknown(
+function validateKeys(
   protocol: string,
   table: ConfigTable,
   input: Readonly<Record<string, unknown>>,
 ): void {
   for (const key of Object.keys(input))
     if (!Object.hasOwn(table, key))
-      throw new ConfigError(key, `${protocol} has no config key "${key}"`, fixFor(key, table));
+      throw new ConfigError(key, `${protocol} has no config key "${key}"`, suggestFix(key, table));
   for (const [key, value] of Object.entries(input))
     if (value === null)
       throw new ConfigError(key, `${key} has no value`, 'give it a value, or remove the key');
@@ -88,7 +88,7 @@ export function readRows<Table extends ConfigTable>(
   for (const [key, row] of Object.entries(table))
     config[`${key}${row.unit}`] = row.read(key, input[key], { config, servers });
   for (const [key, { needs }] of Object.entries(table))
-    if (needs !== undefined && input[key] !== undefined && !isGiven(needs, table, config))
+    if (needs !== undefined && input[key] !== undefined && !isRequirementMet(needs, table, config))
       throw new ConfigError(
         key,
         `${key} has no effect without ${needs}`,
@@ -97,18 +97,18 @@ export function readRows<Table extends ConfigTable>(
   return config as ConfigOf<Table>;
 }
 
-function isGiven(
+function isRequirementMet(
   needs: string,
   table: ConfigTable,
   config: Readonly<Record<string, unknown>>,
 ): boolean {
-  const [key, word] = needs.split(': ') as [string, string?];
+  const [key, expected] = needs.split(': ') as [string, string?];
   const value = config[`${key}${table[key]!.unit}`];
-  return word === undefined ? value !== 0 && value !== null : String(value) === word;
+  return expected === undefined ? value !== 0 && value !== null : String(value) === expected;
 }
 
 /** Returns the row's description, followed by its requirement and its example. */
-export function meaningOf({ sentence, needs, example }: ConfigRow): string {
+export function describeRow({ sentence, needs, example }: ConfigRow): string {
   const more = [
     ...(needs === undefined ? [] : [`Requires ${needs}.`]),
     ...(example === undefined ? [] : [`Example: ${example}`]),
@@ -117,8 +117,8 @@ export function meaningOf({ sentence, needs, example }: ConfigRow): string {
 }
 
 /** Returns the description of each key, for `ProtocolDefinition.configKeys`. */
-export function meaningsOf(table: ConfigTable): Readonly<Record<string, string>> {
-  return Object.fromEntries(Object.entries(table).map(([key, row]) => [key, meaningOf(row)]));
+export function describeRows(table: ConfigTable): Readonly<Record<string, string>> {
+  return Object.fromEntries(Object.entries(table).map(([key, row]) => [key, describeRow(row)]));
 }
 
 /** Returns the table without `keys`, for a protocol that shares only the other rows. */
@@ -126,8 +126,8 @@ export function withoutKeys(table: ConfigTable, keys: readonly string[]): Config
   return Object.fromEntries(Object.entries(table).filter(([key]) => !keys.includes(key)));
 }
 
-function fixFor(key: string, table: ConfigTable): string {
-  const nearest = nearestWord(key, Object.keys(table));
+function suggestFix(key: string, table: ConfigTable): string {
+  const nearest = findNearest(key, Object.keys(table));
   if (nearest !== null) return `did you mean "${nearest}"?`;
   return `known keys: ${Object.keys(table).join(', ')}`;
 }

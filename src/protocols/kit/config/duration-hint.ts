@@ -36,13 +36,17 @@ const VALID = /^\d+(\.\d+)?(us|ms|s|m)$/;
  * Guesses the intended duration and returns it in scenario notation (`100MS` gives `100ms`, `1h30m`
  * gives `90m`). Returns null if the value is ambiguous or has no valid form.
  */
-export function meantDuration(value: unknown): string | null {
-  const meant =
-    typeof value === 'number' ? `${value}ms` : typeof value === 'string' ? meantText(value) : null;
-  return meant !== null && VALID.test(meant) ? meant : null;
+export function guessDuration(value: unknown): string | null {
+  const guess =
+    typeof value === 'number'
+      ? `${value}ms`
+      : typeof value === 'string'
+        ? guessFromText(value)
+        : null;
+  return guess !== null && VALID.test(guess) ? guess : null;
 }
 
-function meantText(written: string): string | null {
+function guessFromText(written: string): string | null {
   const text = written.trim().toLowerCase().replace(/^\+/, '');
   const clock = /^(?:(\d{1,3}):)?(\d{1,3}):([0-5]\d)$/.exec(text);
   if (clock !== null) {
@@ -55,10 +59,10 @@ function meantText(written: string): string | null {
   const iso = /^p(\d+d)?(?:t([\d.,hms]+))?$/.exec(text);
   const plain = iso === null ? text : (iso[1] ?? '') + (iso[2] ?? '');
   if (!PARTS.test(plain)) return null;
-  const parts = [...plain.matchAll(PART)].map(([, number, unit]) => meantPart(number!, unit!));
+  const parts = [...plain.matchAll(PART)].map(([, number, unit]) => guessPart(number!, unit!));
   if (parts.length === 1) return parts[0] === null ? null : parts[0]!.number + parts[0]!.unit;
   if (parts.some((part) => part === null || part.bare)) return null;
-  return sumOf(parts.map((part) => part!));
+  return sumParts(parts.map((part) => part!));
 }
 
 interface Part {
@@ -68,27 +72,27 @@ interface Part {
   readonly bare: boolean;
 }
 
-function meantPart(written: string, unit: string): Part | null {
+function guessPart(written: string, unit: string): Part | null {
   const number = written.replace(',', '.').replace(/^\./, '0.');
   if (unit === '') return { number, unit: 'ms', bare: true };
   if (LONGEST_UNIT_FIRST.includes(unit)) return { number, unit, bare: false };
   const known = Object.hasOwn(OTHER_UNITS, unit) ? OTHER_UNITS[unit] : undefined;
   if (known === undefined) return null;
-  return { number: plainNumber(Number(number) * known[1]), unit: known[0], bare: false };
+  return { number: formatNumber(Number(number) * known[1]), unit: known[0], bare: false };
 }
 
 /** Adds the parts in the smallest unit that occurs: `1m` and `30s` give `90s`. */
-function sumOf(parts: readonly Part[]): string {
+function sumParts(parts: readonly Part[]): string {
   const rank = ({ unit }: Part): number => LONGEST_UNIT_FIRST.indexOf(unit);
   const smallest = Math.max(...parts.map(rank));
   const sum = parts.reduce((total, part) => {
     const between = LONGEST_UNIT_FIRST.slice(rank(part) + 1, smallest + 1);
     return total + between.reduce((number, unit) => number * SMALLER[unit]!, Number(part.number));
   }, 0);
-  return plainNumber(sum) + LONGEST_UNIT_FIRST[smallest]!;
+  return formatNumber(sum) + LONGEST_UNIT_FIRST[smallest]!;
 }
 
 /** Formats a number without floating-point rounding noise. */
-function plainNumber(value: number): string {
+function formatNumber(value: number): string {
   return String(Number(value.toPrecision(12)));
 }

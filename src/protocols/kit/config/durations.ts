@@ -1,4 +1,4 @@
-import { meantDuration } from './duration-hint.ts';
+import { guessDuration } from './duration-hint.ts';
 import { ConfigError } from '../definition/config.ts';
 
 /** Microseconds per unit of a scenario duration. */
@@ -13,33 +13,33 @@ export const UNIT_US: Readonly<Record<string, number>> = {
 export const DURATION_PATTERN: RegExp = /^\d+(\.\d+)?(us|ms|s|m)$/;
 
 /** Longer durations are typos, and sums of them could exceed the safe integer range. */
-export const LONGEST_US = 500_000 * UNIT_US['m']!;
+export const MAX_DURATION_US = 500_000 * UNIT_US['m']!;
 
 /**
  * Parses a scenario duration into µs. `label` names the value in error messages.
  * @throws ConfigError
  */
-export function durationUs(key: string, value: unknown, place = key): number {
+export function durationUs(key: string, value: unknown, label = key): number {
   if (typeof value !== 'string' || !DURATION_PATTERN.test(value)) {
-    const meant = meantDuration(value);
+    const guess = guessDuration(value);
     throw new ConfigError(
       key,
-      `${place} is ${shownValue(value)}, not a duration`,
-      `write ${meant === null ? '' : `${meant}: `}a number with a unit, such as 500us, 150ms, 2s or 1m`,
+      `${label} is ${formatConfigValue(value)}, not a duration`,
+      `write ${guess === null ? '' : `${guess}: `}a number with a unit, such as 500us, 150ms, 2s or 1m`,
     );
   }
   const unit = /[a-z]+$/.exec(value)![0];
   const us = Math.round(Number(value.slice(0, -unit.length)) * UNIT_US[unit]!);
-  if (us <= LONGEST_US) return us;
+  if (us <= MAX_DURATION_US) return us;
   throw new ConfigError(
     key,
-    `${place} is ${shownValue(value)}, which is longer than any run`,
+    `${label} is ${formatConfigValue(value)}, which is longer than any run`,
     'write at most 500000m, about a year',
   );
 }
 
 /** Formats a value from a scenario file for an error message. */
-export function shownValue(value: unknown): string {
+export function formatConfigValue(value: unknown): string {
   if (value === undefined) return 'missing';
   return typeof value === 'number' ? String(value) : JSON.stringify(value);
 }

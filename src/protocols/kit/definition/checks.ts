@@ -50,7 +50,7 @@ export interface ProtocolChecks<Config = unknown, Monitor = unknown> {
    */
   findExemption?(monitor: Monitor, property: string, faults: readonly string[]): string | null;
   /** Lists the invariants that were not checked under this configuration. */
-  listSkipped?(config: Config, monitor: Monitor): readonly NotJudged[];
+  listSkipped?(config: Config, monitor: Monitor): readonly SkippedCheck[];
 }
 
 /** A property of the servers' internal state that the protocol checks during a run. */
@@ -82,7 +82,7 @@ export interface InvariantViolation {
 }
 
 /** An invariant that was not checked. */
-export interface NotJudged {
+export interface SkippedCheck {
   readonly property: string;
   /** A lowercase clause that explains why. */
   readonly reason: string;

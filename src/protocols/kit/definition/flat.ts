@@ -145,14 +145,14 @@ export type SmallProtocol<Config, Monitor> = Pick<
   };
 
 /** Returns the name of the model that checks the history, or null if there is none. */
-export function modelNameOf(
+export function getModelName(
   protocol: Pick<ProtocolDefinition, 'model' | 'specification'>,
 ): string | null {
   return protocol.specification?.name ?? protocol.model;
 }
 
 /** Returns the model that checks the history, as a name or an object, or null if there is none. */
-export function modelOf({
+export function getModel({
   model,
   specification,
 }: Pick<ProtocolDefinition, 'model' | 'specification'>): string | Model | null {

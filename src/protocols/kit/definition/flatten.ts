@@ -1,4 +1,4 @@
-import { meaningsOf, readConfig } from '../config/config-table.ts';
+import { describeRows, readConfig } from '../config/config-table.ts';
 import type { PlantedBug, ProtocolBugs } from './bugs.ts';
 import { FLAT_NAMES, type ProtocolDefinition, type SmallProtocol } from './flat.ts';
 import type { ProtocolMetrics } from './metrics.ts';
@@ -40,7 +40,7 @@ function copyMembers(options: AnyProtocolOptions): Members {
 
 function flattenConfig(name: string, config: NonNullable<AnyProtocolOptions['config']>): Members {
   return {
-    configKeys: meaningsOf(config.options),
+    configKeys: describeRows(config.options),
     parseConfig: (input, serverCount) => {
       const values = readConfig(name, config.options, config.expand?.(input) ?? input, serverCount);
       return config.resolve?.(values, { input, serverCount }) ?? values;

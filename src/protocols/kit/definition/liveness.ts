@@ -16,7 +16,7 @@ export interface ProtocolLiveness<Config = unknown, Monitor = unknown> {
    * liveness bound.
    * @defaultValue No delays.
    */
-  recovery?(config: Config, context: Surroundings): readonly Wait[];
+  recovery?(config: Config, context: RecoveryContext): readonly Wait[];
   /**
    * Lists unfinished work, each item as the violation that it becomes at the liveness bound. After
    * the faults end, the run continues until the list is empty.
@@ -30,7 +30,7 @@ export interface ProtocolLiveness<Config = unknown, Monitor = unknown> {
 }
 
 /** The size and the timing of the cluster that recovers. */
-export interface Surroundings {
+export interface RecoveryContext {
   readonly servers: number;
   readonly clients: readonly string[];
   /** The number of keys that each client reads. */

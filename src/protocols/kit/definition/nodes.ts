@@ -71,8 +71,8 @@ export interface ClientProgram extends NodeProgram {
 }
 
 /** A placeholder for an undeclared list of names, which accepts any name. Compared by identity. */
-export const ANY_WORD: readonly string[] = [];
+export const ANY_NAME: readonly string[] = [];
 
-export function isWordOf(words: readonly string[], word: string): boolean {
-  return words === ANY_WORD || words.includes(word);
+export function acceptsName(names: readonly string[], name: string): boolean {
+  return names === ANY_NAME || names.includes(name);
 }

@@ -32,7 +32,7 @@ export interface ProtocolSearch<Config = unknown, Monitor = unknown> {
    * Lets `explore` recognize equal states.
    * @defaultValue Servers are compared by their inputs, which merges fewer states.
    */
-  readonly states?: StateDoor<Monitor>;
+  readonly states?: StateSpec<Monitor>;
   /**
    * For built-in protocols without `states`: declares that the monitor keeps all of its state in
    * fields and none in closures, so that `explore` can cache transitions.
@@ -80,7 +80,7 @@ export interface CampaignHints {
  * Extracts the state that determines a protocol's future. `explore` merges clusters whose states
  * are equal. Fields whose names end in `Us` are times, and are left out of the comparison.
  */
-export interface StateDoor<Monitor = unknown> {
+export interface StateSpec<Monitor = unknown> {
   server(program: NodeProgram): unknown;
   monitor(monitor: Monitor): unknown;
   /**

@@ -1,7 +1,7 @@
 // Checks the argument of `defineProtocol` at run time, because protocol files are loaded without a
 // type check. This does not use zod, so that defining a protocol does not load it.
-import { MODEL_TABLE, modelEntry } from '../../../checker/model-table.ts';
-import { nearestWord, suggest } from '../../../util/nearest.ts';
+import { MODEL_TABLE, findModelEntry } from '../../../checker/model-table.ts';
+import { findNearest, suggest } from '../../../util/nearest.ts';
 import type { PlantedBug } from './bugs.ts';
 import type { InvariantDefinition } from './checks.ts';
 import { FLAT_NAMES } from './flat.ts';
@@ -198,7 +198,7 @@ export function validateFlat(definition: object): void {
         `the group "${key}" cannot be mixed with a top-level createServer: move all members into groups, or use the flat members only`,
       );
     const nearest =
-      key.length < MIN_MISSPELLED_LENGTH ? null : nearestWord(key, FLAT_MEMBERS.keys());
+      key.length < MIN_MISSPELLED_LENGTH ? null : findNearest(key, FLAT_MEMBERS.keys());
     if (nearest === null || nearest in fields) continue;
     if (FLAT_MEMBERS.get(nearest)![0].includes(getType(value)))
       fail(`unknown key "${key}": did you mean "${nearest}"?`);
@@ -207,7 +207,7 @@ export function validateFlat(definition: object): void {
 
 /** @throws RangeError */
 export function validateModelName(model: string, protocol: string): void {
-  if (modelEntry(model) !== undefined) return;
+  if (findModelEntry(model) !== undefined) return;
   const known = MODEL_TABLE.map(({ name }) => name);
   throw new RangeError(
     `unknown model "${model}" in protocol ${protocol}: ${suggest(model, known)}`,

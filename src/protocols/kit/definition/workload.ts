@@ -33,11 +33,11 @@ export interface ProtocolWorkload<Config = unknown> {
     stream: RandomStream,
   ) => unknown;
   /** Returns why this configuration does not support the operation, or null if it does. */
-  validateOperation?(config: Config, operation: string): Unfit | null;
+  validateOperation?(config: Config, operation: string): OperationProblem | null;
   /** Returns why a scripted operation cannot use this key, or null if it can. */
-  validateKey?(key: string): Unfit | null;
+  validateKey?(key: string): OperationProblem | null;
   /** Returns what is wrong with the `value:` of a scripted operation, or null if it is valid. */
-  validateValue?(operation: string, key: string, value: unknown): ValueMisfit | null;
+  validateValue?(operation: string, key: string, value: unknown): ValueProblem | null;
 }
 
 /** An operation for a client to perform. `f` is its name in the history and in the model. */
@@ -58,13 +58,13 @@ export interface Outcome {
 }
 
 /** The reason why an operation or a key is invalid, and the fix. */
-export interface Unfit {
+export interface OperationProblem {
   readonly reason: string;
   readonly fix: string;
 }
 
 /** The reason why the `value:` of an operation is invalid, and the fix. */
-export interface ValueMisfit {
+export interface ValueProblem {
   /** The location inside the value. Empty for the whole value. */
   readonly path: readonly (string | number)[];
   /** An unexpected key at that location. */

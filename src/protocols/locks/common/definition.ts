@@ -1,18 +1,23 @@
 // The parts of a protocol definition that all lock protocols share.
 import type { LockTimeline } from '../../kit/lock-timeline.ts';
-import { noValue } from '../../kit/operation-values.ts';
-import type { MetricValues, NotJudged, ProtocolWorkload, Unfit } from '../../kit/protocol.ts';
-import type { LockJudge } from './lock-judge.ts';
+import { validateNoValue } from '../../kit/operation-values.ts';
+import type {
+  MetricValues,
+  SkippedCheck,
+  ProtocolWorkload,
+  OperationProblem,
+} from '../../kit/protocol.ts';
+import type { LockChecker } from './lock-checker.ts';
 
 interface LockMonitor {
-  readonly judge: LockJudge;
+  readonly checker: LockChecker;
 }
 
 /** Clients increment and read a counter while they hold its lock. */
 export const lockWorkload: ProtocolWorkload = {
   operations: ['increment', 'read'],
   validateValue: (operation, _key, value) =>
-    noValue(
+    validateNoValue(
       operation,
       value,
       operation === 'increment' ? 'adds 1 under the lock' : 'reads under the lock',
@@ -28,21 +33,21 @@ export const LOCK_METRICS = {
   },
 } as const;
 
-export function measureLocks({ judge }: LockMonitor): MetricValues<typeof LOCK_METRICS> {
-  return { grants: judge.measures.grants, 'overrun-max': judge.measures.overrunUs };
+export function measureLocks({ checker: judge }: LockMonitor): MetricValues<typeof LOCK_METRICS> {
+  return { grants: judge.metrics.grants, 'overrun-max': judge.metrics.overrunUs };
 }
 
-export function listSkipped(config: { readonly judgeBelief: boolean }): readonly NotJudged[] {
+export function listSkipped(config: { readonly judgeBelief: boolean }): readonly SkippedCheck[] {
   if (config.judgeBelief) return [];
   const properties = ['mutual-exclusion-belief', 'belief-within-grant'];
   return properties.map((property) => ({ property, reason: 'checkBelief is false' }));
 }
 
-export function getLockTimeline({ judge }: LockMonitor): LockTimeline {
+export function getLockTimeline({ checker: judge }: LockMonitor): LockTimeline {
   return judge.timeline;
 }
 
-export function endLocks({ judge }: LockMonitor): void {
+export function endLocks({ checker: judge }: LockMonitor): void {
   judge.ended();
 }
 
@@ -50,7 +55,7 @@ export function endLocks({ judge }: LockMonitor): void {
  * Rejects a lock name with a slash. Contenders are stored under the lock's path, so such a lock
  * would be mistaken for a contender of another lock.
  */
-export function unfitSlash(key: string): Unfit | null {
+export function validateLockName(key: string): OperationProblem | null {
   if (!key.includes('/')) return null;
   return {
     reason: `"${key}" is not a valid lock name: it would be mistaken for a contender for "${key.slice(0, key.lastIndexOf('/'))}"`,

@@ -11,7 +11,7 @@ export const ensembleRows = {
   ),
   // Raft accepts shorter intervals, but they would flood the run with heartbeats.
   heartbeat: period('100ms', "Interval between the leader's heartbeats.", {
-    because: (ms) => `a heartbeat every ${ms} ms floods the run with heartbeats`,
+    explain: (ms) => `a heartbeat every ${ms} ms floods the run with heartbeats`,
   }),
   weakEnsemble: flag(
     false,
@@ -20,7 +20,7 @@ export const ensembleRows = {
 };
 
 /** Returns the Raft `config:` section for these settings. */
-export function coreSection({
+export function createRaftSection({
   electionTimeoutUs: [minUs, maxUs],
   heartbeatUs,
 }: ConfigOf<typeof ensembleRows>): Readonly<Record<string, unknown>> {
@@ -38,7 +38,7 @@ export function coreSection({
  * `replicas` excludes the last server of the topology, which is the protected resource.
  * @throws ConfigError
  */
-export function refuseWeakEnsemble(service: string, replicas: number, declared: boolean): void {
+export function validateEnsembleSize(service: string, replicas: number, declared: boolean): void {
   if (replicas < 1)
     throw new ConfigError(
       'weakEnsemble',

@@ -1,7 +1,7 @@
 import { TORN_RECORD } from '../../../sim/engine/env.ts';
 import type { DiskError, Message, NodeEnv, NodeId, NodeProgram } from '../../../sim/engine/env.ts';
-import { Numbered } from '../../../sim/engine/numbered.ts';
-import type { LockJudge } from './lock-judge.ts';
+import { SequenceMap } from '../../../sim/engine/sequence-map.ts';
+import type { LockChecker } from './lock-checker.ts';
 import type { ResourceRead, ResourceReply, ResourceWrite } from './resource-messages.ts';
 
 /** The state of one key's counter. */
@@ -14,7 +14,7 @@ interface Cell {
 type LogRecord = Pick<ResourceWrite, 'key' | 'value' | 'token' | 'grant'>;
 
 /** A reply that is waiting for an fsync. */
-interface Answer {
+interface PendingReply {
   readonly to: NodeId;
   readonly replyTo: number;
   readonly reply: ResourceReply;
@@ -32,14 +32,14 @@ export class ResourceNode implements NodeProgram {
   readonly cells = new Map<string, Cell>();
   protected readonly env: NodeEnv;
   readonly #checksTokens: boolean;
-  readonly #judge: LockJudge | null;
-  readonly #answers = new Numbered<Answer>();
+  readonly #checker: LockChecker | null;
+  readonly #pendingReplies = new SequenceMap<PendingReply>();
   #nextSync = 1;
 
-  constructor(env: NodeEnv, checksTokens: boolean, judge: LockJudge | null) {
+  constructor(env: NodeEnv, checksTokens: boolean, checker: LockChecker | null) {
     this.env = env;
     this.#checksTokens = checksTokens;
-    this.#judge = judge;
+    this.#checker = checker;
   }
 
   onStart(): void {
@@ -52,23 +52,23 @@ export class ResourceNode implements NodeProgram {
     // After a failed fsync, records can be read from the page cache although no later fsync would
     // write them. Rewriting the file makes them durable.
     if (whole.length > 0) this.env.disk.put(FILE, whole);
-    for (const [key, { value }] of this.cells) this.#judge?.resourceRecovered(key, value);
+    for (const [key, { value }] of this.cells) this.#checker?.resourceRecovered(key, value);
   }
 
   onMessage(from: NodeId, message: Message, replyTo: number): void {
     const request = message as ResourceRead | ResourceWrite;
     const cell = this.#cell(request.key);
     if (this.#isStale(cell, request)) {
-      this.#judge?.resourceRefused(request);
+      this.#checker?.resourceRejected(request);
       this.#reply(from, replyTo, 'stale', cell.value);
       return;
     }
     if (request.token !== null) cell.maxToken = Math.max(cell.maxToken, request.token);
-    if (request.type === 'ResourceRead') this.#judge?.resourceRead(request.key, request.grant);
+    if (request.type === 'ResourceRead') this.#checker?.resourceRead(request.key, request.grant);
     else if (!cell.applied.has(request.grant)) {
       cell.applied.add(request.grant);
       cell.value = request.value;
-      this.#judge?.resourceApplied(request);
+      this.#checker?.resourceApplied(request);
     }
     const { key, grant, token } = request;
     this.env.disk.append(FILE, {
@@ -81,9 +81,9 @@ export class ResourceNode implements NodeProgram {
   }
 
   onSynced(token: number, error: DiskError | null): void {
-    const answer = this.#answers.take(token);
+    const pending = this.#pendingReplies.take(token);
     if (error !== null) this.env.exit('a sync failed');
-    if (answer !== undefined) this.env.reply(answer.to, answer.replyTo, answer.reply);
+    if (pending !== undefined) this.env.reply(pending.to, pending.replyTo, pending.reply);
   }
 
   /** The fencing rule: a token is stale once a higher one has been seen. */
@@ -115,7 +115,11 @@ export class ResourceNode implements NodeProgram {
   #reply(to: NodeId, replyTo: number, status: ResourceReply['status'], value: number): void {
     const token = this.#nextSync;
     this.#nextSync += 1;
-    this.#answers.set(token, { to, replyTo, reply: { type: 'ResourceReply', status, value } });
+    this.#pendingReplies.set(token, {
+      to,
+      replyTo,
+      reply: { type: 'ResourceReply', status, value },
+    });
     this.env.disk.sync(token);
   }
 }

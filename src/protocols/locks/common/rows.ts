@@ -5,14 +5,14 @@ import {
   flag,
   period,
   range,
-  workedOut,
+  computedDefault,
 } from '../../kit/config/config-rows.ts';
 import { ConfigError } from '../../kit/protocol.ts';
 
 /** Config keys for a client's critical section. */
 export const workerRows = {
   resourceTimeout: period('1s', 'Timeout for a response from the protected resource.', {
-    because: (ms) =>
+    explain: (ms) =>
       `a network round trip takes more than ${ms} ms, so every operation would time out`,
   }),
   hold: range(['5ms', '20ms'], 'Duration of a critical section.'),
@@ -25,9 +25,9 @@ export const workerRows = {
 };
 
 /** Config keys for fencing and for the belief checks. */
-export const judgedRows = {
+export const checkRows = {
   resourceChecks: flag(
-    workedOut('true if fence is set', ({ config }) => config['fence'] !== 'none'),
+    computedDefault('true if fence is set', ({ config }) => config['fence'] !== 'none'),
     'Whether the resource rejects a fencing token that is lower than one it has seen.',
   ),
   judgeBelief: flag(
@@ -41,7 +41,7 @@ export const judgedRows = {
  * `fence` that issue tokens.
  * @throws ConfigError
  */
-export function refuseUselessFence(
+export function validateFencing(
   { fence, resourceChecks }: { readonly fence: string; readonly resourceChecks: boolean },
   sources: readonly string[],
 ): void {

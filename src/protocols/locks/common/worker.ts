@@ -5,7 +5,7 @@ import type { ResourceRead, ResourceReply, ResourceWrite } from './resource-mess
 import type { workerRows } from './rows.ts';
 
 /** The default interval in µs at which an interruptible holder checks whether it must stop. */
-export const LOOK_UP_US = 10_000;
+export const DEFAULT_POLL_US = 10_000;
 
 /** A lock that a worker holds. */
 export interface HeldLock {
@@ -33,7 +33,7 @@ export interface LockService<Lock extends HeldLock> {
    * Returns whether another client has requested revocation. The lock is valid until it is
    * released.
    */
-  isAskedBack?(lock: Lock): boolean;
+  isRevocationRequested?(lock: Lock): boolean;
 }
 
 export interface WorkerConfig extends ConfigOf<typeof workerRows> {
@@ -61,7 +61,7 @@ export interface WorkerConfig extends ConfigOf<typeof workerRows> {
  */
 export class LockWorker<Lock extends HeldLock> {
   /** The key of the current operation and its lock, once acquired. Null between operations. */
-  wish: { readonly key: string; readonly lock: Lock | null } | null = null;
+  current: { readonly key: string; readonly lock: Lock | null } | null = null;
   readonly #env: NodeEnv;
   readonly #config: WorkerConfig;
   readonly #resource: NodeId;
@@ -76,46 +76,50 @@ export class LockWorker<Lock extends HeldLock> {
 
   perform(operation: OperationRequest, complete: (outcome: Outcome) => void): void {
     const key = operation.key ?? '';
-    this.wish = { key, lock: null };
+    this.current = { key, lock: null };
     const begin = (lock: Lock | null): void => {
-      this.wish = lock === null ? null : { key, lock };
+      this.current = lock === null ? null : { key, lock };
       if (lock === null) complete({ type: 'fail', error: 'lock not acquired' });
-      else this.#env.spawn(this.#critical(operation, lock, complete));
+      else this.#env.spawn(this.#runAndRelease(operation, lock, complete));
     };
     if (operation.f === 'read' && this.#service.acquireShared !== undefined)
       this.#service.acquireShared(key, begin);
     else this.#service.acquire(key, begin);
   }
 
-  *#critical(operation: OperationRequest, lock: Lock, complete: (outcome: Outcome) => void): Task {
+  *#runAndRelease(
+    operation: OperationRequest,
+    lock: Lock,
+    complete: (outcome: Outcome) => void,
+  ): Task {
     const outcome = yield* this.section(operation, lock);
     const end = (): void => {
-      this.wish = null;
+      this.current = null;
       this.#env.mark('released', { key: lock.key });
       complete(outcome);
     };
     const wrote = operation.f === 'increment' && outcome.type === 'ok';
-    if (wrote && this.#service.downgrade !== undefined && this.#mayReadOn(lock))
+    if (wrote && this.#service.downgrade !== undefined && this.#canDowngrade(lock))
       this.#service.downgrade(lock, (read) => {
         if (read === null) end();
-        else this.#env.spawn(this.#readOn(read, end));
+        else this.#env.spawn(this.#readAfterDowngrade(read, end));
       });
     else this.#service.release(lock, end);
   }
 
-  #mayReadOn(lock: Lock): boolean {
-    if (this.#config.downgrade !== true || this.#isAskedBack(lock)) return false;
+  #canDowngrade(lock: Lock): boolean {
+    if (this.#config.downgrade !== true || this.#isRevocationRequested(lock)) return false;
     return this.#service.isHeld(lock);
   }
 
   /**
    * Rereads the counter under the downgraded lock, where the worker's write must still be visible.
    */
-  *#readOn(lock: Lock, end: () => void): Task {
+  *#readAfterDowngrade(lock: Lock, end: () => void): Task {
     const { key } = lock;
-    this.wish = { key, lock };
-    if (this.#config.holdReads === true) yield* this.#hold(this.#stopper(lock, null));
-    const read = yield* this.#readUnder(lock);
+    this.current = { key, lock };
+    if (this.#config.holdReads === true) yield* this.#hold(this.#getStopCondition(lock, null));
+    const read = yield* this.#readCounter(lock);
     if (read.ok) this.#env.mark('reread', { key, value: read.message.value });
     this.#service.release(lock, end);
   }
@@ -126,26 +130,27 @@ export class LockWorker<Lock extends HeldLock> {
     lock: Lock,
     isLost: (() => boolean) | null = null,
   ): Task<Outcome> {
-    const read = yield* this.#readUnder(lock);
+    const read = yield* this.#readCounter(lock);
     if (operation.f === 'increment' || this.#config.holdReads === true)
-      yield* this.#hold(this.#stopper(lock, isLost));
+      yield* this.#hold(this.#getStopCondition(lock, isLost));
     if (isLost?.() === true) return { type: 'fail', error: 'lock lost' };
     if (!read.ok) return { type: 'fail', error: 'the resource did not answer' };
     if (read.message.status === 'stale') return { type: 'fail', error: 'stale token' };
     if (operation.f === 'read') return { type: 'ok', value: read.message.value };
-    if (this.#isAskedBack(lock)) return { type: 'fail', error: 'asked to let go before the write' };
+    if (this.#isRevocationRequested(lock))
+      return { type: 'fail', error: 'asked to let go before the write' };
     const next = read.message.value + 1;
-    if (this.#config.reenter === true) return yield* this.#again(lock, next);
+    if (this.#config.reenter === true) return yield* this.#writeReentrant(lock, next);
     return yield* this.#write(lock, next);
   }
 
-  #readUnder({ key, grant, token }: Lock): Task<CallResult<ResourceReply>> {
-    const question: ResourceRead = { type: 'ResourceRead', key, token, grant };
-    return this.#env.call(this.#resource, question, this.#config.resourceTimeoutUs);
+  #readCounter({ key, grant, token }: Lock): Task<CallResult<ResourceReply>> {
+    const request: ResourceRead = { type: 'ResourceRead', key, token, grant };
+    return this.#env.call(this.#resource, request, this.#config.resourceTimeoutUs);
   }
 
   /** Writes under a reentrant acquisition of the same lock, which completes synchronously. */
-  *#again(lock: Lock, value: number): Task<Outcome> {
+  *#writeReentrant(lock: Lock, value: number): Task<Outcome> {
     const taken: (Lock | null)[] = [];
     this.#service.acquire(lock.key, (again) => {
       taken.push(again);
@@ -176,14 +181,14 @@ export class LockWorker<Lock extends HeldLock> {
     return { type: 'ok', value };
   }
 
-  #isAskedBack(lock: Lock): boolean {
-    return this.#service.isAskedBack?.(lock) === true;
+  #isRevocationRequested(lock: Lock): boolean {
+    return this.#service.isRevocationRequested?.(lock) === true;
   }
 
   /** Returns the condition that interrupts a holder, or null if it cannot be interrupted. */
-  #stopper(lock: Lock, isLost: (() => boolean) | null): (() => boolean) | null {
+  #getStopCondition(lock: Lock, isLost: (() => boolean) | null): (() => boolean) | null {
     if ((this.#config.revokeAfterUs ?? null) === null) return isLost;
-    return () => isLost?.() === true || this.#isAskedBack(lock);
+    return () => isLost?.() === true || this.#isRevocationRequested(lock);
   }
 
   /** Sleeps for the duration of a critical section, and polls `mustStop` if it is set. */
@@ -192,11 +197,11 @@ export class LockWorker<Lock extends HeldLock> {
   }
 
   *#holdUntil(mustStop: () => boolean): Task {
-    const lookEveryUs = this.#config.lookEveryUs ?? LOOK_UP_US;
+    const pollUs = this.#config.lookEveryUs ?? DEFAULT_POLL_US;
     let leftUs = this.#holdUs();
-    while (leftUs > lookEveryUs) {
-      yield* this.#env.sleep(lookEveryUs);
-      leftUs -= lookEveryUs;
+    while (leftUs > pollUs) {
+      yield* this.#env.sleep(pollUs);
+      leftUs -= pollUs;
       if (mustStop()) return;
     }
     yield* this.#env.sleep(leftUs);

@@ -17,7 +17,7 @@ class LeaseDiesWaiting extends LeaseLock {
 }
 
 class AllPassAfterTimeout extends LeaseLock {
-  protected override passesWithoutNews(): boolean {
+  protected override acquiresOnWatchTimeout(): boolean {
     return true;
   }
 }

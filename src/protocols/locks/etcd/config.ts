@@ -1,8 +1,8 @@
 import { choice, delay, duration, period } from '../../kit/config/config-rows.ts';
 import type { ConfigOf } from '../../kit/config/config-table.ts';
-import { ensembleRows, judgedRows, workerRows } from '../common/index.ts';
+import { ensembleRows, checkRows, workerRows } from '../common/index.ts';
 import type { RaftConfig } from '../../consensus/raft/index.ts';
-import { LEASE_COUNTS } from './lease-count.ts';
+import { LEASE_DEADLINE_MODES } from './lease-deadline.ts';
 
 export const configTable = {
   ttl: duration(
@@ -10,18 +10,18 @@ export const configTable = {
     "TTL of a client's lease, which is renewed three times per TTL; at least 1.5 election timeouts.",
   ),
   leaseCounted: choice(
-    LEASE_COUNTS,
+    LEASE_DEADLINE_MODES,
     'Whether a client measures its lease from the request, or from the response with one check per second as clientv3 does.',
   ),
   expiryCheck: period('500ms', 'Interval at which the leader checks for expired leases.', {
-    because: (ms) => `a check every ${ms} ms floods the run with checks`,
+    explain: (ms) => `a check every ${ms} ms floods the run with checks`,
   }),
   lockDelay: duration(
     '0s',
     "Time for which a lock stays unavailable after its holder's lease expires without a release (Chubby, Burrows 2006, §2.4).",
     {
-      most: '60s',
-      because: (ms) =>
+      max: '60s',
+      explain: (ms) =>
         `a lock-delay of ${ms / 1_000} s lets one crashed holder block its lock for longer than Chubby's limit of one minute`,
     },
   ),
@@ -35,7 +35,7 @@ export const configTable = {
     '500ms',
     'Timeout after which a client tries the next server; a write takes up to six network hops.',
     {
-      because: (ms) =>
+      explain: (ms) =>
         `a write takes up to six network hops, which is more than ${ms} ms, so no client would ever get a lease`,
     },
   ),
@@ -43,7 +43,7 @@ export const configTable = {
     ['none', 'revision'],
     "Source of fencing tokens: none, or the create revision of the contender's key.",
   ),
-  ...judgedRows,
+  ...checkRows,
   ...workerRows,
 };
 

@@ -1,10 +1,10 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
 import { fact } from '../../../checker/verdict/fact.ts';
-import { broken } from '../../kit/judge.ts';
-import { inMs } from '../common/index.ts';
+import { createViolation } from '../../kit/violations.ts';
+import { formatMs } from '../common/index.ts';
 import type { Grant } from '../common/index.ts';
 import type { ReportViolation } from '../../kit/protocol.ts';
-import { folderOf } from './store.ts';
+import { getLockPrefix } from './store.ts';
 import type { KeyValue } from './store.ts';
 
 interface HolderEnd {
@@ -49,7 +49,7 @@ export class Handovers {
    * Registers a server's monotonic clock. The leader's clock times the lock-delay, and any server
    * may become the leader.
    */
-  showClock(server: NodeId, monotonicUs: () => number): void {
+  registerClock(server: NodeId, monotonicUs: () => number): void {
     this.#clocks.set(server, monotonicUs);
   }
 
@@ -57,7 +57,7 @@ export class Handovers {
     const clocks = end.released
       ? null
       : new Map([...this.#clocks].map(([server, read]) => [server, read()]));
-    this.#ends.set(folderOf(end.key.key), { end, clocks, free: true });
+    this.#ends.set(getLockPrefix(end.key.key), { end, clocks, free: true });
   }
 
   /**
@@ -73,7 +73,7 @@ export class Handovers {
   }
 
   granted({ key, client }: Grant, path: string, revision: number, nowUs: number): void {
-    const last = this.#ends.get(folderOf(path));
+    const last = this.#ends.get(getLockPrefix(path));
     if (last === undefined) return;
     last.free = false;
     const { end, clocks } = last;
@@ -85,12 +85,12 @@ export class Handovers {
     const countedUs = [...clocks].map(([server, us]) => this.#clocks.get(server)!() - us);
     if (Math.max(...countedUs) < this.#lockDelayUs)
       this.#report(
-        broken(
+        createViolation(
           'lock-delay',
           [client],
-          fact`${this.#nameOf(client)} acquired lock ${key} with ${path} ${inMs(passedUs)} after the lease of ${end.key.key} had expired.`,
+          fact`${this.#nameOf(client)} acquired lock ${key} with ${path} ${formatMs(passedUs)} after the lease of ${end.key.key} had expired.`,
           [
-            fact`The previous holder had not released it, so a lock-delay of ${inMs(this.#lockDelayUs)} began at ${inMs(end.atUs)}.`,
+            fact`The previous holder had not released it, so a lock-delay of ${formatMs(this.#lockDelayUs)} began at ${formatMs(end.atUs)}.`,
           ],
         ),
       );

@@ -12,7 +12,7 @@ import {
   measureLocks,
   ResourceNode,
   resourceMessageTypes,
-  unfitSlash,
+  validateLockName,
 } from '../common/index.ts';
 import { defineProtocol } from '../../kit/define-protocol.ts';
 import type { ProtocolDefinition } from '../../kit/protocol.ts';
@@ -51,13 +51,13 @@ export const etcd: ProtocolDefinition<EtcdConfig, EtcdMonitor> = defineProtocol(
     classes: CORRECT,
     createServer: ({ env, config, servers, monitor }, classes) =>
       env.id === servers.at(-1)
-        ? new ResourceNode(env, config.resourceChecks, monitor?.judge ?? null)
+        ? new ResourceNode(env, config.resourceChecks, monitor?.checker ?? null)
         : new classes.server(env, config, servers, monitor),
     createClient: (context, classes) => new EtcdClient(context, classes.lock),
     messageTypes: [...etcdMessageTypes, ...resourceMessageTypes, ...raft.messageTypes],
     marks: ['acquired', 'writing', 'released', 'lost', 'leased', 'leaseLost', ...raft.marks],
   },
-  workload: { ...lockWorkload, validateKey: unfitSlash },
+  workload: { ...lockWorkload, validateKey: validateLockName },
   checks: { model: 'counter', invariants, listSkipped },
   liveness: { recovery },
   metrics: {

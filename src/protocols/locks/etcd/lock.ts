@@ -1,7 +1,7 @@
 import type { NodeEnv, NodeId, Task } from '../../../sim/engine/env.ts';
 import type { HeldLock, LockService } from '../common/index.ts';
 import type { EtcdConfig } from './config.ts';
-import { leaseCount, type LeaseCount } from './lease-count.ts';
+import { createLeaseDeadline, type LeaseDeadline } from './lease-deadline.ts';
 import type { EtcdMonitor } from './monitor.ts';
 import { Requests, RETRY_US } from './requests.ts';
 import type { Change, Compare, KeyValue, Operation } from './store.ts';
@@ -13,14 +13,14 @@ export interface EtcdLock extends HeldLock {
   /**
    * The create revision of the contender's key. It distinguishes a later key with the same name.
    */
-  readonly ownRevision: number;
+  readonly createRevision: number;
   phase: 'waiting' | 'holding' | 'over';
 }
 
 /**
  * A watch is re-established after this long without an event, because its server may have failed.
  */
-const WATCH_US = 1_000_000;
+const WATCH_TIMEOUT_US = 1_000_000;
 
 /**
  * etcd's lock (Session and Mutex in clientv3/concurrency). The client keeps a lease alive and
@@ -32,7 +32,7 @@ export class LeaseLock implements LockService<EtcdLock> {
   protected readonly env: NodeEnv;
   protected readonly config: EtcdConfig;
   readonly #requests: Requests;
-  readonly #leaseCount: LeaseCount;
+  readonly #leaseDeadline: LeaseDeadline;
   readonly #monitor: EtcdMonitor | null;
   readonly #locks = new Set<EtcdLock>();
   /** The id of the current lease, or 0 if there is none. */
@@ -49,7 +49,7 @@ export class LeaseLock implements LockService<EtcdLock> {
     this.env = env;
     this.config = config;
     this.#requests = new Requests(env, servers.slice(0, -1), config.requestTimeoutUs);
-    this.#leaseCount = leaseCount(config.leaseCounted, config.ttlUs);
+    this.#leaseDeadline = createLeaseDeadline(config.leaseCounted, config.ttlUs);
     this.#monitor = monitor;
   }
 
@@ -96,7 +96,7 @@ export class LeaseLock implements LockService<EtcdLock> {
   }
 
   /** A watch that times out does not mean that the lock is free. */
-  protected passesWithoutNews(): boolean {
+  protected acquiresOnWatchTimeout(): boolean {
     return false;
   }
 
@@ -104,7 +104,7 @@ export class LeaseLock implements LockService<EtcdLock> {
    * Deletes only this grant's key. A duplicate release may arrive after the same session has
    * acquired the lock again under the same name. (clientv3's Unlock deletes unconditionally.)
    */
-  protected deleteWhen({ path, ownRevision }: EtcdLock): readonly Compare[] {
+  protected deleteWhen({ path, createRevision: ownRevision }: EtcdLock): readonly Compare[] {
     return [{ key: path, createRevision: ownRevision }];
   }
 
@@ -121,7 +121,7 @@ export class LeaseLock implements LockService<EtcdLock> {
       const granted = yield* this.#requests.propose({ op: 'grant', ttlUs: this.config.ttlUs });
       if (granted === null) continue;
       this.#lease = granted.lease;
-      this.#counted(sentUs);
+      this.#updateDeadline(sentUs);
       this.#monitor?.leased(this.#lease, this.env.id);
       this.env.mark('leased', { lease: this.#lease });
       yield* this.#keepAlive();
@@ -139,23 +139,23 @@ export class LeaseLock implements LockService<EtcdLock> {
       if (leftUs <= 0) return;
       yield* this.env.sleep(Math.min(pauseUs, leftUs));
       const sentUs = this.env.monotonicUs();
-      const patienceUs = Math.min(this.config.requestTimeoutUs, this.#leaseUntilUs - sentUs);
-      if (patienceUs <= 0) return;
+      const timeoutUs = Math.min(this.config.requestTimeoutUs, this.#leaseUntilUs - sentUs);
+      if (timeoutUs <= 0) return;
       // Unlike `propose`, `call` does not sleep after a failure, which could overrun the lease.
-      const reply = yield* this.#requests.ask(
+      const reply = yield* this.#requests.call(
         { type: 'KeepAlive', lease: this.#lease },
-        patienceUs,
+        timeoutUs,
       );
       if (reply?.status === 'LeaseNotFound') return;
       const renewed = reply?.status === 'ok';
-      if (renewed) this.#counted(sentUs);
+      if (renewed) this.#updateDeadline(sentUs);
       pauseUs = renewed ? Math.floor(this.config.ttlUs / 3) : RETRY_US;
     }
   }
 
   /** Updates the deadline after a grant or renewal that was requested at `sentUs`. */
-  #counted(sentUs: number): void {
-    this.#leaseUntilUs = this.#leaseCount.untilUs(sentUs, this.env.monotonicUs());
+  #updateDeadline(sentUs: number): void {
+    this.#leaseUntilUs = this.#leaseDeadline.untilUs(sentUs, this.env.monotonicUs());
   }
 
   #lose(lock: EtcdLock): void {
@@ -175,13 +175,13 @@ export class LeaseLock implements LockService<EtcdLock> {
       const outcome =
         lease === 0 ? null : yield* this.#requests.propose(enqueue(prefix, path, lease));
       const queue = outcome?.status === 'ok' ? outcome.results.at(-1)! : [];
-      const own = queue.find((one) => one.key === path && one.lapsed !== true);
+      const ownKey = queue.find((one) => one.key === path && one.lapsed !== true);
       // Retry: there is no lease, it has expired, or the response was lost.
-      if (own === undefined) {
+      if (ownKey === undefined) {
         yield* this.env.sleep(RETRY_US);
         continue;
       }
-      const lock = this.#queued(key, own, lease);
+      const lock = this.#createLock(key, ownKey, lease);
       if (yield* this.#wait(lock, queue, deadlineUs)) {
         this.#granted(lock);
         then(lock);
@@ -194,14 +194,22 @@ export class LeaseLock implements LockService<EtcdLock> {
     then(null);
   }
 
-  #queued(
+  #createLock(
     key: string,
     { key: path, createRevision: ownRevision }: KeyValue,
     lease: number,
   ): EtcdLock {
     const token = this.config.fence === 'none' ? null : ownRevision;
     const grant = `${path}@${ownRevision}`;
-    const lock: EtcdLock = { key, grant, token, path, lease, ownRevision, phase: 'waiting' };
+    const lock: EtcdLock = {
+      key,
+      grant,
+      token,
+      path,
+      lease,
+      createRevision: ownRevision,
+      phase: 'waiting',
+    };
     this.#locks.add(lock);
     return lock;
   }
@@ -210,12 +218,15 @@ export class LeaseLock implements LockService<EtcdLock> {
   *#wait(lock: EtcdLock, first: readonly KeyValue[], deadlineUs: number): Task<boolean> {
     let queue = first;
     for (;;) {
-      const before = this.predecessor(queue, lock.ownRevision);
+      const before = this.predecessor(queue, lock.createRevision);
       if (before === null) break;
       if (this.env.monotonicUs() >= deadlineUs) return false;
-      const news = yield* this.#requests.ask({ type: 'WatchDelete', key: before.key }, WATCH_US);
-      if (news === null) yield* this.env.sleep(RETRY_US);
-      if (news?.status !== 'ok' && this.passesWithoutNews()) return true;
+      const event = yield* this.#requests.call(
+        { type: 'WatchDelete', key: before.key },
+        WATCH_TIMEOUT_US,
+      );
+      if (event === null) yield* this.env.sleep(RETRY_US);
+      if (event?.status !== 'ok' && this.acquiresOnWatchTimeout()) return true;
       const next = yield* this.#requests.propose(read(this.prefix(lock.key)));
       if (next !== null) queue = next.results[0]!;
     }
@@ -224,13 +235,13 @@ export class LeaseLock implements LockService<EtcdLock> {
 
   #granted(lock: EtcdLock): void {
     lock.phase = 'holding';
-    const { key, grant, token, path, ownRevision } = lock;
+    const { key, grant, token, path, createRevision: ownRevision } = lock;
     this.#monitor?.granted({ id: grant, key, client: this.env.id, token }, path, ownRevision);
     this.env.mark('acquired', { key, token });
   }
 
   #endBelief(lock: EtcdLock): void {
-    if (lock.phase === 'holding') this.#monitor?.judge.beliefEnded(lock.grant);
+    if (lock.phase === 'holding') this.#monitor?.checker.beliefEnded(lock.grant);
     lock.phase = 'over';
   }
 

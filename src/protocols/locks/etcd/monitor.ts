@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
 import { fact } from '../../../checker/verdict/fact.ts';
-import { broken } from '../../kit/judge.ts';
-import { LockJudge } from '../common/index.ts';
+import { createViolation } from '../../kit/violations.ts';
+import { LockChecker } from '../common/index.ts';
 import type { Grant } from '../common/index.ts';
 import type { ReportViolation } from '../../kit/protocol.ts';
 import { RaftMonitor, ServiceMachine, initialMembership } from '../../consensus/raft/index.ts';
@@ -16,7 +16,7 @@ import type { KeyValue, LoggedChange, Operation } from './store.ts';
  * the first server applies it.
  */
 export class EtcdMonitor {
-  readonly judge: LockJudge;
+  readonly checker: LockChecker;
   readonly raft: RaftMonitor;
   readonly handovers: Handovers;
   readonly #nowUs: () => number;
@@ -39,8 +39,8 @@ export class EtcdMonitor {
     nowUs: () => number,
   ) {
     const members = servers.slice(0, -1);
-    this.judge = new LockJudge(nowUs, nameOf, report, config.judgeBelief, ({ id }) =>
-      this.#supportEndUs(id),
+    this.checker = new LockChecker(nowUs, nameOf, report, config.judgeBelief, ({ id }) =>
+      this.#getGrantEndUs(id),
     );
     this.handovers = new Handovers(config.lockDelayUs, nameOf, report);
     const initial = initialMembership(members, config.raft);
@@ -59,8 +59,8 @@ export class EtcdMonitor {
     const holders = keys.filter((key) => store.isFirst(key));
     const { revision } = store.apply(change, entry);
     const released = change.op === 'txn';
-    for (let at = 0; at < keys.length; at += 1) {
-      const key = keys[at]!;
+    for (let index = 0; index < keys.length; index += 1) {
+      const key = keys[index]!;
       if (store.get(key.key) === key) continue;
       const atUs = this.#nowUs();
       // A lapsed key has no holder anymore. It only counts if its owner releases it, which ends the
@@ -77,7 +77,7 @@ export class EtcdMonitor {
 
   crashed(node: NodeId): void {
     for (const [lease, client] of this.#owners) if (client === node) this.#owners.delete(lease);
-    this.judge.crashed(node);
+    this.checker.crashed(node);
   }
 
   /** Returns the longest wait in µs, finished or not, for a lock that had been released or lost. */
@@ -96,30 +96,30 @@ export class EtcdMonitor {
   granted(grant: Grant, path: string, revision: number): void {
     this.#grants.set(grant.id, { path, revision });
     this.handovers.granted(grant, path, revision, this.#nowUs());
-    const stands = this.#stands(grant.id);
+    const isValid = this.#isValid(grant.id);
     const folder = `lock/${grant.key}/`;
     const before = this.#store.range(folder)[0];
     if (before !== undefined && before.createRevision < revision)
       this.#report(
-        broken(
+        createViolation(
           'mutual-exclusion-grant',
           [grant.client],
           fact`${this.#nameOf(grant.client)} acquired lock ${grant.key} with ${path} while ${before.key} was ahead of it in the queue.`,
           [fact`The lock belongs to the key with the lowest create revision.`],
         ),
       );
-    if (!stands) {
-      const fate = this.#store.get(path)?.lapsed === true ? 'has expired' : 'no longer exists';
+    if (!isValid) {
+      const state = this.#store.get(path)?.lapsed === true ? 'has expired' : 'no longer exists';
       this.#report(
-        broken(
+        createViolation(
           'grant-has-key',
           [grant.client],
-          fact`${this.#nameOf(grant.client)} acquired lock ${grant.key} with ${path}, which ${fate}.`,
+          fact`${this.#nameOf(grant.client)} acquired lock ${grant.key} with ${path}, which ${state}.`,
           [fact`Its lease had expired before the lock was granted.`],
         ),
       );
     }
-    this.judge.granted(grant, stands);
+    this.checker.granted(grant, isValid);
   }
 
   /** Returns the keys that a change may delete or mark as lapsed. */
@@ -137,8 +137,8 @@ export class EtcdMonitor {
 
   /** Adds the keys that these operations would delete to `keys`. */
   #deletedBy(operations: readonly Operation[], keys: KeyValue[]): KeyValue[] {
-    for (let at = 0; at < operations.length; at += 1) {
-      const operation = operations[at]!;
+    for (let index = 0; index < operations.length; index += 1) {
+      const operation = operations[index]!;
       const key = operation.op === 'delete' ? this.#store.get(operation.key) : null;
       if (key !== null) keys.push(key);
     }
@@ -146,12 +146,12 @@ export class EtcdMonitor {
   }
 
   /** Returns when the service ended a grant, or null if it is still valid. */
-  #supportEndUs(id: string): number | null {
-    return this.#stands(id) ? null : (this.#goneUs.get(this.#grants.get(id)!.path) ?? 0);
+  #getGrantEndUs(id: string): number | null {
+    return this.#isValid(id) ? null : (this.#goneUs.get(this.#grants.get(id)!.path) ?? 0);
   }
 
   /** A lapsed key still blocks other contenders, but its grant is not valid. */
-  #stands(id: string): boolean {
+  #isValid(id: string): boolean {
     const { path, revision } = this.#grants.get(id)!;
     const key = this.#store.get(path);
     return key?.createRevision === revision && key.lapsed !== true;

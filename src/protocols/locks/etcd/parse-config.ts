@@ -1,5 +1,5 @@
 import type { ConfigOf } from '../../kit/config/config-table.ts';
-import { coreSection, refuseUselessFence, refuseWeakEnsemble } from '../common/index.ts';
+import { createRaftSection, validateFencing, validateEnsembleSize } from '../common/index.ts';
 import { ConfigError, type ConfigContext } from '../../kit/protocol.ts';
 import { raft } from '../../consensus/raft/index.ts';
 import type { RaftConfig } from '../../consensus/raft/index.ts';
@@ -9,7 +9,7 @@ import { configTable, type EtcdConfig } from './config.ts';
  * Returns the minimum TTL in µs. A lease must outlast an election (etcd 3.4, server.go, minTTL). A
  * real server rounds this up to whole seconds.
  */
-export function leastTtlUs({
+export function getMinTtlUs({
   electionTimeoutMinUs,
 }: Pick<RaftConfig, 'electionTimeoutMinUs'>): number {
   return Math.ceil((electionTimeoutMinUs * 3) / 2);
@@ -21,27 +21,27 @@ export function resolveConfig(
   { input, serverCount }: ConfigContext,
 ): EtcdConfig {
   const replicas = serverCount - 1;
-  refuseWeakEnsemble('etcd', replicas, section.weakEnsemble);
-  const config = { ...section, raft: raft.parseConfig(coreSection(section), replicas) };
-  refuseShortLease(config);
+  validateEnsembleSize('etcd', replicas, section.weakEnsemble);
+  const config = { ...section, raft: raft.parseConfig(createRaftSection(section), replicas) };
+  validateTtl(config);
   // Only an explicit value is checked. The default may exceed a short acquire timeout, and the
   // client still gets a result within that timeout.
-  if (input['requestTimeout'] !== undefined) refuseLongRequests(config);
-  refuseUselessFence(config, ['revision']);
+  if (input['requestTimeout'] !== undefined) validateRequestTimeout(config);
+  validateFencing(config, ['revision']);
   return config;
 }
 
-function refuseShortLease({ raft: core, ttlUs }: EtcdConfig): void {
-  const leastUs = leastTtlUs(core);
-  if (ttlUs < leastUs)
+function validateTtl({ raft: core, ttlUs }: EtcdConfig): void {
+  const minUs = getMinTtlUs(core);
+  if (ttlUs < minUs)
     throw new ConfigError(
       'ttl',
       `a lease of ${ttlUs / 1_000} ms can expire during one election; a real server would silently extend it`,
-      `write at least ${leastUs / 1_000}ms`,
+      `write at least ${minUs / 1_000}ms`,
     );
 }
 
-function refuseLongRequests({ requestTimeoutUs, acquireTimeoutUs }: EtcdConfig): void {
+function validateRequestTimeout({ requestTimeoutUs, acquireTimeoutUs }: EtcdConfig): void {
   if (requestTimeoutUs > acquireTimeoutUs)
     throw new ConfigError(
       'requestTimeout',

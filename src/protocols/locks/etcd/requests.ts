@@ -23,24 +23,24 @@ export class Requests {
    * Proposes a change. If there is no response, it pauses and returns null: the outcome is unknown.
    */
   *propose(change: Change): Task<Outcome | null> {
-    const reply = this.#replyIn(yield* this.#send({ type: 'Propose', change }, this.#timeoutUs));
+    const reply = this.#takeReply(yield* this.#send({ type: 'Propose', change }, this.#timeoutUs));
     if (reply === null) yield* this.#env.sleep(RETRY_US);
     return reply?.outcome ?? null;
   }
 
   /** Sends a request. Returns null if there is no response. */
-  *ask(message: EtcdMessage, patienceUs: number): Task<EtcdReply | null> {
-    return this.#replyIn(yield* this.#send(message, patienceUs));
+  *call(message: EtcdMessage, timeoutUs: number): Task<EtcdReply | null> {
+    return this.#takeReply(yield* this.#send(message, timeoutUs));
   }
 
-  #send(message: EtcdMessage, patienceUs: number): Task<CallResult<EtcdReply>> {
-    return this.#env.call<EtcdReply>(this.#servers[this.#server]!, message, patienceUs);
+  #send(message: EtcdMessage, timeoutUs: number): Task<CallResult<EtcdReply>> {
+    return this.#env.call<EtcdReply>(this.#servers[this.#server]!, message, timeoutUs);
   }
 
   /**
    * Returns the reply. On a timeout or a rejection, it selects the next server and returns null.
    */
-  #replyIn(result: CallResult<EtcdReply>): EtcdReply | null {
+  #takeReply(result: CallResult<EtcdReply>): EtcdReply | null {
     if (result.ok && result.message.status !== 'refused') return result.message;
     this.#server = (this.#server + 1) % this.#servers.length;
     return null;

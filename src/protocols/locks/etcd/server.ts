@@ -45,7 +45,7 @@ export class EtcdServer implements NodeProgram, ReplicaListener<LoggedChange, Ou
   /** The end of each lapsed lease's lock-delay on the leader's clock. This is volatile too. */
   readonly #delays = new Map<number, number>();
   /** Messages and timers that the leader defers until its fsync completes. */
-  readonly #nextTurns: (() => void)[] = [];
+  readonly #deferred: (() => void)[] = [];
   #promotedTerm = 0;
   #tickets = 0;
 
@@ -58,7 +58,7 @@ export class EtcdServer implements NodeProgram, ReplicaListener<LoggedChange, Ou
     this.env = env;
     this.config = config;
     this.#monitor = monitor;
-    monitor?.handovers.showClock(env.id, () => env.monotonicUs());
+    monitor?.handovers.registerClock(env.id, () => env.monotonicUs());
     const initial = initialMembership(servers.slice(0, -1), config.raft);
     this.replica = new Replica(env, config.raft, initial, monitor?.raft ?? null);
     this.replica.listener = this;
@@ -70,18 +70,18 @@ export class EtcdServer implements NodeProgram, ReplicaListener<LoggedChange, Ou
   }
 
   onMessage(from: NodeId, message: Message, replyTo: number): void {
-    if (this.#waitsForDisk()) this.#nextTurns.push(this.#handle.bind(this, from, message, replyTo));
+    if (this.#waitsForDisk()) this.#deferred.push(this.#handle.bind(this, from, message, replyTo));
     else this.#handle(from, message, replyTo);
   }
 
   onTimer(name: string): void {
-    if (this.#waitsForDisk()) this.#nextTurns.push(this.#timeout.bind(this, name));
+    if (this.#waitsForDisk()) this.#deferred.push(this.#timeout.bind(this, name));
     else this.#timeout(name);
   }
 
   onSynced(_token: number, error: DiskError | null): void {
     this.replica.synced(error);
-    while (this.#nextTurns.length > 0 && !this.#waitsForDisk()) this.#nextTurns.shift()!();
+    while (this.#deferred.length > 0 && !this.#waitsForDisk()) this.#deferred.shift()!();
   }
 
   /**
@@ -91,7 +91,7 @@ export class EtcdServer implements NodeProgram, ReplicaListener<LoggedChange, Ou
    */
   #waitsForDisk(): boolean {
     return (
-      this.holdsUpHeartbeats() && this.replica.role === 'leader' && this.replica.durability.syncing
+      this.blocksOnFsync() && this.replica.role === 'leader' && this.replica.durability.syncing
     );
   }
 
@@ -132,7 +132,7 @@ export class EtcdServer implements NodeProgram, ReplicaListener<LoggedChange, Ou
   // --- Rules that planted bugs override ---
 
   /** Returns whether a pending fsync blocks everything that the leader does. */
-  protected holdsUpHeartbeats(): boolean {
+  protected blocksOnFsync(): boolean {
     return true;
   }
 
@@ -168,7 +168,7 @@ export class EtcdServer implements NodeProgram, ReplicaListener<LoggedChange, Ou
   #propose(caller: Caller, change: Change): void {
     const { leaderId } = this.replica;
     if (leaderId === null) {
-      this.answer(caller, 'refused', null);
+      this.respond(caller, 'refused', null);
       return;
     }
     this.#tickets += 1;
@@ -184,11 +184,12 @@ export class EtcdServer implements NodeProgram, ReplicaListener<LoggedChange, Ou
     if (change.op === 'grant' && this.#leads()) this.#granted(entry, outcome.lease);
     if (change.op === 'revoke' || change.op === 'expire') this.#deadlines.delete(change.lease);
     if (change.op === 'expire' && this.#leads()) this.#delay(change.lease, this.config.lockDelayUs);
-    for (let at = 0; at < outcome.deleted.length; at += 1) this.#fire(outcome.deleted[at]!);
+    for (let index = 0; index < outcome.deleted.length; index += 1)
+      this.#fire(outcome.deleted[index]!);
     const caller = this.#waiting.get(ticket);
     if (caller === undefined) return;
     this.#waiting.delete(ticket);
-    this.answer(caller, outcome.status, outcome);
+    this.respond(caller, outcome.status, outcome);
   }
 
   replaced(): void {
@@ -201,26 +202,26 @@ export class EtcdServer implements NodeProgram, ReplicaListener<LoggedChange, Ou
     if (this.#leads()) {
       const alive = this.isAlive(lease);
       if (alive) this.#renew(lease);
-      this.answer(caller, alive ? 'ok' : 'LeaseNotFound', null);
+      this.respond(caller, alive ? 'ok' : 'LeaseNotFound', null);
       return;
     }
     if (leaderId === null || leaderId === this.env.id) {
-      this.answer(caller, 'refused', null);
+      this.respond(caller, 'refused', null);
       return;
     }
     const { electionTimeoutMaxUs } = this.config.raft;
     const request = { type: 'KeepAlive', lease } as Message;
     const result = yield* this.env.call<EtcdReply>(leaderId, request, electionTimeoutMaxUs);
-    this.answer(caller, result.ok ? result.message.status : 'refused', null);
+    this.respond(caller, result.ok ? result.message.status : 'refused', null);
   }
 
   #watch(caller: Caller, key: string): void {
     if (this.replica.leaderId === null) {
-      this.answer(caller, 'refused', null);
+      this.respond(caller, 'refused', null);
       return;
     }
     const callers = this.#watches.get(key);
-    if (this.replica.state.get(key) === null) this.answer(caller, 'ok', null);
+    if (this.replica.state.get(key) === null) this.respond(caller, 'ok', null);
     else if (callers === undefined) this.#watches.set(key, [caller]);
     else callers.push(caller);
   }
@@ -229,7 +230,8 @@ export class EtcdServer implements NodeProgram, ReplicaListener<LoggedChange, Ou
     const callers = this.#watches.get(key);
     if (callers === undefined) return;
     this.#watches.delete(key);
-    for (let at = 0; at < callers.length; at += 1) this.answer(callers[at]!, 'ok', null);
+    for (let index = 0; index < callers.length; index += 1)
+      this.respond(callers[index]!, 'ok', null);
   }
 
   /**
@@ -269,7 +271,7 @@ export class EtcdServer implements NodeProgram, ReplicaListener<LoggedChange, Ou
     return true;
   }
 
-  protected answer(
+  protected respond(
     { from, replyTo }: Caller,
     status: EtcdReply['status'],
     outcome: Outcome | null,

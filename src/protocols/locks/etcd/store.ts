@@ -118,7 +118,7 @@ export class EtcdStore implements Service<LoggedChange, Outcome> {
         return this.#end(change.lease, NONE);
       case 'expire': {
         if (!this.leases.has(change.lease)) return this.#outcome('LeaseNotFound');
-        const holders = this.ownedBy(change.lease).filter((one) => this.isFirst(one));
+        const holders = this.ownedBy(change.lease).filter((item) => this.isFirst(item));
         return this.#end(change.lease, holders);
       }
       case 'txn':
@@ -134,10 +134,10 @@ export class EtcdStore implements Service<LoggedChange, Outcome> {
   range(prefix: string): readonly KeyValue[] {
     const found: KeyValue[] = [];
     let inOrder = true;
-    for (const one of this.#keys.values()) {
-      if (!one.key.startsWith(prefix)) continue;
-      if (found.length > 0 && found.at(-1)!.createRevision > one.createRevision) inOrder = false;
-      found.push(one);
+    for (const item of this.#keys.values()) {
+      if (!item.key.startsWith(prefix)) continue;
+      if (found.length > 0 && found.at(-1)!.createRevision > item.createRevision) inOrder = false;
+      found.push(item);
     }
     // The map is ordered by last put, and most keys are put only once, so sorting is rarely needed.
     return inOrder ? found : found.sort((a, b) => a.createRevision - b.createRevision);
@@ -145,27 +145,27 @@ export class EtcdStore implements Service<LoggedChange, Outcome> {
 
   /** Selects the keys from `key` up to `end` in key order, or only `key` if `end` is null. */
   between(key: string, end: string | null): readonly KeyValue[] {
-    if (end === null) return listOf(this.get(key));
+    if (end === null) return toList(this.get(key));
     return [...this.#keys.values()]
-      .filter((one) => one.key >= key && one.key < end)
+      .filter((item) => item.key >= key && item.key < end)
       .sort((a, b) => (a.key < b.key ? -1 : 1));
   }
 
   ownedBy(lease: number): readonly KeyValue[] {
-    return [...this.#keys.values()].filter((one) => one.lease === lease);
+    return [...this.#keys.values()].filter((item) => item.lease === lease);
   }
 
   /** Returns whether this is the oldest key under its prefix, which makes it the lock holder. */
   isFirst({ key, createRevision }: KeyValue): boolean {
-    const folder = folderOf(key);
-    for (const one of this.#keys.values())
-      if (one.createRevision < createRevision && one.key.startsWith(folder)) return false;
+    const folder = getLockPrefix(key);
+    for (const item of this.#keys.values())
+      if (item.createRevision < createRevision && item.key.startsWith(folder)) return false;
     return true;
   }
 
   /** Returns the expired leases that still have keys. */
   lapsedLeases(): ReadonlySet<number> {
-    const lapsed = [...this.#keys.values()].filter((one) => one.lapsed === true);
+    const lapsed = [...this.#keys.values()].filter((item) => item.lapsed === true);
     return new Set(lapsed.map(({ lease }) => lease));
   }
 
@@ -177,7 +177,7 @@ export class EtcdStore implements Service<LoggedChange, Outcome> {
   save(): unknown[] {
     const records: unknown[] = [['revision', this.revision]];
     for (const lease of this.leases) records.push(['lease', ...lease]);
-    for (const one of this.#keys.values()) records.push(['key', one]);
+    for (const item of this.#keys.values()) records.push(['key', item]);
     return records;
   }
 
@@ -194,15 +194,15 @@ export class EtcdStore implements Service<LoggedChange, Outcome> {
   }
 
   /** Ends a lease. The keys in `lapsing` are marked as lapsed instead of deleted. */
-  #end(lease: number, kept: readonly KeyValue[]): Outcome {
-    const gone = this.ownedBy(lease).filter((one) => !kept.includes(one));
+  #end(lease: number, lapsing: readonly KeyValue[]): Outcome {
+    const gone = this.ownedBy(lease).filter((item) => !lapsing.includes(item));
     if (this.leases.delete(lease)) this.#mix(-leaseHash(lease));
     else if (gone.length === 0) return this.#outcome('LeaseNotFound');
     if (gone.length > 0) this.revision += 1;
-    for (const one of gone) this.#delete(one);
-    for (const one of kept) {
-      this.#remove(one);
-      this.#add({ ...one, lapsed: true });
+    for (const item of gone) this.#delete(item);
+    for (const item of lapsing) {
+      this.#remove(item);
+      this.#add({ ...item, lapsed: true });
     }
     const deleted = gone.map(({ key }) => key);
     return this.#outcome('ok', true, NONE, deleted);
@@ -210,24 +210,24 @@ export class EtcdStore implements Service<LoggedChange, Outcome> {
 
   #txn({ compare, success, failure }: Change & { op: 'txn' }): Outcome {
     let succeeded = true;
-    for (let at = 0; succeeded && at < compare.length; at += 1)
-      succeeded = this.#holds(compare[at]!);
+    for (let index = 0; succeeded && index < compare.length; index += 1)
+      succeeded = this.#evaluate(compare[index]!);
     const operations = succeeded ? success : failure;
-    const status = this.#statusOf(operations);
+    const status = this.#validate(operations);
     if (status !== 'ok') return this.#outcome(status);
     const revision = this.revision + 1;
     const results: (readonly KeyValue[])[] = [];
     const deleted: string[] = [];
-    for (let at = 0; at < operations.length; at += 1)
-      results.push(this.#perform(operations[at]!, revision, deleted));
+    for (let index = 0; index < operations.length; index += 1)
+      results.push(this.#perform(operations[index]!, revision, deleted));
     return this.#outcome('ok', succeeded, results, deleted);
   }
 
   /** Checks that the leases and keys exist. A missing lease takes precedence over a missing key. */
-  #statusOf(operations: readonly Operation[]): Outcome['status'] {
+  #validate(operations: readonly Operation[]): Outcome['status'] {
     let status: Outcome['status'] = 'ok';
-    for (let at = 0; at < operations.length; at += 1) {
-      const operation = operations[at]!;
+    for (let index = 0; index < operations.length; index += 1) {
+      const operation = operations[index]!;
       if (operation.op !== 'put' && operation.op !== 'set') continue;
       const { key, value, lease } = operation;
       if (lease !== null && lease !== 0 && !this.leases.has(lease)) return 'LeaseNotFound';
@@ -253,27 +253,27 @@ export class EtcdStore implements Service<LoggedChange, Outcome> {
         const { key, value, lease } = operation;
         const before = this.get(key);
         this.#put(key, value ?? before!.value, lease ?? before!.lease, revision);
-        return listOf(before);
+        return toList(before);
       }
       case 'delete':
       case 'deleteRange': {
         const found = this.between(operation.key, operation.op === 'delete' ? null : operation.end);
-        for (let at = 0; at < found.length; at += 1) {
+        for (let index = 0; index < found.length; index += 1) {
           this.revision = revision;
-          this.#delete(found[at]!);
-          deleted.push(found[at]!.key);
+          this.#delete(found[index]!);
+          deleted.push(found[index]!.key);
         }
         return found;
       }
     }
   }
 
-  #holds(compare: Compare | FieldCompare): boolean {
+  #evaluate(compare: Compare | FieldCompare): boolean {
     if ('createRevision' in compare)
       return (this.get(compare.key)?.createRevision ?? 0) === compare.createRevision;
     const { key, end, field, relation, than } = compare;
     const found = this.between(key, end);
-    const values = found.length === 0 ? [0] : found.map((one) => one[field]);
+    const values = found.length === 0 ? [0] : found.map((item) => item[field]);
     // A value comparison on a missing key is always false.
     if (field === 'value' && found.length === 0) return false;
     return values.every((value) => {
@@ -305,14 +305,14 @@ export class EtcdStore implements Service<LoggedChange, Outcome> {
     this.listener?.({ key: before.key, revision: this.revision, before, after: null });
   }
 
-  #add(one: KeyValue): void {
-    this.#keys.set(one.key, one);
-    this.#mix(keyHash(one));
+  #add(item: KeyValue): void {
+    this.#keys.set(item.key, item);
+    this.#mix(keyHash(item));
   }
 
-  #remove(one: KeyValue): void {
-    this.#keys.delete(one.key);
-    this.#mix(-keyHash(one));
+  #remove(item: KeyValue): void {
+    this.#keys.delete(item.key);
+    this.#mix(-keyHash(item));
   }
 
   #outcome(
@@ -330,12 +330,12 @@ export class EtcdStore implements Service<LoggedChange, Outcome> {
   }
 }
 
-function listOf(one: KeyValue | null): readonly KeyValue[] {
-  return one === null ? NONE : [one];
+function toList(item: KeyValue | null): readonly KeyValue[] {
+  return item === null ? NONE : [item];
 }
 
 /** Returns the prefix that all contenders for a lock share: `lock/x/1a` gives `lock/x/`. */
-export function folderOf(key: string): string {
+export function getLockPrefix(key: string): string {
   return key.slice(0, key.lastIndexOf('/') + 1);
 }
 
@@ -345,7 +345,7 @@ function leaseHash(lease: number): number {
 
 function keyHash({ key, createRevision, modRevision, lease, lapsed }: KeyValue): number {
   let hash = 0x811c9dc5 | 0;
-  for (let at = 0; at < key.length; at += 1) hash = mix(hash, key.charCodeAt(at));
+  for (let index = 0; index < key.length; index += 1) hash = mix(hash, key.charCodeAt(index));
   hash = mix(mix(mix(hash, createRevision), modRevision), lease);
   return lapsed === true ? mix(hash, 1) : hash;
 }

@@ -1,14 +1,14 @@
-import { toldResource, workerLane } from '../common/index.ts';
-import { tellPrograms, told } from '../../kit/program-view.ts';
+import { resourceView, workerLane } from '../common/index.ts';
+import { combineViews, defineView } from '../../kit/program-view.ts';
 import { replicaLane } from '../../consensus/raft/index.ts';
 import { EtcdClient } from './client.ts';
 import { EtcdServer } from './server.ts';
 
 /** Shows each server's log, revision and leases, the resource, and each client's lock. */
-export const { view, lane } = tellPrograms([
-  toldResource,
-  told(EtcdClient, { lane: ({ worker }) => workerLane(worker) }),
-  told(EtcdServer, {
+export const { view, lane } = combineViews([
+  resourceView,
+  defineView(EtcdClient, { lane: ({ worker }) => workerLane(worker) }),
+  defineView(EtcdServer, {
     role: ({ replica }) => replica.role,
     rank: ({ replica }) => replica.currentTerm,
     line: ({ replica: { role, currentTerm, state } }) => {

@@ -5,9 +5,9 @@ export class ClientTime {
   readonly #clocks = new Map<NodeId, () => number>();
   /** The start of each client's current pause. `#totalPausedUs` sums the earlier pauses. */
   readonly #pausedUs = new Map<NodeId, number>();
-  readonly #awayUs = new Map<NodeId, number>();
+  readonly #totalPausedUs = new Map<NodeId, number>();
 
-  clock(client: NodeId, monotonicUs: () => number): void {
+  registerClock(client: NodeId, monotonicUs: () => number): void {
     this.#clocks.set(client, monotonicUs);
   }
 
@@ -21,12 +21,12 @@ export class ClientTime {
     const sinceUs = this.#pausedUs.get(client);
     if (sinceUs === undefined) return;
     this.#pausedUs.delete(client);
-    const awayUs = this.#clocks.get(client)!() - sinceUs;
-    this.#awayUs.set(client, (this.#awayUs.get(client) ?? 0) + awayUs);
+    const pauseUs = this.#clocks.get(client)!() - sinceUs;
+    this.#totalPausedUs.set(client, (this.#totalPausedUs.get(client) ?? 0) + pauseUs);
   }
 
-  of(client: NodeId): number {
+  getRunningUs(client: NodeId): number {
     const nowUs = this.#pausedUs.get(client) ?? this.#clocks.get(client)!();
-    return nowUs - (this.#awayUs.get(client) ?? 0);
+    return nowUs - (this.#totalPausedUs.get(client) ?? 0);
   }
 }

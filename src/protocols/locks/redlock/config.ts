@@ -6,10 +6,10 @@ import {
   flag,
   namesByName,
   period,
-  workedOut,
+  computedDefault,
 } from '../../kit/config/config-rows.ts';
 import type { ConfigOf } from '../../kit/config/config-table.ts';
-import { judgedRows, workerRows } from '../common/index.ts';
+import { checkRows, workerRows } from '../common/index.ts';
 import type { RedisOptions } from '../../../redis/index.ts';
 import { serverRows } from './server-rows.ts';
 
@@ -47,7 +47,7 @@ export const configTable = {
     "Whether a contender polls after each retry delay, or waits for a release notification or the lock's expiry.",
   ),
   newsWithin: period(
-    workedOut('until the lock expires', () => Infinity),
+    computedDefault('until the lock expires', () => Infinity),
     'Time without a notification after which a contender resubscribes and retries.',
     { example: '2s', needs: 'wait: notify' },
   ),
@@ -66,7 +66,7 @@ export const configTable = {
     'Whether a holder that loses its lock continues until its next check or aborts immediately.',
   ),
   lookEvery: period(
-    workedOut('none: the holder is notified immediately', () => null),
+    computedDefault('none: the holder is notified immediately', () => null),
     'Interval at which a holder checks whether it has lost its lock; until then it believes that it holds it.',
     { example: '2m', needs: 'onLoss: abort' },
   ),
@@ -74,7 +74,7 @@ export const configTable = {
     ['none', 'single-node-incr', 'quorum-max-writeback'],
     'Source of fencing tokens: none, a counter on one server, or the highest counter of a quorum, which regresses if a majority loses data (see aof).',
   ),
-  ...judgedRows,
+  ...checkRows,
   ...workerRows,
   ...serverRows,
   fair: flag(
@@ -99,7 +99,7 @@ export const configTable = {
     '1s',
     'Time without contact from the primary after which the replica is promoted.',
     {
-      least: '3ms',
+      min: '3ms',
       needs: 'replication: async',
     },
   ),
@@ -120,16 +120,16 @@ export interface RedlockConfig extends ConfigOf<typeof configTable> {
 }
 
 /** Returns whether a server recovers all acknowledged writes after any kind of crash. */
-export function remembers({ redis }: RedlockConfig): boolean {
+export function isDurable({ redis }: RedlockConfig): boolean {
   return redis.aof === 'always';
 }
 
-export function quorumOf(nodes: number): number {
+export function getQuorum(nodes: number): number {
   return Math.floor(nodes / 2) + 1;
 }
 
 /** Returns the drift margin: how far a correct node's clock may gain during one TTL. */
-export function driftOf({
+export function getDriftMarginUs({
   ttlUs,
   driftPpm,
   driftConstUs,

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
 import { fact } from '../../../checker/verdict/fact.ts';
-import { broken } from '../../kit/judge.ts';
-import { inMs } from '../common/index.ts';
+import { createViolation } from '../../kit/violations.ts';
+import { formatMs } from '../common/index.ts';
 import type { ReportViolation } from '../../kit/protocol.ts';
 import type { RedlockConfig } from './config.ts';
 
@@ -47,11 +47,11 @@ export class ExpiryWindow {
     const wasAwake = this.#nowUs() - 2 * this.#windowUs >= (this.#awakeUs.get(node) ?? 0);
     if (lateUs <= this.#windowUs || !wasAwake) return;
     this.#report(
-      broken(
+      createViolation(
         'expires-in-time',
         [node],
-        fact`${this.#nameOf(node)} stored lock ${key} for ${inMs(lateUs)} after its TTL had expired.`,
-        [fact`It should remove all expired keys every ${inMs(this.#windowUs - ROUNDING_US)}.`],
+        fact`${this.#nameOf(node)} stored lock ${key} for ${formatMs(lateUs)} after its TTL had expired.`,
+        [fact`It should remove all expired keys every ${formatMs(this.#windowUs - ROUNDING_US)}.`],
       ),
     );
   }

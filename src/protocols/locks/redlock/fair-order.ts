@@ -1,10 +1,10 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
 import { fact } from '../../../checker/verdict/fact.ts';
-import { broken } from '../../kit/judge.ts';
-import { inMs } from '../common/index.ts';
+import { createViolation } from '../../kit/violations.ts';
+import { formatMs } from '../common/index.ts';
 import type { ReportViolation } from '../../kit/protocol.ts';
 import type { Reply } from '../../../redis/index.ts';
-import { remembers, type RedlockConfig } from './config.ts';
+import { isDurable, type RedlockConfig } from './config.ts';
 
 interface Waiter {
   /** The lock value that identifies the waiter's requests. */
@@ -14,11 +14,11 @@ interface Waiter {
   /**
    * Logical timestamps of the waiter's first request and of the reply that confirmed it was queued.
    */
-  readonly cameAt: number;
+  readonly arrivedAt: number;
   queuedAt: number | null;
   queuedUs: number;
   /** The arrival time of the waiter's latest request that got a reply. */
-  askedUs: number;
+  lastRequestUs: number;
   /** True if the queue entry may exist only in the page cache, so that a reply proves nothing. */
   doubtful: boolean;
   /** True once the waiter has been granted the lock. */
@@ -39,8 +39,8 @@ export class FairOrder {
   readonly #report: ReportViolation;
   readonly #nowUs: () => number;
   /** Whether order is guaranteed. It is not if the server may evict the queue. */
-  readonly #promised: boolean;
-  readonly #remembers: boolean;
+  readonly #isOrderGuaranteed: boolean;
+  readonly #isDurable: boolean;
   /** A waiter that does not retry within this time may be dropped. */
   readonly #silenceUs: number;
   readonly #waiters = new Map<string, Waiter>();
@@ -53,7 +53,7 @@ export class FairOrder {
    * The waiter and the arrival time of each request, keyed by identity. The reply may be delayed by
    * an fsync.
    */
-  readonly #asking = new WeakMap<readonly string[], { waiter: Waiter; atUs: number }>();
+  readonly #requests = new WeakMap<readonly string[], { waiter: Waiter; atUs: number }>();
   readonly #queues = new Map<string, readonly string[]>();
   #steps = 0;
 
@@ -69,37 +69,37 @@ export class FairOrder {
     this.#report = report;
     this.#nowUs = nowUs;
     const { fair, redis, fairWaitUs, driftPpm, driftConstUs } = config;
-    this.#promised = fair && !redis.memory.policy.startsWith('allkeys');
-    this.#remembers = remembers(config);
+    this.#isOrderGuaranteed = fair && !redis.memory.policy.startsWith('allkeys');
+    this.#isDurable = isDurable(config);
     // A correct server's clock may be fast by the drift margin, and it counts whole milliseconds.
     this.#silenceUs = fairWaitUs * (1 - driftPpm / 1_000_000) - driftConstUs - 1_000;
   }
 
-  asked(command: readonly string[], client: NodeId): void {
-    const question = questionOf(command);
-    if (question === null) return;
-    const { key, value } = question;
-    const waiter = this.#waiters.get(value) ?? newcomer(value, key, client, this.#next());
+  requestReceived(command: readonly string[], client: NodeId): void {
+    const request = parseFairRequest(command);
+    if (request === null) return;
+    const { key, value } = request;
+    const waiter = this.#waiters.get(value) ?? createWaiter(value, key, client, this.#next());
     this.#waiters.set(value, waiter);
-    this.#asking.set(command, { waiter, atUs: this.#nowUs() });
+    this.#requests.set(command, { waiter, atUs: this.#nowUs() });
   }
 
   /** Handles the reply to a lock request: a queue position from 1, or 0 if the lock is granted. */
-  answered(command: readonly string[], reply: Reply): void {
+  replySent(command: readonly string[], reply: Reply): void {
     if (this.#waiters.size === 0) return;
-    const question = this.#asking.get(command);
-    const place = placeIn(reply);
-    if (question === undefined || place === null || place === 0) return;
-    const { waiter, atUs } = question;
+    const request = this.#requests.get(command);
+    const position = getQueuePosition(reply);
+    if (request === undefined || position === null || position === 0) return;
+    const { waiter, atUs } = request;
     // A late reply may arrive after the lock was granted.
     if (waiter.served) return;
-    const silentUs = atUs - waiter.askedUs;
+    const silentUs = atUs - waiter.lastRequestUs;
     // A waiter that did not retry in time may have been dropped and requeued at the end.
     if (waiter.queuedAt === null || silentUs >= this.#silenceUs) {
       waiter.queuedAt = this.#next();
       waiter.queuedUs = this.#nowUs();
     }
-    waiter.askedUs = atUs;
+    waiter.lastRequestUs = atUs;
   }
 
   /** Records that the server granted or extended the lock for this value. */
@@ -108,19 +108,19 @@ export class FairOrder {
     if (winner === undefined || winner.served) return;
     winner.served = true;
     for (const other of this.#waiters.values())
-      if (other.key === key && this.#isPassed(other, winner)) {
+      if (other.key === key && this.#isOvertaken(other, winner)) {
         this.overtakes += 1;
-        if (this.#promised) this.#reportPassed(other, winner);
+        if (this.#isOrderGuaranteed) this.#reportOvertaken(other, winner);
       }
   }
 
   /** Records that the server has restarted and loaded whatever its file contains. */
   restarted(): void {
-    if (!this.#remembers) this.#queues.clear();
+    if (!this.#isDurable) this.#queues.clear();
     for (const waiter of this.#waiters.values()) {
       waiter.doubtful ||= waiter.queuedAt === null;
       // The waiter may have to be queued again.
-      if (!this.#remembers) waiter.queuedAt = null;
+      if (!this.#isDurable) waiter.queuedAt = null;
     }
   }
 
@@ -137,13 +137,13 @@ export class FairOrder {
       const waiter = this.#waiters.get(value);
       // The waiter lost its lock, or a power loss undid the grant. It keeps its original position.
       if (waiter?.served === true && this.#goneUs(value) === null)
-        this.#waiters.set(value, newcomer(value, waiter.key, waiter.client, waiter.cameAt));
+        this.#waiters.set(value, createWaiter(value, waiter.key, waiter.client, waiter.arrivedAt));
     }
     this.#queues.set(queue, values);
   }
 
   /** Returns the longest time that a departed waiter was in a queue, including current entries. */
-  deadWaiterByUs(): number {
+  maxDeadWaiterUs(): number {
     const open = [...this.#queues.values()].flat().flatMap((value) => {
       const goneUs = this.#goneUs(value);
       return goneUs === null ? [] : [this.#nowUs() - goneUs];
@@ -151,14 +151,14 @@ export class FairOrder {
     return open.reduce((longest, us) => Math.max(longest, us), this.#deadWaiterUs);
   }
 
-  #isPassed(other: Waiter, winner: Waiter): boolean {
+  #isOvertaken(other: Waiter, winner: Waiter): boolean {
     return (
       !other.served &&
       this.#goneUs(other.value) === null &&
       !other.doubtful &&
       other.queuedAt !== null &&
-      other.queuedAt < winner.cameAt &&
-      this.#nowUs() - other.askedUs < this.#silenceUs
+      other.queuedAt < winner.arrivedAt &&
+      this.#nowUs() - other.lastRequestUs < this.#silenceUs
     );
   }
 
@@ -167,47 +167,47 @@ export class FairOrder {
     return this.#steps;
   }
 
-  #reportPassed(other: Waiter, winner: Waiter): void {
-    const passed = this.#nameOf(other.client);
+  #reportOvertaken(other: Waiter, winner: Waiter): void {
+    const overtaken = this.#nameOf(other.client);
     this.#report(
-      broken(
+      createViolation(
         'fair-order',
         [other.client, winner.client],
-        fact`the server granted lock ${winner.key} to ${this.#nameOf(winner.client)} while ${passed}, which arrived earlier, was still waiting and retrying.`,
+        fact`the server granted lock ${winner.key} to ${this.#nameOf(winner.client)} while ${overtaken}, which arrived earlier, was still waiting and retrying.`,
         [
-          fact`${passed} had been queued since ${inMs(other.queuedUs)}, before the first request of ${this.#nameOf(winner.client)}.`,
-          fact`Its last request was ${inMs(this.#nowUs() - other.askedUs)} earlier; a waiter may be dropped only after ${inMs(this.#silenceUs)} without one.`,
+          fact`${overtaken} had been queued since ${formatMs(other.queuedUs)}, before the first request of ${this.#nameOf(winner.client)}.`,
+          fact`Its last request was ${formatMs(this.#nowUs() - other.lastRequestUs)} earlier; a waiter may be dropped only after ${formatMs(this.#silenceUs)} without one.`,
         ],
       ),
     );
   }
 }
 
-function newcomer(value: string, key: string, client: NodeId, cameAt: number): Waiter {
+function createWaiter(value: string, key: string, client: NodeId, arrivedAt: number): Waiter {
   return {
     value,
     key,
     client,
-    cameAt,
+    arrivedAt,
     queuedAt: null,
     queuedUs: 0,
-    askedUs: 0,
+    lastRequestUs: 0,
     doubtful: false,
     served: false,
   };
 }
 
 /** Returns the key and the value of a fair lock request, or null for any other command. */
-function questionOf(command: readonly string[]): { key: string; value: string } | null {
-  return isFairQuestion(command[1]) ? { key: command[3]!, value: command[6]! } : null;
+function parseFairRequest(command: readonly string[]): { key: string; value: string } | null {
+  return isFairRequest(command[1]) ? { key: command[3]!, value: command[6]! } : null;
 }
 
-export function isFairQuestion(script: string | undefined): boolean {
+export function isFairRequest(script: string | undefined): boolean {
   return script === 'fair-acquire' || script === 'fair-try-acquire';
 }
 
 /** Returns the queue position in a reply (0 if the lock is granted), or null for an error. */
-export function placeIn(reply: Reply): number | null {
-  const place: unknown = Array.isArray(reply) ? reply[0] : reply;
-  return typeof place === 'number' ? place : null;
+export function getQueuePosition(reply: Reply): number | null {
+  const position: unknown = Array.isArray(reply) ? reply[0] : reply;
+  return typeof position === 'number' ? position : null;
 }

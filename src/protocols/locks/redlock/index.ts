@@ -19,9 +19,9 @@ import { redisMessageTypes } from '../../../redis/index.ts';
 import { bugs } from './bugs.ts';
 import { RedlockClient } from './client/client.ts';
 import { configTable, type RedlockConfig } from './config.ts';
-import { excuse, invariants } from './invariants.ts';
+import { findExemption, invariants } from './invariants.ts';
 import { RedlockMonitor } from './monitor.ts';
-import { resolveConfig, unfitKey } from './parse-config.ts';
+import { resolveConfig, validateLockKey } from './parse-config.ts';
 import { recovery } from './recovery.ts';
 import { lane, view } from './view.ts';
 import { CORRECT } from './classes.ts';
@@ -77,7 +77,7 @@ export const redlock: ProtocolDefinition<RedlockConfig, RedlockMonitor> = define
     classes: CORRECT,
     createServer({ env, config, servers, monitor }, { redis, resource }) {
       if (env.id === servers.at(-1))
-        return new resource(env, config.resourceChecks, monitor?.judge ?? null);
+        return new resource(env, config.resourceChecks, monitor?.checker ?? null);
       const replication = config.failover
         ? {
             pair: [servers[0]!, servers[1]!] as const,
@@ -100,11 +100,11 @@ export const redlock: ProtocolDefinition<RedlockConfig, RedlockMonitor> = define
       'evicted',
     ],
   },
-  workload: { ...lockWorkload, validateKey: unfitKey },
+  workload: { ...lockWorkload, validateKey: validateLockKey },
   checks: {
     model: 'counter',
     invariants,
-    findExemption: (_monitor, property, faults) => excuse(property, faults),
+    findExemption: (_monitor, property, faults) => findExemption(property, faults),
     listSkipped,
   },
   liveness: { recovery },
@@ -115,7 +115,7 @@ export const redlock: ProtocolDefinition<RedlockConfig, RedlockMonitor> = define
       'orphan-life-max': monitor.orphanLifeUs(),
       'late-expiry-max': monitor.expiryWindow.lateUs,
       overtakes: monitor.fairOrder.overtakes,
-      'dead-waiter-max': monitor.fairOrder.deadWaiterByUs(),
+      'dead-waiter-max': monitor.fairOrder.maxDeadWaiterUs(),
     }),
   },
   bugs: { planted: bugs },

@@ -1,6 +1,6 @@
 import { lockInvariants } from '../common/index.ts';
 import type { InvariantDefinition } from '../../kit/protocol.ts';
-import { definitionOf, type FaultKind } from '../../../sim/faults/fault-kinds.ts';
+import { getFaultDefinition, type FaultKind } from '../../../sim/faults/fault-kinds.ts';
 
 /** The RedLock invariants that `monitor.ts` checks, and those that all lock services share. */
 export const invariants: readonly InvariantDefinition[] = [
@@ -71,8 +71,8 @@ export const invariants: readonly InvariantDefinition[] = [
  * The validity calculation assumes that clocks stay within the drift margin, so clock faults exempt
  * it. Mutual exclusion is still checked.
  */
-export function excuse(property: string, faults: readonly string[]): string | null {
-  const wrong = faults.filter((kind) => definitionOf(kind as FaultKind).on === 'clock');
-  if (wrong.length === 0 || property !== 'validity-at-return') return null;
-  return `RedLock assumes that clocks stay within its drift margin, and in this run they did not (${wrong.join(', ')}; Redis documentation, Distributed Locks with Redis: safety argument)`;
+export function findExemption(property: string, faults: readonly string[]): string | null {
+  const clockFaults = faults.filter((kind) => getFaultDefinition(kind as FaultKind).on === 'clock');
+  if (clockFaults.length === 0 || property !== 'validity-at-return') return null;
+  return `RedLock assumes that clocks stay within its drift margin, and in this run they did not (${clockFaults.join(', ')}; Redis documentation, Distributed Locks with Redis: safety argument)`;
 }

@@ -1,21 +1,21 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
 import type { NodeChange } from '../../../sim/engine/ports.ts';
 import { fact } from '../../../checker/verdict/fact.ts';
-import { broken } from '../../kit/judge.ts';
-import { LockJudge, inMs } from '../common/index.ts';
+import { createViolation } from '../../kit/violations.ts';
+import { LockChecker, formatMs } from '../common/index.ts';
 import type { Grant } from '../common/index.ts';
 import type { ReportViolation } from '../../kit/protocol.ts';
-import type { Copy, RedisObserver, Reply } from '../../../redis/index.ts';
-import { driftOf, quorumOf, type RedlockConfig } from './config.ts';
+import type { ObservedKey, RedisObserver, Reply } from '../../../redis/index.ts';
+import { getDriftMarginUs, getQuorum, type RedlockConfig } from './config.ts';
 import { ClientTime } from './client-time.ts';
-import { Copies, reachedBy } from './copies.ts';
+import { KeyLifetimes, findQuorumValue } from './key-lifetimes.ts';
 import { ExpiryWindow } from './expiry-window.ts';
 import { FairOrder } from './fair-order.ts';
 import { LockSets } from './client/lock-sets.ts';
-import { NewsOrder } from './news-order.ts';
+import { SubscriptionOrder } from './subscription-order.ts';
 import { Orphans } from './orphans.ts';
 
-interface Moment {
+interface Timestamp {
   readonly atUs: number;
   /** The client's running time. See {@link ClientTime}. */
   readonly workUs: number;
@@ -26,9 +26,9 @@ interface AttemptRecord {
   /** The keys that the attempt locks together. */
   readonly keys: readonly string[];
   extensions: number;
-  ended: Moment | null;
+  ended: Timestamp | null;
   /** The time at which the attempt's client crashed. */
-  died: Moment | null;
+  died: Timestamp | null;
   /** For each node, whether a release is known to have been sent to it. */
   readonly releasedOn: boolean[];
   /**
@@ -55,10 +55,10 @@ interface GrantRecord extends Pick<Grant, 'id' | 'key' | 'client'> {
  * a restart without persistence breaks that promise.
  */
 export class RedlockMonitor implements RedisObserver {
-  readonly judge: LockJudge;
+  readonly checker: LockChecker;
   readonly fairOrder: FairOrder;
   /** Null unless `wait: notify` is set. */
-  readonly newsOrder: NewsOrder | null;
+  readonly subscriptionOrder: SubscriptionOrder | null;
   readonly expiryWindow: ExpiryWindow;
   readonly #nowUs: () => number;
   readonly #nameOf: (id: NodeId) => string;
@@ -73,7 +73,7 @@ export class RedlockMonitor implements RedisObserver {
   readonly #releaseUs: number;
   readonly #orphans: Orphans;
   readonly #clientTime = new ClientTime();
-  readonly #copies: Copies;
+  readonly #keyLifetimes: KeyLifetimes;
   /** Null unless `alsoLocks` is set. */
   readonly #lockSets: LockSets | null;
   readonly #attempts = new Map<string, AttemptRecord>();
@@ -94,8 +94,8 @@ export class RedlockMonitor implements RedisObserver {
     report: ReportViolation,
     nowUs: () => number,
   ) {
-    this.judge = new LockJudge(nowUs, nameOf, report, config.judgeBelief, (grant) =>
-      this.#supportEndUs(grant),
+    this.checker = new LockChecker(nowUs, nameOf, report, config.judgeBelief, (grant) =>
+      this.#getGrantEndUs(grant),
     );
     this.fairOrder = new FairOrder(config, nameOf, report, nowUs, (value) => this.#goneUs(value));
     this.#nowUs = nowUs;
@@ -104,19 +104,20 @@ export class RedlockMonitor implements RedisObserver {
     // With failover, the pair counts as one node, and either server may keep the promise.
     this.#nodes = servers.slice(0, -1);
     this.#failover = config.failover;
-    this.#quorum = config.failover ? 1 : quorumOf(config.nodes);
-    this.newsOrder = config.wait === 'notify' ? new NewsOrder(nameOf, report) : null;
-    this.#promiseUs = config.ttlUs - driftOf(config);
+    this.#quorum = config.failover ? 1 : getQuorum(config.nodes);
+    this.subscriptionOrder =
+      config.wait === 'notify' ? new SubscriptionOrder(nameOf, report) : null;
+    this.#promiseUs = config.ttlUs - getDriftMarginUs(config);
     this.#ttlMs = config.ttlUs / 1_000;
     this.#maxExtensions = config.extend === 'auto' ? config.maxExtensions : Infinity;
     this.#releaseUs = config.contact === 'sequential' ? config.nodes * config.nodeTimeoutUs : 0;
     this.expiryWindow = new ExpiryWindow(config, nowUs, nameOf, report);
-    this.#copies = new Copies(nowUs);
+    this.#keyLifetimes = new KeyLifetimes(nowUs);
     const releasedUs = this.#releaseUs + config.nodeTimeoutUs;
-    this.#orphans = new Orphans(nowUs, this.#copies, this.#nodes, releasedUs);
+    this.#orphans = new Orphans(nowUs, this.#keyLifetimes, this.#nodes, releasedUs);
     const sets = Object.keys(config.alsoLocks).length > 0;
     const keysOf = (value: string): readonly string[] => this.#keysOf(value);
-    this.#lockSets = sets ? new LockSets(this.#copies, keysOf, nameOf, report) : null;
+    this.#lockSets = sets ? new LockSets(this.#keyLifetimes, keysOf, nameOf, report) : null;
   }
 
   // --- Events from clients ---
@@ -127,11 +128,11 @@ export class RedlockMonitor implements RedisObserver {
     keys: readonly string[],
     monotonicUs: () => number,
   ): void {
-    this.#clientTime.clock(client, monotonicUs);
+    this.#clientTime.registerClock(client, monotonicUs);
     const earlier = this.#attempts.get(value);
     if (earlier !== undefined)
       this.#report(
-        broken(
+        createViolation(
           'owner-only-release',
           [client],
           fact`${this.#nameOf(client)} reused the lock value ${value} of an earlier attempt, so releasing one releases the other.`,
@@ -154,10 +155,10 @@ export class RedlockMonitor implements RedisObserver {
     const client = this.#attempts.get(value)?.client;
     if (won || client === undefined || votes < this.#quorum || validityUs <= 0) return;
     this.#report(
-      broken(
+      createViolation(
         'majority-suffices',
         [client],
-        fact`${this.#nameOf(client)} gave up with ${votes} of ${this.#nodes.length} votes and ${inMs(validityUs)} of validity left.`,
+        fact`${this.#nameOf(client)} gave up with ${votes} of ${this.#nodes.length} votes and ${formatMs(validityUs)} of validity left.`,
         [fact`${this.#quorum} votes are a majority; requiring more tolerates fewer failures.`],
       ),
     );
@@ -170,7 +171,7 @@ export class RedlockMonitor implements RedisObserver {
     attempt.extensions += 1;
     if (attempt.extensions <= this.#maxExtensions) return;
     this.#report(
-      broken(
+      createViolation(
         'bounded-extension',
         [attempt.client],
         fact`${this.#nameOf(attempt.client)} extended its lock ${attempt.extensions} times; maxExtensions is ${this.#maxExtensions}.`,
@@ -183,31 +184,33 @@ export class RedlockMonitor implements RedisObserver {
   granted(grant: Grant, votes: number, validityUs: number): void {
     const value = grant.id;
     const keys = this.#keysOf(value);
-    for (let at = 0; at < keys.length; at += 1) {
-      const key = keys[at]!;
+    for (let index = 0; index < keys.length; index += 1) {
+      const key = keys[index]!;
       const one =
-        key === grant.key ? grant : { ...grant, key, token: null, id: idOf(value, key, false) };
+        key === grant.key
+          ? grant
+          : { ...grant, key, token: null, id: createGrantId(value, key, false) };
       this.#grantedOne(one, value, votes, validityUs);
     }
   }
 
   #grantedOne(grant: Grant, value: string, votes: number, validityUs: number): void {
-    const remainingUs = this.#copies.remainingUs(grant.key, value, this.#nodes, this.#quorum);
+    const remainingUs = this.#keyLifetimes.remainingUs(grant.key, value, this.#nodes, this.#quorum);
     if (validityUs <= 0 || validityUs > remainingUs)
       this.#report(
-        broken(
+        createViolation(
           'validity-at-return',
           [grant.client],
-          fact`${this.#nameOf(grant.client)} acquired lock ${grant.key} with ${inMs(validityUs)} of validity, while a majority stores it for ${inMs(remainingUs)}.`,
+          fact`${this.#nameOf(grant.client)} acquired lock ${grant.key} with ${formatMs(validityUs)} of validity, while a majority stores it for ${formatMs(remainingUs)}.`,
           [fact`The validity must be above 0 and must not exceed the remaining TTL on a majority.`],
         ),
       );
-    this.#grants = this.#grants.filter((one) => this.#standsUntilUs(one) > this.#nowUs());
+    this.#grants = this.#grants.filter((one) => this.#validUntilUs(one) > this.#nowUs());
     const other = this.#grants.find((one) => one.key === grant.key && one.id !== grant.id);
     if (other !== undefined) this.#reportOverlap(other, grant);
     const { id, key, client } = grant;
     this.#grants.push({ id, key, client, value, needed: Math.min(this.#quorum, votes) });
-    this.judge.granted(grant);
+    this.checker.granted(grant);
   }
 
   releaseSent(value: string, node: NodeId): void {
@@ -220,7 +223,7 @@ export class RedlockMonitor implements RedisObserver {
   }
 
   /** Records that the client knows that the node did not execute the release. */
-  releaseRefused(value: string, node: NodeId): void {
+  releaseRejected(value: string, node: NodeId): void {
     this.#noteRelease(value, node, false);
   }
 
@@ -232,24 +235,24 @@ export class RedlockMonitor implements RedisObserver {
   /** Records that the attempt failed or that its lock is being released. */
   attemptEnded(value: string): void {
     const attempt = this.#attempts.get(value);
-    if (attempt !== undefined) attempt.ended ??= this.#momentOf(attempt.client);
+    if (attempt !== undefined) attempt.ended ??= this.#getTimestamp(attempt.client);
     this.#grants = this.#grants.filter((grant) => grant.value !== value);
   }
 
   beliefEnded(value: string): void {
     const keys = this.#keysOf(value);
-    for (let at = 0; at < keys.length; at += 1)
-      this.judge.beliefEnded(idOf(value, keys[at]!, at === 0));
+    for (let index = 0; index < keys.length; index += 1)
+      this.checker.beliefEnded(createGrantId(value, keys[index]!, index === 0));
   }
 
   /** Returns when the nodes ended a grant, or null while enough of them store it. */
-  #supportEndUs({ id, key }: Grant): number | null {
+  #getGrantEndUs({ id, key }: Grant): number | null {
     const needed = this.#grants.find((grant) => grant.id === id)?.needed ?? this.#quorum;
-    return this.#copies.supportEndUs(key, valueOf(id), this.#nodes, needed);
+    return this.#keyLifetimes.getGrantEndUs(key, getLockValue(id), this.#nodes, needed);
   }
 
   changed(node: NodeId, change: NodeChange): void {
-    if (change === 'clock-step') this.#copies.clockStepped(node);
+    if (change === 'clock-step') this.#keyLifetimes.clockStepped(node);
     else if (change === 'pause') this.#clientTime.paused(node);
     else if (change === 'resume') {
       this.#clientTime.resumed(node);
@@ -261,28 +264,28 @@ export class RedlockMonitor implements RedisObserver {
     this.#clientTime.resumed(node);
     this.#orphans.crashed(node);
     for (const attempt of this.#attempts.values())
-      if (attempt.client === node) attempt.died ??= this.#momentOf(node);
-    this.judge.crashed(node);
+      if (attempt.client === node) attempt.died ??= this.#getTimestamp(node);
+    this.checker.crashed(node);
   }
 
   // --- Events from Redis servers ---
 
-  started(node: NodeId, peek: (key: string) => Copy | null): void {
+  started(node: NodeId, peek: (key: string) => ObservedKey | null): void {
     this.#orphans.started(node);
     this.fairOrder.restarted();
     this.expiryWindow.awake(node);
-    this.#copies.started(node, peek);
-    this.#copies.restarted(node);
+    this.#keyLifetimes.started(node, peek);
+    this.#keyLifetimes.restarted(node);
   }
 
-  stored(node: NodeId, key: string, copy: Copy, by: NodeId | null): void {
+  stored(node: NodeId, key: string, copy: ObservedKey, by: NodeId | null): void {
     if (key.startsWith('fence:')) return;
-    this.#copies.began(node, copy.value);
+    this.#keyLifetimes.began(node, copy.value);
     if (by === null) return;
     this.fairOrder.granted(key, copy.value);
     if (copy.remainingMs === null)
       this.#report(
-        broken(
+        createViolation(
           'no-immortal-key',
           [node, by],
           fact`${this.#nameOf(by)} set lock ${key} on ${this.#nameOf(node)} without a TTL.`,
@@ -291,7 +294,7 @@ export class RedlockMonitor implements RedisObserver {
       );
     else if (copy.remainingMs > this.#ttlMs)
       this.#report(
-        broken(
+        createViolation(
           'no-immortal-key',
           [node, by],
           fact`${this.#nameOf(by)} set lock ${key} on ${this.#nameOf(node)} for ${copy.remainingMs} ms; the configured TTL is ${this.#ttlMs} ms.`,
@@ -300,7 +303,7 @@ export class RedlockMonitor implements RedisObserver {
       );
     let promises = this.#promising.get(this.#command);
     if (promises === undefined) this.#promising.set(this.#command, (promises = []));
-    promises[this.#placeOf(node)] = { value: copy.value, untilUs: this.#nowUs() + this.#promiseUs };
+    promises[this.#getSlot(node)] = { value: copy.value, untilUs: this.#nowUs() + this.#promiseUs };
   }
 
   removed(
@@ -312,7 +315,7 @@ export class RedlockMonitor implements RedisObserver {
     overdueMs: number,
   ): void {
     if (key.startsWith('fence:')) return;
-    this.#copies.ended(node, value, why === 'expired' ? overdueMs : 0);
+    this.#keyLifetimes.ended(node, value, why === 'expired' ? overdueMs : 0);
     const attempt = this.#attempts.get(value);
     if (attempt === undefined) return;
     if (why !== 'expired') {
@@ -323,7 +326,7 @@ export class RedlockMonitor implements RedisObserver {
     const since = this.#goneUs(value);
     if (since !== null) this.#orphans.expired(since);
     this.expiryWindow.expired(node, key, overdueMs);
-    if (!this.#wasTold(attempt, node)) this.#checkForgotten(attempt, node, key);
+    if (!this.#wasReleaseSent(attempt, node)) this.#checkForgotten(attempt, node, key);
   }
 
   /** Returns the longest time that an orphaned key stayed on a server, in µs. */
@@ -335,7 +338,7 @@ export class RedlockMonitor implements RedisObserver {
    * A release to either server of a failover pair counts, because the client cannot prevent its
    * loss in a failover.
    */
-  #wasTold({ releasedOn }: AttemptRecord, node: NodeId): boolean {
+  #wasReleaseSent({ releasedOn }: AttemptRecord, node: NodeId): boolean {
     return this.#failover ? releasedOn.includes(true) : releasedOn[node] === true;
   }
 
@@ -345,13 +348,13 @@ export class RedlockMonitor implements RedisObserver {
   #checkForgotten(attempt: AttemptRecord, node: NodeId, key: string): void {
     const { client, ended, died } = attempt;
     if (ended === null) return;
-    const workedUs = (died?.workUs ?? this.#clientTime.of(client)) - ended.workUs;
+    const workedUs = (died?.workUs ?? this.#clientTime.getRunningUs(client)) - ended.workUs;
     if (workedUs > this.#releaseUs)
       this.#report(
-        broken(
+        createViolation(
           'no-forgotten-orphan',
           [node, client],
-          fact`lock ${key} stayed on ${this.#nameOf(node)} for ${inMs(this.#nowUs() - ended.atUs)} after ${this.#nameOf(client)} was done with it, until it expired.`,
+          fact`lock ${key} stayed on ${this.#nameOf(node)} for ${formatMs(this.#nowUs() - ended.atUs)} after ${this.#nameOf(client)} was done with it, until it expired.`,
           [fact`The client never sent a release that ${this.#nameOf(node)} could execute.`],
         ),
       );
@@ -361,28 +364,28 @@ export class RedlockMonitor implements RedisObserver {
     this.fairOrder.queued(key, items);
   }
 
-  asked(node: NodeId, command: readonly string[], by: NodeId): void {
+  onCommand(node: NodeId, command: readonly string[], by: NodeId): void {
     this.#command = command;
-    this.fairOrder.asked(command, by);
-    this.newsOrder?.carriedOut(node, command, by);
+    this.fairOrder.requestReceived(command, by);
+    this.subscriptionOrder?.commandExecuted(node, command, by);
   }
 
-  answered(node: NodeId, command: readonly string[], reply: Reply): void {
-    const promise = this.#promising.get(command)?.[this.#placeOf(node)];
+  onReply(node: NodeId, command: readonly string[], reply: Reply): void {
+    const promise = this.#promising.get(command)?.[this.#getSlot(node)];
     if (promise !== undefined) {
       const attempt = this.#attempts.get(promise.value);
       if (attempt !== undefined) attempt.promisesUs[node] = promise.untilUs;
     }
-    this.fairOrder.answered(command, reply);
-    this.#lockSets?.answered(node, command);
+    this.fairOrder.replySent(command, reply);
+    this.#lockSets?.commandExecuted(node, command);
   }
 
   /** Returns the time until which enough nodes have promised to keep this grant. */
-  #standsUntilUs({ value, needed }: GrantRecord): number {
-    return reachedBy(needed, this.#attempts.get(value)?.promisesUs ?? []);
+  #validUntilUs({ value, needed }: GrantRecord): number {
+    return findQuorumValue(needed, this.#attempts.get(value)?.promisesUs ?? []);
   }
 
-  #placeOf(node: NodeId): number {
+  #getSlot(node: NodeId): number {
     return this.#failover ? 0 : node;
   }
 
@@ -392,8 +395,8 @@ export class RedlockMonitor implements RedisObserver {
     return (attempt?.ended ?? attempt?.died)?.atUs ?? null;
   }
 
-  #momentOf(client: NodeId): Moment {
-    return { atUs: this.#nowUs(), workUs: this.#clientTime.of(client) };
+  #getTimestamp(client: NodeId): Timestamp {
+    return { atUs: this.#nowUs(), workUs: this.#clientTime.getRunningUs(client) };
   }
 
   /** Returns the keys that an attempt locks, starting with the requested one. */
@@ -402,12 +405,12 @@ export class RedlockMonitor implements RedisObserver {
   }
 
   #reportOverlap(other: GrantRecord, grant: Grant): void {
-    const leftUs = this.#standsUntilUs(other) - this.#nowUs();
+    const leftUs = this.#validUntilUs(other) - this.#nowUs();
     this.#report(
-      broken(
+      createViolation(
         'mutual-exclusion-grant',
         [other.client, grant.client],
-        fact`${this.#nameOf(grant.client)} was granted lock ${grant.key} while the grant of ${this.#nameOf(other.client)} was valid for another ${inMs(leftUs)}.`,
+        fact`${this.#nameOf(grant.client)} was granted lock ${grant.key} while the grant of ${this.#nameOf(other.client)} was valid for another ${formatMs(leftUs)}.`,
         [
           fact`${other.needed} ${other.needed === 1 ? 'node' : 'nodes'} had promised it to ${this.#nameOf(other.client)} until then, allowing for clock drift.`,
           fact`${other.needed === 1 ? 'That node' : 'At least one of them'} granted it to another client within that time.`,
@@ -418,7 +421,7 @@ export class RedlockMonitor implements RedisObserver {
 
   #reportForeign(node: NodeId, key: string, owner: NodeId, by: NodeId): void {
     this.#report(
-      broken(
+      createViolation(
         'owner-only-release',
         [node, owner, by],
         fact`${this.#nameOf(by)} removed ${this.#nameOf(owner)}'s lock ${key} on ${this.#nameOf(node)}.`,
@@ -432,11 +435,11 @@ export class RedlockMonitor implements RedisObserver {
  * Returns a grant id: the value, followed by the key for the additional keys of a multi-resource
  * lock.
  */
-function idOf(value: string, key: string, first: boolean): string {
+function createGrantId(value: string, key: string, first: boolean): string {
   return first ? value : `${value} ${key}`;
 }
 
-function valueOf(id: string): string {
+function getLockValue(id: string): string {
   const end = id.indexOf(' ');
   return end < 0 ? id : id.slice(0, end);
 }

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
-import type { Copies } from './copies.ts';
+import type { KeyLifetimes } from './key-lifetimes.ts';
 
 /** The fields of a lock attempt that {@link Orphans} reads. */
 interface Attempt {
@@ -13,16 +13,21 @@ export class Orphans {
   /** The longest lifetime of an orphan that has expired, in µs. */
   #longestUs = 0;
   readonly #nowUs: () => number;
-  readonly #copies: Copies;
+  readonly #keyLifetimes: KeyLifetimes;
   readonly #servers: readonly NodeId[];
   /** The time for which a release may still be in flight, in µs. */
   readonly #releaseUs: number;
   /** The servers that are down. */
   readonly #down = new Set<NodeId>();
 
-  constructor(nowUs: () => number, copies: Copies, servers: readonly NodeId[], releaseUs: number) {
+  constructor(
+    nowUs: () => number,
+    keyLifetimes: KeyLifetimes,
+    servers: readonly NodeId[],
+    releaseUs: number,
+  ) {
     this.#nowUs = nowUs;
-    this.#copies = copies;
+    this.#keyLifetimes = keyLifetimes;
     this.#servers = servers;
     this.#releaseUs = releaseUs;
   }
@@ -59,7 +64,8 @@ export class Orphans {
   #isLeft(value: string, keys: readonly string[]): boolean {
     return this.#servers.some(
       (server) =>
-        !this.#down.has(server) && keys.some((key) => this.#copies.isThere(server, key, value)),
+        !this.#down.has(server) &&
+        keys.some((key) => this.#keyLifetimes.holdsValue(server, key, value)),
     );
   }
 }

@@ -37,7 +37,7 @@ export const serverRows = {
   neighbourWrites: duration(
     '0s',
     'Interval at which another application stores a new cache key on the same servers; 0s disables it.',
-    { least: '1ms', orZero: true, example: '10ms' },
+    { min: '1ms', orZero: true, example: '10ms' },
   ),
   neighbourValue: bytes('1kb', 'Size of each value that the other application stores.', {
     needs: 'neighbourWrites',
@@ -70,26 +70,26 @@ export function redisOptions(
 }
 
 /** A row in the syntax of `save` in `redis.conf`. An empty string or `none` disables snapshots. */
-function savePoints(preset: string, sentence: string): ConfigRow<readonly SavePoint[], ''> {
+function savePoints(preset: string, description: string): ConfigRow<readonly SavePoint[], ''> {
   const parse = (key: string, value: unknown): readonly SavePoint[] => {
     if (value === '' || value === 'none') return [];
-    const words = typeof value === 'string' ? value.trim().split(/\s+/) : [];
+    const numbers = typeof value === 'string' ? value.trim().split(/\s+/) : [];
     if (
-      words.length === 0 ||
-      words.length % 2 === 1 ||
-      !words.every((word) => /^\d{1,9}$/.test(word))
+      numbers.length === 0 ||
+      numbers.length % 2 === 1 ||
+      !numbers.every((number) => /^\d{1,9}$/.test(number))
     )
       throw new ConfigError(
         key,
         `${key} is ${JSON.stringify(value)}, not pairs of seconds and changes`,
         'use the syntax of redis.conf, for example save: 900 1 300 10, or none',
       );
-    return words.flatMap((afterS, at) =>
-      at % 2 === 0 ? [{ afterS: Number(afterS), changes: Number(words[at + 1]) }] : [],
+    return numbers.flatMap((afterS, index) =>
+      index % 2 === 0 ? [{ afterS: Number(afterS), changes: Number(numbers[index + 1]) }] : [],
     );
   };
   const type = 'pairs of seconds and changes, or none';
-  return row({ type, unit: '', schema: { type: 'string' }, parse }, preset, sentence, {
+  return row({ type, unit: '', schema: { type: 'string' }, parse }, preset, description, {
     needs: 'aof: off',
   });
 }
@@ -108,8 +108,8 @@ const UNIT_BYTES: Readonly<Record<string, number>> = {
 /** A row for a size in the syntax of `redis.conf`. */
 function bytes(
   preset: string,
-  sentence: string,
-  more: { readonly example?: string; readonly needs?: string },
+  description: string,
+  extras: { readonly example?: string; readonly needs?: string },
 ): ConfigRow<number, ''> {
   const parse = (key: string, value: unknown): number => {
     const text = typeof value === 'number' ? String(value) : value;
@@ -124,5 +124,5 @@ function bytes(
     );
   };
   const schema = { type: ['string', 'integer'] };
-  return row({ type: 'size', unit: '', schema, parse }, preset, sentence, more);
+  return row({ type: 'size', unit: '', schema, parse }, preset, description, extras);
 }

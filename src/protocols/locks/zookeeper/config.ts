@@ -3,12 +3,12 @@ import {
   count,
   duration,
   flag,
-  orWord,
+  orKeyword,
   period,
-  workedOut,
+  computedDefault,
 } from '../../kit/config/config-rows.ts';
 import type { ConfigOf } from '../../kit/config/config-table.ts';
-import { ensembleRows, judgedRows, workerRows } from '../common/index.ts';
+import { ensembleRows, checkRows, workerRows } from '../common/index.ts';
 import type { ReplicaConfig } from './server/replica.ts';
 
 export const configTable = {
@@ -68,7 +68,7 @@ export const configTable = {
     false,
     'Whether a writer acquires the read lock before it releases the write lock; requires lock: read-write.',
   ),
-  revokeAfter: orWord(
+  revokeAfter: orKeyword(
     'never',
     null,
     period(
@@ -81,10 +81,10 @@ export const configTable = {
     'Initial value of the sequence counters, for example to test their overflow.',
     [0, 0x7fff_ffff],
   ),
-  ...judgedRows,
+  ...checkRows,
   ...workerRows,
   holdReads: flag(
-    workedOut('true unless lock: mutex', ({ config }) => config['lock'] !== 'mutex'),
+    computedDefault('true unless lock: mutex', ({ config }) => config['lock'] !== 'mutex'),
     'Whether a read holds its lock for as long as a write.',
   ),
 };

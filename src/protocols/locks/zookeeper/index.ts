@@ -21,7 +21,7 @@ import { configTable, type ZookeeperConfig } from './config.ts';
 import { invariants } from './invariants.ts';
 import { zkMessageTypes } from './messages.ts';
 import { ZookeeperMonitor } from './monitor.ts';
-import { resolveConfig, unfit, unfitKey } from './parse-config.ts';
+import { resolveConfig, validateOperation, validateLockKey } from './parse-config.ts';
 import { recovery } from './recovery.ts';
 import { lane, view } from './view.ts';
 import { CORRECT } from './classes.ts';
@@ -42,7 +42,7 @@ export const zookeeper: ProtocolDefinition<ZookeeperConfig, ZookeeperMonitor> = 
     classes: CORRECT,
     createServer: ({ env, config, servers, monitor }, classes) =>
       env.id === servers.at(-1)
-        ? new classes.resource(env, config.resourceChecks, monitor?.judge ?? null)
+        ? new classes.resource(env, config.resourceChecks, monitor?.checker ?? null)
         : new classes.server(env, config, servers, monitor),
     createClient: (context, classes) => new ZookeeperClient(context, classes),
     messageTypes: [...zkMessageTypes, ...resourceMessageTypes, ...raft.messageTypes],
@@ -64,7 +64,7 @@ export const zookeeper: ProtocolDefinition<ZookeeperConfig, ZookeeperMonitor> = 
       ...raft.marks,
     ],
   },
-  workload: { ...lockWorkload, validateOperation: unfit, validateKey: unfitKey },
+  workload: { ...lockWorkload, validateOperation: validateOperation, validateKey: validateLockKey },
   checks: { model: 'counter', invariants, listSkipped },
   liveness: { recovery, listPending: (monitor) => monitor.unfinished() },
   metrics: { definitions: LOCK_METRICS, measure: measureLocks },

@@ -1,17 +1,17 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
 import { fact } from '../../../checker/verdict/fact.ts';
-import { broken } from '../../kit/judge.ts';
-import { LockJudge } from '../common/index.ts';
+import { createViolation } from '../../kit/violations.ts';
+import { LockChecker } from '../common/index.ts';
 import type { Grant } from '../common/index.ts';
 import type { InvariantViolation, ReportViolation } from '../../kit/protocol.ts';
 import { RaftMonitor, ServiceMachine, initialMembership } from '../../consensus/raft/index.ts';
 import type { Entry } from '../../consensus/raft/index.ts';
 import type { ZookeeperConfig } from './config.ts';
-import { grantIdOf } from './paths.ts';
-import { QueueJudge } from './queue-judge.ts';
-import { SessionJudge } from './session-judge.ts';
+import { createGrantId } from './paths.ts';
+import { QueueChecker } from './queue-checker.ts';
+import { SessionChecker } from './session-checker.ts';
 import type { Txn } from './server/txn.ts';
-import { UnderWay } from './under-way.ts';
+import { InFlightEvents } from './in-flight-events.ts';
 import { ZnodeTree, zxidOf } from './server/znode-tree.ts';
 
 /**
@@ -20,11 +20,11 @@ import { ZnodeTree, zxidOf } from './server/znode-tree.ts';
  * replication, and compares every server's tree with a reference at every zxid.
  */
 export class ZookeeperMonitor {
-  readonly judge: LockJudge;
+  readonly checker: LockChecker;
   readonly raft: RaftMonitor;
-  readonly sessions: SessionJudge;
-  readonly queues: QueueJudge;
-  readonly underWay = new UnderWay();
+  readonly sessions: SessionChecker;
+  readonly queues: QueueChecker;
+  readonly underWay = new InFlightEvents();
   readonly #nowUs: () => number;
   readonly #report: ReportViolation;
   readonly #tree: ZnodeTree;
@@ -44,7 +44,7 @@ export class ZookeeperMonitor {
     nowUs: () => number,
   ) {
     const members = servers.slice(0, -1);
-    this.judge = new LockJudge(
+    this.checker = new LockChecker(
       nowUs,
       nameOf,
       report,
@@ -63,8 +63,15 @@ export class ZookeeperMonitor {
     this.#nowUs = nowUs;
     this.#report = report;
     this.#tree = new ZnodeTree(config.firstSequence);
-    this.sessions = new SessionJudge(config, nameOf, report);
-    this.queues = new QueueJudge(config, nameOf, report, this.#tree, this.sessions, this.underWay);
+    this.sessions = new SessionChecker(config, nameOf, report);
+    this.queues = new QueueChecker(
+      config,
+      nameOf,
+      report,
+      this.#tree,
+      this.sessions,
+      this.underWay,
+    );
   }
 
   // --- Events from servers ---
@@ -84,7 +91,7 @@ export class ZookeeperMonitor {
         if (kind !== 'deleted') this.#czxids.set(path, czxid);
         else {
           this.#czxids.delete(path);
-          this.#goneUs.set(grantIdOf(path, czxid), this.#nowUs());
+          this.#goneUs.set(createGrantId(path, czxid), this.#nowUs());
         }
       }
     }
@@ -97,7 +104,7 @@ export class ZookeeperMonitor {
     );
     if (left === undefined) return;
     this.#report(
-      broken(
+      createViolation(
         'ephemerals-end-with-session',
         [],
         fact`${left} still exists after the transaction that closed its session.`,
@@ -109,15 +116,15 @@ export class ZookeeperMonitor {
   // --- Events from clients ---
 
   granted(grant: Grant): void {
-    const stands = !this.#goneUs.has(grant.id);
+    const isValid = !this.#goneUs.has(grant.id);
     // A client may learn of a grant after the service has ended it. The belief checks cover that
     // case.
-    if (stands) this.queues.granted(grant);
-    this.judge.granted(grant, stands);
+    if (isValid) this.queues.granted(grant);
+    this.checker.granted(grant, isValid);
   }
 
   crashed(node: NodeId): void {
-    this.judge.crashed(node);
+    this.checker.crashed(node);
     this.sessions.crashed(node);
     this.queues.crashed(node);
     this.underWay.crashed(node);

@@ -1,11 +1,11 @@
 import type { ConfigOf } from '../../kit/config/config-table.ts';
 import {
-  coreSection,
-  refuseUselessFence,
-  refuseWeakEnsemble,
-  unfitSlash,
+  createRaftSection,
+  validateFencing,
+  validateEnsembleSize,
+  validateLockName,
 } from '../common/index.ts';
-import { ConfigError, type ConfigContext, type Unfit } from '../../kit/protocol.ts';
+import { ConfigError, type ConfigContext, type OperationProblem } from '../../kit/protocol.ts';
 import { raft } from '../../consensus/raft/index.ts';
 import { configTable, type ZookeeperConfig } from './config.ts';
 
@@ -15,17 +15,17 @@ export function resolveConfig(
   { serverCount }: ConfigContext,
 ): ZookeeperConfig {
   const replicas = serverCount - 1;
-  refuseWeakEnsemble('ZooKeeper', replicas, section.weakEnsemble);
-  const core = { ...coreSection(section), snapshotEvery: section.snapshotEvery };
+  validateEnsembleSize('ZooKeeper', replicas, section.weakEnsemble);
+  const core = { ...createRaftSection(section), snapshotEvery: section.snapshotEvery };
   const { firstSequence } = section;
   const config = { ...section, raft: { ...raft.parseConfig(core, replicas), firstSequence } };
-  refuseUnworkable(config);
-  refuseUncheckable(config);
-  refuseForeignOptions(config);
+  validateSessionTimeout(config);
+  validateChecks(config);
+  validateRecipeOptions(config);
   return config;
 }
 
-function refuseUnworkable(config: ZookeeperConfig): void {
+function validateSessionTimeout(config: ZookeeperConfig): void {
   const { tickUs, sessionTimeoutUs } = config;
   if (sessionTimeoutUs < 2 * tickUs || sessionTimeoutUs > 20 * tickUs)
     throw new ConfigError(
@@ -35,8 +35,8 @@ function refuseUnworkable(config: ZookeeperConfig): void {
     );
 }
 
-function refuseUncheckable(config: ZookeeperConfig): void {
-  refuseUselessFence(config, ['czxid']);
+function validateChecks(config: ZookeeperConfig): void {
+  validateFencing(config, ['czxid']);
   if (config.resourceChecks && config.lock !== 'mutex')
     throw new ConfigError(
       'fence',
@@ -52,7 +52,7 @@ function refuseUncheckable(config: ZookeeperConfig): void {
 }
 
 /** Rejects options that do not apply to the selected kind of lock. */
-function refuseForeignOptions(config: ZookeeperConfig): void {
+function validateRecipeOptions(config: ZookeeperConfig): void {
   if (config.downgrade && config.lock !== 'read-write')
     throw new ConfigError(
       'downgrade',
@@ -80,7 +80,10 @@ function refuseForeignOptions(config: ZookeeperConfig): void {
 }
 
 /** Rejects writes under a semaphore, whose concurrent holders would overwrite each other. */
-export function unfit({ lock, permits }: ZookeeperConfig, operation: string): Unfit | null {
+export function validateOperation(
+  { lock, permits }: ZookeeperConfig,
+  operation: string,
+): OperationProblem | null {
   if (lock !== 'semaphore' || permits === 1 || operation === 'read') return null;
   return {
     reason: `up to ${permits} clients hold this semaphore at once, so concurrent ${operation} operations would lose updates`,
@@ -89,8 +92,8 @@ export function unfit({ lock, permits }: ZookeeperConfig, operation: string): Un
 }
 
 /** A lock name must be a valid path segment. */
-export function unfitKey(key: string): Unfit | null {
-  if (key !== '.' && key !== '..') return unfitSlash(key);
+export function validateLockKey(key: string): OperationProblem | null {
+  if (key !== '.' && key !== '..') return validateLockName(key);
   return {
     reason: `"${key}" is not a valid lock name: ZooKeeper has no relative paths`,
     fix: 'use a name other than . or ..',

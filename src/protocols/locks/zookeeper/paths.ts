@@ -16,12 +16,12 @@ export function sequenceSuffix(counter: number): string {
  * Returns a grant id: the znode's path and its czxid. The path alone may repeat if the parent is
  * deleted and recreated.
  */
-export function grantIdOf(path: string, czxid: number): string {
+export function createGrantId(path: string, czxid: number): string {
   return `${path}@${czxid}`;
 }
 
 /** The inverse of {@link createGrantId}. */
-export function nodeOf(grantId: string): { readonly path: string; readonly czxid: number } {
-  const at = grantId.lastIndexOf('@');
-  return { path: grantId.slice(0, at), czxid: Number(grantId.slice(at + 1)) };
+export function parseGrantId(grantId: string): { readonly path: string; readonly czxid: number } {
+  const index = grantId.lastIndexOf('@');
+  return { path: grantId.slice(0, index), czxid: Number(grantId.slice(index + 1)) };
 }

@@ -1,9 +1,9 @@
 import { nameOf, parentOf } from './paths.ts';
-import { areOne, kindOf } from './queue-rules.ts';
+import { isSameHolder, parseKind } from './queue-rules.ts';
 import type { Txn } from './server/txn.ts';
 import type { ZnodeTree } from './server/znode-tree.ts';
 
-const STANDS = /-(lock|read|writ|leas)-/;
+const CONTENDER_NAME = /-(lock|read|writ|leas)-/;
 
 /** Returns whether a path is a lock's queue or a semaphore's list of leases. */
 export function isQueue(folder: string): boolean {
@@ -22,10 +22,10 @@ export class QueueOrder {
   creating(txn: Txn & { readonly op: 'create' }, zxid: number, tree: ZnodeTree): void {
     if (txn.sequential) return;
     const folder = parentOf(txn.path);
-    const own = nameOf(txn.path);
-    if (kindOf(own) !== 'read' || !isQueue(folder)) return;
+    const readerName = nameOf(txn.path);
+    if (parseKind(readerName) !== 'read' || !isQueue(folder)) return;
     const writer = (tree.children(folder) ?? [])
-      .filter((name) => kindOf(name) === 'writ' && areOne(name, own))
+      .filter((name) => parseKind(name) === 'writ' && isSameHolder(name, readerName))
       .map((name) => tree.stat(`${folder}/${name}`)!)
       .find(({ ephemeralOwner }) => ephemeralOwner === txn.session);
     if (writer !== undefined) this.#ranks.set(zxid, writer.czxid);
@@ -37,19 +37,19 @@ export class QueueOrder {
   }
 
   /** Returns the queue under `folder` in order, restricted to `names` if that is set. */
-  of(tree: ZnodeTree, folder: string, names: readonly string[] | null = null): readonly string[] {
+  list(tree: ZnodeTree, folder: string, names: readonly string[] | null = null): readonly string[] {
     const below = tree.below(folder);
     if (below === null) return [];
     const nodes = names === null ? [...below.values()] : names.map((name) => below.get(name)!);
-    const queue = nodes.filter(({ name }) => STANDS.test(name));
+    const queue = nodes.filter(({ name }) => CONTENDER_NAME.test(name));
     if (queue.length > 1)
       queue.sort((a, b) => this.rankOf(a.czxid) - this.rankOf(b.czxid) || a.czxid - b.czxid);
     return queue.map(({ name }) => name);
   }
 
   /** Returns a session's znodes in the queue, in order. */
-  ofSession(tree: ZnodeTree, folder: string, session: number): readonly string[] {
+  listForSession(tree: ZnodeTree, folder: string, session: number): readonly string[] {
     const paths = tree.ephemeralsOf(session).filter((path) => parentOf(path) === folder);
-    return this.of(tree, folder, paths.map(nameOf));
+    return this.list(tree, folder, paths.map(nameOf));
   }
 }

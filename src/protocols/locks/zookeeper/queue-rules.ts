@@ -10,12 +10,12 @@ const SEQUENCE_CHARS = 10;
 const LONG_NEGATIVE = '--';
 
 /** Parses the signed 32-bit counter at the end of a sequential znode's name. */
-export function sequenceOf(name: string): number {
+export function parseSequence(name: string): number {
   const long = name.startsWith(LONG_NEGATIVE, name.length - SEQUENCE_CHARS - LONG_NEGATIVE.length);
   return Number(name.slice(long ? -SEQUENCE_CHARS - 1 : -SEQUENCE_CHARS));
 }
 
-export function kindOf(name: string): Kind {
+export function parseKind(name: string): Kind {
   return (NAME.exec(name)?.[1] ?? 'lock') as Kind;
 }
 
@@ -33,34 +33,38 @@ export interface Numbered {
  */
 export function precedes(a: Numbered, b: Numbered): boolean {
   const distance = (a.sequence - b.sequence) | 0;
-  return distance < 0 || (distance === 0 && kindOf(a.name) !== 'read' && kindOf(b.name) === 'read');
+  return (
+    distance < 0 || (distance === 0 && parseKind(a.name) !== 'read' && parseKind(b.name) === 'read')
+  );
 }
 
 /**
  * Returns whether two znodes belong to one holder. A downgraded reader has its writer's number
  * (apache/curator#445).
  */
-export function areOne(a: string, b: string): boolean {
-  return sequenceOf(a) === sequenceOf(b);
+export function isSameHolder(a: string, b: string): boolean {
+  return parseSequence(a) === parseSequence(b);
 }
 
 /**
  * Returns the znode that the one at `position` waits for, or null if there is none. That is its
  * predecessor or, for a reader, the nearest earlier writer of another holder.
  */
-export function blockerOf(queue: readonly string[], place: number): string | null {
-  const own = queue[place]!;
-  if (kindOf(own) !== 'read') return queue[place - 1] ?? null;
-  const before = queue.slice(0, place);
-  return before.findLast((name) => kindOf(name) !== 'read' && !areOne(name, own)) ?? null;
+export function findBlocker(queue: readonly string[], position: number): string | null {
+  const contender = queue[position]!;
+  if (parseKind(contender) !== 'read') return queue[position - 1] ?? null;
+  const before = queue.slice(0, position);
+  return (
+    before.findLast((name) => parseKind(name) !== 'read' && !isSameHolder(name, contender)) ?? null
+  );
 }
 
-export function inOrder(
+export function sortQueue(
   names: readonly string[],
   before: (a: Numbered, b: Numbered) => boolean = precedes,
 ): readonly string[] {
   return names
-    .map((name) => ({ name, sequence: sequenceOf(name) }))
+    .map((name) => ({ name, sequence: parseSequence(name) }))
     .sort((a, b) => (before(a, b) ? -1 : before(b, a) ? 1 : 0))
     .map(({ name }) => name);
 }

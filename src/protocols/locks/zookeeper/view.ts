@@ -1,6 +1,6 @@
-import { toldResource, workerLane } from '../common/index.ts';
+import { resourceView, workerLane } from '../common/index.ts';
 import type { LaneValue } from '../../kit/lane.ts';
-import { tellPrograms, told } from '../../kit/program-view.ts';
+import { combineViews, defineView } from '../../kit/program-view.ts';
 import { replicaLane } from '../../consensus/raft/index.ts';
 import { compareText } from '../../../util/text/compare.ts';
 import { ZookeeperClient } from './client/client.ts';
@@ -8,15 +8,15 @@ import { ZookeeperServer } from './server/server.ts';
 import type { ZnodeTree } from './server/znode-tree.ts';
 
 /** Shows each server's epoch, log and lock queues, the resource, and each client's lock. */
-export const { view, lane } = tellPrograms([
-  toldResource,
-  told(ZookeeperClient, {
+export const { view, lane } = combineViews([
+  resourceView,
+  defineView(ZookeeperClient, {
     lane: ({ session, worker }) => {
       const state = workerLane(worker);
       return { ...state, fields: { session: session.id, ...state.fields } };
     },
   }),
-  told(ZookeeperServer, {
+  defineView(ZookeeperServer, {
     role: ({ replica }) => replica.role,
     rank: ({ replica }) => replica.currentTerm,
     line: ({ replica: { role, currentTerm, lastApplied, tree } }) =>
@@ -30,7 +30,7 @@ export const { view, lane } = tellPrograms([
         fields: {
           ...state.fields,
           sessions: [...tree.sessions.keys()],
-          queues: queuesOf(tree),
+          queues: listQueues(tree),
         },
       };
     },
@@ -38,20 +38,20 @@ export const { view, lane } = tellPrograms([
 ]);
 
 /** Returns the queue of each lock, starting with the holder. */
-function queuesOf(tree: ZnodeTree): LaneValue {
+function listQueues(tree: ZnodeTree): LaneValue {
   const locks = tree.children('/lock') ?? [];
   return Object.fromEntries(
     [...locks]
       .sort(compareText)
       .map((key) => [
         key,
-        [...(tree.children(`/lock/${key}`) ?? [])].map(sequenceOf).sort(compareText),
+        [...(tree.children(`/lock/${key}`) ?? [])].map(formatContender).sort(compareText),
       ]),
   );
 }
 
 /** Formats a contender as its sequence number and its client, such as `0000000003 c1`. */
-function sequenceOf(name: string): string {
+function formatContender(name: string): string {
   const owner = /^[0-9a-f]+-(.+?)-\d+-\d+-lock-/.exec(name)?.[1] ?? '';
   return `${name.slice(-10)} ${owner}`.trim();
 }

@@ -76,20 +76,20 @@ class WritesWithoutCompare extends Database {
   }
 }
 
-class BelievesItsClaim extends ClaimingNotifier {
+class SkipsLeaseCheck extends ClaimingNotifier {
   protected override isHeld(): boolean {
     return true;
   }
 }
 
 class AppliesAnyVersion extends Receiver {
-  protected override isNews(fact: Fact): boolean {
+  protected override isNewer(fact: Fact): boolean {
     return fact.version !== this.versions.get(fact.key);
   }
 }
 
 class AppliesAgain extends Receiver {
-  protected override isNews(fact: Fact): boolean {
+  protected override isNewer(fact: Fact): boolean {
     return fact.version >= (this.versions.get(fact.key) ?? 0);
   }
 }
@@ -122,7 +122,7 @@ const SLEEPERS = [2, 5, 8, 11, 14, 17, 20, 23].map((nth) => ({
   mayMiss: true,
 }));
 
-export const ownTableBugs: readonly PlantedBug<ServerClasses>[] = [
+export const localTableBugs: readonly PlantedBug<ServerClasses>[] = [
   {
     id: 'acks-before-persist',
     mutation: 'The notifier acknowledges before its row is durable.',
@@ -255,7 +255,7 @@ export const sharedTableBugs: readonly PlantedBug<ServerClasses>[] = [
     caughtBy: ['one-sender-per-attempt', 'schedule-kept'],
     needs: ['a notifier that is paused between its claim and its call'],
     rarity: 'medium',
-    classes: { claimingNotifier: BelievesItsClaim },
+    classes: { claimingNotifier: SkipsLeaseCheck },
     setup: { faults: SLEEPERS },
   },
 ];
@@ -265,4 +265,4 @@ export const sharedTableBugs: readonly PlantedBug<ServerClasses>[] = [
  * `publish: afterCommit` (scenario notify-dual-write-gap) and `storage: memory`
  * (notify-memory-queue-loses).
  */
-export const bugs: readonly PlantedBug<ServerClasses>[] = [...ownTableBugs, ...sharedTableBugs];
+export const bugs: readonly PlantedBug<ServerClasses>[] = [...localTableBugs, ...sharedTableBugs];

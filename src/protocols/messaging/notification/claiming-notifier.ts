@@ -12,11 +12,11 @@ import type {
 } from './messages.ts';
 import { nameOf } from './messages.ts';
 import type { NotificationObserver } from './observer.ts';
-import { receiverOf, type Roles } from './roles.ts';
+import { findReceiver, type Roles } from './roles.ts';
 import { holdUs } from './schedule.ts';
 
 /** Each incarnation has its own range of rounds, above those of all earlier incarnations. */
-const ROUNDS_OF_A_LIFE = 1_000_000_000;
+const ROUNDS_PER_INCARNATION = 1_000_000_000;
 
 /**
  * One of several stateless notifiers that share a database. It claims due rows, calls the receiver
@@ -44,7 +44,7 @@ export class ClaimingNotifier implements NodeProgram {
     this.roles = roles;
     this.observer = observer;
     this.#database = database;
-    this.#round = env.incarnation * ROUNDS_OF_A_LIFE;
+    this.#round = env.incarnation * ROUNDS_PER_INCARNATION;
   }
 
   onStart(): void {
@@ -53,7 +53,7 @@ export class ClaimingNotifier implements NodeProgram {
 
   onMessage(from: NodeId, message: Message): void {
     if (message.type === 'Publish') this.env.spawn(this.#record(from, message as Publish));
-    else if (message.type === 'CallAck') this.#answered(message as CallAck);
+    else if (message.type === 'CallAck') this.#onCallAck(message as CallAck);
   }
 
   onTimer(name: string): void {
@@ -69,24 +69,24 @@ export class ClaimingNotifier implements NodeProgram {
   *#record(from: NodeId, { key, version, effect }: Publish): Task {
     const fact = { key, version, effect };
     const request: Insert = { type: 'Insert', ...fact };
-    const result = yield* this.#ask(request);
+    const result = yield* this.#callDatabase(request);
     if (result !== null) this.transmit(from, { type: 'PublishAck', ...fact });
   }
 
   *#work(): Task {
     for (;;) {
       yield* this.env.sleep(this.config.pollEveryUs);
-      const askedUs = this.env.monotonicUs();
+      const requestedUs = this.env.monotonicUs();
       this.#round += 1;
       const request: ClaimDue = { type: 'ClaimDue', round: this.#round };
-      const result = yield* this.#ask<Claimed>(request);
-      for (const claim of result?.claims ?? []) this.#attempt(claim, askedUs);
+      const result = yield* this.#callDatabase<Claimed>(request);
+      for (const claim of result?.claims ?? []) this.#attempt(claim, requestedUs);
     }
   }
 
   /** Calls run concurrently, so an unreachable receiver delays only its own notifications. */
-  #attempt(claim: Claim, askedUs: number): void {
-    if (!this.isHeld(askedUs)) return;
+  #attempt(claim: Claim, requestedUs: number): void {
+    if (!this.isHeld(requestedUs)) return;
     if (claim.attempt > this.config.scheduleUs.length) {
       this.#giveUp(claim);
       return;
@@ -95,7 +95,7 @@ export class ClaimingNotifier implements NodeProgram {
     const { key, version, effect, attempt } = claim;
     this.calls.set(name, claim);
     this.env.setTimer(name, this.config.callTimeoutUs);
-    const to = receiverOf(claim, this.roles.receivers);
+    const to = findReceiver(claim, this.roles.receivers);
     this.transmit(to, { type: 'Call', key, version, effect, attempt });
   }
 
@@ -103,8 +103,8 @@ export class ClaimingNotifier implements NodeProgram {
    * After a pause, another notifier may own the claim. The lease is measured from the request,
    * because it cannot have started earlier.
    */
-  protected isHeld(askedUs: number): boolean {
-    return this.env.monotonicUs() - askedUs < holdUs(this.config);
+  protected isHeld(requestedUs: number): boolean {
+    return this.env.monotonicUs() - requestedUs < holdUs(this.config);
   }
 
   /**
@@ -117,7 +117,7 @@ export class ClaimingNotifier implements NodeProgram {
     this.env.spawn(this.#settle(claim, 'failed'));
   }
 
-  #answered(ack: CallAck): void {
+  #onCallAck(ack: CallAck): void {
     const name = nameOf(ack);
     const claim = this.calls.get(name);
     if (claim === undefined) return;
@@ -129,13 +129,13 @@ export class ClaimingNotifier implements NodeProgram {
   *#settle(claim: Claim, outcome: Settle['outcome']): Task {
     const { key, version, effect, attempt } = claim;
     const request: Settle = { type: 'Settle', key, version, effect, attempt, outcome };
-    yield* this.#ask(request);
+    yield* this.#callDatabase(request);
   }
 
   /**
    * Database requests are idempotent, so they are retried for as long as a claim would be valid.
    */
-  *#ask<M extends Message>(request: NotificationMessage): Task<M | null> {
+  *#callDatabase<M extends Message>(request: NotificationMessage): Task<M | null> {
     const giveUpUs = this.env.monotonicUs() + holdUs(this.config);
     for (;;) {
       this.observer?.sending(this.env.id, request);

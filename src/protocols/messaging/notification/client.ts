@@ -1,9 +1,9 @@
 import type { Task } from '../../../sim/engine/env.ts';
-import { askAgain } from '../../kit/ask-again.ts';
+import { callWithRetry } from '../../kit/call-with-retry.ts';
 import {
   auditedAccounts,
   type Change as BankChange,
-  changesOf,
+  toRowChanges,
   kindOf,
 } from '../../transactions/common/bank.ts';
 import type {
@@ -15,9 +15,9 @@ import type {
 import type { NotificationConfig } from './config.ts';
 import type { Balance, BalanceReply, Change, ChangeReply, Read, ReadReply } from './messages.ts';
 import type { NotificationObserver } from './observer.ts';
-import { homeOf, rolesOf, type Roles } from './roles.ts';
+import { homeOf, assignRoles, type Roles } from './roles.ts';
 
-const NO_ANSWER: Outcome = { type: 'info', error: 'no answer' };
+const NO_RESPONSE: Outcome = { type: 'info', error: 'no answer' };
 
 /**
  * A client. `change` increments a key's version at A, and `read` gets the version from the key's
@@ -31,7 +31,7 @@ export class NotificationClient implements ClientProgram {
 
   constructor(context: ClientContext<NotificationConfig, NotificationObserver>) {
     this.#context = context;
-    this.#roles = rolesOf(context.config, context.servers);
+    this.#roles = assignRoles(context.config, context.servers);
   }
 
   perform({ f, key, value }: OperationRequest, token: number): void {
@@ -51,9 +51,9 @@ export class NotificationClient implements ClientProgram {
         const request: Balance = { type: 'Balance', account };
         const { source, receivers } = this.#roles;
         const server = side === 'A' ? source : homeOf(account, receivers);
-        const result = yield* askAgain<BalanceReply>(env, server, request, config);
+        const result = yield* callWithRetry<BalanceReply>(env, server, request, config);
         if (!result.ok) {
-          this.#context.complete(token, NO_ANSWER);
+          this.#context.complete(token, NO_RESPONSE);
           return;
         }
         amounts[side === 'A' ? account : `${account} at B`] = result.message.amount;
@@ -64,7 +64,7 @@ export class NotificationClient implements ClientProgram {
 
   /** Uses a unique key for the operation, so that no other client changes it. */
   *#business(f: string, account: string, value: unknown, token: number): Task {
-    const changes = changesOf(f, account, value, true);
+    const changes = toRowChanges(f, account, value, true);
     if (changes === null) {
       const error = `${f} of ${JSON.stringify(value)} is no such thing`;
       this.#context.complete(token, { type: 'fail', error });
@@ -81,8 +81,10 @@ export class NotificationClient implements ClientProgram {
     const { env, config } = this.#context;
     const request: Read = { type: 'Read', key };
     const receiver = homeOf(key, this.#roles.receivers);
-    const result = yield* askAgain<ReadReply>(env, receiver, request, config);
-    const outcome: Outcome = result.ok ? { type: 'ok', value: result.message.version } : NO_ANSWER;
+    const result = yield* callWithRetry<ReadReply>(env, receiver, request, config);
+    const outcome: Outcome = result.ok
+      ? { type: 'ok', value: result.message.version }
+      : NO_RESPONSE;
     this.#context.complete(token, outcome);
   }
 
@@ -112,6 +114,6 @@ export class NotificationClient implements ClientProgram {
       );
       return;
     }
-    this.#context.complete(token, NO_ANSWER);
+    this.#context.complete(token, NO_RESPONSE);
   }
 }

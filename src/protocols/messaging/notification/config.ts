@@ -1,8 +1,15 @@
-import { choice, count, delay, duration, durations, share } from '../../kit/config/config-rows.ts';
+import {
+  choice,
+  count,
+  delay,
+  duration,
+  durations,
+  fraction,
+} from '../../kit/config/config-rows.ts';
 import type { ConfigOf } from '../../kit/config/config-table.ts';
-import { bankRows, clientRows } from '../../transactions/common/shared-rows.ts';
+import { bankOptions, clientOptions } from '../../transactions/common/shared-options.ts';
 import type { ConfigContext } from '../../kit/protocol.ts';
-import { refuseUnworkable } from './refusals.ts';
+import { validateConfig } from './validate-config.ts';
 
 export const configTable = {
   publish: choice(
@@ -19,13 +26,13 @@ export const configTable = {
     'Number of receiving services (B); each is notified about its own keys.',
     [1, 4],
   ),
-  ...bankRows,
+  ...bankOptions,
   schedule: durations(
     ['0s', '100ms', '200ms', '400ms', '800ms', '1s', '2s'],
     'Delay before each call to B; after the last call, the notification fails and raises an alert.',
   ),
-  jitter: share(0.1, 'Maximum random deviation of a delay, as a fraction of the delay.'),
-  clockDrift: share(
+  jitter: fraction(0.1, 'Maximum random deviation of a delay, as a fraction of the delay.'),
+  clockDrift: fraction(
     0.1,
     'Assumed maximum clock drift, as a fraction; a notifier shortens claimLease by this much.',
   ),
@@ -43,8 +50,8 @@ export const configTable = {
     '0s',
     'Interval at which B reconciles its state with A; 0s disables it.',
   ),
-  ...clientRows,
-  operationTimeout: delay('4s', clientRows.operationTimeout.sentence),
+  ...clientOptions,
+  operationTimeout: delay('4s', clientOptions.operationTimeout.sentence),
 };
 
 /** The parsed configuration. Durations are µs on the node's monotonic clock. */
@@ -55,6 +62,6 @@ export function resolveConfig(
   config: NotificationConfig,
   { serverCount }: ConfigContext,
 ): NotificationConfig {
-  refuseUnworkable(config, serverCount);
+  validateConfig(config, serverCount);
   return config;
 }

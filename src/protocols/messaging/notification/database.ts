@@ -13,7 +13,7 @@ import type {
 import { nameOf } from './messages.ts';
 import type { NotificationObserver } from './observer.ts';
 import type { TableRecord } from './records.ts';
-import { drawnPauseUs } from './schedule.ts';
+import { samplePauseUs } from './schedule.ts';
 
 /** A notification and the state of its claim. */
 export interface Row extends Fact {
@@ -35,7 +35,7 @@ export class Database extends LoggedNode<TableRecord> {
   protected readonly observer: NotificationObserver | null;
   readonly table = new Map<string, Row>();
   /** The last response to each notifier, which is repeated for a duplicate request. */
-  readonly #answers = new Map<NodeId, { round: number; claims: readonly Claim[] }>();
+  readonly #lastResponses = new Map<NodeId, { round: number; claims: readonly Claim[] }>();
 
   constructor(env: NodeEnv, config: NotificationConfig, observer: NotificationObserver | null) {
     super(env, observer?.tableLog() ?? null);
@@ -48,7 +48,7 @@ export class Database extends LoggedNode<TableRecord> {
    */
   protected override replay(records: readonly TableRecord[]): void {
     this.table.clear();
-    this.#answers.clear();
+    this.#lastResponses.clear();
     for (const { kind, key, version, effect } of records) {
       const row = this.#row({ key, version, effect });
       row.claimed = kind === 'attempt';
@@ -91,7 +91,7 @@ export class Database extends LoggedNode<TableRecord> {
   /** Returns the current time plus the backoff before the row's next attempt. */
   #dueUs({ attempts }: Row): number {
     return (
-      this.env.monotonicUs() + drawnPauseUs(this.config, attempts, this.env.random('schedule'))
+      this.env.monotonicUs() + samplePauseUs(this.config, attempts, this.env.random('schedule'))
     );
   }
 
@@ -103,7 +103,7 @@ export class Database extends LoggedNode<TableRecord> {
       row.dueUs = this.#dueUs(row);
       this.write('pending', row);
     }
-    this.#answer(from, replyTo, { type: 'Inserted' });
+    this.#replyWhenDurable(from, replyTo, { type: 'Inserted' });
   }
 
   /**
@@ -111,7 +111,7 @@ export class Database extends LoggedNode<TableRecord> {
    * moved on.
    */
   #claimDue(from: NodeId, { round }: ClaimDue, replyTo: number): void {
-    const last = this.#answers.get(from);
+    const last = this.#lastResponses.get(from);
     if (last !== undefined && round < last.round) return;
     let claims = last?.claims ?? [];
     if (round !== last?.round) {
@@ -122,12 +122,12 @@ export class Database extends LoggedNode<TableRecord> {
         this.env.mark('claimed', { key, version, attempt, by: this.env.nameOf(from) });
         return { key, version, effect, attempt };
       });
-      this.#answers.set(from, { round, claims });
-      this.observer?.attended(this.env.monotonicUs());
+      this.#lastResponses.set(from, { round, claims });
+      this.observer?.polled(this.env.monotonicUs());
     }
     const claimed: Claimed = { type: 'Claimed', claims };
     if (claims.length === 0) this.#reply(from, replyTo, claimed);
-    else this.#answer(from, replyTo, claimed);
+    else this.#replyWhenDurable(from, replyTo, claimed);
   }
 
   /**
@@ -162,7 +162,7 @@ export class Database extends LoggedNode<TableRecord> {
       if (outcome === 'success') this.observer?.succeeded(row);
       this.write(outcome, row);
     }
-    this.#answer(from, replyTo, { type: 'Settled', written });
+    this.#replyWhenDurable(from, replyTo, { type: 'Settled', written });
   }
 
   /** A notifier whose lease has expired must not overwrite what other notifiers have done since. */
@@ -175,7 +175,7 @@ export class Database extends LoggedNode<TableRecord> {
   }
 
   /** Responds once all earlier writes are durable. */
-  #answer(to: NodeId, replyTo: number, message: NotificationMessage): void {
+  #replyWhenDurable(to: NodeId, replyTo: number, message: NotificationMessage): void {
     this.log.force(() => {
       this.#reply(to, replyTo, message);
     });

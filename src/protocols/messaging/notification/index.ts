@@ -3,8 +3,8 @@
 // The notifier calls service B (receiver.ts) on a backoff schedule and raises an alert if it gives
 // up. B applies each version once and can reconcile with A.
 
-import { twoBooksMisfit } from '../../transactions/common/bank-workload.ts';
-import { bankValueFor } from '../../transactions/common/bank.ts';
+import { validateTwoLedgerValue } from '../../transactions/common/bank-workload.ts';
+import { generateBankValue } from '../../transactions/common/bank.ts';
 import { defineProtocol } from '../../kit/define-protocol.ts';
 import type { ProtocolDefinition } from '../../kit/protocol.ts';
 import { bugs } from './bugs.ts';
@@ -37,8 +37,8 @@ export const notification: ProtocolDefinition<NotificationConfig, NotificationMo
       operations: ['change', 'transfer', 'order', 'audit', 'read'],
       readOnlyOperations: ['read', 'audit'],
       generateValue: (f, key, keys, stream) =>
-        f === 'change' || f === 'read' ? null : bankValueFor(f, key, keys, stream),
-      validateValue: twoBooksMisfit,
+        f === 'change' || f === 'read' ? null : generateBankValue(f, key, keys, stream),
+      validateValue: validateTwoLedgerValue,
     },
     checks: { invariants },
     liveness: { recovery, listPending: (monitor) => monitor.unfinished() },

@@ -145,5 +145,5 @@ export const messageTypes: readonly NotificationMessage['type'][] = [
 const names = new NumberedNames((key, version) => `${key} v${version}`);
 
 export function nameOf({ key, version }: Pick<Fact, 'key' | 'version'>): string {
-  return names.of(key, version);
+  return names.get(key, version);
 }

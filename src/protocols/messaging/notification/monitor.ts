@@ -1,18 +1,18 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
-import { fact as say, type Sentence } from '../../../checker/verdict/fact.ts';
-import { addsUp } from '../../transactions/common/audit-watch.ts';
+import { fact as say, type FactOrText } from '../../../checker/verdict/fact.ts';
+import { addsUp } from '../../transactions/common/audit-checker.ts';
 import { addTo, type Kind, type Sums } from '../../transactions/common/bank.ts';
 import { AUDITS, FORCED_WRITES, MESSAGES, TORN_AUDITS } from '../../kit/shared-metrics.ts';
-import { broken, Judge } from '../../kit/judge.ts';
+import { createViolation, ViolationReporter } from '../../kit/violations.ts';
 import type { InvariantViolation, MetricValues, ReportViolation } from '../../kit/protocol.ts';
 import { Spans } from '../../transactions/common/spans.ts';
 import { type RecordName, ShadowLog } from '../../kit/shadow-log.ts';
-import { CallWatch } from './call-watch.ts';
+import { CallChecker } from './call-checker.ts';
 import type { NotificationConfig } from './config.ts';
 import type { Fact, NotificationMessage } from './messages.ts';
 import { nameOf } from './messages.ts';
 import type { NotificationObserver } from './observer.ts';
-import { rolesOf } from './roles.ts';
+import { assignRoles } from './roles.ts';
 import type { ReceiverRecord, SourceRecord, TableRecord } from './records.ts';
 
 export const METRICS = {
@@ -41,9 +41,9 @@ export const METRICS = {
 export class NotificationMonitor implements NotificationObserver {
   readonly #servers: readonly NodeId[];
   readonly #config: NotificationConfig;
-  readonly #judge: Judge;
+  readonly #reporter: ViolationReporter;
   readonly #nowUs: () => number;
-  readonly #watch: CallWatch;
+  readonly #callChecker: CallChecker;
   readonly #facts = new Map<string, number>();
   /** The version of each key at its receiver. */
   readonly #applied = new Map<string, number>();
@@ -56,7 +56,7 @@ export class NotificationMonitor implements NotificationObserver {
   #torn = 0;
   #messages = 0;
   #alarms = 0;
-  #refused = 0;
+  #rejectedResults = 0;
   readonly #source: ShadowLog<SourceRecord>;
   readonly #table: ShadowLog<TableRecord>;
   readonly #receivers = new Map<NodeId, ShadowLog<ReceiverRecord>>();
@@ -72,11 +72,11 @@ export class NotificationMonitor implements NotificationObserver {
   ) {
     this.#servers = servers;
     this.#config = config;
-    this.#judge = new Judge(report, namer);
+    this.#reporter = new ViolationReporter(report, namer);
     this.#nowUs = nowUs;
-    this.#source = new ShadowLog<SourceRecord>(nameOfRecord, {
+    this.#source = new ShadowLog<SourceRecord>(getRecordName, {
       onAppended: (record) => {
-        this.#knows(record);
+        this.#recordFact(record);
       },
       onDurable: (record) => {
         const { kind, key, version } = record;
@@ -87,38 +87,38 @@ export class NotificationMonitor implements NotificationObserver {
       },
       onRecovered: (records) => {
         this.#known.clear();
-        for (const record of records) this.#knows(record);
+        for (const record of records) this.#recordFact(record);
       },
     });
-    this.#table = new ShadowLog<TableRecord>(nameOfRecord, {
+    this.#table = new ShadowLog<TableRecord>(getRecordName, {
       onAppended: (record) => {
-        this.#watch.written(record);
+        this.#callChecker.written(record);
       },
       onRecovered: (records) => {
-        this.#watch.recovered(records);
+        this.#callChecker.recovered(records);
       },
     });
-    this.#watch = new CallWatch(config, this.#judge, servers, this.#table);
-    for (const receiver of rolesOf(config, servers).receivers)
-      this.#receivers.set(receiver, this.#logOf(receiver));
+    this.#callChecker = new CallChecker(config, this.#reporter, servers, this.#table);
+    for (const receiver of assignRoles(config, servers).receivers)
+      this.#receivers.set(receiver, this.#createReceiverLog(receiver));
   }
 
-  #logOf(receiver: NodeId): ShadowLog<ReceiverRecord> {
-    const own = new Set<string>();
-    this.#keys.set(receiver, own);
-    return new ShadowLog<ReceiverRecord>(nameOfRecord, {
+  #createReceiverLog(receiver: NodeId): ShadowLog<ReceiverRecord> {
+    const keys = new Set<string>();
+    this.#keys.set(receiver, keys);
+    return new ShadowLog<ReceiverRecord>(getRecordName, {
       onAppended: ({ key, version }) => {
-        own.add(key);
+        keys.add(key);
         this.#apply(key, version);
       },
       onRecovered: (records) => {
-        for (const key of own) this.#applied.delete(key);
+        for (const key of keys) this.#applied.delete(key);
         for (const { key, version } of records) this.#applied.set(key, version);
       },
     });
   }
 
-  #knows(record: SourceRecord): void {
+  #recordFact(record: SourceRecord): void {
     if (record.kind === 'fact' && record.effect.length > 0) this.#known.set(nameOf(record), record);
   }
 
@@ -139,8 +139,8 @@ export class NotificationMonitor implements NotificationObserver {
     if (version === before)
       this.#violated('effect-once', say`B applied ${key} v${version} a second time.`);
     this.#applied.set(key, version);
-    for (let told = before + 1; told <= version; told += 1)
-      this.#window.end(nameOf({ key, version: told }), this.#nowUs());
+    for (let next = before + 1; next <= version; next += 1)
+      this.#window.end(nameOf({ key, version: next }), this.#nowUs());
   }
 
   /** Checks that everything A has debited is either credited at B or pending delivery. */
@@ -152,12 +152,12 @@ export class NotificationMonitor implements NotificationObserver {
       addTo(sums, account, delta);
     };
     for (const one of this.#drifts.values()) if (one.size > 0) one.forEach(add);
-    if (this.#known.size > 0) this.#addUntold(sums);
+    if (this.#known.size > 0) this.#addUndelivered(sums);
     if (sums.money !== 0) this.#unbalanced('money', sums.money);
     if (sums.goods !== 0) this.#unbalanced('goods', sums.goods);
   }
 
-  #addUntold(sums: Sums): void {
+  #addUndelivered(sums: Sums): void {
     for (const { key, version, effect } of this.#known.values())
       if ((this.#applied.get(key) ?? 0) < version)
         for (const { account, delta } of effect) addTo(sums, account, delta);
@@ -179,18 +179,22 @@ export class NotificationMonitor implements NotificationObserver {
     this.#messages += 1;
     const { type } = message;
     if (type === 'Publish')
-      this.#needs(this.#source.isDurable('fact', nameOf(message)), message, 'committed-facts-only');
+      this.#requireDurable(
+        this.#source.isDurable('fact', nameOf(message)),
+        message,
+        'committed-facts-only',
+      );
     else if (type === 'PublishAck' && this.#config.storage !== 'memory')
-      this.#needs(
+      this.#requireDurable(
         this.#table.isDurable('pending', nameOf(message)),
         message,
         'durable-before-talk',
       );
     else if (type === 'CallAck') {
-      this.#watch.acked(message);
-      this.#needs(this.#hasApplied(from, message), message, 'durable-before-talk');
-    } else if (type === 'Call') this.#watch.called(from, message, this.#nowUs());
-    else if (type === 'Settled' && !message.written) this.#refused += 1;
+      this.#callChecker.acked(message);
+      this.#requireDurable(this.#hasApplied(from, message), message, 'durable-before-talk');
+    } else if (type === 'Call') this.#callChecker.called(from, message, this.#nowUs());
+    else if (type === 'Settled' && !message.written) this.#rejectedResults += 1;
   }
 
   /** Returns whether this version or a later one is durable at the receiver. */
@@ -202,11 +206,15 @@ export class NotificationMonitor implements NotificationObserver {
     return false;
   }
 
-  attended(clockUs: number): void {
-    this.#watch.attended(clockUs);
+  polled(clockUs: number): void {
+    this.#callChecker.polled(clockUs);
   }
 
-  #needs(durable: boolean, message: Fact & { readonly type: string }, invariant: string): void {
+  #requireDurable(
+    durable: boolean,
+    message: Fact & { readonly type: string },
+    invariant: string,
+  ): void {
     if (!durable)
       this.#violated(
         invariant,
@@ -215,18 +223,18 @@ export class NotificationMonitor implements NotificationObserver {
   }
 
   succeeded(fact: Fact): void {
-    this.#watch.succeeded(fact);
+    this.#callChecker.succeeded(fact);
   }
 
   alarmed(fact: Fact): void {
     this.#alarms += 1;
-    this.#watch.alarmed(fact);
+    this.#callChecker.alarmed(fact);
     // Without reconciliation, an operator takes over after an alert, so stop measuring.
     if (this.#config.reconcileEveryUs === 0) this.#window.forget((name) => name === nameOf(fact));
   }
 
-  #violated(invariant: string, sentence: Sentence): void {
-    this.#judge.violated(invariant, this.#servers, sentence);
+  #violated(invariant: string, description: FactOrText): void {
+    this.#reporter.violated(invariant, this.#servers, description);
   }
 
   measure(): MetricValues<typeof METRICS> {
@@ -234,9 +242,9 @@ export class NotificationMonitor implements NotificationObserver {
     return {
       messages: this.#messages,
       'forced-writes': logs.reduce((sum, { forces }) => sum + forces, 0),
-      calls: this.#watch.calls,
-      'peak-calls': this.#watch.peak,
-      'results-refused': this.#refused,
+      calls: this.#callChecker.calls,
+      'peak-calls': this.#callChecker.peak,
+      'results-refused': this.#rejectedResults,
       'window-max': this.#window.measure(this.#nowUs()).maxUs,
       alarms: this.#alarms,
       'never-told': this.unfinished().length,
@@ -247,21 +255,23 @@ export class NotificationMonitor implements NotificationObserver {
 
   /** Lists the facts that B is missing and for which no alert was raised. */
   unfinished(): readonly InvariantViolation[] {
-    const untold: InvariantViolation[] = [];
+    const undelivered: InvariantViolation[] = [];
     this.#facts.forEach((version, key) => {
       const applied = this.#applied.get(key) ?? 0;
       if (applied >= version) return;
-      if (this.#config.reconcileEveryUs === 0 && this.#watch.isAlarmed({ key, version })) return;
-      const sentence = say`A has ${key} at v${version} and B has v${applied}, but no alert was raised.`;
-      untold.push(broken('converges', this.#servers, sentence));
+      if (this.#config.reconcileEveryUs === 0 && this.#callChecker.isAlarmed({ key, version }))
+        return;
+      const description = say`A has ${key} at v${version} and B has v${applied}, but no alert was raised.`;
+      undelivered.push(createViolation('converges', this.#servers, description));
     });
-    return untold;
+    return undelivered;
   }
 }
 
 /** Only these kinds of record are ever looked up. */
-function nameOfRecord(record: SourceRecord | TableRecord | ReceiverRecord): RecordName | null {
+function getRecordName(record: SourceRecord | TableRecord | ReceiverRecord): RecordName | null {
   const { kind } = record;
-  const isAsked = kind === 'fact' || kind === 'pending' || kind === 'success' || kind === 'applied';
-  return isAsked ? [kind, nameOf(record)] : null;
+  const isQueried =
+    kind === 'fact' || kind === 'pending' || kind === 'success' || kind === 'applied';
+  return isQueried ? [kind, nameOf(record)] : null;
 }

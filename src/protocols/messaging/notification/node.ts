@@ -5,7 +5,7 @@ import type { NotificationConfig } from './config.ts';
 import { Database } from './database.ts';
 import type { NotificationMonitor } from './monitor.ts';
 import { Notifier } from './notifier.ts';
-import { rolesOf } from './roles.ts';
+import { assignRoles } from './roles.ts';
 import { Receiver } from './receiver.ts';
 import { Source } from './source.ts';
 
@@ -28,7 +28,7 @@ export function createServer(
   { env, config, servers, monitor }: ServerContext<NotificationConfig, NotificationMonitor>,
   classes: ServerClasses,
 ): NodeProgram {
-  const roles = rolesOf(config, servers);
+  const roles = assignRoles(config, servers);
   const { source, database, notifiers } = roles;
   if (env.id === source) return new Source(env, config, roles, monitor);
   if (env.id === database) return new classes.database(env, config, monitor);

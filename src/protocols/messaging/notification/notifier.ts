@@ -4,9 +4,9 @@ import type { NotificationConfig } from './config.ts';
 import type { CallAck, Fact, NotificationMessage, Publish } from './messages.ts';
 import { nameOf } from './messages.ts';
 import type { NotificationObserver } from './observer.ts';
-import { receiverOf, type Roles } from './roles.ts';
+import { findReceiver, type Roles } from './roles.ts';
 import type { TableRecord } from './records.ts';
-import { drawnPauseUs } from './schedule.ts';
+import { samplePauseUs } from './schedule.ts';
 
 export interface Notification extends Fact {
   attempts: number;
@@ -89,7 +89,7 @@ export class Notifier extends LoggedNode<TableRecord> {
 
   protected override receive(_from: NodeId, message: Message): void {
     if (message.type === 'Publish') this.accept(message as Publish);
-    else if (message.type === 'CallAck') this.#answered(message as CallAck);
+    else if (message.type === 'CallAck') this.#onCallAck(message as CallAck);
   }
 
   /** Acknowledges a message once its row is durable, or immediately with `storage: memory`. */
@@ -111,13 +111,13 @@ export class Notifier extends LoggedNode<TableRecord> {
   }
 
   protected pauseUs(attempts: number): number {
-    return drawnPauseUs(this.config, attempts, this.env.random('schedule'));
+    return samplePauseUs(this.config, attempts, this.env.random('schedule'));
   }
 
   protected override timeout(purpose: string): void {
     if (purpose !== 'poll') return;
     for (const row of this.#pending) if (this.isDue(row)) this.#due(row);
-    this.observer?.attended(this.env.monotonicUs());
+    this.observer?.polled(this.env.monotonicUs());
     this.env.setTimer('poll', this.config.pollEveryUs);
   }
 
@@ -140,7 +140,7 @@ export class Notifier extends LoggedNode<TableRecord> {
     this.afterWrite(() => {
       if (row.state !== 'pending') return;
       row.dueUs = this.clockUs() + this.pauseUs(row.attempts);
-      const to = receiverOf(row, this.roles.receivers);
+      const to = findReceiver(row, this.roles.receivers);
       this.transmit(to, { type: 'Call', key, version, effect, attempt: row.attempts });
       this.called(row);
     });
@@ -171,7 +171,7 @@ export class Notifier extends LoggedNode<TableRecord> {
     this.write('alarmed', row);
   }
 
-  #answered(ack: CallAck): void {
+  #onCallAck(ack: CallAck): void {
     const row = this.table.get(nameOf(ack));
     if (row?.state === 'pending') this.succeed(row);
   }

@@ -1,25 +1,25 @@
 /** The maximum number of prefixes in the cache. */
-const WORDS_MAX = 10_000;
+const MAX_PREFIXES = 10_000;
 
 /**
  * Interns names that consist of a prefix and a number, such as `x v3`. A Map has to hash and
  * compare a newly built string, which would cost more than all other work with that name.
  */
 export class NumberedNames {
-  readonly #join: (word: string, number: number) => string;
-  readonly #byWord = new Map<string, string[]>();
+  readonly #join: (prefix: string, number: number) => string;
+  readonly #byPrefix = new Map<string, string[]>();
 
-  constructor(join: (word: string, number: number) => string) {
+  constructor(join: (prefix: string, number: number) => string) {
     this.#join = join;
   }
 
-  of(word: string, number: number): string {
-    let names = this.#byWord.get(word);
+  get(prefix: string, number: number): string {
+    let names = this.#byPrefix.get(prefix);
     if (names === undefined) {
-      if (this.#byWord.size === WORDS_MAX) this.#byWord.clear();
+      if (this.#byPrefix.size === MAX_PREFIXES) this.#byPrefix.clear();
       names = [];
-      this.#byWord.set(word, names);
+      this.#byPrefix.set(prefix, names);
     }
-    return (names[number] ??= this.#join(word, number));
+    return (names[number] ??= this.#join(prefix, number));
   }
 }

@@ -13,7 +13,7 @@ export interface NotificationObserver {
   /**
    * The table's owner has polled for due rows and started them. `clockUs` is its monotonic clock.
    */
-  attended(clockUs: number): void;
+  polled(clockUs: number): void;
   /**
    * Reports how a node's accounts differ from their initial values, after a restart or a
    * transaction.

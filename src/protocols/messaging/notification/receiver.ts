@@ -32,7 +32,7 @@ export class Receiver extends LoggedNode<ReceiverRecord> {
   protected override replay(records: readonly ReceiverRecord[]): void {
     this.versions.clear();
     this.drift.clear();
-    for (const record of records) this.#do(record);
+    for (const record of records) this.#applyRecord(record);
     this.observer?.amounts(this.env.id, this.drift);
   }
 
@@ -74,23 +74,23 @@ export class Receiver extends LoggedNode<ReceiverRecord> {
   }
 
   #apply(fact: Fact): void {
-    if (!this.isNews(fact)) return;
+    if (!this.isNewer(fact)) return;
     const { key, version, effect } = fact;
     const record: ReceiverRecord = { kind: 'applied', key, version, effect };
-    this.#do(record);
+    this.#applyRecord(record);
     this.log.append(record);
     this.observer?.amounts(this.env.id, this.drift);
   }
 
   /** Applies the version and its effect in one local transaction. */
-  #do({ key, version, effect }: Fact): void {
+  #applyRecord({ key, version, effect }: Fact): void {
     this.versions.set(key, version);
     for (const { account, delta } of effect)
       this.drift.set(account, (this.drift.get(account) ?? 0) + delta);
   }
 
   /** A delayed notification with an old version is ignored. */
-  protected isNews({ key, version }: Fact): boolean {
+  protected isNewer({ key, version }: Fact): boolean {
     return version > (this.versions.get(key) ?? 0);
   }
 

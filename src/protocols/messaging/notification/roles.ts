@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
-import { kindOf, ownerOf } from '../../transactions/common/bank.ts';
+import { kindOf, findOwner } from '../../transactions/common/bank.ts';
 import type { NotificationConfig } from './config.ts';
 import type { Fact } from './messages.ts';
 
@@ -14,14 +14,14 @@ export interface Roles {
 
 type Counts = Pick<NotificationConfig, 'storage' | 'notifiers' | 'receivers'>;
 
-export function serverCountOf({ storage, notifiers, receivers }: Counts): number {
+export function countServers({ storage, notifiers, receivers }: Counts): number {
   return 1 + (storage === 'shared' ? 1 : 0) + notifiers + receivers;
 }
 
 /**
  * Assigns roles in topology order: A, the database if there is one, the notifiers, the receivers.
  */
-export function rolesOf({ storage, notifiers }: Counts, servers: readonly NodeId[]): Roles {
+export function assignRoles({ storage, notifiers }: Counts, servers: readonly NodeId[]): Roles {
   const shared = storage === 'shared';
   const first = shared ? 2 : 1;
   return {
@@ -34,13 +34,13 @@ export function rolesOf({ storage, notifiers }: Counts, servers: readonly NodeId
 
 /** Returns the receiver that owns a key or an account. The first receiver owns the inventory. */
 export function homeOf(name: string, receivers: readonly NodeId[]): NodeId {
-  return kindOf(name) === 'goods' ? receivers[0]! : ownerOf(name, receivers);
+  return kindOf(name) === 'goods' ? receivers[0]! : findOwner(name, receivers);
 }
 
 /**
  * Returns the receiver for a fact: the owner of the account that it changes, or else of its key.
  */
-export function receiverOf(
+export function findReceiver(
   { key, effect }: Pick<Fact, 'key' | 'effect'>,
   receivers: readonly NodeId[],
 ): NodeId {

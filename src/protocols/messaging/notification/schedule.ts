@@ -12,7 +12,7 @@ function pauseAfterUs(
 }
 
 /** Returns that delay with jitter, so that calls that failed together are not retried together. */
-export function drawnPauseUs(config: Schedule, attempts: number, stream: RandomStream): number {
+export function samplePauseUs(config: Schedule, attempts: number, stream: RandomStream): number {
   const pauseUs = pauseAfterUs(config, attempts);
   const widthUs = Math.floor(pauseUs * config.jitter);
   return widthUs === 0 ? pauseUs : stream.between(pauseUs - widthUs, pauseUs + widthUs);
@@ -21,14 +21,14 @@ export function drawnPauseUs(config: Schedule, attempts: number, stream: RandomS
 /**
  * Returns the minimum true time between two calls, given the jitter and the fastest allowed clock.
  */
-export function leastSpacingUs(config: Schedule, attempts: number): number {
+export function minSpacingUs(config: Schedule, attempts: number): number {
   const shortestUs = pauseAfterUs(config, attempts) * (1 - config.jitter);
   // Each of the two clock readings is rounded by less than 1 µs.
   return Math.max(0, Math.floor(shortestUs / (1 + config.clockDrift)) - 2);
 }
 
 /** Returns the maximum delay, on the clock of the node that runs the schedule. */
-export function longestPauseUs(config: Schedule, attempts: number): number {
+export function maxPauseUs(config: Schedule, attempts: number): number {
   return Math.ceil(pauseAfterUs(config, attempts) * (1 + config.jitter));
 }
 
@@ -60,16 +60,16 @@ export function convergenceWindowUs(
   // The row is written on arrival and found by the next poll. The attempt is fsynced before its
   // call is sent.
   const recordedUs = (shared ? 2 : 1) * (messageUs + syncUs);
-  const lookedAtUs = config.pollEveryUs * slow + (shared ? 2 * messageUs : 0) + syncUs;
+  const polledUs = config.pollEveryUs * slow + (shared ? 2 * messageUs : 0) + syncUs;
   const settledUs = shared ? config.callTimeoutUs * slow + messageUs + syncUs : 0;
   let earliestUs = 0;
   let latestUs = recordedUs;
   let windowUs = 0;
   for (const [attempt] of config.scheduleUs.entries()) {
     const sinceUs = attempt === 0 ? latestUs : Math.min(latestUs, awayUs) + settledUs;
-    const stepUs = longestPauseUs(config, attempt) * slow + lookedAtUs;
+    const stepUs = maxPauseUs(config, attempt) * slow + polledUs;
     windowUs = Math.max(windowUs, sinceUs + stepUs + messageUs + syncUs);
-    earliestUs += leastSpacingUs(config, attempt);
+    earliestUs += minSpacingUs(config, attempt);
     if (earliestUs >= awayUs) return Math.ceil(windowUs);
     latestUs += (attempt === 0 ? 0 : settledUs) + stepUs;
   }

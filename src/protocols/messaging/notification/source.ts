@@ -5,7 +5,7 @@ import type { NotificationConfig } from './config.ts';
 import type { Balance, Change, Fact, NotificationMessage, PublishAck } from './messages.ts';
 import { nameOf } from './messages.ts';
 import type { NotificationObserver } from './observer.ts';
-import { receiverOf, type Roles } from './roles.ts';
+import { findReceiver, type Roles } from './roles.ts';
 import type { SourceRecord } from './records.ts';
 
 /** Service A. It commits changes and publishes them for delivery to the receivers. */
@@ -19,7 +19,7 @@ export class Source extends LoggedNode<SourceRecord> {
   readonly #requests = new Map<string, number>();
   /** Durable facts that no notifier has acknowledged yet. */
   readonly #unpublished = new Map<string, Fact>();
-  #turn = 0;
+  #nextNotifier = 0;
 
   constructor(
     env: NodeEnv,
@@ -57,8 +57,10 @@ export class Source extends LoggedNode<SourceRecord> {
     else if (message.type === 'PublishAck') this.#published(message as PublishAck);
     else if (message.type === 'Reconcile') {
       const facts = [...this.facts.values()];
-      const own = facts.filter((fact) => receiverOf(fact, this.roles.receivers) === from);
-      this.transmit(from, { type: 'ReconcileReply', facts: own });
+      const receiverFacts = facts.filter(
+        (fact) => findReceiver(fact, this.roles.receivers) === from,
+      );
+      this.transmit(from, { type: 'ReconcileReply', facts: receiverFacts });
     } else if (message.type === 'Balance') {
       const amount = this.#amount((message as Balance).account);
       this.env.reply(from, replyTo, { type: 'BalanceReply', amount });
@@ -113,8 +115,8 @@ export class Source extends LoggedNode<SourceRecord> {
   /** Publishes to the notifiers in round-robin order, so that a dead one cannot block a fact. */
   #offer({ key, version, effect }: Fact): void {
     const { notifiers } = this.roles;
-    const notifier = notifiers[this.#turn % notifiers.length]!;
-    this.#turn += 1;
+    const notifier = notifiers[this.#nextNotifier % notifiers.length]!;
+    this.#nextNotifier += 1;
     this.transmit(notifier, { type: 'Publish', key, version, effect });
   }
 

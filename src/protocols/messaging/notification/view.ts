@@ -1,5 +1,5 @@
 import type { LaneState } from '../../kit/lane.ts';
-import { tellPrograms, told } from '../../kit/program-view.ts';
+import { combineViews, defineView } from '../../kit/program-view.ts';
 import { ClaimingNotifier } from './claiming-notifier.ts';
 import { Database, type Row } from './database.ts';
 import { nameOf } from './messages.ts';
@@ -10,13 +10,13 @@ import { Source } from './source.ts';
 /**
  * Shows the versions at the source and the receivers, the pending rows, and each notifier's calls.
  */
-export const { view, lane } = tellPrograms([
-  told(Notifier, {
+export const { view, lane } = combineViews([
+  defineView(Notifier, {
     role: 'notifier',
     line: ({ table }) => `notifier with ${table.size} rows`,
     lane: ({ table }) => tableState('notifier', table),
   }),
-  told(Database, {
+  defineView(Database, {
     role: 'database',
     line: ({ table }) => {
       const rows = [...table].map(([row, { state, attempts }]) => `${row} ${state} #${attempts}`);
@@ -24,12 +24,12 @@ export const { view, lane } = tellPrograms([
     },
     lane: ({ table }) => tableState('database', table),
   }),
-  told(ClaimingNotifier, {
+  defineView(ClaimingNotifier, {
     role: 'notifier',
     line: ({ calls }) => `notifier with ${calls.size} calls`,
     lane: callsState,
   }),
-  told(Source, {
+  defineView(Source, {
     role: 'source',
     line: ({ facts }) => `source with ${[...facts.values()].map(nameOf).join(', ') || 'nothing'}`,
     lane: ({ facts }) => ({
@@ -39,19 +39,19 @@ export const { view, lane } = tellPrograms([
       fields: Object.fromEntries([...facts.values()].map((fact) => [nameOf(fact), fact.key])),
     }),
   }),
-  told(Receiver, {
+  defineView(Receiver, {
     role: 'receiver',
-    line: (receiver) => `receiver with ${heardBy(receiver).join(', ') || 'nothing'}`,
+    line: (receiver) => `receiver with ${listApplied(receiver).join(', ') || 'nothing'}`,
     lane: (receiver) => ({
       tone: 'rest',
       role: 'receiver',
-      label: heardBy(receiver).join(' '),
+      label: listApplied(receiver).join(' '),
       fields: Object.fromEntries(receiver.versions),
     }),
   }),
 ]);
 
-function heardBy({ versions }: Receiver): string[] {
+function listApplied({ versions }: Receiver): string[] {
   return [...versions].map(([key, version]) => nameOf({ key, version }));
 }
 

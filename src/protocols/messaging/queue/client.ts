@@ -1,6 +1,11 @@
 import type { CallResult, NodeId, Task } from '../../../sim/engine/env.ts';
-import { askAgain } from '../../kit/ask-again.ts';
-import { auditedAccounts, type Change, changesOf, kindOf } from '../../transactions/common/bank.ts';
+import { callWithRetry } from '../../kit/call-with-retry.ts';
+import {
+  auditedAccounts,
+  type Change,
+  toRowChanges,
+  kindOf,
+} from '../../transactions/common/bank.ts';
 import type {
   ClientContext,
   ClientProgram,
@@ -10,9 +15,9 @@ import type {
 import type { MessagingConfig } from './config.ts';
 import type { Read, ReadReply, Transfer, TransferReply } from './messages.ts';
 import type { MessagingObserver } from './observer.ts';
-import { rolesOf } from './roles.ts';
+import { assignRoles } from './roles.ts';
 
-const NO_ANSWER: Outcome = { type: 'info', error: 'no answer' };
+const NO_RESPONSE: Outcome = { type: 'info', error: 'no answer' };
 
 /**
  * A client of one service A. Its operations are:
@@ -31,7 +36,7 @@ export class MessagingClient implements ClientProgram {
 
   constructor(context: ClientContext<MessagingConfig, MessagingObserver>) {
     this.#context = context;
-    const { producers, instances, consumers } = rolesOf(context.config, context.servers);
+    const { producers, instances, consumers } = assignRoles(context.config, context.servers);
     // Each client always uses the same service, chosen by its node id.
     this.#a = producers[context.env.id % producers.length]!;
     this.#instances = instances.length > 0 ? instances : [this.#a];
@@ -46,15 +51,15 @@ export class MessagingClient implements ClientProgram {
     else env.spawn(this.#transfer(f, account, value, token));
   }
 
-  #ask(side: NodeId, account: string): Task<CallResult<ReadReply>> {
+  #readAccount(side: NodeId, account: string): Task<CallResult<ReadReply>> {
     const { env, config } = this.#context;
     const request: Read = { type: 'Read', account };
-    return askAgain<ReadReply>(env, side, request, config);
+    return callWithRetry<ReadReply>(env, side, request, config);
   }
 
   *#read(account: string, token: number): Task {
-    const result = yield* this.#ask(this.#a, account);
-    const outcome: Outcome = result.ok ? { type: 'ok', value: result.message.amount } : NO_ANSWER;
+    const result = yield* this.#readAccount(this.#a, account);
+    const outcome: Outcome = result.ok ? { type: 'ok', value: result.message.amount } : NO_RESPONSE;
     this.#context.complete(token, outcome);
   }
 
@@ -62,9 +67,9 @@ export class MessagingClient implements ClientProgram {
     const amounts: Record<string, number> = {};
     for (const side of [this.#a, this.#b])
       for (const account of accounts) {
-        const result = yield* this.#ask(side, account);
+        const result = yield* this.#readAccount(side, account);
         if (!result.ok) {
-          this.#context.complete(token, NO_ANSWER);
+          this.#context.complete(token, NO_RESPONSE);
           return;
         }
         amounts[side === this.#a ? account : `${account} at B`] = result.message.amount;
@@ -75,13 +80,13 @@ export class MessagingClient implements ClientProgram {
 
   *#transfer(f: string, account: string, value: unknown, token: number): Task {
     const { env, config, monitor } = this.#context;
-    const changes = changesOf(f, account, value, true);
+    const changes = toRowChanges(f, account, value, true);
     if (changes === null) {
       const error = `${f} of ${JSON.stringify(value)} is no such thing`;
       this.#context.complete(token, { type: 'fail', error });
       return;
     }
-    const request = transferOf(f, `${env.name}/${token}`, changes);
+    const request = createTransfer(f, `${env.name}/${token}`, changes);
     const giveUpUs = env.monotonicUs() + config.operationTimeoutUs;
     for (let attempt = env.id; env.monotonicUs() < giveUpUs; attempt += 1) {
       // An instance that does not respond may be down, so retry on the next one with the same key.
@@ -89,18 +94,18 @@ export class MessagingClient implements ClientProgram {
       const result = yield* env.call<TransferReply>(instance, request, config.attemptTimeoutUs);
       if (!result.ok) continue;
       const { ok, reason } = result.message;
-      if (!ok) monitor?.refused(request.key);
+      if (!ok) monitor?.rejected(request.key);
       this.#context.complete(token, ok ? { type: 'ok', value } : { type: 'fail', error: reason });
       return;
     }
-    this.#context.complete(token, NO_ANSWER);
+    this.#context.complete(token, NO_RESPONSE);
   }
 }
 
 /**
  * Splits the changes. Money is debited at A, and transfer credits and inventory changes go to B.
  */
-function transferOf(f: string, key: string, changes: readonly Change[]): Transfer {
+function createTransfer(f: string, key: string, changes: readonly Change[]): Transfer {
   const debit: Change[] = [];
   const credit: Change[] = [];
   for (const change of changes) {

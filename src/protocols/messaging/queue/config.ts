@@ -8,9 +8,9 @@ import {
   range,
 } from '../../kit/config/config-rows.ts';
 import type { ConfigOf } from '../../kit/config/config-table.ts';
-import { bankRows, clientRows } from '../../transactions/common/shared-rows.ts';
+import { bankOptions, clientOptions } from '../../transactions/common/shared-options.ts';
 import type { ConfigContext } from '../../kit/protocol.ts';
-import { refuseUnworkable } from './refusals.ts';
+import { validateConfig } from './validate-config.ts';
 
 export const configTable = {
   mode: choice(
@@ -82,7 +82,7 @@ export const configTable = {
   ),
   flush: choice(['sync', 'async'], 'Whether the broker responds after or before the fsync.'),
   flushEvery: delay('500ms', "With flush: async, the interval between the broker's fsyncs."),
-  ...bankRows,
+  ...bankOptions,
   localTx: range(['10ms', '10ms'], "Duration of A's local transaction."),
   receipts: flag(false, 'Whether B sends A a receipt for each processed message.'),
   claimLease: duration('1s', "Time for which a relay's claim on outbox rows is valid."),
@@ -119,7 +119,7 @@ export const configTable = {
     'Assumed maximum delivery delay of a message; inboxRetention must cover it plus all redeliveries.',
   ),
   relayEvery: delay('100ms', 'Interval at which the outbox relay polls for unsent rows.'),
-  ...clientRows,
+  ...clientOptions,
 };
 
 /** The parsed configuration. Durations are µs on the node's monotonic clock. */
@@ -130,6 +130,6 @@ export function resolveConfig(
   config: MessagingConfig,
   { serverCount }: ConfigContext,
 ): MessagingConfig {
-  refuseUnworkable(config, serverCount);
+  validateConfig(config, serverCount);
   return config;
 }

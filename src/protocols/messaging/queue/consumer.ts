@@ -30,7 +30,7 @@ const CLEAN_EVERY_US = 1_000_000;
 export class Consumer extends LoggedNode<ConsumerRecord> implements PullerHost {
   readonly config: MessagingConfig;
   protected readonly observer: MessagingObserver | null;
-  readonly #pullerOf: ((host: PullerHost) => Puller) | null;
+  readonly #createPuller: ((host: PullerHost) => Puller) | null;
   #puller: Puller | null = null;
   readonly drift = new Map<string, number>();
   readonly inbox = new Map<string, 'credited' | 'refused'>();
@@ -42,29 +42,29 @@ export class Consumer extends LoggedNode<ConsumerRecord> implements PullerHost {
   constructor(
     env: NodeEnv,
     config: MessagingConfig,
-    pullerOf: ((host: PullerHost) => Puller) | null,
+    createPuller: ((host: PullerHost) => Puller) | null,
     observer: MessagingObserver | null,
   ) {
     super(env, observer?.consumerLog(env.id) ?? null);
     this.config = config;
     this.observer = observer;
-    this.#pullerOf = pullerOf;
+    this.#createPuller = createPuller;
   }
 
   protected override replay(records: readonly ConsumerRecord[]): void {
     for (const state of [this.drift, this.inbox, this.#ages, this.#receipts]) state.clear();
-    for (const record of records) this.#do(record);
+    for (const record of records) this.#applyRecord(record);
     this.observer?.amounts(this.env.id, this.drift);
   }
 
   protected override resume(): void {
     this.env.setTimer('clean', CLEAN_EVERY_US);
     if (this.config.receipts) this.env.setTimer('receipts', this.config.relayEveryUs);
-    this.#puller = this.#pullerOf?.(this) ?? null;
+    this.#puller = this.#createPuller?.(this) ?? null;
     this.#puller?.begin();
   }
 
-  #do(record: ConsumerRecord): void {
+  #applyRecord(record: ConsumerRecord): void {
     if (record.kind === 'receipted') {
       this.#receipts.delete(record.id);
       return;
@@ -84,23 +84,23 @@ export class Consumer extends LoggedNode<ConsumerRecord> implements PullerHost {
     this.#receipts.set(id, { producer, key });
   }
 
-  #tellReceipts(): void {
+  #sendReceipts(): void {
     this.env.setTimer('receipts', this.config.relayEveryUs);
-    const told = [...this.#receipts];
-    if (told.length > 0)
+    const receipts = [...this.#receipts];
+    if (receipts.length > 0)
       this.log.force(() => {
-        for (const [id, { producer, key }] of told)
+        for (const [id, { producer, key }] of receipts)
           this.transmit(producer, { type: 'Receipt', key, id });
       });
   }
 
-  #booked({ id }: ReceiptReply): void {
+  #onReceiptReply({ id }: ReceiptReply): void {
     const receipt = this.#receipts.get(id);
     if (receipt !== undefined) this.write({ kind: 'receipted', key: receipt.key, id });
   }
 
   protected write(record: ConsumerRecord): void {
-    this.#do(record);
+    this.#applyRecord(record);
     this.log.append(record);
     this.observer?.amounts(this.env.id, this.drift);
   }
@@ -109,7 +109,7 @@ export class Consumer extends LoggedNode<ConsumerRecord> implements PullerHost {
     const { type } = message;
     if (type === 'PullReply') this.#puller?.pulled(from, message as PullReply);
     else if (type === 'SendBackReply') this.#puller?.sentBack(message as SendBackReply);
-    else if (type === 'ReceiptReply') this.#booked(message as ReceiptReply);
+    else if (type === 'ReceiptReply') this.#onReceiptReply(message as ReceiptReply);
     else if (type === 'Apply')
       this.apply((message as Apply).delivery, (result) => {
         this.env.reply(from, replyTo, { type: 'ApplyReply', result });
@@ -139,7 +139,7 @@ export class Consumer extends LoggedNode<ConsumerRecord> implements PullerHost {
 
   protected override timeout(purpose: string, subject: string): void {
     if (this.#puller?.timeout(purpose, subject) === true) return;
-    if (purpose === 'receipts') this.#tellReceipts();
+    if (purpose === 'receipts') this.#sendReceipts();
     else if (purpose === 'clean') this.#clean();
   }
 
@@ -158,25 +158,25 @@ export class Consumer extends LoggedNode<ConsumerRecord> implements PullerHost {
    */
   protected consume(delivery: Delivery, then: (result: Result) => void): void {
     if (this.seen(delivery)) this.confirm(delivery.content.key, then);
-    else this.carryOut(delivery, then);
+    else this.process(delivery, then);
   }
 
   /**
    * Writes the inbox row and the effect together. A failure is reported, and the broker redelivers.
    */
-  protected carryOut({ content, attempt }: Delivery, then: (result: Result) => void): void {
+  protected process({ content, attempt }: Delivery, then: (result: Result) => void): void {
     const { key, credit, producer } = content;
     if (this.accepts(credit)) this.write({ kind: 'credited', key, credit, producer });
     else if (attempt <= this.config.retryTableUs.length) {
       then('failed');
       return;
-    } else this.refuse(content);
+    } else this.reject(content);
     this.confirm(key, then);
   }
 
   protected confirm(key: string, then: (result: Result) => void): void {
     const result = this.inbox.get(key) === 'credited' ? 'done' : 'refused';
-    this.beforeAnswer(() => {
+    this.beforeResponse(() => {
       then(result);
     });
   }
@@ -197,11 +197,11 @@ export class Consumer extends LoggedNode<ConsumerRecord> implements PullerHost {
    * Records a permanent rejection. Later deliveries must see it, because A may have reversed the
    * transfer.
    */
-  protected refuse({ key, credit, producer }: Content): void {
+  protected reject({ key, credit, producer }: Content): void {
     this.write({ kind: 'refused', key, credit, producer });
   }
 
-  protected beforeAnswer(then: () => void): void {
+  protected beforeResponse(then: () => void): void {
     this.log.force(then);
   }
 }

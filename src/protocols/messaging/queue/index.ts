@@ -4,9 +4,9 @@
 // with retries and dead letters, and service B deduplicates with an inbox (consumer.ts). The
 // checkers in `monitor/` follow the logs of all nodes.
 
-import { twoBooksMisfit } from '../../transactions/common/bank-workload.ts';
+import { validateTwoLedgerValue } from '../../transactions/common/bank-workload.ts';
 import type { RandomStream } from '../../../sim/engine/random.ts';
-import { bankValueFor } from '../../transactions/common/bank.ts';
+import { generateBankValue } from '../../transactions/common/bank.ts';
 import { defineProtocol } from '../../kit/define-protocol.ts';
 import type { ProtocolDefinition } from '../../kit/protocol.ts';
 import { bugs } from './bugs.ts';
@@ -21,8 +21,13 @@ import { recovery } from './recovery.ts';
 import { lane, view } from './view.ts';
 
 /** Generates operation values. 5% of the transfers go to an account that B rejects. */
-function valueFor(f: string, key: string, keys: readonly string[], stream: RandomStream): unknown {
-  if (f !== 'transfer') return bankValueFor(f, key, keys, stream);
+function generateValue(
+  f: string,
+  key: string,
+  keys: readonly string[],
+  stream: RandomStream,
+): unknown {
+  if (f !== 'transfer') return generateBankValue(f, key, keys, stream);
   const to = stream.chance(50_000) ? CLOSED_ACCOUNT : stream.pick([key, ...keys]);
   return { to, amount: 1 + stream.below(5) };
 }
@@ -45,8 +50,8 @@ export const messaging: ProtocolDefinition<MessagingConfig, MessagingMonitor> = 
   workload: {
     operations: ['transfer', 'order', 'audit', 'read'],
     readOnlyOperations: ['read', 'audit'],
-    generateValue: valueFor,
-    validateValue: twoBooksMisfit,
+    generateValue: generateValue,
+    validateValue: validateTwoLedgerValue,
   },
   checks: { invariants },
   liveness: { recovery, listPending: (monitor) => monitor.unfinished() },

@@ -1,5 +1,5 @@
 import type { Message, NodeEnv, NodeId, Task } from '../../../sim/engine/env.ts';
-import { askWhile } from '../../kit/ask-again.ts';
+import { callWhile } from '../../kit/call-with-retry.ts';
 import type { MessagingConfig } from './config.ts';
 import type { RowState } from './ledger.ts';
 import type {
@@ -27,13 +27,13 @@ export class Instance extends Process implements FlowHost {
     config: MessagingConfig,
     service: NodeId,
     broker: NodeId,
-    flowOf: (host: FlowHost) => TransactionFlow,
+    createFlow: (host: FlowHost) => TransactionFlow,
     observer: MessagingObserver | null,
   ) {
     super(env, config, observer);
     this.service = service;
     this.#broker = broker;
-    this.#flow = flowOf(this);
+    this.#flow = createFlow(this);
   }
 
   override onMessage(from: NodeId, received: Message, replyTo: number): void {
@@ -63,42 +63,42 @@ export class Instance extends Process implements FlowHost {
     _outboxId: number,
     then: (state: 'debited' | 'barred' | 'uncovered') => void,
   ): void {
-    this.#ask('debit', transfer, (state) => {
+    this.#callLedger('debit', transfer, (state) => {
       then(state as 'debited' | 'barred' | 'uncovered');
     });
   }
 
   select(key: string, then: (committed: boolean) => void): void {
-    this.#ask('select', withKey(key), (state) => {
+    this.#callLedger('select', withKey(key), (state) => {
       then(state === 'committed');
     });
   }
 
   bar(key: string, then: (committed: boolean) => void): void {
-    this.#ask('bar', withKey(key), (state) => {
+    this.#callLedger('bar', withKey(key), (state) => {
       then(state === 'committed');
     });
   }
 
-  takeBack(key: string, then: () => void): void {
-    this.#ask('takeBack', withKey(key), then);
+  reverseDebit(key: string, then: () => void): void {
+    this.#callLedger('takeBack', withKey(key), then);
   }
 
-  #ask(
+  #callLedger(
     question: LedgerRequest['question'],
     transfer: Transfer,
     then: (state: string) => void,
   ): void {
-    this.env.spawn(this.#untilAnswered({ type: 'LedgerRequest', question, transfer }, then));
+    this.env.spawn(this.#callUntilResponse({ type: 'LedgerRequest', question, transfer }, then));
   }
 
   /**
    * Retries until there is a response. Every request is idempotent, and a timeout proves nothing.
    */
-  *#untilAnswered(request: LedgerRequest, then: (state: string) => void): Task {
+  *#callUntilResponse(request: LedgerRequest, then: (state: string) => void): Task {
     const { env, config, service } = this;
-    const patienceUs = config.attemptTimeoutUs;
-    const reply = yield* askWhile<LedgerReply>(env, service, request, patienceUs, () => true);
+    const timeoutUs = config.attemptTimeoutUs;
+    const reply = yield* callWhile<LedgerReply>(env, service, request, timeoutUs, () => true);
     if (reply !== null) then(reply.state);
   }
 

@@ -26,5 +26,5 @@ export interface Ledger {
    */
   bar(key: string, then: (committed: boolean) => void): void;
   /** Reverses the debit. It does not call back if the key is unknown. */
-  takeBack(key: string, then: () => void): void;
+  reverseDebit(key: string, then: () => void): void;
 }

@@ -95,7 +95,7 @@ interface CheckTx extends Keyed {
 /**
  * A position in a queue. It is only valid within the broker's `epoch`, which changes at a restart.
  */
-interface Place {
+interface QueueOffset {
   readonly epoch: number;
   readonly queue: number;
   readonly offset: number;
@@ -138,18 +138,18 @@ export interface PullReply extends Message {
   readonly deliveries: readonly Delivery[];
 }
 /** Commits the group's offset in a queue. There is no response. */
-export interface AckOffset extends Message, Place {
+export interface AckOffset extends Message, QueueOffset {
   readonly type: 'AckOffset';
 }
 /**
  * Returns a message to the broker. `failed` requests a redelivery, and `refused` is a permanent
  * rejection.
  */
-export interface SendBack extends Message, Place {
+export interface SendBack extends Message, QueueOffset {
   readonly type: 'SendBack';
   readonly result: 'failed' | 'refused';
 }
-export interface SendBackReply extends Message, Place {
+export interface SendBackReply extends Message, QueueOffset {
   readonly type: 'SendBackReply';
 }
 /** A request from a worker of B to its database to run the local transaction. */

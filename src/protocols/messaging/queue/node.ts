@@ -11,7 +11,7 @@ import { Puller, type PullerHost } from './puller.ts';
 import { Relay, type RelayHost } from './relay.ts';
 import { RelayNode } from './relay-node.ts';
 import { Replica } from './broker/replica.ts';
-import { rolesOf } from './roles.ts';
+import { assignRoles } from './roles.ts';
 import { type FlowHost, TransactionFlow } from './transaction-flow.ts';
 import { Worker } from './worker.ts';
 
@@ -40,7 +40,7 @@ export function createServer(
   { env, config, servers, monitor }: ServerContext<MessagingConfig, MessagingMonitor>,
   classes: ServerClasses,
 ): NodeProgram {
-  const roles = rolesOf(config, servers);
+  const roles = assignRoles(config, servers);
   const { producers, instances, relays, broker, replica, consumers, workers } = roles;
   const outboxOf = (): Outbox => new classes.outbox(config.claimLeaseUs);
   const relayOf = (host: RelayHost): Relay => new classes.relay(host);

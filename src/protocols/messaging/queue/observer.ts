@@ -18,7 +18,7 @@ export interface MessagingObserver {
   /** An alert was raised for this message. */
   alarmed(key: string): void;
   /** A client was told that its transfer failed. */
-  refused(key: string): void;
+  rejected(key: string): void;
   /**
    * A client has read all accounts at A and B in sequence. The names of B's accounts end in
    * ` at B`.

@@ -1,5 +1,5 @@
 import type { Message, NodeEnv, NodeId, NodeProgram } from '../../../sim/engine/env.ts';
-import { partsOf } from '../../kit/logged-node.ts';
+import { splitTimerName } from '../../kit/logged-node.ts';
 import type { MessagingConfig } from './config.ts';
 import type { MessagingMessage } from './messages.ts';
 import type { MessagingObserver } from './observer.ts';
@@ -20,7 +20,7 @@ export abstract class Process implements NodeProgram {
   protected abstract timeout(purpose: string, subject: string): void;
 
   onTimer(name: string): void {
-    this.timeout(...partsOf(name));
+    this.timeout(...splitTimerName(name));
   }
 
   transmit(to: NodeId, message: MessagingMessage): void {

@@ -64,7 +64,7 @@ export class Producer extends LoggedNode<ProducerRecord> implements FlowHost, Re
     this.#parts = parts;
     this.#flow = parts.flowOf(this);
     this.#outbox = parts.outboxOf();
-    this.#relay = this.#relayOf();
+    this.#relay = this.#createRelay();
   }
 
   get service(): NodeId {
@@ -77,11 +77,11 @@ export class Producer extends LoggedNode<ProducerRecord> implements FlowHost, Re
     this.#outbox = this.#parts.outboxOf();
     this.#lastId = 0;
     for (const record of records) {
-      this.#do(record);
+      this.#applyRecord(record);
       if (record.kind === 'debit') this.committed.add(record.key);
     }
     this.#flow = this.#parts.flowOf(this);
-    this.#relay = this.#relayOf();
+    this.#relay = this.#createRelay();
     this.observer?.amounts(this.env.id, this.drift);
   }
 
@@ -90,13 +90,13 @@ export class Producer extends LoggedNode<ProducerRecord> implements FlowHost, Re
   }
 
   /** Returns null if separate relays send the rows or there is no outbox. */
-  #relayOf(): Relay | null {
+  #createRelay(): Relay | null {
     const { mode, relays } = this.config;
     return mode === 'outbox' && relays === 0 ? this.#parts.relayOf(this) : null;
   }
 
   /** Applies one local transaction to the in-memory state. */
-  #do(record: ProducerRecord): void {
+  #applyRecord(record: ProducerRecord): void {
     const { kind, key } = record;
     if (kind === 'debit') {
       const { debit, credit } = record;
@@ -132,7 +132,7 @@ export class Producer extends LoggedNode<ProducerRecord> implements FlowHost, Re
   }
 
   protected write(record: ProducerRecord): void {
-    this.#do(record);
+    this.#applyRecord(record);
     this.log.append(record);
     this.observer?.amounts(this.env.id, this.drift);
   }
@@ -164,7 +164,7 @@ export class Producer extends LoggedNode<ProducerRecord> implements FlowHost, Re
         this.markSent(message.key);
         break;
       case 'Receipt':
-        this.#book(from, message);
+        this.#recordReceipt(from, message);
         break;
       case 'CheckTx':
         this.#flow.check(message.key, message.half);
@@ -177,18 +177,18 @@ export class Producer extends LoggedNode<ProducerRecord> implements FlowHost, Re
 
   /** Handles a request from a process of A. */
   #serve(from: NodeId, { question, transfer }: LedgerRequest, replyTo: number): void {
-    const answer = (state: string): void => {
+    const respond = (state: string): void => {
       this.env.reply(from, replyTo, { type: 'LedgerReply', state });
     };
     const { key } = transfer;
-    if (question === 'debit') this.debit(transfer, 0, answer);
+    if (question === 'debit') this.debit(transfer, 0, respond);
     else if (question === 'takeBack')
-      this.takeBack(key, () => {
-        answer('reversed');
+      this.reverseDebit(key, () => {
+        respond('reversed');
       });
     else
       this[question](key, (committed) => {
-        answer(committed ? 'committed' : 'none');
+        respond(committed ? 'committed' : 'none');
       });
   }
 
@@ -241,7 +241,7 @@ export class Producer extends LoggedNode<ProducerRecord> implements FlowHost, Re
       });
   }
 
-  takeBack(key: string, then: () => void): void {
+  reverseDebit(key: string, then: () => void): void {
     const known = this.known(key);
     if (known === 'debited') this.write({ kind: 'reversed', key });
     if (known !== undefined) this.log.force(then);
@@ -265,7 +265,7 @@ export class Producer extends LoggedNode<ProducerRecord> implements FlowHost, Re
   }
 
   /** Records a receipt once, deduplicated by its id. */
-  #book(from: NodeId, { id, key }: Receipt): void {
+  #recordReceipt(from: NodeId, { id, key }: Receipt): void {
     if (!this.#receipts.has(id)) this.write({ kind: 'receipt', key, id });
     this.log.force(() => {
       this.#transmit(from, { type: 'ReceiptReply', id });

@@ -46,7 +46,7 @@ export class Puller {
   readonly #replica: NodeId | null;
   #epoch = 0;
   #owned: readonly Owned[] = [];
-  #silent = 0;
+  #timeouts = 0;
   #number = 0;
   /** True if the last pull requested no messages because all threads were busy. */
   #full = false;
@@ -65,9 +65,10 @@ export class Puller {
     return positions;
   }
 
-  #own(queue: number): Owned | undefined {
+  #findOwned(queue: number): Owned | undefined {
     const owned = this.#owned;
-    for (let at = 0; at < owned.length; at += 1) if (owned[at]!.queue === queue) return owned[at];
+    for (let index = 0; index < owned.length; index += 1)
+      if (owned[index]!.queue === queue) return owned[index];
     return undefined;
   }
 
@@ -76,14 +77,14 @@ export class Puller {
     this.#owned = [];
     this.#results.clear();
     this.#epoch = 0;
-    this.#silent = 0;
+    this.#timeouts = 0;
     this.#pull();
   }
 
   /** Handles the timer `purpose:subject`. Returns false if it is not one of the puller's timers. */
   timeout(purpose: string, subject: string): boolean {
     if (purpose === 'pull') {
-      this.#silent += 1;
+      this.#timeouts += 1;
       this.#pull();
     } else if (purpose === 'back') this.#sendBackAgain(subject);
     else if (purpose === 'suspended') this.#resume(subject);
@@ -99,7 +100,7 @@ export class Puller {
     const { env, config } = this.host;
     this.#number += 1;
     const { positions } = this;
-    const replica = this.#silent % 2 === 1 && positions.length > 0 ? this.#replica : null;
+    const replica = this.#timeouts % 2 === 1 && positions.length > 0 ? this.#replica : null;
     let busy = 0;
     for (const { waiting, running } of this.#owned) busy += waiting.length + running.length;
     const room = Math.max(0, config.threads - busy);
@@ -120,7 +121,7 @@ export class Puller {
    */
   pulled(from: NodeId, { number, epoch, assigned, deliveries }: PullReply): void {
     if (number !== this.#number) return;
-    if (from === this.#broker) this.#silent = 0;
+    if (from === this.#broker) this.#timeouts = 0;
     if (epoch !== this.#epoch) {
       if (assigned === null || epoch < this.#epoch) {
         // This is from a lagging replica or an earlier epoch. The timer will pull again.
@@ -132,7 +133,7 @@ export class Puller {
     }
     if (assigned !== null) this.#assign(assigned);
     for (const delivery of deliveries) {
-      const owned = this.#own(delivery.queue);
+      const owned = this.#findOwned(delivery.queue);
       if (owned?.next !== delivery.offset) continue;
       owned.next += 1;
       owned.waiting.push(delivery);
@@ -146,7 +147,7 @@ export class Puller {
     const after: Owned[] = [];
     for (const { queue, offset } of assigned)
       after.push(
-        this.#own(queue) ?? {
+        this.#findOwned(queue) ?? {
           queue,
           next: offset,
           done: offset,
@@ -172,13 +173,13 @@ export class Puller {
       while (owned.waiting.length > 0 && owned.running.length < (ordered ? 1 : threads)) {
         const delivery = owned.waiting.shift()!;
         owned.running.push(delivery);
-        this.carryOut(delivery);
+        this.process(delivery);
       }
   }
 
-  protected carryOut(delivery: Delivery): void {
-    const owned = this.#own(delivery.queue);
-    const wanted = (): boolean => this.#own(delivery.queue) === owned;
+  protected process(delivery: Delivery): void {
+    const owned = this.#findOwned(delivery.queue);
+    const wanted = (): boolean => this.#findOwned(delivery.queue) === owned;
     this.host.apply(
       delivery,
       (result) => {
@@ -205,9 +206,9 @@ export class Puller {
     const delivery = this.#running(subject);
     if (delivery === undefined) return;
     const again = { ...delivery, attempt: delivery.attempt + 1 };
-    const { running } = this.#own(delivery.queue)!;
+    const { running } = this.#findOwned(delivery.queue)!;
     running[running.indexOf(delivery)] = again;
-    this.carryOut(again);
+    this.process(again);
   }
 
   #running(subject: string): Delivery | undefined {
@@ -216,7 +217,7 @@ export class Puller {
   }
 
   #runningAt(queue: number, offset: number): Delivery | undefined {
-    return this.#own(queue)?.running.find((delivery) => delivery.offset === offset);
+    return this.#findOwned(queue)?.running.find((delivery) => delivery.offset === offset);
   }
 
   /**
@@ -249,10 +250,10 @@ export class Puller {
   }
 
   protected finished({ queue, offset }: Delivery): void {
-    const owned = this.#own(queue);
-    const place = owned?.running.findIndex((delivery) => delivery.offset === offset) ?? -1;
-    if (owned === undefined || place < 0) return;
-    owned.running.splice(place, 1);
+    const owned = this.#findOwned(queue);
+    const index = owned?.running.findIndex((delivery) => delivery.offset === offset) ?? -1;
+    if (owned === undefined || index < 0) return;
+    owned.running.splice(index, 1);
     const timer = backTimer(queue, offset);
     this.#results.delete(timer);
     this.host.env.cancelTimer(timer);

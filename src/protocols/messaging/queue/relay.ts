@@ -43,9 +43,9 @@ export class Relay {
   }
 
   rows(batches: readonly (readonly OutboxRow[])[]): void {
-    const underWay = new Set([...this.#batches.values()].flat().map(({ content }) => content.key));
+    const inFlight = new Set([...this.#batches.values()].flat().map(({ content }) => content.key));
     for (const batch of batches)
-      if (!batch.some(({ content }) => underWay.has(content.key))) this.#next(batch);
+      if (!batch.some(({ content }) => inFlight.has(content.key))) this.#next(batch);
   }
 
   #next(batch: readonly OutboxRow[]): void {

@@ -30,13 +30,13 @@ type Counts = Pick<
 >;
 
 /** Returns the number of servers that these counts require, including the broker. */
-export function serverCountOf(counts: Counts): number {
+export function countServers(counts: Counts): number {
   const { producers, instances, relays, replicas, groups, workers } = counts;
   return producers + instances + relays + 1 + replicas + groups + workers;
 }
 
 /** Assigns the roles. `servers` must have the length that {@link countServers} returns. */
-export function rolesOf(counts: Counts, servers: readonly NodeId[]): Roles {
+export function assignRoles(counts: Counts, servers: readonly NodeId[]): Roles {
   const left = [...servers];
   return {
     producers: left.splice(0, counts.producers),
@@ -50,11 +50,11 @@ export function rolesOf(counts: Counts, servers: readonly NodeId[]): Roles {
 }
 
 /** Returns a server's consumer group. Workers belong to the first group. */
-export function groupOf({ consumers }: Roles, node: NodeId): number {
+export function findGroup({ consumers }: Roles, node: NodeId): number {
   return Math.max(0, consumers.indexOf(node));
 }
 
 /** Returns a server's service A. Instances belong to the only one. */
-export function serviceOf({ producers }: Roles, node: NodeId): NodeId {
+export function findService({ producers }: Roles, node: NodeId): NodeId {
   return producers.includes(node) ? node : producers[0]!;
 }

@@ -6,7 +6,7 @@ import type { Content } from './records.ts';
 
 export interface Running {
   readonly transfer: Transfer;
-  readonly askers: { readonly from: NodeId; readonly replyTo: number }[];
+  readonly callers: { readonly from: NodeId; readonly replyTo: number }[];
   /**
    * Identifies this attempt. A client's retry starts a new one, which ignores responses to earlier
    * ones.
@@ -48,18 +48,18 @@ export class TransactionFlow {
 
   transfer(from: NodeId, transfer: Transfer, replyTo: number): void {
     const { env } = this.host;
-    const asker = { from, replyTo };
+    const caller = { from, replyTo };
     const { key } = transfer;
-    const asked = this.running.get(key);
-    if (asked !== undefined) {
-      asked.askers.push(asker);
+    const existing = this.running.get(key);
+    if (existing !== undefined) {
+      existing.callers.push(caller);
       return;
     }
     this.#runs += 1;
     const run = `${env.incarnation}-${this.#runs}`;
     const running: Running = {
       transfer,
-      askers: [asker],
+      callers: [caller],
       run,
       sends: 0,
       half: null,
@@ -68,7 +68,7 @@ export class TransactionFlow {
     };
     const known = this.host.known(key);
     if (known !== undefined) {
-      this.#answer(running, known === 'barred' ? BARRED : '');
+      this.#respond(running, known === 'barred' ? BARRED : '');
       return;
     }
     this.running.set(key, running);
@@ -92,7 +92,7 @@ export class TransactionFlow {
   protected sendHalf(running: Running): void {
     const { env, config } = this.host;
     if (running.sends > config.sendRetries) {
-      this.refuse(running, 'the broker does not answer');
+      this.reject(running, 'the broker does not answer');
       return;
     }
     running.sends += 1;
@@ -124,7 +124,7 @@ export class TransactionFlow {
    * running the local transaction.
    */
   protected withoutReplica(running: Running): void {
-    this.refuse(running, 'the broker has no replica');
+    this.reject(running, 'the broker has no replica');
   }
 
   protected beginLocal(running: Running): void {
@@ -147,7 +147,7 @@ export class TransactionFlow {
       if (state === 'debited') {
         this.host.env.mark('committed', { key });
         this.ended(running, true, '');
-      } else this.refuse(running, state === 'barred' ? BARRED : 'no cover');
+      } else this.reject(running, state === 'barred' ? BARRED : 'no cover');
     });
   }
 
@@ -155,16 +155,16 @@ export class TransactionFlow {
    * Makes a rejection durable, because a duplicate of the request may arrive later or at another
    * process of A.
    */
-  protected refuse(running: Running, reason: string): void {
+  protected reject(running: Running, reason: string): void {
     this.host.bar(running.transfer.key, (committed) => {
       this.ended(running, committed, committed ? '' : reason);
     });
   }
 
-  protected ended(running: Running, committed: boolean, refusal: string): void {
+  protected ended(running: Running, committed: boolean, rejection: string): void {
     this.endTx(running.transfer.key, running.half, committed ? 'commit' : 'rollback');
     this.running.delete(running.transfer.key);
-    this.#answer(running, refusal);
+    this.#respond(running, rejection);
   }
 
   protected endTx(key: string, half: string | null, verdict: Verdict): void {
@@ -194,12 +194,12 @@ export class TransactionFlow {
 
   /** Step 5b: A reverses the transfer. */
   reverse(key: string): void {
-    this.host.takeBack(key, () => {
+    this.host.reverseDebit(key, () => {
       this.host.toBroker({ type: 'Reversed', key });
     });
   }
 
-  #answer({ askers }: Running, reason: string): void {
+  #respond({ callers: askers }: Running, reason: string): void {
     while (askers.length > 0) {
       const { from, replyTo } = askers.shift()!;
       this.host.env.reply(from, replyTo, { type: 'TransferReply', ok: reason === '', reason });

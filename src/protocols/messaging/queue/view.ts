@@ -1,5 +1,5 @@
 import type { LaneValue } from '../../kit/lane.ts';
-import { tellPrograms, told } from '../../kit/program-view.ts';
+import { combineViews, defineView } from '../../kit/program-view.ts';
 import type { BrokerState } from './broker/broker-state.ts';
 import { Broker } from './broker/broker.ts';
 import { Consumer } from './consumer.ts';
@@ -11,8 +11,8 @@ import { Replica } from './broker/replica.ts';
 import { Worker } from './worker.ts';
 
 /** Shows the producer's rows, the broker's half messages and queues, and the consumer's inbox. */
-export const { view, lane } = tellPrograms([
-  told(Producer, {
+export const { view, lane } = combineViews([
+  defineView(Producer, {
     role: 'producer',
     line: ({ rows }) => `producer with ${rows.size} keys`,
     lane: ({ rows, drift }) => ({
@@ -25,7 +25,7 @@ export const { view, lane } = tellPrograms([
       },
     }),
   }),
-  told(Broker, {
+  defineView(Broker, {
     role: 'broker',
     line: ({ state }) =>
       `broker with ${state.halves.size} half messages and ${lengths(state)} messages`,
@@ -42,22 +42,22 @@ export const { view, lane } = tellPrograms([
       };
     },
   }),
-  told(Instance, {
+  defineView(Instance, {
     role: 'instance',
     line: () => 'instance of A',
     lane: () => ({ tone: 'rest', role: 'instance', label: '', fields: {} }),
   }),
-  told(RelayNode, {
+  defineView(RelayNode, {
     role: 'relay',
     line: () => 'relay of the outbox',
     lane: () => ({ tone: 'rest', role: 'relay', label: '', fields: {} }),
   }),
-  told(Replica, {
+  defineView(Replica, {
     role: 'replica',
     line: ({ state }) => `replica with ${lengths(state)} messages`,
     lane: ({ state }) => ({ tone: 'rest', role: 'replica', label: '', fields: queueFields(state) }),
   }),
-  told(Worker, {
+  defineView(Worker, {
     role: 'worker',
     line: ({ puller }) => `worker of ${queuesText(puller)}`,
     lane: ({ puller: { positions } }) => ({
@@ -67,7 +67,7 @@ export const { view, lane } = tellPrograms([
       fields: { positions: positions.map((position) => ({ ...position })) },
     }),
   }),
-  told(Consumer, {
+  defineView(Consumer, {
     role: 'consumer',
     line: ({ inbox }) => `consumer with ${inbox.size} inbox rows`,
     lane: ({ inbox }) => ({

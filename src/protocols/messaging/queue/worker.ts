@@ -1,5 +1,5 @@
 import type { Message, NodeEnv, NodeId, Task } from '../../../sim/engine/env.ts';
-import { askWhile } from '../../kit/ask-again.ts';
+import { callWhile } from '../../kit/call-with-retry.ts';
 import type { MessagingConfig } from './config.ts';
 import type {
   ApplyReply,
@@ -22,12 +22,12 @@ export class Worker extends Process implements PullerHost {
     env: NodeEnv,
     config: MessagingConfig,
     database: NodeId,
-    pullerOf: (host: PullerHost) => Puller,
+    createPuller: (host: PullerHost) => Puller,
     observer: MessagingObserver | null,
   ) {
     super(env, config, observer);
     this.#database = database;
-    this.puller = pullerOf(this);
+    this.puller = createPuller(this);
   }
 
   onStart(): void {
@@ -50,12 +50,12 @@ export class Worker extends Process implements PullerHost {
   /** Retries until the database responds or the queue is reassigned. A timeout proves nothing. */
   *#apply(delivery: Delivery, then: (result: Result) => void, wanted: () => boolean): Task {
     const request: MessagingMessage = { type: 'Apply', delivery };
-    const patienceUs = this.config.attemptTimeoutUs;
-    const reply = yield* askWhile<ApplyReply>(
+    const timeoutUs = this.config.attemptTimeoutUs;
+    const reply = yield* callWhile<ApplyReply>(
       this.env,
       this.#database,
       request,
-      patienceUs,
+      timeoutUs,
       wanted,
     );
     if (reply !== null) then(reply.result);

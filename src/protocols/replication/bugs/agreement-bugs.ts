@@ -1,14 +1,14 @@
 import type { PlantedBug } from '../../kit/protocol.ts';
 import type { StoreClasses } from '../node.ts';
-import { AgreeingNode } from '../quorum/agreeing-node.ts';
+import { CasPaxosNode } from '../quorum/cas-paxos-node.ts';
 
-class TakesWhatIsOlderThanItsPromise extends AgreeingNode {
-  protected override mayTake(): boolean {
+class AcceptsBelowPromise extends CasPaxosNode {
+  protected override mayAccept(): boolean {
     return true;
   }
 }
 
-class ReadsWhatMayBePassedOver extends AgreeingNode {
+class ReadsUnchosenValue extends CasPaxosNode {
   protected override isSettled(): boolean {
     return true;
   }
@@ -34,7 +34,7 @@ export const agreementBugs: readonly PlantedBug<StoreClasses>[] = [
     needs: ['two concurrent ballots'],
     rarity: 'easy',
     setup: { config: BALLOTS, faults: [SLOW_TO_TWO] },
-    classes: { agreeing: TakesWhatIsOlderThanItsPromise },
+    classes: { agreeing: AcceptsBelowPromise },
   },
   {
     id: 'reads-what-may-be-passed-over',
@@ -44,6 +44,6 @@ export const agreementBugs: readonly PlantedBug<StoreClasses>[] = [
     needs: ['a read during a write'],
     rarity: 'easy',
     setup: { config: BALLOTS, faults: [SLOW_TO_TWO] },
-    classes: { agreeing: ReadsWhatMayBePassedOver },
+    classes: { agreeing: ReadsUnchosenValue },
   },
 ];

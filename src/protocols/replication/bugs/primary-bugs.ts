@@ -3,37 +3,37 @@ import type { StoreClasses } from '../node.ts';
 import type { Position } from '../messages.ts';
 import { Replica } from '../primary/replica.ts';
 
-class CountsBeforeTheDisk extends Replica {
-  protected override heldHere(): number {
+class AcksBeforeSync extends Replica {
+  protected override localAckLength(): number {
     return this.writes.length;
   }
 }
 
 class FollowsTheShorterLog extends Replica {
-  override isFit(): boolean {
+  override mayVoteFor(): boolean {
     return true;
   }
 }
 
-class ServesOnWhenCutOff extends Replica {
+class ServesWhenPartitioned extends Replica {
   protected override mayServe(): boolean {
     return this.role === 'primary';
   }
 }
 
 class IgnoresTheToken extends Replica {
-  protected override mayGoOn(): null {
+  protected override checkSession(): null {
     return null;
   }
 }
 
-class CountsWhatWasSeen extends Replica {
+class TokenIgnoresEpoch extends Replica {
   protected override hasSeen({ length }: Position): boolean {
     return length <= this.writes.length;
   }
 }
 
-class AppliesWhatComes extends Replica {
+class SkipsMissedWrites extends Replica {
   protected override hasMissed(): boolean {
     return false;
   }
@@ -45,13 +45,13 @@ class LeadsAfterARestart extends Replica {
   }
 }
 
-class GoesOnAlone extends Replica {
-  protected override mayGoOnAlone(): boolean {
+class FallsBackToAsync extends Replica {
+  protected override mayFallBackToAsync(): boolean {
     return true;
   }
 }
 
-class BeginsWithNothing extends Replica {
+class LeadsWithEmptyDisk extends Replica {
   protected override mayBegin(): boolean {
     return this.epoch === 0;
   }
@@ -74,10 +74,10 @@ export const primaryBugs: readonly PlantedBug<StoreClasses>[] = [
       faults: [
         // Slow fsyncs leave more writes unsynced when the power fails.
         { id: 'slow', at: '0s', kind: 'slow-disk', target: 'servers', factor: 20 },
-        ...again(['1s', '2s', '3s'], { kind: 'power-loss', target: 'servers', for: '200ms' }),
+        ...repeatAt(['1s', '2s', '3s'], { kind: 'power-loss', target: 'servers', for: '200ms' }),
       ],
     },
-    classes: { replica: CountsBeforeTheDisk },
+    classes: { replica: AcksBeforeSync },
   },
   {
     id: 'follows-the-shorter-log',
@@ -111,7 +111,7 @@ export const primaryBugs: readonly PlantedBug<StoreClasses>[] = [
         },
       ],
     },
-    classes: { replica: ServesOnWhenCutOff },
+    classes: { replica: ServesWhenPartitioned },
   },
   {
     id: 'ignores-the-token',
@@ -138,9 +138,9 @@ export const primaryBugs: readonly PlantedBug<StoreClasses>[] = [
         reads: 'session',
         shipEvery: '200ms',
       },
-      faults: again(['1s', '2s', '3s', '4s'], { kind: 'kill', target: 'leader', for: '800ms' }),
+      faults: repeatAt(['1s', '2s', '3s', '4s'], { kind: 'kill', target: 'leader', for: '800ms' }),
     },
-    classes: { replica: CountsWhatWasSeen },
+    classes: { replica: TokenIgnoresEpoch },
   },
   {
     id: 'applies-what-comes',
@@ -150,7 +150,7 @@ export const primaryBugs: readonly PlantedBug<StoreClasses>[] = [
     needs: ['a lost message'],
     rarity: 'easy',
     setup: { config: SAFE },
-    classes: { replica: AppliesWhatComes },
+    classes: { replica: SkipsMissedWrites },
   },
   {
     id: 'leads-after-a-restart',
@@ -176,9 +176,9 @@ export const primaryBugs: readonly PlantedBug<StoreClasses>[] = [
     rarity: 'easy',
     setup: {
       config: { ...SAFE, acknowledgeWithin: '50ms' },
-      faults: again(['1s', '3s'], { kind: 'isolate', target: 'leader', for: '1s' }),
+      faults: repeatAt(['1s', '3s'], { kind: 'isolate', target: 'leader', for: '1s' }),
     },
-    classes: { replica: GoesOnAlone },
+    classes: { replica: FallsBackToAsync },
   },
   {
     id: 'begins-with-nothing',
@@ -194,12 +194,12 @@ export const primaryBugs: readonly PlantedBug<StoreClasses>[] = [
       config: { ...ONE_PRIMARY, acknowledge: 'all', primaryShows: 'acknowledged' },
       faults: [{ id: 'lost', at: '2s', kind: 'disk-loss', target: 'n1', for: '50ms' }],
     },
-    classes: { replica: BeginsWithNothing },
+    classes: { replica: LeadsWithEmptyDisk },
   },
 ];
 
 /** Repeats a fault at each of these times. */
-export function again<Fault extends Readonly<Record<string, unknown>>>(
+export function repeatAt<Fault extends Readonly<Record<string, unknown>>>(
   times: readonly string[],
   fault: Fault,
 ): readonly (Fault & { readonly id: string; readonly at: string })[] {

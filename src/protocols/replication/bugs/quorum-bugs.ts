@@ -2,11 +2,11 @@ import type { Outcome, PlantedBug } from '../../kit/protocol.ts';
 import type { StoreClasses } from '../node.ts';
 import { StoreClient } from '../client.ts';
 import { QuorumNode } from '../quorum/quorum-node.ts';
-import { ringFrom } from '../quorum/ring.ts';
-import { again } from './primary-bugs.ts';
+import { preferenceList } from '../quorum/ring.ts';
+import { repeatAt } from './primary-bugs.ts';
 
 class ReadsTooFew extends QuorumNode {
-  protected override readersAsk(): number {
+  protected override readQuorum(): number {
     return this.config.copies - this.config.writeCopies;
   }
 }
@@ -17,12 +17,12 @@ class DoesNotWriteBack extends QuorumNode {
   }
 }
 
-class AsksWhoeverIsNear extends QuorumNode {
-  protected override copiesOf(key: string) {
-    const ring = ringFrom(key, this.servers);
+class UsesNearestReplicas extends QuorumNode {
+  protected override findReplicas(key: string) {
+    const ring = preferenceList(key, this.servers);
     // Bug: each coordinator starts the replica list with itself, so two quorums may not intersect.
-    const place = ring.indexOf(this.env.id);
-    return [...ring.slice(place), ...ring.slice(0, place)].slice(0, this.config.copies);
+    const start = ring.indexOf(this.env.id);
+    return [...ring.slice(start), ...ring.slice(0, start)].slice(0, this.config.copies);
   }
 }
 
@@ -32,7 +32,7 @@ class ForgetsDeletionsAtOnce extends QuorumNode {
   }
 }
 
-class TakesSilenceForFailure extends StoreClient {
+class TimeoutIsFailure extends StoreClient {
   protected override outcome(outcome: Outcome): Outcome {
     return outcome.type === 'info' ? { type: 'fail', error: 'no answer in time' } : outcome;
   }
@@ -83,7 +83,7 @@ export const quorumBugs: readonly PlantedBug<StoreClasses>[] = [
       serverNames: ['n1', 'n2', 'n3', 'n4', 'n5'],
       faults: [SLOW_WRITES],
     },
-    classes: { quorum: AsksWhoeverIsNear },
+    classes: { quorum: UsesNearestReplicas },
   },
   {
     id: 'forgets-deletions-at-once',
@@ -109,8 +109,8 @@ export const quorumBugs: readonly PlantedBug<StoreClasses>[] = [
     rarity: 'easy',
     setup: {
       config: ABD,
-      faults: again(['1s', '2s', '3s'], { kind: 'kill', target: 'random 2', for: '300ms' }),
+      faults: repeatAt(['1s', '2s', '3s'], { kind: 'kill', target: 'random 2', for: '300ms' }),
     },
-    classes: { client: TakesSilenceForFailure },
+    classes: { client: TimeoutIsFailure },
   },
 ];

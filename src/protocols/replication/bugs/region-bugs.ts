@@ -5,8 +5,8 @@ import { Master } from '../chain/master.ts';
 import type { Change } from '../regions/messages.ts';
 import { RegionNode } from '../regions/region-node.ts';
 
-class AppliesBeforeWhatItFollows extends RegionNode {
-  protected override mayFollow(): boolean {
+class IgnoresDependencies extends RegionNode {
+  protected override hasDependencies(): boolean {
     return true;
   }
 }
@@ -19,13 +19,13 @@ class LastCounterWins extends RegionNode {
   }
 }
 
-class AnswersWithoutThePromise extends ChainNode {
-  protected override mayAnswer(): boolean {
+class ServesWithoutLease extends ChainNode {
+  protected override mayServe(): boolean {
     return true;
   }
 }
 
-class RemovesWhoeverIsSilent extends Master {
+class RemovesLastSyncedServer extends Master {
   protected override mayRemove(): boolean {
     return this.chain.members.length > 1;
   }
@@ -45,7 +45,7 @@ export const regionBugs: readonly PlantedBug<StoreClasses>[] = [
       config: { writes: 'regions', causal: true },
       faults: [{ id: 'slow', at: '100ms', kind: 'messages', from: 'n1', to: 'n3', delay: '300ms' }],
     },
-    classes: { region: AppliesBeforeWhatItFollows },
+    classes: { region: IgnoresDependencies },
   },
   {
     id: 'last-counter-wins',
@@ -80,7 +80,7 @@ export const regionBugs: readonly PlantedBug<StoreClasses>[] = [
         },
       ],
     },
-    classes: { chain: AnswersWithoutThePromise },
+    classes: { chain: ServesWithoutLease },
   },
   {
     id: 'removes-whoever-is-silent',
@@ -96,6 +96,6 @@ export const regionBugs: readonly PlantedBug<StoreClasses>[] = [
         { id: 'the-last', at: '2400ms', kind: 'kill', target: 'a', for: '2s' },
       ],
     },
-    classes: { master: RemovesWhoeverIsSilent },
+    classes: { master: RemovesLastSyncedServer },
   },
 ];

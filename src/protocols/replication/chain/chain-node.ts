@@ -1,10 +1,10 @@
 import type { NodeEnv, NodeId } from '../../../sim/engine/env.ts';
-import { changeOf } from '../../kit/key-value.ts';
+import { applyOperation } from '../../kit/key-value.ts';
 import type { StoreConfig } from '../config.ts';
 import type { Request, Status } from '../messages.ts';
 import type { Entry } from '../primary/entry.ts';
 import { leaseUs } from '../primary/failover.ts';
-import { KeysAt } from '../primary/keys-at.ts';
+import { PrefixState } from '../primary/prefix-state.ts';
 import type { StoreObserver } from '../primary/observer.ts';
 import type { StoreRecord } from '../primary/replica.ts';
 import { WriteLog } from '../primary/write-log.ts';
@@ -39,9 +39,9 @@ export class ChainNode extends StoreServer<StoreRecord, ChainMessage> {
   chain: readonly NodeId[] = [];
   number = 0;
   readonly writes = new WriteLog();
-  readonly applied = new KeysAt(this.writes);
+  readonly applied = new PrefixState(this.writes);
   /** State after the writes that are known to have reached the tail. */
-  readonly done = new KeysAt(this.writes);
+  readonly done = new PrefixState(this.writes);
   readonly #master: NodeId;
   readonly #observer: StoreObserver | null;
   /** Number of the latest chain in which this server has caught up with its predecessor. */
@@ -50,7 +50,7 @@ export class ChainNode extends StoreServer<StoreRecord, ChainMessage> {
   #joins = { number: 0, length: 0 };
   #flushed = 0;
   /** Start of the lease from the master: the send time of the last renewal that it confirmed. */
-  #promisedUs = -Infinity;
+  #leaseStartUs = -Infinity;
   #waiters: Waiter[] = [];
 
   constructor(env: NodeEnv, config: StoreConfig, master: NodeId, observer: StoreObserver | null) {
@@ -93,25 +93,25 @@ export class ChainNode extends StoreServer<StoreRecord, ChainMessage> {
     else this.#pass(this.done.length);
   }
 
-  protected override hear(from: NodeId, message: ChainMessage, replyTo: number): void {
+  protected override handlePeerMessage(from: NodeId, message: ChainMessage, replyTo: number): void {
     switch (message.type) {
       case 'Chain':
-        this.#stands(message);
+        this.#onChain(message);
         return;
       case 'Pass':
-        this.#passed(message);
+        this.#onPass(message);
         return;
       case 'Done':
-        if (message.number === this.number) this.#isDone(message.length);
+        if (message.number === this.number) this.#commitUpTo(message.length);
         return;
       case 'Join':
-        this.#letJoin(from, message);
+        this.#onJoin(from, message);
         return;
       case 'Rest':
-        this.#rest(message);
+        this.#onRest(message);
         return;
       case 'HowFar': {
-        const isTail = this.mayAnswer() && this.chain.at(-1) === this.env.id;
+        const isTail = this.mayServe() && this.chain.at(-1) === this.env.id;
         const length = isTail && message.number === this.number ? this.done.length : -1;
         this.env.reply<SoFar>(from, replyTo, { type: 'SoFar', length });
         return;
@@ -127,9 +127,9 @@ export class ChainNode extends StoreServer<StoreRecord, ChainMessage> {
    * A server may serve reads only while its lease is valid, because the master may have replaced
    * it.
    */
-  protected mayAnswer(): boolean {
+  protected mayServe(): boolean {
     if (!this.#isIn() || this.#joined !== this.number) return false;
-    return this.env.monotonicUs() < this.#promisedUs + leaseUs(this.config);
+    return this.env.monotonicUs() < this.#leaseStartUs + leaseUs(this.config);
   }
 
   /**
@@ -143,44 +143,44 @@ export class ChainNode extends StoreServer<StoreRecord, ChainMessage> {
 
   protected override read(from: NodeId, { key }: Request, replyTo: number): void {
     const tail = this.chain.at(-1) ?? null;
-    if (!this.mayAnswer() || (this.config.reads !== 'random' && tail !== this.env.id))
-      this.answer(from, replyTo, 'refused', { ask: tail });
-    else if (this.isClean()) this.answer(from, replyTo, 'ok', { value: this.done.get(key) });
-    else this.env.spawn(this.#askTail(tail!, from, key, replyTo));
+    if (!this.mayServe() || (this.config.reads !== 'random' && tail !== this.env.id))
+      this.respond(from, replyTo, 'refused', { ask: tail });
+    else if (this.isClean()) this.respond(from, replyTo, 'ok', { value: this.done.get(key) });
+    else this.env.spawn(this.#queryTail(tail!, from, key, replyTo));
   }
 
-  *#askTail(tail: NodeId, from: NodeId, key: string, replyTo: number) {
+  *#queryTail(tail: NodeId, from: NodeId, key: string, replyTo: number) {
     const { number } = this;
-    const question: HowFar = { type: 'HowFar', number };
-    const result = yield* this.env.call<SoFar>(tail, question, this.config.attemptTimeoutUs);
+    const query: HowFar = { type: 'HowFar', number };
+    const result = yield* this.env.call<SoFar>(tail, query, this.config.attemptTimeoutUs);
     const length = result.ok ? result.message.length : -1;
-    if (length < 0 || number !== this.number || !this.mayAnswer()) {
-      this.answer(from, replyTo, 'refused');
+    if (length < 0 || number !== this.number || !this.mayServe()) {
+      this.respond(from, replyTo, 'refused');
       return;
     }
-    this.#isDone(length);
-    this.answer(from, replyTo, 'ok', { value: this.done.get(key) });
+    this.#commitUpTo(length);
+    this.respond(from, replyTo, 'ok', { value: this.done.get(key) });
   }
 
   protected override write(from: NodeId, { f, key, value }: Request, replyTo: number): void {
     if (this.chain[0] !== this.env.id) {
-      this.answer(from, replyTo, 'refused', { ask: this.chain[0] ?? null });
+      this.respond(from, replyTo, 'refused', { ask: this.chain[0] ?? null });
       return;
     }
-    const change = changeOf(f, this.applied.get(key), value);
+    const change = applyOperation(f, this.applied.get(key), value);
     const entry: Entry | null =
       change === null ? null : { kind: 'write', epoch: this.number, key, value: change.value };
     const status = entry === null ? 'compare' : 'ok';
-    if (entry !== null) this.#take([entry]);
+    if (entry !== null) this.#append([entry]);
     this.#waiters.push({ length: this.writes.length, from, replyTo, status, entry });
-    this.#settle();
+    this.#replyToCommitted();
   }
 
-  #settle(): void {
+  #replyToCommitted(): void {
     while (this.#waiters.length > 0 && this.#waiters[0]!.length <= this.done.length) {
       const { length, from, replyTo, status, entry } = this.#waiters.shift()!;
       if (entry !== null) this.#observer?.acknowledged(entry, length);
-      this.answer(from, replyTo, status);
+      this.respond(from, replyTo, status);
     }
   }
 
@@ -201,15 +201,15 @@ export class ChainNode extends StoreServer<StoreRecord, ChainMessage> {
     this.env.send<Pass>(next, { type: 'Pass', number: this.number, after, entries });
   }
 
-  #passed({ number, after, entries }: Pass): void {
+  #onPass({ number, after, entries }: Pass): void {
     if (number !== this.number || this.#joined !== number || after > this.writes.length) return;
     const known = this.writes.length - after;
-    this.#take(entries.slice(known));
+    this.#append(entries.slice(known));
     // The predecessor resent committed writes, so it has missed the acknowledgement.
-    if (known > 0 && this.done.length > after) this.#tellBefore();
+    if (known > 0 && this.done.length > after) this.#ackToPredecessor();
   }
 
-  #take(entries: readonly Entry[]): void {
+  #append(entries: readonly Entry[]): void {
     for (const entry of entries) {
       this.log.append(entry);
       this.writes.append(entry);
@@ -223,25 +223,25 @@ export class ChainNode extends StoreServer<StoreRecord, ChainMessage> {
       this.#flushed = Math.max(before, length);
       if (this.#joins.number === this.number && this.#flushed >= this.#joins.length)
         this.#joined = this.number;
-      this.#onDisk(before);
+      this.#onDurable(before);
     });
   }
 
   /** Forwards durable writes to the successor, or commits them if this server is the tail. */
-  #onDisk(before: number): void {
+  #onDurable(before: number): void {
     if (!this.#isIn() || this.#joined !== this.number) return;
-    if (this.#next() === null) this.#isDone(this.#flushed);
+    if (this.#next() === null) this.#commitUpTo(this.#flushed);
     else this.#pass(before);
   }
 
-  #isDone(length: number): void {
+  #commitUpTo(length: number): void {
     this.done.advance(Math.min(length, this.writes.length));
     this.#observer?.shows(this.env.id, this.done.length);
-    this.#tellBefore();
-    this.#settle();
+    this.#ackToPredecessor();
+    this.#replyToCommitted();
   }
 
-  #tellBefore(): void {
+  #ackToPredecessor(): void {
     const before = this.chain[this.chain.indexOf(this.env.id) - 1];
     if (before === undefined) return;
     this.env.send<Done>(before, { type: 'Done', number: this.number, length: this.done.length });
@@ -259,16 +259,16 @@ export class ChainNode extends StoreServer<StoreRecord, ChainMessage> {
     this.env.setTimer('renew', this.config.heartbeatUs);
   }
 
-  #stands({ number, members, sentUs }: Chain): void {
+  #onChain({ number, members, sentUs }: Chain): void {
     if (number < this.number) return;
-    this.#promisedUs = Math.max(this.#promisedUs, sentUs);
+    this.#leaseStartUs = Math.max(this.#leaseStartUs, sentUs);
     if (number === this.number) return;
     const wasHead = this.chain[0] === this.env.id;
     const isHead = members[0] === this.env.id;
     this.number = number;
     this.chain = members;
     if (wasHead && !isHead) {
-      for (const { from, replyTo } of this.#waiters) this.answer(from, replyTo, 'unknown');
+      for (const { from, replyTo } of this.#waiters) this.respond(from, replyTo, 'unknown');
       this.#waiters = [];
     }
     if (isHead) {
@@ -277,7 +277,7 @@ export class ChainNode extends StoreServer<StoreRecord, ChainMessage> {
       this.#joins = { number, length: this.writes.length + 1 };
       this.#observer?.leads(this.env.id, number);
       if (!wasHead) this.env.mark('primary', { epoch: number });
-      this.#take([{ kind: 'write', epoch: number, key: null, value: null }]);
+      this.#append([{ kind: 'write', epoch: number, key: null, value: null }]);
     } else if (this.#isIn()) this.#join();
   }
 
@@ -292,14 +292,14 @@ export class ChainNode extends StoreServer<StoreRecord, ChainMessage> {
     });
   }
 
-  #letJoin(from: NodeId, { number, length, starts }: Join): void {
+  #onJoin(from: NodeId, { number, length, starts }: Join): void {
     if (number !== this.number || this.#joined !== number || this.#next() !== from) return;
     const common = this.writes.commonWith(starts, length);
     const entries = this.writes.after(common).slice(0, Math.max(0, this.#flushed - common));
     this.env.send<Rest>(from, { type: 'Rest', number, common, entries });
   }
 
-  #rest({ number, common, entries }: Rest): void {
+  #onRest({ number, common, entries }: Rest): void {
     if (number !== this.number || this.#joined === number) return;
     const gone = this.writes.cut(common);
     if (gone.length > 0) {
@@ -310,6 +310,6 @@ export class ChainNode extends StoreServer<StoreRecord, ChainMessage> {
       this.#observer?.lacks(this.env.id, gone);
     }
     this.#joins = { number, length: common + entries.length };
-    this.#take(entries);
+    this.#append(entries);
   }
 }

@@ -54,10 +54,10 @@ export class Master extends StoreServer<ChainRecord, ChainMessage> {
     this.env.setTimer('look', this.config.heartbeatUs);
   }
 
-  protected override hear(from: NodeId, message: ChainMessage): void {
+  protected override handlePeerMessage(from: NodeId, message: ChainMessage): void {
     if (message.type !== 'Renew') return;
     this.#heardUs.set(from, this.env.monotonicUs());
-    this.#renews(from, message);
+    this.#onRenew(from, message);
     const { number, members } = this.chain;
     this.log.force(() => {
       this.env.send<Chain>(from, {
@@ -70,11 +70,11 @@ export class Master extends StoreServer<ChainRecord, ChainMessage> {
   }
 
   protected override read(from: NodeId, _request: Request, replyTo: number): void {
-    this.answer(from, replyTo, 'refused', { ask: this.chain.members.at(-1)!.id });
+    this.respond(from, replyTo, 'refused', { ask: this.chain.members.at(-1)!.id });
   }
 
   protected override write(from: NodeId, _request: Request, replyTo: number): void {
-    this.answer(from, replyTo, 'refused', { ask: this.chain.members[0]!.id });
+    this.respond(from, replyTo, 'refused', { ask: this.chain.members[0]!.id });
   }
 
   /** A member may be removed only if another member has every acknowledged write. */
@@ -82,7 +82,7 @@ export class Master extends StoreServer<ChainRecord, ChainMessage> {
     return this.chain.members.some((other) => other.id !== id && other.isComplete);
   }
 
-  #renews(from: NodeId, { life, joined }: Renew): void {
+  #onRenew(from: NodeId, { life, joined }: Renew): void {
     const { number, members } = this.chain;
     const member = members.find(({ id }) => id === from);
     const others = members.filter(({ id }) => id !== from);
@@ -97,18 +97,18 @@ export class Master extends StoreServer<ChainRecord, ChainMessage> {
           : [...others, { id: from, life, isComplete: false }],
       );
     } else if (!member.isComplete && joined === number)
-      this.#note({
+      this.#record({
         number,
         members: members.map((one) => (one === member ? { ...member, isComplete: true } : one)),
       });
   }
 
   #change(members: readonly Member[]): void {
-    this.#note({ number: this.chain.number + 1, members });
+    this.#record({ number: this.chain.number + 1, members });
     this.env.mark('chain', { members: members.map(({ id }) => this.env.nameOf(id)).join(' ') });
   }
 
-  #note(chain: ChainRecord): void {
+  #record(chain: ChainRecord): void {
     this.chain = chain;
     this.log.append(chain);
   }

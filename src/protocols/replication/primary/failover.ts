@@ -11,7 +11,7 @@ export interface Candidate {
   readonly epoch: number;
   readonly writes: WriteLog;
   /** Returns true if the claimant's log is good enough for this replica to vote for it. */
-  isFit(claim: Claim): boolean;
+  mayVoteFor(claim: Claim): boolean;
   /** Persists the epoch and then calls `then`. */
   agreeTo(epoch: number, then: () => void): void;
   lead(): void;
@@ -33,7 +33,7 @@ export class Failover {
   readonly #env: NodeEnv;
   readonly #config: StoreConfig;
   readonly #others: readonly NodeId[];
-  readonly #copy: Candidate;
+  readonly #replica: Candidate;
   #heardUs = 0;
   #votes = new Set<NodeId>();
   /** Highest epoch that any replica has claimed. A new claim must be higher. */
@@ -41,11 +41,11 @@ export class Failover {
   /** Epoch of this replica's pre-vote in progress, or 0 if there is none. */
   #trial = 0;
 
-  constructor(env: NodeEnv, config: StoreConfig, others: readonly NodeId[], copy: Candidate) {
+  constructor(env: NodeEnv, config: StoreConfig, others: readonly NodeId[], replica: Candidate) {
     this.#env = env;
     this.#config = config;
     this.#others = others;
-    this.#copy = copy;
+    this.#replica = replica;
   }
 
   /** Resets the failure detector, as after a message from the primary. */
@@ -56,7 +56,7 @@ export class Failover {
   }
 
   /** Stops the failure detector because this replica has become primary. */
-  over(): void {
+  stop(): void {
     this.#env.cancelTimer('silence');
   }
 
@@ -65,20 +65,20 @@ export class Failover {
    * a healthy primary. This corresponds to Sentinel's "objectively down" state and MongoDB's
    * dry-run election.
    */
-  silent(): void {
-    if (this.#copy.role === 'primary') return;
+  onPrimaryTimeout(): void {
+    if (this.#replica.role === 'primary') return;
     this.#trial = this.#nextEpoch();
     this.#votes.clear();
     this.#claim(this.#trial, true);
     this.#expectPrimary();
-    if (this.#agreed(this.#env.id)) this.#stand();
+    if (this.#recordVote(this.#env.id)) this.#campaign();
   }
 
-  claims(from: NodeId, claim: Claim): void {
+  onClaim(from: NodeId, claim: Claim): void {
     const { epoch, isTrial } = claim;
     this.#claimed = Math.max(this.#claimed, epoch);
-    if (epoch <= this.#copy.epoch || this.#copy.role === 'primary') return;
-    if (!this.#isSilent() || !this.#copy.isFit(claim)) return;
+    if (epoch <= this.#replica.epoch || this.#replica.role === 'primary') return;
+    if (!this.#isSilent() || !this.#replica.mayVoteFor(claim)) return;
     const agree = (): void => {
       this.#env.send<Vote>(from, { type: 'Vote', epoch, isTrial });
     };
@@ -86,36 +86,36 @@ export class Failover {
       agree();
       return;
     }
-    this.#copy.role = 'replica';
-    this.#copy.agreeTo(epoch, agree);
+    this.#replica.role = 'replica';
+    this.#replica.agreeTo(epoch, agree);
   }
 
-  votes(from: NodeId, { epoch, isTrial }: Vote): void {
-    const { role, epoch: claimed } = this.#copy;
+  onVote(from: NodeId, { epoch, isTrial }: Vote): void {
+    const { role, epoch: claimed } = this.#replica;
     if (isTrial ? epoch !== this.#trial : role !== 'claimant' || epoch !== claimed) return;
-    if (!this.#agreed(from)) return;
-    if (isTrial) this.#stand();
-    else this.#copy.lead();
+    if (!this.#recordVote(from)) return;
+    if (isTrial) this.#campaign();
+    else this.#replica.lead();
   }
 
-  #stand(): void {
+  #campaign(): void {
     this.#trial = 0;
-    this.#copy.role = 'claimant';
+    this.#replica.role = 'claimant';
     this.#votes.clear();
-    this.#copy.agreeTo(this.#nextEpoch(), () => {
-      this.#claim(this.#copy.epoch, false);
-      if (this.#agreed(this.#env.id)) this.#copy.lead();
+    this.#replica.agreeTo(this.#nextEpoch(), () => {
+      this.#claim(this.#replica.epoch, false);
+      if (this.#recordVote(this.#env.id)) this.#replica.lead();
     });
   }
 
   #claim(epoch: number, isTrial: boolean): void {
-    const { end } = this.#copy.writes;
+    const { end } = this.#replica.writes;
     for (const id of this.#others)
       this.#env.send<Claim>(id, { type: 'Claim', epoch, end, isTrial });
   }
 
   #nextEpoch(): number {
-    return epochAfter(Math.max(this.#copy.epoch, this.#claimed));
+    return epochAfter(Math.max(this.#replica.epoch, this.#claimed));
   }
 
   /** A replica votes only if it has not heard from the primary either. */
@@ -126,12 +126,12 @@ export class Failover {
   /** The timeout is randomized, so that two replicas rarely campaign at the same time. */
   #expectPrimary(): void {
     const { failoverAfterUs } = this.#config;
-    const drawnUs = this.#env.random('failover').below(failoverAfterUs);
-    this.#env.setTimer('silence', failoverAfterUs + drawnUs);
+    const jitterUs = this.#env.random('failover').below(failoverAfterUs);
+    this.#env.setTimer('silence', failoverAfterUs + jitterUs);
   }
 
   /** Records a vote and returns true if a majority has voted. */
-  #agreed(voter: NodeId): boolean {
+  #recordVote(voter: NodeId): boolean {
     this.#votes.add(voter);
     return this.#votes.size > (this.#others.length + 1) >> 1;
   }

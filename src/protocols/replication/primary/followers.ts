@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
-import { reachedBy } from '../../kit/reached-by.ts';
+import { findQuorumValue } from '../../kit/reached-by.ts';
 
 interface Follower {
   /** Number of writes that the follower has acknowledged. */
@@ -10,7 +10,7 @@ interface Follower {
    * Send time of the last message that the follower responded to. `heardUs` is when that response
    * arrived.
    */
-  askedUs: number;
+  sentAtUs: number;
   heardUs: number;
 }
 
@@ -22,14 +22,14 @@ export class Followers {
 
   constructor(others: readonly NodeId[]) {
     this.#all = new Map(
-      others.map((id) => [id, { length: 0, next: 0, askedUs: NEVER, heardUs: NEVER }]),
+      others.map((id) => [id, { length: 0, next: 0, sentAtUs: NEVER, heardUs: NEVER }]),
     );
   }
 
   /** Resets the state for a new primary, because earlier acknowledgements do not count. */
-  forget(length: number): void {
+  reset(length: number): void {
     for (const follower of this.#all.values())
-      Object.assign(follower, { length: 0, next: length, askedUs: NEVER, heardUs: NEVER });
+      Object.assign(follower, { length: 0, next: length, sentAtUs: NEVER, heardUs: NEVER });
   }
 
   /**
@@ -43,7 +43,7 @@ export class Followers {
   }
 
   /** Returns the number of writes that the follower has acknowledged. */
-  lengthOf(id: NodeId): number {
+  ackedLength(id: NodeId): number {
     return this.#all.get(id)!.length;
   }
 
@@ -58,14 +58,14 @@ export class Followers {
    * Records that the follower acknowledged `length` writes in response to a message sent at
    * `sentUs`.
    */
-  answered(
+  recordAck(
     id: NodeId,
     { length, sentUs }: { readonly length: number; readonly sentUs: number },
     nowUs: number,
   ): void {
     const follower = this.#all.get(id)!;
     follower.length = Math.max(follower.length, length);
-    follower.askedUs = Math.max(follower.askedUs, sentUs);
+    follower.sentAtUs = Math.max(follower.sentAtUs, sentUs);
     follower.heardUs = nowUs;
   }
 
@@ -73,20 +73,20 @@ export class Followers {
    * Returns the number of writes that at least `replicas` replicas have. The primary has
    * `primaryLength`.
    */
-  heldBy(copies: number, own: number): number {
-    const lengths = [own];
+  heldBy(replicas: number, primaryLength: number): number {
+    const lengths = [primaryLength];
     for (const { length } of this.#all.values()) lengths.push(length);
-    return reachedBy(copies, lengths);
+    return findQuorumValue(replicas, lengths);
   }
 
   /**
    * Returns the latest time at which a majority, including the primary, is known to have followed
    * it.
    */
-  majorityAskedUs(nowUs: number): number {
-    const asked = [nowUs];
-    for (const { askedUs } of this.#all.values()) asked.push(askedUs);
-    return reachedBy(((this.#all.size + 1) >> 1) + 1, asked);
+  majorityConfirmedUs(nowUs: number): number {
+    const times = [nowUs];
+    for (const { sentAtUs: askedUs } of this.#all.values()) times.push(askedUs);
+    return findQuorumValue(((this.#all.size + 1) >> 1) + 1, times);
   }
 
   /** Returns the number of followers that have responded since `sinceUs`. */

@@ -1,32 +1,32 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
 import { fact } from '../../../checker/verdict/fact.ts';
-import { broken, Judge } from '../../kit/judge.ts';
+import { createViolation, ViolationReporter } from '../../kit/violations.ts';
 import type { FigureSeries, InvariantViolation, ReportViolation } from '../../kit/protocol.ts';
 import type { StoreConfig } from '../config.ts';
-import { quantile, type CopyFigures, type StoreMonitor } from '../monitor.ts';
-import { OF_SESSIONS } from '../promises.ts';
-import { whatIsGivenUp, whatMayBeLost } from './given-up.ts';
+import { quantile, type ReplicaMetrics, type StoreMonitor } from '../monitor.ts';
+import { SESSION_GUARANTEES } from '../consistency.ts';
+import { findFailoverRisk, findDataLossRisk } from './failover-risks.ts';
 import { describeEntry, type Entry } from './entry.ts';
 import type { StoreObserver } from './observer.ts';
 import { Windows } from './windows.ts';
 
-const isOfSessions = (property: string): boolean =>
-  (OF_SESSIONS as readonly string[]).includes(property);
+const isSessionGuarantee = (property: string): boolean =>
+  (SESSION_GUARANTEES as readonly string[]).includes(property);
 
 /** Invariants that every configuration must satisfy. */
-const ALWAYS = ['one-primary', 'same-order', 'copies-agree'];
+const NEVER_EXEMPT = ['one-primary', 'same-order', 'copies-agree'];
 
 /**
  * Checks the logs of primary-based and chain replication after every event, and measures
  * replication lag.
  */
 export class LogMonitor implements StoreMonitor, StoreObserver {
-  readonly #judge: Judge;
+  readonly #reporter: ViolationReporter;
   readonly #nowUs: () => number;
   /** The log of each replica. */
   readonly #logs = new Map<NodeId, Entry[]>();
   /** Log position of each write. */
-  readonly #places = new Map<Entry, number>();
+  readonly #positions = new Map<Entry, number>();
   readonly #acknowledged: { readonly entry: Entry; readonly length: number }[] = [];
   /** The primary of each epoch. */
   readonly #primaries = new Map<number, NodeId>();
@@ -47,30 +47,30 @@ export class LogMonitor implements StoreMonitor, StoreObserver {
   ) {
     this.servers = servers;
     this.config = config;
-    this.#judge = new Judge(report, nameOf);
+    this.#reporter = new ViolationReporter(report, nameOf);
     this.#nowUs = nowUs;
     for (const id of servers) this.#logs.set(id, []);
     this.#windows = new Windows(servers);
   }
 
-  has(copy: NodeId, entries: readonly Entry[]): void {
-    const log = this.#logs.get(copy)!;
+  has(replica: NodeId, entries: readonly Entry[]): void {
+    const log = this.#logs.get(replica)!;
     for (const entry of entries) {
       log.push(entry);
-      this.#placed(copy, entry, log.length);
+      this.#checkPosition(replica, entry, log.length);
     }
   }
 
-  lacks(copy: NodeId, entries: readonly Entry[]): void {
-    this.#logs.get(copy)!.splice(-entries.length);
+  lacks(replica: NodeId, entries: readonly Entry[]): void {
+    this.#logs.get(replica)!.splice(-entries.length);
   }
 
-  recovered(copy: NodeId, entries: readonly Entry[]): void {
-    this.#logs.set(copy, [...entries]);
+  recovered(replica: NodeId, entries: readonly Entry[]): void {
+    this.#logs.set(replica, [...entries]);
   }
 
-  shows(copy: NodeId, length: number): void {
-    this.#windows.shows(copy, length, this.#nowUs());
+  shows(replica: NodeId, length: number): void {
+    this.#windows.shows(replica, length, this.#nowUs());
   }
 
   acknowledged(entry: Entry, length: number): void {
@@ -81,10 +81,10 @@ export class LogMonitor implements StoreMonitor, StoreObserver {
   leads(primary: NodeId, epoch: number): void {
     const other = this.#primaries.get(epoch);
     if (other !== undefined && other !== primary)
-      this.#judge.violated(
+      this.#reporter.violated(
         'one-primary',
         [other, primary],
-        fact`${this.#judge.name(primary)} and ${this.#judge.name(other)} both accept writes in epoch ${epoch}.`,
+        fact`${this.#reporter.name(primary)} and ${this.#reporter.name(other)} both accept writes in epoch ${epoch}.`,
       );
     this.#primaries.set(epoch, primary);
     // A deposed primary has returned in an old epoch, which is not a failover.
@@ -92,13 +92,13 @@ export class LogMonitor implements StoreMonitor, StoreObserver {
     const before = this.#primaries.get(this.#epoch);
     if (before !== undefined && before !== primary) this.#failovers += 1;
     this.#epoch = epoch;
-    const lost = this.#lostAt(primary);
+    const lost = this.#findLostWrites(primary);
     if (lost.length === 0) return;
     const [first] = lost;
-    this.#judge.violated(
+    this.#reporter.violated(
       'acknowledged-kept',
       [primary],
-      fact`${this.#judge.name(primary)} became primary without ${lost.length === 1 ? 'an acknowledged write' : `${lost.length} acknowledged writes`}: ${describeEntry(first!.entry)}${lost.length === 1 ? '' : ' and later ones'}.`,
+      fact`${this.#reporter.name(primary)} became primary without ${lost.length === 1 ? 'an acknowledged write' : `${lost.length} acknowledged writes`}: ${describeEntry(first!.entry)}${lost.length === 1 ? '' : ' and later ones'}.`,
       [fact`It was write ${first!.length} of the log in epoch ${first!.entry.epoch}.`],
     );
   }
@@ -108,13 +108,13 @@ export class LogMonitor implements StoreMonitor, StoreObserver {
   /**
    * Exemptions apply only after a second epoch has begun, because nothing can be lost before that.
    */
-  excuse(property: string): string | null {
+  findExemption(property: string): string | null {
     // Chain replication keeps all guarantees under failures.
-    if (this.config.writes === 'chain' || ALWAYS.includes(property)) return null;
-    if (this.config.reads === 'session' && isOfSessions(property)) return null;
+    if (this.config.writes === 'chain' || NEVER_EXEMPT.includes(property)) return null;
+    if (this.config.reads === 'session' && isSessionGuarantee(property)) return null;
     if (this.#primaries.size < 2) return null;
-    const given = property === 'acknowledged-kept' ? whatMayBeLost : whatIsGivenUp;
-    return given(this.config, this.servers.length);
+    const findRisk = property === 'acknowledged-kept' ? findDataLossRisk : findFailoverRisk;
+    return findRisk(this.config, this.servers.length);
   }
 
   unfinished(): readonly InvariantViolation[] {
@@ -123,22 +123,22 @@ export class LogMonitor implements StoreMonitor, StoreObserver {
     if (different === undefined) return [];
     const [other, otherLog] = different;
     return [
-      broken(
+      createViolation(
         'copies-agree',
         [one, other],
-        fact`The logs differ: ${this.#judge.name(one)} has ${log.length} writes and ${this.#judge.name(other)} has ${otherLog.length}.`,
+        fact`The logs differ: ${this.#reporter.name(one)} has ${log.length} writes and ${this.#reporter.name(other)} has ${otherLog.length}.`,
       ),
     ];
   }
 
-  measure(): CopyFigures {
+  measure(): ReplicaMetrics {
     const primary = this.#primaries.get(this.#epoch);
     const { closedUs } = this.#windows;
     return {
       'window-median': quantile(closedUs, 50),
       'window-99th': quantile(closedUs, 99),
       'window-max': quantile(closedUs, 100),
-      'lost-writes': primary === undefined ? 0 : this.#lostAt(primary).length,
+      'lost-writes': primary === undefined ? 0 : this.#findLostWrites(primary).length,
       failovers: this.#failovers,
     };
   }
@@ -147,19 +147,19 @@ export class LogMonitor implements StoreMonitor, StoreObserver {
     return this.#windows.behind();
   }
 
-  #placed(copy: NodeId, entry: Entry, length: number): void {
-    const place = this.#places.get(entry);
-    if (place === undefined) this.#places.set(entry, length);
-    else if (place !== length)
-      this.#judge.violated(
+  #checkPosition(replica: NodeId, entry: Entry, length: number): void {
+    const position = this.#positions.get(entry);
+    if (position === undefined) this.#positions.set(entry, length);
+    else if (position !== length)
+      this.#reporter.violated(
         'same-order',
-        [copy],
-        fact`${describeEntry(entry)} is write ${place} of the log, but ${this.#judge.name(copy)} applied it as write ${length}.`,
+        [replica],
+        fact`${describeEntry(entry)} is write ${position} of the log, but ${this.#reporter.name(replica)} applied it as write ${length}.`,
       );
   }
 
-  #lostAt(copy: NodeId): readonly { readonly entry: Entry; readonly length: number }[] {
-    const log = this.#logs.get(copy)!;
+  #findLostWrites(replica: NodeId): readonly { readonly entry: Entry; readonly length: number }[] {
+    const log = this.#logs.get(replica)!;
     return this.#acknowledged.filter(({ entry, length }) => log[length - 1] !== entry);
   }
 }

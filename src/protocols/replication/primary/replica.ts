@@ -1,12 +1,12 @@
 import type { NodeEnv, NodeId } from '../../../sim/engine/env.ts';
-import { changeOf } from '../../kit/key-value.ts';
+import { applyOperation } from '../../kit/key-value.ts';
 import type { StoreConfig } from '../config.ts';
 import type { Position, Request, Status } from '../messages.ts';
 import { StoreServer } from '../server.ts';
 import type { Entry } from './entry.ts';
 import { Failover, leaseUs, type Candidate, type Role } from './failover.ts';
 import { Followers } from './followers.ts';
-import { KeysAt } from './keys-at.ts';
+import { PrefixState } from './prefix-state.ts';
 import type { Claim, Copy, Follow, Have, ReplicaMessage, Ship } from './messages.ts';
 import type { StoreObserver } from './observer.ts';
 import { afterRestart, WriteLog } from './write-log.ts';
@@ -45,9 +45,9 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
   epoch = 0;
   primary: NodeId | null = null;
   readonly writes = new WriteLog();
-  readonly applied = new KeysAt(this.writes);
+  readonly applied = new PrefixState(this.writes);
   /** State after only those writes that enough replicas are known to have. */
-  readonly acknowledged = new KeysAt(this.writes);
+  readonly acknowledged = new PrefixState(this.writes);
   /**
    * True after an acknowledgement timeout. The primary does not wait until enough replicas have
    * caught up.
@@ -66,7 +66,7 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
   #arrivals: { readonly length: number; readonly atUs: number }[] = [];
   #waiters: Waiter[] = [];
   /** Ticket of the pending catch-up request, or 0 if there is none. */
-  #asking = 0;
+  #catchUpTicket = 0;
   #ticket = 0;
   /** Latest epoch in which this server was primary. */
   #led = 0;
@@ -93,7 +93,7 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     this.isAsynchronous = false;
     this.#waiters = [];
     this.#arrivals = [];
-    this.#asking = 0;
+    this.#catchUpTicket = 0;
     this.writes.cut(0);
     this.applied.rewind(0);
     this.acknowledged.rewind(0);
@@ -111,7 +111,7 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
   }
 
   protected override resume(): void {
-    this.#expectFlush();
+    this.#scheduleFlush();
     if (this.env.id === this.#servers[0] && this.mayBegin())
       this.agreeTo(Math.max(this.epoch + 1, this.env.incarnation), () => {
         this.lead();
@@ -123,25 +123,25 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     else this.#failover.heard();
   }
 
-  protected override hear(from: NodeId, message: ReplicaMessage): void {
+  protected override handlePeerMessage(from: NodeId, message: ReplicaMessage): void {
     switch (message.type) {
       case 'Ship':
-        this.#shipped(from, message);
+        this.#onShip(from, message);
         return;
       case 'Have':
-        this.#hears(from, message);
+        this.#onHave(from, message);
         return;
       case 'Follow':
-        this.#joins(from, message);
+        this.#onFollow(from, message);
         return;
       case 'Copy':
-        this.#copied(message);
+        this.#onCopy(message);
         return;
       case 'Claim':
-        this.#failover.claims(from, message);
+        this.#failover.onClaim(from, message);
         return;
       case 'Vote':
-        this.#failover.votes(from, message);
+        this.#failover.onVote(from, message);
     }
   }
 
@@ -151,21 +151,21 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
         if (this.role === 'primary') this.#ship();
         return;
       case 'silence':
-        this.#failover.silent();
+        this.#failover.onPrimaryTimeout();
         return;
       case 'ask':
-        if (this.#asking !== 0) this.#ask();
+        if (this.#catchUpTicket !== 0) this.#requestCatchUp();
         return;
       case 'apply':
         this.#apply();
         return;
       case 'overdue':
-        this.#overdue();
+        this.#onAckTimeout();
         return;
       case 'flush':
         this.#write();
         this.#flush();
-        this.#expectFlush();
+        this.#scheduleFlush();
     }
   }
 
@@ -200,14 +200,14 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     if (this.role !== 'primary') return false;
     if (this.config.failover === 'none' || !this.config.fenced) return true;
     const nowUs = this.env.monotonicUs();
-    return this.followers.majorityAskedUs(nowUs) + leaseUs(this.config) > nowUs;
+    return this.followers.majorityConfirmedUs(nowUs) + leaseUs(this.config) > nowUs;
   }
 
   /**
    * MySQL's semisynchronous source falls back to asynchronous replication when no replica responds
    * in time.
    */
-  protected mayGoOnAlone(): boolean {
+  protected mayFallBackToAsync(): boolean {
     return this.config.afterThat === 'asynchronous';
   }
 
@@ -220,76 +220,79 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
   }
 
   /** Returns the state that reads on this server see. */
-  protected shown(): KeysAt {
+  protected visibleState(): PrefixState {
     const { primaryShows, copiesShow } = this.config;
     const rule = this.role === 'primary' ? primaryShows : copiesShow;
     return rule === 'applied' ? this.applied : this.acknowledged;
   }
 
   /** Returns the number of writes that this replica may acknowledge. */
-  protected heldHere(): number {
+  protected localAckLength(): number {
     const { copyHas, flush } = this.config;
-    const kept = flush === 'always' ? this.flushed : this.writes.length;
-    if (this.role === 'primary') return kept;
+    const stored = flush === 'always' ? this.flushed : this.writes.length;
+    if (this.role === 'primary') return stored;
     if (copyHas === 'received') return this.writes.length;
-    return copyHas === 'flushed' ? kept : Math.min(kept, this.applied.length);
+    return copyHas === 'flushed' ? stored : Math.min(stored, this.applied.length);
   }
 
   /** Returns the number of writes that enough replicas have to acknowledge them to clients. */
-  protected heldByEnough(): number {
-    const copies = this.isAsynchronous ? 1 : this.config.acknowledge;
-    const length = this.followers.heldBy(copies, this.heldHere());
+  protected quorumLength(): number {
+    const replicas = this.isAsynchronous ? 1 : this.config.acknowledge;
+    const length = this.followers.heldBy(replicas, this.localAckLength());
     // An earlier primary's writes are safe only once a later write of this epoch is (Raft §5.4.2).
     return this.writes.epochAt(length) === this.epoch ? length : 0;
   }
 
-  isFit({ end }: Claim): boolean {
+  mayVoteFor({ end }: Claim): boolean {
     if (this.config.successor === 'any') return true;
-    const own = this.writes.end;
-    return end.epoch > own.epoch || (end.epoch === own.epoch && end.length >= own.length);
+    const localEnd = this.writes.end;
+    return (
+      end.epoch > localEnd.epoch || (end.epoch === localEnd.epoch && end.length >= localEnd.length)
+    );
   }
 
   // Client requests.
 
   protected override read(from: NodeId, request: Request, replyTo: number): void {
-    const refusal = this.mayRead(request);
-    if (refusal !== null) {
-      this.answer(from, replyTo, refusal, { ask: this.primary });
+    const errorStatus = this.checkRead(request);
+    if (errorStatus !== null) {
+      this.respond(from, replyTo, errorStatus, { ask: this.primary });
       return;
     }
-    const keys = this.shown();
+    const keys = this.visibleState();
     const seen = this.#seen(keys.length);
-    this.answer(from, replyTo, 'ok', { value: keys.get(request.key), seen });
+    this.respond(from, replyTo, 'ok', { value: keys.get(request.key), seen });
   }
 
   /**
    * Returns null if this server has everything that the session has seen, and otherwise the error
    * status. Only the primary can know that those writes are lost for good.
    */
-  protected mayGoOn(request: Request, isPrimary: boolean): Status | null {
+  protected checkSession(request: Request, isPrimary: boolean): Status | null {
     const seen = request.seen as Position | null;
     if (this.config.reads !== 'session' || seen === null || seen.length === 0) return null;
-    if (this.hasSeen(seen)) return seen.length <= this.shown().length ? null : 'refused';
+    if (this.hasSeen(seen)) return seen.length <= this.visibleState().length ? null : 'refused';
     return isPrimary && seen.epoch <= this.epoch ? 'lost' : 'refused';
   }
 
   /** Returns null if this server may serve the read, and otherwise the error status. */
-  protected mayRead(request: Request): Status | null {
+  protected checkRead(request: Request): Status | null {
     const isPrimary = this.role === 'primary';
     if (isPrimary ? !this.mayServe() : request.isForPrimary) return 'refused';
     // A new primary does not know yet which of its predecessor's writes were acknowledged.
-    if (isPrimary && this.writes.epochAt(this.shown().length) !== this.epoch) return 'refused';
-    return this.mayGoOn(request, isPrimary);
+    if (isPrimary && this.writes.epochAt(this.visibleState().length) !== this.epoch)
+      return 'refused';
+    return this.checkSession(request, isPrimary);
   }
 
   protected override write(from: NodeId, request: Request, replyTo: number): void {
-    const refusal = this.mayWrite() ? this.mayGoOn(request, true) : 'refused';
-    if (refusal !== null) {
-      this.answer(from, replyTo, refusal, { ask: this.primary });
+    const errorStatus = this.mayWrite() ? this.checkSession(request, true) : 'refused';
+    if (errorStatus !== null) {
+      this.respond(from, replyTo, errorStatus, { ask: this.primary });
       return;
     }
     const { f, key, value } = request;
-    const change = changeOf(f, this.applied.get(key), value);
+    const change = applyOperation(f, this.applied.get(key), value);
     const entry = change === null ? null : this.#append(key, change.value);
     this.#waiters.push({
       length: this.writes.length,
@@ -299,39 +302,39 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
       entry,
       sinceUs: this.env.monotonicUs(),
     });
-    this.#expectAnswers();
-    this.#settle();
+    this.#scheduleAckTimeout();
+    this.#replyToAcknowledged();
   }
 
   #append(key: string | null, value: unknown): Entry {
     const entry: Entry = { kind: 'write', epoch: this.epoch, key, value };
-    this.#take([entry]);
+    this.#appendEntries([entry]);
     if (this.config.shipEveryUs === 0) this.#ship();
     return entry;
   }
 
   /** Responds to every client whose write enough replicas have. */
-  #settle(): void {
+  #replyToAcknowledged(): void {
     if (this.role !== 'primary') return;
-    if (this.isAsynchronous) this.#waitAgain();
-    const length = this.heldByEnough();
+    if (this.isAsynchronous) this.#resumeSynchronous();
+    const length = this.quorumLength();
     this.acknowledged.advance(length);
     while (this.#waiters.length > 0 && this.#waiters[0]!.length <= length) {
       const waiter = this.#waiters.shift()!;
       if (waiter.entry !== null) this.#observer?.acknowledged(waiter.entry, waiter.length);
       const seen = this.#seen(waiter.length);
-      this.answer(waiter.from, waiter.replyTo, waiter.status, { seen });
+      this.respond(waiter.from, waiter.replyTo, waiter.status, { seen });
     }
   }
 
-  #waitAgain(): void {
-    const held = this.followers.heldBy(this.config.acknowledge, this.heldHere());
+  #resumeSynchronous(): void {
+    const held = this.followers.heldBy(this.config.acknowledge, this.localAckLength());
     if (held < this.writes.length) return;
     this.isAsynchronous = false;
     this.env.mark('synchronous');
   }
 
-  #expectAnswers(): void {
+  #scheduleAckTimeout(): void {
     const { acknowledgeWithinUs } = this.config;
     const [first] = this.#waiters;
     if (acknowledgeWithinUs === 0 || first === undefined) return;
@@ -340,19 +343,19 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
   }
 
   /** Handles the acknowledgement timeout of the oldest waiting writes. */
-  #overdue(): void {
+  #onAckTimeout(): void {
     const { acknowledgeWithinUs } = this.config;
     const beforeUs = this.env.monotonicUs() - acknowledgeWithinUs;
     const late = this.#waiters.filter(({ sinceUs }) => sinceUs <= beforeUs);
-    if (late.length > 0 && this.mayGoOnAlone()) {
+    if (late.length > 0 && this.mayFallBackToAsync()) {
       this.isAsynchronous = true;
       this.env.mark('asynchronous');
-      this.#settle();
+      this.#replyToAcknowledged();
     } else {
       this.#waiters.splice(0, late.length);
-      for (const { from, replyTo } of late) this.answer(from, replyTo, 'unknown');
+      for (const { from, replyTo } of late) this.respond(from, replyTo, 'unknown');
     }
-    this.#expectAnswers();
+    this.#scheduleAckTimeout();
   }
 
   #seen(length: number): Position {
@@ -390,14 +393,14 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     return shipEveryUs === 0 ? heartbeatUs : Math.min(shipEveryUs, heartbeatUs);
   }
 
-  #hears(from: NodeId, have: Have): void {
-    if (have.epoch > this.epoch && this.#isTold()) this.#deposed(have.epoch);
+  #onHave(from: NodeId, have: Have): void {
+    if (have.epoch > this.epoch && this.#yieldsToNewPrimary()) this.#stepDown(have.epoch);
     if (this.role !== 'primary' || have.epoch !== this.epoch) return;
-    this.followers.answered(from, have, this.env.monotonicUs());
-    this.#settle();
+    this.followers.recordAck(from, have, this.env.monotonicUs());
+    this.#replyToAcknowledged();
   }
 
-  #joins(from: NodeId, { epoch, ticket, length, starts }: Follow): void {
+  #onFollow(from: NodeId, { epoch, ticket, length, starts }: Follow): void {
     if (this.role !== 'primary' || epoch !== this.epoch) return;
     const common = this.writes.commonWith(starts, length);
     const entries = this.writes.after(common, this.#shippable());
@@ -407,22 +410,23 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
 
   // Log shipping on the other replicas.
 
-  #shipped(from: NodeId, ship: Ship): void {
-    if (ship.epoch > this.epoch && !this.#isTold()) return;
+  #onShip(from: NodeId, ship: Ship): void {
+    if (ship.epoch > this.epoch && !this.#yieldsToNewPrimary()) return;
     if (ship.epoch >= this.epoch) {
       if (ship.epoch > this.epoch || this.primary !== from) this.#follow(from, ship.epoch);
       this.#failover.heard();
-      if (this.#asking === 0 && this.hasMissed(ship)) this.#ask();
+      if (this.#catchUpTicket === 0 && this.hasMissed(ship)) this.#requestCatchUp();
     }
     this.#sentUs = ship.sentUs;
     // A replica acknowledges nothing until it knows its common prefix with the primary.
-    if (ship.epoch < this.epoch || this.#asking !== 0) {
-      this.#have(from, 0);
+    if (ship.epoch < this.epoch || this.#catchUpTicket !== 0) {
+      this.#sendAck(from, 0);
       return;
     }
-    const isNews = this.#take(ship.entries.slice(this.writes.length - ship.after));
+    const hasNewEntries = this.#appendEntries(ship.entries.slice(this.writes.length - ship.after));
     this.acknowledged.advance(Math.min(ship.acknowledged, this.writes.length));
-    if (!isNews || this.heldHere() === this.writes.length) this.#have(from, this.heldHere());
+    if (!hasNewEntries || this.localAckLength() === this.writes.length)
+      this.#sendAck(from, this.localAckLength());
   }
 
   /**
@@ -431,24 +435,24 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
    */
   #sentUs = 0;
 
-  #have(to: NodeId, length: number): void {
+  #sendAck(to: NodeId, length: number): void {
     const { epoch } = this;
     this.env.send<Have>(to, { type: 'Have', epoch, length, sentUs: this.#sentUs });
   }
 
   #follow(primary: NodeId, epoch: number): void {
-    if (this.role === 'primary') this.#deposed(epoch);
+    if (this.role === 'primary') this.#stepDown(epoch);
     this.role = 'replica';
     this.epoch = epoch;
     this.primary = primary;
-    this.#ask();
+    this.#requestCatchUp();
   }
 
   /** Requests the missing writes, and retries until a response arrives. */
-  #ask(): void {
+  #requestCatchUp(): void {
     if (this.primary === null) return;
     this.#ticket += 1;
-    this.#asking = this.#ticket;
+    this.#catchUpTicket = this.#ticket;
     this.env.send<Follow>(this.primary, {
       type: 'Follow',
       epoch: this.epoch,
@@ -459,12 +463,12 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     this.env.setTimer('ask', this.config.failoverAfterUs);
   }
 
-  #copied({ epoch, ticket, common, entries }: Copy): void {
-    if (epoch !== this.epoch || ticket !== this.#asking) return;
-    this.#asking = 0;
+  #onCopy({ epoch, ticket, common, entries }: Copy): void {
+    if (epoch !== this.epoch || ticket !== this.#catchUpTicket) return;
+    this.#catchUpTicket = 0;
     this.#cut(common);
-    this.#take(entries);
-    this.#have(this.primary!, this.heldHere());
+    this.#appendEntries(entries);
+    this.#sendAck(this.primary!, this.localAckLength());
   }
 
   /** Discards the writes that the new primary does not have, even if they were acknowledged. */
@@ -485,7 +489,7 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
   // Log handling on all replicas.
 
   /** Appends the entries. Returns false if there are none. */
-  #take(entries: readonly Entry[]): boolean {
+  #appendEntries(entries: readonly Entry[]): boolean {
     if (entries.length === 0) return false;
     for (const entry of entries) this.writes.append(entry);
     if (this.config.flush !== 'buffered' || this.role !== 'primary') this.#write();
@@ -508,7 +512,7 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     this.#written = this.writes.length;
   }
 
-  #expectFlush(): void {
+  #scheduleFlush(): void {
     const everyUs = FLUSH_EVERY_US[this.config.flush];
     if (everyUs > 0) this.env.setTimer('flush', everyUs);
   }
@@ -539,8 +543,9 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
 
   /** Acknowledges the writes that have just become durable or visible. */
   #progress(): void {
-    if (this.role === 'primary') this.#settle();
-    else if (this.primary !== null && this.#asking === 0) this.#have(this.primary, this.heldHere());
+    if (this.role === 'primary') this.#replyToAcknowledged();
+    else if (this.primary !== null && this.#catchUpTicket === 0)
+      this.#sendAck(this.primary, this.localAckLength());
   }
 
   // Elections.
@@ -558,7 +563,7 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
    * Returns true if this server now yields to a later primary. With Sentinel, a returning primary
    * is reconfigured only after a delay.
    */
-  #isTold(): boolean {
+  #yieldsToNewPrimary(): boolean {
     const { oldPrimaryServesUs } = this.config;
     if (this.role !== 'primary' || oldPrimaryServesUs === 0) return true;
     const nowUs = this.env.monotonicUs();
@@ -574,9 +579,9 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
       this.log.append({ kind: 'leads', epoch: this.epoch });
       this.log.force(() => undefined);
     }
-    this.#asking = 0;
-    this.#failover.over();
-    this.followers.forget(this.writes.length);
+    this.#catchUpTicket = 0;
+    this.#failover.stop();
+    this.followers.reset(this.writes.length);
     this.#arrivals = [];
     this.#show(this.writes.length);
     this.#observer?.leads(this.env.id, this.epoch);
@@ -587,10 +592,10 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
   }
 
   /** Steps down after a failover. The outcome of the pending writes is unknown. */
-  #deposed(epoch: number): void {
+  #stepDown(epoch: number): void {
     const waiters = this.#waiters;
     this.#waiters = [];
-    for (const { from, replyTo } of waiters) this.answer(from, replyTo, 'unknown');
+    for (const { from, replyTo } of waiters) this.respond(from, replyTo, 'unknown');
     this.role = 'replica';
     this.primary = null;
     this.isAsynchronous = false;

@@ -21,9 +21,9 @@ export class Windows {
   readonly #doneAt: Counted[] = [];
   readonly #shownAt: Map<NodeId, Counted[]>;
 
-  constructor(copies: readonly NodeId[]) {
-    this.#shown = new Map(copies.map((copy) => [copy, 0]));
-    this.#shownAt = new Map(copies.map((copy) => [copy, []]));
+  constructor(replicas: readonly NodeId[]) {
+    this.#shown = new Map(replicas.map((replica) => [replica, 0]));
+    this.#shownAt = new Map(replicas.map((replica) => [replica, []]));
   }
 
   acknowledged(length: number, nowUs: number): void {
@@ -32,9 +32,9 @@ export class Windows {
     else this.#open.push({ length, sinceUs: nowUs });
   }
 
-  shows(copy: NodeId, length: number, nowUs: number): void {
-    this.#shown.set(copy, length);
-    this.#shownAt.get(copy)!.push([nowUs, length]);
+  shows(replica: NodeId, length: number, nowUs: number): void {
+    this.#shown.set(replica, length);
+    this.#shownAt.get(replica)!.push([nowUs, length]);
     this.#everywhere = Math.min(...this.#shown.values());
     while (this.#open.length > 0 && this.#open[0]!.length <= this.#everywhere)
       this.#closedUs.push(nowUs - this.#open.shift()!.sinceUs);

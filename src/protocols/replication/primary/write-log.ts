@@ -8,7 +8,7 @@ export type EpochStart = Position;
  * Number of fractional epochs per election epoch. Each restart of an unreplaced primary uses one of
  * them.
  */
-const RESTARTS = 1_000;
+const MAX_RESTARTS = 1_000;
 
 /** Returns the next epoch that a replica may claim in an election. */
 export function epochAfter(epoch: number): number {
@@ -20,7 +20,7 @@ export function epochAfter(epoch: number): number {
  * writes.
  */
 export function afterRestart(epoch: number): number {
-  return (Math.round(epoch * RESTARTS) + 1) / RESTARTS;
+  return (Math.round(epoch * MAX_RESTARTS) + 1) / MAX_RESTARTS;
 }
 
 /**
@@ -83,10 +83,10 @@ export class WriteLog {
    */
   commonWith(starts: readonly EpochStart[], length: number): number {
     let common = 0;
-    for (const [at, start] of this.#starts.entries()) {
-      if (starts[at]?.epoch !== start.epoch) break;
-      const ours = this.#starts[at + 1]?.length ?? this.length;
-      const theirs = starts[at + 1]?.length ?? length;
+    for (const [i, start] of this.#starts.entries()) {
+      if (starts[i]?.epoch !== start.epoch) break;
+      const ours = this.#starts[i + 1]?.length ?? this.length;
+      const theirs = starts[i + 1]?.length ?? length;
       common = Math.min(ours, theirs);
       if (ours !== theirs) break;
     }

@@ -8,15 +8,15 @@ interface Hint {
 
 /** Hinted handoff: stores writes for unreachable servers until they are delivered or expire. */
 export class Hints {
-  readonly #keptUs: number;
+  readonly #ttlUs: number;
   readonly #byServer = new Map<NodeId, Map<string, Hint>>();
 
-  constructor(keptUs: number) {
-    this.#keptUs = keptUs;
+  constructor(ttlUs: number) {
+    this.#ttlUs = ttlUs;
   }
 
-  keep(server: NodeId, stored: Stored, nowUs: number): void {
-    if (this.#keptUs === 0) return;
+  add(server: NodeId, stored: Stored, nowUs: number): void {
+    if (this.#ttlUs === 0) return;
     const hints = this.#byServer.get(server) ?? new Map<string, Hint>();
     this.#byServer.set(server, hints);
     if (isNewer(stored, hints.get(stored.key)?.stored))
@@ -32,7 +32,7 @@ export class Hints {
   *due(nowUs: number): Iterable<readonly [NodeId, Stored]> {
     for (const [server, hints] of this.#byServer)
       for (const [key, { stored, sinceUs }] of hints)
-        if (nowUs - sinceUs > this.#keptUs) hints.delete(key);
+        if (nowUs - sinceUs > this.#ttlUs) hints.delete(key);
         else yield [server, stored];
   }
 }

@@ -7,15 +7,15 @@ export interface VersionObserver {
   began(stored: Stored): void;
   acknowledged(stored: Stored): void;
   /** Called when a replica has this write or a newer one. */
-  has(copy: NodeId, stored: Stored): void;
-  recovered(copy: NodeId, all: readonly Stored[]): void;
+  has(replica: NodeId, stored: Stored): void;
+  recovered(replica: NodeId, all: readonly Stored[]): void;
   /**
    * Called when a region applies a counter increment. The same increment may be reported several
    * times.
    */
   added(stored: Stored, amount: number): void;
   /** Reports a region's current value of a counter. */
-  counts(copy: NodeId, key: string, sum: number): void;
+  counts(replica: NodeId, key: string, sum: number): void;
   /** Called when a replica drops the key's tombstone. */
-  collected(copy: NodeId, key: string): void;
+  collected(replica: NodeId, key: string): void;
 }

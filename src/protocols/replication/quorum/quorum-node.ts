@@ -1,14 +1,14 @@
 import type { NodeEnv, NodeId } from '../../../sim/engine/env.ts';
-import { changeOf } from '../../kit/key-value.ts';
+import { applyOperation } from '../../kit/key-value.ts';
 import type { StoreConfig } from '../config.ts';
 import type { Request } from '../messages.ts';
 import { StoreServer } from '../server.ts';
-import { askCopies, type Round } from './ask-copies.ts';
+import { callReplicas, type Round } from './call-replicas.ts';
 import { Hints } from './hints.ts';
 import type { Differences, Fetched, HasStored, QuorumMessage, Store } from './messages.ts';
 import type { VersionObserver } from './observer.ts';
-import { ringFrom } from './ring.ts';
-import { isNewer, isSame, newestOf, type Stored, type Version } from './stored.ts';
+import { preferenceList } from './ring.ts';
+import { isNewer, isSame, findNewest, type Stored, type Version } from './stored.ts';
 import { VersionClock } from './version-clock.ts';
 
 /** A record in a server's disk log. */
@@ -54,7 +54,7 @@ export class QuorumNode extends StoreServer<QuorumRecord, QuorumMessage> {
       if (record.kind === 'collected') this.records.delete(record.key);
       else if (record.kind === 'stored' && isNewer(record, this.records.get(record.key)))
         this.records.set(record.key, record);
-    for (const stored of this.records.values()) this.clock.heard(stored);
+    for (const stored of this.records.values()) this.clock.observe(stored);
     this.observer?.recovered(this.env.id, [...this.records.values()]);
   }
 
@@ -87,12 +87,16 @@ export class QuorumNode extends StoreServer<QuorumRecord, QuorumMessage> {
     }
   }
 
-  protected override hear(from: NodeId, message: QuorumMessage, replyTo: number): void {
+  protected override handlePeerMessage(
+    from: NodeId,
+    message: QuorumMessage,
+    replyTo: number,
+  ): void {
     switch (message.type) {
       case 'Store': {
         const { stored, keepFor } = message;
-        if (keepFor !== null) this.#hints.keep(keepFor, stored, this.env.monotonicUs());
-        this.take(stored, (isTaken) => {
+        if (keepFor !== null) this.#hints.add(keepFor, stored, this.env.monotonicUs());
+        this.storeLocally(stored, (isTaken) => {
           if (replyTo !== 0)
             this.env.reply<HasStored>(from, replyTo, { type: 'HasStored', isTaken });
         });
@@ -105,7 +109,7 @@ export class QuorumNode extends StoreServer<QuorumRecord, QuorumMessage> {
       }
       case 'Compare': {
         const versions = new Map(message.versions);
-        const mine = [...this.records.values()].filter(({ key }) => this.areCopies(key, from));
+        const mine = [...this.records.values()].filter(({ key }) => this.bothReplicate(key, from));
         const newer = mine.filter((stored) => {
           const version = versions.get(stored.key);
           return version === undefined || isNewer(stored, { ...stored, version });
@@ -131,9 +135,9 @@ export class QuorumNode extends StoreServer<QuorumRecord, QuorumMessage> {
    * Returns the key's replicas. With `sloppy`, these are the first N servers that appear alive
    * (Dynamo §4.6).
    */
-  protected copiesOf(key: string): readonly NodeId[] {
+  protected findReplicas(key: string): readonly NodeId[] {
     const { copies, sloppy } = this.config;
-    const ring = ringFrom(key, this.servers);
+    const ring = preferenceList(key, this.servers);
     if (!sloppy) return ring.slice(0, copies);
     const nowUs = this.env.monotonicUs();
     const alive = ring.filter((id) => (this.#silentUntilUs.get(id) ?? 0) <= nowUs);
@@ -144,36 +148,36 @@ export class QuorumNode extends StoreServer<QuorumRecord, QuorumMessage> {
    * Stores a write if it is newer than the local version, and calls `then` once it may be
    * acknowledged.
    */
-  protected take(stored: Stored, then: (isTaken: boolean) => void): void {
-    this.clock.heard(stored);
+  protected storeLocally(stored: Stored, then: (isTaken: boolean) => void): void {
+    this.clock.observe(stored);
     if (isNewer(stored, this.records.get(stored.key))) {
       this.records.set(stored.key, stored);
       this.log.append(stored);
     }
     this.observer?.has(this.env.id, stored);
-    this.whenKept(() => {
+    this.whenStored(() => {
       then(true);
     });
   }
 
   /** Calls `then` after an fsync if `flush` is `always`, and otherwise immediately. */
-  protected whenKept(then: () => void): void {
+  protected whenStored(then: () => void): void {
     if (this.config.flush === 'always') this.log.force(then);
     else then();
   }
 
   /** Stores a newer version that anti-entropy found on another replica. */
   protected catchUp(stored: Stored): void {
-    this.take(stored, () => {});
+    this.storeLocally(stored, () => {});
   }
 
   /**
    * ABD write-back: a read first propagates its value to a quorum, so that no later read returns an
    * older one.
    */
-  protected mustWriteBack(answers: ReadonlyMap<NodeId, Fetched>, newest: Stored): boolean {
+  protected mustWriteBack(responses: ReadonlyMap<NodeId, Fetched>, newest: Stored): boolean {
     if (this.config.repair !== 'before') return false;
-    const having = [...answers.values()].filter(({ stored }) => isSame(stored, newest));
+    const having = [...responses.values()].filter(({ stored }) => isSame(stored, newest));
     return having.length < this.config.writeCopies;
   }
 
@@ -183,24 +187,24 @@ export class QuorumNode extends StoreServer<QuorumRecord, QuorumMessage> {
   }
 
   /** Returns R. Read and write quorums intersect if R + W > N. */
-  protected readersAsk(): number {
+  protected readQuorum(): number {
     return this.config.readCopies;
   }
 
   // Client requests.
 
   protected override read(from: NodeId, { key }: Request, replyTo: number): void {
-    this.#newest(key, (newest, answers) => {
-      if (answers === null) {
-        this.answer(from, replyTo, 'refused');
+    this.#readNewest(key, (newest, responses) => {
+      if (responses === null) {
+        this.respond(from, replyTo, 'refused');
         return;
       }
       const value = newest?.value ?? null;
-      if (newest !== undefined && this.mustWriteBack(answers, newest))
-        this.spread(newest, (isEnough) => {
-          this.answer(from, replyTo, isEnough ? 'ok' : 'refused', { value });
+      if (newest !== undefined && this.mustWriteBack(responses, newest))
+        this.writeToQuorum(newest, (isEnough) => {
+          this.respond(from, replyTo, isEnough ? 'ok' : 'refused', { value });
         });
-      else this.answer(from, replyTo, 'ok', { value });
+      else this.respond(from, replyTo, 'ok', { value });
     });
   }
 
@@ -208,15 +212,15 @@ export class QuorumNode extends StoreServer<QuorumRecord, QuorumMessage> {
     const { f, key, value } = request;
     const isBlind = f === 'write' || f === 'delete';
     if (isBlind && this.config.clock !== 'asked') {
-      this.#store(request, changeOf(f, null, value)!.value, undefined, from, replyTo);
+      this.#store(request, applyOperation(f, null, value)!.value, undefined, from, replyTo);
       return;
     }
     // This is an unprotected read-modify-write, as an application would do it, so concurrent ones
     // can conflict.
-    this.#newest(key, (held, answers) => {
-      const change = changeOf(f, held?.value ?? null, value);
-      if (answers === null) this.answer(from, replyTo, 'refused');
-      else if (change === null) this.answer(from, replyTo, 'compare');
+    this.#readNewest(key, (held, responses) => {
+      const change = applyOperation(f, held?.value ?? null, value);
+      if (responses === null) this.respond(from, replyTo, 'refused');
+      else if (change === null) this.respond(from, replyTo, 'compare');
       else this.#store(request, change.value, held, from, replyTo);
     });
   }
@@ -231,9 +235,9 @@ export class QuorumNode extends StoreServer<QuorumRecord, QuorumMessage> {
     const version = this.clock.next(held);
     const stored: Stored = { kind: 'stored', key, value, version, isDeleted: f === 'delete' };
     this.observer?.began(stored);
-    this.spread(stored, (isEnough) => {
+    this.writeToQuorum(stored, (isEnough) => {
       if (isEnough) this.observer?.acknowledged(stored);
-      this.answer(from, replyTo, isEnough ? 'ok' : 'unknown');
+      this.respond(from, replyTo, isEnough ? 'ok' : 'unknown');
     });
   }
 
@@ -242,97 +246,97 @@ export class QuorumNode extends StoreServer<QuorumRecord, QuorumMessage> {
   /**
    * Reads the newest version from a read quorum. `responses` is null if too few replicas responded.
    */
-  #newest(
+  #readNewest(
     key: string,
-    then: (newest: Stored | undefined, answers: ReadonlyMap<NodeId, Fetched> | null) => void,
+    then: (newest: Stored | undefined, responses: ReadonlyMap<NodeId, Fetched> | null) => void,
   ): void {
     const { repair } = this.config;
-    const enough = this.readersAsk();
-    const stale = (copy: NodeId, answer: Fetched, newest: Stored | undefined): void => {
-      if (repair === 'never' || newest === undefined || isSame(answer.stored, newest)) return;
-      if (newestOf([answer.stored, newest]) === newest)
-        this.env.send<Store>(copy, { type: 'Store', stored: newest, keepFor: null });
+    const enough = this.readQuorum();
+    const stale = (replica: NodeId, response: Fetched, newest: Stored | undefined): void => {
+      if (repair === 'never' || newest === undefined || isSame(response.stored, newest)) return;
+      if (findNewest([response.stored, newest]) === newest)
+        this.env.send<Store>(replica, { type: 'Store', stored: newest, keepFor: null });
     };
     // eslint-disable-next-line snapshots/no-closure-state -- only suspended tasks change it
     let found: Stored | undefined;
-    this.ask<Fetched>({
-      copies: this.copiesOf(key),
+    this.callQuorum<Fetched>({
+      copies: this.findReplicas(key),
       message: { type: 'Fetch', key },
-      enough,
-      then: (answers) => {
-        found = newestOf([...answers.values()].map(({ stored }) => stored));
-        then(found, answers.size < enough ? null : answers);
-        for (const [copy, answer] of answers) stale(copy, answer, found);
+      quorum: enough,
+      then: (responses) => {
+        found = findNewest([...responses.values()].map(({ stored }) => stored));
+        then(found, responses.size < enough ? null : responses);
+        for (const [replica, response] of responses) stale(replica, response, found);
       },
-      late: (copy, answer) => {
-        stale(copy, answer, found);
+      onLateResponse: (replica, response) => {
+        stale(replica, response, found);
       },
     });
   }
 
-  protected spread(stored: Stored, then: (isEnough: boolean) => void): void {
+  protected writeToQuorum(stored: Stored, then: (isEnough: boolean) => void): void {
     const { writeCopies } = this.config;
-    const home = ringFrom(stored.key, this.servers).slice(0, this.config.copies);
-    const copies = this.copiesOf(stored.key);
-    const standIns = copies.filter((id) => !home.includes(id));
+    const home = preferenceList(stored.key, this.servers).slice(0, this.config.copies);
+    const copies = this.findReplicas(stored.key);
+    const substitutes = copies.filter((id) => !home.includes(id));
     for (const keepFor of home.filter((id) => !copies.includes(id)))
-      this.env.send<Store>(standIns.shift()!, { type: 'Store', stored, keepFor });
-    this.ask<HasStored>({
+      this.env.send<Store>(substitutes.shift()!, { type: 'Store', stored, keepFor });
+    this.callQuorum<HasStored>({
       copies,
       message: { type: 'Store', stored, keepFor: null },
-      enough: writeCopies,
+      quorum: writeCopies,
       counts: ({ isTaken }) => isTaken,
-      then: (answers) => {
-        then([...answers.values()].filter(({ isTaken }) => isTaken).length >= writeCopies);
+      then: (responses) => {
+        then([...responses.values()].filter(({ isTaken }) => isTaken).length >= writeCopies);
       },
-      silent: (copy) => {
-        this.#hints.keep(copy, stored, this.env.monotonicUs());
+      onTimeout: (replica) => {
+        this.#hints.add(replica, stored, this.env.monotonicUs());
       },
     });
   }
 
-  protected ask<M extends QuorumMessage>(
+  protected callQuorum<M extends QuorumMessage>(
     round: Omit<Round<M>, 'message' | 'timeoutUs'> & { readonly message: QuorumMessage },
   ): void {
-    askCopies<M>(this.env, {
+    callReplicas<M>(this.env, {
       ...round,
       timeoutUs: this.config.attemptTimeoutUs,
-      silent: (copy) => {
-        this.#silentUntilUs.set(copy, this.env.monotonicUs() + this.config.retryHintsUs);
-        round.silent?.(copy);
+      onTimeout: (replica) => {
+        this.#silentUntilUs.set(replica, this.env.monotonicUs() + this.config.retryHintsUs);
+        round.onTimeout?.(replica);
       },
     });
   }
 
   #deliverHints(): void {
     for (const [server, stored] of [...this.#hints.due(this.env.monotonicUs())])
-      this.ask<HasStored>({
+      this.callQuorum<HasStored>({
         copies: [server],
         message: { type: 'Store', stored, keepFor: null },
-        enough: 1,
-        then: (answers) => {
-          if (answers.size > 0) this.#hints.delivered(server, stored);
+        quorum: 1,
+        then: (responses) => {
+          if (responses.size > 0) this.#hints.delivered(server, stored);
         },
       });
   }
 
-  protected areCopies(key: string, other: NodeId): boolean {
-    const copies = ringFrom(key, this.servers).slice(0, this.config.copies);
+  protected bothReplicate(key: string, other: NodeId): boolean {
+    const copies = preferenceList(key, this.servers).slice(0, this.config.copies);
     return copies.includes(this.env.id) && copies.includes(other);
   }
 
   #compare(other: NodeId): void {
-    const shared = [...this.records.values()].filter(({ key }) => this.areCopies(key, other));
+    const shared = [...this.records.values()].filter(({ key }) => this.bothReplicate(key, other));
     if (other === this.env.id) return;
-    this.ask<Differences>({
+    this.callQuorum<Differences>({
       copies: [other],
       message: {
         type: 'Compare',
         versions: shared.map(({ key, version }) => [key, version] as const),
       },
-      enough: 1,
-      then: (answers) => {
-        const differences = answers.get(other);
+      quorum: 1,
+      then: (responses) => {
+        const differences = responses.get(other);
         for (const stored of differences?.newer ?? []) this.catchUp(stored);
         for (const key of differences?.missing ?? []) {
           const stored = this.records.get(key);

@@ -30,7 +30,7 @@ export function isSame(one: Stored | null, other: Stored): boolean {
   return one !== null && !isNewer(one, other) && !isNewer(other, one);
 }
 
-export function newestOf(all: Iterable<Stored | null>): Stored | undefined {
+export function findNewest(all: Iterable<Stored | null>): Stored | undefined {
   let newest: Stored | undefined;
   for (const stored of all) if (stored !== null && isNewer(stored, newest)) newest = stored;
   return newest;

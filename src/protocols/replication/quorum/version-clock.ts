@@ -22,7 +22,7 @@ export class VersionClock {
   }
 
   /** A hybrid logical clock advances past every timestamp that it sees (Kulkarni et al. 2014). */
-  heard({ version }: { readonly version: Version }): void {
+  observe({ version }: { readonly version: Version }): void {
     if (this.#rule === 'hybrid' || this.#rule === 'promised')
       this.#lastUs = Math.max(this.#lastUs, version.timeUs);
   }

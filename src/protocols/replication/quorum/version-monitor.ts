@@ -1,12 +1,12 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
 import { fact } from '../../../checker/verdict/fact.ts';
-import { broken, Judge } from '../../kit/judge.ts';
+import { createViolation, ViolationReporter } from '../../kit/violations.ts';
 import type { FigureSeries, InvariantViolation, ReportViolation } from '../../kit/protocol.ts';
 import type { StoreConfig } from '../config.ts';
-import { quantile, type CopyFigures, type StoreMonitor } from '../monitor.ts';
+import { quantile, type ReplicaMetrics, type StoreMonitor } from '../monitor.ts';
 import type { VersionObserver } from './observer.ts';
-import { ringFrom } from './ring.ts';
-import { isNewer, newestOf, type Stored } from './stored.ts';
+import { preferenceList } from './ring.ts';
+import { isNewer, findNewest, type Stored } from './stored.ts';
 
 interface Write {
   readonly stored: Stored;
@@ -17,11 +17,11 @@ interface Write {
 
 /** Checks and measures the replicas of a leaderless or multi-region store. */
 export class VersionMonitor implements StoreMonitor, VersionObserver {
-  readonly #judge: Judge;
+  readonly #reporter: ViolationReporter;
   readonly #config: StoreConfig;
   readonly #servers: readonly NodeId[];
   readonly #nowUs: () => number;
-  readonly #copies = new Map<NodeId, Map<string, Stored>>();
+  readonly #replicas = new Map<NodeId, Map<string, Stored>>();
   readonly #writes = new Map<Stored, Write>();
   /** For each key, the acknowledged writes that have not reached all replicas. */
   readonly #open = new Map<string, Write[]>();
@@ -44,10 +44,10 @@ export class VersionMonitor implements StoreMonitor, VersionObserver {
   ) {
     this.#servers = servers;
     this.#config = config;
-    this.#judge = new Judge(report, nameOf);
+    this.#reporter = new ViolationReporter(report, nameOf);
     this.#nowUs = nowUs;
     for (const id of servers) {
-      this.#copies.set(id, new Map());
+      this.#replicas.set(id, new Map());
       this.#behind.set(id, [[0, 0]]);
       this.#sums.set(id, new Map());
     }
@@ -63,13 +63,13 @@ export class VersionMonitor implements StoreMonitor, VersionObserver {
     if (this.#isEverywhere(stored)) this.#windowsUs.push(0);
     else {
       this.#open.set(stored.key, [...(this.#open.get(stored.key) ?? []), write]);
-      for (const id of this.#homesOf(stored.key))
-        if (isNewer(stored, this.#copies.get(id)!.get(stored.key))) this.#lacks(id, 1);
+      for (const id of this.#findReplicas(stored.key))
+        if (isNewer(stored, this.#replicas.get(id)!.get(stored.key))) this.#addLag(id, 1);
     }
   }
 
-  has(copy: NodeId, stored: Stored): void {
-    const held = this.#copies.get(copy)!;
+  has(replica: NodeId, stored: Stored): void {
+    const held = this.#replicas.get(replica)!;
     const before = held.get(stored.key);
     if (!isNewer(stored, before)) return;
     held.set(stored.key, stored);
@@ -78,16 +78,16 @@ export class VersionMonitor implements StoreMonitor, VersionObserver {
     const gained = open.filter(
       (write) => isNewer(write.stored, before) && !isNewer(write.stored, stored),
     );
-    if (gained.length > 0 && this.#homesOf(stored.key).includes(copy))
-      this.#lacks(copy, -gained.length);
+    if (gained.length > 0 && this.#findReplicas(stored.key).includes(replica))
+      this.#addLag(replica, -gained.length);
     const left = open.filter((write) => !this.#isEverywhere(write.stored));
     for (const write of open)
       if (!left.includes(write)) this.#windowsUs.push(this.#nowUs() - write.doneUs);
     this.#open.set(stored.key, left);
   }
 
-  recovered(copy: NodeId, all: readonly Stored[]): void {
-    this.#copies.set(copy, new Map(all.map((stored) => [stored.key, stored])));
+  recovered(replica: NodeId, all: readonly Stored[]): void {
+    this.#replicas.set(replica, new Map(all.map((stored) => [stored.key, stored])));
   }
 
   added(stored: Stored, amount: number): void {
@@ -96,12 +96,12 @@ export class VersionMonitor implements StoreMonitor, VersionObserver {
     this.#added.set(stored.key, (this.#added.get(stored.key) ?? 0) + amount);
   }
 
-  counts(copy: NodeId, key: string, sum: number): void {
-    this.#sums.get(copy)!.set(key, sum);
+  counts(replica: NodeId, key: string, sum: number): void {
+    this.#sums.get(replica)!.set(key, sum);
   }
 
-  collected(copy: NodeId, key: string): void {
-    const copies = this.#copies.get(copy)!;
+  collected(replica: NodeId, key: string): void {
+    const copies = this.#replicas.get(replica)!;
     const deletion = copies.get(key);
     if (deletion !== undefined && isNewer(deletion, this.#forgotten.get(key)))
       this.#forgotten.set(key, deletion);
@@ -110,29 +110,29 @@ export class VersionMonitor implements StoreMonitor, VersionObserver {
 
   unfinished(): readonly InvariantViolation[] {
     for (const [key, added] of this.#added)
-      for (const [copy, sums] of this.#sums) {
+      for (const [replica, sums] of this.#sums) {
         const sum = sums.get(key) ?? 0;
         if (sum !== added)
           return [
-            broken(
+            createViolation(
               'copies-agree',
-              [copy],
-              fact`${this.#judge.name(copy)} has ${sum} for the counter ${key}, but the increments total ${added}.`,
+              [replica],
+              fact`${this.#reporter.name(replica)} has ${sum} for the counter ${key}, but the increments total ${added}.`,
             ),
           ];
       }
     for (const key of new Set([...this.#writes.keys()].map((stored) => stored.key))) {
-      const homes = this.#homesOf(key);
-      const newest = newestOf(homes.map((id) => this.#copies.get(id)!.get(key) ?? null));
+      const homes = this.#findReplicas(key);
+      const newest = findNewest(homes.map((id) => this.#replicas.get(id)!.get(key) ?? null));
       const behind = homes.find(
-        (id) => newest !== undefined && isNewer(newest, this.#copies.get(id)!.get(key)),
+        (id) => newest !== undefined && isNewer(newest, this.#replicas.get(id)!.get(key)),
       );
       if (behind !== undefined)
         return [
-          broken(
+          createViolation(
             'copies-agree',
             [behind],
-            fact`${this.#judge.name(behind)} has ${shown(this.#copies.get(behind)!.get(key))} for ${key}, but other replicas have ${shown(newest)}.`,
+            fact`${this.#reporter.name(behind)} has ${formatStored(this.#replicas.get(behind)!.get(key))} for ${key}, but other replicas have ${formatStored(newest)}.`,
           ),
         ];
     }
@@ -145,30 +145,33 @@ export class VersionMonitor implements StoreMonitor, VersionObserver {
    */
   ended(): void {
     for (const [key, writes] of this.#byKey()) {
-      const newest = newestOf(writes.map(({ stored }) => stored))!;
-      const left = newestOf(this.#servers.map((id) => this.#copies.get(id)!.get(key) ?? null));
+      const newest = findNewest(writes.map(({ stored }) => stored))!;
+      const left = findNewest(this.#servers.map((id) => this.#replicas.get(id)!.get(key) ?? null));
       if (!isNewer(newest, left) || (isGone(left) && this.#mayBeGone(newest))) continue;
-      this.#judge.violated(
+      this.#reporter.violated(
         'acknowledged-kept',
         [],
-        fact`An acknowledged write to ${key} (${shown(newest)}) was lost: the final state is an older version (${shown(left)}).`,
+        fact`An acknowledged write to ${key} (${formatStored(newest)}) was lost: the final state is an older version (${formatStored(left)}).`,
       );
     }
   }
 
-  excuse(property: string): string | null {
+  findExemption(property: string): string | null {
     const { flush } = this.#config;
     if (property === 'acknowledged-kept' && flush !== 'always')
       return `writes are acknowledged before they are synced to disk (flush: ${flush})`;
     return null;
   }
 
-  measure(): CopyFigures {
+  measure(): ReplicaMetrics {
     return {
       'window-median': quantile(this.#windowsUs, 50),
       'window-99th': quantile(this.#windowsUs, 99),
       'window-max': quantile(this.#windowsUs, 100),
-      'lost-writes': [...this.#byKey().values()].reduce((sum, writes) => sum + lostOf(writes), 0),
+      'lost-writes': [...this.#byKey().values()].reduce(
+        (sum, writes) => sum + countLostWrites(writes),
+        0,
+      ),
       failovers: 0,
     };
   }
@@ -185,8 +188,8 @@ export class VersionMonitor implements StoreMonitor, VersionObserver {
     return newest.isDeleted || (forgotten !== undefined && isNewer(forgotten, newest));
   }
 
-  #lacks(copy: NodeId, more: number): void {
-    const points = this.#behind.get(copy)!;
+  #addLag(replica: NodeId, more: number): void {
+    const points = this.#behind.get(replica)!;
     points.push([this.#nowUs(), Math.max(0, points.at(-1)![1] + more)]);
   }
 
@@ -202,14 +205,16 @@ export class VersionMonitor implements StoreMonitor, VersionObserver {
     return byKey;
   }
 
-  #homesOf(key: string): readonly NodeId[] {
+  #findReplicas(key: string): readonly NodeId[] {
     const { writes, copies } = this.#config;
-    return writes === 'regions' ? this.#servers : ringFrom(key, this.#servers).slice(0, copies);
+    return writes === 'regions'
+      ? this.#servers
+      : preferenceList(key, this.#servers).slice(0, copies);
   }
 
   #isEverywhere(stored: Stored): boolean {
-    return this.#homesOf(stored.key).every(
-      (id) => !isNewer(stored, this.#copies.get(id)!.get(stored.key)),
+    return this.#findReplicas(stored.key).every(
+      (id) => !isNewer(stored, this.#replicas.get(id)!.get(stored.key)),
     );
   }
 }
@@ -218,14 +223,14 @@ export class VersionMonitor implements StoreMonitor, VersionObserver {
  * Counts the writes that were lost on arrival, because a write with a newer version was
  * acknowledged before they began.
  */
-function lostOf(writes: readonly Write[]): number {
+function countLostWrites(writes: readonly Write[]): number {
   const done = writes.toSorted((a, b) => a.doneUs - b.doneUs);
-  let at = 0;
+  let i = 0;
   let newest: Stored | undefined;
   let lost = 0;
   for (const { stored, beganUs } of writes.toSorted((a, b) => a.beganUs - b.beganUs)) {
-    for (; done[at] !== undefined && done[at]!.doneUs < beganUs; at += 1)
-      if (isNewer(done[at]!.stored, newest)) newest = done[at]!.stored;
+    for (; done[i] !== undefined && done[i]!.doneUs < beganUs; i += 1)
+      if (isNewer(done[i]!.stored, newest)) newest = done[i]!.stored;
     if (newest !== undefined && !isNewer(stored, newest)) lost += 1;
   }
   return lost;
@@ -235,6 +240,6 @@ function isGone(stored: Stored | undefined): boolean {
   return stored?.isDeleted ?? true;
 }
 
-function shown(stored: Stored | undefined): string {
+function formatStored(stored: Stored | undefined): string {
   return isGone(stored) ? 'deleted' : JSON.stringify(stored!.value);
 }

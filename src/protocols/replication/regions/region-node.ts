@@ -1,10 +1,10 @@
 import type { NodeEnv, NodeId } from '../../../sim/engine/env.ts';
-import { changeOf } from '../../kit/key-value.ts';
+import { applyOperation } from '../../kit/key-value.ts';
 import type { StoreConfig } from '../config.ts';
 import type { Request } from '../messages.ts';
 import { Followers } from '../primary/followers.ts';
 import type { VersionObserver } from '../quorum/observer.ts';
-import { ringFrom } from '../quorum/ring.ts';
+import { preferenceList } from '../quorum/ring.ts';
 import { isNewer, type Stored } from '../quorum/stored.ts';
 import { VersionClock } from '../quorum/version-clock.ts';
 import { StoreServer } from '../server.ts';
@@ -38,7 +38,7 @@ export class RegionNode extends StoreServer<RegionRecord, RegionMessage> {
   readonly #followers: Followers;
   readonly #observer: VersionObserver | null;
   /** This region's own changes, retained because other regions may still lack them. */
-  #own: Change[] = [];
+  #localChanges: Change[] = [];
   #number = 0;
   /** Keys with a change that is being synced to disk, and the operations waiting for each. */
   readonly #locks = new Map<string, (() => void)[]>();
@@ -65,14 +65,14 @@ export class RegionNode extends StoreServer<RegionRecord, RegionMessage> {
     this.counters.clear();
     this.#newest.clear();
     this.applied = this.servers.map(() => 0);
-    this.#own = [];
+    this.#localChanges = [];
     this.#early.clear();
     this.#waiters = [];
     this.#locks.clear();
     for (const record of records)
       if (record.kind === 'change') this.#merge(record);
       else this.#mergeState(record);
-    this.#number = this.#own.length;
+    this.#number = this.#localChanges.length;
     this.#observer?.recovered(this.env.id, [...this.#newest.values()]);
   }
 
@@ -82,19 +82,19 @@ export class RegionNode extends StoreServer<RegionRecord, RegionMessage> {
 
   protected override timeout(): void {
     if (this.config.spread === 'log')
-      for (const id of this.#others) this.#ship(id, this.#followers.lengthOf(id));
+      for (const id of this.#others) this.#ship(id, this.#followers.ackedLength(id));
     else this.#gossip();
     this.env.setTimer('ship', this.config.heartbeatUs);
   }
 
-  protected override hear(from: NodeId, message: RegionMessage): void {
+  protected override handlePeerMessage(from: NodeId, message: RegionMessage): void {
     switch (message.type) {
       case 'Changes':
-        this.#hears(from, message);
+        this.#onChanges(from, message);
         return;
       case 'HasChanges':
-        this.#followers.answered(from, message, this.env.monotonicUs());
-        this.#settle();
+        this.#followers.recordAck(from, message, this.env.monotonicUs());
+        this.#replyToAcknowledged();
         return;
       case 'State': {
         const { all, applied } = message;
@@ -109,15 +109,15 @@ export class RegionNode extends StoreServer<RegionRecord, RegionMessage> {
 
   /** With `homes`, each key is written in only one region, so there are no conflicts. */
   protected writerOf(key: string): NodeId {
-    return this.config.homes ? ringFrom(key, this.servers)[0]! : this.env.id;
+    return this.config.homes ? preferenceList(key, this.servers)[0]! : this.env.id;
   }
 
   /**
    * Causal consistency: a change is applied only after everything that its writer had seen (COPS,
    * SOSP 2011).
    */
-  protected mayFollow({ after }: Pick<Change, 'after'>): boolean {
-    return after === null || after.every((length, at) => this.applied[at]! >= length);
+  protected hasDependencies({ after }: Pick<Change, 'after'>): boolean {
+    return after === null || after.every((length, i) => this.applied[i]! >= length);
   }
 
   /** Merges a change by last-writer-wins, or by adding it to a counter. */
@@ -137,14 +137,14 @@ export class RegionNode extends StoreServer<RegionRecord, RegionMessage> {
 
   protected override read(from: NodeId, { key, seen }: Request, replyTo: number): void {
     if (this.#hasSeen(seen))
-      this.answer(from, replyTo, 'ok', { value: this.valueAt(key), seen: this.#seen() });
-    else this.answer(from, replyTo, 'refused');
+      this.respond(from, replyTo, 'ok', { value: this.valueAt(key), seen: this.#seen() });
+    else this.respond(from, replyTo, 'refused');
   }
 
   protected override write(from: NodeId, { f, key, value, seen }: Request, replyTo: number): void {
     const writer = this.writerOf(key);
     if (writer !== this.env.id || !this.#hasSeen(seen)) {
-      this.answer(from, replyTo, 'refused', { ask: writer === this.env.id ? null : writer });
+      this.respond(from, replyTo, 'refused', { ask: writer === this.env.id ? null : writer });
       return;
     }
     const others = this.#locks.get(key);
@@ -161,9 +161,9 @@ export class RegionNode extends StoreServer<RegionRecord, RegionMessage> {
     from: NodeId,
     replyTo: number,
   ): void {
-    const made = changeOf(f, this.valueAt(key), value);
+    const made = applyOperation(f, this.valueAt(key), value);
     if (made === null) {
-      this.answer(from, replyTo, 'compare', { seen: this.#seen() });
+      this.respond(from, replyTo, 'compare', { seen: this.#seen() });
       this.#unlock(key);
       return;
     }
@@ -189,7 +189,7 @@ export class RegionNode extends StoreServer<RegionRecord, RegionMessage> {
       this.#observer?.has(this.env.id, stored);
       if (this.config.spread === 'log')
         for (const id of this.#others) this.#ship(id, change.number - 1);
-      this.#settle();
+      this.#replyToAcknowledged();
       this.#unlock(key);
     });
   }
@@ -203,7 +203,9 @@ export class RegionNode extends StoreServer<RegionRecord, RegionMessage> {
 
   #hasSeen(seen: Request['seen']): boolean {
     return (
-      !this.config.causal || seen === null || this.mayFollow({ after: seen as readonly number[] })
+      !this.config.causal ||
+      seen === null ||
+      this.hasDependencies({ after: seen as readonly number[] })
     );
   }
 
@@ -212,19 +214,19 @@ export class RegionNode extends StoreServer<RegionRecord, RegionMessage> {
   }
 
   /** Responds to every client whose write enough regions have. */
-  #settle(): void {
-    const length = this.#followers.heldBy(this.config.acknowledge, this.#own.length);
+  #replyToAcknowledged(): void {
+    const length = this.#followers.heldBy(this.config.acknowledge, this.#localChanges.length);
     while (this.#waiters.length > 0 && this.#waiters[0]!.length <= length) {
       const { stored, from, replyTo } = this.#waiters.shift()!;
       this.#observer?.acknowledged(stored);
-      this.answer(from, replyTo, 'ok', { seen: this.#seen() });
+      this.respond(from, replyTo, 'ok', { seen: this.#seen() });
     }
   }
 
   // Replication between regions.
 
   #ship(to: NodeId, after: number): void {
-    const changes = this.#own.slice(after);
+    const changes = this.#localChanges.slice(after);
     if (changes.length === 0) return;
     this.env.send<Changes>(to, { type: 'Changes', changes, sentUs: this.env.monotonicUs() });
   }
@@ -233,42 +235,42 @@ export class RegionNode extends StoreServer<RegionRecord, RegionMessage> {
    * Applies the changes in order, buffers those that arrive early, and acknowledges the applied
    * prefix.
    */
-  #hears(from: NodeId, { changes, sentUs }: Changes): void {
-    const at = this.servers.indexOf(from);
+  #onChanges(from: NodeId, { changes, sentUs }: Changes): void {
+    const i = this.servers.indexOf(from);
     for (const change of changes)
-      if (change.number > this.applied[at]!) this.#early.set(nameOf(change), change);
-    while (this.#takeNext());
-    const length = this.applied[at]!;
+      if (change.number > this.applied[i]!) this.#early.set(getChangeId(change), change);
+    while (this.#applyNext());
+    const length = this.applied[i]!;
     this.log.force(() => {
       this.env.send<HasChanges>(from, { type: 'HasChanges', length, sentUs });
     });
   }
 
   /** Applies one buffered change whose dependencies are met. Returns false if there is none. */
-  #takeNext(): boolean {
+  #applyNext(): boolean {
     for (const [name, change] of this.#early) {
       const applied = this.applied[this.servers.indexOf(change.origin)]!;
       if (change.number <= applied) this.#early.delete(name);
-      else if (change.number === applied + 1 && this.mayFollow(change)) {
+      else if (change.number === applied + 1 && this.hasDependencies(change)) {
         this.#early.delete(name);
-        this.#take(change);
+        this.#apply(change);
         return true;
       }
     }
     return false;
   }
 
-  #take(change: Change): void {
+  #apply(change: Change): void {
     this.log.append(change);
     this.#merge(change);
     this.#observer?.has(this.env.id, change.stored);
   }
 
   #merge(change: Change): void {
-    this.clock.heard(change.stored);
+    this.clock.observe(change.stored);
     this.applied[this.servers.indexOf(change.origin)] = change.number;
-    if (change.origin === this.env.id) this.#own.push(change);
-    this.#isNewest(change.stored);
+    if (change.origin === this.env.id) this.#localChanges.push(change);
+    this.#trackNewest(change.stored);
     this.mergeValue(change);
     const { stored, adds } = change;
     if (adds === null) return;
@@ -276,7 +278,7 @@ export class RegionNode extends StoreServer<RegionRecord, RegionMessage> {
     this.#observer?.counts(this.env.id, stored.key, this.counters.get(stored.key)!);
   }
 
-  #isNewest(stored: Stored): void {
+  #trackNewest(stored: Stored): void {
     if (isNewer(stored, this.#newest.get(stored.key))) this.#newest.set(stored.key, stored);
   }
 
@@ -292,15 +294,15 @@ export class RegionNode extends StoreServer<RegionRecord, RegionMessage> {
 
   #mergeState({ all, applied }: Pick<State, 'all' | 'applied'>): void {
     for (const stored of all) {
-      this.clock.heard(stored);
+      this.clock.observe(stored);
       if (isNewer(stored, this.records.get(stored.key))) this.records.set(stored.key, stored);
-      this.#isNewest(stored);
+      this.#trackNewest(stored);
       this.#observer?.has(this.env.id, stored);
     }
-    this.applied = this.applied.map((length, at) => Math.max(length, applied[at]!));
+    this.applied = this.applied.map((length, i) => Math.max(length, applied[i]!));
   }
 }
 
-function nameOf({ origin, number }: Change): string {
+function getChangeId({ origin, number }: Change): string {
   return `${origin}.${number}`;
 }

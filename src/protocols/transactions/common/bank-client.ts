@@ -1,6 +1,6 @@
 import type { CallResult, NodeId, Task } from '../../../sim/engine/env.ts';
-import { askAgain, type Patience } from '../../kit/ask-again.ts';
-import { auditedAccounts, changesOf, ownerOf } from './bank.ts';
+import { callWithRetry, type RetryTimeouts } from '../../kit/call-with-retry.ts';
+import { auditedAccounts, toRowChanges, findOwner } from './bank.ts';
 import type { Begin, BeginReply, Read, ReadReply } from './bank-messages.ts';
 import type {
   ClientContext,
@@ -9,7 +9,7 @@ import type {
   Outcome,
 } from '../../kit/protocol.ts';
 
-const NO_ANSWER: Outcome = { type: 'info', error: 'no answer' };
+const NO_RESPONSE: Outcome = { type: 'info', error: 'no answer' };
 
 /** Receives the amounts that an audit has read. */
 interface Auditor {
@@ -23,12 +23,12 @@ interface Auditor {
  * because there is no snapshot read.
  */
 export class BankClient implements ClientProgram {
-  readonly #context: ClientContext<Patience, Auditor>;
+  readonly #context: ClientContext<RetryTimeouts, Auditor>;
   readonly #success: string;
   readonly #services: readonly NodeId[];
 
   /** `success` is the outcome that means that the whole operation took effect. */
-  constructor(context: ClientContext<Patience, Auditor>, success: string) {
+  constructor(context: ClientContext<RetryTimeouts, Auditor>, success: string) {
     this.#context = context;
     this.#success = success;
     this.#services = context.servers.slice(1);
@@ -42,24 +42,24 @@ export class BankClient implements ClientProgram {
     else env.spawn(this.#transact(f, account, value, token));
   }
 
-  #askOwner(account: string): Task<CallResult<ReadReply>> {
+  #readFromOwner(account: string): Task<CallResult<ReadReply>> {
     const { env, config } = this.#context;
     const request: Read = { type: 'Read', account };
-    return askAgain<ReadReply>(env, ownerOf(account, this.#services), request, config);
+    return callWithRetry<ReadReply>(env, findOwner(account, this.#services), request, config);
   }
 
   *#read(account: string, token: number): Task {
-    const result = yield* this.#askOwner(account);
-    const outcome: Outcome = result.ok ? { type: 'ok', value: result.message.amount } : NO_ANSWER;
+    const result = yield* this.#readFromOwner(account);
+    const outcome: Outcome = result.ok ? { type: 'ok', value: result.message.amount } : NO_RESPONSE;
     this.#context.complete(token, outcome);
   }
 
   *#audit(accounts: readonly string[], token: number): Task {
     const amounts: Record<string, number> = {};
     for (const account of accounts) {
-      const result = yield* this.#askOwner(account);
+      const result = yield* this.#readFromOwner(account);
       if (!result.ok) {
-        this.#context.complete(token, NO_ANSWER);
+        this.#context.complete(token, NO_RESPONSE);
         return;
       }
       amounts[account] = result.message.amount;
@@ -70,18 +70,18 @@ export class BankClient implements ClientProgram {
 
   *#transact(f: string, key: string, value: unknown, token: number): Task {
     const { env, config, servers } = this.#context;
-    const changes = changesOf(f, key, value);
+    const changes = toRowChanges(f, key, value);
     if (changes === null) {
       const error = `${f} of ${JSON.stringify(value)} is no such thing`;
       this.#context.complete(token, { type: 'fail', error });
       return;
     }
     const begin: Begin = { type: 'Begin', request: `${env.name}/${token}`, changes };
-    const result = yield* askAgain<BeginReply>(env, servers[0]!, begin, config);
-    this.#context.complete(token, result.ok ? this.#outcomeOf(result.message, value) : NO_ANSWER);
+    const result = yield* callWithRetry<BeginReply>(env, servers[0]!, begin, config);
+    this.#context.complete(token, result.ok ? this.#toOutcome(result.message, value) : NO_RESPONSE);
   }
 
-  #outcomeOf({ outcome, reason }: BeginReply, value: unknown): Outcome {
+  #toOutcome({ outcome, reason }: BeginReply, value: unknown): Outcome {
     return outcome === this.#success ? { type: 'ok', value } : { type: 'fail', error: reason };
   }
 }

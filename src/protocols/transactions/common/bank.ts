@@ -34,7 +34,7 @@ export function addTo(sums: Sums, account: string, amount: number): void {
 }
 
 /** Returns the net change of money and of goods. */
-export function sumsOf(changes: readonly Change[]): Sums {
+export function sumChanges(changes: readonly Change[]): Sums {
   const sums: Sums = { money: 0, goods: 0 };
   for (const { account, delta } of changes) addTo(sums, account, delta);
   return sums;
@@ -50,9 +50,9 @@ export function initialAmount(account: string, balance: number, stock: number): 
 }
 
 /** Returns the server that owns the row. Alphabetically adjacent names map to different servers. */
-export function ownerOf(account: string, owners: readonly NodeId[]): NodeId {
+export function findOwner(account: string, owners: readonly NodeId[]): NodeId {
   let sum = 0;
-  for (let at = 0; at < account.length; at += 1) sum += account.charCodeAt(at);
+  for (let i = 0; i < account.length; i += 1) sum += account.charCodeAt(i);
   return owners[sum % owners.length]!;
 }
 
@@ -62,16 +62,19 @@ export function auditedAccounts(key: string, value: unknown): string[] {
 }
 
 /** The changes to the rows of one server. */
-export interface Share {
+export interface OwnerChanges {
   readonly node: NodeId;
   readonly changes: readonly Change[];
 }
 
 /** Groups the changes by owning server, in order of first appearance. */
-export function sharesOf(changes: readonly Change[], owners: readonly NodeId[]): readonly Share[] {
+export function groupByOwner(
+  changes: readonly Change[],
+  owners: readonly NodeId[],
+): readonly OwnerChanges[] {
   const shares: { readonly node: NodeId; readonly changes: Change[] }[] = [];
   for (const change of changes) {
-    const node = ownerOf(change.account, owners);
+    const node = findOwner(change.account, owners);
     const share = shares.find((entry) => entry.node === node);
     if (share === undefined) shares.push({ node, changes: [change] });
     else share.changes.push(change);
@@ -83,24 +86,24 @@ export function sharesOf(changes: readonly Change[], owners: readonly NodeId[]):
  * Returns the row changes of an operation, or null if the operation or its value is invalid. With
  * `separateLedgers`, payer and payee are in different services, so they may have the same name.
  */
-export function changesOf(
+export function toRowChanges(
   f: string,
   key: string,
   value: unknown,
-  twoBooks = false,
+  separateLedgers = false,
 ): readonly Change[] | null {
-  const asked = (value ?? {}) as { to?: unknown; amount?: unknown; price?: unknown };
-  if (f === 'transfer' && typeof asked.to === 'string' && isAmount(asked.amount))
-    return asked.to === key && !twoBooks
+  const fields = (value ?? {}) as { to?: unknown; amount?: unknown; price?: unknown };
+  if (f === 'transfer' && typeof fields.to === 'string' && isAmount(fields.amount))
+    return fields.to === key && !separateLedgers
       ? null
       : [
-          { account: key, delta: -asked.amount },
-          { account: asked.to, delta: asked.amount },
+          { account: key, delta: -fields.amount },
+          { account: fields.to, delta: fields.amount },
         ];
-  if (f === 'order' && isAmount(asked.price) && key !== MERCHANT)
+  if (f === 'order' && isAmount(fields.price) && key !== MERCHANT)
     return [
-      { account: key, delta: -asked.price },
-      { account: MERCHANT, delta: asked.price },
+      { account: key, delta: -fields.price },
+      { account: MERCHANT, delta: fields.price },
       { account: STOCK, delta: -1 },
       { account: SOLD, delta: 1 },
     ];
@@ -112,7 +115,7 @@ function isAmount(value: unknown): value is number {
 }
 
 /** Generates a workload value for {@link toRowChanges}. An `audit` reads all accounts. */
-export function bankValueFor(
+export function generateBankValue(
   f: string,
   key: string,
   keys: readonly string[],

@@ -3,7 +3,7 @@ import type { ConfigOf } from '../../kit/config/config-table.ts';
 import { ConfigError } from '../../kit/protocol.ts';
 
 /** Configuration keys for a coordinator's retries of service calls. */
-export const serviceRows = {
+export const retryOptions = {
   retry: delay(
     '100ms',
     'Initial delay before a request to a service is retried; it doubles with each retry.',
@@ -17,8 +17,8 @@ export const serviceRows = {
 };
 
 /** @throws ConfigError if the topology has no service, or `retryMax` is less than `retry`. */
-export function refuseUnworkableServices(
-  { retryUs, retryMaxUs }: ConfigOf<typeof serviceRows>,
+export function validateServiceConfig(
+  { retryUs, retryMaxUs }: ConfigOf<typeof retryOptions>,
   serverCount: number,
 ): void {
   if (serverCount < 2)

@@ -75,7 +75,7 @@ export class Spans {
   }
 
   /** Discards the matching open spans without counting them. */
-  forget(isMeant: (key: string) => boolean): void {
-    for (const key of this.#open.keys()) if (isMeant(key)) this.#open.delete(key);
+  forget(matches: (key: string) => boolean): void {
+    for (const key of this.#open.keys()) if (matches(key)) this.#open.delete(key);
   }
 }

@@ -18,7 +18,7 @@ interface Instances {
 export class Acceptor {
   readonly #instances = new Map<string, Instances>();
 
-  #of(gid: string): Instances {
+  #getOrCreate(gid: string): Instances {
     const known = this.#instances.get(gid);
     if (known !== undefined) return known;
     const fresh: Instances = { promised: 0, accepted: null, proposed: [] };
@@ -27,11 +27,11 @@ export class Acceptor {
   }
 
   promised(gid: string): number {
-    return this.#of(gid).promised;
+    return this.#getOrCreate(gid).promised;
   }
 
   accepted(gid: string): Instances['accepted'] {
-    return this.#of(gid).accepted;
+    return this.#getOrCreate(gid).accepted;
   }
 
   /**
@@ -39,37 +39,37 @@ export class Acceptor {
    * accepted.
    */
   propose(gid: string, from: NodeId, vote: Vote['vote'], participants: readonly NodeId[]): boolean {
-    const { proposed, promised, accepted } = this.#of(gid);
-    if (voteOf(proposed, from) === null) proposed.push([from, vote]);
+    const { proposed, promised, accepted } = this.#getOrCreate(gid);
+    if (findVote(proposed, from) === null) proposed.push([from, vote]);
     if (promised > 0 || accepted !== null) return false;
-    return participants.every((node) => (voteOf(proposed, node) ?? 'no') !== 'no');
+    return participants.every((node) => (findVote(proposed, node) ?? 'no') !== 'no');
   }
 
   /** Returns the ballot 0 proposals. */
   proposals(gid: string): Votes {
-    return this.#of(gid).proposed.slice();
+    return this.#getOrCreate(gid).proposed.slice();
   }
 
   /** Phase 1b: promises only a ballot that is higher than all earlier ones. */
   mayPromise(gid: string, ballot: number): boolean {
-    return ballot > this.#of(gid).promised;
+    return ballot > this.#getOrCreate(gid).promised;
   }
 
   /** Phase 2b: accepts no ballot below the promised one. */
   mayAccept(gid: string, ballot: number): boolean {
-    return ballot >= this.#of(gid).promised;
+    return ballot >= this.#getOrCreate(gid).promised;
   }
 
   /** Applies a log record. */
   redo(record: AcceptorRecord): void {
-    const instances = this.#of(record.gid);
+    const instances = this.#getOrCreate(record.gid);
     instances.promised = Math.max(instances.promised, record.ballot);
     if (record.kind === 'accepted')
       instances.accepted = { ballot: record.ballot, votes: record.votes };
   }
 }
 
-function voteOf(votes: Votes, node: NodeId): Vote['vote'] | null {
-  for (let at = 0; at < votes.length; at += 1) if (votes[at]![0] === node) return votes[at]![1];
+function findVote(votes: Votes, node: NodeId): Vote['vote'] | null {
+  for (let i = 0; i < votes.length; i += 1) if (votes[i]![0] === node) return votes[i]![1];
   return null;
 }

@@ -1,9 +1,13 @@
-import { configTable as commitTable, onlyHere, refuseUnworkable } from '../two-phase/index.ts';
+import {
+  configTable as commitTable,
+  twoPhaseOnlyKeys,
+  validateCommitConfig,
+} from '../two-phase/index.ts';
 import { count, delay } from '../../kit/config/config-rows.ts';
 import { readRows, withoutKeys, type ConfigOf } from '../../kit/config/config-table.ts';
 import { ConfigError, type ConfigContext } from '../../kit/protocol.ts';
 
-const ownRows = {
+const groupOptions = {
   faults: count(
     1,
     'Number of tolerated failures F; the first 2F+1 servers form the commit group.',
@@ -19,17 +23,17 @@ const ownRows = {
 };
 
 export const configTable = {
-  ...ownRows,
-  ...withoutKeys(commitTable, onlyHere),
+  ...groupOptions,
+  ...withoutKeys(commitTable, twoPhaseOnlyKeys),
 };
 
-const allRows = { ...ownRows, ...commitTable };
+const allOptions = { ...groupOptions, ...commitTable };
 
 /**
  * The two-phase commit configuration plus the commit group. Durations are in microseconds of the
  * node's monotonic clock.
  */
-export type PaxosConfig = ConfigOf<typeof allRows>;
+export type PaxosConfig = ConfigOf<typeof allOptions>;
 
 /** Returns the number of servers in the commit group. */
 export function groupSize({ faults }: Pick<PaxosConfig, 'faults'>): number {
@@ -45,7 +49,7 @@ export function resolveConfig(
   { input, serverCount }: ConfigContext,
 ): PaxosConfig {
   // Parse again to include the two-phase commit keys that are fixed at their defaults here.
-  const config = { ...readRows(allRows, input, serverCount), recoveryPeriodUs: 0 };
+  const config = { ...readRows(allOptions, input, serverCount), recoveryPeriodUs: 0 };
   const members = groupSize(config);
   if (serverCount <= members)
     throw new ConfigError(
@@ -53,6 +57,6 @@ export function resolveConfig(
       `the commit group needs ${members} servers, so ${serverCount} servers leave no resource manager`,
       `use at least ${members + 1} servers, or lower faults`,
     );
-  refuseUnworkable(config);
+  validateCommitConfig(config);
   return config;
 }

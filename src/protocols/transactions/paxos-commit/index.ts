@@ -34,7 +34,7 @@ export const paxosCommit: ProtocolDefinition<PaxosConfig, PaxosMonitor> = define
     marks: ['voting', 'prepared', 'takeover', 'decided', 'alert'],
   },
   workload: { ...bankWorkload, readOnlyOperations: ['read'] },
-  checks: { invariants, listSkipped: (_config, monitor) => monitor.unasked() },
+  checks: { invariants, listSkipped: (_config, monitor) => monitor.listUnchecked() },
   liveness: { recovery, listPending: (monitor) => monitor.unfinished() },
   metrics: { definitions: METRICS, measure: (monitor) => monitor.measure() },
   bugs: { planted: bugs },

@@ -2,11 +2,11 @@ import { invariants as commitInvariants } from '../two-phase/index.ts';
 import type { InvariantDefinition } from '../../kit/protocol.ts';
 
 /** Paxos Commit has no presumed outcome and no heuristic decisions. */
-const NOT_HERE = ['presumption-true', 'heuristics-reported', 'no-heuristic-damage'];
+const NOT_APPLICABLE = ['presumption-true', 'heuristics-reported', 'no-heuristic-damage'];
 
 /** The invariants of two-phase commit, plus one for consensus. */
 export const invariants: readonly InvariantDefinition[] = [
-  ...commitInvariants.filter(({ name }) => !NOT_HERE.includes(name)),
+  ...commitInvariants.filter(({ name }) => !NOT_APPLICABLE.includes(name)),
   {
     name: 'chosen-before-told',
     statement:

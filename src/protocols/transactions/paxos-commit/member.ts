@@ -14,7 +14,7 @@ import { BallotRace } from './ballot-race.ts';
 import { groupSize, type PaxosConfig } from './config.ts';
 import {
   type Accepted,
-  countOf,
+  countVotes,
   type GroupInquiry,
   type PaxosMessage,
   type Phase1a,
@@ -40,12 +40,12 @@ export class Member extends Coordinator {
   /** Ballots that this member is leading, by transaction. */
   readonly races = new Map<string, BallotRace>();
   /** For each transaction that this member leads, the acceptors that have accepted ballot 0. */
-  readonly #zero = new Map<string, NodeId[]>();
+  readonly #ballotZeroAccepts = new Map<string, NodeId[]>();
   /**
    * Participants of the transactions that were inquired about and are waiting for the takeover
    * timer.
    */
-  readonly #asked = new Map<string, readonly NodeId[]>();
+  readonly #pendingTakeovers = new Map<string, readonly NodeId[]>();
 
   constructor(
     env: NodeEnv,
@@ -74,8 +74,8 @@ export class Member extends Coordinator {
     super.replay(records);
     this.outcomes.clear();
     this.races.clear();
-    this.#zero.clear();
-    this.#asked.clear();
+    this.#ballotZeroAccepts.clear();
+    this.#pendingTakeovers.clear();
     // An `end` record implies commit, because only commits are acknowledged and then ended.
     for (const { kind, gid } of records) if (kind === 'end') this.outcomes.set(gid, 'commit');
   }
@@ -88,10 +88,10 @@ export class Member extends Coordinator {
     const message = received as PaxosMessage;
     switch (message.type) {
       case 'Vote':
-        this.#proposed(from, message);
+        this.#onVote(from, message);
         break;
       case 'Inquiry':
-        this.#inquired(from, message);
+        this.#onInquiry(from, message);
         break;
       case 'Phase1a':
         this.#phase1a(from, message);
@@ -103,7 +103,7 @@ export class Member extends Coordinator {
         this.#phase2a(from, message);
         break;
       case 'Accepted':
-        this.#accepted(from, message);
+        this.#onAccepted(from, message);
         break;
       default:
         super.receive(from, received, replyTo);
@@ -111,9 +111,9 @@ export class Member extends Coordinator {
   }
 
   protected override timeout(purpose: string, gid: string): void {
-    const asked = this.#asked.get(gid);
+    const participants = this.#pendingTakeovers.get(gid);
     const race = this.races.get(gid);
-    if (purpose === 'takeover' && asked !== undefined) this.takeOver(gid, asked);
+    if (purpose === 'takeover' && participants !== undefined) this.takeOver(gid, participants);
     else if (purpose === 'ballot' && race !== undefined) {
       this.races.delete(gid);
       this.takeOver(gid, race.participants);
@@ -124,7 +124,7 @@ export class Member extends Coordinator {
    * Handles a vote. Once all votes have arrived, phase 2b of ballot 0 takes one forced write and
    * one message to the leader.
    */
-  #proposed(from: NodeId, { gid, vote, participants }: ProposedVote): void {
+  #onVote(from: NodeId, { gid, vote, participants }: ProposedVote): void {
     const complete = this.acceptor.propose(gid, from, vote, participants);
     const transaction = this.transactions.get(gid);
     // Only the participant itself can propose yes in its instance, so its no vote decides the
@@ -135,7 +135,7 @@ export class Member extends Coordinator {
     }
     if (!complete) return;
     const votes = this.acceptor.proposals(gid);
-    if (countOf(votes, 'readOnly') === votes.length) {
+    if (countVotes(votes, 'readOnly') === votes.length) {
       // All participants are read-only, so none is waiting for an outcome and no consensus is
       // needed.
       if (transaction?.state === 'voting') this.#decideAs(transaction, 'commit', votes);
@@ -165,10 +165,10 @@ export class Member extends Coordinator {
     this.takeOver(gid, participants);
   }
 
-  #inquired(from: NodeId, { gid, participants }: GroupInquiry): void {
+  #onInquiry(from: NodeId, { gid, participants }: GroupInquiry): void {
     const outcome = this.outcomes.get(gid);
     if (outcome !== undefined) {
-      this.tell(
+      this.sendDecision(
         from,
         gid,
         outcome,
@@ -178,8 +178,9 @@ export class Member extends Coordinator {
       return;
     }
     // This member is already working on the transaction and will send the outcome.
-    if (this.transactions.has(gid) || this.races.has(gid) || this.#asked.has(gid)) return;
-    this.#asked.set(gid, participants);
+    if (this.transactions.has(gid) || this.races.has(gid) || this.#pendingTakeovers.has(gid))
+      return;
+    this.#pendingTakeovers.set(gid, participants);
     this.env.setTimer(`takeover:${gid}`, 1 + this.#index * this.#takeoverUs);
   }
 
@@ -188,7 +189,7 @@ export class Member extends Coordinator {
    * promised.
    */
   protected takeOver(gid: string, participants: readonly NodeId[]): void {
-    this.#asked.delete(gid);
+    this.#pendingTakeovers.delete(gid);
     if (this.outcomes.has(gid) || this.races.has(gid)) return;
     const size = this.group.length;
     const round = Math.floor(this.acceptor.promised(gid) / size) + 1;
@@ -254,35 +255,35 @@ export class Member extends Coordinator {
       this.#accept({ kind: 'accepted', gid, ballot, participants, votes }, from);
   }
 
-  #accepted(from: NodeId, { gid, ballot }: Accepted): void {
+  #onAccepted(from: NodeId, { gid, ballot }: Accepted): void {
     const transaction = this.transactions.get(gid);
     if (ballot === 0) {
-      const zero = this.#zero.get(gid) ?? [];
+      const zero = this.#ballotZeroAccepts.get(gid) ?? [];
       addUnique(zero, from);
-      this.#zero.set(gid, zero);
+      this.#ballotZeroAccepts.set(gid, zero);
       if (zero.length >= this.quorum() && transaction !== undefined)
-        this.#chosen(gid, transaction.participants, this.acceptor.proposals(gid));
+        this.#onChosen(gid, transaction.participants, this.acceptor.proposals(gid));
       return;
     }
     const race = this.races.get(gid);
     if (race?.ballot !== ballot || race.proposal === null) return;
     race.accepts.add(from);
-    if (race.accepts.size >= this.quorum()) this.#chosen(gid, race.participants, race.proposal);
+    if (race.accepts.size >= this.quorum()) this.#onChosen(gid, race.participants, race.proposal);
   }
 
   /**
    * Decides the transaction once a majority has persisted the votes. No later failure can change
    * the outcome.
    */
-  #chosen(gid: string, participants: readonly NodeId[], votes: Votes): void {
+  #onChosen(gid: string, participants: readonly NodeId[], votes: Votes): void {
     this.races.delete(gid);
-    this.#zero.delete(gid);
+    this.#ballotZeroAccepts.delete(gid);
     this.env.cancelTimer(`ballot:${gid}`);
     if (this.outcomes.has(gid)) return;
-    const outcome = countOf(votes, 'no') > 0 ? 'abort' : 'commit';
+    const outcome = countVotes(votes, 'no') > 0 ? 'abort' : 'commit';
     const running = this.transactions.get(gid);
     if (running !== undefined && isDecided(running)) return;
-    const transaction = running ?? this.known(gid, participants, outcome);
+    const transaction = running ?? this.createDecided(gid, participants, outcome);
     this.transactions.set(gid, transaction);
     this.#decideAs(transaction, outcome, votes);
   }
@@ -296,7 +297,7 @@ export class Member extends Coordinator {
   }
 
   protected override decide(transaction: Transaction, outcome: Outcome, reason: string): void {
-    if (transaction.asked) this.outcomes.set(transaction.gid, outcome);
+    if (transaction.votesRequested) this.outcomes.set(transaction.gid, outcome);
     super.decide(transaction, outcome, reason);
   }
 
@@ -319,5 +320,5 @@ export class Member extends Coordinator {
 }
 
 function takeVotes(transaction: Transaction, votes: Votes): void {
-  for (let at = 0; at < votes.length; at += 1) transaction.votes.set(votes[at]![0], votes[at]![1]);
+  for (let i = 0; i < votes.length; i += 1) transaction.votes.set(votes[i]![0], votes[i]![1]);
 }

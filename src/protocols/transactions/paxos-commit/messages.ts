@@ -5,9 +5,9 @@ import { messageTypes as commitTypes, type Inquiry, type Vote } from '../two-pha
 export type Votes = readonly (readonly [node: NodeId, vote: Vote['vote']])[];
 
 /** Returns the number of participants that cast this vote. */
-export function countOf(votes: Votes, vote: Vote['vote']): number {
+export function countVotes(votes: Votes, vote: Vote['vote']): number {
   let count = 0;
-  for (let at = 0; at < votes.length; at += 1) if (votes[at]![1] === vote) count += 1;
+  for (let i = 0; i < votes.length; i += 1) if (votes[i]![1] === vote) count += 1;
   return count;
 }
 

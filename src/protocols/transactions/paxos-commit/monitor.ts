@@ -8,11 +8,11 @@ import {
   type Ghost,
   type Outcome,
   type Prepare,
-  subjectOf,
+  ballotKey,
 } from '../two-phase/index.ts';
 import type { ReportViolation } from '../../kit/protocol.ts';
 import { groupSize, type PaxosConfig } from './config.ts';
-import { countOf, type PaxosMessage } from './messages.ts';
+import { countVotes, type PaxosMessage } from './messages.ts';
 
 /**
  * Checks the two-phase commit invariants. A transaction counts as decided once F+1 acceptors have
@@ -22,7 +22,7 @@ export class PaxosMonitor extends CommitMonitor {
   readonly #group: ReadonlySet<NodeId>;
   readonly #quorum: number;
   /** Transactions for which Prepare was sent. */
-  readonly #asked = new Set<string>();
+  readonly #prepareSent = new Set<string>();
   readonly #accepted = new Map<string, NodeId[]>();
 
   constructor(
@@ -40,12 +40,12 @@ export class PaxosMonitor extends CommitMonitor {
   protected override coordinatorRecordDurable(node: NodeId, record: CoordinatorRecord): void {
     if (record.kind !== 'accepted') return;
     const { gid, ballot, votes } = record;
-    const subject = subjectOf(gid, ballot);
+    const subject = ballotKey(gid, ballot);
     const nodes = this.#accepted.get(subject) ?? [];
     addUnique(nodes, node);
     this.#accepted.set(subject, nodes);
     if (nodes.length === this.#quorum)
-      this.decision(gid, countOf(votes, 'no') > 0 ? 'abort' : 'commit');
+      this.decision(gid, countVotes(votes, 'no') > 0 ? 'abort' : 'commit');
   }
 
   protected override isParticipant(node: NodeId): boolean {
@@ -54,7 +54,7 @@ export class PaxosMonitor extends CommitMonitor {
 
   override decided(node: NodeId, gid: string, outcome: Outcome, reason: string): void {
     const ghost = this.ghosts.get(gid);
-    if (ghost === undefined || outcome === 'commit' || !this.#asked.has(gid))
+    if (ghost === undefined || outcome === 'commit' || !this.#prepareSent.has(gid))
       super.decided(node, gid, outcome, reason);
     else if (ghost.hasVote('no')) this.decision(gid, 'abort');
     else this.#mustBeChosen(node, ghost, 'abort');
@@ -62,25 +62,27 @@ export class PaxosMonitor extends CommitMonitor {
 
   override sending(from: NodeId, to: NodeId, message: Message): void {
     super.sending(from, to, message);
-    const said = message as PaxosMessage | Prepare;
-    const { type } = said;
-    if (type === 'Prepare') this.#asked.add(said.gid);
-    else if (type === 'Phase1b') this.talk.ballotMustBeDurable(from, said, 'promised');
-    else if (type === 'Accepted') this.talk.ballotMustBeDurable(from, said, 'accepted');
+    const typed = message as PaxosMessage | Prepare;
+    const { type } = typed;
+    if (type === 'Prepare') this.#prepareSent.add(typed.gid);
+    else if (type === 'Phase1b')
+      this.messageInvariants.ballotMustBeDurable(from, typed, 'promised');
+    else if (type === 'Accepted')
+      this.messageInvariants.ballotMustBeDurable(from, typed, 'accepted');
   }
 
   /** An outcome that a member sends must be chosen or follow from a no vote. */
-  protected override decisionBacked(from: NodeId, { gid, outcome }: Decision): void {
+  protected override checkDecisionDurable(from: NodeId, { gid, outcome }: Decision): void {
     const ghost = this.ghosts.get(gid);
     if (ghost !== undefined) this.#mustBeChosen(from, ghost, outcome);
   }
 
   #mustBeChosen(node: NodeId, { gid, decision }: Ghost, outcome: Outcome): void {
     if (decision === outcome) return;
-    this.judge.violated(
+    this.reporter.violated(
       'chosen-before-told',
       [node],
-      fact`${this.judge.name(node)} decided ${outcome} for ${gid} before ${this.#quorum} acceptors had persisted that outcome in one ballot.`,
+      fact`${this.reporter.name(node)} decided ${outcome} for ${gid} before ${this.#quorum} acceptors had persisted that outcome in one ballot.`,
     );
   }
 }

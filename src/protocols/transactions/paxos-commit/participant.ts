@@ -60,7 +60,7 @@ export class PaxosParticipant extends Participant {
   }
 
   #participants(gid: string): readonly NodeId[] {
-    return this.promised.get(gid) ?? this.#peers.get(gid) ?? [];
+    return this.preparedBranches.get(gid) ?? this.#peers.get(gid) ?? [];
   }
 
   #send(to: NodeId, message: PaxosMessage): void {

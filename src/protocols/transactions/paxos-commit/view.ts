@@ -1,17 +1,17 @@
 import { COORDINATOR, Participant, PARTICIPANT } from '../two-phase/index.ts';
 import type { LaneState } from '../../kit/lane.ts';
-import { tellPrograms, told } from '../../kit/program-view.ts';
+import { combineViews, defineView } from '../../kit/program-view.ts';
 import { Member } from './member.ts';
 
 /** Displays the members' transactions and ballots, and the participants' prepared branches. */
-export const { view, lane } = tellPrograms([
-  told(Member, {
+export const { view, lane } = combineViews([
+  defineView(Member, {
     role: ({ isFirst }) => (isFirst ? 'leader' : 'acceptor'),
     line: ({ transactions }) =>
       `member of the commit group, ${transactions.size} open transactions`,
     lane: memberLane,
   }),
-  told(Participant, PARTICIPANT),
+  defineView(Participant, PARTICIPANT),
 ]);
 
 function memberLane(member: Member, nameOf: (node: number) => string): LaneState {

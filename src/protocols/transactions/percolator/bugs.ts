@@ -33,8 +33,8 @@ class LocksAgainAfterCommit extends Store {
   }
 }
 
-class TimeToLiveByTheAsker extends Store {
-  protected override expired({ wallUs }: Lock, { askerWallUs }: Clocks): boolean {
+class TtlByCallerClock extends Store {
+  protected override expired({ wallUs }: Lock, { callerWallUs: askerWallUs }: Clocks): boolean {
     return askerWallUs - wallUs >= this.config.ttlUs;
   }
 }
@@ -117,7 +117,7 @@ export const bugs: readonly PlantedBug<Parts>[] = [
     caughtBy: ['live-lock-kept'],
     needs: ['clock skew between clients, and two transactions on one row'],
     rarity: 'medium',
-    classes: { store: TimeToLiveByTheAsker },
+    classes: { store: TtlByCallerClock },
     setup: { faults: [{ id: 'ahead', at: '1ms', kind: 'clock-step', target: 'c1', by: '5s' }] },
   },
   {

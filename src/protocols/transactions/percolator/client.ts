@@ -1,5 +1,5 @@
 import type { Task } from '../../../sim/engine/env.ts';
-import { auditedAccounts, changesOf } from '../common/bank.ts';
+import { auditedAccounts, toRowChanges } from '../common/bank.ts';
 import type {
   ClientContext,
   ClientProgram,
@@ -16,20 +16,20 @@ import type { End, Transaction } from './transaction.ts';
  */
 export class PercolatorClient implements ClientProgram {
   readonly #context: ClientContext<PercolatorConfig, PercolatorObserver>;
-  readonly #kind: typeof Transaction;
+  readonly #transactionClass: typeof Transaction;
 
   constructor(
     context: ClientContext<PercolatorConfig, PercolatorObserver>,
-    kind: typeof Transaction,
+    transactionClass: typeof Transaction,
   ) {
     this.#context = context;
-    this.#kind = kind;
+    this.#transactionClass = transactionClass;
   }
 
   perform({ f, key, value }: OperationRequest, token: number): void {
     const { env, config, servers } = this.#context;
     const account = key ?? 'x';
-    const transaction = new this.#kind(env, config, servers);
+    const transaction = new this.#transactionClass(env, config, servers);
     if (f === 'read' || f === 'audit') {
       const rows = f === 'audit' ? auditedAccounts(account, value) : [account];
       env.spawn(this.#read(transaction, rows, f === 'audit', token));
@@ -47,7 +47,7 @@ export class PercolatorClient implements ClientProgram {
   }
 
   *#change(transaction: Transaction, f: string, key: string, value: unknown, token: number): Task {
-    const changes = changesOf(f, key, value);
+    const changes = toRowChanges(f, key, value);
     if (changes === null) {
       const error = `${f} of ${JSON.stringify(value)} is no such thing`;
       this.#context.complete(token, { type: 'fail', error });
@@ -55,11 +55,11 @@ export class PercolatorClient implements ClientProgram {
     }
     this.#context.monitor?.changing(changes);
     const end = yield* transaction.change(changes);
-    this.#context.complete(token, outcomeOf(end, value));
+    this.#context.complete(token, toOutcome(end, value));
   }
 }
 
-function outcomeOf(end: End, value: unknown): Outcome {
+function toOutcome(end: End, value: unknown): Outcome {
   if (end === 'committed') return { type: 'ok', value };
   if (end === 'unknown') return { type: 'info', error: 'no answer to the commit' };
   return { type: 'fail', error: end === 'refused' ? 'no cover' : 'conflicts, or no answer' };

@@ -1,17 +1,17 @@
 import { count, delay, duration } from '../../kit/config/config-rows.ts';
 import type { ConfigOf } from '../../kit/config/config-table.ts';
 import { ConfigError, type ConfigContext } from '../../kit/protocol.ts';
-import { bankRows, clientRows } from '../common/shared-rows.ts';
+import { bankOptions, clientOptions } from '../common/shared-options.ts';
 
 export const configTable = {
-  ...bankRows,
+  ...bankOptions,
   ttl: duration(
     '800ms',
     'Time to live of a primary lock, after which other clients may roll back its transaction.',
   ),
   sweepEvery: delay('500ms', 'Interval at which a store scans for abandoned locks.'),
   window: count(100, 'Number of timestamps that the oracle reserves with one fsync.', [1]),
-  ...clientRows,
+  ...clientOptions,
   attemptTimeout: delay('200ms', 'Time that a client waits for a response before it retries.'),
 };
 

@@ -1,13 +1,13 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
 import { fact, type Fact } from '../../../checker/verdict/fact.ts';
-import { AuditWatch } from '../common/audit-watch.ts';
+import { AuditChecker } from '../common/audit-checker.ts';
 import { type Change, initialAmount, type Kind, kindOf } from '../common/bank.ts';
 import { AUDITS, FORCED_WRITES, TORN_AUDITS } from '../../kit/shared-metrics.ts';
-import { broken, Judge } from '../../kit/judge.ts';
+import { createViolation, ViolationReporter } from '../../kit/violations.ts';
 import type { InvariantViolation, MetricValues, ReportViolation } from '../../kit/protocol.ts';
 import { type RecordName, ShadowLog } from '../../kit/shadow-log.ts';
 import type { PercolatorConfig } from './config.ts';
-import { Fate } from './fate.ts';
+import { TransactionState } from './transaction-state.ts';
 import type { PercolatorMessage } from './messages.ts';
 import type { PercolatorObserver } from './observer.ts';
 import type { OracleRecord, StoreRecord } from './records.ts';
@@ -30,13 +30,13 @@ export const METRICS = {
 const DRIFT_ALLOWED = 0.9;
 
 /** Identifies a row within a transaction. */
-interface Place {
+interface LockKey {
   readonly row: string;
   readonly startTs: number;
 }
 
 /** A lock that is still held, and the real time in microseconds at which it was taken. */
-interface Standing extends Place {
+interface HeldLock extends LockKey {
   readonly sinceUs: number;
 }
 
@@ -44,15 +44,15 @@ interface Standing extends Place {
 export class PercolatorMonitor implements PercolatorObserver {
   readonly #config: PercolatorConfig;
   readonly #servers: readonly NodeId[];
-  readonly #judge: Judge;
+  readonly #reporter: ViolationReporter;
   readonly #nowUs: () => number;
-  readonly #audits: AuditWatch;
+  readonly #audits: AuditChecker;
   readonly #stores = new Map<NodeId, { readonly log: ShadowLog<StoreRecord>; rows: Rows }>();
   #oracle: ShadowLog<OracleRecord> | null = null;
-  readonly #fates = new Map<number, Fate>();
+  readonly #transactions = new Map<number, TransactionState>();
   /** For each row, all transactions that have ever locked it. */
-  readonly #lockers = new Map<string, Fate[]>();
-  readonly #standing: Standing[] = [];
+  readonly #lockers = new Map<string, TransactionState[]>();
+  readonly #heldLocks: HeldLock[] = [];
   #lastTs = 0;
   readonly #counts = { commits: 0, rollbacks: 0, expired: 0 };
   /** Total lock time in microseconds of real time, and the number of locks that it covers. */
@@ -67,9 +67,9 @@ export class PercolatorMonitor implements PercolatorObserver {
   ) {
     this.#servers = servers;
     this.#config = config;
-    this.#judge = new Judge(report, nameOf);
+    this.#reporter = new ViolationReporter(report, nameOf);
     this.#nowUs = nowUs;
-    this.#audits = new AuditWatch(config.balance, config.stock);
+    this.#audits = new AuditChecker(config.balance, config.stock);
   }
 
   oracleLog(): ShadowLog<OracleRecord> {
@@ -95,59 +95,59 @@ export class PercolatorMonitor implements PercolatorObserver {
   #appended(node: NodeId, record: StoreRecord): void {
     const { row, startTs } = record;
     if (record.kind === 'rollback') this.#rolledBack(node, record);
-    const sinceUs = this.#takeStanding(row, startTs);
-    if (record.kind === 'lock') this.#standing.push({ row, startTs, sinceUs: this.#nowUs() });
+    const sinceUs = this.#releaseLock(row, startTs);
+    if (record.kind === 'lock') this.#heldLocks.push({ row, startTs, sinceUs: this.#nowUs() });
     else if (sinceUs !== null) {
       this.#locked.sumUs += this.#nowUs() - sinceUs;
       this.#locked.locks += 1;
     }
     const { rows } = this.#stores.get(node)!;
-    this.#did(rows, record);
+    this.#applyRecord(rows, record);
     if (record.kind === 'write') this.#committed(rows, record);
   }
 
   /** Removes a held lock and returns the time at which it was taken, or null if there was none. */
-  #takeStanding(row: string, startTs: number): number | null {
-    const standing = this.#standing;
-    for (let at = standing.length - 1; at >= 0; at -= 1) {
-      const lock = standing[at]!;
+  #releaseLock(row: string, startTs: number): number | null {
+    const heldLocks = this.#heldLocks;
+    for (let i = heldLocks.length - 1; i >= 0; i -= 1) {
+      const lock = heldLocks[i]!;
       if (lock.startTs !== startTs || lock.row !== row) continue;
-      standing.splice(at, 1);
+      heldLocks.splice(i, 1);
       return lock.sinceUs;
     }
     return null;
   }
 
-  #lockedUs({ row, startTs }: Place): number | undefined {
-    return this.#standing.find((lock) => lock.startTs === startTs && lock.row === row)?.sinceUs;
+  #lockedUs({ row, startTs }: LockKey): number | undefined {
+    return this.#heldLocks.find((lock) => lock.startTs === startTs && lock.row === row)?.sinceUs;
   }
 
-  #fate(startTs: number): Fate {
-    const known = this.#fates.get(startTs);
+  #getTransaction(startTs: number): TransactionState {
+    const known = this.#transactions.get(startTs);
     if (known !== undefined) return known;
-    const fate = new Fate(this.#fates.size);
-    this.#fates.set(startTs, fate);
-    return fate;
+    const transaction = new TransactionState(this.#transactions.size);
+    this.#transactions.set(startTs, transaction);
+    return transaction;
   }
 
-  #lockersOf(row: string): Fate[] {
+  #lockersOf(row: string): TransactionState[] {
     const known = this.#lockers.get(row);
     if (known !== undefined) return known;
-    const lockers: Fate[] = [];
+    const lockers: TransactionState[] = [];
     this.#lockers.set(row, lockers);
     return lockers;
   }
 
-  #did(rows: Rows, record: StoreRecord): void {
+  #applyRecord(rows: Rows, record: StoreRecord): void {
     const { row, startTs } = record;
-    const fate = this.#fate(startTs);
+    const transaction = this.#getTransaction(startTs);
     if (record.kind === 'lock') {
-      if (fate.lockOn(row) === null) this.#lockersOf(row).push(fate);
-      fate.locked(record.lock);
-    } else if (record.kind === 'write') fate.committed(record);
-    else fate.rolledBack(row);
+      if (transaction.lockOn(row) === null) this.#lockersOf(row).push(transaction);
+      transaction.locked(record.lock);
+    } else if (record.kind === 'write') transaction.committed(record);
+    else transaction.rolledBack(row);
     rows.apply(record);
-    const { commits, rollbacks } = fate;
+    const { commits, rollbacks } = transaction;
     if (commits.length > 0 && rollbacks.length > 0)
       this.#violated(
         'one-outcome',
@@ -162,11 +162,11 @@ export class PercolatorMonitor implements PercolatorObserver {
   #recovered(node: NodeId, records: readonly StoreRecord[]): void {
     const store = this.#stores.get(node)!;
     store.rows.byName.forEach(({ versions, rolledBack }, name) => {
-      for (const { startTs } of versions) this.#fate(startTs).forgetCommit(name);
-      for (const startTs of rolledBack) this.#fate(startTs).forgetRollback(name);
+      for (const { startTs } of versions) this.#getTransaction(startTs).forgetCommit(name);
+      for (const startTs of rolledBack) this.#getTransaction(startTs).forgetRollback(name);
     });
     store.rows = new Rows();
-    for (let at = 0; at < records.length; at += 1) this.#did(store.rows, records[at]!);
+    for (let i = 0; i < records.length; i += 1) this.#applyRecord(store.rows, records[i]!);
   }
 
   #rolledBack(node: NodeId, record: StoreRecord & { kind: 'rollback' }): void {
@@ -176,7 +176,7 @@ export class PercolatorMonitor implements PercolatorObserver {
     const lockedUs = this.#lockedUs(record) ?? 0;
     const ageUs = this.#nowUs() - lockedUs;
     if (ageUs < this.#config.ttlUs * DRIFT_ALLOWED)
-      this.#judge.violated(
+      this.#reporter.violated(
         'live-lock-kept',
         [node],
         fact`Transaction ${record.startTs} was rolled back as expired ${ageUs / 1_000} ms after it took its primary lock on ${record.row}, but the time to live is ${this.#config.ttlUs / 1_000} ms.`,
@@ -185,26 +185,26 @@ export class PercolatorMonitor implements PercolatorObserver {
 
   #committed(rows: Rows, { row, startTs, commitTs }: StoreRecord & { kind: 'write' }): void {
     const { versions } = rows.row(row);
-    for (let at = 0; at < versions.length; at += 1) {
-      const other = versions[at]!;
+    for (let i = 0; i < versions.length; i += 1) {
+      const other = versions[i]!;
       if (other.startTs !== startTs && overlaps(other, startTs, commitTs))
         this.#violated(
           'first-committer-wins',
           fact`Concurrent transactions ${startTs} and ${other.startTs} both committed a change to ${row}.`,
         );
     }
-    const fate = this.#fate(startTs);
-    if (fate.lockOn(row)?.primary !== row) return;
+    const transaction = this.#getTransaction(startTs);
+    if (transaction.lockOn(row)?.primary !== row) return;
     this.#counts.commits += 1;
-    this.#weigh(startTs, fate);
+    this.#checkConservation(startTs, transaction);
   }
 
   /** Checks conservation across all rows of a transaction whose primary has just committed. */
-  #weigh(startTs: number, { locks }: Fate): void {
+  #checkConservation(startTs: number, { locks }: TransactionState): void {
     let money = 0;
     let goods = 0;
-    for (let at = 0; at < locks.length; at += 1) {
-      const { row, value } = locks[at]!;
+    for (let i = 0; i < locks.length; i += 1) {
+      const { row, value } = locks[i]!;
       const more = value - this.#amountAt(row, startTs);
       if (kindOf(row) === 'money') money += more;
       else goods += more;
@@ -229,23 +229,24 @@ export class PercolatorMonitor implements PercolatorObserver {
     let amount = initialAmount(row, this.#config.balance, this.#config.stock);
     let latestTs = 0;
     let latestOrder = 0;
-    for (let at = 0; at < lockers.length; at += 1) {
-      const fate = lockers[at]!;
-      const { primary, value } = fate.lockOn(row)!;
-      const commitTs = fate.commitTsAt(primary);
+    for (let i = 0; i < lockers.length; i += 1) {
+      const transaction = lockers[i]!;
+      const { primary, value } = transaction.lockOn(row)!;
+      const commitTs = transaction.commitTsAt(primary);
       // A buggy oracle can issue a timestamp twice. The earlier transaction then wins.
-      const isLater = commitTs > latestTs || (commitTs === latestTs && fate.order < latestOrder);
+      const isLater =
+        commitTs > latestTs || (commitTs === latestTs && transaction.order < latestOrder);
       if (!isLater || commitTs > ts) continue;
       amount = value;
       latestTs = commitTs;
-      latestOrder = fate.order;
+      latestOrder = transaction.order;
     }
     return amount;
   }
 
   replying(from: NodeId, message: PercolatorMessage): void {
     const { type } = message;
-    if (type === 'TsReply') this.#givesOut(from, message.ts);
+    if (type === 'TsReply') this.#checkTimestamp(from, message.ts);
     else if (type === 'PrewriteReply' && message.status === 'ok') {
       if (!this.#isDurable(from, 'lock', message.row, message.startTs))
         this.#mustBeDurable(from, type, 'write', message.row, message.startTs);
@@ -257,18 +258,18 @@ export class PercolatorMonitor implements PercolatorObserver {
     }
   }
 
-  #givesOut(from: NodeId, ts: number): void {
+  #checkTimestamp(from: NodeId, ts: number): void {
     if (ts <= this.#lastTs)
-      this.#judge.violated(
+      this.#reporter.violated(
         'timestamps-grow',
         [from],
-        fact`${this.#judge.name(from)} issued timestamp ${ts} after ${this.#lastTs}.`,
+        fact`${this.#reporter.name(from)} issued timestamp ${ts} after ${this.#lastTs}.`,
       );
     this.#lastTs = Math.max(this.#lastTs, ts);
   }
 
   #isDurable(node: NodeId, kind: StoreRecord['kind'], row: string, startTs: number): boolean {
-    return this.#stores.get(node)?.log.isDurable(row, numberOf(kind, startTs)) === true;
+    return this.#stores.get(node)?.log.isDurable(row, recordNumber(kind, startTs)) === true;
   }
 
   #mustBeDurable(
@@ -279,11 +280,11 @@ export class PercolatorMonitor implements PercolatorObserver {
     startTs: number,
   ): void {
     if (this.#isDurable(from, kind, row, startTs)) return;
-    const place = `${row}@${startTs}`;
-    this.#judge.violated(
+    const lockName = `${row}@${startTs}`;
+    this.#reporter.violated(
       'durable-before-talk',
       [from],
-      fact`${this.#judge.name(from)} sent ${type} for ${place} before syncing the record to disk.`,
+      fact`${this.#reporter.name(from)} sent ${type} for ${lockName} before syncing the record to disk.`,
     );
   }
 
@@ -302,11 +303,11 @@ export class PercolatorMonitor implements PercolatorObserver {
 
   measure(): MetricValues<typeof METRICS> {
     const logs = [...this.#stores.values()].map(({ log }) => log.forces);
-    const standing = [...this.#stores.values()]
+    const heldLocks = [...this.#stores.values()]
       .flatMap(({ rows }) => [...rows.byName.values()])
       .flatMap(({ lock }) => (lock === null ? [] : [this.#lockedUs(lock)]))
       .filter((sinceUs) => sinceUs !== undefined);
-    const lockedUs = standing.reduce(
+    const lockedUs = heldLocks.reduce(
       (sum, sinceUs) => sum + this.#nowUs() - sinceUs,
       this.#locked.sumUs,
     );
@@ -315,7 +316,7 @@ export class PercolatorMonitor implements PercolatorObserver {
       commits: this.#counts.commits,
       rollbacks: this.#counts.rollbacks,
       'expired-rollbacks': this.#counts.expired,
-      'lock-time-mean': Math.round(lockedUs / Math.max(1, this.#locked.locks + standing.length)),
+      'lock-time-mean': Math.round(lockedUs / Math.max(1, this.#locked.locks + heldLocks.length)),
       audits: this.#audits.audits,
       'torn-audits': this.#audits.torn,
     };
@@ -326,7 +327,7 @@ export class PercolatorMonitor implements PercolatorObserver {
       for (const { lock } of rows.byName.values())
         if (lock !== null)
           return [
-            broken(
+            createViolation(
               'resolved-in-the-end',
               [node],
               fact`Row ${lock.row} is still locked by transaction ${lock.startTs}.`,
@@ -336,18 +337,18 @@ export class PercolatorMonitor implements PercolatorObserver {
     return [];
   }
 
-  #violated(invariant: string, sentence: Fact): void {
-    this.#judge.violated(invariant, this.#servers, sentence);
+  #violated(invariant: string, message: Fact): void {
+    this.#reporter.violated(invariant, this.#servers, message);
   }
 }
 
 /** Identifies a record by its row and a number, which avoids building a string. */
 function nameOf({ kind, row, startTs }: StoreRecord): RecordName {
-  return [row, numberOf(kind, startTs)];
+  return [row, recordNumber(kind, startTs)];
 }
 
 /** Numbers a record. A transaction has at most three records per row, one of each kind. */
-function numberOf(kind: StoreRecord['kind'], startTs: number): number {
+function recordNumber(kind: StoreRecord['kind'], startTs: number): number {
   return 3 * startTs + (kind === 'lock' ? 0 : kind === 'write' ? 1 : 2);
 }
 

@@ -49,24 +49,24 @@ export class Oracle extends LoggedNode<OracleRecord> {
 
   protected override receive(from: NodeId, message: Message, replyTo: number): void {
     if (message.type !== 'TsRequest') return;
-    if (this.#waiting.length === 0 && this.lastTs < this.#reservedTs) this.#give(from, replyTo);
+    if (this.#waiting.length === 0 && this.lastTs < this.#reservedTs) this.#issue(from, replyTo);
     else {
       this.#waiting.push({ from, replyTo });
-      this.#answer();
+      this.#serveWaiting();
     }
   }
 
-  #give(to: NodeId, replyTo: number): void {
+  #issue(to: NodeId, replyTo: number): void {
     this.lastTs += 1;
     const reply = { type: 'TsReply', ts: this.lastTs } as const;
     this.#observer?.replying(this.env.id, reply);
     this.env.reply(to, replyTo, reply);
   }
 
-  #answer(): void {
+  #serveWaiting(): void {
     while (this.#waiting.length > 0 && this.lastTs < this.#reservedTs) {
       const { from, replyTo } = this.#waiting.shift()!;
-      this.#give(from, replyTo);
+      this.#issue(from, replyTo);
     }
     if (this.#waiting.length > 0 && !this.#reserving) this.#reserve();
   }
@@ -79,7 +79,7 @@ export class Oracle extends LoggedNode<OracleRecord> {
     this.log.force(() => {
       this.#reserving = false;
       this.#reservedTs = ts;
-      this.#answer();
+      this.#serveWaiting();
     });
   }
 }

@@ -31,14 +31,14 @@ export class Rows {
   apply(record: StoreRecord): void {
     const row = this.row(record.row);
     const { startTs } = record;
-    const own = row.lock?.startTs === startTs ? row.lock : null;
+    const ownLock = row.lock?.startTs === startTs ? row.lock : null;
     if (record.kind === 'lock') row.lock = record.lock;
     else if (record.kind === 'rollback') {
       row.rolledBack.add(startTs);
-      if (own !== null) row.lock = null;
+      if (ownLock !== null) row.lock = null;
     } else {
-      if (own !== null) {
-        row.versions.push({ startTs, commitTs: record.commitTs, value: own.value });
+      if (ownLock !== null) {
+        row.versions.push({ startTs, commitTs: record.commitTs, value: ownLock.value });
         row.lock = null;
       }
     }
@@ -48,8 +48,8 @@ export class Rows {
   versionAt(name: string, ts: number): Version | undefined {
     const { versions } = this.row(name);
     let seen: Version | undefined;
-    for (let at = 0; at < versions.length; at += 1) {
-      const version = versions[at]!;
+    for (let i = 0; i < versions.length; i += 1) {
+      const version = versions[i]!;
       if (version.commitTs <= ts && (seen === undefined || version.commitTs > seen.commitTs))
         seen = version;
     }
@@ -58,8 +58,8 @@ export class Rows {
 
   committed(name: string, startTs: number): Version | undefined {
     const { versions } = this.row(name);
-    for (let at = 0; at < versions.length; at += 1)
-      if (versions[at]!.startTs === startTs) return versions[at];
+    for (let i = 0; i < versions.length; i += 1)
+      if (versions[i]!.startTs === startTs) return versions[i];
     return undefined;
   }
 }

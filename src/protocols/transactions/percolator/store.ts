@@ -1,5 +1,5 @@
 import type { Message, NodeEnv, NodeId, Task } from '../../../sim/engine/env.ts';
-import { initialAmount, ownerOf } from '../common/bank.ts';
+import { initialAmount, findOwner } from '../common/bank.ts';
 import { LoggedNode } from '../../kit/logged-node.ts';
 import type { PercolatorConfig } from './config.ts';
 import type {
@@ -21,7 +21,7 @@ import { Rows } from './rows.ts';
 export interface Clocks {
   /** This store's monotonic clock. */
   readonly monotonicUs: number;
-  readonly askerWallUs: number;
+  readonly callerWallUs: number;
 }
 
 /** A storage server. It has no transaction state, only locks, versions and rollback records. */
@@ -31,7 +31,7 @@ export class Store extends LoggedNode<StoreRecord> {
   readonly #observer: PercolatorObserver | null;
   rows = new Rows();
   /** Monotonic time in microseconds at which each row was locked. A restart resets it. */
-  readonly #bornUs = new Map<string, number>();
+  readonly #lockedAtUs = new Map<string, number>();
 
   constructor(
     env: NodeEnv,
@@ -48,9 +48,9 @@ export class Store extends LoggedNode<StoreRecord> {
   protected override replay(records: readonly StoreRecord[]): void {
     this.rows = new Rows();
     for (const record of records) this.rows.apply(record);
-    this.#bornUs.clear();
+    this.#lockedAtUs.clear();
     for (const [row, { lock }] of this.rows.byName)
-      if (lock !== null) this.#bornUs.set(row, this.env.monotonicUs());
+      if (lock !== null) this.#lockedAtUs.set(row, this.env.monotonicUs());
   }
 
   protected override resume(): void {
@@ -66,7 +66,7 @@ export class Store extends LoggedNode<StoreRecord> {
   protected write(record: StoreRecord): void {
     this.rows.apply(record);
     this.log.append(record);
-    if (record.kind === 'lock') this.#bornUs.set(record.row, this.env.monotonicUs());
+    if (record.kind === 'lock') this.#lockedAtUs.set(record.row, this.env.monotonicUs());
   }
 
   protected override receive(from: NodeId, received: Message, replyTo: number): void {
@@ -75,10 +75,10 @@ export class Store extends LoggedNode<StoreRecord> {
       this.#reply(from, replyTo, this.get(message));
       return;
     }
-    const answer = this.#change(message);
-    if (answer !== null)
+    const response = this.#change(message);
+    if (response !== null)
       this.log.force(() => {
-        this.#reply(from, replyTo, answer);
+        this.#reply(from, replyTo, response);
       });
   }
 
@@ -104,9 +104,9 @@ export class Store extends LoggedNode<StoreRecord> {
     }
   }
 
-  #reply(to: NodeId, replyTo: number, answer: PercolatorMessage): void {
-    this.#observer?.replying(this.env.id, answer);
-    this.env.reply(to, replyTo, answer);
+  #reply(to: NodeId, replyTo: number, response: PercolatorMessage): void {
+    this.#observer?.replying(this.env.id, response);
+    this.env.reply(to, replyTo, response);
   }
 
   /**
@@ -178,20 +178,20 @@ export class Store extends LoggedNode<StoreRecord> {
   protected checkStatus({ primary, startTs, wallUs }: CheckStatus): StatusReply {
     const { lock } = this.rows.row(primary);
     const commitTs = this.commitTsOf(primary, startTs);
-    const answer = (status: StatusReply['status']): StatusReply => ({
+    const response = (status: StatusReply['status']): StatusReply => ({
       type: 'StatusReply',
       primary,
       startTs,
       commitTs,
       status,
     });
-    if (commitTs > 0) return answer('committed');
+    if (commitTs > 0) return response('committed');
     if (lock?.startTs === startTs && !this.expired(lock, this.#clocks(wallUs)))
-      return answer('alive');
+      return response('alive');
     const locked = lock?.startTs === startTs;
     if (locked || !this.rows.row(primary).rolledBack.has(startTs))
       this.rollback(primary, startTs, locked);
-    return answer('rolledBack');
+    return response('rolledBack');
   }
 
   /** Returns the commit timestamp at this row, or 0 if the transaction has not committed there. */
@@ -204,11 +204,11 @@ export class Store extends LoggedNode<StoreRecord> {
    * matter.
    */
   protected expired({ row }: Lock, { monotonicUs }: Clocks): boolean {
-    return monotonicUs - (this.#bornUs.get(row) ?? 0) >= this.config.ttlUs;
+    return monotonicUs - (this.#lockedAtUs.get(row) ?? 0) >= this.config.ttlUs;
   }
 
-  #clocks(askerWallUs: number): Clocks {
-    return { monotonicUs: this.env.monotonicUs(), askerWallUs };
+  #clocks(callerWallUs: number): Clocks {
+    return { monotonicUs: this.env.monotonicUs(), callerWallUs };
   }
 
   protected rollback(row: string, startTs: number, expired: boolean): void {
@@ -227,11 +227,11 @@ export class Store extends LoggedNode<StoreRecord> {
   protected sweep(): void {
     for (const { lock } of this.rows.byName.values())
       if (lock !== null && this.expired(lock, this.#clocks(this.env.wallUs())))
-        this.env.spawn(this.#settle(lock));
+        this.env.spawn(this.#resolveExpired(lock));
   }
 
-  *#settle({ row, startTs, primary }: Lock): Task {
-    const owner = ownerOf(primary, this.#stores);
+  *#resolveExpired({ row, startTs, primary }: Lock): Task {
+    const owner = findOwner(primary, this.#stores);
     const wallUs = this.env.wallUs();
     const request: PercolatorMessage = { type: 'CheckStatus', primary, startTs, wallUs };
     const result = yield* this.env.call<StatusReply>(owner, request, this.config.attemptTimeoutUs);

@@ -1,5 +1,5 @@
 import type { NodeEnv, NodeId, Task } from '../../../sim/engine/env.ts';
-import { type Change, ownerOf } from '../common/bank.ts';
+import { type Change, findOwner } from '../common/bank.ts';
 import type { PercolatorConfig } from './config.ts';
 import type {
   CommitReply,
@@ -40,8 +40,8 @@ export class Transaction {
     const start = yield* this.#timestamp();
     if (start === null) return null;
     const amounts: Record<string, number> = {};
-    for (let at = 0; at < rows.length; at += 1) {
-      const row = rows[at]!;
+    for (let i = 0; i < rows.length; i += 1) {
+      const row = rows[i]!;
       const amount = yield* this.#get(row, start.ts);
       if (amount === null) return null;
       amounts[row] = amount;
@@ -52,20 +52,20 @@ export class Transaction {
   /** Changes the rows atomically, retrying after conflicts until the operation times out. */
   *change(changes: readonly Change[]): Task<End> {
     let end: End = 'aborted';
-    while (this.#isTime() && end === 'aborted') {
-      end = yield* this.#once(changes);
+    while (this.#hasTimeLeft() && end === 'aborted') {
+      end = yield* this.#attempt(changes);
       if (end === 'aborted') yield* this.#backOff();
     }
     return end;
   }
 
-  *#once(changes: readonly Change[]): Task<End> {
+  *#attempt(changes: readonly Change[]): Task<End> {
     const start = yield* this.#timestamp();
     if (start === null) return 'aborted';
     const startTs = start.ts;
     const locks: Lock[] = [];
-    for (let at = 0; at < changes.length; at += 1) {
-      const { account, delta } = changes[at]!;
+    for (let i = 0; i < changes.length; i += 1) {
+      const { account, delta } = changes[i]!;
       const amount = yield* this.#get(account, startTs);
       if (amount === null) return 'aborted';
       if (delta < 0 && amount + delta < 0) return 'refused';
@@ -73,15 +73,15 @@ export class Transaction {
       const wallUs = this.env.wallUs();
       locks.push({ row: account, startTs, primary, value: amount + delta, wallUs });
     }
-    for (let at = 0; at < locks.length; at += 1)
-      if (!(yield* this.#prewrite(locks[at]!))) {
-        this.#forget(locks);
+    for (let i = 0; i < locks.length; i += 1)
+      if (!(yield* this.#prewrite(locks[i]!))) {
+        this.#rollBack(locks);
         return 'aborted';
       }
     this.env.mark('prewritten', { startTs });
     const end = yield* this.#timestamp();
     if (end === null) {
-      this.#forget(locks);
+      this.#rollBack(locks);
       return 'aborted';
     }
     return yield* this.commit(locks, end.ts);
@@ -96,27 +96,31 @@ export class Transaction {
     const reply = yield* this.commitRow(primary, commitTs);
     if (reply === null) return 'unknown';
     if (reply === 'gone') {
-      this.#forget(locks);
+      this.#rollBack(locks);
       return 'aborted';
     }
     this.env.mark('committed', { startTs: primary.startTs });
-    for (let at = 1; at < locks.length; at += 1)
-      this.env.spawn(this.commitRow(locks[at]!, commitTs));
+    for (let i = 1; i < locks.length; i += 1) this.env.spawn(this.commitRow(locks[i]!, commitTs));
     return 'committed';
   }
 
   protected *commitRow({ row, startTs }: Lock, commitTs: number): Task<'ok' | 'gone' | null> {
-    const reply = yield* this.#ask<CommitReply>(row, { type: 'Commit', row, startTs, commitTs });
+    const reply = yield* this.#callStore<CommitReply>(row, {
+      type: 'Commit',
+      row,
+      startTs,
+      commitTs,
+    });
     return reply?.status ?? null;
   }
 
   #timestamp(): Task<TsReply | null> {
-    return this.#askServer<TsReply>(this.#oracle, { type: 'TsRequest' });
+    return this.#call<TsReply>(this.#oracle, { type: 'TsRequest' });
   }
 
   *#get(row: string, ts: number): Task<number | null> {
     for (;;) {
-      const reply = yield* this.#ask<GetReply>(row, { type: 'Get', row, ts });
+      const reply = yield* this.#callStore<GetReply>(row, { type: 'Get', row, ts });
       if (reply === null) return null;
       if (reply.lock === null) return reply.value;
       if (!(yield* this.resolveLock(reply.lock))) yield* this.#backOff();
@@ -129,7 +133,7 @@ export class Transaction {
    */
   *#prewrite(lock: Lock): Task<boolean> {
     for (;;) {
-      const reply = yield* this.#ask<PrewriteReply>(lock.row, { type: 'Prewrite', lock });
+      const reply = yield* this.#callStore<PrewriteReply>(lock.row, { type: 'Prewrite', lock });
       if (reply === null) return false;
       if (reply.status !== 'locked') return reply.status === 'ok';
       if (reply.lock !== null && !(yield* this.resolveLock(reply.lock))) return false;
@@ -142,10 +146,10 @@ export class Transaction {
    */
   protected *resolveLock({ row, startTs, primary }: Lock): Task<boolean> {
     const wallUs = this.env.wallUs();
-    const question: PercolatorMessage = { type: 'CheckStatus', primary, startTs, wallUs };
-    const reply = yield* this.#ask<StatusReply>(primary, question);
+    const query: PercolatorMessage = { type: 'CheckStatus', primary, startTs, wallUs };
+    const reply = yield* this.#callStore<StatusReply>(primary, query);
     if (reply === null || reply.status === 'alive') return false;
-    yield* this.#ask(row, { type: 'Resolve', row, startTs, commitTs: reply.commitTs });
+    yield* this.#callStore(row, { type: 'Resolve', row, startTs, commitTs: reply.commitTs });
     return true;
   }
 
@@ -153,26 +157,26 @@ export class Transaction {
    * Releases this transaction's locks after an abort. The primary goes last, because it decides the
    * outcome until then.
    */
-  #forget(locks: readonly Lock[]): void {
-    this.env.spawn(this.#takeOff(locks));
+  #rollBack(locks: readonly Lock[]): void {
+    this.env.spawn(this.#releaseLocks(locks));
   }
 
-  *#takeOff(locks: readonly Lock[]): Task {
-    for (let at = locks.length - 1; at >= 0; at -= 1) {
-      const { row, startTs } = locks[at]!;
-      const owner = ownerOf(row, this.#stores);
+  *#releaseLocks(locks: readonly Lock[]): Task {
+    for (let i = locks.length - 1; i >= 0; i -= 1) {
+      const { row, startTs } = locks[i]!;
+      const owner = findOwner(row, this.#stores);
       const request: PercolatorMessage = { type: 'Resolve', row, startTs, commitTs: 0 };
       yield* this.env.call(owner, request, this.config.attemptTimeoutUs);
     }
   }
 
   /** Calls the row's store, retrying until it responds. Returns null if the operation times out. */
-  #ask<M extends PercolatorMessage>(row: string, message: PercolatorMessage): Task<M | null> {
-    return this.#askServer<M>(ownerOf(row, this.#stores), message);
+  #callStore<M extends PercolatorMessage>(row: string, message: PercolatorMessage): Task<M | null> {
+    return this.#call<M>(findOwner(row, this.#stores), message);
   }
 
-  *#askServer<M extends PercolatorMessage>(to: NodeId, message: PercolatorMessage): Task<M | null> {
-    while (this.#isTime()) {
+  *#call<M extends PercolatorMessage>(to: NodeId, message: PercolatorMessage): Task<M | null> {
+    while (this.#hasTimeLeft()) {
       const result = yield* this.env.call<M>(to, message, this.config.attemptTimeoutUs);
       if (result.ok) return result.message;
     }
@@ -183,7 +187,7 @@ export class Transaction {
     return this.env.sleep(BACKOFF_US + this.env.random('backoff').below(BACKOFF_US));
   }
 
-  #isTime(): boolean {
+  #hasTimeLeft(): boolean {
     return this.env.monotonicUs() < this.#untilUs;
   }
 }

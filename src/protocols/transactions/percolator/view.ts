@@ -1,19 +1,19 @@
-import { tellPrograms, told } from '../../kit/program-view.ts';
+import { combineViews, defineView } from '../../kit/program-view.ts';
 import { Oracle } from './oracle.ts';
 import { Store } from './store.ts';
 
 /** Displays the oracle's last timestamp and each store's rows and locks. */
-export const { view, lane } = tellPrograms([
-  told(Oracle, {
+export const { view, lane } = combineViews([
+  defineView(Oracle, {
     role: 'oracle',
     line: ({ last }) => `oracle at ${last}`,
     lane: ({ last }) => ({ tone: 'rest', role: 'oracle', label: String(last), fields: {} }),
   }),
-  told(Store, {
+  defineView(Store, {
     role: 'store',
-    line: (store) => `store with ${store.rows.byName.size} rows, ${locksOf(store).length} locked`,
+    line: (store) => `store with ${store.rows.byName.size} rows, ${listLocks(store).length} locked`,
     lane: (store) => {
-      const locks = locksOf(store);
+      const locks = listLocks(store);
       return {
         tone: locks.length > 0 ? 'bound' : 'rest',
         role: locks.length > 0 ? 'locked' : 'store',
@@ -33,7 +33,7 @@ export const { view, lane } = tellPrograms([
 ]);
 
 /** Lists the locks as `row@startTs`, for example `x@17`. */
-function locksOf({ rows }: Store): string[] {
+function listLocks({ rows }: Store): string[] {
   return [...rows.byName].flatMap(([row, { lock }]) =>
     lock === null ? [] : [`${row}@${lock.startTs}`],
   );

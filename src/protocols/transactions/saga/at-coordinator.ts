@@ -37,8 +37,8 @@ export class AtCoordinator extends SagaCoordinator {
     return super.order([...changes, ...fees]);
   }
 
-  protected override stepsOf(changes: readonly Change[]): readonly Step[] {
-    return changes.flatMap((change) => super.stepsOf([change]));
+  protected override toSteps(changes: readonly Change[]): readonly Step[] {
+    return changes.flatMap((change) => super.toSteps([change]));
   }
 
   /**
@@ -46,7 +46,7 @@ export class AtCoordinator extends SagaCoordinator {
    * transaction ends.
    */
   protected override mayAct(saga: Saga): boolean {
-    const { gid, at } = saga;
+    const { gid, current: at } = saga;
     const rows = saga.steps[at]!.changes.map(({ account }) => account);
     if (!this.config.globalLocks || this.#forced.has(stepKey(gid, at))) return true;
     if (rows.some((row) => (this.#locks.get(row) ?? gid) !== gid)) return this.conflict(saga);

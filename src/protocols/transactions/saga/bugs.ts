@@ -5,23 +5,23 @@ import { type Saga, SagaCoordinator } from './coordinator.ts';
 import type { ServerClasses } from './node.ts';
 import type { Step } from './records.ts';
 import { SagaService } from './service.ts';
-import { StepBook } from './step-book.ts';
+import { StepStore } from './step-store.ts';
 
-class SilenceIsRefusal extends SagaCoordinator {
-  protected override unanswered(saga: Saga): void {
+class TimeoutIsFailure extends SagaCoordinator {
+  protected override onStepTimeout(saga: Saga): void {
     if (saga.failed === null) {
       // Bug: the unacknowledged step is compensated too, although it may still be running.
-      saga.at += 1;
+      saga.current += 1;
       this.fail(saga);
-    } else super.unanswered(saga);
+    } else super.onStepTimeout(saga);
   }
 }
 
 class CreditsFirst extends SagaCoordinator {
   protected override order(changes: readonly Change[]): readonly Step[] {
     return [
-      ...this.stepsOf(changes.filter(({ delta }) => delta >= 0)),
-      ...this.stepsOf(changes.filter(({ delta }) => delta < 0)),
+      ...this.toSteps(changes.filter(({ delta }) => delta >= 0)),
+      ...this.toSteps(changes.filter(({ delta }) => delta < 0)),
     ];
   }
 }
@@ -34,31 +34,31 @@ class ActsBeforeLog extends SagaCoordinator {
 }
 
 class GivesUp extends SagaCoordinator {
-  protected override unanswered(saga: Saga): void {
-    if (saga.attempts < 1) super.unanswered(saga);
+  protected override onStepTimeout(saga: Saga): void {
+    if (saga.attempts < 1) super.onStepTimeout(saga);
   }
 }
 
-class Unfenced extends StepBook {
+class Unfenced extends StepStore {
   protected override fencesRepeats(): boolean {
     return false;
   }
 }
 
 class NoFence extends SagaService {
-  protected override createBook(): StepBook {
+  protected override createStore(): StepStore {
     return new Unfenced(this.config.balance, this.config.stock);
   }
 }
 
-class AnswersBeforeDisk extends SagaService {
-  protected override beforeAnswer(then: () => void): void {
+class RespondsBeforeSync extends SagaService {
+  protected override beforeReply(then: () => void): void {
     then();
-    super.beforeAnswer(() => undefined);
+    super.beforeReply(() => undefined);
   }
 }
 
-class RetriesWithoutItsName extends AtCoordinator {
+class RetriesOutsideTransaction extends AtCoordinator {
   protected override conflict(saga: Saga): boolean {
     // Bug: the retry runs as a local transaction outside the global one, so it requests no lock.
     const tried = this.tries.has(saga.gid);
@@ -68,7 +68,7 @@ class RetriesWithoutItsName extends AtCoordinator {
 }
 
 class UndoesBySeconds extends AtCoordinator {
-  protected override stepAt({ at, failed }: Saga): number {
+  protected override stepAt({ current: at, failed }: Saga): number {
     // Bug: with ORDER BY gmt_create DESC, records from the same second come back in insertion
     // order.
     return failed === null ? at : failed - 1 - at;
@@ -84,7 +84,7 @@ export const bugs: readonly PlantedBug<ServerClasses>[] = [
     caughtBy: ['compensation-order'],
     needs: ['a slow or lost action'],
     rarity: 'easy',
-    classes: { coordinator: SilenceIsRefusal },
+    classes: { coordinator: TimeoutIsFailure },
   },
   {
     id: 'credits-first',
@@ -130,7 +130,7 @@ export const bugs: readonly PlantedBug<ServerClasses>[] = [
     caughtBy: ['durable-before-talk'],
     needs: ['nothing; a power loss exposes it'],
     rarity: 'easy',
-    classes: { service: AnswersBeforeDisk },
+    classes: { service: RespondsBeforeSync },
   },
   {
     id: 'retries-without-its-name',
@@ -140,7 +140,7 @@ export const bugs: readonly PlantedBug<ServerClasses>[] = [
     caughtBy: ['no-dirty-write', 'undo-finds-its-image'],
     needs: ['AT mode; two transactions on one row'],
     rarity: 'easy',
-    classes: { atCoordinator: RetriesWithoutItsName },
+    classes: { atCoordinator: RetriesOutsideTransaction },
     setup: { config: { undo: 'image', fee: 1, balance: 1000 } },
   },
   {

@@ -1,17 +1,17 @@
-import { choice, count, delay, flag, workedOut } from '../../kit/config/config-rows.ts';
+import { choice, count, delay, flag, computedDefault } from '../../kit/config/config-rows.ts';
 import type { ConfigOf } from '../../kit/config/config-table.ts';
 import { ConfigError, type ConfigContext } from '../../kit/protocol.ts';
-import { refuseUnworkableServices, serviceRows } from '../common/service-config.ts';
-import { bankRows, clientRows } from '../common/shared-rows.ts';
+import { validateServiceConfig, retryOptions } from '../common/service-config.ts';
+import { bankOptions, clientOptions } from '../common/shared-options.ts';
 
 export const configTable = {
-  ...bankRows,
+  ...bankOptions,
   undo: choice(
     ['compensation', 'image'],
     'How a step is undone: by a compensating transaction, or by restoring before images (Seata AT mode).',
   ),
   globalLocks: flag(
-    workedOut('true with undo: image', ({ config }) => config['undo'] === 'image'),
+    computedDefault('true with undo: image', ({ config }) => config['undo'] === 'image'),
     'Whether changed rows stay locked until the whole transaction ends; requires undo: image.',
   ),
   lockRetry: delay('20ms', 'Delay before a step retries a locked row.'),
@@ -20,8 +20,8 @@ export const configTable = {
     0,
     'Fee that the payer pays to the merchant in a separate statement; requires undo: image.',
   ),
-  ...serviceRows,
-  ...clientRows,
+  ...retryOptions,
+  ...clientOptions,
 };
 
 /** Resolved configuration. Durations are in microseconds of the node's monotonic clock. */
@@ -42,6 +42,6 @@ export function resolveConfig(config: SagaConfig, { serverCount }: ConfigContext
         `${key} applies only to AT mode (undo: image)`,
         `set undo: image, or remove ${key}`,
       );
-  refuseUnworkableServices(config, serverCount);
+  validateServiceConfig(config, serverCount);
   return config;
 }

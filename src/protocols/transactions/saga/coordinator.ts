@@ -1,7 +1,7 @@
 import type { Message, NodeEnv, NodeId } from '../../../sim/engine/env.ts';
-import { type Change, sharesOf } from '../common/bank.ts';
+import { type Change, groupByOwner } from '../common/bank.ts';
 import { LoggedNode } from '../../kit/logged-node.ts';
-import { RequestDesk } from '../common/request-desk.ts';
+import { RequestDeduplicator } from '../common/request-deduplicator.ts';
 import type { SagaConfig } from './config.ts';
 import type { ActionReply, Begin, SagaMessage, ToCoordinator } from './messages.ts';
 import type { SagaObserver } from './observer.ts';
@@ -16,7 +16,7 @@ export interface Saga {
    * Index of the current step: the one being executed, or after a failure the one being
    * compensated.
    */
-  at: number;
+  current: number;
   /** Index of the step that failed, or null while the saga moves forward. */
   failed: number | null;
   /** True once the record for the current direction is durable. */
@@ -37,7 +37,7 @@ export class SagaCoordinator extends LoggedNode<CoordinatorRecord> {
   protected readonly services: readonly NodeId[];
   protected readonly observer: SagaObserver | null;
   readonly sagas = new Map<string, Saga>();
-  readonly #desk: RequestDesk<SagaOutcome>;
+  readonly #requests: RequestDeduplicator<SagaOutcome>;
 
   constructor(
     env: NodeEnv,
@@ -49,25 +49,25 @@ export class SagaCoordinator extends LoggedNode<CoordinatorRecord> {
     this.config = config;
     this.services = services;
     this.observer = observer;
-    this.#desk = new RequestDesk(env);
+    this.#requests = new RequestDeduplicator(env);
   }
 
   protected override replay(records: readonly CoordinatorRecord[]): void {
     this.sagas.clear();
-    this.#desk.clear();
+    this.#requests.clear();
     for (const record of records) {
       const { kind, gid } = record;
       const saga = this.sagas.get(gid);
       if (kind === 'began') {
         this.sagas.set(gid, this.#saga(gid, record.request, record.steps));
-        this.#desk.reopen(record.request);
+        this.#requests.reopen(record.request);
       } else if (saga === undefined) continue;
       else if (kind === 'locked') this.relock(saga, record.step);
       else if (kind === 'failed') {
         saga.failed = record.failed;
-        saga.at = record.failed - 1;
+        saga.current = record.failed - 1;
       } else {
-        this.#desk.decided(saga.request, kind);
+        this.#requests.decided(saga.request, kind);
         this.sagas.delete(gid);
         this.released(gid);
       }
@@ -80,7 +80,7 @@ export class SagaCoordinator extends LoggedNode<CoordinatorRecord> {
       gid,
       request,
       steps,
-      at: 0,
+      current: 0,
       failed: null,
       settled: false,
       attempts: 0,
@@ -101,21 +101,21 @@ export class SagaCoordinator extends LoggedNode<CoordinatorRecord> {
         this.#begin(from, message, replyTo);
         break;
       case 'ActionReply':
-        this.#acted(message);
+        this.#onActionReply(message);
         break;
       case 'CompensateReply':
-        this.#compensated(message.gid, message.step);
+        this.#onCompensateReply(message.gid, message.step);
         break;
     }
   }
 
   protected override timeout(purpose: string, gid: string): void {
     const saga = this.sagas.get(gid);
-    if (purpose === 'retry' && saga?.settled === true) this.unanswered(saga);
+    if (purpose === 'retry' && saga?.settled === true) this.onStepTimeout(saga);
   }
 
   #begin(from: NodeId, { request, changes }: Begin, replyTo: number): void {
-    const gid = this.#desk.take(from, request, replyTo);
+    const gid = this.#requests.register(from, request, replyTo);
     if (gid === null) return;
     const steps = this.order(changes);
     const saga = this.#saga(gid, request, steps);
@@ -142,17 +142,17 @@ export class SagaCoordinator extends LoggedNode<CoordinatorRecord> {
     const debits: Change[] = [];
     const credits: Change[] = [];
     for (const change of changes) (change.delta < 0 ? debits : credits).push(change);
-    return [...this.stepsOf(debits), ...this.stepsOf(credits)];
+    return [...this.toSteps(debits), ...this.toSteps(credits)];
   }
 
   /** Creates one step per service. */
-  protected stepsOf(changes: readonly Change[]): readonly Step[] {
-    return sharesOf(changes, this.services);
+  protected toSteps(changes: readonly Change[]): readonly Step[] {
+    return groupByOwner(changes, this.services);
   }
 
   /** Sends the current step, or ends the saga if none is left. */
   protected proceed(saga: Saga): void {
-    const { gid, steps, at, failed } = saga;
+    const { gid, steps, current: at, failed } = saga;
     if (failed === null && at === steps.length) {
       this.#end(saga, 'committed', '');
       return;
@@ -170,7 +170,7 @@ export class SagaCoordinator extends LoggedNode<CoordinatorRecord> {
   }
 
   /** Returns the index of the step to send. Compensations run in reverse order. */
-  protected stepAt({ at }: Saga): number {
+  protected stepAt({ current: at }: Saga): number {
     return at;
   }
 
@@ -195,7 +195,7 @@ export class SagaCoordinator extends LoggedNode<CoordinatorRecord> {
    * A timeout does not reveal the step's outcome, so the step is retried with backoff and never
    * treated as failed.
    */
-  protected unanswered(saga: Saga): void {
+  protected onStepTimeout(saga: Saga): void {
     saga.attempts += 1;
     saga.retryUs = Math.min(2 * saga.retryUs, this.config.retryMaxUs);
     if (saga.attempts === this.config.alertAfter)
@@ -203,24 +203,24 @@ export class SagaCoordinator extends LoggedNode<CoordinatorRecord> {
     this.proceed(saga);
   }
 
-  #acted({ gid, step, ok }: ActionReply): void {
+  #onActionReply({ gid, step, ok }: ActionReply): void {
     const saga = this.sagas.get(gid);
-    if (saga?.settled !== true || saga.failed !== null || step !== saga.at) return;
+    if (saga?.settled !== true || saga.failed !== null || step !== saga.current) return;
     saga.attempts = 0;
     saga.retryUs = this.config.retryUs;
     if (!ok) {
       this.fail(saga);
       return;
     }
-    saga.at += 1;
+    saga.current += 1;
     this.proceed(saga);
   }
 
   /** Logs the failure and starts compensating. */
   protected fail(saga: Saga): void {
-    const { gid, at } = saga;
+    const { gid, current: at } = saga;
     saga.failed = at;
-    saga.at = at - 1;
+    saga.current = at - 1;
     saga.settled = false;
     this.env.cancelTimer(saga.retryTimer);
     this.env.mark('compensating', { gid, failed: at });
@@ -231,10 +231,10 @@ export class SagaCoordinator extends LoggedNode<CoordinatorRecord> {
     });
   }
 
-  #compensated(gid: string, step: number): void {
+  #onCompensateReply(gid: string, step: number): void {
     const saga = this.sagas.get(gid);
     if (saga?.settled !== true || saga.failed === null || step !== this.stepAt(saga)) return;
-    saga.at -= 1;
+    saga.current -= 1;
     this.proceed(saga);
   }
 
@@ -246,9 +246,9 @@ export class SagaCoordinator extends LoggedNode<CoordinatorRecord> {
     this.log.force(() => {
       this.sagas.delete(gid);
       this.released(gid);
-      this.#desk.decided(request, outcome);
+      this.#requests.decided(request, outcome);
       this.env.mark('ended', { gid, outcome });
-      this.#desk.answer(gid, request, outcome, reason);
+      this.#requests.replyToAll(gid, request, outcome, reason);
     });
   }
 

@@ -1,9 +1,9 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
 import { fact } from '../../../checker/verdict/fact.ts';
-import { AuditWatch } from '../common/audit-watch.ts';
-import { addTo, type Kind, type Sums, sumsOf } from '../common/bank.ts';
+import { AuditChecker } from '../common/audit-checker.ts';
+import { addTo, type Kind, type Sums, sumChanges } from '../common/bank.ts';
 import { AUDITS, FORCED_WRITES, MESSAGES, TORN_AUDITS } from '../../kit/shared-metrics.ts';
-import { broken, Judge } from '../../kit/judge.ts';
+import { createViolation, ViolationReporter } from '../../kit/violations.ts';
 import type { InvariantViolation, MetricValues, ReportViolation } from '../../kit/protocol.ts';
 import { ShadowLog } from '../../kit/shadow-log.ts';
 import type { SagaConfig } from './config.ts';
@@ -17,7 +17,7 @@ import {
   stepKey,
   type StepState,
 } from './records.ts';
-import type { StepBook } from './step-book.ts';
+import type { StepStore } from './step-store.ts';
 
 interface StepGhost extends Step {
   /** Net money and goods that the step moves. */
@@ -34,9 +34,9 @@ interface Ghost {
   reads: number;
 }
 
-interface Books {
+interface ServiceState {
   readonly node: NodeId;
-  book: StepBook;
+  store: StepStore;
   /** Difference between the current and initial totals of this service's accounts. */
   readonly drift: Sums;
 }
@@ -65,14 +65,14 @@ export const METRICS = {
 export class SagaMonitor implements SagaObserver {
   readonly #coordinator: NodeId;
   readonly #globalLocks: boolean;
-  readonly #judge: Judge;
-  readonly #audits: AuditWatch;
+  readonly #reporter: ViolationReporter;
+  readonly #audits: AuditChecker;
   readonly #ghosts = new Map<string, Ghost>();
   /** Sagas that have not ended. */
   readonly #open = new Map<string, Ghost>();
   /** The steps of all sagas, by {@link stepKey}. */
   readonly #steps = new Map<string, StepGhost>();
-  readonly #books: Books[] = [];
+  readonly #services: ServiceState[] = [];
   /** Net amounts moved by the steps that have run and are not compensated. */
   readonly #moved: Sums = { money: 0, goods: 0 };
   readonly #logs = new Map<NodeId, ShadowLog<CoordinatorRecord> | ShadowLog<ServiceRecord>>();
@@ -89,8 +89,8 @@ export class SagaMonitor implements SagaObserver {
   ) {
     this.#coordinator = servers[0]!;
     this.#globalLocks = config.globalLocks;
-    this.#judge = new Judge(report, nameOf);
-    this.#audits = new AuditWatch(config.balance, config.stock);
+    this.#reporter = new ViolationReporter(report, nameOf);
+    this.#audits = new AuditChecker(config.balance, config.stock);
   }
 
   coordinatorLog(node: NodeId): ShadowLog<CoordinatorRecord> {
@@ -114,12 +114,12 @@ export class SagaMonitor implements SagaObserver {
       onAppended: (record) => {
         const { kind, key } = record;
         if (kind === 'refused') return;
-        if (kind === 'acted' && record.images.length > 0) this.#written(node, record);
+        if (kind === 'acted' && record.images.length > 0) this.#checkDirtyWrite(node, record);
         if (written[kind].has(key))
-          this.#judge.violated(
+          this.#reporter.violated(
             'idempotence',
             [node],
-            fact`${this.#judge.name(node)} recorded step ${key} as ${kind} a second time.`,
+            fact`${this.#reporter.name(node)} recorded step ${key} as ${kind} a second time.`,
           );
         written[kind].add(key);
       },
@@ -134,14 +134,14 @@ export class SagaMonitor implements SagaObserver {
   }
 
   /** Checks that, in AT mode, no step writes a row of another open transaction. */
-  #written(node: NodeId, { key, images }: ServiceRecord): void {
-    const own = this.#steps.get(key);
+  #checkDirtyWrite(node: NodeId, { key, images }: ServiceRecord): void {
+    const ownStep = this.#steps.get(key);
     for (const { account } of images)
       for (const { gid, steps } of this.#open.values()) {
-        if (own !== undefined && steps.includes(own)) continue;
+        if (ownStep !== undefined && steps.includes(ownStep)) continue;
         const open = steps.findIndex((step) => hasChanged(step, node, account));
         if (open >= 0 && this.#globalLocks)
-          this.#judge.violated(
+          this.#reporter.violated(
             'no-dirty-write',
             [node],
             fact`Dirty write: ${key} wrote ${account}, which step ${open + 1} of the open transaction ${gid} had written.`,
@@ -150,7 +150,7 @@ export class SagaMonitor implements SagaObserver {
   }
 
   dirty(node: NodeId, key: string, account: string): void {
-    this.#judge.violated(
+    this.#reporter.violated(
       'undo-finds-its-image',
       [node],
       fact`${key} cannot be undone, because ${account} no longer matches its after image.`,
@@ -160,7 +160,7 @@ export class SagaMonitor implements SagaObserver {
   began(gid: string, _request: string, steps: readonly Step[]): void {
     const ghosts: StepGhost[] = [];
     for (const { node, changes } of steps) {
-      const step: StepGhost = { node, changes, moves: sumsOf(changes), state: null };
+      const step: StepGhost = { node, changes, moves: sumChanges(changes), state: null };
       this.#steps.set(stepKey(gid, ghosts.length), step);
       ghosts.push(step);
       this.#audits.touches(changes);
@@ -174,7 +174,7 @@ export class SagaMonitor implements SagaObserver {
     const ghost = this.#ghosts.get(gid);
     if (ghost === undefined || ghost.outcome === outcome) return;
     if (ghost.outcome !== null)
-      this.#judge.violated(
+      this.#reporter.violated(
         'one-outcome',
         [this.#coordinator],
         fact`${gid} ended as ${ghost.outcome} and then again as ${outcome}.`,
@@ -186,7 +186,7 @@ export class SagaMonitor implements SagaObserver {
       ({ state }) => state !== expected && (outcome === 'committed' || state === 'acted'),
     );
     if (wrong >= 0)
-      this.#judge.violated(
+      this.#reporter.violated(
         'one-outcome',
         [this.#coordinator, ghost.steps[wrong]!.node],
         fact`${gid} ended as ${outcome}, but the state of its step ${wrong + 1} is "${ghost.steps[wrong]!.state ?? 'not run'}".`,
@@ -197,17 +197,17 @@ export class SagaMonitor implements SagaObserver {
   sending(from: NodeId, _to: NodeId, message: SagaMessage): void {
     this.#messages += 1;
     const { type } = message;
-    if (type === 'Action') this.#needs(from, message, ['began'], message.gid, 'began-first');
+    if (type === 'Action') this.#checkDurable(from, message, ['began'], message.gid, 'began-first');
     else if (type === 'Compensate') {
-      this.#needs(from, message, ['failed'], message.gid, 'durable-before-talk');
-      this.#inOrder(message.gid, message.step);
+      this.#checkDurable(from, message, ['failed'], message.gid, 'durable-before-talk');
+      this.#checkCompensationOrder(message.gid, message.step);
     } else if (type === 'ActionReply' || type === 'CompensateReply') {
       const key = stepKey(message.gid, message.step);
-      this.#needs(from, message, recordsBehind(message), key, 'durable-before-talk');
+      this.#checkDurable(from, message, requiredRecords(message), key, 'durable-before-talk');
     }
   }
 
-  #needs(
+  #checkDurable(
     from: NodeId,
     { type, gid }: SagaMessage & { readonly gid: string },
     kinds: readonly string[],
@@ -216,10 +216,10 @@ export class SagaMonitor implements SagaObserver {
   ): void {
     const log = this.#logs.get(from)!;
     if (!kinds.some((kind) => log.isDurable(kind, key)))
-      this.#judge.violated(
+      this.#reporter.violated(
         invariant,
         [from],
-        fact`${this.#judge.name(from)} sent ${type} for ${gid} before syncing ${kinds.map((kind) => `${kind}:${key}`).join(' or ')} to disk.`,
+        fact`${this.#reporter.name(from)} sent ${type} for ${gid} before syncing ${kinds.map((kind) => `${kind}:${key}`).join(' or ')} to disk.`,
       );
   }
 
@@ -227,13 +227,13 @@ export class SagaMonitor implements SagaObserver {
    * Checks that a step is compensated only after its outcome is known and all later steps are
    * compensated.
    */
-  #inOrder(gid: string, step: number): void {
+  #checkCompensationOrder(gid: string, step: number): void {
     const ghost = this.#ghosts.get(gid);
     if (ghost === undefined) return;
     const later = ghost.steps.findIndex(({ state }, index) => index > step && state === 'acted');
     const open = ghost.steps[step]!.state === null;
     if (later >= 0 || open)
-      this.#judge.violated(
+      this.#reporter.violated(
         'compensation-order',
         [this.#coordinator, ghost.steps[open ? step : later]!.node],
         open
@@ -245,21 +245,24 @@ export class SagaMonitor implements SagaObserver {
   stepped(node: NodeId, key: string): void {
     const step = this.#steps.get(key);
     if (step?.node === node)
-      this.#follow(step, this.#books.find((entry) => entry.node === node)!.book.fence.get(key));
-    this.#weigh(node);
+      this.#syncStep(
+        step,
+        this.#services.find((entry) => entry.node === node)!.store.fence.get(key),
+      );
+    this.#checkConservation(node);
   }
 
-  recovered(node: NodeId, book: StepBook): void {
-    const known = this.#books.find((entry) => entry.node === node);
-    if (known === undefined) this.#books.push({ node, book, drift: { money: 0, goods: 0 } });
-    else known.book = book;
+  recovered(node: NodeId, store: StepStore): void {
+    const known = this.#services.find((entry) => entry.node === node);
+    if (known === undefined) this.#services.push({ node, store, drift: { money: 0, goods: 0 } });
+    else known.store = store;
     for (const [key, step] of this.#steps)
-      if (step.node === node) this.#follow(step, book.fence.get(key));
-    this.#weigh(node);
+      if (step.node === node) this.#syncStep(step, store.fence.get(key));
+    this.#checkConservation(node);
   }
 
   /** Updates the ghost state of a step from its row in the service's fence table. */
-  #follow(step: StepGhost, row: ServiceRecord | undefined): void {
+  #syncStep(step: StepGhost, row: ServiceRecord | undefined): void {
     const state = row?.kind ?? null;
     if (state === step.state) return;
     if (state === 'acted') {
@@ -276,14 +279,14 @@ export class SagaMonitor implements SagaObserver {
    * Checks conservation of money and goods, allowing for the steps that have run. Only `node` has
    * changed.
    */
-  #weigh(node: NodeId): void {
-    const { book, drift } = this.#books.find((entry) => entry.node === node)!;
+  #checkConservation(node: NodeId): void {
+    const { store, drift } = this.#services.find((entry) => entry.node === node)!;
     drift.money = 0;
     drift.goods = 0;
-    book.amounts.forEach((amount, account) => {
-      addTo(drift, account, amount - book.initial(account));
+    store.amounts.forEach((amount, account) => {
+      addTo(drift, account, amount - store.initial(account));
       if (amount < 0)
-        this.#judge.violated(
+        this.#reporter.violated(
           'conservation',
           [node],
           fact`${account} is overdrawn: its balance is ${amount}.`,
@@ -291,19 +294,19 @@ export class SagaMonitor implements SagaObserver {
     });
     let money = 0;
     let goods = 0;
-    for (const books of this.#books) {
-      money += books.drift.money;
-      goods += books.drift.goods;
+    for (const service of this.#services) {
+      money += service.drift.money;
+      goods += service.drift.goods;
     }
     if (money !== this.#moved.money) this.#unbalanced('money', money - this.#moved.money, node);
     if (goods !== this.#moved.goods) this.#unbalanced('goods', goods - this.#moved.goods, node);
   }
 
   #unbalanced(kind: Kind, surplus: number, seenAt: NodeId): void {
-    this.#judge.violated(
+    this.#reporter.violated(
       'conservation',
-      this.#books.map(({ node }) => node),
-      fact`${Math.abs(surplus)} units of ${kind} were ${surplus > 0 ? 'created' : 'lost'} (detected at ${this.#judge.name(seenAt)}).`,
+      this.#services.map(({ node }) => node),
+      fact`${Math.abs(surplus)} units of ${kind} were ${surplus > 0 ? 'created' : 'lost'} (detected at ${this.#reporter.name(seenAt)}).`,
     );
   }
 
@@ -324,7 +327,7 @@ export class SagaMonitor implements SagaObserver {
     for (const { gid, steps } of this.#open.values())
       if (steps.some(({ state }) => state === 'acted'))
         return [
-          broken(
+          createViolation(
             'every-saga-ends',
             [this.#coordinator],
             fact`${gid} is incomplete: it was neither committed nor compensated.`,
@@ -346,7 +349,7 @@ export class SagaMonitor implements SagaObserver {
 }
 
 /** Returns the record kinds, one of which must be durable before this reply is sent. */
-function recordsBehind(message: ActionReply | CompensateReply): readonly StepState[] {
+function requiredRecords(message: ActionReply | CompensateReply): readonly StepState[] {
   if (message.type === 'CompensateReply') return ['compensated', 'refused'];
   return message.ok ? ['acted'] : ['refused', 'compensated'];
 }

@@ -2,7 +2,7 @@ import type { NodeId } from '../../../sim/engine/env.ts';
 import type { LogObserver } from '../../kit/stable-log.ts';
 import type { SagaMessage } from './messages.ts';
 import type { CoordinatorRecord, ServiceRecord, Step } from './records.ts';
-import type { StepBook } from './step-book.ts';
+import type { StepStore } from './step-store.ts';
 
 /** Callbacks that the nodes invoke synchronously, so that the monitor can check the invariants. */
 export interface SagaObserver {
@@ -15,7 +15,7 @@ export interface SagaObserver {
   /** Called when a service's local transaction changes the state of the step `key`. */
   stepped(node: NodeId, key: string): void;
   /** Called when a service has rebuilt its state from its log. */
-  recovered(node: NodeId, book: StepBook): void;
+  recovered(node: NodeId, book: StepStore): void;
   /** Called when a service serves a read of an account. */
   read(node: NodeId, account: string): void;
   /** Called with the amounts that a client has read one account at a time. */

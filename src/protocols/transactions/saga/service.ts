@@ -2,11 +2,11 @@ import type { Message, NodeEnv, NodeId } from '../../../sim/engine/env.ts';
 import type { Change } from '../common/bank.ts';
 import { LoggedNode } from '../../kit/logged-node.ts';
 import type { SagaConfig } from './config.ts';
-import { ImageBook } from './image-book.ts';
+import { UndoImageStore } from './undo-image-store.ts';
 import type { Action, Compensate, Read, SagaMessage, ToService } from './messages.ts';
 import type { SagaObserver } from './observer.ts';
 import { type Image, type ServiceRecord, stepKey, type StepState } from './records.ts';
-import { StepBook } from './step-book.ts';
+import { StepStore } from './step-store.ts';
 
 /**
  * A service with accounts. Each action and compensation is one local transaction, acknowledged once
@@ -15,28 +15,28 @@ import { StepBook } from './step-book.ts';
 export class SagaService extends LoggedNode<ServiceRecord> {
   protected readonly config: SagaConfig;
   protected readonly observer: SagaObserver | null;
-  book: StepBook;
+  store: StepStore;
 
   constructor(env: NodeEnv, config: SagaConfig, observer: SagaObserver | null) {
     super(env, observer?.serviceLog(env.id) ?? null);
     this.config = config;
     this.observer = observer;
-    this.book = this.createBook();
+    this.store = this.createStore();
   }
 
-  protected createBook(): StepBook {
+  protected createStore(): StepStore {
     const { undo, balance, stock } = this.config;
-    return undo === 'image' ? new ImageBook(balance, stock) : new StepBook(balance, stock);
+    return undo === 'image' ? new UndoImageStore(balance, stock) : new StepStore(balance, stock);
   }
 
   protected override replay(records: readonly ServiceRecord[]): void {
-    this.book = this.createBook();
-    for (const record of records) this.book.redo(record);
-    this.observer?.recovered(this.env.id, this.book);
+    this.store = this.createStore();
+    for (const record of records) this.store.redo(record);
+    this.observer?.recovered(this.env.id, this.store);
   }
 
   protected override resume(): void {
-    this.env.log(() => `${this.book.fence.size} steps in the fence`);
+    this.env.log(() => `${this.store.fence.size} steps in the fence`);
   }
 
   protected override receive(from: NodeId, received: Message, replyTo: number): void {
@@ -56,39 +56,42 @@ export class SagaService extends LoggedNode<ServiceRecord> {
 
   #read(from: NodeId, { account }: Read, replyTo: number): void {
     this.observer?.read(this.env.id, account);
-    const reply: SagaMessage = { type: 'ReadReply', amount: this.book.amount(account) };
+    const reply: SagaMessage = { type: 'ReadReply', amount: this.store.amount(account) };
     this.env.reply(from, replyTo, reply);
   }
 
   #act(from: NodeId, { gid, step, changes }: Action): void {
-    const { book } = this;
+    const { store } = this;
     const key = stepKey(gid, step);
-    const kind = book.act(key, changes);
-    if (kind !== null) this.#write({ kind, key, changes, images: this.#imagesOf(kind, changes) });
-    const ok = book.fence.get(key)?.kind === 'acted';
-    this.beforeAnswer(() => {
+    const kind = store.act(key, changes);
+    if (kind !== null)
+      this.#write({ kind, key, changes, images: this.#createImages(kind, changes) });
+    const ok = store.fence.get(key)?.kind === 'acted';
+    this.beforeReply(() => {
       this.transmit(from, { type: 'ActionReply', gid, step, ok });
     });
   }
 
-  #imagesOf(kind: StepState, changes: readonly Change[]): readonly Image[] {
-    return kind === 'acted' && this.book instanceof ImageBook ? this.book.imagesOf(changes) : [];
+  #createImages(kind: StepState, changes: readonly Change[]): readonly Image[] {
+    return kind === 'acted' && this.store instanceof UndoImageStore
+      ? this.store.createImages(changes)
+      : [];
   }
 
   #compensate(from: NodeId, { gid, step }: Compensate): void {
-    const { book } = this;
+    const { store } = this;
     const key = stepKey(gid, step);
-    const dirty = book instanceof ImageBook ? book.dirty(key) : null;
+    const dirty = store instanceof UndoImageStore ? store.findDirtyRow(key) : null;
     if (dirty !== null) {
       // Only an operator can decide which of the two conflicting writes should win.
       this.observer?.dirty(this.env.id, key, dirty);
       this.env.mark('alert', { gid, reason: `${dirty} was written by others` });
       return;
     }
-    const kind = book.compensate(key);
-    const { changes, images } = book.fence.get(key) ?? { changes: [], images: [] };
+    const kind = store.compensate(key);
+    const { changes, images } = store.fence.get(key) ?? { changes: [], images: [] };
     if (kind !== null) this.#write({ kind, key, changes, images });
-    this.beforeAnswer(() => {
+    this.beforeReply(() => {
       this.transmit(from, { type: 'CompensateReply', gid, step });
     });
   }
@@ -99,12 +102,12 @@ export class SagaService extends LoggedNode<ServiceRecord> {
 
   /** Commits one local transaction. */
   #write(record: ServiceRecord): void {
-    this.book.redo(record);
+    this.store.redo(record);
     this.log.append(record);
     this.observer?.stepped(this.env.id, record.key);
   }
 
-  protected beforeAnswer(then: () => void): void {
+  protected beforeReply(then: () => void): void {
     this.log.force(then);
   }
 

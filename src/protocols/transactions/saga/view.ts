@@ -1,5 +1,5 @@
 import type { LaneState } from '../../kit/lane.ts';
-import { tellPrograms, told } from '../../kit/program-view.ts';
+import { combineViews, defineView } from '../../kit/program-view.ts';
 import { SagaCoordinator } from './coordinator.ts';
 import { SagaService } from './service.ts';
 
@@ -7,15 +7,15 @@ import { SagaService } from './service.ts';
  * Displays the coordinator's open sagas and their direction, and each service's accounts and fence
  * table.
  */
-export const { view, lane } = tellPrograms([
-  told(SagaCoordinator, {
+export const { view, lane } = combineViews([
+  defineView(SagaCoordinator, {
     role: 'coordinator',
     line: ({ sagas }) => `coordinator of ${sagas.size} open sagas`,
     lane: coordinatorLane,
   }),
-  told(SagaService, {
+  defineView(SagaService, {
     role: 'service',
-    line: ({ book }) => `service with ${book.fence.size} steps in its fence table`,
+    line: ({ store: book }) => `service with ${book.fence.size} steps in its fence table`,
     lane: serviceLane,
   }),
 ]);
@@ -27,10 +27,10 @@ function coordinatorLane({ sagas }: SagaCoordinator): LaneState {
     tone: backwards ? 'bound' : open.length > 0 ? 'lead' : 'rest',
     role: backwards ? 'compensating' : open.length > 0 ? 'acting' : 'coordinator',
     label: open
-      .map(({ gid, at, failed }) => `${gid} ${failed === null ? '' : '-'}${at + 1}`)
+      .map(({ gid, current: at, failed }) => `${gid} ${failed === null ? '' : '-'}${at + 1}`)
       .join(', '),
     fields: Object.fromEntries(
-      open.map(({ gid, at, failed, settled, attempts, steps }) => [
+      open.map(({ gid, current: at, failed, settled, attempts, steps }) => [
         gid,
         {
           step: at + 1,
@@ -44,7 +44,7 @@ function coordinatorLane({ sagas }: SagaCoordinator): LaneState {
   };
 }
 
-function serviceLane({ book }: SagaService): LaneState {
+function serviceLane({ store: book }: SagaService): LaneState {
   return {
     tone: 'rest',
     role: 'service',

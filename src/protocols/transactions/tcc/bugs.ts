@@ -1,12 +1,12 @@
 import type { PlantedBug } from '../../kit/protocol.ts';
-import { bookBugs } from './bugs/book-bugs.ts';
+import { storeBugs } from './bugs/store-bugs.ts';
 import { coordinatorBugs } from './bugs/coordinator-bugs.ts';
 import { serviceBugs } from './bugs/service-bugs.ts';
 import type { ServerClasses } from './node.ts';
 
 /** Each bug overrides one rule of the correct implementation. */
 export const bugs: readonly PlantedBug<ServerClasses>[] = [
-  ...bookBugs,
+  ...storeBugs,
   ...serviceBugs,
   ...coordinatorBugs,
 ];

@@ -1,16 +1,16 @@
 import { count, delay, duration } from '../../kit/config/config-rows.ts';
 import type { ConfigOf } from '../../kit/config/config-table.ts';
 import { ConfigError, type ConfigContext } from '../../kit/protocol.ts';
-import { refuseUnworkableServices, serviceRows } from '../common/service-config.ts';
-import { bankRows, clientRows } from '../common/shared-rows.ts';
+import { validateServiceConfig, retryOptions } from '../common/service-config.ts';
+import { bankOptions, clientOptions } from '../common/shared-options.ts';
 
 export const configTable = {
-  ...bankRows,
+  ...bankOptions,
   tryTimeout: delay(
     '200ms',
     'Time that the coordinator waits for all Try responses before it cancels.',
   ),
-  ...serviceRows,
+  ...retryOptions,
   fenceRetention: duration(
     '60m',
     'Time for which a service keeps the fence row of a completed branch, which rejects a late Try.',
@@ -21,7 +21,7 @@ export const configTable = {
     'Percentage of local transactions that fail with a database error and get no response.',
     [0, 99],
   ),
-  ...clientRows,
+  ...clientOptions,
 };
 
 /** Resolved configuration. Durations are in microseconds of the node's monotonic clock. */
@@ -32,7 +32,7 @@ export type TccConfig = ConfigOf<typeof configTable>;
  * @throws ConfigError if there is no service or `fenceRetention` is too short.
  */
 export function resolveConfig(config: TccConfig, { serverCount }: ConfigContext): TccConfig {
-  refuseUnworkableServices(config, serverCount);
+  validateServiceConfig(config, serverCount);
   if (config.fenceRetentionUs <= config.messageLifetimeUs + config.tryTimeoutUs)
     throw new ConfigError(
       'fenceRetention',

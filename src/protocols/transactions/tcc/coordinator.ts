@@ -1,18 +1,18 @@
 import type { Message, NodeEnv, NodeId } from '../../../sim/engine/env.ts';
 import { removeItem } from '../../../util/lists.ts';
-import { type Share, sharesOf } from '../common/bank.ts';
+import { type OwnerChanges, groupByOwner } from '../common/bank.ts';
 import { LoggedNode } from '../../kit/logged-node.ts';
-import { RequestDesk } from '../common/request-desk.ts';
+import { RequestDeduplicator } from '../common/request-deduplicator.ts';
 import type { TccConfig } from './config.ts';
 import type { Begin, TccMessage, ToCoordinator, TryReply } from './messages.ts';
 import type { TccObserver } from './observer.ts';
 import type { CoordinatorRecord, TccOutcome } from './records.ts';
 
 /** A global transaction in progress. */
-export interface Global {
+export interface GlobalTransaction {
   readonly gid: string;
   readonly request: string;
-  readonly work: ReadonlyMap<NodeId, Share['changes']>;
+  readonly work: ReadonlyMap<NodeId, OwnerChanges['changes']>;
   /** The keys of `work`. */
   readonly services: readonly NodeId[];
   /** Changes from `trying` to an outcome exactly once, in {@link TccCoordinator.decide}. */
@@ -35,8 +35,8 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord> {
   protected readonly config: TccConfig;
   protected readonly services: readonly NodeId[];
   protected readonly observer: TccObserver | null;
-  readonly globals = new Map<string, Global>();
-  readonly #desk: RequestDesk<TccOutcome>;
+  readonly globals = new Map<string, GlobalTransaction>();
+  readonly #requests: RequestDeduplicator<TccOutcome>;
 
   constructor(
     env: NodeEnv,
@@ -48,35 +48,35 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord> {
     this.config = config;
     this.services = services;
     this.observer = observer;
-    this.#desk = new RequestDesk(env);
+    this.#requests = new RequestDeduplicator(env);
   }
 
   protected override replay(records: readonly CoordinatorRecord[]): void {
     this.globals.clear();
-    this.#desk.clear();
+    this.#requests.clear();
     for (const record of records) {
       const { kind, gid } = record;
       const global = this.globals.get(gid);
       if (kind === 'registered') {
-        const work = record.work.map(([node, changes]): Share => ({ node, changes }));
-        this.globals.set(gid, this.#global(gid, record.request, work, 'trying'));
-        this.#desk.reopen(record.request);
+        const work = record.work.map(([node, changes]): OwnerChanges => ({ node, changes }));
+        this.globals.set(gid, this.#createTransaction(gid, record.request, work, 'trying'));
+        this.#requests.reopen(record.request);
       } else if (kind === 'done') this.globals.delete(gid);
       else if (global !== undefined) {
         global.status = kind;
         global.settled = true;
-        this.#desk.decided(global.request, kind);
+        this.#requests.decided(global.request, kind);
       }
     }
   }
 
-  #global(
+  #createTransaction(
     gid: string,
     request: string,
-    shares: readonly Share[],
-    status: Global['status'],
-  ): Global {
-    const work = new Map<NodeId, Share['changes']>();
+    shares: readonly OwnerChanges[],
+    status: GlobalTransaction['status'],
+  ): GlobalTransaction {
+    const work = new Map<NodeId, OwnerChanges['changes']>();
     for (const { node, changes } of shares) work.set(node, changes);
     const services = shares.map(({ node }) => node);
     return {
@@ -97,12 +97,12 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord> {
 
   protected override resume(): void {
     for (const global of this.globals.values())
-      if (global.settled) this.second(global);
+      if (global.settled) this.runSecondPhase(global);
       else this.recoverTrying(global);
   }
 
   /** The Try results were lost in the restart, so the coordinator cancels. */
-  protected recoverTrying(global: Global): void {
+  protected recoverTrying(global: GlobalTransaction): void {
     this.decide(global, 'cancel', 'the coordinator restarted');
   }
 
@@ -113,11 +113,11 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord> {
         this.#begin(from, message, replyTo);
         break;
       case 'TryReply':
-        this.#tried(from, message);
+        this.#onTryReply(from, message);
         break;
       case 'ConfirmReply':
       case 'CancelReply':
-        if (message.ok) this.#ended(from, message.gid, message.type);
+        if (message.ok) this.#onSecondPhaseReply(from, message.gid, message.type);
         break;
     }
   }
@@ -125,25 +125,25 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord> {
   protected override timeout(purpose: string, gid: string): void {
     const global = this.globals.get(gid);
     if (global === undefined) return;
-    if (purpose === 'try') this.triesOverdue(global);
-    else if (purpose === 'second' && global.settled) this.second(global);
+    if (purpose === 'try') this.onTryTimeout(global);
+    else if (purpose === 'second' && global.settled) this.runSecondPhase(global);
   }
 
   #begin(from: NodeId, { request, changes }: Begin, replyTo: number): void {
-    const gid = this.#desk.take(from, request, replyTo);
+    const gid = this.#requests.register(from, request, replyTo);
     if (gid === null) return;
-    const work = sharesOf(changes, this.services);
-    const global = this.#global(gid, request, work, 'registering');
+    const work = groupByOwner(changes, this.services);
+    const global = this.#createTransaction(gid, request, work, 'registering');
     this.globals.set(gid, global);
     this.observer?.began(gid, request, work);
     const branches = work.map((share) => [share.node, share.changes] as const);
     this.log.append({ kind: 'registered', gid, request, work: branches });
     this.afterRegistration(() => {
-      this.#first(global);
+      this.#runTryPhase(global);
     });
   }
 
-  #first(global: Global): void {
+  #runTryPhase(global: GlobalTransaction): void {
     const { gid, work, services } = global;
     global.status = 'trying';
     this.env.mark('trying', { gid });
@@ -160,7 +160,7 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord> {
     this.log.force(then);
   }
 
-  #tried(from: NodeId, { gid, ok }: TryReply): void {
+  #onTryReply(from: NodeId, { gid, ok }: TryReply): void {
     const global = this.globals.get(gid);
     // Ignore replies from services that are not part of the transaction.
     if (global?.status !== 'trying' || !global.work.has(from)) return;
@@ -173,17 +173,17 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord> {
   }
 
   /** A timed-out Try may or may not have reserved. Cancelling is safe in both cases. */
-  protected triesOverdue(global: Global): void {
+  protected onTryTimeout(global: GlobalTransaction): void {
     this.decide(global, 'cancel', 'a try is overdue');
   }
 
   /** Compare-and-set on the status, so that only the first decision takes effect. */
-  protected decide(global: Global, outcome: TccOutcome, reason: string): void {
+  protected decide(global: GlobalTransaction, outcome: TccOutcome, reason: string): void {
     if (global.status !== 'trying') return;
     this.settle(global, outcome, reason);
   }
 
-  protected settle(global: Global, outcome: TccOutcome, reason: string): void {
+  protected settle(global: GlobalTransaction, outcome: TccOutcome, reason: string): void {
     const { gid } = global;
     global.status = outcome;
     global.pending = outcome === 'cancel' ? this.toCancel(global) : global.services.slice();
@@ -191,10 +191,10 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord> {
     this.log.append({ kind: outcome, gid });
     this.log.force(() => {
       global.settled = true;
-      this.#desk.decided(global.request, outcome);
+      this.#requests.decided(global.request, outcome);
       this.env.mark('decided', { gid, outcome });
-      this.#desk.answer(gid, global.request, outcome, reason);
-      this.second(global);
+      this.#requests.replyToAll(gid, global.request, outcome, reason);
+      this.runSecondPhase(global);
     });
   }
 
@@ -202,11 +202,11 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord> {
    * Cancels every registered branch, in reverse order, because one whose reply was lost may have
    * reserved.
    */
-  protected toCancel(global: Global): NodeId[] {
+  protected toCancel(global: GlobalTransaction): NodeId[] {
     return global.services.toReversed();
   }
 
-  protected second(global: Global): void {
+  protected runSecondPhase(global: GlobalTransaction): void {
     const { gid, work, pending } = global;
     const type = global.status === 'confirm' ? 'Confirm' : 'Cancel';
     for (const service of pending)
@@ -218,16 +218,16 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord> {
     global.attempts += 1;
     if (global.attempts === this.config.alertAfter + 1)
       this.env.mark('alert', { gid, reason: `${type} is not answered` });
-    if (this.goesOn(global)) this.env.setTimer(global.secondTimer, global.retryUs);
+    if (this.shouldRetry(global)) this.env.setTimer(global.secondTimer, global.retryUs);
     global.retryUs = Math.min(2 * global.retryUs, this.config.retryMaxUs);
   }
 
   /** The second phase is retried indefinitely. */
-  protected goesOn({ attempts }: Global): boolean {
+  protected shouldRetry({ attempts }: GlobalTransaction): boolean {
     return attempts < Infinity;
   }
 
-  #ended(from: NodeId, gid: string, type: 'ConfirmReply' | 'CancelReply'): void {
+  #onSecondPhaseReply(from: NodeId, gid: string, type: 'ConfirmReply' | 'CancelReply'): void {
     const global = this.globals.get(gid);
     if (global?.settled !== true || (type === 'ConfirmReply') !== (global.status === 'confirm'))
       return;
@@ -235,7 +235,7 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord> {
     if (global.pending.length === 0) this.#finish(global);
   }
 
-  #finish({ gid, secondTimer }: Global): void {
+  #finish({ gid, secondTimer }: GlobalTransaction): void {
     this.globals.delete(gid);
     this.env.cancelTimer(secondTimer);
     this.log.append({ kind: 'done', gid });

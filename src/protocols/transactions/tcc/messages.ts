@@ -19,19 +19,19 @@ export interface TryReply extends Message {
 /**
  * Second phase. It carries the changes, so the service can handle a branch whose Try never arrived.
  */
-export interface Second extends Message {
+export interface SecondPhase extends Message {
   readonly type: 'Confirm' | 'Cancel';
   readonly gid: string;
   readonly changes: readonly Change[];
 }
-export interface SecondReply extends Message {
+export interface SecondPhaseReply extends Message {
   readonly type: 'ConfirmReply' | 'CancelReply';
   readonly gid: string;
   readonly ok: boolean;
 }
 
-export type ToCoordinator = Begin | TryReply | SecondReply;
-export type ToService = Read | Try | Second;
+export type ToCoordinator = Begin | TryReply | SecondPhaseReply;
+export type ToService = Read | Try | SecondPhase;
 export type TccMessage = ToCoordinator | ToService | BeginReply | ReadReply;
 
 export const messageTypes: readonly TccMessage['type'][] = [

@@ -1,10 +1,10 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
 import { removeItem } from '../../../util/lists.ts';
 import { fact } from '../../../checker/verdict/fact.ts';
-import { AuditWatch } from '../common/audit-watch.ts';
-import { type Kind, type Share, type Sums, sumsOf } from '../common/bank.ts';
+import { AuditChecker } from '../common/audit-checker.ts';
+import { type Kind, type OwnerChanges, type Sums, sumChanges } from '../common/bank.ts';
 import { AUDITS, FORCED_WRITES, MESSAGES, TORN_AUDITS } from '../../kit/shared-metrics.ts';
-import { broken, Judge } from '../../kit/judge.ts';
+import { createViolation, ViolationReporter } from '../../kit/violations.ts';
 import type { InvariantViolation, MetricValues, ReportViolation } from '../../kit/protocol.ts';
 import { Spans } from '../common/spans.ts';
 import { type RecordName, ShadowLog } from '../../kit/shadow-log.ts';
@@ -12,7 +12,7 @@ import type { TccConfig } from './config.ts';
 import type { TccMessage, Try } from './messages.ts';
 import type { TccObserver } from './observer.ts';
 import type { CoordinatorRecord, FenceState, ServiceRecord, TccOutcome } from './records.ts';
-import type { Effect, ReservationBook } from './reservation-book.ts';
+import type { Effect, ReservationStore } from './reservation-store.ts';
 
 /** Counts how often each effect has happened in one branch. */
 interface BranchGhost extends Record<Effect, number> {
@@ -39,9 +39,9 @@ interface Ghost {
   readonly branches: BranchGhost[];
 }
 
-interface Books {
+interface ServiceState {
   readonly node: NodeId;
-  book: ReservationBook;
+  store: ReservationStore;
   /**
    * Cached difference between the service's current and initial totals, or null if it must be
    * recomputed.
@@ -70,9 +70,9 @@ export class TccMonitor implements TccObserver {
   readonly messages = new Map<string, number>();
   readonly logs = new Map<NodeId, ShadowLog<CoordinatorRecord> | ShadowLog<ServiceRecord>>();
   readonly #coordinator: NodeId;
-  readonly #judge: Judge;
+  readonly #reporter: ViolationReporter;
   readonly #nowUs: () => number;
-  readonly #audits: AuditWatch;
+  readonly #audits: AuditChecker;
   /** Spans from a branch's reservation until it is confirmed or released. */
   readonly #reserved = new Spans();
   readonly #ghosts = new Map<string, Ghost>();
@@ -80,7 +80,7 @@ export class TccMonitor implements TccObserver {
   readonly #open = new Set<Ghost>();
   /** Open transactions whose decision is Confirm. */
   readonly #confirming: Ghost[] = [];
-  readonly #books: Books[] = [];
+  readonly #services: ServiceState[] = [];
 
   constructor(
     servers: readonly NodeId[],
@@ -90,15 +90,15 @@ export class TccMonitor implements TccObserver {
     nowUs: () => number,
   ) {
     this.#coordinator = servers[0]!;
-    this.#judge = new Judge(report, nameOf);
+    this.#reporter = new ViolationReporter(report, nameOf);
     this.#nowUs = nowUs;
-    this.#audits = new AuditWatch(config.balance, config.stock);
+    this.#audits = new AuditChecker(config.balance, config.stock);
   }
 
   coordinatorLog(node: NodeId): ShadowLog<CoordinatorRecord> {
     const known = this.logs.get(node) as ShadowLog<CoordinatorRecord> | undefined;
     if (known !== undefined) return known;
-    const log = new ShadowLog<CoordinatorRecord>(nameOfRecord, {
+    const log = new ShadowLog<CoordinatorRecord>(identifyRecord, {
       onDurable: ({ kind, gid }) => {
         if (kind === 'confirm' || kind === 'cancel') this.#decided(gid, kind);
         else if (kind === 'done') this.#done(gid);
@@ -114,10 +114,10 @@ export class TccMonitor implements TccObserver {
   serviceLog(node: NodeId): ShadowLog<ServiceRecord> {
     const known = this.logs.get(node) as ShadowLog<ServiceRecord> | undefined;
     if (known !== undefined) return known;
-    const log = new ShadowLog<ServiceRecord>(nameOfRecord, {
+    const log = new ShadowLog<ServiceRecord>(identifyRecord, {
       onAppended: ({ kind, gid }) => {
         if (kind === 'cancelled' || kind === 'suspended')
-          branchOf(this.#ghosts.get(gid), node, gid).cancelled = true;
+          getBranch(this.#ghosts.get(gid), node, gid).cancelled = true;
       },
       onRecovered: (records) => {
         this.#recount(node, records);
@@ -135,17 +135,17 @@ export class TccMonitor implements TccObserver {
         branches.find((branch) => branch.node === node),
       );
     for (const { kind, gid } of records) {
-      const branch = branchOf(this.#ghosts.get(gid), node, gid);
+      const branch = getBranch(this.#ghosts.get(gid), node, gid);
       const effect = EFFECT_OF[kind];
       if (effect !== null) branch[effect] += 1;
       branch.cancelled ||= kind === 'cancelled' || kind === 'suspended';
     }
   }
 
-  began(gid: string, _request: string, shares: readonly Share[]): void {
+  began(gid: string, _request: string, shares: readonly OwnerChanges[]): void {
     const work: Work[] = [];
     for (const { node, changes } of shares) {
-      work.push({ node, moves: sumsOf(changes) });
+      work.push({ node, moves: sumChanges(changes) });
       this.#audits.touches(changes);
     }
     const ghost: Ghost = { gid, work, decision: null, tried: [], branches: [] };
@@ -166,7 +166,7 @@ export class TccMonitor implements TccObserver {
     const ghost = this.#ghosts.get(gid);
     if (ghost === undefined || ghost.decision === outcome) return;
     if (ghost.decision !== null)
-      this.#judge.violated(
+      this.#reporter.violated(
         'decision-once',
         [this.#coordinator],
         fact`${gid} was decided as ${ghost.decision} and then as ${outcome}.`,
@@ -180,22 +180,22 @@ export class TccMonitor implements TccObserver {
 
   #confirmedEarly({ gid, work, tried }: Ghost): void {
     const missing = work.map(({ node }) => node).filter((node) => !tried.includes(node));
-    this.#judge.violated(
+    this.#reporter.violated(
       'decision-once',
       [this.#coordinator, ...missing],
-      fact`${gid} was confirmed without a successful Try from ${missing.map((node) => this.#judge.name(node)).join(', ')}.`,
+      fact`${gid} was confirmed without a successful Try from ${missing.map((node) => this.#reporter.name(node)).join(', ')}.`,
     );
   }
 
   sending(from: NodeId, _to: NodeId, message: TccMessage): void {
     const { type } = message;
     this.messages.set(type, (this.messages.get(type) ?? 0) + 1);
-    const missing = missingFor(message, this.logs.get(from)!);
+    const missing = findUnsyncedRecord(message, this.logs.get(from)!);
     if (missing !== null)
-      this.#judge.violated(
+      this.#reporter.violated(
         type === 'Try' ? 'registered-first' : 'durable-before-talk',
         [from],
-        fact`${this.#judge.name(from)} sent ${type} for ${(message as Try).gid} before syncing ${missing} to disk.`,
+        fact`${this.#reporter.name(from)} sent ${type} for ${(message as Try).gid} before syncing ${missing} to disk.`,
       );
     if (type === 'TryReply' && message.ok) this.#tried(from, message.gid);
   }
@@ -206,12 +206,12 @@ export class TccMonitor implements TccObserver {
   }
 
   effect(node: NodeId, gid: string, effect: Effect): void {
-    this.#books.find((entry) => entry.node === node)!.drift = null;
+    this.#services.find((entry) => entry.node === node)!.drift = null;
     const ghost = this.#ghosts.get(gid);
-    const branch = branchOf(ghost, node, gid);
+    const branch = getBranch(ghost, node, gid);
     const times = (branch[effect] += 1);
     if (times > 1)
-      this.#judge.violated(
+      this.#reporter.violated(
         'idempotence',
         [node],
         fact`${this.#where(node, gid)}: ${effect} took effect ${times} times.`,
@@ -219,7 +219,7 @@ export class TccMonitor implements TccObserver {
     if (effect === 'reserve') {
       this.#reserved.begin(branch.span, this.#nowUs());
       if (branch.cancelled)
-        this.#judge.violated(
+        this.#reporter.violated(
           'no-suspension',
           [node],
           fact`${this.#where(node, gid)}: a late Try reserved after the Cancel, so the reservation will never be released.`,
@@ -228,54 +228,54 @@ export class TccMonitor implements TccObserver {
     }
     this.#reserved.end(branch.span, this.#nowUs());
     if (branch.reserve === 0)
-      this.#judge.violated(
+      this.#reporter.violated(
         'no-empty-effect',
         [node],
         fact`${this.#where(node, gid)}: ${effect} took effect without a reservation.`,
       );
-    if (ghost !== undefined) this.#oneOutcome(ghost, node, effect);
+    if (ghost !== undefined) this.#checkOneOutcome(ghost, node, effect);
   }
 
   #where(node: NodeId, gid: string): string {
-    return `${gid} at ${this.#judge.name(node)}`;
+    return `${gid} at ${this.#reporter.name(node)}`;
   }
 
-  #oneOutcome({ gid, branches }: Ghost, node: NodeId, effect: 'confirm' | 'release'): void {
+  #checkOneOutcome({ gid, branches }: Ghost, node: NodeId, effect: 'confirm' | 'release'): void {
     const other = effect === 'confirm' ? 'release' : 'confirm';
     const branch = branches.find((one) => one[other] > 0);
     if (branch !== undefined)
-      this.#judge.violated(
+      this.#reporter.violated(
         'one-outcome',
         [node, branch.node],
-        fact`${gid} had mixed outcomes: ${effect} at ${this.#judge.name(node)} but ${other} at ${this.#judge.name(branch.node)}.`,
+        fact`${gid} had mixed outcomes: ${effect} at ${this.#reporter.name(node)} but ${other} at ${this.#reporter.name(branch.node)}.`,
       );
   }
 
   stepped(node: NodeId): void {
-    this.#weigh(node);
+    this.#checkConservation(node);
   }
 
-  recovered(node: NodeId, book: ReservationBook): void {
-    const known = this.#books.find((entry) => entry.node === node);
-    if (known === undefined) this.#books.push({ node, book, drift: null });
+  recovered(node: NodeId, store: ReservationStore): void {
+    const known = this.#services.find((entry) => entry.node === node);
+    if (known === undefined) this.#services.push({ node, store, drift: null });
     else {
-      known.book = book;
+      known.store = store;
       known.drift = null;
     }
-    this.#weigh(node);
+    this.#checkConservation(node);
   }
 
   /**
    * Checks that available and reserved amounts, plus the pending moves of confirmed transactions,
    * are conserved.
    */
-  #weigh(seenAt: NodeId): void {
+  #checkConservation(seenAt: NodeId): void {
     let money = 0;
     let goods = 0;
-    for (const books of this.#books) {
-      books.drift ??= this.#driftOf(books.book);
-      money += books.drift.money;
-      goods += books.drift.goods;
+    for (const service of this.#services) {
+      service.drift ??= this.#computeDrift(service.store);
+      money += service.drift.money;
+      goods += service.drift.goods;
     }
     for (const { gid, work } of this.#confirming)
       for (const { node, moves } of work)
@@ -288,27 +288,27 @@ export class TccMonitor implements TccObserver {
   }
 
   #unbalanced(kind: Kind, surplus: number, seenAt: NodeId): void {
-    this.#judge.violated(
+    this.#reporter.violated(
       'conservation',
       [],
-      fact`${Math.abs(surplus)} units of ${kind} were ${surplus > 0 ? 'created' : 'lost'} (detected at ${this.#judge.name(seenAt)}).`,
+      fact`${Math.abs(surplus)} units of ${kind} were ${surplus > 0 ? 'created' : 'lost'} (detected at ${this.#reporter.name(seenAt)}).`,
     );
   }
 
-  #driftOf(book: ReservationBook): Sums {
-    book.available.forEach((amount, account) => {
+  #computeDrift(store: ReservationStore): Sums {
+    store.available.forEach((amount, account) => {
       if (amount < 0)
-        this.#judge.violated(
+        this.#reporter.violated(
           'conservation',
           [],
           fact`${account} is overdrawn: its balance is ${amount}.`,
         );
     });
-    return book.drift();
+    return store.drift();
   }
 
   #isReserved(node: NodeId, gid: string): boolean {
-    return this.#books.find((entry) => entry.node === node)?.book.frozen.has(gid) === true;
+    return this.#services.find((entry) => entry.node === node)?.store.frozen.has(gid) === true;
   }
 
   measure(): MetricValues<typeof METRICS> {
@@ -335,30 +335,30 @@ export class TccMonitor implements TccObserver {
         found.push(this.#notEnded(ghost));
         break;
       }
-    for (const books of this.#books)
-      if (books.book.frozen.size > 0) found.push(this.#stillKept(books));
+    for (const service of this.#services)
+      if (service.store.frozen.size > 0) found.push(this.#reportRemainingReservations(service));
     return found;
   }
 
   #notEnded({ gid, decision }: Ghost): InvariantViolation {
-    return broken(
+    return createViolation(
       'every-transaction-ends',
       [this.#coordinator],
       fact`${gid} has not ended: ${decision === null ? 'it was never decided' : `the ${decision} decision has not reached every branch`}.`,
     );
   }
 
-  #stillKept({ node, book }: Books): InvariantViolation {
-    return broken(
+  #reportRemainingReservations({ node, store }: ServiceState): InvariantViolation {
+    return createViolation(
       'no-lost-reservation',
       [node],
-      fact`${this.#judge.name(node)} still holds reservations for ${[...book.frozen.keys()].join(', ')}.`,
+      fact`${this.#reporter.name(node)} still holds reservations for ${[...store.frozen.keys()].join(', ')}.`,
     );
   }
 }
 
 /** `done` records need no name, because no check depends on their durability. */
-function nameOfRecord({ kind, gid }: CoordinatorRecord | ServiceRecord): RecordName | null {
+function identifyRecord({ kind, gid }: CoordinatorRecord | ServiceRecord): RecordName | null {
   return kind === 'done' ? null : [kind, gid];
 }
 
@@ -366,7 +366,7 @@ function nameOfRecord({ kind, gid }: CoordinatorRecord | ServiceRecord): RecordN
  * Returns the branch's ghost state. For an unknown transaction it returns a fresh one that is not
  * stored.
  */
-function branchOf(ghost: Ghost | undefined, node: NodeId, gid: string): BranchGhost {
+function getBranch(ghost: Ghost | undefined, node: NodeId, gid: string): BranchGhost {
   const known = ghost && ghost.branches.find((entry) => entry.node === node);
   if (known !== undefined) return known;
   const span = `${node} ${gid}`;
@@ -376,7 +376,7 @@ function branchOf(ghost: Ghost | undefined, node: NodeId, gid: string): BranchGh
 }
 
 /** Names the record that must be durable before this message is sent, or returns null if it is. */
-function missingFor(
+function findUnsyncedRecord(
   message: TccMessage,
   log: Pick<ShadowLog<unknown>, 'isDurable'>,
 ): string | null {

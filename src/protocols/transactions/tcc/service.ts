@@ -4,8 +4,8 @@ import { RowAges } from '../common/row-ages.ts';
 import type { TccConfig } from './config.ts';
 import type {
   Read,
-  Second,
-  SecondReply,
+  SecondPhase,
+  SecondPhaseReply,
   TccMessage,
   ToService,
   Try,
@@ -13,7 +13,7 @@ import type {
 } from './messages.ts';
 import type { TccObserver } from './observer.ts';
 import type { ServiceRecord } from './records.ts';
-import { type Effect, ReservationBook, type Step } from './reservation-book.ts';
+import { type Effect, ReservationStore, type Step } from './reservation-store.ts';
 
 const CLEAN_EVERY_US = 1_000_000;
 
@@ -21,7 +21,7 @@ const CLEAN_EVERY_US = 1_000_000;
 export class Service extends LoggedNode<ServiceRecord> {
   protected readonly config: TccConfig;
   protected readonly observer: TccObserver | null;
-  book: ReservationBook;
+  store: ReservationStore;
   /**
    * End times of the branches, for fence cleanup. Rows recovered from disk are aged from the
    * restart.
@@ -32,30 +32,30 @@ export class Service extends LoggedNode<ServiceRecord> {
     super(env, observer?.serviceLog(env.id) ?? null);
     this.config = config;
     this.observer = observer;
-    this.book = this.#newBook();
+    this.store = this.#newStore();
   }
 
-  protected createBook(
+  protected createStore(
     balance: number,
     stock: number,
     onEffect: (gid: string, effect: Effect) => void,
-  ): ReservationBook {
-    return new ReservationBook(balance, stock, onEffect);
+  ): ReservationStore {
+    return new ReservationStore(balance, stock, onEffect);
   }
 
-  #newBook(): ReservationBook {
-    return this.createBook(this.config.balance, this.config.stock, (gid, effect) => {
+  #newStore(): ReservationStore {
+    return this.createStore(this.config.balance, this.config.stock, (gid, effect) => {
       if (this.ready) this.observer?.effect(this.env.id, gid, effect);
     });
   }
 
   protected override replay(records: readonly ServiceRecord[]): void {
-    this.book = this.#newBook();
-    for (const { kind, gid, changes } of records) this.book.redo(kind, gid, changes);
+    this.store = this.#newStore();
+    for (const { kind, gid, changes } of records) this.store.redo(kind, gid, changes);
     this.#ended.clear();
-    for (const [gid, state] of this.book.fence)
+    for (const [gid, state] of this.store.fence)
       if (state !== 'tried') this.#ended.written(gid, this.env.monotonicUs());
-    this.observer?.recovered(this.env.id, this.book);
+    this.observer?.recovered(this.env.id, this.store);
   }
 
   protected override resume(): void {
@@ -77,25 +77,25 @@ export class Service extends LoggedNode<ServiceRecord> {
   }
 
   #read(from: NodeId, { account }: Read, replyTo: number): void {
-    const reply: TccMessage = { type: 'ReadReply', amount: this.book.amount(account) };
+    const reply: TccMessage = { type: 'ReadReply', amount: this.store.amount(account) };
     this.env.reply(from, replyTo, reply);
   }
 
-  #call(from: NodeId, message: Try | Second): void {
+  #call(from: NodeId, message: Try | SecondPhase): void {
     if (this.statementFails()) {
       this.statementFailed(from, message);
       return;
     }
     const { type, gid, changes } = message;
-    if (type === 'Try') this.run(from, 'TryReply', message, this.book.tryIt(gid, changes));
+    if (type === 'Try') this.run(from, 'TryReply', message, this.store.tryReserve(gid, changes));
     else if (type === 'Confirm')
-      this.run(from, 'ConfirmReply', message, this.book.confirm(gid, changes));
-    else this.run(from, 'CancelReply', message, this.book.cancel(gid));
+      this.run(from, 'ConfirmReply', message, this.store.confirm(gid, changes));
+    else this.run(from, 'CancelReply', message, this.store.cancel(gid));
   }
 
   protected override timeout(purpose: string, gid: string): void {
     if (purpose === 'clean') {
-      this.#ended.clean(this.book.fence, this.env.monotonicUs() - this.retentionUs());
+      this.#ended.clean(this.store.fence, this.env.monotonicUs() - this.retentionUs());
       this.env.setTimer('clean', CLEAN_EVERY_US);
     } else if (purpose === 'expire') this.expire(gid);
   }
@@ -117,7 +117,7 @@ export class Service extends LoggedNode<ServiceRecord> {
    * An error does not reveal whether the row exists, so the service rolls back, sends no reply and
    * lets the caller retry.
    */
-  protected statementFailed(from: NodeId, { type, gid }: Try | Second): void {
+  protected statementFailed(from: NodeId, { type, gid }: Try | SecondPhase): void {
     this.env.log(
       () => `${type} of ${gid} for ${this.env.nameOf(from)}: the database failed a statement`,
     );
@@ -126,17 +126,17 @@ export class Service extends LoggedNode<ServiceRecord> {
   /** Persists the call's result and sends a reply of the given `type`. */
   protected run(
     from: NodeId,
-    type: (TryReply | SecondReply)['type'],
-    { gid, changes }: Try | Second,
+    type: (TryReply | SecondPhaseReply)['type'],
+    { gid, changes }: Try | SecondPhase,
     { ok, write }: Step,
   ): void {
     if (write !== null) this.write({ kind: write, gid, changes });
-    const answer = (): void => {
+    const sendReply = (): void => {
       this.transmit(from, { type, gid, ok });
     };
     // A duplicate also waits for the fsync, because the original record may not be durable yet.
-    if (ok) this.beforeAnswer(answer);
-    else answer();
+    if (ok) this.beforeReply(sendReply);
+    else sendReply();
   }
 
   /** Commits one local transaction. */
@@ -146,7 +146,7 @@ export class Service extends LoggedNode<ServiceRecord> {
     this.observer?.stepped(this.env.id);
   }
 
-  protected beforeAnswer(then: () => void): void {
+  protected beforeReply(then: () => void): void {
     this.log.force(then);
   }
 

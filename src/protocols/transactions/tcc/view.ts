@@ -1,10 +1,10 @@
-import { tellPrograms, told } from '../../kit/program-view.ts';
+import { combineViews, defineView } from '../../kit/program-view.ts';
 import { TccCoordinator } from './coordinator.ts';
 import { Service } from './service.ts';
 
 /** Displays the coordinator's open transactions and each service's reservations. */
-export const { view, lane } = tellPrograms([
-  told(TccCoordinator, {
+export const { view, lane } = combineViews([
+  defineView(TccCoordinator, {
     role: 'coordinator',
     line: ({ globals }) => `coordinator of ${globals.size} open transactions`,
     lane: ({ globals }, nameOf) => {
@@ -23,10 +23,10 @@ export const { view, lane } = tellPrograms([
       };
     },
   }),
-  told(Service, {
+  defineView(Service, {
     role: 'service',
-    line: ({ book }) => `service with ${book.frozen.size} reservations`,
-    lane: ({ book: { available, frozen, fence } }) => ({
+    line: ({ store: book }) => `service with ${book.frozen.size} reservations`,
+    lane: ({ store: { available, frozen, fence } }) => ({
       tone: frozen.size > 0 ? 'bound' : 'rest',
       role: frozen.size > 0 ? 'with reservations' : 'service',
       label: [...frozen.keys()].join(', '),

@@ -3,7 +3,7 @@ import type { PlantedBug } from '../../kit/protocol.ts';
 import { ThreePhaseCoordinator } from './coordinator.ts';
 import type { ServerClasses } from './node.ts';
 import { ThreePhaseParticipant } from './participant.ts';
-import type { Poll, Standing, Verdict } from './termination.ts';
+import type { Poll, ParticipantState, Verdict } from './termination.ts';
 
 class SkipsPreCommit extends ThreePhaseCoordinator {
   protected override allVoted(transaction: Transaction): void {
@@ -28,14 +28,14 @@ class PreCommitNotForced extends ThreePhaseParticipant {
 }
 
 class DecidesByOwnState extends ThreePhaseParticipant {
-  protected override verdictOf(_poll: Poll, own: Standing): Verdict {
-    return own === 'preCommitted' ? 'commit' : 'abort';
+  protected override decideTermination(_poll: Poll, localState: ParticipantState): Verdict {
+    return localState === 'preCommitted' ? 'commit' : 'abort';
   }
 }
 
 class RecoveredDecides extends ThreePhaseParticipant {
-  protected override verdictOf(poll: Poll, own: Standing): Verdict {
-    return super.verdictOf(poll, own, false);
+  protected override decideTermination(poll: Poll, localState: ParticipantState): Verdict {
+    return super.decideTermination(poll, localState, false);
   }
 }
 

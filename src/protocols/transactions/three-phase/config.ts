@@ -1,14 +1,14 @@
 import {
   configTable as commitTable,
-  onlyHere,
-  refuseNoManagers,
-  refuseUnworkable,
+  twoPhaseOnlyKeys,
+  validateManagerCount,
+  validateCommitConfig,
 } from '../two-phase/index.ts';
 import { delay } from '../../kit/config/config-rows.ts';
 import { readRows, withoutKeys, type ConfigOf } from '../../kit/config/config-table.ts';
 import { ConfigError, type ConfigContext } from '../../kit/protocol.ts';
 
-const ownRows = {
+const terminationOptions = {
   terminationTimeout: delay(
     '800ms',
     'Time after which a participant presumes that the coordinator has crashed and runs the termination protocol.',
@@ -21,17 +21,17 @@ const ownRows = {
 
 /** `inquiryTimeout` is omitted, because participants reach a missing decision themselves. */
 export const configTable = {
-  ...ownRows,
-  ...withoutKeys(commitTable, [...onlyHere, 'inquiryTimeout']),
+  ...terminationOptions,
+  ...withoutKeys(commitTable, [...twoPhaseOnlyKeys, 'inquiryTimeout']),
 };
 
-const allRows = { ...ownRows, ...commitTable };
+const allOptions = { ...terminationOptions, ...commitTable };
 
 /**
  * The two-phase commit configuration plus the termination timeouts. Durations are in microseconds
  * of the node's monotonic clock.
  */
-export type ThreePhaseConfig = ConfigOf<typeof allRows>;
+export type ThreePhaseConfig = ConfigOf<typeof allOptions>;
 
 /**
  * Validates the constraints between keys and returns the resolved configuration.
@@ -43,12 +43,12 @@ export function resolveConfig(
 ): ThreePhaseConfig {
   // Parse again to include the two-phase commit keys that are fixed at their defaults here.
   const config = {
-    ...readRows(allRows, input, serverCount),
+    ...readRows(allOptions, input, serverCount),
     presume: 'nothing',
     recoveryPeriodUs: 0,
   } as const;
-  refuseUnworkable(config);
-  refuseNoManagers(serverCount);
+  validateCommitConfig(config);
+  validateManagerCount(serverCount);
   const { terminationTimeoutUs, voteTimeoutUs, pollTimeoutUs } = config;
   if (terminationTimeoutUs <= voteTimeoutUs + 2 * pollTimeoutUs)
     throw new ConfigError(

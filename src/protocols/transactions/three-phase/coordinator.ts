@@ -5,12 +5,12 @@ import {
   Coordinator,
   isDecided,
   type Outcome,
-  outcomeOf,
+  getOutcome,
   type Transaction,
 } from '../two-phase/index.ts';
 import type { ThreePhaseConfig } from './config.ts';
 import type { ThreePhaseMessage, ToCoordinator } from './messages.ts';
-import { Poll, type Standing } from './termination.ts';
+import { Poll, type ParticipantState } from './termination.ts';
 
 /**
  * Coordinator of three-phase commit (Skeen 1981). A pre-commit phase informs every participant that
@@ -40,7 +40,7 @@ export class ThreePhaseCoordinator extends Coordinator {
       if (transaction.logged) this.announce(transaction);
       else {
         transaction.state = 'recovering';
-        this.#ask(transaction);
+        this.#pollParticipants(transaction);
       }
   }
 
@@ -48,13 +48,13 @@ export class ThreePhaseCoordinator extends Coordinator {
     const message = received as ToCoordinator;
     switch (message.type) {
       case 'PreCommitAck':
-        this.#preCommitted(from, message.gid);
+        this.#onPreCommitAck(from, message.gid);
         break;
       case 'StateQuery':
-        this.#tellStanding(from, message.gid);
+        this.#replyWithState(from, message.gid);
         break;
       case 'StateReply':
-        this.#heard(from, message.gid, message.standing);
+        this.#onStateReply(from, message.gid, message.standing);
         break;
       default:
         super.receive(from, received, replyTo);
@@ -66,7 +66,8 @@ export class ThreePhaseCoordinator extends Coordinator {
     if (transaction === undefined) return;
     if (purpose === 'preCommit' && transaction.state === 'preCommitting')
       this.acksOverdue(transaction);
-    else if (purpose === 'poll' && transaction.state === 'recovering') this.#ask(transaction);
+    else if (purpose === 'poll' && transaction.state === 'recovering')
+      this.#pollParticipants(transaction);
     else super.timeout(purpose, gid);
   }
 
@@ -81,7 +82,7 @@ export class ThreePhaseCoordinator extends Coordinator {
   /** Unanimous yes votes start the pre-commit phase instead of deciding the transaction. */
   protected override allVoted(transaction: Transaction): void {
     const { gid, votes } = transaction;
-    if (transaction.countOf('yes') === 0) {
+    if (transaction.countVotes('yes') === 0) {
       this.decide(transaction, 'commit', '');
       return;
     }
@@ -94,12 +95,12 @@ export class ThreePhaseCoordinator extends Coordinator {
     this.env.setTimer(`preCommit:${gid}`, this.config.voteTimeoutUs);
   }
 
-  #preCommitted(from: NodeId, gid: string): void {
+  #onPreCommitAck(from: NodeId, gid: string): void {
     const transaction = this.transactions.get(gid);
     const acked = this.#acked.get(gid);
     if (transaction?.state !== 'preCommitting' || acked === undefined) return;
     addUnique(acked, from);
-    if (acked.length === transaction.countOf('yes')) this.decide(transaction, 'commit', '');
+    if (acked.length === transaction.countVotes('yes')) this.decide(transaction, 'commit', '');
   }
 
   /**
@@ -110,30 +111,30 @@ export class ThreePhaseCoordinator extends Coordinator {
     this.decide(transaction, 'commit', '');
   }
 
-  #standing(gid: string): Standing {
+  #getState(gid: string): ParticipantState {
     const transaction = this.transactions.get(gid);
     if (transaction === undefined) return 'nothing';
     if (isDecided(transaction))
-      return outcomeOf(transaction) === 'commit' ? 'committed' : 'aborted';
+      return getOutcome(transaction) === 'commit' ? 'committed' : 'aborted';
     return transaction.state === 'preCommitting' ? 'preCommitted' : 'uncertain';
   }
 
-  #tellStanding(to: NodeId, gid: string): void {
-    this.#send(to, { type: 'StateReply', gid, standing: this.#standing(gid) });
+  #replyWithState(to: NodeId, gid: string): void {
+    this.#send(to, { type: 'StateReply', gid, standing: this.#getState(gid) });
   }
 
-  #ask({ gid, participants }: Transaction): void {
+  #pollParticipants({ gid, participants }: Transaction): void {
     this.#polls.set(gid, new Poll(participants));
     for (const node of participants) this.#send(node, { type: 'StateQuery', gid });
     this.env.setTimer(`poll:${gid}`, 2 * this.#pollUs);
   }
 
-  #heard(from: NodeId, gid: string, standing: Standing): void {
+  #onStateReply(from: NodeId, gid: string, standing: ParticipantState): void {
     const transaction = this.transactions.get(gid);
     const poll = this.#polls.get(gid);
     if (transaction?.state !== 'recovering' || poll === undefined) return;
-    poll.standings.set(from, standing);
-    if (poll.complete && poll.withStanding('nothing').length === transaction.participants.length) {
+    poll.states.set(from, standing);
+    if (poll.complete && poll.withState('nothing').length === transaction.participants.length) {
       this.#drop(gid);
       return;
     }
@@ -155,7 +156,7 @@ export class ThreePhaseCoordinator extends Coordinator {
     this.decide(transaction, outcome, outcome === 'abort' ? 'the others have aborted' : '');
   }
 
-  protected override leavesTrace({ asked }: Transaction): boolean {
+  protected override needsEndRecord({ votesRequested: asked }: Transaction): boolean {
     return asked;
   }
 

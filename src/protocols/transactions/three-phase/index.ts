@@ -8,7 +8,7 @@ import { CommitClient, METRICS, search } from '../two-phase/index.ts';
 import { defineProtocol } from '../../kit/define-protocol.ts';
 import type { ProtocolDefinition } from '../../kit/protocol.ts';
 import { bugs } from './bugs.ts';
-import { excuse, invariants } from './invariants.ts';
+import { findExemption, invariants } from './invariants.ts';
 import { configTable, resolveConfig, type ThreePhaseConfig } from './config.ts';
 import { messageTypes } from './messages.ts';
 import { ThreePhaseMonitor } from './monitor.ts';
@@ -44,8 +44,8 @@ export const threePhase: ProtocolDefinition<ThreePhaseConfig, ThreePhaseMonitor>
   workload: { ...bankWorkload, readOnlyOperations: ['read'] },
   checks: {
     invariants,
-    findExemption: (_monitor, property, faults) => excuse(property, faults),
-    listSkipped: (_config, monitor) => monitor.unasked(),
+    findExemption: (_monitor, property, faults) => findExemption(property, faults),
+    listSkipped: (_config, monitor) => monitor.listUnchecked(),
   },
   liveness: { recovery, listPending: (monitor) => monitor.unfinished() },
   metrics: { definitions: METRICS, measure: (monitor) => monitor.measure() },

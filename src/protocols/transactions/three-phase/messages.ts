@@ -1,27 +1,27 @@
 import type { Message } from '../../../sim/engine/env.ts';
 import { messageTypes as commitTypes } from '../two-phase/index.ts';
-import type { Standing } from './termination.ts';
+import type { ParticipantState } from './termination.ts';
 
-interface About extends Message {
+interface TransactionMessage extends Message {
   readonly gid: string;
 }
 /**
  * Announces that all voted yes. The transaction can now abort only if every pre-committed server
  * crashes.
  */
-interface PreCommit extends About {
+interface PreCommit extends TransactionMessage {
   readonly type: 'PreCommit';
 }
-interface PreCommitAck extends About {
+interface PreCommitAck extends TransactionMessage {
   readonly type: 'PreCommitAck';
 }
 /** Termination protocol: requests the receiver's state for the transaction. */
-interface StateQuery extends About {
+interface StateQuery extends TransactionMessage {
   readonly type: 'StateQuery';
 }
-interface StateReply extends About {
+interface StateReply extends TransactionMessage {
   readonly type: 'StateReply';
-  readonly standing: Standing;
+  readonly standing: ParticipantState;
 }
 
 /** Messages that a coordinator can receive, which is all of them except PreCommit. */

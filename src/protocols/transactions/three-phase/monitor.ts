@@ -8,7 +8,11 @@ import type { ThreePhaseMessage } from './messages.ts';
  * counts as the decision, and any different one violates agreement.
  */
 export class ThreePhaseMonitor extends CommitMonitor {
-  protected override endedUntold({ gid, decision }: Ghost, _node: NodeId, outcome: Outcome): void {
+  protected override endedWithoutDecision(
+    { gid, decision }: Ghost,
+    _node: NodeId,
+    outcome: Outcome,
+  ): void {
     if (decision === null) this.decision(gid, outcome);
   }
 
@@ -16,7 +20,7 @@ export class ThreePhaseMonitor extends CommitMonitor {
     const decision = this.ghosts.get(gid)?.decision ?? null;
     if (decision === null || decision === outcome) super.decision(gid, outcome);
     else
-      this.judge.violated(
+      this.reporter.violated(
         'agreement',
         [],
         fact`The termination protocol ended ${gid} with ${decision}, but it was later decided as ${outcome}.`,
@@ -25,14 +29,15 @@ export class ThreePhaseMonitor extends CommitMonitor {
 
   override sending(from: NodeId, to: NodeId, message: Message): void {
     super.sending(from, to, message);
-    const said = message as ThreePhaseMessage;
-    const { type } = said;
-    if (type === 'PreCommitAck') this.talk.mustBeDurable(from, type, said.gid, ['precommit']);
-    else if (type === 'PreCommit') this.#preCommits(from, said.gid);
+    const typed = message as ThreePhaseMessage;
+    const { type } = typed;
+    if (type === 'PreCommitAck')
+      this.messageInvariants.mustBeDurable(from, type, typed.gid, ['precommit']);
+    else if (type === 'PreCommit') this.#checkPreCommit(from, typed.gid);
   }
 
   /** A pre-committed participant may commit on its own, so all must have voted yes. */
-  #preCommits(from: NodeId, gid: string): void {
+  #checkPreCommit(from: NodeId, gid: string): void {
     const ghost = this.ghosts.get(gid);
     if (ghost !== undefined) this.outcomes.commitNeedsVotes(from, ghost);
   }

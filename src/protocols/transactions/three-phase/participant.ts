@@ -7,7 +7,7 @@ import {
 } from '../two-phase/index.ts';
 import type { ThreePhaseConfig } from './config.ts';
 import type { ThreePhaseMessage } from './messages.ts';
-import { Poll, type Standing } from './termination.ts';
+import { Poll, type ParticipantState } from './termination.ts';
 
 /**
  * Upper bound, in poll timeouts, on one run of the termination protocol: poll, pre-commit, decision
@@ -56,7 +56,7 @@ export class ThreePhaseParticipant extends Participant {
     this.#terminators.clear();
     this.#polls.clear();
     super.replay(records);
-    for (const gid of this.promised.keys()) this.#recovered.add(gid);
+    for (const gid of this.preparedBranches.keys()) this.#recovered.add(gid);
   }
 
   protected override redoPrecommit(gid: string): void {
@@ -70,13 +70,13 @@ export class ThreePhaseParticipant extends Participant {
         this.#preCommit(from, message.gid);
         break;
       case 'PreCommitAck':
-        this.#acked(from, message.gid);
+        this.#onPreCommitAck(from, message.gid);
         break;
       case 'StateQuery':
-        this.#tellStanding(from, message.gid);
+        this.#replyWithState(from, message.gid);
         break;
       case 'StateReply':
-        this.#heard(from, message.gid, message.standing);
+        this.#onStateReply(from, message.gid, message.standing);
         break;
       default:
         super.receive(from, received, replyTo);
@@ -84,18 +84,18 @@ export class ThreePhaseParticipant extends Participant {
   }
 
   protected override timeout(purpose: string, gid: string): void {
-    if (purpose === 'poll' && this.promised.has(gid)) this.#conclude(gid);
+    if (purpose === 'poll' && this.preparedBranches.has(gid)) this.#conclude(gid);
     else super.timeout(purpose, gid);
   }
 
   #preCommit(from: NodeId, gid: string): void {
-    if (!this.promised.has(gid) || !this.listensTo(gid, from)) return;
+    if (!this.preparedBranches.has(gid) || !this.listensTo(gid, from)) return;
     if (!this.preCommitted.has(gid)) {
       this.preCommitted.add(gid);
       this.log.append({ kind: 'precommit', gid });
     }
     this.beforePreCommitAck(() => {
-      if (!this.promised.has(gid)) return;
+      if (!this.preparedBranches.has(gid)) return;
       this.env.mark('pre-committed', { gid });
       this.beginDoubt(gid);
       this.#send(from, { type: 'PreCommitAck', gid });
@@ -121,15 +121,15 @@ export class ThreePhaseParticipant extends Participant {
    * terminate.
    */
   protected override armDoubt(gid: string): void {
-    const rank = Math.max(0, (this.promised.get(gid) ?? []).indexOf(this.env.id));
+    const rank = Math.max(0, (this.preparedBranches.get(gid) ?? []).indexOf(this.env.id));
     const waitUs = this.#terminationUs + rank * POLLS_PER_TERMINATION * this.#pollUs;
-    this.timersOf(gid).setDoubt(waitUs);
+    this.getTimers(gid).setDoubt(waitUs);
   }
 
   protected override whenUncertain(gid: string): void {
     const others = [
       this.#coordinator,
-      ...(this.promised.get(gid) ?? []).filter((node) => node !== this.env.id),
+      ...(this.preparedBranches.get(gid) ?? []).filter((node) => node !== this.env.id),
     ];
     this.#polls.set(gid, new Poll(others));
     this.env.mark('terminating', { gid });
@@ -137,32 +137,32 @@ export class ThreePhaseParticipant extends Participant {
     this.env.setTimer(`poll:${gid}`, this.#pollUs);
   }
 
-  #standing(gid: string): Standing {
+  #getState(gid: string): ParticipantState {
     const outcome = this.manager.ended.get(gid);
     if (outcome !== undefined) return outcome === 'commit' ? 'committed' : 'aborted';
-    if (!this.promised.has(gid)) return 'nothing';
+    if (!this.preparedBranches.has(gid)) return 'nothing';
     return this.preCommitted.has(gid) ? 'preCommitted' : 'uncertain';
   }
 
-  #tellStanding(to: NodeId, gid: string): void {
+  #replyWithState(to: NodeId, gid: string): void {
     const branch = this.manager.branches.get(gid);
     // A participant that is polled before it has voted aborts, so it can never vote yes.
     if (branch !== undefined && branch.state !== 'prepared') this.dropUnprepared(branch);
-    const standing = this.#standing(gid);
+    const standing = this.#getState(gid);
     if (standing === 'aborted') this.log.append({ kind: 'abort', gid });
     if (standing === 'uncertain') this.#terminators.set(gid, to);
     // Another participant is terminating, so restart the timeout. A restarted coordinator only
     // queries the state.
-    if (this.promised.has(gid) && to !== this.#coordinator) this.armDoubt(gid);
+    if (this.preparedBranches.has(gid) && to !== this.#coordinator) this.armDoubt(gid);
     this.log.force(() => {
       this.#send(to, { type: 'StateReply', gid, standing });
     });
   }
 
-  #heard(from: NodeId, gid: string, standing: Standing): void {
+  #onStateReply(from: NodeId, gid: string, standing: ParticipantState): void {
     const poll = this.#polls.get(gid);
     if (poll === undefined || poll.preCommitting) return;
-    poll.standings.set(from, standing);
+    poll.states.set(from, standing);
     if (poll.complete) this.#conclude(gid);
   }
 
@@ -175,22 +175,26 @@ export class ThreePhaseParticipant extends Participant {
       this.#end(gid, 'commit');
       return;
     }
-    const verdict = this.verdictOf(poll, this.#standing(gid), this.#recovered.has(gid));
+    const verdict = this.decideTermination(poll, this.#getState(gid), this.#recovered.has(gid));
     if (verdict === 'wait') this.#polls.delete(gid);
-    else if (verdict === 'preCommit') this.#bringAlong(gid, poll);
+    else if (verdict === 'preCommit') this.#preCommitOthers(gid, poll);
     else this.#end(gid, verdict);
   }
 
-  protected verdictOf(poll: Poll, own: Standing, recovered: boolean): ReturnType<Poll['verdict']> {
-    return poll.verdict(own, recovered);
+  protected decideTermination(
+    poll: Poll,
+    localState: ParticipantState,
+    recovered: boolean,
+  ): ReturnType<Poll['verdict']> {
+    return poll.verdict(localState, recovered);
   }
 
   /**
    * Pre-commits all live participants before any commits, so that a later terminator also decides
    * commit.
    */
-  #bringAlong(gid: string, poll: Poll): void {
-    const uncertain = poll.withStanding('uncertain').filter((node) => node !== this.#coordinator);
+  #preCommitOthers(gid: string, poll: Poll): void {
+    const uncertain = poll.withState('uncertain').filter((node) => node !== this.#coordinator);
     poll.preCommitting = true;
     if (!this.preCommitted.has(gid)) {
       this.preCommitted.add(gid);
@@ -201,16 +205,16 @@ export class ThreePhaseParticipant extends Participant {
     if (uncertain.length === 0) this.#conclude(gid);
   }
 
-  #acked(from: NodeId, gid: string): void {
+  #onPreCommitAck(from: NodeId, gid: string): void {
     const poll = this.#polls.get(gid);
     if (poll?.preCommitting !== true) return;
     poll.acked.add(from);
-    const uncertain = poll.withStanding('uncertain').filter((node) => node !== this.#coordinator);
+    const uncertain = poll.withState('uncertain').filter((node) => node !== this.#coordinator);
     if (uncertain.every((node) => poll.acked.has(node))) this.#conclude(gid);
   }
 
   #end(gid: string, outcome: Outcome): void {
-    const peers = this.promised.get(gid) ?? [];
+    const peers = this.preparedBranches.get(gid) ?? [];
     this.#polls.delete(gid);
     this.log.append({ kind: outcome, gid });
     this.resolve(gid, outcome, false);

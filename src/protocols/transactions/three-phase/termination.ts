@@ -4,7 +4,7 @@ import type { NodeId } from '../../../sim/engine/env.ts';
  * A server's state for a transaction. `nothing` means that it does not know the transaction or
  * voted read-only.
  */
-export type Standing = 'nothing' | 'uncertain' | 'preCommitted' | 'committed' | 'aborted';
+export type ParticipantState = 'nothing' | 'uncertain' | 'preCommitted' | 'committed' | 'aborted';
 
 /**
  * The terminator's next action. `preCommit` means pre-committing the uncertain participants and
@@ -14,22 +14,22 @@ export type Verdict = 'commit' | 'abort' | 'preCommit' | 'wait';
 
 /** One run of the termination protocol: the polled servers and their replies. */
 export class Poll {
-  readonly #asked: readonly NodeId[];
-  readonly standings = new Map<NodeId, Standing>();
+  readonly #polled: readonly NodeId[];
+  readonly states = new Map<NodeId, ParticipantState>();
   /** Participants that have acknowledged this run's pre-commit. */
   readonly acked = new Set<NodeId>();
   preCommitting = false;
 
-  constructor(asked: readonly NodeId[]) {
-    this.#asked = asked;
+  constructor(polled: readonly NodeId[]) {
+    this.#polled = polled;
   }
 
   get complete(): boolean {
-    return this.standings.size === this.#asked.length;
+    return this.states.size === this.#polled.length;
   }
 
-  withStanding(standing: Standing): readonly NodeId[] {
-    return [...this.standings].flatMap(([node, other]) => (other === standing ? [node] : []));
+  withState(standing: ParticipantState): readonly NodeId[] {
+    return [...this.states].flatMap(([node, other]) => (other === standing ? [node] : []));
   }
 
   /**
@@ -37,8 +37,8 @@ export class Poll {
    * that a server that does not reply has crashed. If `recovered` is true, this server was down and
    * others may have decided, so it needs either a decision or a reply from every server.
    */
-  verdict(own: Standing, recovered: boolean): Verdict {
-    const all = [own, ...this.standings.values()];
+  verdict(localState: ParticipantState, recovered: boolean): Verdict {
+    const all = [localState, ...this.states.values()];
     if (all.includes('committed')) return 'commit';
     if (all.includes('aborted')) return 'abort';
     if (recovered && !this.complete) return 'wait';

@@ -1,11 +1,11 @@
 import { Coordinator, COORDINATOR, PARTICIPANT } from '../two-phase/index.ts';
-import { tellPrograms, told } from '../../kit/program-view.ts';
+import { combineViews, defineView } from '../../kit/program-view.ts';
 import { ThreePhaseParticipant } from './participant.ts';
 
 /** The two-phase commit view, extended with the pre-committed transactions. */
-export const { view, lane } = tellPrograms([
-  told(Coordinator, COORDINATOR),
-  told(ThreePhaseParticipant, {
+export const { view, lane } = combineViews([
+  defineView(Coordinator, COORDINATOR),
+  defineView(ThreePhaseParticipant, {
     ...PARTICIPANT,
     lane: (program, nameOf) => {
       const state = PARTICIPANT.lane(program, nameOf);

@@ -26,8 +26,8 @@ export class BranchSpans {
   /** Starts a span, unless it is already open. */
   begin(node: NodeId, owner: string, row: string | null, nowUs: number): void {
     const open = this.#open;
-    for (let at = open.length - 1; at >= 0; at -= 1) {
-      const span = open[at]!;
+    for (let i = open.length - 1; i >= 0; i -= 1) {
+      const span = open[i]!;
       if (span.node === node && span.owner === owner && span.row === row) return;
     }
     open.push({ node, owner, row, sinceUs: nowUs });
@@ -36,20 +36,20 @@ export class BranchSpans {
   /** Ends the open span for `row`, or all spans of `owner` if `row` is null. */
   end(node: NodeId, owner: string, row: string | null, nowUs: number): void {
     const open = this.#open;
-    for (let at = open.length - 1; at >= 0; at -= 1) {
-      const span = open[at]!;
+    for (let i = open.length - 1; i >= 0; i -= 1) {
+      const span = open[i]!;
       if (span.node !== node || span.owner !== owner || (row !== null && span.row !== row))
         continue;
-      open.splice(at, 1);
+      open.splice(i, 1);
       this.#ended.add(nowUs - span.sinceUs);
     }
   }
 
   /** Discards the matching open spans without counting them. */
-  forget(node: NodeId, isMeant: (owner: string) => boolean): void {
+  forget(node: NodeId, matches: (owner: string) => boolean): void {
     const open = this.#open;
-    for (let at = open.length - 1; at >= 0; at -= 1)
-      if (open[at]!.node === node && isMeant(open[at]!.owner)) open.splice(at, 1);
+    for (let i = open.length - 1; i >= 0; i -= 1)
+      if (open[i]!.node === node && matches(open[i]!.owner)) open.splice(i, 1);
   }
 
   measure(nowUs: number): SpanMeasures {

@@ -25,9 +25,9 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
   protected readonly observer: CommitObserver | null;
   manager: ResourceManager;
   /** Durably prepared branches, each with the participants of its transaction. */
-  protected readonly promised = new Map<string, readonly NodeId[]>();
+  protected readonly preparedBranches = new Map<string, readonly NodeId[]>();
   /** Branches that have voted read-only since the last restart. */
-  protected readonly left = new Set<string>();
+  protected readonly readOnlyBranches = new Set<string>();
   readonly #waits: Wait[] = [];
   /** These survive a replay of the log, because the timers keep running. */
   readonly #timers = new Map<string, BranchTimers>();
@@ -43,11 +43,11 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
   protected override replay(records: readonly ParticipantRecord[]): void {
     const manager = this.#newManager();
     this.manager = manager;
-    this.promised.clear();
-    this.left.clear();
+    this.preparedBranches.clear();
+    this.readOnlyBranches.clear();
     this.#waits.length = 0;
     for (const record of records) this.#redo(manager, record);
-    for (const gid of this.promised.keys()) this.restoreLocks(manager.branches.get(gid)!);
+    for (const gid of this.preparedBranches.keys()) this.restoreLocks(manager.branches.get(gid)!);
     this.observer?.recovered(this.env.id, manager);
   }
 
@@ -61,9 +61,9 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
   #redo(manager: ResourceManager, record: ParticipantRecord): void {
     const { kind, gid } = record;
     manager.redo(record);
-    if (kind === 'prepared') this.promised.set(gid, record.peers);
+    if (kind === 'prepared') this.preparedBranches.set(gid, record.peers);
     else if (kind === 'precommit') this.redoPrecommit(gid);
-    else this.promised.delete(gid);
+    else this.preparedBranches.delete(gid);
   }
 
   /** Hook for three-phase commit. Two-phase commit writes no pre-commit records. */
@@ -76,7 +76,7 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
     this.#lock(rows, gid, () => undefined);
   }
 
-  protected timersOf(gid: string): BranchTimers {
+  protected getTimers(gid: string): BranchTimers {
     let timers = this.#timers.get(gid);
     if (timers === undefined) {
       timers = new BranchTimers(this.env, gid);
@@ -90,7 +90,7 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
     const { manager } = this;
     // A duplicate that arrives after the read-only vote would reopen the branch and hold its locks
     // until it times out.
-    if (this.left.has(gid)) return;
+    if (this.readOnlyBranches.has(gid)) return;
     if (manager.requests.has(request)) {
       this.#replyWork(from, gid, 'done', XA.OK, {});
       return;
@@ -106,10 +106,10 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
       return;
     }
     const branch = manager.branches.get(gid)!;
-    branch.rows = rowsOf(work);
+    branch.rows = listRows(work);
     const wait: Wait = { from, work, missing: branch.rows.length };
     this.#waits.push(wait);
-    this.timersOf(gid).setIdle(this.config.txTimeoutUs);
+    this.getTimers(gid).setIdle(this.config.txTimeoutUs);
     this.limitWait(gid);
     this.#lock(branch.rows, gid, () => {
       wait.missing -= 1;
@@ -121,15 +121,15 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
    * Returns true if an earlier attempt of this request is prepared here, so its outcome is unknown.
    */
   #inDoubt(gid: string, request: string): boolean {
-    if (this.promised.size === 0) return false;
-    for (const other of this.promised.keys())
+    if (this.preparedBranches.size === 0) return false;
+    for (const other of this.preparedBranches.keys())
       if (other !== gid && this.manager.branches.get(other)?.request === request) return true;
     return false;
   }
 
   /** A resource manager cannot detect a distributed deadlock, so lock waits need a timeout. */
   protected limitWait(gid: string): void {
-    this.timersOf(gid).setLock(this.config.lockTimeoutUs);
+    this.getTimers(gid).setLock(this.config.lockTimeoutUs);
   }
 
   /** Calls `granted` once for each row when `owner` acquires its lock. */
@@ -139,9 +139,9 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
       this.observer?.locked(this.env.id, row, owner);
       granted();
     };
-    for (let at = 0; at < rows.length; at += 1) {
-      const row = rows[at]!;
-      this.observer?.asked(this.env.id, row, owner, locks.holder(row));
+    for (let i = 0; i < rows.length; i += 1) {
+      const row = rows[i]!;
+      this.observer?.lockRequested(this.env.id, row, owner, locks.holder(row));
       locks.acquire(row, owner, locked);
     }
   }
@@ -149,10 +149,10 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
   /** Removes and returns this branch's lock wait, or returns null if it has none. */
   #endWait(gid: string): Wait | null {
     const waits = this.#waits;
-    for (let at = 0; at < waits.length; at += 1) {
-      const wait = waits[at]!;
+    for (let i = 0; i < waits.length; i += 1) {
+      const wait = waits[i]!;
       if (wait.work.gid !== gid) continue;
-      waits.splice(at, 1);
+      waits.splice(i, 1);
       return wait;
     }
     return null;
@@ -166,8 +166,8 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
       this.#replyWork(from, gid, 'done', XA.OK, {});
       return;
     }
-    this.timersOf(gid).cancelLock();
-    const amounts = reads.length === 0 ? {} : this.#amountsOf(reads);
+    this.getTimers(gid).cancelLock();
+    const amounts = reads.length === 0 ? {} : this.#readAmounts(reads);
     const code = this.perform(gid, changes);
     if (code !== XA.OK) {
       this.dropUnprepared(manager.branches.get(gid)!);
@@ -178,7 +178,7 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
     this.#replyWork(from, gid, 'ok', XA.OK, amounts);
   }
 
-  #amountsOf(accounts: readonly string[]): Readonly<Record<string, number>> {
+  #readAmounts(accounts: readonly string[]): Readonly<Record<string, number>> {
     return Object.fromEntries(accounts.map((account) => [account, this.manager.amount(account)]));
   }
 
@@ -202,7 +202,7 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
   }
 
   /** Fails a branch whose lock wait has timed out. */
-  protected waitOver(branch: Branch): void {
+  protected onLockTimeout(branch: Branch): void {
     const { gid } = branch;
     const wait = this.#endWait(gid);
     if (wait === null) return;
@@ -214,11 +214,11 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
     const { manager } = this;
     const state = manager.branches.get(gid)?.state;
     this.#endWait(gid);
-    this.promised.delete(gid);
+    this.preparedBranches.delete(gid);
     this.#timers.get(gid)?.cancelAll();
     // Notify the observer before the locks pass to the next owner.
     this.observer?.resolved(this.env.id, gid, outcome, heuristic);
-    if (heuristic) manager.decideAlone(gid, outcome);
+    if (heuristic) manager.decideHeuristically(gid, outcome);
     else if (outcome === 'commit') manager.commit(gid, state === 'ended');
     else {
       if (state === 'active') manager.end(gid);
@@ -253,10 +253,10 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
  * Returns the rows in sorted order, so that two branches cannot deadlock within one resource
  * manager.
  */
-function rowsOf({ changes, reads }: Work): readonly string[] {
+function listRows({ changes, reads }: Work): readonly string[] {
   const rows: string[] = [];
-  for (let at = 0; at < reads.length; at += 1) insertInOrder(rows, reads[at]!);
-  for (let at = 0; at < changes.length; at += 1) insertInOrder(rows, changes[at]!.account);
+  for (let i = 0; i < reads.length; i += 1) insertInOrder(rows, reads[i]!);
+  for (let i = 0; i < changes.length; i += 1) insertInOrder(rows, changes[i]!.account);
   return rows;
 }
 
@@ -265,9 +265,9 @@ function rowsOf({ changes, reads }: Work): readonly string[] {
  * `sort`.
  */
 function insertInOrder(rows: string[], row: string): void {
-  let at = rows.length;
-  while (at > 0 && rows[at - 1]! > row) at -= 1;
-  if (at > 0 && rows[at - 1] === row) return;
-  if (at === rows.length) rows.push(row);
-  else rows.splice(at, 0, row);
+  let i = rows.length;
+  while (i > 0 && rows[i - 1]! > row) i -= 1;
+  if (i > 0 && rows[i - 1] === row) return;
+  if (i === rows.length) rows.push(row);
+  else rows.splice(i, 0, row);
 }

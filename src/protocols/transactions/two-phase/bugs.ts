@@ -8,19 +8,19 @@ import { Participant } from './participant.ts';
 
 class NewRequestEachTime extends CommitClient {
   #attempts = 0;
-  protected override requestName(token: number): string {
+  protected override requestId(token: number): string {
     this.#attempts += 1;
-    return `${super.requestName(token)}#${this.#attempts}`;
+    return `${super.requestId(token)}#${this.#attempts}`;
   }
 }
 
-class PatientCoordinator extends Coordinator {
+class NoTimeoutCoordinator extends Coordinator {
   protected override timeout(purpose: string, gid: string): void {
     if (purpose !== 'work') super.timeout(purpose, gid);
   }
 }
 
-class PatientParticipant extends Participant {
+class NoTimeoutParticipant extends Participant {
   protected override timeout(purpose: string, gid: string): void {
     if (purpose !== 'lock' && purpose !== 'idle') super.timeout(purpose, gid);
   }
@@ -46,6 +46,6 @@ export const bugs: readonly PlantedBug<CommitClasses>[] = [
     caughtBy: ['liveness'],
     needs: ['transfers in both directions between two accounts'],
     rarity: 'easy',
-    classes: { coordinator: PatientCoordinator, participant: PatientParticipant },
+    classes: { coordinator: NoTimeoutCoordinator, participant: NoTimeoutParticipant },
   },
 ];

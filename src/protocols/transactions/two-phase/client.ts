@@ -1,12 +1,12 @@
 import type { NodeId, Task } from '../../../sim/engine/env.ts';
-import { askAgain } from '../../kit/ask-again.ts';
+import { callWithRetry } from '../../kit/call-with-retry.ts';
 import type {
   ClientContext,
   ClientProgram,
   OperationRequest,
   Outcome,
 } from '../../kit/protocol.ts';
-import { auditedAccounts, changesOf, ownerOf } from '../common/bank.ts';
+import { auditedAccounts, toRowChanges, findOwner } from '../common/bank.ts';
 import type { CommitConfig } from './config.ts';
 import type { Begin, BeginReply, Read, ReadReply } from './messages.ts';
 
@@ -32,9 +32,9 @@ export class CommitClient implements ClientProgram {
 
   *#read(account: string, token: number): Task {
     const { env, config } = this.context;
-    const owner = ownerOf(account, this.managers());
+    const owner = findOwner(account, this.managers());
     const request: Read = { type: 'Read', account };
-    const result = yield* askAgain<ReadReply>(env, owner, request, config);
+    const result = yield* callWithRetry<ReadReply>(env, owner, request, config);
     const outcome: Outcome = result.ok
       ? { type: 'ok', value: result.message.amount }
       : { type: 'info', error: 'no answer' };
@@ -44,7 +44,7 @@ export class CommitClient implements ClientProgram {
   *#transact(f: string, key: string, value: unknown, token: number): Task {
     const { env, config } = this.context;
     const reads = f === 'audit' ? auditedAccounts(key, value) : [];
-    const changes = f === 'audit' ? [] : changesOf(f, key, value);
+    const changes = f === 'audit' ? [] : toRowChanges(f, key, value);
     if (changes === null) {
       const error = `${f} of ${JSON.stringify(value)} is no such thing`;
       this.context.complete(token, { type: 'fail', error });
@@ -54,11 +54,11 @@ export class CommitClient implements ClientProgram {
     const giveUpUs = env.monotonicUs() + config.operationTimeoutUs;
     let reply: BeginReply | null = null;
     while (reply === null && env.monotonicUs() < giveUpUs) {
-      const begin: Begin = { type: 'Begin', request: this.requestName(token), changes, reads };
+      const begin: Begin = { type: 'Begin', request: this.requestId(token), changes, reads };
       const result = yield* env.call<BeginReply>(coordinator, begin, config.attemptTimeoutUs);
       if (result.ok) reply = result.message;
     }
-    this.context.complete(token, outcomeOf(reply, f, value));
+    this.context.complete(token, toOutcome(reply, f, value));
   }
 
   /**
@@ -66,7 +66,7 @@ export class CommitClient implements ClientProgram {
    */
   protected coordinator(): NodeId {
     const { env, config, servers } = this.context;
-    return ownerOf(env.name, servers.slice(0, config.coordinators));
+    return findOwner(env.name, servers.slice(0, config.coordinators));
   }
 
   /** Returns the resource managers, which are all servers except the coordinators. */
@@ -76,12 +76,12 @@ export class CommitClient implements ClientProgram {
   }
 
   /** The id is the same for every attempt, so that a lost response cannot cause a second effect. */
-  protected requestName(token: number): string {
+  protected requestId(token: number): string {
     return `${this.context.env.name}/${token}`;
   }
 }
 
-function outcomeOf(reply: BeginReply | null, f: string, value: unknown): Outcome {
+function toOutcome(reply: BeginReply | null, f: string, value: unknown): Outcome {
   if (reply === null) return { type: 'info', error: 'no answer' };
   if (reply.outcome === 'abort') return { type: 'fail', error: reply.reason };
   return { type: 'ok', value: f === 'audit' ? reply.amounts : value };

@@ -1,7 +1,7 @@
 import { choice, count, delay, duration, flag } from '../../kit/config/config-rows.ts';
 import type { ConfigOf } from '../../kit/config/config-table.ts';
 import { ConfigError, type ConfigContext } from '../../kit/protocol.ts';
-import { bankRows, clientRows } from '../common/shared-rows.ts';
+import { bankOptions, clientOptions } from '../common/shared-options.ts';
 
 export const configTable = {
   presume: choice(
@@ -34,7 +34,7 @@ export const configTable = {
     '60s',
     'Time that an in-doubt participant waits before a heuristic decision.',
   ),
-  ...bankRows,
+  ...bankOptions,
   voteTimeout: delay('300ms', 'Time that the coordinator waits for votes before it aborts.'),
   txTimeout: delay('1s', 'Time after which an unprepared branch is rolled back.'),
   lockTimeout: delay(
@@ -62,14 +62,14 @@ export const configTable = {
     '2s',
     'Time that the recovery scan waits before it resolves a branch that the coordinator does not know.',
   ),
-  ...clientRows,
+  ...clientOptions,
 };
 
 /**
  * Keys that three-phase commit and Paxos Commit omit. They concern presumption, blocking and the
  * coordinator's log.
  */
-export const onlyHere: readonly string[] = [
+export const twoPhaseOnlyKeys: readonly string[] = [
   'presume',
   'coordinators',
   'lastResource',
@@ -89,8 +89,8 @@ export type CommitConfig = ConfigOf<typeof configTable>;
  * @throws ConfigError if the keys contradict each other or the topology.
  */
 export function resolveConfig(config: CommitConfig, { serverCount }: ConfigContext): CommitConfig {
-  refuseUnworkable(config);
-  refuseNoManagers(serverCount);
+  validateCommitConfig(config);
+  validateManagerCount(serverCount);
   if (serverCount <= config.coordinators)
     throw new ConfigError(
       'coordinators',
@@ -101,7 +101,7 @@ export function resolveConfig(config: CommitConfig, { serverCount }: ConfigConte
 }
 
 /** @throws ConfigError if keys of {@link configTable} contradict each other. */
-export function refuseUnworkable(config: CommitConfig): void {
+export function validateCommitConfig(config: CommitConfig): void {
   if (config.decisionRetryMaxUs < config.decisionRetryUs)
     throw new ConfigError(
       'decisionRetryMax',
@@ -123,7 +123,7 @@ export function refuseUnworkable(config: CommitConfig): void {
 }
 
 /** @throws ConfigError if the topology has no server for a resource manager. */
-export function refuseNoManagers(serverCount: number): void {
+export function validateManagerCount(serverCount: number): void {
   if (serverCount < 2)
     throw new ConfigError(
       'topology',

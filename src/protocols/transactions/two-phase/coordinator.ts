@@ -2,14 +2,14 @@ import type { Message, NodeId } from '../../../sim/engine/env.ts';
 import { addUnique } from '../../../util/lists.ts';
 import { Decisions } from './decisions.ts';
 import {
-  isNameFrom,
-  transactionName,
+  isCreatedBy,
+  createTransactionId,
   type Begin,
   type ToCoordinator,
   type Vote,
   type WorkReply,
 } from './messages.ts';
-import { isDecided, outcomeOf, Transaction } from './transaction.ts';
+import { isDecided, getOutcome, Transaction } from './transaction.ts';
 import { splitWork } from './work.ts';
 
 /**
@@ -19,7 +19,7 @@ import { splitWork } from './work.ts';
  */
 export class Coordinator extends Decisions {
   /** Unknown branches that the recovery scan has found, with the time when each was first seen. */
-  readonly #strangers = new Map<string, number>();
+  readonly #unknownBranches = new Map<string, number>();
   #sequence = 0;
 
   protected override resume(): void {
@@ -36,7 +36,7 @@ export class Coordinator extends Decisions {
         this.begin(from, message, replyTo);
         break;
       case 'WorkReply':
-        this.#worked(from, message);
+        this.#onWorkReply(from, message);
         break;
       case 'Vote':
         this.voted(from, message);
@@ -45,10 +45,10 @@ export class Coordinator extends Decisions {
         this.acknowledged(from, message);
         break;
       case 'Inquiry':
-        this.answerInquiry(from, message.gid);
+        this.replyToInquiry(from, message.gid);
         break;
       case 'RecoverReply':
-        for (const gid of message.gids) this.#found(from, gid);
+        for (const gid of message.gids) this.#onRecoveredBranch(from, gid);
         break;
     }
   }
@@ -73,7 +73,7 @@ export class Coordinator extends Decisions {
   /** Returns a transaction id that is unique across restarts. */
   protected newGid(): string {
     this.#sequence += 1;
-    return transactionName(this.env.name, this.env.incarnation, this.#sequence);
+    return createTransactionId(this.env.name, this.env.incarnation, this.#sequence);
   }
 
   /** Returns the transaction that has committed or is running this request, or null. */
@@ -89,27 +89,27 @@ export class Coordinator extends Decisions {
     const known = this.knownRequest(message.request);
     if (known !== null) {
       const running = this.transactions.get(known);
-      const outcome = running === undefined ? 'commit' : outcomeOf(running);
-      if (running !== undefined && !isDecided(running)) running.askers.push({ from, replyTo });
-      else this.answer({ from, replyTo }, known, outcome, '', {});
+      const outcome = running === undefined ? 'commit' : getOutcome(running);
+      if (running !== undefined && !isDecided(running)) running.callers.push({ from, replyTo });
+      else this.replyToClient({ from, replyTo }, known, outcome, '', {});
       return;
     }
     const { request } = message;
     const gid = this.newGid();
     const { participants, work } = splitWork(message, this.managers);
     const transaction = new Transaction(gid, request, participants, this.config.decisionRetryUs);
-    transaction.askers = [{ from, replyTo }];
+    transaction.callers = [{ from, replyTo }];
     this.transactions.set(gid, transaction);
     this.observer?.began(gid, request, work);
-    for (let at = 0; at < work.length; at += 1) {
-      const { node, changes, reads } = work[at]!;
-      transaction.work.set(node, work[at]!);
+    for (let i = 0; i < work.length; i += 1) {
+      const { node, changes, reads } = work[i]!;
+      transaction.work.set(node, work[i]!);
       this.transmit(node, { type: 'Work', gid, request, changes, reads });
     }
     this.env.setTimer(`work:${gid}`, this.config.txTimeoutUs);
   }
 
-  #worked(from: NodeId, { gid, status, code, amounts }: WorkReply): void {
+  #onWorkReply(from: NodeId, { gid, status, code, amounts }: WorkReply): void {
     const transaction = this.transactions.get(gid);
     if (transaction === undefined || isDecided(transaction)) {
       this.workedLate(from, gid);
@@ -117,14 +117,14 @@ export class Coordinator extends Decisions {
     }
     if (transaction.state !== 'working' || !transaction.participants.includes(from)) return;
     if (status === 'done') {
-      this.answerAll(transaction, 'commit', '');
+      this.replyToClients(transaction, 'commit', '');
       this.transactions.delete(gid);
       return;
     }
     if (status === 'pending') {
       // The earlier attempt may still commit, so the client must not be told that the request
       // aborted.
-      transaction.askers.length = 0;
+      transaction.callers.length = 0;
       this.decide(transaction, 'abort', 'an earlier attempt is in doubt');
       return;
     }
@@ -139,7 +139,7 @@ export class Coordinator extends Decisions {
     Object.assign(transaction.amounts, amounts);
     addUnique(transaction.worked, from);
     if (transaction.worked.length < transaction.participants.length) return;
-    if (this.onePhaseSuits(transaction)) this.#onePhase(transaction);
+    if (this.canUseOnePhase(transaction)) this.#onePhase(transaction);
     else this.collect(transaction);
   }
 
@@ -149,7 +149,7 @@ export class Coordinator extends Decisions {
   }
 
   /** With a single branch, its resource manager can decide alone. */
-  protected onePhaseSuits(transaction: Transaction): boolean {
+  protected canUseOnePhase(transaction: Transaction): boolean {
     return this.config.onePhase && transaction.participants.length === 1;
   }
 
@@ -165,14 +165,14 @@ export class Coordinator extends Decisions {
    */
   protected collect(transaction: Transaction): void {
     if (!this.collectFirst()) {
-      this.askForVotes(transaction);
+      this.requestVotes(transaction);
       return;
     }
     const { gid, participants } = transaction;
     transaction.state = 'collecting';
     this.log.append({ kind: 'collecting', gid, participants });
     this.log.force(() => {
-      this.askForVotes(transaction);
+      this.requestVotes(transaction);
     });
   }
 
@@ -180,13 +180,13 @@ export class Coordinator extends Decisions {
     return this.config.presume === 'commit';
   }
 
-  protected askForVotes(transaction: Transaction): void {
+  protected requestVotes(transaction: Transaction): void {
     const { gid, participants } = transaction;
     transaction.state = 'voting';
-    transaction.asked = true;
+    transaction.votesRequested = true;
     this.env.mark('voting', { gid });
-    for (let at = 0; at < this.#voters(transaction); at += 1)
-      this.transmit(participants[at]!, { type: 'Prepare', gid, peers: participants });
+    for (let i = 0; i < this.#countVoters(transaction); i += 1)
+      this.transmit(participants[i]!, { type: 'Prepare', gid, peers: participants });
     this.env.setTimer(`vote:${gid}`, this.config.voteTimeoutUs);
   }
 
@@ -201,12 +201,12 @@ export class Coordinator extends Decisions {
   }
 
   protected countVotes(transaction: Transaction): void {
-    if (transaction.countOf('no') > 0) this.decide(transaction, 'abort', 'a manager voted no');
-    else if (transaction.votes.size === this.#voters(transaction)) this.allVoted(transaction);
+    if (transaction.countVotes('no') > 0) this.decide(transaction, 'abort', 'a manager voted no');
+    else if (transaction.votes.size === this.#countVoters(transaction)) this.allVoted(transaction);
   }
 
   /** Returns the number of participants that vote, which excludes a last resource. */
-  #voters({ participants }: Transaction): number {
+  #countVoters({ participants }: Transaction): number {
     return participants.length - (this.config.lastResource ? 1 : 0);
   }
 
@@ -243,24 +243,24 @@ export class Coordinator extends Decisions {
     this.env.setTimer('scan', this.config.recoveryPeriodUs);
   }
 
-  #found(from: NodeId, gid: string): void {
-    if (!this.isOwn(gid)) return;
+  #onRecoveredBranch(from: NodeId, gid: string): void {
+    if (!this.isStartedHere(gid)) return;
     if (!this.isOrphan(gid)) {
-      this.answerInquiry(from, gid);
+      this.replyToInquiry(from, gid);
       return;
     }
     const key = `${from} ${gid}`;
-    const seenUs = this.#strangers.get(key);
-    if (seenUs === undefined) this.#strangers.set(key, this.env.monotonicUs());
+    const seenUs = this.#unknownBranches.get(key);
+    if (seenUs === undefined) this.#unknownBranches.set(key, this.env.monotonicUs());
     if (seenUs === undefined || this.env.monotonicUs() - seenUs < this.config.orphanSafetyUs)
       return;
-    this.#strangers.delete(key);
+    this.#unknownBranches.delete(key);
     this.adopt(from, gid);
   }
 
   /** The recovery scan touches only branches that this coordinator started. */
-  protected isOwn(gid: string): boolean {
-    return isNameFrom(this.env.name, gid);
+  protected isStartedHere(gid: string): boolean {
+    return isCreatedBy(this.env.name, gid);
   }
 
   protected isOrphan(gid: string): boolean {
@@ -269,6 +269,6 @@ export class Coordinator extends Decisions {
 
   /** An orphaned branch gets the presumed outcome. */
   protected adopt(from: NodeId, gid: string): void {
-    this.answerUnknown(from, gid);
+    this.sendPresumedOutcome(from, gid);
   }
 }

@@ -5,7 +5,7 @@ import type { CommitConfig } from './config.ts';
 import type { Ack, CommitMessage } from './messages.ts';
 import type { CommitObserver } from './observer.ts';
 import type { AcceptorRecord, CoordinatorRecord } from './records.ts';
-import { type Asker, isDecided, outcomeOf, Transaction } from './transaction.ts';
+import { type Caller, isDecided, getOutcome, Transaction } from './transaction.ts';
 import { type Outcome, XA } from './xa.ts';
 
 /**
@@ -56,7 +56,7 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
       if (record.kind === 'commit') this.committed.set(record.request, record.gid);
       if (outcome === 'commit' && !this.awaitsAcks('commit')) this.transactions.delete(record.gid);
       else {
-        const transaction = this.known(record.gid, record.participants, outcome);
+        const transaction = this.createDecided(record.gid, record.participants, outcome);
         transaction.logged = record.kind !== 'collecting';
         this.transactions.set(record.gid, transaction);
       }
@@ -68,7 +68,7 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
     const { gid, participants, request } = record;
     const transaction = new Transaction(gid, request, participants, this.config.decisionRetryUs);
     transaction.state = 'onePhase';
-    transaction.asked = true;
+    transaction.votesRequested = true;
     transaction.unacked = participants.slice(-1);
     return transaction;
   }
@@ -79,31 +79,42 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
   }
 
   /** Creates a decided transaction from just its participants and outcome. */
-  protected known(gid: string, participants: readonly NodeId[], outcome: Outcome): Transaction {
+  protected createDecided(
+    gid: string,
+    participants: readonly NodeId[],
+    outcome: Outcome,
+  ): Transaction {
     const transaction = new Transaction(gid, '', participants, this.config.decisionRetryUs);
     transaction.state = outcome;
-    transaction.asked = true;
+    transaction.votesRequested = true;
     transaction.logged = true;
     transaction.unacked = participants.slice();
     return transaction;
   }
 
   protected decide(transaction: Transaction, outcome: Outcome, reason: string): void {
-    const { gid, asked } = transaction;
+    const { gid, votesRequested: asked } = transaction;
     transaction.state = 'deciding';
     this.observer?.decided(this.env.id, gid, outcome, reason);
-    const tell = whoMustLearn(transaction);
+    const recipients = listRecipients(transaction);
     // No participant is prepared before Prepare is sent, so no acknowledgement is needed.
-    transaction.unacked = asked && this.awaitsAcks(outcome) ? tell.slice() : [];
+    transaction.unacked = asked && this.awaitsAcks(outcome) ? recipients.slice() : [];
     const announce = (): void => {
       transaction.state = outcome;
       this.env.mark('decided', { gid, outcome });
-      this.answerAll(transaction, outcome, reason);
-      for (let at = 0; at < tell.length; at += 1)
-        this.tell(tell[at]!, gid, outcome, transaction.unacked.includes(tell[at]!), false);
+      this.replyToClients(transaction, outcome, reason);
+      for (let i = 0; i < recipients.length; i += 1)
+        this.sendDecision(
+          recipients[i]!,
+          gid,
+          outcome,
+          transaction.unacked.includes(recipients[i]!),
+          false,
+        );
       this.#finishOrRetry(transaction);
     };
-    if (asked && tell.length > 0) this.logDecision(transaction, outcome, tell, announce);
+    if (asked && recipients.length > 0)
+      this.logDecision(transaction, outcome, recipients, announce);
     else announce();
   }
 
@@ -153,11 +164,17 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
 
   protected announce(transaction: Transaction): void {
     const { gid, unacked } = transaction;
-    for (const node of unacked) this.tell(node, gid, outcomeOf(transaction), true, false);
+    for (const node of unacked) this.sendDecision(node, gid, getOutcome(transaction), true, false);
     this.#finishOrRetry(transaction);
   }
 
-  protected tell(to: NodeId, gid: string, outcome: Outcome, ack: boolean, presumed: boolean): void {
+  protected sendDecision(
+    to: NodeId,
+    gid: string,
+    outcome: Outcome,
+    ack: boolean,
+    presumed: boolean,
+  ): void {
     this.transmit(to, { type: 'Decision', gid, outcome, ack, presumed });
   }
 
@@ -165,7 +182,7 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
     const { gid, unacked, state } = transaction;
     for (const node of unacked)
       if (state === 'onePhase') this.transmit(node, { type: 'OnePhase', gid });
-      else this.tell(node, gid, outcomeOf(transaction), true, false);
+      else this.sendDecision(node, gid, getOutcome(transaction), true, false);
     this.env.setTimer(transaction.retryTimer, transaction.retryUs);
     transaction.retryUs = Math.min(2 * transaction.retryUs, this.config.decisionRetryMaxUs);
   }
@@ -185,15 +202,18 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
 
   #finish(transaction: Transaction): void {
     const { gid, request } = transaction;
-    const outcome = outcomeOf(transaction);
+    const outcome = getOutcome(transaction);
     this.transactions.delete(gid);
     if (outcome === 'commit' && request !== '') this.committed.set(request, gid);
     this.env.cancelTimer(transaction.retryTimer);
-    if (this.leavesTrace(transaction, outcome)) this.log.append({ kind: 'end', gid });
+    if (this.needsEndRecord(transaction, outcome)) this.log.append({ kind: 'end', gid });
   }
 
   /** Returns true if the log has a record for the transaction that an end record must close. */
-  protected leavesTrace({ asked, logged }: Transaction, outcome: Outcome): boolean {
+  protected needsEndRecord(
+    { votesRequested: asked, logged }: Transaction,
+    outcome: Outcome,
+  ): boolean {
     return logged ? this.awaitsAcks(outcome) : asked && this.config.presume === 'commit';
   }
 
@@ -207,7 +227,7 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
   protected acknowledged(from: NodeId, { gid, outcome, code }: Ack): void {
     const transaction = this.transactions.get(gid);
     if (code === XA.HEURCOM || code === XA.HEURRB || code === XA.HEURMIX)
-      this.#heuristic(from, gid, code, transaction);
+      this.#onHeuristic(from, gid, code, transaction);
     if (transaction === undefined || !removeItem(transaction.unacked, from)) return;
     if (transaction.state === 'onePhase' && transaction.participants.length > 1) {
       // The last resource's outcome decides the whole transaction.
@@ -219,7 +239,11 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
     }
     if (transaction.state === 'onePhase') {
       this.observer?.decided(this.env.id, gid, outcome, `one phase, XA ${code}`);
-      this.answerAll(transaction, outcome, outcome === 'commit' ? '' : `one phase: XA ${code}`);
+      this.replyToClients(
+        transaction,
+        outcome,
+        outcome === 'commit' ? '' : `one phase: XA ${code}`,
+      );
       if (outcome === 'commit') this.committed.set(transaction.request, gid);
       this.transactions.delete(gid);
       this.env.cancelTimer(transaction.retryTimer);
@@ -232,8 +256,13 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
    * Alerts an operator if a heuristic outcome differs from the decision, and lets the resource
    * manager forget the branch.
    */
-  #heuristic(from: NodeId, gid: string, code: number, transaction: Transaction | undefined): void {
-    const outcome = transaction === undefined ? this.config.presume : outcomeOf(transaction);
+  #onHeuristic(
+    from: NodeId,
+    gid: string,
+    code: number,
+    transaction: Transaction | undefined,
+  ): void {
+    const outcome = transaction === undefined ? this.config.presume : getOutcome(transaction);
     const mixed = (code === XA.HEURCOM) !== (outcome === 'commit');
     if (mixed)
       this.env.mark('alert', { gid, reason: 'heuristic outcome differs from the decision' });
@@ -244,30 +273,30 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
    * Replies to an inquiry with the decision, or with the presumed outcome if there is no record. An
    * undecided transaction gets no reply.
    */
-  protected answerInquiry(to: NodeId, gid: string): void {
+  protected replyToInquiry(to: NodeId, gid: string): void {
     const transaction = this.transactions.get(gid);
-    if (transaction === undefined) this.answerUnknown(to, gid);
+    if (transaction === undefined) this.sendPresumedOutcome(to, gid);
     else if (isDecided(transaction))
-      this.tell(to, gid, outcomeOf(transaction), transaction.unacked.includes(to), false);
+      this.sendDecision(to, gid, getOutcome(transaction), transaction.unacked.includes(to), false);
   }
 
-  protected answerUnknown(to: NodeId, gid: string): void {
-    this.tell(to, gid, this.presumption(), false, true);
+  protected sendPresumedOutcome(to: NodeId, gid: string): void {
+    this.sendDecision(to, gid, this.presumption(), false, true);
   }
 
   protected presumption(): Outcome {
     return this.config.presume === 'commit' ? 'commit' : 'abort';
   }
 
-  protected answerAll(transaction: Transaction, outcome: Outcome, reason: string): void {
-    const { askers, gid, amounts } = transaction;
-    transaction.askers = [];
-    for (let at = 0; at < askers.length; at += 1)
-      this.answer(askers[at]!, gid, outcome, reason, amounts);
+  protected replyToClients(transaction: Transaction, outcome: Outcome, reason: string): void {
+    const { callers: askers, gid, amounts } = transaction;
+    transaction.callers = [];
+    for (let i = 0; i < askers.length; i += 1)
+      this.replyToClient(askers[i]!, gid, outcome, reason, amounts);
   }
 
-  protected answer(
-    { from, replyTo }: Asker,
+  protected replyToClient(
+    { from, replyTo }: Caller,
     gid: string,
     outcome: Outcome,
     reason: string,
@@ -293,11 +322,11 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
  * Returns the participants that need the decision. Those that voted no or read-only are already
  * done.
  */
-function whoMustLearn({ participants, votes }: Transaction): readonly NodeId[] {
+function listRecipients({ participants, votes }: Transaction): readonly NodeId[] {
   const nodes: NodeId[] = [];
-  for (let at = 0; at < participants.length; at += 1) {
-    const vote = votes.get(participants[at]!);
-    if (vote !== 'no' && vote !== 'readOnly') nodes.push(participants[at]!);
+  for (let i = 0; i < participants.length; i += 1) {
+    const vote = votes.get(participants[i]!);
+    if (vote !== 'no' && vote !== 'readOnly') nodes.push(participants[i]!);
   }
   return nodes;
 }

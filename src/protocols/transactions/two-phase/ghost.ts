@@ -4,20 +4,20 @@ import type { BranchWork } from './work.ts';
 import type { Outcome } from './xa.ts';
 
 /** Ghost state of one resource manager in one transaction. */
-export class Part {
+export class BranchGhost {
   readonly node: NodeId;
   /** The resource manager's first vote. */
   vote: Vote['vote'] | null = null;
   /** Records which decisions were sent to the resource manager. */
-  toldCommit = false;
-  toldAbort = false;
+  sentCommit = false;
+  sentAbort = false;
   /** Outcome of the branch. `promised` is true if it had voted yes before it ended. */
   end: Outcome | null = null;
   promised = false;
   /**
    * Heuristic outcome of the branch, if any. `reported` is true once the coordinator was informed.
    */
-  alone: Outcome | null = null;
+  heuristicOutcome: Outcome | null = null;
   reported = false;
 
   constructor(node: NodeId) {
@@ -37,35 +37,35 @@ export class Ghost {
    * Branches that have voted, ended, and ended heuristically. Each list is in event order, which
    * violation messages follow.
    */
-  readonly voters: Part[] = [];
-  readonly enders: Part[] = [];
-  readonly loners: Part[] = [];
-  readonly #parts: Part[] = [];
+  readonly voters: BranchGhost[] = [];
+  readonly endedBranches: BranchGhost[] = [];
+  readonly heuristicBranches: BranchGhost[] = [];
+  readonly #branches: BranchGhost[] = [];
 
   constructor(gid: string, request: string, work: readonly BranchWork[]) {
     this.gid = gid;
     this.request = request;
     this.work = work;
-    for (let at = 0; at < work.length; at += 1) this.#parts.push(new Part(work[at]!.node));
+    for (let i = 0; i < work.length; i += 1) this.#branches.push(new BranchGhost(work[i]!.node));
   }
 
   /** Returns a node's branch, creating one if the node was given no work. */
-  partOf(node: NodeId): Part {
-    const parts = this.#parts;
-    for (let at = 0; at < parts.length; at += 1) if (parts[at]!.node === node) return parts[at]!;
-    const stranger = new Part(node);
-    parts.push(stranger);
-    return stranger;
+  getBranch(node: NodeId): BranchGhost {
+    const parts = this.#branches;
+    for (let i = 0; i < parts.length; i += 1) if (parts[i]!.node === node) return parts[i]!;
+    const created = new BranchGhost(node);
+    parts.push(created);
+    return created;
   }
 
-  setVote(part: Part, vote: Vote['vote']): void {
+  setVote(part: BranchGhost, vote: Vote['vote']): void {
     if (part.vote === null) this.voters.push(part);
     part.vote = vote;
   }
 
   hasVote(vote: Vote['vote']): boolean {
     const { voters } = this;
-    for (let at = 0; at < voters.length; at += 1) if (voters[at]!.vote === vote) return true;
+    for (let i = 0; i < voters.length; i += 1) if (voters[i]!.vote === vote) return true;
     return false;
   }
 }

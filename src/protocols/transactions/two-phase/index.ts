@@ -42,7 +42,7 @@ export const commit: ProtocolDefinition<CommitConfig, CommitMonitor> = definePro
     marks: ['voting', 'prepared', 'decided', 'alert'],
   },
   workload: { ...bankWorkload, readOnlyOperations: ['read'] },
-  checks: { invariants, listSkipped: (_config, monitor) => monitor.unasked() },
+  checks: { invariants, listSkipped: (_config, monitor) => monitor.listUnchecked() },
   liveness: { recovery, listPending: (monitor) => monitor.unfinished() },
   metrics: { definitions: METRICS, measure: (monitor) => monitor.measure() },
   bugs: { planted: bugs },
@@ -54,9 +54,9 @@ export const commit: ProtocolDefinition<CommitConfig, CommitMonitor> = definePro
 export { CommitClient } from './client.ts';
 export {
   configTable,
-  onlyHere,
-  refuseNoManagers,
-  refuseUnworkable,
+  twoPhaseOnlyKeys,
+  validateManagerCount,
+  validateCommitConfig,
   type CommitConfig,
 } from './config.ts';
 export { Coordinator } from './coordinator.ts';
@@ -70,7 +70,7 @@ export type { CommitObserver } from './observer.ts';
 export { Participant } from './participant.ts';
 export { decisionWaits } from './recovery.ts';
 export type { AcceptorRecord, CoordinatorRecord, ParticipantRecord } from './records.ts';
-export { subjectOf } from './records.ts';
-export { isDecided, outcomeOf, type Transaction } from './transaction.ts';
+export { ballotKey } from './records.ts';
+export { isDecided, getOutcome, type Transaction } from './transaction.ts';
 export type { Outcome } from './xa.ts';
 export { COORDINATOR, PARTICIPANT } from './view.ts';

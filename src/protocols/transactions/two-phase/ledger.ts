@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
 import { fact } from '../../../checker/verdict/fact.ts';
-import { AuditWatch } from '../common/audit-watch.ts';
-import type { Judge } from '../../kit/judge.ts';
+import { AuditChecker } from '../common/audit-checker.ts';
+import type { ViolationReporter } from '../../kit/violations.ts';
 import { type Kind, initialAmount, kindOf } from '../common/bank.ts';
 import type { CommitConfig } from './config.ts';
 import type { Branch, ResourceManager } from './resource-manager.ts';
@@ -17,7 +17,7 @@ interface Debt extends Readonly<Sums> {
 }
 
 /** State of one resource manager since its last recovery. */
-interface Books {
+interface ManagerState {
   readonly node: NodeId;
   /** Live reference to the resource manager's amounts. */
   readonly amounts: ReadonlyMap<string, number>;
@@ -34,76 +34,81 @@ interface Books {
  */
 export class Ledger {
   readonly #config: CommitConfig;
-  readonly #judge: Judge;
-  readonly #books: Books[] = [];
+  readonly #reporter: ViolationReporter;
+  readonly #managers: ManagerState[] = [];
   /** The work of each committed transaction. */
   readonly #committed = new Map<string, readonly BranchWork[]>();
-  readonly #audits: AuditWatch;
+  readonly #audits: AuditChecker;
 
-  constructor(config: CommitConfig, judge: Judge) {
+  constructor(config: CommitConfig, reporter: ViolationReporter) {
     this.#config = config;
-    this.#judge = judge;
-    this.#audits = new AuditWatch(config.balance, config.stock);
+    this.#reporter = reporter;
+    this.#audits = new AuditChecker(config.balance, config.stock);
   }
 
   began(work: readonly BranchWork[]): void {
-    for (let at = 0; at < work.length; at += 1) this.#audits.touches(work[at]!.changes);
+    for (let i = 0; i < work.length; i += 1) this.#audits.touches(work[i]!.changes);
   }
 
   recovered(node: NodeId, { amounts, branches }: ResourceManager): void {
-    const books: Books = { node, amounts, branches, drift: { money: 0, goods: 0 }, debts: [] };
-    const known = this.#booksOf(node);
-    if (known === undefined) this.#books.push(books);
-    else this.#books[this.#books.indexOf(known)] = books;
+    const manager: ManagerState = {
+      node,
+      amounts,
+      branches,
+      drift: { money: 0, goods: 0 },
+      debts: [],
+    };
+    const known = this.#findManager(node);
+    if (known === undefined) this.#managers.push(manager);
+    else this.#managers[this.#managers.indexOf(known)] = manager;
     for (const gid of branches.keys()) {
       const share = this.#committed.get(gid)?.find((work) => work.node === node);
-      if (share !== undefined) this.#owe(gid, share);
+      if (share !== undefined) this.#addDebt(gid, share);
     }
-    this.#check(books, null);
+    this.#check(manager, null);
   }
 
   committed(gid: string, work: readonly BranchWork[]): void {
     if (this.#committed.has(gid)) return;
     this.#committed.set(gid, work);
-    for (let at = 0; at < work.length; at += 1) this.#owe(gid, work[at]!);
+    for (let i = 0; i < work.length; i += 1) this.#addDebt(gid, work[i]!);
   }
 
   applied(node: NodeId, gid: string): void {
-    const books = this.#booksOf(node);
-    if (books === undefined) return;
-    const { debts } = books;
-    for (let at = debts.length - 1; at >= 0; at -= 1)
-      if (debts[at]!.gid === gid) debts.splice(at, 1);
-    this.#check(books, gid);
+    const manager = this.#findManager(node);
+    if (manager === undefined) return;
+    const { debts } = manager;
+    for (let i = debts.length - 1; i >= 0; i -= 1) if (debts[i]!.gid === gid) debts.splice(i, 1);
+    this.#check(manager, gid);
   }
 
-  #booksOf(node: NodeId): Books | undefined {
-    const all = this.#books;
-    for (let at = 0; at < all.length; at += 1) if (all[at]!.node === node) return all[at];
+  #findManager(node: NodeId): ManagerState | undefined {
+    const all = this.#managers;
+    for (let i = 0; i < all.length; i += 1) if (all[i]!.node === node) return all[i];
     return undefined;
   }
 
-  #owe(gid: string, { node, changes }: BranchWork): void {
-    const books = this.#booksOf(node);
-    if (books?.branches.get(gid)?.state !== 'prepared') return;
+  #addDebt(gid: string, { node, changes }: BranchWork): void {
+    const manager = this.#findManager(node);
+    if (manager?.branches.get(gid)?.state !== 'prepared') return;
     const debt = { gid, money: 0, goods: 0 };
-    for (let at = 0; at < changes.length; at += 1) {
-      const { account, delta } = changes[at]!;
+    for (let i = 0; i < changes.length; i += 1) {
+      const { account, delta } = changes[i]!;
       add(debt, account, delta);
     }
-    books.debts.push(debt);
+    manager.debts.push(debt);
   }
 
   /**
    * `changed` is the only resource manager whose amounts changed. `ended` is its ended branch, or
    * null after a recovery.
    */
-  #check(changed: Books, ended: string | null): void {
-    this.#count(changed, ended);
+  #check(changed: ManagerState, ended: string | null): void {
+    this.#updateDrift(changed, ended);
     let money = 0;
     let goods = 0;
-    for (let at = 0; at < this.#books.length; at += 1) {
-      const { drift, debts } = this.#books[at]!;
+    for (let i = 0; i < this.#managers.length; i += 1) {
+      const { drift, debts } = this.#managers[i]!;
       money += drift.money;
       goods += drift.goods;
       for (let next = 0; next < debts.length; next += 1) {
@@ -111,37 +116,37 @@ export class Ledger {
         goods += debts[next]!.goods;
       }
     }
-    if (money !== 0) this.#notConserved('money', money, this.#when(changed.node, ended));
-    if (goods !== 0) this.#notConserved('goods', goods, this.#when(changed.node, ended));
+    if (money !== 0) this.#notConserved('money', money, this.#describeEvent(changed.node, ended));
+    if (goods !== 0) this.#notConserved('goods', goods, this.#describeEvent(changed.node, ended));
   }
 
   /** Recomputes the drift from the resource manager's actual amounts. */
-  #count({ node, amounts, drift }: Books, ended: string | null): void {
+  #updateDrift({ node, amounts, drift }: ManagerState, ended: string | null): void {
     drift.money = 0;
     drift.goods = 0;
     amounts.forEach((amount, account) => {
       add(drift, account, amount - this.#initial(account));
       if (amount < 0)
-        this.#judge.violated(
+        this.#reporter.violated(
           'conservation',
           [node],
           fact`${account} is overdrawn: its balance is ${amount}.`,
-          [this.#when(node, ended)],
+          [this.#describeEvent(node, ended)],
         );
     });
   }
 
   #notConserved(kind: Kind, surplus: number, when: string): void {
-    this.#judge.violated(
+    this.#reporter.violated(
       'conservation',
-      this.#books.map(({ node }) => node),
+      this.#managers.map(({ node }) => node),
       fact`${Math.abs(surplus)} units of ${kind} were ${surplus > 0 ? 'created' : 'lost'}.`,
       [fact`Detected when ${when}.`],
     );
   }
 
-  #when(node: NodeId, ended: string | null): string {
-    const name = this.#judge.name(node);
+  #describeEvent(node: NodeId, ended: string | null): string {
+    const name = this.#reporter.name(node);
     return ended === null ? `${name} recovered` : `${name} ended its branch of ${ended}`;
   }
 
@@ -151,7 +156,7 @@ export class Ledger {
     if (surplus === null) return;
     for (const kind of KINDS)
       if (surplus[kind] !== 0)
-        this.#judge.violated(
+        this.#reporter.violated(
           'isolation',
           [node],
           fact`An audit of ${Object.keys(amounts).join(', ')} found ${Math.abs(surplus[kind])} units of ${kind} ${surplus[kind] > 0 ? 'too many' : 'too few'}.`,

@@ -32,16 +32,16 @@ export interface ReadReply extends Message {
   readonly amount: number;
 }
 
-interface Branchly extends Message {
+interface BranchMessage extends Message {
   readonly gid: string;
 }
-export interface Work extends Branchly {
+export interface Work extends BranchMessage {
   readonly type: 'Work';
   readonly request: string;
   readonly changes: readonly Change[];
   readonly reads: readonly string[];
 }
-export interface WorkReply extends Branchly {
+export interface WorkReply extends BranchMessage {
   readonly type: 'WorkReply';
   /**
    * `done` means that the request was already committed here. `pending` means that an earlier
@@ -51,19 +51,19 @@ export interface WorkReply extends Branchly {
   readonly code: XaCode;
   readonly amounts: Readonly<Record<string, number>>;
 }
-export interface Prepare extends Branchly {
+export interface Prepare extends BranchMessage {
   readonly type: 'Prepare';
   /** All participants, for cooperative termination. */
   readonly peers: readonly NodeId[];
 }
-export interface Vote extends Branchly {
+export interface Vote extends BranchMessage {
   readonly type: 'Vote';
   readonly vote: 'yes' | 'no' | 'readOnly';
 }
-export interface OnePhase extends Branchly {
+export interface OnePhase extends BranchMessage {
   readonly type: 'OnePhase';
 }
-export interface Decision extends Branchly {
+export interface Decision extends BranchMessage {
   readonly type: 'Decision';
   readonly outcome: Outcome;
   /** True if the receiver must force the outcome to disk and acknowledge it. */
@@ -71,7 +71,7 @@ export interface Decision extends Branchly {
   /** True if the sender has no record of the transaction and sends the presumed outcome. */
   readonly presumed: boolean;
 }
-export interface Ack extends Branchly {
+export interface Ack extends BranchMessage {
   readonly type: 'Ack';
   readonly outcome: Outcome;
   /** `XA_OK`, or the code of a heuristic outcome. */
@@ -81,10 +81,10 @@ export interface Ack extends Branchly {
  * Request for the decision, sent to the coordinator and, with cooperative termination, to the
  * peers.
  */
-export interface Inquiry extends Branchly {
+export interface Inquiry extends BranchMessage {
   readonly type: 'Inquiry';
 }
-interface Forget extends Branchly {
+interface Forget extends BranchMessage {
   readonly type: 'Forget';
 }
 interface Recover extends Message {
@@ -140,11 +140,15 @@ export const messageTypes: readonly CommitMessage['type'][] = [
  * Builds a globally unique transaction id (X/Open XA §4.2) from the coordinator, its incarnation
  * and a counter.
  */
-export function transactionName(coordinator: string, incarnation: number, number: number): string {
+export function createTransactionId(
+  coordinator: string,
+  incarnation: number,
+  number: number,
+): string {
   return `${coordinator}.${incarnation}.${number}`;
 }
 
 /** Returns true if `coordinator` created this transaction id. */
-export function isNameFrom(coordinator: string, gid: string): boolean {
+export function isCreatedBy(coordinator: string, gid: string): boolean {
   return gid.startsWith(`${coordinator}.`);
 }

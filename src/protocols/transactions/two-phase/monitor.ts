@@ -1,11 +1,11 @@
 import type { Message, NodeId } from '../../../sim/engine/env.ts';
 import { addUnique, removeItem } from '../../../util/lists.ts';
 import { fact } from '../../../checker/verdict/fact.ts';
-import { broken, Judge } from '../../kit/judge.ts';
+import { createViolation, ViolationReporter } from '../../kit/violations.ts';
 import type {
   InvariantViolation,
   MetricValues,
-  NotJudged,
+  SkippedCheck,
   ReportViolation,
 } from '../../kit/protocol.ts';
 import { type RecordName, ShadowLog } from '../../kit/shadow-log.ts';
@@ -13,9 +13,9 @@ import type { CommitConfig } from './config.ts';
 import { CostMeter } from './cost-meter.ts';
 import { Ghost } from './ghost.ts';
 import { Ledger } from './ledger.ts';
-import { LockRules } from './lock-rules.ts';
+import { LockInvariants } from './lock-invariants.ts';
 import {
-  isNameFrom,
+  isCreatedBy,
   type Ack,
   type CommitMessage,
   type Decision,
@@ -24,10 +24,10 @@ import {
   type Vote,
 } from './messages.ts';
 import type { CommitObserver } from './observer.ts';
-import { OutcomeRules } from './outcome-rules.ts';
-import { type CoordinatorRecord, type ParticipantRecord, subjectOf } from './records.ts';
+import { OutcomeInvariants } from './outcome-invariants.ts';
+import { type CoordinatorRecord, type ParticipantRecord, ballotKey } from './records.ts';
 import type { ResourceManager } from './resource-manager.ts';
-import { TalkRules } from './talk-rules.ts';
+import { MessageInvariants } from './message-invariants.ts';
 import type { BranchWork } from './work.ts';
 import { type Outcome, XA } from './xa.ts';
 
@@ -41,17 +41,17 @@ export class CommitMonitor implements CommitObserver {
   readonly metrics = new CostMeter();
   readonly logs = new Map<NodeId, CommitLog>();
   protected readonly config: CommitConfig;
-  protected readonly judge: Judge;
+  protected readonly reporter: ViolationReporter;
   protected readonly ghosts = new Map<string, Ghost>();
-  protected readonly outcomes: OutcomeRules;
+  protected readonly outcomes: OutcomeInvariants;
   readonly #coordinators: readonly NodeId[];
   readonly #nameOf: (id: NodeId) => string;
   readonly #nowUs: () => number;
   /** Decisions that each coordinator is still resending. */
   readonly #unended = new Map<NodeId, string[]>();
   readonly #ledger: Ledger;
-  readonly #locks: LockRules;
-  protected readonly talk: TalkRules;
+  readonly #locks: LockInvariants;
+  protected readonly messageInvariants: MessageInvariants;
 
   constructor(
     servers: readonly NodeId[],
@@ -63,22 +63,26 @@ export class CommitMonitor implements CommitObserver {
     this.#coordinators = servers.slice(0, config.coordinators);
     this.#nameOf = nameOf;
     this.config = config;
-    this.judge = new Judge(report, nameOf);
+    this.reporter = new ViolationReporter(report, nameOf);
     this.#nowUs = nowUs;
-    this.#ledger = new Ledger(config, this.judge);
-    this.outcomes = new OutcomeRules((gid) => this.#coordinatorOf(gid), this.judge, this.#ledger);
-    this.#locks = new LockRules(this.judge);
-    this.talk = new TalkRules(this.judge, this.logs);
+    this.#ledger = new Ledger(config, this.reporter);
+    this.outcomes = new OutcomeInvariants(
+      (gid) => this.#findCoordinator(gid),
+      this.reporter,
+      this.#ledger,
+    );
+    this.#locks = new LockInvariants(this.reporter);
+    this.messageInvariants = new MessageInvariants(this.reporter, this.logs);
   }
 
   coordinatorLog(node: NodeId): ShadowLog<CoordinatorRecord> {
     const known = this.logs.get(node) as ShadowLog<CoordinatorRecord> | undefined;
     if (known !== undefined) return known;
-    const log = new ShadowLog<CoordinatorRecord>(nameOfRecord, {
+    const log = new ShadowLog<CoordinatorRecord>(identifyRecord, {
       onAppended: (record) => {
         this.#noteUnended(node, record);
         const ghost = record.kind === 'end' ? this.ghosts.get(record.gid) : undefined;
-        if (ghost !== undefined) this.talk.forgets(node, ghost);
+        if (ghost !== undefined) this.messageInvariants.checkForget(node, ghost);
       },
       onDurable: (record) => {
         this.coordinatorRecordDurable(node, record);
@@ -106,9 +110,9 @@ export class CommitMonitor implements CommitObserver {
   }
 
   /** Returns the coordinator that started the transaction, which is encoded in its id. */
-  #coordinatorOf(gid: string): NodeId {
+  #findCoordinator(gid: string): NodeId {
     const [first] = this.#coordinators as [NodeId];
-    return this.#coordinators.find((node) => isNameFrom(this.#nameOf(node), gid)) ?? first;
+    return this.#coordinators.find((node) => isCreatedBy(this.#nameOf(node), gid)) ?? first;
   }
 
   /** A durable commit record is the decision. */
@@ -121,7 +125,7 @@ export class CommitMonitor implements CommitObserver {
    */
   protected coordinatorRecovered(node: NodeId): void {
     for (const ghost of this.ghosts.values())
-      ghost.orphaned ||= ghost.decision === null && this.#coordinatorOf(ghost.gid) === node;
+      ghost.orphaned ||= ghost.decision === null && this.#findCoordinator(ghost.gid) === node;
   }
 
   participantLog(node: NodeId): ShadowLog<ParticipantRecord> {
@@ -132,7 +136,7 @@ export class CommitMonitor implements CommitObserver {
       onAppended: (record) => {
         this.#locks.logged(node, record);
         const ghost = record.kind === 'forget' ? this.ghosts.get(record.gid) : undefined;
-        if (ghost !== undefined) this.talk.forgetsHeuristic(node, ghost);
+        if (ghost !== undefined) this.messageInvariants.checkForgetHeuristic(node, ghost);
       },
       onDurable: ({ kind, gid }) => {
         if (kind === 'onePhase') this.#committedInOnePhase(node, gid);
@@ -148,16 +152,16 @@ export class CommitMonitor implements CommitObserver {
   /** A one-phase commit is both the vote and the decision. */
   #committedInOnePhase(node: NodeId, gid: string): void {
     const ghost = this.ghosts.get(gid);
-    ghost?.setVote(ghost.partOf(node), 'readOnly');
+    ghost?.setVote(ghost.getBranch(node), 'readOnly');
     this.decision(gid, 'commit');
   }
 
   began(gid: string, request: string, work: readonly BranchWork[]): void {
     this.#ledger.began(work);
     if (this.ghosts.has(gid))
-      this.judge.violated(
+      this.reporter.violated(
         'unique-names',
-        [this.#coordinatorOf(gid)],
+        [this.#findCoordinator(gid)],
         fact`The transaction id ${gid} was used twice.`,
         [
           fact`Messages, log records and prepared branches of the first transaction may still exist.`,
@@ -190,23 +194,23 @@ export class CommitMonitor implements CommitObserver {
     this.metrics.doubt.end(node, gid, null, this.#nowUs());
     const ghost = this.ghosts.get(gid);
     if (ghost === undefined) return;
-    const part = ghost.partOf(node);
+    const part = ghost.getBranch(node);
     if (heuristic) {
       this.metrics.heuristics += 1;
-      this.outcomes.endedAlone(ghost, part, outcome);
+      this.outcomes.endedHeuristically(ghost, part, outcome);
       return;
     }
-    const wasTold = outcome === 'commit' ? part.toldCommit : part.toldAbort;
-    if (part.vote === 'yes' && !wasTold) this.endedUntold(ghost, node, outcome);
+    const gotDecision = outcome === 'commit' ? part.sentCommit : part.sentAbort;
+    if (part.vote === 'yes' && !gotDecision) this.endedWithoutDecision(ghost, node, outcome);
     this.outcomes.ended(ghost, part, outcome);
   }
 
   /** A participant that voted yes must not decide on its own. */
-  protected endedUntold({ gid }: Ghost, node: NodeId, outcome: Outcome): void {
-    this.judge.violated(
+  protected endedWithoutDecision({ gid }: Ghost, node: NodeId, outcome: Outcome): void {
+    this.reporter.violated(
       'promise-kept',
       [node],
-      fact`${this.judge.name(node)} voted yes on ${gid} and then ended it with ${outcome} without receiving that decision.`,
+      fact`${this.reporter.name(node)} voted yes on ${gid} and then ended it with ${outcome} without receiving that decision.`,
     );
   }
 
@@ -225,7 +229,7 @@ export class CommitMonitor implements CommitObserver {
     this.#ledger.recovered(node, manager);
   }
 
-  asked(node: NodeId, row: string, owner: string, holder: string | null): void {
+  lockRequested(node: NodeId, row: string, owner: string, holder: string | null): void {
     if (holder !== null && this.#locks.isPrepared(node, holder))
       this.metrics.waits(node, row, owner, this.#nowUs());
   }
@@ -236,30 +240,33 @@ export class CommitMonitor implements CommitObserver {
   }
 
   sending(from: NodeId, to: NodeId, message: Message): void {
-    const said = message as CommitMessage;
-    const { type } = said;
+    const typed = message as CommitMessage;
+    const { type } = typed;
     this.metrics.sent(type);
-    if (type === 'Vote') this.#vote(from, said);
-    else if (type === 'Prepare') this.#asksForVote(from, to, said);
-    else if (type === 'OnePhase' && (this.ghosts.get(said.gid)?.work.length ?? 0) > 1)
-      this.#asksLast(from, said);
-    else if (type === 'Decision') this.#tells(from, to, said);
-    else if (type === 'Ack') this.#acknowledges(from, said);
-    else if (type === 'BeginReply' && said.outcome === 'commit') this.#audited(from, said.amounts);
+    if (type === 'Vote') this.#onVote(from, typed);
+    else if (type === 'Prepare') this.#onPrepare(from, to, typed);
+    else if (type === 'OnePhase' && (this.ghosts.get(typed.gid)?.work.length ?? 0) > 1)
+      this.#onOnePhase(from, typed);
+    else if (type === 'Decision') this.#onDecision(from, to, typed);
+    else if (type === 'Ack') this.#onAck(from, typed);
+    else if (type === 'BeginReply' && typed.outcome === 'commit')
+      this.#audited(from, typed.amounts);
   }
 
-  #asksForVote(from: NodeId, to: NodeId, { type, gid }: Prepare): void {
-    if (this.config.presume === 'commit') this.talk.mustBeDurable(from, type, gid, ['collecting']);
+  #onPrepare(from: NodeId, to: NodeId, { type, gid }: Prepare): void {
+    if (this.config.presume === 'commit')
+      this.messageInvariants.mustBeDurable(from, type, gid, ['collecting']);
     const ghost = this.ghosts.get(gid);
-    if (ghost !== undefined) this.talk.asksInTime(from, to, ghost);
+    if (ghost !== undefined) this.messageInvariants.checkPrepareNotLate(from, to, ghost);
   }
 
   /**
    * The last resource decides the transaction, so the coordinator must log that before it sends
    * OnePhase.
    */
-  #asksLast(from: NodeId, { type, gid }: OnePhase): void {
-    if (this.config.lastResource) this.talk.mustBeDurable(from, type, gid, ['lastResource']);
+  #onOnePhase(from: NodeId, { type, gid }: OnePhase): void {
+    if (this.config.lastResource)
+      this.messageInvariants.mustBeDurable(from, type, gid, ['lastResource']);
   }
 
   #audited(from: NodeId, amounts: Readonly<Record<string, number>>): void {
@@ -268,34 +275,34 @@ export class CommitMonitor implements CommitObserver {
     this.#ledger.audited(from, amounts);
   }
 
-  #vote(from: NodeId, { type, gid, vote }: Vote): void {
+  #onVote(from: NodeId, { type, gid, vote }: Vote): void {
     if (vote === 'yes') {
-      this.talk.mustBeDurable(from, type, gid, ['prepared']);
-      this.talk.promisesInTime(from, gid);
+      this.messageInvariants.mustBeDurable(from, type, gid, ['prepared']);
+      this.messageInvariants.checkVoteNotLate(from, gid);
       this.metrics.doubt.begin(from, gid, null, this.#nowUs());
     }
     const ghost = this.ghosts.get(gid);
     if (ghost === undefined) return;
-    const part = ghost.partOf(from);
+    const part = ghost.getBranch(from);
     // Duplicate work reopened a branch that had been rolled back before it prepared, so forget that
     // earlier end.
     if (vote === 'yes' && part.end !== null && !part.promised) {
       part.end = null;
-      removeItem(ghost.enders, part);
+      removeItem(ghost.endedBranches, part);
     }
     if (part.vote === null) ghost.setVote(part, vote);
   }
 
-  #tells(from: NodeId, to: NodeId, message: Decision): void {
+  #onDecision(from: NodeId, to: NodeId, message: Decision): void {
     const { type, gid, outcome, presumed } = message;
     const ghost = this.ghosts.get(gid);
-    if (presumed) this.#presumes(from, to, gid, outcome);
+    if (presumed) this.#onPresumedOutcome(from, to, gid, outcome);
     else if (this.isParticipant(from))
-      this.talk.mustBeDurable(from, type, gid, [outcome, 'heuristic', 'onePhase']);
-    else this.decisionBacked(from, message);
+      this.messageInvariants.mustBeDurable(from, type, gid, [outcome, 'heuristic', 'onePhase']);
+    else this.checkDecisionDurable(from, message);
     if (ghost === undefined) return;
-    if (outcome === 'commit') ghost.partOf(to).toldCommit = true;
-    else ghost.partOf(to).toldAbort = true;
+    if (outcome === 'commit') ghost.getBranch(to).sentCommit = true;
+    else ghost.getBranch(to).sentAbort = true;
   }
 
   protected isParticipant(node: NodeId): boolean {
@@ -306,34 +313,41 @@ export class CommitMonitor implements CommitObserver {
    * A coordinator's decision must be durable before it is sent, unless it is an abort that needs no
    * record.
    */
-  protected decisionBacked(from: NodeId, { type, gid, outcome, ack }: Decision): void {
+  protected checkDecisionDurable(from: NodeId, { type, gid, outcome, ack }: Decision): void {
     if (outcome === 'commit' || (ack && this.config.presume === 'nothing'))
-      this.talk.mustBeDurable(from, type, gid, [outcome]);
+      this.messageInvariants.mustBeDurable(from, type, gid, [outcome]);
   }
 
-  #presumes(from: NodeId, to: NodeId, gid: string, outcome: Outcome): void {
+  #onPresumedOutcome(from: NodeId, to: NodeId, gid: string, outcome: Outcome): void {
     const ghost = this.ghosts.get(gid);
     if (ghost === undefined) return;
     if (ghost.decision === null && ghost.orphaned && outcome === 'abort')
       this.decision(gid, 'abort');
     // A delayed inquiry may get a wrong presumed outcome, which is harmless unless the sender is
     // still prepared.
-    else this.talk.presumes(from, to, ghost, outcome, this.#locks.isPrepared(to, gid));
+    else
+      this.messageInvariants.checkPresumption(
+        from,
+        to,
+        ghost,
+        outcome,
+        this.#locks.isPrepared(to, gid),
+      );
   }
 
-  #acknowledges(from: NodeId, { type, gid, outcome, code }: Ack): void {
-    const part = this.ghosts.get(gid)?.partOf(from);
+  #onAck(from: NodeId, { type, gid, outcome, code }: Ack): void {
+    const part = this.ghosts.get(gid)?.getBranch(from);
     if (code === XA.HEURCOM || code === XA.HEURRB) {
-      this.talk.mustBeDurable(from, type, gid, ['heuristic']);
+      this.messageInvariants.mustBeDurable(from, type, gid, ['heuristic']);
       if (part !== undefined) part.reported = true;
-    } else if (code === XA.OK && part !== undefined && part.alone !== null)
-      this.judge.violated(
+    } else if (code === XA.OK && part !== undefined && part.heuristicOutcome !== null)
+      this.reporter.violated(
         'heuristics-reported',
         [from],
-        fact`${this.judge.name(from)} acknowledged the decision on ${gid} without reporting its heuristic outcome.`,
+        fact`${this.reporter.name(from)} acknowledged the decision on ${gid} without reporting its heuristic outcome.`,
       );
     else if (code === XA.OK)
-      this.talk.mustBeDurable(from, type, gid, [outcome, 'onePhase', 'forget']);
+      this.messageInvariants.mustBeDurable(from, type, gid, [outcome, 'onePhase', 'forget']);
   }
 
   /**
@@ -341,26 +355,33 @@ export class CommitMonitor implements CommitObserver {
    * resent.
    */
   unfinished(): readonly InvariantViolation[] {
-    const lasting: InvariantViolation[] = [];
+    const violations: InvariantViolation[] = [];
     this.#locks.prepared.forEach((branches, node) => {
       if (branches.length === 0) return;
       const gids = branches.map(({ gid }) => gid);
-      lasting.push(this.#lasting(node, `is still in doubt about ${gids.join(', ')}`));
+      violations.push(
+        this.#createTerminationViolation(node, `is still in doubt about ${gids.join(', ')}`),
+      );
     });
     this.#unended.forEach((gids, node) => {
       if (gids.length > 0)
-        lasting.push(this.#lasting(node, `is still resending its decision on ${gids.join(', ')}`));
+        violations.push(
+          this.#createTerminationViolation(
+            node,
+            `is still resending its decision on ${gids.join(', ')}`,
+          ),
+        );
     });
-    return lasting;
+    return violations;
   }
 
-  #lasting(node: NodeId, what: string): InvariantViolation {
-    const sentence = `${this.judge.name(node)} ${what}.`;
-    return broken('termination', [node], sentence);
+  #createTerminationViolation(node: NodeId, what: string): InvariantViolation {
+    const sentence = `${this.reporter.name(node)} ${what}.`;
+    return createViolation('termination', [node], sentence);
   }
 
   /** Isolation is checked only by audits, so it is reported as not checked if none ran. */
-  unasked(): readonly NotJudged[] {
+  listUnchecked(): readonly SkippedCheck[] {
     return this.metrics.audits > 0
       ? []
       : [{ property: 'isolation', reason: 'no audit read several accounts' }];
@@ -373,7 +394,7 @@ export class CommitMonitor implements CommitObserver {
 }
 
 /** Identifies a record by kind and transaction, and an acceptor's record also by ballot. */
-function nameOfRecord(record: CoordinatorRecord): RecordName {
+function identifyRecord(record: CoordinatorRecord): RecordName {
   const { kind, gid } = record;
-  return [kind, 'ballot' in record ? subjectOf(gid, record.ballot) : gid];
+  return [kind, 'ballot' in record ? ballotKey(gid, record.ballot) : gid];
 }

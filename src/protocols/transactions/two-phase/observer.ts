@@ -24,6 +24,6 @@ export interface CommitObserver {
   /** Called when a resource manager has rebuilt its state from its log. */
   recovered(node: NodeId, manager: ResourceManager): void;
   /** Called when a branch or read requests a row lock. `holder` is null if the row is free. */
-  asked(node: NodeId, row: string, owner: string, holder: string | null): void;
+  lockRequested(node: NodeId, row: string, owner: string, holder: string | null): void;
   locked(node: NodeId, row: string, owner: string): void;
 }

@@ -2,7 +2,7 @@ import type { Message, NodeEnv, NodeId } from '../../../sim/engine/env.ts';
 import { Branches } from './branches.ts';
 import type { CommitConfig } from './config.ts';
 import {
-  isNameFrom,
+  isCreatedBy,
   type Decision,
   type Prepare,
   type ToParticipant,
@@ -31,7 +31,7 @@ export class Participant extends Branches {
   }
 
   protected override resume(): void {
-    for (const gid of this.promised.keys()) this.beginDoubt(gid);
+    for (const gid of this.preparedBranches.keys()) this.beginDoubt(gid);
   }
 
   protected override receive(from: NodeId, received: Message, replyTo: number): void {
@@ -44,13 +44,13 @@ export class Participant extends Branches {
         this.prepare(from, message);
         break;
       case 'Decision':
-        this.#decided(from, message);
+        this.#onDecision(from, message);
         break;
       case 'OnePhase':
         this.onePhase(from, message.gid);
         break;
       case 'Inquiry':
-        this.answerPeer(from, message.gid);
+        this.replyToPeer(from, message.gid);
         break;
       case 'Recover':
         this.transmit(from, { type: 'RecoverReply', gids: this.manager.recover() });
@@ -67,16 +67,17 @@ export class Participant extends Branches {
   protected override timeout(purpose: string, gid: string): void {
     const branch = this.manager.branches.get(gid);
     if (branch === undefined) return;
-    if (purpose === 'lock') this.waitOver(branch);
+    if (purpose === 'lock') this.onLockTimeout(branch);
     else if (purpose === 'idle' && branch.state !== 'prepared') this.dropUnprepared(branch);
-    else if (purpose === 'doubt' && this.promised.has(gid)) {
+    else if (purpose === 'doubt' && this.preparedBranches.has(gid)) {
       this.whenUncertain(gid);
       this.armDoubt(gid);
-    } else if (purpose === 'heuristic' && this.promised.has(gid)) this.decideAlone(gid);
+    } else if (purpose === 'heuristic' && this.preparedBranches.has(gid))
+      this.decideHeuristically(gid);
   }
 
   protected prepare(from: NodeId, { gid, peers }: Prepare): void {
-    if (this.promised.has(gid)) {
+    if (this.preparedBranches.has(gid)) {
       this.vote(from, gid, 'yes');
       return;
     }
@@ -84,9 +85,9 @@ export class Participant extends Branches {
     // The prepare record is still being synced, and the vote will follow.
     if (branch?.state === 'prepared') return;
     const code = this.manager.prepare(gid, this.config.readOnlyVote);
-    if (code === XA.RDONLY) this.leave(from, gid);
+    if (code === XA.RDONLY) this.voteReadOnly(from, gid);
     else if (code > 0 && !this.vetoes(code)) this.vote(from, gid, 'yes');
-    else if (code === XA.OK) this.#promise(from, branch!, peers);
+    else if (code === XA.OK) this.#prepareDurably(from, branch!, peers);
     else {
       if (branch !== undefined && code === XA.PROTO) this.dropUnprepared(branch);
       this.vote(from, gid, 'no');
@@ -94,8 +95,8 @@ export class Participant extends Branches {
   }
 
   /** A read-only participant takes no part in the second phase. */
-  protected leave(coordinator: NodeId, gid: string): void {
-    this.left.add(gid);
+  protected voteReadOnly(coordinator: NodeId, gid: string): void {
+    this.readOnlyBranches.add(gid);
     this.vote(coordinator, gid, 'readOnly');
   }
 
@@ -109,12 +110,16 @@ export class Participant extends Branches {
     return code !== XA.OK;
   }
 
-  #promise(to: NodeId, { gid, request, changes, rows }: Branch, peers: readonly NodeId[]): void {
+  #prepareDurably(
+    to: NodeId,
+    { gid, request, changes, rows }: Branch,
+    peers: readonly NodeId[],
+  ): void {
     this.log.append({ kind: 'prepared', gid, request, changes, rows, peers });
-    this.beforePromise(() => {
+    this.beforeYesVote(() => {
       // The decision may have arrived while the record was being synced.
       if (!this.manager.branches.has(gid)) return;
-      this.promised.set(gid, peers);
+      this.preparedBranches.set(gid, peers);
       this.env.mark('prepared', { gid });
       this.vote(to, gid, 'yes');
       this.beginDoubt(gid);
@@ -122,29 +127,29 @@ export class Participant extends Branches {
   }
 
   /** The prepare record must be durable before the yes vote is sent. */
-  protected beforePromise(then: () => void): void {
+  protected beforeYesVote(then: () => void): void {
     this.log.force(then);
   }
 
   protected beginDoubt(gid: string): void {
     this.armDoubt(gid);
     if (this.config.heuristic !== 'none')
-      this.timersOf(gid).setHeuristic(this.config.heuristicTimeoutUs);
+      this.getTimers(gid).setHeuristic(this.config.heuristicTimeoutUs);
   }
 
   /** Sets the timer for the next inquiry of an in-doubt branch. */
   protected armDoubt(gid: string): void {
-    this.timersOf(gid).setDoubt(this.config.inquiryTimeoutUs);
+    this.getTimers(gid).setDoubt(this.config.inquiryTimeoutUs);
   }
 
   /** An in-doubt participant must not decide, so it inquires about the outcome. */
   protected whenUncertain(gid: string): void {
     if (this.config.termination === 'wait') return;
     for (const coordinator of this.#coordinators)
-      if (isNameFrom(this.env.nameOf(coordinator), gid))
+      if (isCreatedBy(this.env.nameOf(coordinator), gid))
         this.transmit(coordinator, { type: 'Inquiry', gid });
     if (this.config.termination !== 'cooperative') return;
-    for (const peer of this.promised.get(gid) ?? [])
+    for (const peer of this.preparedBranches.get(gid) ?? [])
       if (peer !== this.env.id) this.transmit(peer, { type: 'Inquiry', gid });
   }
 
@@ -153,7 +158,7 @@ export class Participant extends Branches {
    * aborts and persists that first, so that it can never vote yes. One that does not know the
    * transaction stays silent, because it may have voted read-only.
    */
-  protected answerPeer(to: NodeId, gid: string): void {
+  protected replyToPeer(to: NodeId, gid: string): void {
     const { branches, ended } = this.manager;
     const branch = branches.get(gid);
     if (branch !== undefined && branch.state !== 'prepared') this.dropUnprepared(branch);
@@ -165,7 +170,7 @@ export class Participant extends Branches {
     });
   }
 
-  #decided(from: NodeId, { gid, outcome, ack }: Decision): void {
+  #onDecision(from: NodeId, { gid, outcome, ack }: Decision): void {
     const branch = this.manager.branches.get(gid);
     if (branch === undefined) {
       const code = this.endUnknown(gid, outcome, ack);
@@ -255,7 +260,7 @@ export class Participant extends Branches {
     });
   }
 
-  protected decideAlone(gid: string): void {
+  protected decideHeuristically(gid: string): void {
     const outcome: Outcome = this.config.heuristic === 'commit' ? 'commit' : 'abort';
     this.log.append({ kind: 'heuristic', gid, outcome });
     this.log.force(() => undefined);

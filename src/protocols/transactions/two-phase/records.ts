@@ -46,7 +46,7 @@ export type AcceptorRecord =
  * Returns the key of an acceptor's record, such as `g:3`. Ballot 0, the common case, uses the plain
  * id to avoid building a string.
  */
-export function subjectOf(gid: string, ballot: number): string {
+export function ballotKey(gid: string, ballot: number): string {
   return ballot === 0 ? gid : `${gid}:${ballot}`;
 }
 

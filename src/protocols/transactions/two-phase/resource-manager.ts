@@ -64,8 +64,8 @@ export class ResourceManager {
     if (branch === undefined) return XA.NOTA;
     if (branch.state === 'rollbackOnly') return XA.RBROLLBACK;
     if (branch.state !== 'active') return XA.PROTO;
-    for (let at = 0; at < changes.length; at += 1) {
-      const { account, delta } = changes[at]!;
+    for (let i = 0; i < changes.length; i += 1) {
+      const { account, delta } = changes[i]!;
       if (delta < 0 && this.amount(account) + delta < 0) {
         branch.state = 'rollbackOnly';
         return XA.RBINTEGRITY;
@@ -134,7 +134,7 @@ export class ResourceManager {
   }
 
   /** Completes a prepared branch heuristically. The outcome is remembered until {@link forget}. */
-  decideAlone(gid: string, outcome: Outcome): XaCode {
+  decideHeuristically(gid: string, outcome: Outcome): XaCode {
     const branch = this.branches.get(gid);
     if (branch === undefined) return XA.NOTA;
     if (branch.state !== 'prepared') return XA.PROTO;
@@ -174,15 +174,15 @@ export class ResourceManager {
       this.branches.set(gid, { gid, request, state: 'prepared', changes, rows });
       if (kind === 'onePhase') this.commit(gid, false);
     } else if (kind === 'commit') this.commit(gid, false);
-    else if (kind === 'heuristic') this.decideAlone(gid, record.outcome);
+    else if (kind === 'heuristic') this.decideHeuristically(gid, record.outcome);
     else if (kind === 'forget') this.forget(gid);
     else if (kind === 'abort' && this.rollback(gid) === XA.NOTA) this.ended.set(gid, 'abort');
   }
 
   /** Applies a branch's changes to the accounts. */
   apply({ changes, request }: Branch): void {
-    for (let at = 0; at < changes.length; at += 1) {
-      const { account, delta } = changes[at]!;
+    for (let i = 0; i < changes.length; i += 1) {
+      const { account, delta } = changes[i]!;
       this.amounts.set(account, this.amount(account) + delta);
     }
     this.requests.add(request);

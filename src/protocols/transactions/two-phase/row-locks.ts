@@ -41,15 +41,15 @@ export class RowLocks {
   /** Releases all locks of `owner` and removes it from all queues. */
   release(owner: string): void {
     const waiters = this.#waiters;
-    for (let at = waiters.length - 1; at >= 0; at -= 1)
-      if (waiters[at]!.owner === owner) waiters.splice(at, 1);
+    for (let i = waiters.length - 1; i >= 0; i -= 1)
+      if (waiters[i]!.owner === owner) waiters.splice(i, 1);
     const held = this.#held;
     const freed: Lock[] = [];
-    for (let at = held.length - 1; at >= 0; at -= 1) {
-      const lock = held[at]!;
+    for (let i = held.length - 1; i >= 0; i -= 1) {
+      const lock = held[i]!;
       if (lock.holder !== owner) continue;
       lock.holder = null;
-      held.splice(at, 1);
+      held.splice(i, 1);
       if (waiters.length > 0) freed.push(lock);
     }
     while (freed.length > 0) this.#grantNext(freed.pop()!);
@@ -66,10 +66,10 @@ export class RowLocks {
    */
   #grantNext(lock: Lock): void {
     const waiters = this.#waiters;
-    for (let at = 0; at < waiters.length && lock.holder === null; at += 1) {
-      const next = waiters[at]!;
+    for (let i = 0; i < waiters.length && lock.holder === null; i += 1) {
+      const next = waiters[i]!;
       if (next.lock !== lock) continue;
-      waiters.splice(at, 1);
+      waiters.splice(i, 1);
       this.#take(lock, next.owner);
       next.granted(lock.row);
       return;

@@ -4,7 +4,7 @@ import type { BranchWork } from './work.ts';
 import type { Outcome } from './xa.ts';
 
 /** A client call that is waiting for its response. */
-export interface Asker {
+export interface Caller {
   readonly from: NodeId;
   readonly replyTo: number;
 }
@@ -24,7 +24,7 @@ type TransactionState =
 export class Transaction {
   readonly gid: string;
   readonly request: string;
-  askers: Asker[] = [];
+  callers: Caller[] = [];
   readonly participants: readonly NodeId[];
   /** Kept only for inspection, such as exports. It is lost in a crash. */
   readonly work = new Map<NodeId, BranchWork>();
@@ -35,7 +35,7 @@ export class Transaction {
   /** Participants that have yet to acknowledge the decision. */
   unacked: NodeId[] = [];
   /** True once Prepare has been sent. */
-  asked = false;
+  votesRequested = false;
   /** True once the decision has been written to the log. */
   logged = false;
   readonly amounts: Record<string, number> = {};
@@ -55,11 +55,11 @@ export class Transaction {
   }
 
   /** Returns the number of participants that cast this vote. */
-  countOf(vote: Vote['vote']): number {
+  countVotes(vote: Vote['vote']): number {
     const { participants, votes } = this;
     let count = 0;
-    for (let at = 0; at < participants.length; at += 1)
-      if (votes.get(participants[at]!) === vote) count += 1;
+    for (let i = 0; i < participants.length; i += 1)
+      if (votes.get(participants[i]!) === vote) count += 1;
     return count;
   }
 }
@@ -68,6 +68,6 @@ export function isDecided({ state }: Transaction): boolean {
   return state === 'commit' || state === 'abort';
 }
 
-export function outcomeOf({ state }: Transaction): Outcome {
+export function getOutcome({ state }: Transaction): Outcome {
   return state === 'commit' ? 'commit' : 'abort';
 }

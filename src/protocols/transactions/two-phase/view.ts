@@ -1,5 +1,5 @@
 import type { LaneState } from '../../kit/lane.ts';
-import { tellPrograms, told, type ProgramView } from '../../kit/program-view.ts';
+import { combineViews, defineView, type ProgramView } from '../../kit/program-view.ts';
 import { Coordinator } from './coordinator.ts';
 import { Participant } from './participant.ts';
 import { isDecided } from './transaction.ts';
@@ -12,13 +12,13 @@ export const COORDINATOR: ProgramView<Coordinator> = {
 
 export const PARTICIPANT: ProgramView<Participant> = {
   role: 'participant',
-  line: ({ manager }) => `participant with ${branchesOf(manager) || 'no branch'}`,
+  line: ({ manager }) => `participant with ${formatBranches(manager) || 'no branch'}`,
   lane: participantLane,
 };
 
-export const { view, lane } = tellPrograms([
-  told(Coordinator, COORDINATOR),
-  told(Participant, PARTICIPANT),
+export const { view, lane } = combineViews([
+  defineView(Coordinator, COORDINATOR),
+  defineView(Participant, PARTICIPANT),
 ]);
 
 /** Displays a coordinator's open transactions, their votes and the pending acknowledgements. */
@@ -55,7 +55,7 @@ function participantLane({ manager }: Participant): LaneState {
   return {
     tone: prepared ? 'bound' : branches.length > 0 ? 'bid' : 'rest',
     role: prepared ? 'prepared, in doubt' : branches.length > 0 ? 'working' : 'participant',
-    label: branchesOf(manager),
+    label: formatBranches(manager),
     fields: {
       branches: Object.fromEntries(
         branches.map(({ gid, state, rows }) => [gid, { state, locked: [...rows] }]),
@@ -67,6 +67,6 @@ function participantLane({ manager }: Participant): LaneState {
 }
 
 /** Formats the branches, for example `t1 prepared, t2 active`. */
-function branchesOf({ branches }: Participant['manager']): string {
+function formatBranches({ branches }: Participant['manager']): string {
   return [...branches.values()].map(({ gid, state }) => `${gid} ${state}`).join(', ');
 }

@@ -1,9 +1,9 @@
 import type { NodeId } from '../../../sim/engine/env.ts';
-import { type Change, ownerOf, type Share } from '../common/bank.ts';
+import { type Change, findOwner, type OwnerChanges } from '../common/bank.ts';
 import type { Begin } from './messages.ts';
 
 /** One resource manager's part of a transaction. */
-export interface BranchWork extends Share {
+export interface BranchWork extends OwnerChanges {
   readonly reads: readonly string[];
 }
 
@@ -23,17 +23,17 @@ interface GrowingWork extends BranchWork {
 export function splitWork({ changes, reads }: Begin, managers: readonly NodeId[]): SplitWork {
   const participants: NodeId[] = [];
   const work: GrowingWork[] = [];
-  const shareOf = (account: string): GrowingWork => {
-    const node = ownerOf(account, managers);
-    const at = participants.indexOf(node);
-    if (at >= 0) return work[at]!;
+  const getWork = (account: string): GrowingWork => {
+    const node = findOwner(account, managers);
+    const i = participants.indexOf(node);
+    if (i >= 0) return work[i]!;
     const share: GrowingWork = { node, changes: [], reads: [] };
     participants.push(node);
     work.push(share);
     return share;
   };
-  for (let at = 0; at < changes.length; at += 1)
-    shareOf(changes[at]!.account).changes.push(changes[at]!);
-  for (let at = 0; at < reads.length; at += 1) shareOf(reads[at]!).reads.push(reads[at]!);
+  for (let i = 0; i < changes.length; i += 1)
+    getWork(changes[i]!.account).changes.push(changes[i]!);
+  for (let i = 0; i < reads.length; i += 1) getWork(reads[i]!).reads.push(reads[i]!);
   return { participants, work };
 }

@@ -1,16 +1,16 @@
 import type { Store } from './store.ts';
 import { TABS } from './state.ts';
 import {
-  causeRow,
-  effectRow,
-  faultRow,
+  findCauseRow,
+  findEffectRow,
+  findFaultRow,
   nextEvent,
   nextFault,
   nextOfOperation,
   nextOnSameNode,
   nextViolation,
-} from './moves.ts';
-import { panned, zoomed } from './view-window.ts';
+} from './cursor-moves.ts';
+import { panRange, zoomRange } from './view-window.ts';
 
 /** Keyboard actions that do not move the cursor. */
 export interface KeyActions {
@@ -23,8 +23,8 @@ export interface KeyActions {
 
 interface Key {
   readonly keys: readonly string[];
-  readonly shown: string;
-  readonly what: string;
+  readonly label: string;
+  readonly description: string;
   readonly act: (store: Store, actions: KeyActions) => void;
 }
 
@@ -42,169 +42,174 @@ const zoom =
     const line = store.current.axis(axis);
     const at = cursor >= 0 ? line.ofRow(cursor) : (from + to) / 2;
     const around = at >= from && at <= to ? at : (from + to) / 2;
-    store.set(zoomed(from, to, around, factor, line.end));
+    store.set(zoomRange(from, to, around, factor, line.end));
   };
 
 const pan =
   (part: number) =>
   (store: Store): void => {
     const { from, to, axis } = store.state;
-    store.set(panned(from, to, (to - from) * part, store.current.axis(axis).end));
+    store.set(panRange(from, to, (to - from) * part, store.current.axis(axis).end));
   };
 
 /** All keyboard shortcuts, in the order that the help dialog lists them. */
 export const KEYS: readonly Key[] = [
   {
     keys: ['ArrowRight'],
-    shown: '→',
-    what: 'next event',
+    label: '→',
+    description: 'next event',
     act: step((run, row) => nextEvent(run, row, 1)),
   },
   {
     keys: ['ArrowLeft'],
-    shown: '←',
-    what: 'previous event',
+    label: '←',
+    description: 'previous event',
     act: step((run, row) => nextEvent(run, row, -1)),
   },
   {
     keys: ['Shift+ArrowRight'],
-    shown: '⇧→',
-    what: 'next event on this node',
+    label: '⇧→',
+    description: 'next event on this node',
     act: step((run, row) => nextOnSameNode(run, row, 1)),
   },
   {
     keys: ['Shift+ArrowLeft'],
-    shown: '⇧←',
-    what: 'previous event on this node',
+    label: '⇧←',
+    description: 'previous event on this node',
     act: step((run, row) => nextOnSameNode(run, row, -1)),
   },
   {
     keys: ['c'],
-    shown: 'c',
-    what: 'go to the cause of this row',
-    act: step(causeRow),
+    label: 'c',
+    description: 'go to the cause of this row',
+    act: step(findCauseRow),
   },
-  { keys: ['e'], shown: 'e', what: 'go to the first effect of this row', act: step(effectRow) },
+  {
+    keys: ['e'],
+    label: 'e',
+    description: 'go to the first effect of this row',
+    act: step(findEffectRow),
+  },
   {
     keys: ['f'],
-    shown: 'f',
-    what: 'go to the proven cause, or else the nearest fault',
-    act: step(faultRow),
+    label: 'f',
+    description: 'go to the proven cause, or else the nearest fault',
+    act: step(findFaultRow),
   },
   {
     keys: ['['],
-    shown: '[',
-    what: 'previous fault start or end',
+    label: '[',
+    description: 'previous fault start or end',
     act: step((run, row) => nextFault(run, row, -1)),
   },
   {
     keys: [']'],
-    shown: ']',
-    what: 'next fault start or end',
+    label: ']',
+    description: 'next fault start or end',
     act: step((run, row) => nextFault(run, row, 1)),
   },
   {
     keys: ['n'],
-    shown: 'n',
-    what: 'next violation',
+    label: 'n',
+    description: 'next violation',
     act: step((run, row) => nextViolation(run, row, 1)),
   },
   {
     keys: ['p'],
-    shown: 'p',
-    what: 'previous violation',
+    label: 'p',
+    description: 'previous violation',
     act: step((run, row) => nextViolation(run, row, -1)),
   },
   {
     keys: ['s'],
-    shown: 's',
-    what: 'next state change',
+    label: 's',
+    description: 'next state change',
     act: step((run, row) => run.states.nextChange(row, 1)),
   },
   {
     keys: ['Shift+S', 'S'],
-    shown: '⇧s',
-    what: 'previous state change',
+    label: '⇧s',
+    description: 'previous state change',
     act: step((run, row) => run.states.nextChange(row, -1)),
   },
   {
     keys: ['o'],
-    shown: 'o',
-    what: 'next message of the selected operation',
+    label: 'o',
+    description: 'next message of the selected operation',
     act: (store) => {
       step((run, row) => nextOfOperation(run, row, store.state.operation))(store);
     },
   },
-  { keys: ['+', '='], shown: '+', what: 'zoom in', act: zoom(1 / 1.5) },
-  { keys: ['-'], shown: '-', what: 'zoom out', act: zoom(1.5) },
-  { keys: ['a'], shown: 'a', what: 'pan left', act: pan(-0.3) },
-  { keys: ['d'], shown: 'd', what: 'pan right', act: pan(0.3) },
+  { keys: ['+', '='], label: '+', description: 'zoom in', act: zoom(1 / 1.5) },
+  { keys: ['-'], label: '-', description: 'zoom out', act: zoom(1.5) },
+  { keys: ['a'], label: 'a', description: 'pan left', act: pan(-0.3) },
+  { keys: ['d'], label: 'd', description: 'pan right', act: pan(0.3) },
   {
     keys: ['0'],
-    shown: '0',
-    what: 'show the whole run',
+    label: '0',
+    description: 'show the whole run',
     act: (store) => {
       store.set({ from: 0, to: store.current.axis(store.state.axis).end });
     },
   },
   {
     keys: ['x'],
-    shown: 'x',
-    what: 'switch axis: time, time with idle periods collapsed, event order',
-    act: nextAxis,
+    label: 'x',
+    description: 'switch axis: time, time with idle periods collapsed, event order',
+    act: cycleAxis,
   },
   {
     keys: ['m'],
-    shown: 'm',
-    what: 'show or hide repeated messages',
+    label: 'm',
+    description: 'show or hide repeated messages',
     act: (store) => {
       store.set({ repeats: !store.state.repeats });
     },
   },
   ...TABS.map((tab, index): Key => ({
     keys: [String(index + 1)],
-    shown: String(index + 1),
-    what: `open the ${tab} tab`,
+    label: String(index + 1),
+    description: `open the ${tab} tab`,
     act: (store) => {
       store.set({ tab });
     },
   })),
   {
     keys: ['/'],
-    shown: '/',
-    what: 'filter the events',
+    label: '/',
+    description: 'filter the events',
     act: (_, actions) => {
       actions.focusFilter();
     },
   },
   {
     keys: ['y'],
-    shown: 'y',
-    what: 'copy the command that reproduces this run',
+    label: 'y',
+    description: 'copy the command that reproduces this run',
     act: (_, actions) => {
       actions.copyReproduce();
     },
   },
   {
     keys: ['t'],
-    shown: 't',
-    what: 'switch between light and dark theme',
+    label: 't',
+    description: 'switch between light and dark theme',
     act: (_, actions) => {
       actions.toggleTheme();
     },
   },
   {
     keys: ['?'],
-    shown: '?',
-    what: 'show keyboard shortcuts',
+    label: '?',
+    description: 'show keyboard shortcuts',
     act: (_, actions) => {
       actions.help();
     },
   },
   {
     keys: ['Escape'],
-    shown: 'Esc',
-    what: 'close this dialog, or clear the selection',
+    label: 'Esc',
+    description: 'close this dialog, or clear the selection',
     act: (store, actions) => {
       if (!actions.closeHelp()) store.set({ operation: -1, cursor: -1 });
     },
@@ -212,7 +217,7 @@ export const KEYS: readonly Key[] = [
 ];
 
 /** Switches to the next axis mode and keeps the same time range in view. */
-export function nextAxis(store: Store): void {
+export function cycleAxis(store: Store): void {
   const modes = ['time', 'folded', 'rank'] as const;
   const { axis, from, to } = store.state;
   const mode = modes[(modes.indexOf(axis) + 1) % modes.length]!;
@@ -230,9 +235,9 @@ export function listenToKeys(store: Store, actions: KeyActions): void {
   document.addEventListener('keydown', (event) => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     const target = event.target as HTMLElement;
-    const writes = target.matches('input, select, textarea, [contenteditable]');
-    if (writes && event.key !== 'Escape') return;
-    if (writes) target.blur();
+    const isTyping = target.matches('input, select, textarea, [contenteditable]');
+    if (isTyping && event.key !== 'Escape') return;
+    if (isTyping) target.blur();
     // Focused tabs and lists handle arrow keys themselves.
     if (target.closest('[data-handles-keys]') !== null && event.key.startsWith('Arrow')) return;
     const name = event.shiftKey && event.key.startsWith('Arrow') ? `Shift+${event.key}` : event.key;

@@ -1,7 +1,7 @@
 import type { RunData } from '../../html/report-data.ts';
 import { Axis } from '../layout/axis.ts';
-import { cone } from '../model/causality.ts';
-import { repeatedMessages } from '../model/repeated-messages.ts';
+import { computeCausalCone } from '../model/causality.ts';
+import { findRepeatedMessages } from '../model/repeated-messages.ts';
 import { RunModel } from '../model/run-model.ts';
 import { StateHistory } from '../model/states.ts';
 import type { ViewState } from './state.ts';
@@ -28,7 +28,7 @@ export class OpenRun {
 
   /** For each row, 1 if it sends the same content as the previous message on its link. */
   get repeated(): Uint8Array {
-    return (this.#repeated ??= repeatedMessages(this.model));
+    return (this.#repeated ??= findRepeatedMessages(this.model));
   }
 
   get hasRepeats(): boolean {
@@ -37,7 +37,7 @@ export class OpenRun {
 
   /** Returns the happens-before relation of every row to `row`. */
   cone(row: number): Uint8Array {
-    if (this.#cone?.row !== row) this.#cone = { row, grades: cone(this.model, row) };
+    if (this.#cone?.row !== row) this.#cone = { row, grades: computeCausalCone(this.model, row) };
     return this.#cone.grades;
   }
 }

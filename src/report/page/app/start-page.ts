@@ -1,7 +1,7 @@
 // Overview: The browser application of the HTML report. A single `Store` holds the view state and
 // mirrors it in the URL hash, and each view subscribes to it and redraws at most once per frame.
-// This file mounts the views, `keys.ts` defines the keyboard shortcuts, and `moves.ts` computes
-// cursor moves.
+// This file mounts the views, `keys.ts` defines the keyboard shortcuts, and `cursor-moves.ts`
+// computes cursor moves.
 
 import type { ReportData, RunData } from '../../html/report-data.ts';
 import { mountCampaign } from '../view/campaign-panel.ts';
@@ -16,18 +16,18 @@ import { MetricsPanel } from '../view/metrics-panel.ts';
 import { mountOperations } from '../view/operations-panel.ts';
 import { Overview } from '../view/overview.ts';
 import { mountSchedule } from '../view/schedule-panel.ts';
-import { showLine } from '../view/shown-line.ts';
+import { updateStatusLine } from '../view/status-line.ts';
 import { SpaceTime } from '../view/space-time.ts';
 import { mountStates } from '../view/state-panel.ts';
-import { mountStory } from '../view/story.ts';
+import { mountSummary } from '../view/summary.ts';
 import { mountTabs } from '../view/tabs.ts';
 import { mountTransactions } from '../view/transactions-panel.ts';
-import { Transport } from '../view/transport.ts';
+import { PlaybackToolbar } from '../view/playback-toolbar.ts';
 import { copyText } from './copy.ts';
 import { listenToKeys } from './keys.ts';
 import type { Tab } from './state.ts';
 import { Store } from './store.ts';
-import { TestDoor } from './test-door.ts';
+import { TestHooks } from './test-hooks.ts';
 import { Theme } from './theme.ts';
 
 /** Mounts all views for a report. The returned `replaceRun` swaps in another run. */
@@ -53,12 +53,12 @@ export function startPage(report: ReportData): { readonly replaceRun: (data: Run
     },
   };
   mountHeader(report, store, theme, actions);
-  mountStory(store, report.divergence?.summary);
+  mountSummary(store, report.divergence?.summary);
   mountLegend(store, theme);
-  mountTabs(store, leftTabs(report));
+  mountTabs(store, listEmptyTabs(report));
   new Overview(store, theme);
-  const diagram = new SpaceTime(store, theme, 'space-time', showLine);
-  new Transport(store);
+  const diagram = new SpaceTime(store, theme, 'space-time', updateStatusLine);
+  new PlaybackToolbar(store);
   mountInspector(store);
   const table = new EventsTable(store);
   mountOperations(store);
@@ -70,14 +70,14 @@ export function startPage(report: ReportData): { readonly replaceRun: (data: Run
   mountCampaign(report, store, copy);
   mountLiveRegion(store);
   listenToKeys(store, actions);
-  rememberInHash(store);
+  syncWithHash(store);
   if (report.divergence !== null && !location.hash.includes('v=')) store.set({ tab: 'compare' });
   if (report.campaign !== null && !location.hash.includes('v=')) store.set({ tab: 'campaign' });
   store.flush();
   byId('loading').remove();
   byId('page').hidden = false;
   store.flush();
-  new TestDoor(store, diagram, metrics).open();
+  new TestHooks(store, diagram, metrics).open();
   return {
     replaceRun: (data) => {
       store.replace(store.state.run, data);
@@ -86,7 +86,7 @@ export function startPage(report: ReportData): { readonly replaceRun: (data: Run
 }
 
 /** Returns the tabs to hide because the report has no data for them. */
-function leftTabs({ divergence, campaign, runs }: ReportData): Tab[] {
+function listEmptyTabs({ divergence, campaign, runs }: ReportData): Tab[] {
   const transactional = runs.some(({ head }) => head.transactions !== null);
   return [
     ...(divergence === null ? (['compare'] as const) : []),
@@ -101,19 +101,19 @@ const HASH_MS = 150;
  * Mirrors the view state in the URL hash without adding history entries, and follows hash changes
  * that the user makes.
  */
-function rememberInHash(store: Store): void {
+function syncWithHash(store: Store): void {
   let timer: ReturnType<typeof setTimeout> | undefined;
-  let own = location.hash;
+  let lastHash = location.hash;
   store.listen(() => {
     clearTimeout(timer);
     timer = setTimeout(() => {
-      own = store.hash();
-      history.replaceState(null, '', own);
+      lastHash = store.hash();
+      history.replaceState(null, '', lastHash);
     }, HASH_MS);
   });
   addEventListener('hashchange', () => {
-    if (location.hash === own) return;
-    own = location.hash;
-    store.follow(own);
+    if (location.hash === lastHash) return;
+    lastHash = location.hash;
+    store.follow(lastHash);
   });
 }

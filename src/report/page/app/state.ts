@@ -32,17 +32,17 @@ export interface ViewState {
 }
 
 /** The value in a URL hash that stands for no selection. */
-const NOTHING = '-';
+const NO_SELECTION = '-';
 
 /**
  * Formats the state as a URL hash, such as `#e=1203.2&t=3900000-4700000&v=events`. `e` is an event
  * number and a row offset, so a link is valid in every report of the same run.
  */
-export function hashOf(state: ViewState, eventOfRow: (row: number) => string): string {
+export function formatHash(state: ViewState, eventOfRow: (row: number) => string): string {
   const parts: string[] = [];
   if (state.run !== 0) parts.push(`r=${state.run}`);
-  parts.push(`e=${state.cursor >= 0 ? eventOfRow(state.cursor) : NOTHING}`);
-  parts.push(`op=${state.operation >= 0 ? state.operation : NOTHING}`);
+  parts.push(`e=${state.cursor >= 0 ? eventOfRow(state.cursor) : NO_SELECTION}`);
+  parts.push(`op=${state.operation >= 0 ? state.operation : NO_SELECTION}`);
   parts.push(`t=${Math.round(state.from)}-${Math.round(state.to)}`);
   if (state.axis !== 'time') parts.push(`x=${state.axis}`);
   parts.push(`v=${state.tab}`);
@@ -63,8 +63,8 @@ export function parseHash(
     const value = rest.join('=');
     if (name === 'r' && /^\d+$/.test(value)) found.run = Number(value);
     else if (name === 'op' && /^\d+$/.test(value)) found.operation = Number(value);
-    else if (name === 'op' && value === NOTHING) found.operation = -1;
-    else if (name === 'e' && value === NOTHING) found.cursor = -1;
+    else if (name === 'op' && value === NO_SELECTION) found.operation = -1;
+    else if (name === 'e' && value === NO_SELECTION) found.cursor = -1;
     else if (name === 'x' && (value === 'folded' || value === 'rank')) found.axis = value;
     else if (name === 'v' && (TABS as readonly string[]).includes(value)) found.tab = value as Tab;
     else if (name === 'm' && value === 'all') found.repeats = true;
@@ -75,19 +75,19 @@ export function parseHash(
           .filter((one) => /^\d+$/.test(one))
           .map(Number),
       );
-    else if (name === 'q') found.filter = decoded(value);
+    else if (name === 'q') found.filter = decodeComponent(value);
     const event = name === 'e' ? /^(\d+)(?:\.(\d+))?$/.exec(value) : null;
     if (event !== null) found.cursor = rowOfEvent(Number(event[1]), Number(event[2] ?? 0));
-    const stretch = name === 't' ? /^(-?\d+)-(-?\d+)$/.exec(value) : null;
-    if (stretch !== null && Number(stretch[2]) > Number(stretch[1])) {
-      found.from = Number(stretch[1]);
-      found.to = Number(stretch[2]);
+    const range = name === 't' ? /^(-?\d+)-(-?\d+)$/.exec(value) : null;
+    if (range !== null && Number(range[2]) > Number(range[1])) {
+      found.from = Number(range[1]);
+      found.to = Number(range[2]);
     }
   }
   return found;
 }
 
-function decoded(text: string): string {
+function decodeComponent(text: string): string {
   try {
     return decodeURIComponent(text);
   } catch {

@@ -1,7 +1,7 @@
 import type { RunData } from '../../html/report-data.ts';
 import { OpenRun } from './open-run.ts';
-import { firstLook, violationWindow } from './violation-window.ts';
-import { hashOf, parseHash, type ViewState } from './state.ts';
+import { findInitialRow, findViolationWindow } from './violation-window.ts';
+import { formatHash, parseHash, type ViewState } from './state.ts';
 
 type Listener = (state: ViewState, before: ViewState) => void;
 
@@ -27,8 +27,8 @@ export class Store {
   }
 
   #fromHash(hash: string): ViewState {
-    const asked = Number(/(?:^|[#&])r=(\d+)/.exec(hash)?.[1] ?? 0);
-    const run = Math.min(asked, this.#data.length - 1);
+    const requested = Number(/(?:^|[#&])r=(\d+)/.exec(hash)?.[1] ?? 0);
+    const run = Math.min(requested, this.#data.length - 1);
     const { model } = this.open(run);
     const found = parseHash(hash, (event, offset) => {
       const row = model.rowOfEvent(event);
@@ -94,7 +94,7 @@ export class Store {
   hash(): string {
     const { rows } = this.current.model.data;
     const { model } = this.current;
-    return hashOf(this.#state, (row) => {
+    return formatHash(this.#state, (row) => {
       const event = rows.event[row]!;
       const offset = row - model.rowOfEvent(event);
       return offset === 0 ? String(event) : `${event}.${offset}`;
@@ -123,10 +123,10 @@ export class Store {
     const { head } = model.data;
     const axis = this.open(run).axis('time');
     const row = head.violationRow;
-    const [from, to] = row < 0 ? [0, axis.end] : violationWindow(model, row, model.endUs);
+    const [from, to] = row < 0 ? [0, axis.end] : findViolationWindow(model, row, model.endUs);
     return {
       run,
-      cursor: firstLook(model),
+      cursor: findInitialRow(model),
       operation: head.culprit ?? -1,
       from,
       to,

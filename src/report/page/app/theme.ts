@@ -7,7 +7,7 @@ export class Theme {
   constructor() {
     for (const query of ['(prefers-color-scheme: dark)', '(forced-colors: active)'])
       matchMedia(query).addEventListener('change', () => {
-        this.#tell();
+        this.#notify();
       });
   }
 
@@ -20,14 +20,14 @@ export class Theme {
 
   toggle(): void {
     document.documentElement.dataset['theme'] = this.dark ? 'light' : 'dark';
-    this.#tell();
+    this.#notify();
   }
 
   listen(listener: Listener): void {
     this.#listeners.push(listener);
   }
 
-  #tell(): void {
+  #notify(): void {
     for (const listener of this.#listeners) listener();
   }
 }

@@ -8,10 +8,10 @@ import type { ReportData } from '../../html/report-data.ts';
  * @throws Error with a user-facing message if the data is corrupt.
  */
 export async function unpackText(base64: string): Promise<Uint8Array> {
-  return inflate(bytesOf(base64.trim()));
+  return inflate(decodeBase64(base64.trim()));
 }
 
-function bytesOf(base64: string): Uint8Array<ArrayBuffer> {
+function decodeBase64(base64: string): Uint8Array<ArrayBuffer> {
   let text: string;
   try {
     text = atob(base64);

@@ -15,10 +15,10 @@ export function drawAxis(context: CanvasRenderingContext2D, scene: Scene): void 
   context.moveTo(left, y + 0.5);
   context.lineTo(left + width, y + 0.5);
   context.stroke();
-  drawTickTexts(context, scene, y);
+  drawTickLabels(context, scene, y);
   drawFolds(context, scene, y);
   drawHeal(context, scene, y);
-  drawMoments(context, scene, y);
+  drawKeyEvents(context, scene, y);
   drawViolation(context, scene, y);
 }
 
@@ -27,33 +27,33 @@ export function drawGrid(context: CanvasRenderingContext2D, scene: Scene): void 
   context.strokeStyle = scene.palette.line;
   context.lineWidth = 1;
   context.beginPath();
-  for (const { at } of ticksOf(scene)) {
+  for (const { at } of computeTicks(scene)) {
     context.moveTo(Math.round(at) + 0.5, 0);
     context.lineTo(Math.round(at) + 0.5, scene.layout.axisTop + 4);
   }
   context.stroke();
 }
 
-function drawTickTexts(context: CanvasRenderingContext2D, scene: Scene, y: number): void {
+function drawTickLabels(context: CanvasRenderingContext2D, scene: Scene, y: number): void {
   context.fillStyle = scene.palette.faint;
   context.textAlign = 'center';
-  for (const { at, text } of ticksOf(scene)) context.fillText(text, at, y + 12);
+  for (const { at, text } of computeTicks(scene)) context.fillText(text, at, y + 12);
   context.textAlign = 'left';
 }
 
-function ticksOf(scene: Scene): { readonly at: number; readonly text: string }[] {
+function computeTicks(scene: Scene): { readonly at: number; readonly text: string }[] {
   const { axis, state, x, width } = scene;
   const count = Math.max(4, Math.floor(width / 110));
   const [from, to] =
     axis.mode === 'rank'
       ? [state.from, state.to]
       : [axis.timeAt(state.from), axis.timeAt(state.to)];
-  const ticks = ticksBetween(from, to, count);
+  const ticks = findRoundTicks(from, to, count);
   const step = (ticks[1] ?? 1) - (ticks[0] ?? 0);
   return ticks.map((tick) =>
     axis.mode === 'rank'
       ? { at: x(tick), text: `event ${tick}` }
-      : { at: x(axis.ofTime(tick)), text: tickText(tick, step) },
+      : { at: x(axis.ofTime(tick)), text: formatTick(tick, step) },
   );
 }
 
@@ -93,7 +93,7 @@ function drawHeal(context: CanvasRenderingContext2D, scene: Scene, y: number): v
   context.stroke();
   context.setLineDash([]);
   const text = 'all faults healed';
-  const below = scene.layout.quietTop ?? y;
+  const below = scene.layout.repeatRowTop ?? y;
   const textWidth = context.measureText(text).width;
   context.fillStyle = palette.background;
   context.fillRect(at - textWidth - 8, below - 14, textWidth + 6, 12);
@@ -104,16 +104,16 @@ function drawHeal(context: CanvasRenderingContext2D, scene: Scene, y: number): v
 const FLAG = 14;
 
 /** Draws a numbered flag for each key event, with its label if it fits before the next flag. */
-function drawMoments(context: CanvasRenderingContext2D, scene: Scene, y: number): void {
+function drawKeyEvents(context: CanvasRenderingContext2D, scene: Scene, y: number): void {
   const { model, axis, palette, layout, left, width } = scene;
   const { moments = [] } = model.data.head;
-  const top = layout.momentTop;
+  const top = layout.flagTop;
   if (top === null) return;
-  const places = moments.map(({ row }) => scene.x(axis.ofRow(row)));
+  const positions = moments.map(({ row }) => scene.x(axis.ofRow(row)));
   const right = left + width;
   let free = left;
   for (const [index, { text }] of moments.entries()) {
-    const at = places[index]!;
+    const at = positions[index]!;
     // Skip a flag that would overlap the previous one. The list above the diagram shows them all.
     if (at < free || at > right - FLAG) continue;
     context.strokeStyle = palette.text;
@@ -131,7 +131,7 @@ function drawMoments(context: CanvasRenderingContext2D, scene: Scene, y: number)
     context.fillText(String(index + 1), at + FLAG / 2, top + FLAG / 2 + 0.5);
     context.textAlign = 'left';
     free = at + FLAG + 2;
-    const next = places.slice(index + 1).find((one) => one >= free) ?? right;
+    const next = positions.slice(index + 1).find((one) => one >= free) ?? right;
     if (context.measureText(text).width + FLAG + 8 > next - at) continue;
     context.fillStyle = palette.text;
     context.fillText(text, at + FLAG + 4, top + FLAG / 2 + 0.5);
@@ -159,7 +159,7 @@ function drawViolation(context: CanvasRenderingContext2D, scene: Scene, y: numbe
 }
 
 /** Returns about `count` round numbers between `from` and `to`. */
-export function ticksBetween(from: number, to: number, count: number): number[] {
+export function findRoundTicks(from: number, to: number, count: number): number[] {
   const span = to - from;
   if (!(span > 0) || count < 1) return [];
   const raw = span / count;
@@ -171,7 +171,7 @@ export function ticksBetween(from: number, to: number, count: number): number[] 
 }
 
 /** Formats a tick label in seconds, with as many decimals as the tick spacing requires. */
-export function tickText(us: number, stepUs: number): string {
+export function formatTick(us: number, stepUs: number): string {
   if (stepUs >= 1_000_000) return `${(us / 1_000_000).toFixed(0)} s`;
   const decimals = Math.min(6, Math.max(1, Math.ceil(-Math.log10(stepUs / 1_000_000))));
   return `${(us / 1_000_000).toFixed(decimals)} s`;

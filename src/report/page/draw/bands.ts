@@ -1,19 +1,19 @@
 import type { FaultData } from '../../html/report-data.ts';
-import { definitionOf } from '../../../sim/faults/fault-kinds.ts';
-import { faultName, isMoment } from '../layout/fault-rows.ts';
+import { getFaultDefinition } from '../../../sim/faults/fault-kinds.ts';
+import { formatFaultLabel, isInstantaneous } from '../layout/fault-rows.ts';
 import { FAULT_ROW_HEIGHT } from '../layout/lanes.ts';
-import { drawPattern } from './tones.ts';
-import { clampX, laneOf, type Scene } from './scene.ts';
+import { drawPattern } from './state-styles.ts';
+import { clampX, getLane, type Scene } from './scene.ts';
 
 /** Minimum width in pixels for drawing a fault's label. */
-const LEAST_NAME = 24;
+const MIN_LABEL_WIDTH = 24;
 
 /** Returns the horizontal extent of a fault in pixels, or null if it is not visible. */
-export function faultExtent(scene: Scene, fault: FaultData): [number, number] | null {
+export function measureFaultExtent(scene: Scene, fault: FaultData): [number, number] | null {
   if (fault.startUs === null) return null;
   const { axis, x, model } = scene;
   const from = fault.startRow >= 0 ? x(axis.ofRow(fault.startRow)) : x(axis.ofTime(fault.startUs));
-  const to = isMoment(fault)
+  const to = isInstantaneous(fault)
     ? from + 8
     : fault.endRow >= 0
       ? x(axis.ofRow(fault.endRow))
@@ -24,7 +24,7 @@ export function faultExtent(scene: Scene, fault: FaultData): [number, number] | 
 /** Tints the lanes that each fault affects. Each side of a partition gets its own color. */
 export function drawFaultTints(context: CanvasRenderingContext2D, scene: Scene): void {
   for (const fault of scene.model.data.head.faults) {
-    const extent = faultExtent(scene, fault);
+    const extent = measureFaultExtent(scene, fault);
     if (extent === null || isPoint(fault)) continue;
     const [from, to] = extent;
     const groups = fault.sides.length > 0 ? fault.sides : [fault.targets];
@@ -39,7 +39,7 @@ export function drawFaultTints(context: CanvasRenderingContext2D, scene: Scene):
  * duration.
  */
 function isPoint({ kind }: FaultData): boolean {
-  const { seenInLane, atOnce } = definitionOf(kind);
+  const { seenInLane, atOnce } = getFaultDefinition(kind);
   return seenInLane === true || atOnce === true;
 }
 
@@ -52,7 +52,7 @@ function tintLane(
   to: number,
   split: boolean,
 ): void {
-  const lane = laneOf(scene, node);
+  const lane = getLane(scene, node);
   if (lane === undefined) return;
   const { sides, dark } = scene.palette;
   context.globalAlpha = dark ? 0.26 : 0.2;
@@ -83,7 +83,7 @@ interface NamedBand {
 export function drawFaultNames(context: CanvasRenderingContext2D, scene: Scene): void {
   const rows = new Map<number, NamedBand[]>();
   for (const [index, fault] of scene.model.data.head.faults.entries()) {
-    const extent = faultExtent(scene, fault);
+    const extent = measureFaultExtent(scene, fault);
     const row = scene.faultRows[index]!;
     if (extent === null || row < 0) continue;
     const y = scene.layout.faultTop + row * FAULT_ROW_HEIGHT;
@@ -134,15 +134,16 @@ function drawName(
 ): number {
   context.font = '11px system-ui, sans-serif';
   context.textBaseline = 'middle';
-  const name = faultName(fault);
-  const inside = Math.min(to, next) - from - 8;
-  const beside = next - to - 8;
-  const room = Math.max(inside, beside);
+  const name = formatFaultLabel(fault);
+  const spaceInside = Math.min(to, next) - from - 8;
+  const spaceAfter = next - to - 8;
+  const maxWidth = Math.max(spaceInside, spaceAfter);
   const whole = context.measureText(name).width;
-  const isBefore = whole > room && whole <= from - free - 8;
-  if (room < LEAST_NAME && !isBefore) return from;
-  const text = whole <= room || isBefore ? name : shortened(context, name, room);
-  const after = whole <= inside || inside >= beside ? Math.max(from, left) + 4 : to + 4;
+  const isBefore = whole > maxWidth && whole <= from - free - 8;
+  if (maxWidth < MIN_LABEL_WIDTH && !isBefore) return from;
+  const text = whole <= maxWidth || isBefore ? name : truncateToWidth(context, name, maxWidth);
+  const after =
+    whole <= spaceInside || spaceInside >= spaceAfter ? Math.max(from, left) + 4 : to + 4;
   const at = isBefore ? from - whole - 4 : after;
   const textWidth = Math.min(whole, context.measureText(text).width);
   context.fillStyle = palette.background;
@@ -158,8 +159,12 @@ function drawName(
  * Truncates text to `maxWidth` pixels with an ellipsis. It keeps the start, which identifies the
  * fault.
  */
-function shortened(context: CanvasRenderingContext2D, text: string, room: number): string {
+function truncateToWidth(
+  context: CanvasRenderingContext2D,
+  text: string,
+  maxWidth: number,
+): string {
   let end = text.length - 1;
-  while (end > 1 && context.measureText(`${text.slice(0, end)}…`).width > room) end -= 1;
+  while (end > 1 && context.measureText(`${text.slice(0, end)}…`).width > maxWidth) end -= 1;
   return `${text.slice(0, end).trimEnd()}…`;
 }

@@ -1,8 +1,8 @@
 import * as Kind from '../../../sim/engine/event-kind.ts';
-import { laneOf, rowX, type Scene } from './scene.ts';
+import { getLane, rowX, type Scene } from './scene.ts';
 
 /** Width of a bundle of messages, in pixels. */
-const BUNDLE = 28;
+const BUNDLE_WIDTH = 28;
 
 /**
  * Draws a summary when there are too many messages for individual arrows: the event density of each
@@ -14,7 +14,7 @@ export function drawDensity(context: CanvasRenderingContext2D, scene: Scene): vo
   const { kind, node, peer, cause } = model.data.rows;
   const nodes = model.names.length;
   const columns = Math.ceil(width) + 1;
-  const buckets = Math.ceil(width / BUNDLE) + 1;
+  const buckets = Math.ceil(width / BUNDLE_WIDTH) + 1;
   const busy = new Uint32Array(nodes * columns);
   const bundles = new Uint32Array(nodes * nodes * buckets);
   const losses = new Uint32Array(nodes * nodes * buckets);
@@ -27,11 +27,11 @@ export function drawDensity(context: CanvasRenderingContext2D, scene: Scene): vo
     if (kind[row] !== Kind.SEND && kind[row] !== Kind.DROP) continue;
     // Repeated messages are counted below the lanes instead.
     if (scene.repeated?.[kind[row] === Kind.SEND ? row : cause[row]!] === 1) continue;
-    const bundle = (from * nodes + peer[row]!) * buckets + ((at / BUNDLE) | 0);
+    const bundle = (from * nodes + peer[row]!) * buckets + ((at / BUNDLE_WIDTH) | 0);
     if (kind[row] === Kind.SEND) bundles[bundle]! += 1;
     else losses[bundle]! += 1;
   }
-  const most = busy.reduce((max, value) => Math.max(max, value), 1);
+  const maxBusy = busy.reduce((max, value) => Math.max(max, value), 1);
   context.save();
   context.fillStyle = palette.past;
   context.globalAlpha = 0.75;
@@ -40,13 +40,13 @@ export function drawDensity(context: CanvasRenderingContext2D, scene: Scene): vo
     for (let column = 0; column < columns; column += 1) {
       const count = busy[lane.node * columns + column]!;
       if (count === 0) continue;
-      const height = Math.max(1, (Math.log1p(count) / Math.log1p(most)) * 9);
+      const height = Math.max(1, (Math.log1p(count) / Math.log1p(maxBusy)) * 9);
       context.rect(left + column, lane.lineY - height / 2, 1, height);
     }
   context.fill();
-  const fullest = bundles.reduce((max, value) => Math.max(max, value), 1);
-  drawBundles(context, scene, bundles, buckets, fullest, palette.message);
-  drawBundles(context, scene, losses, buckets, fullest, palette.drop);
+  const maxCount = bundles.reduce((max, value) => Math.max(max, value), 1);
+  drawBundles(context, scene, bundles, buckets, maxCount, palette.message);
+  drawBundles(context, scene, losses, buckets, maxCount, palette.drop);
   context.restore();
 }
 
@@ -55,24 +55,24 @@ function drawBundles(
   scene: Scene,
   counts: Uint32Array,
   buckets: number,
-  fullest: number,
+  maxCount: number,
   color: string,
 ): void {
   const nodes = scene.model.names.length;
   context.strokeStyle = color;
   for (let pair = 0; pair < nodes * nodes; pair += 1) {
-    const [from, to] = [laneOf(scene, Math.floor(pair / nodes)), laneOf(scene, pair % nodes)];
+    const [from, to] = [getLane(scene, Math.floor(pair / nodes)), getLane(scene, pair % nodes)];
     if (from === undefined || to === undefined || from === to) continue;
     for (let bucket = 0; bucket < buckets; bucket += 1) {
       const count = counts[pair * buckets + bucket]!;
       if (count === 0) continue;
-      const part = Math.min(1, Math.log1p(count) / Math.log1p(fullest));
+      const part = Math.min(1, Math.log1p(count) / Math.log1p(maxCount));
       context.globalAlpha = 0.12 + 0.4 * part;
       context.lineWidth = 0.5 + 2 * part ** 2;
-      const x = scene.left + bucket * BUNDLE;
+      const x = scene.left + bucket * BUNDLE_WIDTH;
       context.beginPath();
-      context.moveTo(x + BUNDLE * 0.2, from.lineY);
-      context.lineTo(x + BUNDLE * 0.8, to.lineY);
+      context.moveTo(x + BUNDLE_WIDTH * 0.2, from.lineY);
+      context.lineTo(x + BUNDLE_WIDTH * 0.8, to.lineY);
       context.stroke();
     }
   }

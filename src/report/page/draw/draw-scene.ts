@@ -7,14 +7,14 @@ import { drawAxis, drawGrid } from './axis-line.ts';
 import { drawFaultNames, drawFaultTints } from './bands.ts';
 import { drawDensity } from './density.ts';
 import { drawCursor, drawEvents } from './events.ts';
-import { drawMessages, MOST_ARROWS, sendsInView } from './messages.ts';
-import { drawQuietBand } from './quiet-band.ts';
+import { drawMessages, MAX_ARROWS, findVisibleSends } from './messages.ts';
+import { drawRepeatCounts } from './repeat-counts.ts';
 import { drawOperations } from './operations.ts';
 import type { Scene } from './scene.ts';
 import { drawLanes } from './swimlanes.ts';
 
 /** Statistics of one frame, for the status line below the diagram. */
-export interface Shown {
+export interface FrameStats {
   readonly events: number;
   readonly messages: number;
   /** Whether messages were drawn as bundles instead of single arrows. */
@@ -24,7 +24,7 @@ export interface Shown {
 }
 
 /** Draws all layers of the diagram, from back to front. */
-export function drawScene(context: CanvasRenderingContext2D, scene: Scene): Shown {
+export function drawScene(context: CanvasRenderingContext2D, scene: Scene): FrameStats {
   const { palette, model, state, layout, left, width } = scene;
   context.fillStyle = palette.background;
   context.fillRect(0, 0, left + width + 20, layout.height);
@@ -35,8 +35,8 @@ export function drawScene(context: CanvasRenderingContext2D, scene: Scene): Show
   context.beginPath();
   context.rect(left, 0, width, layout.height);
   context.clip();
-  const sends = scene.endRow - scene.firstRow > MOST_ARROWS * 12 ? null : sendsInView(scene);
-  const bundled = sends === null || sends.length > MOST_ARROWS;
+  const sends = scene.endRow - scene.firstRow > MAX_ARROWS * 12 ? null : findVisibleSends(scene);
+  const bundled = sends === null || sends.length > MAX_ARROWS;
   const grades = state.cursor >= 0 ? scene.run.cone(state.cursor) : null;
   if (bundled) drawDensity(context, scene);
   else {
@@ -46,7 +46,7 @@ export function drawScene(context: CanvasRenderingContext2D, scene: Scene): Show
   const merged = drawOperations(context, scene);
   drawFaultNames(context, scene);
   context.restore();
-  drawQuietBand(context, scene);
+  drawRepeatCounts(context, scene);
   drawAxis(context, scene);
   drawCursor(context, scene);
   const { event } = model.data.rows;

@@ -1,6 +1,6 @@
 import * as Kind from '../../../sim/engine/event-kind.ts';
 import { FUTURE, PAST } from '../model/causality.ts';
-import { laneOf, rowX, type Scene } from './scene.ts';
+import { getLane, rowX, type Scene } from './scene.ts';
 
 /** Draws a dot for each event and a diamond for each mark on the lifelines. */
 export function drawEvents(
@@ -13,20 +13,20 @@ export function drawEvents(
   // Use one path per color, because filling thousands of small paths is slow.
   const paths = new Map<string, Path2D>();
   for (let row = firstRow; row < endRow; row += 1) {
-    const what = kind[row]!;
-    const isMark = what === Kind.MARK;
-    if (what >= Kind.FIRST_INNER_KIND && !isMark) continue;
-    if (isQuiet(scene, row)) continue;
-    const lane = laneOf(scene, node[row]!);
+    const rowKind = kind[row]!;
+    const isMark = rowKind === Kind.MARK;
+    if (rowKind >= Kind.FIRST_INNER_KIND && !isMark) continue;
+    if (isCollapsed(scene, row)) continue;
+    const lane = getLane(scene, node[row]!);
     if (lane === undefined) continue;
     const x = rowX(scene, row);
     const grade = grades?.[row];
     const color = grade === PAST ? palette.past : grade === FUTURE ? palette.future : palette.faint;
     let path = paths.get(color);
     if (path === undefined) paths.set(color, (path = new Path2D()));
-    if (isMark) diamond(path, x, lane.lineY, 4.5);
+    if (isMark) addDiamond(path, x, lane.lineY, 4.5);
     else {
-      const [y, radius] = [lane.lineY + 0.5, what === Kind.DELIVER ? 2.4 : 1.6];
+      const [y, radius] = [lane.lineY + 0.5, rowKind === Kind.DELIVER ? 2.4 : 1.6];
       path.moveTo(x + radius, y);
       path.arc(x, y, radius, 0, Math.PI * 2);
     }
@@ -41,13 +41,13 @@ export function drawEvents(
  * Whether a row is hidden while repeats are collapsed: a timer, or the delivery of a repeated
  * message.
  */
-export function isQuiet({ repeated, model }: Scene, row: number): boolean {
+export function isCollapsed({ repeated, model }: Scene, row: number): boolean {
   if (repeated === null) return false;
   const { kind, cause } = model.data.rows;
   return kind[row] === Kind.TIMER || (kind[row] === Kind.DELIVER && repeated[cause[row]!] === 1);
 }
 
-function diamond(context: Path2D, x: number, y: number, size: number): void {
+function addDiamond(context: Path2D, x: number, y: number, size: number): void {
   context.moveTo(x, y - size);
   context.lineTo(x + size, y);
   context.lineTo(x, y + size);
@@ -67,7 +67,7 @@ export function drawCursor(context: CanvasRenderingContext2D, scene: Scene): voi
   context.moveTo(Math.round(x) + 0.5, 0);
   context.lineTo(Math.round(x) + 0.5, layout.axisTop);
   context.stroke();
-  const lane = laneOf(scene, model.data.rows.node[state.cursor]!);
+  const lane = getLane(scene, model.data.rows.node[state.cursor]!);
   if (lane === undefined) return;
   context.lineWidth = 2;
   context.beginPath();

@@ -1,5 +1,5 @@
 import type { OperationData } from '../../html/report-data.ts';
-import { laneOf, type Scene } from './scene.ts';
+import { getLane, type Scene } from './scene.ts';
 
 type Extent = (operation: OperationData) => readonly [number, number] | null;
 
@@ -22,7 +22,7 @@ export function drawMerged(
   const filled = new Map<string, number>();
   const paths = new Map(ORDER.map((status) => [status, new Path2D()]));
   for (const operation of operations) {
-    const lane = laneOf(scene, operation.node);
+    const lane = getLane(scene, operation.node);
     const extent = extentOf(operation);
     if (lane === undefined || extent === null) continue;
     const name = `${operation.status} ${operation.node}`;

@@ -1,11 +1,11 @@
 import * as Kind from '../../../sim/engine/event-kind.ts';
 import { FUTURE, PAST } from '../model/causality.ts';
-import { laneOf, rowX, type Scene } from './scene.ts';
+import { getLane, rowX, type Scene } from './scene.ts';
 
 /** With more messages than this in view, they are drawn as bundles instead of arrows. */
-export const MOST_ARROWS = 2_500;
+export const MAX_ARROWS = 2_500;
 const CROSS = 3.5;
-const REASONS_UP_TO = 40;
+const MAX_DROP_LABELS = 40;
 
 interface Arrow {
   readonly x1: number;
@@ -19,7 +19,7 @@ interface Arrow {
 /**
  * Returns the send rows of all messages that are sent, delivered or in flight in the visible range.
  */
-export function sendsInView(scene: Scene): number[] {
+export function findVisibleSends(scene: Scene): number[] {
   const { model, firstRow, endRow } = scene;
   const { kind, cause } = model.data.rows;
   const sends: number[] = [];
@@ -27,12 +27,12 @@ export function sendsInView(scene: Scene): number[] {
     if (kind[row] === Kind.SEND) sends.push(row);
     else if (kind[row] === Kind.DELIVER || kind[row] === Kind.DROP) {
       const send = cause[row]!;
-      if (send >= 0 && send < firstRow && model.fate[send] === row) sends.push(send);
+      if (send >= 0 && send < firstRow && model.outcomeRow[send] === row) sends.push(send);
     }
   }
-  for (const send of scene.fixtures.slowSends) {
+  for (const send of scene.staticLayout.slowSends) {
     if (send >= firstRow) break;
-    const end = model.fate[send]!;
+    const end = model.outcomeRow[send]!;
     if (end < 0 || end >= endRow) sends.push(send);
   }
   return sends.filter((send) => model.isSignal[send] === 0 && scene.repeated?.[send] !== 1);
@@ -51,27 +51,27 @@ export function drawMessages(
   const groups = new Map<string, Arrow[]>();
   const { model } = scene;
   for (const send of sends) {
-    const arrow = arrowOf(scene, send);
+    const arrow = layOutArrow(scene, send);
     if (arrow === null) continue;
-    const end = model.fate[send]!;
-    const grade = grades === null ? 'plain' : gradeOf(grades, send, end);
+    const end = model.outcomeRow[send]!;
+    const grade = grades === null ? 'plain' : classifyCausality(grades, send, end);
     const slow = isSlow(scene, send) ? ' slow' : '';
-    const name = `${arrow.lost ? 'lost' : grade}${slow}${model.doubled[send] === 1 ? ' doubled' : ''}`;
+    const name = `${arrow.lost ? 'lost' : grade}${slow}${model.duplicated[send] === 1 ? ' doubled' : ''}`;
     const group = groups.get(name);
     if (group === undefined) groups.set(name, [arrow]);
     else group.push(arrow);
   }
   // Draw messages that are unrelated to the cursor first, so that the others appear on top.
-  for (const [name, arrows] of [...groups].sort(([a], [b]) => weight(a) - weight(b)))
+  for (const [name, arrows] of [...groups].sort(([a], [b]) => getDrawOrder(a) - getDrawOrder(b)))
     drawGroup(context, scene, name, arrows);
   drawReasons(context, scene, [...groups.values()].flat());
 }
 
-function weight(name: string): number {
+function getDrawOrder(name: string): number {
   return name.startsWith('apart') ? 0 : name.startsWith('lost') ? 2 : 1;
 }
 
-function gradeOf(grades: Uint8Array, send: number, end: number): string {
+function classifyCausality(grades: Uint8Array, send: number, end: number): string {
   if (grades[send] === FUTURE) return 'future';
   if (grades[send] !== PAST) return 'apart';
   // A message that was sent in the causal past but delivered outside it had no influence on the
@@ -80,7 +80,7 @@ function gradeOf(grades: Uint8Array, send: number, end: number): string {
 }
 
 function isSlow({ model }: Scene, send: number): boolean {
-  const end = model.fate[send]!;
+  const end = model.outcomeRow[send]!;
   return end >= 0 && model.timeUs(end) - model.timeUs(send) > model.slowUs;
 }
 
@@ -88,12 +88,12 @@ function isSlow({ model }: Scene, send: number): boolean {
  * Returns the arrow of a message, or null if either lane is hidden. A message that is still in
  * flight at the end of the run extends to the right edge.
  */
-export function arrowOf(scene: Scene, send: number): Arrow | null {
+export function layOutArrow(scene: Scene, send: number): Arrow | null {
   const { model } = scene;
   const { node, peer, kind } = model.data.rows;
-  const [from, to] = [laneOf(scene, node[send]!), laneOf(scene, peer[send]!)];
+  const [from, to] = [getLane(scene, node[send]!), getLane(scene, peer[send]!)];
   if (from === undefined || to === undefined) return null;
-  const end = model.fate[send]!;
+  const end = model.outcomeRow[send]!;
   const lost = end >= 0 && kind[end] === Kind.DROP;
   const x1 = rowX(scene, send);
   let x2 = end < 0 ? rowX(scene, model.count) : rowX(scene, end);
@@ -175,17 +175,17 @@ function drawReasons(
   arrows: readonly Arrow[],
 ): void {
   const lost = arrows.filter((arrow) => arrow.lost);
-  if (lost.length > REASONS_UP_TO) return;
+  if (lost.length > MAX_DROP_LABELS) return;
   const { palette, model } = scene;
   context.font = '10px system-ui, sans-serif';
   context.textBaseline = 'middle';
   const taken: { x: number; y: number; width: number; text: string }[] = [];
   for (const { x2, y2, send } of lost) {
-    const text = Kind.DROP_REASONS[model.data.rows.a[model.fate[send]!]!] ?? '';
+    const text = Kind.DROP_REASONS[model.data.rows.a[model.outcomeRow[send]!]!] ?? '';
     const width = context.measureText(text).width;
     // Put the label left of the cross if it would overflow the right edge.
     const x = x2 + 6 + width > scene.left + scene.width ? x2 - 8 - width : x2 + 6;
-    const at = { x, y: besideBars(scene, y2), width, text };
+    const at = { x, y: avoidBars(scene, y2), width, text };
     const covers = taken.some(
       (one) =>
         // A nearby label with the same text also serves for this cross.
@@ -205,7 +205,7 @@ function drawReasons(
 }
 
 /** Moves a y coordinate down if a label there would cover a lane's state bar. */
-function besideBars({ layout }: Scene, y: number): number {
+function avoidBars({ layout }: Scene, y: number): number {
   const half = 6;
   const lane = layout.lanes.find(
     ({ barTop, barHeight }) => y + half > barTop && y - half < barTop + barHeight,

@@ -1,11 +1,11 @@
 import type { OperationData, OrderData } from '../../html/report-data.ts';
-import { outcomeText, requestText } from '../../../history/formats/operation-text.ts';
+import { formatOutcome, formatRequest } from '../../../history/formats/operation-text.ts';
 import { drawMerged } from './merged-operations.ts';
-import { clampX, laneOf, rowX, type Scene } from './scene.ts';
+import { clampX, getLane, rowX, type Scene } from './scene.ts';
 import { OKABE_ITO } from './palette.ts';
 
 /** With more bars than this in view, all except the witness and the selected one are merged. */
-const MOST_BARS = 1_500;
+const MAX_BARS = 1_500;
 /**
  * An operation that never completed fades out over this many pixels, because its client moves on.
  */
@@ -18,32 +18,38 @@ const OPEN_WIDTH = 160;
 export function drawOperations(context: CanvasRenderingContext2D, scene: Scene): boolean {
   const { head } = scene.model.data;
   const witness = new Set(head.properties[head.told]?.operations ?? []);
-  const inView = operationsInView(scene);
-  const merged = inView.length > MOST_BARS;
+  const inView = findVisibleOperations(scene);
+  const merged = inView.length > MAX_BARS;
   if (merged)
-    drawMerged(context, scene, inView, (operation) => operationExtent(scene, operation), FILLS);
+    drawMerged(
+      context,
+      scene,
+      inView,
+      (operation) => measureOperationExtent(scene, operation),
+      FILLS,
+    );
   const chosen = scene.state.operation;
   for (const operation of inView) {
     const isWitness = witness.has(operation.index);
     if (merged && !isWitness && operation.index !== chosen && operation.index !== head.culprit)
       continue;
-    const extent = operationExtent(scene, operation);
+    const extent = measureOperationExtent(scene, operation);
     if (extent !== null) drawOperation(context, scene, operation, extent, isWitness);
   }
-  const order = shownOrder(scene);
+  const order = selectOrder(scene);
   if (order !== null) drawOrder(context, scene, order);
   return merged;
 }
 
 /** Returns the operations that may be visible. The result can include a few that are not. */
-export function operationsInView(scene: Scene): readonly OperationData[] {
+export function findVisibleOperations(scene: Scene): readonly OperationData[] {
   const { axis, state, width } = scene;
   const fade = (OPEN_WIDTH / width) * (state.to - state.from);
-  return scene.fixtures.operations.between(axis.rowAt(state.from - fade), scene.endRow + 1);
+  return scene.staticLayout.operations.between(axis.rowAt(state.from - fade), scene.endRow + 1);
 }
 
 /** Returns the horizontal extent of an operation, which is clipped if it never completed. */
-export function operationExtent(
+export function measureOperationExtent(
   scene: Scene,
   { invokeRow, completeRow, invokeUs, completeUs, complete, invoke }: OperationData,
 ): [number, number] | null {
@@ -75,7 +81,7 @@ function drawOperation(
   [from, to]: [number, number],
   isWitness: boolean,
 ): void {
-  const lane = laneOf(scene, operation.node);
+  const lane = getLane(scene, operation.node);
   if (lane === undefined) return;
   const { palette, state, model } = scene;
   const isCulprit = model.data.head.culprit === operation.index;
@@ -121,7 +127,7 @@ function strike(
 
 function drawText(
   context: CanvasRenderingContext2D,
-  { palette, left, width: drawn }: Scene,
+  { palette, left, width: plotWidth }: Scene,
   operation: OperationData,
   from: number,
   to: number,
@@ -129,19 +135,19 @@ function drawText(
   isCulprit: boolean,
 ): void {
   const mark = isCulprit ? '✗ ' : '';
-  const words = `${mark}${requestText(operation)}`;
-  const answer = outcomeText(operation);
+  const label = `${mark}${formatRequest(operation)}`;
+  const outcome = formatOutcome(operation);
   context.font = `${isCulprit ? '600 ' : ''}10.5px system-ui, sans-serif`;
   context.textBaseline = 'middle';
   context.fillStyle = isCulprit ? palette.culprit : palette.text;
   const fits = (text: string): boolean => context.measureText(text).width + 8 <= to - from;
-  const full = answer === 'ok' ? words : `${words} ${answer}`;
-  const text = [full, words].find(fits);
+  const full = outcome === 'ok' ? label : `${label} ${outcome}`;
+  const text = [full, label].find(fits);
   if (text !== undefined) context.fillText(text, Math.max(from, left) + 4, y);
   else if (isCulprit) {
     // Always label the culprit, next to its bar if the text does not fit inside.
     const outside = context.measureText(full).width;
-    const after = to + 4 + outside < left + drawn;
+    const after = to + 4 + outside < left + plotWidth;
     context.fillText(full, after ? to + 4 : from - outside - 4, y);
   }
 }
@@ -150,7 +156,7 @@ function drawText(
  * Returns the linearization to draw: the only one, or the one for the object of the selected
  * operation or the culprit.
  */
-function shownOrder({ model, state }: Scene): OrderData | null {
+function selectOrder({ model, state }: Scene): OrderData | null {
   const { orders, culprit } = model.data.head;
   const operation = model.operation(state.operation) ?? model.operation(culprit ?? -1);
   if (orders.length === 1) return orders[0]!;
@@ -162,18 +168,18 @@ function shownOrder({ model, state }: Scene): OrderData | null {
   );
 }
 
-const MOST_DOTS = 400;
-const MOST_ROWS_WITH_DOTS = 100_000;
+const MAX_DOTS = 400;
+const MAX_ROWS_WITH_DOTS = 100_000;
 
 /** Draws the linearization points as numbered dots. */
 function drawOrder(context: CanvasRenderingContext2D, scene: Scene, { order }: OrderData): void {
   const { model, palette, left, width } = scene;
-  if (scene.endRow - scene.firstRow > MOST_ROWS_WITH_DOTS) return;
+  if (scene.endRow - scene.firstRow > MAX_ROWS_WITH_DOTS) return;
   const dots: { x: number; y: number; number: number }[] = [];
   let last = -Infinity;
   for (const [at, index] of order.entries()) {
     const operation = model.operation(index)!;
-    const lane = laneOf(scene, operation.node);
+    const lane = getLane(scene, operation.node);
     if (lane === undefined) continue;
     const start =
       operation.invokeRow >= 0 ? rowX(scene, operation.invokeRow) : scene.x(operation.invoke);
@@ -182,7 +188,7 @@ function drawOrder(context: CanvasRenderingContext2D, scene: Scene, { order }: O
     if (x >= left && x <= left + width)
       dots.push({ x, y: lane.barTop + lane.barHeight, number: at + 1 });
   }
-  if (dots.length > MOST_DOTS) return;
+  if (dots.length > MAX_DOTS) return;
   context.font = '9px system-ui, sans-serif';
   context.textAlign = 'center';
   for (const { x, y, number } of dots) {

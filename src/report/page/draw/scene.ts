@@ -1,9 +1,9 @@
 import type { Axis } from '../layout/axis.ts';
-import { faultRowsOf, type FaultRows } from '../layout/fault-rows.ts';
+import { assignFaultRows, type FaultRows } from '../layout/fault-rows.ts';
 import { layOutLanes, type Lane, type LaneLayout } from '../layout/lanes.ts';
 import type { ViewState } from '../app/state.ts';
 import type { OpenRun } from '../app/open-run.ts';
-import { episodesOf, type Episode } from '../model/episodes.ts';
+import { findOutages, type Outage } from '../model/outages.ts';
 import { OperationIndex } from '../model/operation-index.ts';
 import type { RunModel } from '../model/run-model.ts';
 import type { Segment } from '../model/states.ts';
@@ -15,7 +15,7 @@ export interface Scene {
   readonly run: OpenRun;
   readonly model: RunModel;
   readonly state: ViewState;
-  readonly fixtures: Fixtures;
+  readonly staticLayout: StaticLayout;
   /** The label row of each fault, or -1 for a fault that never started. */
   readonly faultRows: readonly number[];
   readonly axis: Axis;
@@ -35,9 +35,9 @@ export interface Scene {
 }
 
 /** Drawing data that does not depend on the visible range. It is computed once per run. */
-export interface Fixtures {
+export interface StaticLayout {
   readonly segments: readonly (readonly Segment[])[];
-  readonly episodes: readonly Episode[];
+  readonly episodes: readonly Outage[];
   /** Assigns faults to label rows for a plot area of the given width. */
   readonly faultRows: (widthPx: number) => FaultRows;
   /** Send rows of messages so slow that both ends of the arrow may be outside the view. */
@@ -50,7 +50,7 @@ export interface Fixtures {
 /**
  * Returns the width of the column of node names, which the diagram and the metrics charts share.
  */
-export function nameWidth(names: readonly string[]): number {
+export function measureNameColumn(names: readonly string[]): number {
   const longest = Math.max(0, ...names.map((name) => name.length));
   return Math.min(112, Math.max(64, 14 + longest * 7.5));
 }
@@ -59,32 +59,32 @@ export function nameWidth(names: readonly string[]): number {
  * An epsilon below any distance between axis positions, so that rows exactly at the edge are
  * visible.
  */
-const ABOVE = 1e-3;
-const RIGHT = 14;
+const EPSILON = 1e-3;
+const RIGHT_MARGIN = 14;
 
-export function fixturesOf(run: OpenRun): Fixtures {
+export function buildStaticLayout(run: OpenRun): StaticLayout {
   const { model, states } = run;
   return {
     segments: model.names.map((_, node) => states.segments(node)),
-    episodes: episodesOf(model),
-    faultRows: lastFaultRows(model),
-    slowSends: slowSends(model),
+    episodes: findOutages(model),
+    faultRows: memoizeFaultRows(model),
+    slowSends: findSlowSends(model),
     operations: new OperationIndex(model.data.head.operations),
-    clockEnds: clockEnds(model),
+    clockEnds: findClockEnds(model),
   };
 }
 
 /** Caches the layout for the last width, which does not change during panning and zooming. */
-function lastFaultRows({ endUs, data: { head } }: RunModel): Fixtures['faultRows'] {
+function memoizeFaultRows({ endUs, data: { head } }: RunModel): StaticLayout['faultRows'] {
   let last: { readonly widthPx: number; readonly rows: FaultRows } | null = null;
   return (widthPx) => {
     if (last?.widthPx !== widthPx)
-      last = { widthPx, rows: faultRowsOf(head.faults, endUs, widthPx) };
+      last = { widthPx, rows: assignFaultRows(head.faults, endUs, widthPx) };
     return last.rows;
   };
 }
 
-function clockEnds({ names, endUs, data: { head } }: RunModel): number[] {
+function findClockEnds({ names, endUs, data: { head } }: RunModel): number[] {
   const next = names.map(() => endUs);
   return head.clocks
     .toReversed()
@@ -96,29 +96,29 @@ function clockEnds({ names, endUs, data: { head } }: RunModel): number[] {
     .reverse();
 }
 
-function slowSends(model: RunModel): number[] {
+function findSlowSends(model: RunModel): number[] {
   const { kind, timeUs } = model.data.rows;
   const found: number[] = [];
   for (let row = 0; row < model.count; row += 1) {
     if (kind[row] !== Kind.SEND) continue;
-    const end = model.fate[row]!;
+    const end = model.outcomeRow[row]!;
     if (end < 0 || timeUs[end]! - timeUs[row]! > model.slowUs) found.push(row);
   }
   return found;
 }
 
-export function sceneOf(
+export function buildScene(
   run: OpenRun,
   state: ViewState,
-  fixtures: Fixtures,
+  fixtures: StaticLayout,
   size: { readonly width: number; readonly height: number },
   palette: Palette,
 ): Scene {
   const { model } = run;
   const axis = run.axis(state.axis);
   const repeated = state.repeats || !run.hasRepeats ? null : run.repeated;
-  const left = nameWidth(model.names);
-  const width = Math.max(1, size.width - left - RIGHT);
+  const left = measureNameColumn(model.names);
+  const width = Math.max(1, size.width - left - RIGHT_MARGIN);
   const faultRows = fixtures.faultRows(width);
   const layout = layOutLanes(
     model.data.head.nodes,
@@ -133,7 +133,7 @@ export function sceneOf(
     run,
     model,
     state,
-    fixtures,
+    staticLayout: fixtures,
     faultRows: faultRows.rows,
     axis,
     layout,
@@ -141,13 +141,13 @@ export function sceneOf(
     left,
     width,
     firstRow: axis.rowAt(state.from),
-    endRow: axis.rowAt(state.to + ABOVE),
+    endRow: axis.rowAt(state.to + EPSILON),
     repeated,
     x: (position) => left + (position - state.from) * scale,
   };
 }
 
-export function laneOf(scene: Scene, node: number): Lane | undefined {
+export function getLane(scene: Scene, node: number): Lane | undefined {
   return scene.layout.byNode[node];
 }
 

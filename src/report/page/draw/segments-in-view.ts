@@ -1,15 +1,15 @@
-import type { Look } from '../../html/report-data.ts';
+import type { LaneAppearance } from '../../html/report-data.ts';
 import { clampX, rowX, type Scene } from './scene.ts';
 
 /** A visible period in which a node's state looked the same, in pixels. */
-export interface SeenSegment {
+export interface VisibleSegment {
   readonly from: number;
   readonly to: number;
-  readonly look: Look;
+  readonly look: LaneAppearance;
 }
 
 /** When several states share a pixel, the one with the highest weight is drawn. */
-const WEIGHT: Readonly<Record<Look['tone'], number>> = {
+const WEIGHT: Readonly<Record<LaneAppearance['tone'], number>> = {
   down: 0,
   rest: 1,
   off: 1,
@@ -19,8 +19,8 @@ const WEIGHT: Readonly<Record<Look['tone'], number>> = {
 };
 
 /** Returns the visible state segments of a node, at most one per pixel. */
-export function segmentsInView(scene: Scene, node: number): SeenSegment[] {
-  const segments = scene.fixtures.segments[node] ?? [];
+export function findVisibleSegments(scene: Scene, node: number): VisibleSegment[] {
+  const segments = scene.staticLayout.segments[node] ?? [];
   let low = 0;
   let high = segments.length;
   while (low < high) {
@@ -28,7 +28,7 @@ export function segmentsInView(scene: Scene, node: number): SeenSegment[] {
     if (segments[middle]!.toRow < scene.firstRow) low = middle + 1;
     else high = middle;
   }
-  const seen: SeenSegment[] = [];
+  const seen: VisibleSegment[] = [];
   for (let at = low; at < segments.length && segments[at]!.fromRow <= scene.endRow; at += 1) {
     const { fromRow, toRow, look } = segments[at]!;
     const extent = clampX(scene, rowX(scene, fromRow), rowX(scene, toRow));

@@ -1,7 +1,7 @@
-import { clampX, laneOf, rowX, type Scene } from './scene.ts';
-import { segmentsInView } from './segments-in-view.ts';
+import { clampX, getLane, rowX, type Scene } from './scene.ts';
+import { findVisibleSegments } from './segments-in-view.ts';
 import { OKABE_ITO } from './palette.ts';
-import { drawPattern, fillPattern, fillTone, TONES } from './tones.ts';
+import { drawPattern, fillPattern, fillStateStyle, STATE_STYLES } from './state-styles.ts';
 
 /** Segments narrower than this many pixels are drawn without a pattern. */
 const NARROW = 2;
@@ -47,17 +47,17 @@ function drawNodeName(
 }
 
 function drawSegments(context: CanvasRenderingContext2D, scene: Scene, node: number): void {
-  const lane = laneOf(scene, node)!;
+  const lane = getLane(scene, node)!;
   const { palette } = scene;
   context.font = '10.5px system-ui, sans-serif';
-  for (const { from, to, look } of segmentsInView(scene, node)) {
+  for (const { from, to, look } of findVisibleSegments(scene, node)) {
     if (look.tone === 'down') continue;
     if (to - from < NARROW) {
-      context.fillStyle = TONES[look.tone].color;
+      context.fillStyle = STATE_STYLES[look.tone].color;
       context.fillRect(from, lane.barTop, to - from, lane.barHeight);
       continue;
     }
-    fillTone(context, look.tone, from, lane.barTop, to - from, lane.barHeight);
+    fillStateStyle(context, look.tone, from, lane.barTop, to - from, lane.barHeight);
     context.fillStyle = palette.line;
     context.fillRect(from, lane.barTop, 1, lane.barHeight);
     const text = look.label === '' ? look.role : `${look.role} ${look.label}`;
@@ -65,10 +65,10 @@ function drawSegments(context: CanvasRenderingContext2D, scene: Scene, node: num
       (one) => one !== '' && context.measureText(one).width + 8 < to - from,
     );
     if (fitting === undefined) continue;
-    const { ink } = TONES[look.tone];
+    const { ink } = STATE_STYLES[look.tone];
     context.fillStyle = ink === 'light' ? '#ffffff' : ink === 'dark' ? '#000000' : palette.text;
     if (ink === 'dark')
-      whiten(
+      fillLabelBackground(
         context,
         look.tone,
         from + 2,
@@ -85,17 +85,17 @@ function drawSegments(context: CanvasRenderingContext2D, scene: Scene, node: num
  * lock.
  */
 function drawClientStripe(context: CanvasRenderingContext2D, scene: Scene, node: number): void {
-  const lane = laneOf(scene, node)!;
-  for (const { from, to, look } of segmentsInView(scene, node))
+  const lane = getLane(scene, node)!;
+  for (const { from, to, look } of findVisibleSegments(scene, node))
     if (look.tone !== 'down' && look.tone !== 'rest')
-      fillTone(context, look.tone, from, lane.barTop + lane.barHeight + 2, to - from, STRIPE);
+      fillStateStyle(context, look.tone, from, lane.barTop + lane.barHeight + 2, to - from, STRIPE);
   drawOverruns(context, scene, node);
 }
 
 /** Highlights the periods in which a client acts as the holder of a lock that it has lost. */
 function drawOverruns(context: CanvasRenderingContext2D, scene: Scene, node: number): void {
   const { axis, model, x } = scene;
-  const lane = laneOf(scene, node)!;
+  const lane = getLane(scene, node)!;
   const y = lane.barTop + lane.barHeight + 2;
   for (const overrun of model.data.head.overruns ?? []) {
     if (overrun.node !== node) continue;
@@ -112,24 +112,24 @@ export const OVERRUN = { color: OKABE_ITO.vermillion, pattern: 'cross', opacity:
 /**
  * Fills the area behind a label with a solid color, so that the pattern does not obscure the text.
  */
-function whiten(
+function fillLabelBackground(
   context: CanvasRenderingContext2D,
-  tone: keyof typeof TONES,
+  tone: keyof typeof STATE_STYLES,
   x: number,
   y: number,
   width: number,
   height: number,
 ): void {
   const ink = context.fillStyle;
-  context.fillStyle = TONES[tone].color;
+  context.fillStyle = STATE_STYLES[tone].color;
   context.fillRect(x, y, width, height);
   context.fillStyle = ink;
 }
 
 function drawEpisodes(context: CanvasRenderingContext2D, scene: Scene): void {
   const { palette } = scene;
-  for (const { node, kind, fromRow, toRow, reason } of scene.fixtures.episodes) {
-    const lane = laneOf(scene, node);
+  for (const { node, kind, fromRow, toRow, reason } of scene.staticLayout.episodes) {
+    const lane = getLane(scene, node);
     const extent = clampX(scene, rowX(scene, fromRow), rowX(scene, toRow));
     if (lane === undefined || extent === null) continue;
     const [from, to] = extent;
@@ -193,10 +193,10 @@ function drawEdges(
 /** Draws clock skew as a slanted ruler below the lifeline, labeled with the offset and drift. */
 function drawClocks(context: CanvasRenderingContext2D, scene: Scene): void {
   const { clocks } = scene.model.data.head;
-  const { axis, palette, fixtures } = scene;
+  const { axis, palette, staticLayout: fixtures } = scene;
   for (const [index, point] of clocks.entries()) {
     if (point.offsetUs === 0 && point.driftPpm === 0) continue;
-    const lane = laneOf(scene, point.node);
+    const lane = getLane(scene, point.node);
     const extent = clampX(
       scene,
       scene.x(axis.ofTime(point.timeUs)),
@@ -217,7 +217,7 @@ function drawClocks(context: CanvasRenderingContext2D, scene: Scene): void {
     context.lineTo(to, y + 2.5);
     context.stroke();
     context.font = '10px system-ui, sans-serif';
-    const text = clockText(point.offsetUs, point.driftPpm);
+    const text = formatClockSkew(point.offsetUs, point.driftPpm);
     const width = context.measureText(text).width;
     if (width + 6 > to - from) continue;
     context.fillStyle = palette.background;
@@ -228,7 +228,7 @@ function drawClocks(context: CanvasRenderingContext2D, scene: Scene): void {
 }
 
 /** Formats clock skew, for example `clock +40 ms, 500 ppm fast`. */
-function clockText(offsetUs: number, driftPpm: number): string {
+function formatClockSkew(offsetUs: number, driftPpm: number): string {
   const offset = offsetUs === 0 ? '' : ` ${offsetUs > 0 ? '+' : ''}${offsetUs / 1_000} ms`;
   const drift =
     driftPpm === 0

@@ -32,10 +32,10 @@ export class Axis {
     this.mode = mode;
     this.#times = timeUs;
     this.#endUs = endUs;
-    this.folds = mode === 'folded' ? foldsOf(timeUs, endUs) : [];
+    this.folds = mode === 'folded' ? findFolds(timeUs, endUs) : [];
     if (mode === 'time') this.#positions = timeUs;
     else if (mode === 'rank') this.#positions = Float64Array.from(event);
-    else this.#positions = foldedPositions(timeUs, this.folds);
+    else this.#positions = computeFoldedPositions(timeUs, this.folds);
     const last = event.at(-1) ?? 0;
     const removed = this.folds.reduce((sum, fold) => sum + fold.removed, 0);
     this.end = mode === 'rank' ? last + 1 : Math.max(1, endUs - removed);
@@ -70,15 +70,15 @@ export class Axis {
   }
 }
 
-function foldsOf(timeUs: Float64Array, endUs: number): Fold[] {
+function findFolds(timeUs: Float64Array, endUs: number): Fold[] {
   const folds: Fold[] = [];
-  const [longest, kept] = [endUs * FOLD_PART, endUs * FOLDED_PART];
+  const [maxIdleUs, foldedUs] = [endUs * FOLD_PART, endUs * FOLDED_PART];
   let removedBefore = 0;
   let before = 0;
   for (let row = 0; row <= timeUs.length; row += 1) {
     const now = row < timeUs.length ? timeUs[row]! : endUs;
-    if (now - before > longest) {
-      const removed = now - before - kept;
+    if (now - before > maxIdleUs) {
+      const removed = now - before - foldedUs;
       folds.push({ fromUs: before, toUs: now, at: before - removedBefore, removed });
       removedBefore += removed;
     }
@@ -87,7 +87,7 @@ function foldsOf(timeUs: Float64Array, endUs: number): Fold[] {
   return folds;
 }
 
-function foldedPositions(timeUs: Float64Array, folds: readonly Fold[]): Float64Array {
+function computeFoldedPositions(timeUs: Float64Array, folds: readonly Fold[]): Float64Array {
   const positions = new Float64Array(timeUs.length);
   let next = 0;
   let removed = 0;

@@ -21,19 +21,19 @@ export interface LaneLayout {
   /** Lanes by node id. Hidden nodes have none. */
   readonly byNode: readonly (Lane | undefined)[];
   /** Top of the row of key event flags, or null if there are none. */
-  readonly momentTop: number | null;
+  readonly flagTop: number | null;
   /** Top of the fault labels above the lanes. */
   readonly faultTop: number;
   readonly faultRows: number;
   /** Top of the row that counts repeated messages, or null if all messages are drawn. */
-  readonly quietTop: number | null;
+  readonly repeatRowTop: number | null;
   readonly axisTop: number;
   readonly height: number;
 }
 
 export const FAULT_ROW_HEIGHT = 16;
-export const QUIET_HEIGHT = 18;
-const MOMENT_HEIGHT = 18;
+export const REPEAT_ROW_HEIGHT = 18;
+const FLAG_ROW_HEIGHT = 18;
 const AXIS_HEIGHT = 22;
 const MIN_LANE = 34;
 const MAX_LANE = 76;
@@ -48,20 +48,20 @@ export function layOutLanes(
   nodes: readonly NodeData[],
   hidden: ReadonlySet<number>,
   faultRows: number,
-  roomHeight: number,
-  hasQuietRow = false,
-  hasMoments = false,
+  availableHeight: number,
+  hasRepeatRow = false,
+  hasFlags = false,
 ): LaneLayout {
   const order = nodes
     .map((_, node) => node)
     .filter((node) => !hidden.has(node))
     .sort((a, b) => rank(nodes[a]!) - rank(nodes[b]!) || a - b);
-  const faultTop = TOP + (hasMoments ? MOMENT_HEIGHT : 0);
+  const faultTop = TOP + (hasFlags ? FLAG_ROW_HEIGHT : 0);
   const lanesTop = faultTop + faultRows * FAULT_ROW_HEIGHT + (faultRows > 0 ? 4 : 0);
-  const quietHeight = hasQuietRow ? QUIET_HEIGHT : 0;
-  const room = roomHeight - lanesTop - AXIS_HEIGHT - quietHeight;
+  const quietHeight = hasRepeatRow ? REPEAT_ROW_HEIGHT : 0;
+  const lanesHeight = availableHeight - lanesTop - AXIS_HEIGHT - quietHeight;
   const height = Math.floor(
-    Math.min(MAX_LANE, Math.max(MIN_LANE, room / Math.max(1, order.length))),
+    Math.min(MAX_LANE, Math.max(MIN_LANE, lanesHeight / Math.max(1, order.length))),
   );
   const lanes = order.map((node, index): Lane => {
     const top = lanesTop + index * height;
@@ -82,10 +82,10 @@ export function layOutLanes(
   return {
     lanes,
     byNode,
-    momentTop: hasMoments ? TOP : null,
+    flagTop: hasFlags ? TOP : null,
     faultTop,
     faultRows,
-    quietTop: hasQuietRow ? lanesEnd : null,
+    repeatRowTop: hasRepeatRow ? lanesEnd : null,
     axisTop,
     height: axisTop + AXIS_HEIGHT,
   };

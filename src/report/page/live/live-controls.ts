@@ -1,6 +1,6 @@
 import type { ReportData, RunData } from '../../html/report-data.ts';
 import { describeFault } from '../../text/describe-fault.ts';
-import { byId, h, replace, visible } from '../view/dom.ts';
+import { byId, h, replace, escapeControls } from '../view/dom.ts';
 import { LiveRunner } from './run-again.ts';
 
 interface Page {
@@ -36,7 +36,7 @@ export function mountLive({ live }: ReportData, page: Page): void {
             'label',
             { title: describeFault(fault) },
             h('input', { type: 'checkbox', checked: true, 'data-fault': fault.id }),
-            ` ${visible(fault.id)}`,
+            ` ${escapeControls(fault.id)}`,
           ),
         ),
     );

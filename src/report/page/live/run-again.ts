@@ -7,7 +7,7 @@ import { addCause } from '../../html/cause-data.ts';
 import { collectRun } from '../../html/collect-run.ts';
 import type { LiveData, RunData } from '../../html/report-data.ts';
 import { RunProbe } from '../../html/run-probe.ts';
-import { reproduceWords } from '../../reproduce-words.ts';
+import { formatReplayCommand } from '../../replay-command.ts';
 import { compileScenario } from '../../../scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../../scenario/registry.ts';
 import { runScenario } from '../../../scenario/run/run.ts';
@@ -21,12 +21,12 @@ const MAX_RERUN_MS = 2_000;
 /** Runs the scenario of a live report in the browser. */
 export class LiveRunner {
   readonly scenario: Scenario;
-  readonly #word: string;
+  readonly #scenarioArgument: string;
   readonly #schedule: readonly Fault[] | null;
 
   constructor({ scenarioText, scenarioFile, scenarioWord, scheduleText }: LiveData) {
     this.scenario = compileScenario(scenarioText, scenarioFile, PROTOCOLS);
-    this.#word = scenarioWord;
+    this.#scenarioArgument = scenarioWord;
     this.#schedule =
       scheduleText === null ? null : parseSchedule(scheduleText, 'schedule.json', this.scenario);
   }
@@ -58,7 +58,7 @@ export class LiveRunner {
       trace: 'full',
       prepare: probe.attach,
     });
-    const reproduce = reproduceWords(this.#word, seed, without, result.hash);
+    const reproduce = formatReplayCommand(this.#scenarioArgument, seed, without, result.hash);
     return addCause(collectRun(result, probe, { reproduce }), result, { maxMs: MAX_RERUN_MS });
   }
 }

@@ -26,17 +26,17 @@ export function alignRuns(
   const pairs: Pairing[] = [];
   for (let row = Math.max(0, shared - before); row < shared; row += 1)
     pairs.push({ left: row, right: row, same: true });
-  const a = rowsFrom(left, shared, after);
-  const b = rowsFrom(right, shared, after);
-  return [...pairs, ...commonRows(a, b, (i, j) => keyOf(left, i) === keyOf(right, j))];
+  const a = listRows(left, shared, after);
+  const b = listRows(right, shared, after);
+  return [...pairs, ...alignByLcs(a, b, (i, j) => getRowKey(left, i) === getRowKey(right, j))];
 }
 
-function rowsFrom(model: RunModel, first: number, most: number): number[] {
-  const length = Math.max(0, Math.min(most, model.count - first));
+function listRows(model: RunModel, first: number, maxRows: number): number[] {
+  const length = Math.max(0, Math.min(maxRows, model.count - first));
   return Array.from({ length }, (_, offset) => first + offset);
 }
 
-function keyOf(model: RunModel, row: number): string {
+function getRowKey(model: RunModel, row: number): string {
   const { kind, node, peer } = model.data.rows;
   return `${kind[row]!} ${node[row]!} ${peer[row]!} ${model.payloadText(row) ?? ''}`;
 }
@@ -45,7 +45,7 @@ function keyOf(model: RunModel, row: number): string {
  * Computes the longest common subsequence by dynamic programming. Quadratic time is fine for these
  * short lists.
  */
-export function commonRows(
+export function alignByLcs(
   a: readonly number[],
   b: readonly number[],
   equal: (i: number, j: number) => boolean,

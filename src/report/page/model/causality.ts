@@ -1,5 +1,5 @@
 import * as Kind from '../../../sim/engine/event-kind.ts';
-import { isPlumbing } from '../../text/plumbing.ts';
+import { isTransportDetail } from '../../text/transport-detail.ts';
 import type { RunModel } from './run-model.ts';
 
 /** The causal relation of a row to the selected row. 0 means concurrent. */
@@ -10,7 +10,7 @@ export const FUTURE = 2;
  * Computes Lamport's happens-before relation: marks each row that may have influenced `row` as
  * `PAST`, and each row that it may have influenced as `FUTURE`.
  */
-export function cone(model: RunModel, row: number): Uint8Array {
+export function computeCausalCone(model: RunModel, row: number): Uint8Array {
   const grade = new Uint8Array(model.count);
   if (row < 0 || row >= model.count) return grade;
   const { cause } = model.data.rows;
@@ -22,15 +22,20 @@ export function cone(model: RunModel, row: number): Uint8Array {
     if (previous[at]! >= 0) grade[previous[at]!] = PAST;
   }
   for (let at = row + 1; at < model.count; at += 1) {
-    const [before, own] = [cause[at]!, previous[at]!];
-    if (before === row || own === row || grade[before] === FUTURE || grade[own] === FUTURE)
+    const [before, previousOnNode] = [cause[at]!, previous[at]!];
+    if (
+      before === row ||
+      previousOnNode === row ||
+      grade[before] === FUTURE ||
+      grade[previousOnNode] === FUTURE
+    )
       grade[at] = FUTURE;
   }
   return grade;
 }
 
 /** Returns the direct cause of a row, or -1 if it has none. */
-export function causeOf(model: RunModel, row: number): number {
+export function findCause(model: RunModel, row: number): number {
   const { cause, kind } = model.data.rows;
   if (row < 0) return -1;
   if (cause[row]! >= 0) return cause[row]!;
@@ -42,10 +47,10 @@ export function causeOf(model: RunModel, row: number): number {
  * Returns the direct effects of a row, such as the rows in its event or the delivery of its
  * message.
  */
-export function effectsOf(model: RunModel, row: number, most: number): number[] {
+export function findEffects(model: RunModel, row: number, limit: number): number[] {
   const { cause } = model.data.rows;
   const found: number[] = [];
-  for (let at = row + 1; at < model.count && found.length < most; at += 1)
+  for (let at = row + 1; at < model.count && found.length < limit; at += 1)
     if (cause[at] === row) found.push(at);
   if (found.length === 0) {
     const next = nextOnNode(model, row);
@@ -60,17 +65,17 @@ function nextOnNode(model: RunModel, row: number): number {
 }
 
 /** Maximum length of a causal chain in the inspector. */
-const CHAIN = 8;
+const MAX_CHAIN_LENGTH = 8;
 
 /** Follows causes back to a fault, a client request or the start, for at most `limit` steps. */
-export function whyChain(model: RunModel, row: number, most = CHAIN): number[] {
+export function findCausalChain(model: RunModel, row: number, limit = MAX_CHAIN_LENGTH): number[] {
   const chain: number[] = [];
-  let at = causeOf(model, row);
-  while (at >= 0 && chain.length < most) {
-    if (!isPlumbing(model.row(at))) chain.push(at);
+  let at = findCause(model, row);
+  while (at >= 0 && chain.length < limit) {
+    if (!isTransportDetail(model.row(at))) chain.push(at);
     const kind = model.data.rows.kind[at];
     if (kind === Kind.FAULT_START || kind === Kind.INVOKE) break;
-    at = causeOf(model, at);
+    at = findCause(model, at);
   }
   return chain;
 }

@@ -6,14 +6,14 @@ import type { RunModel } from './run-model.ts';
  * a kind such as `kind:drop`, or a substring of the row's description.
  */
 export function filterRows(model: RunModel, filter: string): Int32Array {
-  const words = filter
+  const terms = filter
     .toLowerCase()
     .split(/\s+/)
-    .filter((word) => word !== '');
-  const kinds = words.filter((word) => word.startsWith('kind:')).map((word) => word.slice(5));
+    .filter((term) => term !== '');
+  const kinds = terms.filter((term) => term.startsWith('kind:')).map((term) => term.slice(5));
   const names = model.names.map((name) => name.toLowerCase());
-  const nodes = words.filter((word) => names.includes(word)).map((word) => names.indexOf(word));
-  const texts = words.filter((word) => !word.startsWith('kind:') && !names.includes(word));
+  const nodes = terms.filter((term) => names.includes(term)).map((term) => names.indexOf(term));
+  const texts = terms.filter((term) => !term.startsWith('kind:') && !names.includes(term));
   const { kind, node, peer } = model.data.rows;
   const found: number[] = [];
   for (let row = 0; row < model.count; row += 1) {
@@ -21,8 +21,8 @@ export function filterRows(model: RunModel, filter: string): Int32Array {
     if (!kinds.every((one) => name.startsWith(one))) continue;
     if (!nodes.every((one) => node[row] === one || peer[row] === one)) continue;
     if (texts.length > 0) {
-      const said = model.describe(row).toLowerCase();
-      if (!texts.every((text) => said.includes(text) || name.includes(text))) continue;
+      const description = model.describe(row).toLowerCase();
+      if (!texts.every((text) => description.includes(text) || name.includes(text))) continue;
     }
     found.push(row);
   }

@@ -1,63 +1,65 @@
-import { asSentence } from '../../../util/text/plain-text.ts';
+import { capitalizeUnlessName } from '../../../util/text/plain-text.ts';
 import type { PropertyData, RunHead } from '../../html/report-data.ts';
 import { formatVerdict } from '../../text/verdict-text.ts';
 import { displayName } from '../../../util/aliases.ts';
 
 /** The overall status, used as a CSS class. `shown` is a violation that the scenario expects. */
-type Mood = 'holds' | 'shown' | 'broken' | 'unknown';
+type Status = 'holds' | 'shown' | 'broken' | 'unknown';
 
 export interface Headline {
-  readonly mood: Mood;
+  readonly status: Status;
   readonly sign: string;
   /** A status of two or three words. */
   readonly badge: string;
   /** The violation, or a summary of a run that passed. */
-  readonly sentence: string;
+  readonly summary: string;
 }
 
 /** Builds the status badge and the one-sentence summary at the top of the report. */
-export function headlineOf(head: RunHead): Headline {
+export function buildHeadline(head: RunHead): Headline {
   const told = head.properties[head.told];
-  const sentence = told === undefined ? '' : sentenceOf(told, head);
+  const sentence = told === undefined ? '' : describeResult(told, head);
   if (head.outcome === 'nondeterministic')
     return {
-      mood: 'broken',
+      status: 'broken',
       sign: '!',
       badge: 'non-deterministic',
-      sentence:
+      summary:
         'This run differs from the recorded one: the code or scenario has changed, or it is non-deterministic.',
     };
-  if (head.outcome === 'failed') return { mood: 'broken', sign: '✗', badge: 'violated', sentence };
+  if (head.outcome === 'failed')
+    return { status: 'broken', sign: '✗', badge: 'violated', summary: sentence };
   if (head.outcome === 'inconclusive') {
     const isVacuous = head.properties.some(({ verdict }) => verdict === 'vacuous');
     return {
-      mood: 'unknown',
+      status: 'unknown',
       sign: '?',
       badge: isVacuous ? 'not exercised' : 'inconclusive',
-      sentence,
+      summary: sentence,
     };
   }
-  if (told !== undefined) return { mood: 'shown', sign: '✗', badge: 'expected failure', sentence };
-  return { mood: 'holds', sign: '✓', badge: 'passed', sentence: withoutViolation(head) };
+  if (told !== undefined)
+    return { status: 'shown', sign: '✗', badge: 'expected failure', summary: sentence };
+  return { status: 'holds', sign: '✓', badge: 'passed', summary: describePassingRun(head) };
 }
 
-function sentenceOf(told: PropertyData, head: RunHead): string {
+function describeResult(told: PropertyData, head: RunHead): string {
   if (told.declared === 'violated' && told.verdict === 'holds')
     return `${displayName(told.name)} was expected to fail, but passed in this run.`;
   const text = told.sentence.trim();
   if (text === '') return `${displayName(told.name)}: ${formatVerdict(told.verdict)}.`;
-  return asSentence(text, [
+  return capitalizeUnlessName(text, [
     ...head.nodes.map(({ name }) => name),
     ...head.faults.map(({ id }) => id),
   ]);
 }
 
-function withoutViolation({ title, properties }: RunHead): string {
+function describePassingRun({ title, properties }: RunHead): string {
   if (title !== '') return title;
-  const judged = properties.filter(
+  const checked = properties.filter(
     ({ verdict, notJudged }) => verdict === 'holds' && notJudged === undefined,
   );
-  return judged.length === 1
-    ? `${displayName(judged[0]!.name)} passed.`
-    : `All ${judged.length} properties passed.`;
+  return checked.length === 1
+    ? `${displayName(checked[0]!.name)} passed.`
+    : `All ${checked.length} properties passed.`;
 }

@@ -2,7 +2,7 @@ import { COMMIT_FIELD, LOG_FIELD, LOG_FIRST_FIELD } from '../../../protocols/kit
 import type { Fields } from '../../html/state-delta.ts';
 
 /** One node's replica of a replicated log. */
-export interface HeldLog {
+export interface NodeLog {
   readonly node: number;
   readonly first: number;
   readonly commit: number;
@@ -11,7 +11,7 @@ export interface HeldLog {
 }
 
 /** Extracts the log from a node's fields. Returns null if the node has no log. */
-export function logOf(node: number, fields: Fields): HeldLog | null {
+export function extractLog(node: number, fields: Fields): NodeLog | null {
   const entries = fields[LOG_FIELD];
   if (!Array.isArray(entries)) return null;
   return {
@@ -22,16 +22,16 @@ export function logOf(node: number, fields: Fields): HeldLog | null {
   };
 }
 
-export function termOf(entry: string): string {
+export function parseTerm(entry: string): string {
   return entry.slice(0, entry.indexOf(' ') >>> 0);
 }
 
-export function entryAt({ first, entries }: HeldLog, index: number): string | undefined {
+export function entryAt({ first, entries }: NodeLog, index: number): string | undefined {
   return entries[index - first];
 }
 
 /** Returns the indexes at which the logs have different entries, in ascending order. */
-export function conflictingIndexes(logs: readonly HeldLog[]): number[] {
+export function findConflicts(logs: readonly NodeLog[]): number[] {
   const from = Math.min(...logs.map(({ first }) => first));
   const to = Math.max(...logs.map(({ first, entries }) => first + entries.length - 1));
   const found: number[] = [];

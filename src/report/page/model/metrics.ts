@@ -1,6 +1,6 @@
 import * as Kind from '../../../sim/engine/event-kind.ts';
 import type { RequestSide } from '../../../scenario/metrics/by-operation.ts';
-import type { Ending } from '../../../scenario/metrics/request.ts';
+import type { RequestOutcome } from '../../../scenario/metrics/request.ts';
 import type { FigureSeries } from '../../../protocols/kit/protocol.ts';
 import type { OperationData } from '../../html/report-data.ts';
 import { findPeaks } from '../../text/series-peaks.ts';
@@ -30,12 +30,12 @@ export interface Metrics {
   /** Number of messages in flight at the end of the bin. */
   readonly inFlight: readonly number[];
   /** Number of nodes in each leading role, such as leader or lock holder. */
-  readonly deciding: readonly { readonly role: string; readonly values: readonly number[] }[];
+  readonly leadingRoles: readonly { readonly role: string; readonly values: readonly number[] }[];
   /** Periods in which requests were pending and none succeeded, in microseconds. */
   readonly unavailable: readonly (readonly [fromUs: number, toUs: number])[];
 }
 
-type SideRequests = Readonly<Record<Ending, number[]>>;
+type SideRequests = Readonly<Record<RequestOutcome, number[]>>;
 
 interface MeasuredSeries {
   /** The name, including the unit. */
@@ -72,7 +72,7 @@ class Bins {
   }
 }
 
-export function metricsOf(model: RunModel): Metrics {
+export function computeMetrics(model: RunModel): Metrics {
   const { operations } = model.data.head;
   const bins = new Bins(model.endUs, operations.length);
   const counts = { ok: bins.zeros(), fail: bins.zeros(), info: bins.zeros() };
@@ -99,16 +99,16 @@ export function metricsOf(model: RunModel): Metrics {
     p95: quantile(0.95),
     p99: quantile(0.99),
     max: quantile(1),
-    staleness: stalenessBy(operations, bins),
-    larger: requestsOfSide(operations, 'larger', bins),
-    smaller: requestsOfSide(operations, 'smaller', bins),
-    series: (model.data.head.series ?? []).map((one) => valuesOf(one, bins, model.names)),
-    ...gauges(model, bins),
-    unavailable: unavailableOf(operations, model.endUs),
+    staleness: binStaleness(operations, bins),
+    larger: binSideRequests(operations, 'larger', bins),
+    smaller: binSideRequests(operations, 'smaller', bins),
+    series: (model.data.head.series ?? []).map((one) => binSeries(one, bins, model.names)),
+    ...computeGauges(model, bins),
+    unavailable: findUnavailablePeriods(operations, model.endUs),
   };
 }
 
-function stalenessBy(operations: readonly OperationData[], bins: Bins): (number | null)[] {
+function binStaleness(operations: readonly OperationData[], bins: Bins): (number | null)[] {
   const oldest = bins.each((): number | null => null);
   for (const { staleUs, completeUs } of operations) {
     if (staleUs === undefined) continue;
@@ -122,7 +122,7 @@ function stalenessBy(operations: readonly OperationData[], bins: Bins): (number 
  * Bins the requests to one side of a partition by their start time, grouped by their outcome at the
  * end of the partition. Returns null if that side received none.
  */
-function requestsOfSide(
+function binSideRequests(
   operations: readonly OperationData[],
   side: RequestSide,
   bins: Bins,
@@ -132,14 +132,14 @@ function requestsOfSide(
     refused: bins.zeros(),
     unanswered: bins.zeros(),
   };
-  const asked = operations.filter(({ divided }) => divided?.side === side);
-  for (const { divided, invokeUs } of asked)
+  const requests = operations.filter(({ divided }) => divided?.side === side);
+  for (const { divided, invokeUs } of requests)
     counts[divided!.ending][bins.of(invokeUs!)]! += bins.rate;
-  return asked.length === 0 ? null : counts;
+  return requests.length === 0 ? null : counts;
 }
 
 /** Returns the peak value per bin for each node. Bins before a node's first sample are null. */
-function valuesOf(
+function binSeries(
   { name, unit, nodes }: FigureSeries,
   bins: Bins,
   names: readonly string[],
@@ -157,10 +157,10 @@ function valuesOf(
   };
 }
 
-function gauges(
+function computeGauges(
   model: RunModel,
   bins: Bins,
-): { inFlight: number[]; deciding: Metrics['deciding'] } {
+): { inFlight: number[]; leadingRoles: Metrics['leadingRoles'] } {
   const { rows, states, head } = model.data;
   const inFlight = bins.zeros();
   let flying = 0;
@@ -180,20 +180,20 @@ function gauges(
     while (filled < bin - 1) {
       filled += 1;
       for (const { role, values } of deciding)
-        values[filled] = roleOf.filter((own) => own === role).length;
+        values[filled] = roleOf.filter((nodeRole) => nodeRole === role).length;
     }
     if (change >= states.row.length) break;
     const { tone, role } = head.looks[states.look[change]!]!;
     roleOf[states.node[change]!] = tone === 'lead' ? role : '';
   }
-  return { inFlight, deciding };
+  return { inFlight, leadingRoles: deciding };
 }
 
 /**
  * Finds unusually long periods without a successful operation. Each lasts from the first pending
  * request to the next success.
  */
-export function unavailableOf(
+export function findUnavailablePeriods(
   operations: readonly OperationData[],
   endUs: number,
 ): (readonly [number, number])[] {
@@ -202,8 +202,8 @@ export function unavailableOf(
     .map(({ completeUs }) => completeUs!)
     .sort((a, b) => a - b);
   const gaps: (readonly [number, number])[] = [];
-  const usual = usualGap(successes);
-  const asked = operations
+  const usual = computeMedianGap(successes);
+  const requests = operations
     .filter(({ invokeUs }) => invokeUs !== null)
     .sort((a, b) => a.invokeUs! - b.invokeUs!);
   let next = 0;
@@ -211,16 +211,16 @@ export function unavailableOf(
   for (let at = -1; at < successes.length; at += 1) {
     const fromUs = successes[at] ?? 0;
     const toUs = successes[at + 1] ?? endUs;
-    for (; next < asked.length && asked[next]!.invokeUs! <= fromUs; next += 1)
-      waitsUntil = Math.max(waitsUntil, asked[next]!.completeUs ?? Infinity);
-    const start = waitsUntil > fromUs ? fromUs : (asked[next]?.invokeUs ?? Infinity);
+    for (; next < requests.length && requests[next]!.invokeUs! <= fromUs; next += 1)
+      waitsUntil = Math.max(waitsUntil, requests[next]!.completeUs ?? Infinity);
+    const start = waitsUntil > fromUs ? fromUs : (requests[next]?.invokeUs ?? Infinity);
     if (start >= toUs) continue;
     if (toUs - start > usual * 8 && toUs - start > endUs / 100) gaps.push([start, toUs]);
   }
   return gaps;
 }
 
-function usualGap(sorted: readonly number[]): number {
+function computeMedianGap(sorted: readonly number[]): number {
   const gaps = sorted
     .slice(1)
     .map((us, index) => us - sorted[index]!)

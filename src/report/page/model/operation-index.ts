@@ -1,6 +1,6 @@
 import { firstAtLeast } from '../../../util/lists.ts';
 import type { OperationData } from '../../html/report-data.ts';
-import { outcomeText, requestText } from '../../../history/formats/operation-text.ts';
+import { formatOutcome, formatRequest } from '../../../history/formats/operation-text.ts';
 
 /** An interval index that finds the operations in flight in a range of rows without a full scan. */
 export class OperationIndex {
@@ -40,7 +40,7 @@ export class OperationIndex {
 }
 
 /** Formats an operation, for example `#3 c2: read x ok -> 1`. */
-export function operationText(operation: OperationData, names: readonly string[]): string {
-  const who = names[operation.node] ?? String(operation.process);
-  return `#${operation.index} ${who}: ${requestText(operation)} ${outcomeText(operation)}`;
+export function formatOperation(operation: OperationData, names: readonly string[]): string {
+  const client = names[operation.node] ?? String(operation.process);
+  return `#${operation.index} ${client}: ${formatRequest(operation)} ${formatOutcome(operation)}`;
 }

@@ -1,9 +1,9 @@
 import * as Kind from '../../../sim/engine/event-kind.ts';
 import type { FaultData } from '../../html/report-data.ts';
 import type { FaultBegun } from '../../../sim/faults/fault.ts';
-import { definitionOf } from '../../../sim/faults/fault-kinds.ts';
-import { mayHaveTaken, type LostMessage } from '../../../sim/faults/lost-message.ts';
-import { cone, PAST, whyChain } from './causality.ts';
+import { getFaultDefinition } from '../../../sim/faults/fault-kinds.ts';
+import { mayHaveDropped, type LostMessage } from '../../../sim/faults/lost-message.ts';
+import { computeCausalCone, PAST, findCausalChain } from './causality.ts';
 import type { RunModel } from './run-model.ts';
 
 /**
@@ -13,14 +13,14 @@ import type { RunModel } from './run-model.ts';
  */
 export function guessRelatedFault(model: RunModel, row: number): FaultData | null {
   const { faults } = model.data.head;
-  const first = whyChain(model, row).at(-1);
+  const first = findCausalChain(model, row).at(-1);
   const cause = faults.find(({ startRow }) => startRow === first);
-  if (cause !== undefined) return takenDownBy(faults, cause);
+  if (cause !== undefined) return findOriginalCrash(faults, cause);
   const began = faults.filter(
     ({ startRow, effect }) => startRow >= 0 && startRow <= row && effect > 0,
   );
   if (began.length === 0) return null;
-  const near = nodesNear(model, row);
+  const near = findRelatedNodes(model, row);
   const score = ({ targets, endRow, startRow }: FaultData): number => {
     const about = targets.some((node) => near.direct.has(node))
       ? 2
@@ -36,12 +36,12 @@ export function guessRelatedFault(model: RunModel, row: number): FaultData | nul
 /**
  * If a crash fault hit a server that was already down, returns the earlier fault that took it down.
  */
-function takenDownBy(faults: readonly FaultData[], crash: FaultData): FaultData {
-  if (crash.effect > 0 || definitionOf(crash.kind).takesDown !== true) return crash;
+function findOriginalCrash(faults: readonly FaultData[], crash: FaultData): FaultData {
+  if (crash.effect > 0 || getFaultDefinition(crash.kind).takesDown !== true) return crash;
   const before = faults.findLast(
     ({ kind, targets, effect, startRow, endRow }) =>
       effect > 0 &&
-      definitionOf(kind).takesDown === true &&
+      getFaultDefinition(kind).takesDown === true &&
       targets.some((node) => crash.targets.includes(node)) &&
       startRow <= crash.startRow &&
       (endRow < 0 || endRow >= crash.startRow),
@@ -49,7 +49,7 @@ function takenDownBy(faults: readonly FaultData[], crash: FaultData): FaultData 
   return before ?? crash;
 }
 
-interface Near {
+interface RelatedNodes {
   /** The row's node if it is a server, or else the server that last sent it a message. */
   readonly direct: ReadonlySet<number>;
   readonly past: ReadonlySet<number>;
@@ -59,27 +59,27 @@ interface Near {
   readonly firstRow: number;
 }
 
-function nodesNear(model: RunModel, row: number): Near {
+function findRelatedNodes(model: RunModel, row: number): RelatedNodes {
   const { kind, node, peer } = model.data.rows;
   const operation = model.operation(model.operationOfRow[row]!);
   const firstRow = operation === undefined ? row : operation.invokeRow;
   const direct = new Set<number>();
   const past = new Set<number>();
-  const actor = model.actorOf(row);
+  const actor = model.getActor(row);
   const isServer = (id: number): boolean => model.data.head.nodes[id]?.kind === 'server';
   if (isServer(actor)) direct.add(actor);
   // Assume that the last server that the waiting client heard from is the one that served it.
   for (let at = row; at >= firstRow && at >= 0 && direct.size === 0; at -= 1)
     if (kind[at] === Kind.DELIVER && node[at] === actor && isServer(peer[at]!))
       direct.add(peer[at]!);
-  const grade = cone(model, row);
+  const grade = computeCausalCone(model, row);
   for (let at = firstRow; at <= row; at += 1)
     if (grade[at] === PAST && node[at]! >= 0) past.add(node[at]!);
   return { direct, past, firstRow };
 }
 
 /** Returns the fault that dropped a message: the most recent active fault that applies to it. */
-export function faultOfLoss(model: RunModel, row: number): FaultData | null {
+export function findDroppingFault(model: RunModel, row: number): FaultData | null {
   const { kind, node, peer, a } = model.data.rows;
   if (kind[row] !== Kind.DROP) return null;
   const lost = {
@@ -93,18 +93,18 @@ export function faultOfLoss(model: RunModel, row: number): FaultData | null {
       fault.startRow >= 0 &&
       fault.startRow <= row &&
       (fault.endRow < 0 || fault.endRow >= row) &&
-      stops(model, fault, lost),
+      couldDrop(model, fault, lost),
   );
   return active.at(-1) ?? null;
 }
 
-function stops(
+function couldDrop(
   model: RunModel,
   { kind, targets, links, startRow }: FaultData,
   lost: LostMessage,
 ): boolean {
   if (lost.reason === 'node down')
-    return definitionOf(kind).takesDown === true && targets.includes(lost.to);
+    return getFaultDefinition(kind).takesDown === true && targets.includes(lost.to);
   const { fault } = model.payload(startRow) as Pick<FaultBegun, 'fault'>;
-  return mayHaveTaken(fault.action, links, lost);
+  return mayHaveDropped(fault.action, links, lost);
 }

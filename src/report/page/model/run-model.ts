@@ -1,14 +1,14 @@
 // Overview: Derives what the report's views display from the raw data of a run, independent of the
 // DOM. `RunModel` indexes the trace rows, `causality.ts` computes happens-before relations,
 // `states.ts` rebuilds node states from deltas and keyframes, and `metrics.ts` bins operations over
-// time. `own-order.ts` checks an order that the user proposes.
+// time. `manual-order.ts` checks an order that the user proposes.
 
 import { firstAtLeast } from '../../../util/lists.ts';
 import type { Message } from '../../../sim/engine/env.ts';
 import * as Kind from '../../../sim/engine/event-kind.ts';
 import type { TraceRow } from '../../../sim/engine/trace.ts';
 import { describeRow } from '../../text/describe-row.ts';
-import { isPlumbing } from '../../text/plumbing.ts';
+import { isTransportDetail } from '../../text/transport-detail.ts';
 import type { OperationData, RunData } from '../../html/report-data.ts';
 
 /** The data of a run plus indexes derived from it. Rows are identified by their index. */
@@ -22,8 +22,8 @@ export class RunModel {
   /** For each row, the operation that was invoked or completed there, or -1. */
   readonly operationOfRow: Int32Array;
   /** For each send row, the row of its last delivery or drop, or -1 if it is still in flight. */
-  readonly fate: Int32Array;
-  readonly doubled: Uint8Array;
+  readonly outcomeRow: Int32Array;
+  readonly duplicated: Uint8Array;
   /**
    * For each send row, 1 if it is a TCP control segment that was not dropped. These get no arrow.
    */
@@ -40,8 +40,8 @@ export class RunModel {
     this.count = rows.kind.length;
     this.previous = new Int32Array(this.count).fill(-1);
     this.lastRowOfEvent = new Int32Array(this.count);
-    this.fate = new Int32Array(this.count).fill(-1);
-    this.doubled = new Uint8Array(this.count);
+    this.outcomeRow = new Int32Array(this.count).fill(-1);
+    this.duplicated = new Uint8Array(this.count);
     this.operationOfRow = new Int32Array(this.count).fill(-1);
     this.#link();
     for (const { index, invokeRow, completeRow } of data.head.operations) {
@@ -49,7 +49,9 @@ export class RunModel {
       if (completeRow >= 0) this.operationOfRow[completeRow] = index;
     }
     this.isSignal = Uint8Array.from({ length: this.count }, (_, row) =>
-      rows.kind[row] === Kind.SEND && this.#arrives(row) && isPlumbing(this.row(row)) ? 1 : 0,
+      rows.kind[row] === Kind.SEND && this.#arrives(row) && isTransportDetail(this.row(row))
+        ? 1
+        : 0,
     );
     this.slowUs = this.#slowUs();
     this.endUs = this.#endOfRun();
@@ -59,15 +61,15 @@ export class RunModel {
     const { kind, cause, event } = this.data.rows;
     const last = new Map<number, number>();
     for (let row = 0; row < this.count; row += 1) {
-      const actor = this.actorOf(row);
+      const actor = this.getActor(row);
       if (actor >= 0) {
         this.previous[row] = last.get(actor) ?? -1;
         last.set(actor, row);
       }
       const send = cause[row]!;
-      if (kind[row] === Kind.DUPLICATE && send >= 0) this.doubled[send] = 1;
+      if (kind[row] === Kind.DUPLICATE && send >= 0) this.duplicated[send] = 1;
       if ((kind[row] === Kind.DELIVER || kind[row] === Kind.DROP) && send >= 0)
-        if (kind[send] === Kind.SEND) this.fate[send] = row;
+        if (kind[send] === Kind.SEND) this.outcomeRow[send] = row;
     }
     for (let row = this.count - 1, end = row; row >= 0; row -= 1) {
       if (row + 1 < this.count && event[row + 1] !== event[row]) end = row;
@@ -76,7 +78,7 @@ export class RunModel {
   }
 
   #arrives(send: number): boolean {
-    return this.data.rows.kind[this.fate[send]!] !== Kind.DROP;
+    return this.data.rows.kind[this.outcomeRow[send]!] !== Kind.DROP;
   }
 
   #slowUs(): number {
@@ -95,13 +97,13 @@ export class RunModel {
    * Returns the node that a row happened on, or -1. A drop or duplication happens in the network,
    * where neither node sees it.
    */
-  actorOf(row: number): number {
+  getActor(row: number): number {
     const { kind, node } = this.data.rows;
     return kind[row] === Kind.DROP || kind[row] === Kind.DUPLICATE ? -1 : node[row]!;
   }
 
   /** Returns the first row of the event that contains `row`. */
-  headOf(row: number): number {
+  findEventStart(row: number): number {
     const { kind, cause } = this.data.rows;
     let at = row;
     while (at > 0 && kind[at]! >= Kind.FIRST_INNER_KIND) {

@@ -2,12 +2,13 @@ import type { CauseData, FaultData, RunHead } from '../../html/report-data.ts';
 
 const NOT_CHECKED: CauseData = {
   faults: [],
-  sentence: 'The cause was not checked: this report was written without rerunning the scenario for each fault.',
+  sentence:
+    'The cause was not checked: this report was written without rerunning the scenario for each fault.',
 };
 
 /** Returns the cause to display, or null if nothing was violated or the run has no faults. */
-export function getCause({ cause, properties, told, faults }: RunHead): CauseData | null {
-  if (properties[told]?.verdict !== 'violated' || faults.length === 0) return null;
+export function getCause({ cause, properties, told: primary, faults }: RunHead): CauseData | null {
+  if (properties[primary]?.verdict !== 'violated' || faults.length === 0) return null;
   return cause ?? NOT_CHECKED;
 }
 

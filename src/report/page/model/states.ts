@@ -1,6 +1,6 @@
 import { diffFields, type Fields, type FieldsDelta } from '../../html/state-delta.ts';
-import type { Look } from '../../html/report-data.ts';
-import { KeptFields } from './kept-fields.ts';
+import type { LaneAppearance } from '../../html/report-data.ts';
+import { FieldSnapshot } from './field-snapshot.ts';
 import type { RunModel } from './run-model.ts';
 
 /** A period in which a node's role and label did not change. */
@@ -8,24 +8,24 @@ export interface Segment {
   readonly fromRow: number;
   /** The row of the next change, or the row count for the last segment. */
   readonly toRow: number;
-  readonly look: Look;
+  readonly look: LaneAppearance;
 }
 
 export interface NodeState {
-  readonly look: Look;
+  readonly look: LaneAppearance;
   readonly fields: Fields;
 }
 
 /** Number of changes between two full snapshots of a node's state, like RaftScope's checkpoints. */
 const KEYFRAME_EVERY = 256;
-const DOWN: Look = { tone: 'down', role: 'down', label: '' };
+const DOWN: LaneAppearance = { tone: 'down', role: 'down', label: '' };
 
 /** Reconstructs the state of any node at any row from deltas and periodic snapshots. */
 export class StateHistory {
   readonly #model: RunModel;
   /** For each node, the indexes of its state changes. */
   readonly #changes: number[][];
-  readonly #keyframes: KeptFields[][];
+  readonly #keyframes: FieldSnapshot[][];
 
   constructor(model: RunModel) {
     this.#model = model;
@@ -47,7 +47,7 @@ export class StateHistory {
 
   /** Returns the state of a node before the event that contains `row`. */
   before(node: number, row: number): NodeState {
-    const first = this.#model.headOf(row);
+    const first = this.#model.findEventStart(row);
     return first <= 0 ? { look: DOWN, fields: {} } : this.at(node, first - 1);
   }
 
@@ -75,7 +75,7 @@ export class StateHistory {
     const rows = this.#model.data.states.row;
     if (direction === 1)
       return rows.find((other) => other > (this.#model.lastRowOfEvent[row] ?? row)) ?? -1;
-    const first = this.#model.headOf(row);
+    const first = this.#model.findEventStart(row);
     return rows.findLast((other) => other < first) ?? -1;
   }
 
@@ -98,7 +98,7 @@ export class StateHistory {
     const changes = this.#changes[node]!;
     const wanted = Math.floor(position / KEYFRAME_EVERY);
     let frame = Math.min(wanted, keyframes.length - 1);
-    let fields = frame < 0 ? KeptFields.NONE : keyframes[frame]!;
+    let fields = frame < 0 ? FieldSnapshot.NONE : keyframes[frame]!;
     for (let at = frame < 0 ? 0 : frame * KEYFRAME_EVERY + 1; at <= position; at += 1) {
       fields = fields.after(deltas.at(changes[at]!) as FieldsDelta);
       if (at % KEYFRAME_EVERY === 0) {

@@ -3,7 +3,7 @@ import type { Store } from '../app/store.ts';
 import { describeTotalEffect } from '../../text/describe-fault.ts';
 import { formatFailureName, formatVerdict } from '../../text/verdict-text.ts';
 import { displayName } from '../../../util/aliases.ts';
-import { byId, h, replace, visible } from './dom.ts';
+import { byId, h, replace, escapeControls } from './dom.ts';
 
 /**
  * Mounts the Campaign tab: failures grouped by signature, fault statistics, and missed coverage
@@ -37,8 +37,8 @@ export function mountCampaign(
       { class: 'totals', 'data-testid': 'totals' },
       `${campaign.seeds} runs: ${campaign.passed} passed, ${campaign.failed} failed, ${campaign.inconclusive} inconclusive`,
     ),
-    ...campaign.text.map((line) => h('p', {}, visible(line))),
-    ...campaign.divergences.map((line) => h('p', { class: 'bad' }, visible(line))),
+    ...campaign.text.map((line) => h('p', {}, escapeControls(line))),
+    ...campaign.divergences.map((line) => h('p', { class: 'bad' }, escapeControls(line))),
     h(
       'table',
       { class: 'buckets' },
@@ -53,12 +53,12 @@ export function mountCampaign(
           ),
         ),
       ),
-      h('tbody', {}, ...campaign.buckets.map((bucket) => bucketRow(bucket, store, copy))),
+      h('tbody', {}, ...campaign.buckets.map((bucket) => renderBucketRow(bucket, store, copy))),
     ),
     h(
       'div',
       { class: 'columns' },
-      numbers(
+      renderNumberTable(
         'Faults and their effects',
         ['fault', 'scheduled', 'injected', 'effective', 'total effect'],
         campaign.faults.map(([kind, scheduled, injected, effective, effect]) => [
@@ -68,13 +68,13 @@ export function mountCampaign(
         ]),
         (row) => row[3] === '0',
       ),
-      numbers(
+      renderNumberTable(
         'Operations',
         ['operation', 'ok', 'failed', 'unknown', 'ok during faults'],
         campaign.operations.map((row) => row.map(String)),
         () => false,
       ),
-      numbers(
+      renderNumberTable(
         'Marks reached',
         ['mark', 'runs'],
         campaign.marks.map((row) => row.map(String)),
@@ -87,12 +87,12 @@ export function mountCampaign(
           'section',
           {},
           h('h4', {}, 'Never reached'),
-          h('ul', {}, ...campaign.missed.map((goal) => h('li', {}, visible(goal)))),
+          h('ul', {}, ...campaign.missed.map((goal) => h('li', {}, escapeControls(goal)))),
         ),
   );
 }
 
-function bucketRow(
+function renderBucketRow(
   bucket: CampaignData['buckets'][number],
   store: Store,
   copy: (text: string) => void,
@@ -114,11 +114,11 @@ function bucketRow(
   return h(
     'tr',
     {},
-    h('td', {}, `✗ ${visible(formatFailureName(bucket.signature, bucket.sentence))}`),
-    h('td', {}, visible(bucket.scenario)),
+    h('td', {}, `✗ ${escapeControls(formatFailureName(bucket.signature, bucket.sentence))}`),
+    h('td', {}, escapeControls(bucket.scenario)),
     h('td', { class: 'number' }, String(bucket.count)),
-    h('td', { class: 'number' }, visible(bucket.seed)),
-    h('td', {}, visible(bucket.sentence)),
+    h('td', { class: 'number' }, escapeControls(bucket.seed)),
+    h('td', {}, escapeControls(bucket.sentence)),
     h(
       'td',
       {},
@@ -138,7 +138,7 @@ function bucketRow(
   );
 }
 
-function numbers(
+function renderNumberTable(
   title: string,
   heads: readonly string[],
   rows: readonly (readonly string[])[],
@@ -160,7 +160,7 @@ function numbers(
             'tr',
             { class: isIdle(row) ? 'idle' : '' },
             ...row.map((value, column) =>
-              h('td', { class: column === 0 ? '' : 'number' }, visible(value)),
+              h('td', { class: column === 0 ? '' : 'number' }, escapeControls(value)),
             ),
           ),
         ),

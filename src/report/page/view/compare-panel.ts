@@ -2,7 +2,7 @@ import type { ReportData } from '../../html/report-data.ts';
 import type { Store } from '../app/store.ts';
 import { alignRuns, type Pairing } from '../model/align-runs.ts';
 import { displayName } from '../../../util/aliases.ts';
-import { byId, foreign, h, replace, visible } from './dom.ts';
+import { byId, isolateText, h, replace, escapeControls } from './dom.ts';
 
 const BEFORE = 6;
 const AFTER = 40;
@@ -10,11 +10,11 @@ const AFTER = 40;
 /** Mounts the Compare tab, which shows two runs side by side around their first divergence. */
 export function mountCompare(report: ReportData, store: Store): void {
   const element = byId('panel-compare');
-  let drawn = false;
+  let isRendered = false;
   store.listen((state) => {
     if (state.tab !== 'compare') return;
-    if (drawn) return;
-    drawn = true;
+    if (isRendered) return;
+    isRendered = true;
     const { divergence, runs } = report;
     if (divergence === null || runs.length < 2) {
       replace(
@@ -30,7 +30,7 @@ export function mountCompare(report: ReportData, store: Store): void {
       return;
     }
     const head = divergence.text.map((line) =>
-      h('p', { 'data-testid': 'divergence' }, visible(line)),
+      h('p', { 'data-testid': 'divergence' }, escapeControls(line)),
     );
     if (divergence.event === null) {
       replace(element, h('h3', {}, 'The two runs are identical'), ...head);
@@ -47,8 +47,8 @@ export function mountCompare(report: ReportData, store: Store): void {
       element,
       h('h3', {}, `The runs diverge at event ${divergence.event}`),
       ...head,
-      scheduleDiff(report),
-      figureDiff(report),
+      renderScheduleDiff(report),
+      renderMetricDiff(report),
       h(
         'table',
         { class: 'compare' },
@@ -59,17 +59,17 @@ export function mountCompare(report: ReportData, store: Store): void {
             'tr',
             {},
             ...['A', 'B'].flatMap((name, run) => [
-              h('th', { scope: 'col' }, `${name}: seed ${visible(runs[run]!.head.seed)}`),
+              h('th', { scope: 'col' }, `${name}: seed ${escapeControls(runs[run]!.head.seed)}`),
             ]),
           ),
         ),
-        h('tbody', {}, ...pairs.map((pair) => pairRow(store, pair, divergence.rows))),
+        h('tbody', {}, ...pairs.map((pair) => renderPairRow(store, pair, divergence.rows))),
       ),
     );
   });
 }
 
-function pairRow(
+function renderPairRow(
   store: Store,
   { left, right, same }: Pairing,
   first: readonly [number, number],
@@ -78,12 +78,12 @@ function pairRow(
   return h(
     'tr',
     { class: `${same ? 'same' : 'differs'}${isFirst ? ' first' : ''}` },
-    cell(store, 0, left),
-    cell(store, 1, right),
+    renderCell(store, 0, left),
+    renderCell(store, 1, right),
   );
 }
 
-function cell(store: Store, run: number, row: number): HTMLElement {
+function renderCell(store: Store, run: number, row: number): HTMLElement {
   if (row < 0) return h('td', { class: 'empty' }, '');
   const { model } = store.open(run);
   return h(
@@ -99,16 +99,16 @@ function cell(store: Store, run: number, row: number): HTMLElement {
         },
       },
       h('span', { class: 'time' }, `${(model.timeUs(row) / 1_000_000).toFixed(6)} s `),
-      foreign(model.describe(row).slice(0, 160)),
+      isolateText(model.describe(row).slice(0, 160)),
     ),
   );
 }
 
 /** Renders the metrics that differ between the runs. Returns null if none do. */
-function figureDiff({ runs }: ReportData): HTMLElement | null {
+function renderMetricDiff({ runs }: ReportData): HTMLElement | null {
   const [a = [], b = []] = runs.map(({ head }) => head.figures ?? []);
-  const valueIn = (figures: typeof a, name: string): string =>
-    figures.find((one) => one.name === name)?.value ?? 'not measured';
+  const valueIn = (metrics: typeof a, name: string): string =>
+    metrics.find((one) => one.name === name)?.value ?? 'not measured';
   const rows = [...new Set([...a, ...b].map(({ name }) => name))]
     .map((name) => [name, valueIn(a, name), valueIn(b, name)] as const)
     .filter(([, inA, inB]) => inA !== inB);
@@ -143,7 +143,7 @@ function figureDiff({ runs }: ReportData): HTMLElement | null {
 }
 
 /** Renders the faults that occur in only one of the runs. */
-function scheduleDiff({ runs }: ReportData): HTMLElement | null {
+function renderScheduleDiff({ runs }: ReportData): HTMLElement | null {
   const [a, b] = runs.map(({ head }) => head.faults.map(({ planned }) => planned));
   const only = (list: readonly string[], other: readonly string[]): string[] =>
     list.filter((text) => !other.includes(text));
@@ -152,5 +152,5 @@ function scheduleDiff({ runs }: ReportData): HTMLElement | null {
     ...only(b!, a!).map((text) => `only in B: ${text}`),
   ];
   if (lines.length === 0) return h('p', { class: 'count' }, 'Both runs have the same faults.');
-  return h('ul', { class: 'chain' }, ...lines.map((line) => h('li', {}, visible(line))));
+  return h('ul', { class: 'chain' }, ...lines.map((line) => h('li', {}, escapeControls(line))));
 }

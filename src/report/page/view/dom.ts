@@ -34,12 +34,12 @@ export function h<K extends keyof HTMLElementTagNameMap>(
  * Wraps untrusted text in `<bdi>`, so that right-to-left characters cannot reorder the text around
  * it.
  */
-export function foreign(text: string): HTMLElement {
-  return h('bdi', {}, visible(text));
+export function isolateText(text: string): HTMLElement {
+  return h('bdi', {}, escapeControls(text));
 }
 
 /** Replaces control characters and bidirectional overrides with `\uXXXX` escapes. */
-export function visible(text: string): string {
+export function escapeControls(text: string): string {
   return text.replaceAll(
     /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u200e\u200f\u202a-\u202e\u2066-\u2069]/g,
     (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
@@ -64,7 +64,7 @@ export function mountLiveRegion(store: Store): void {
     if (state.cursor === before.cursor || state.cursor < 0) return;
     const { model } = store.current;
     const event = model.data.rows.event[state.cursor]!;
-    element.textContent = `event ${event} of ${model.data.head.events}, ${visible(model.describe(state.cursor).slice(0, 200))}`;
+    element.textContent = `event ${event} of ${model.data.head.events}, ${escapeControls(model.describe(state.cursor).slice(0, 200))}`;
   });
 }
 

@@ -2,7 +2,7 @@ import { firstAtLeast } from '../../../util/lists.ts';
 import * as Kind from '../../../sim/engine/event-kind.ts';
 import type { Store } from '../app/store.ts';
 import { filterRows } from '../model/filter-rows.ts';
-import { byId, clipAndCount, foreign, h, replace } from './dom.ts';
+import { byId, clipAndCount, isolateText, h, replace } from './dom.ts';
 
 const MAX_TEXT_LENGTH = 300;
 
@@ -10,9 +10,9 @@ const ROW_HEIGHT = 22;
 /**
  * Browsers limit the height of an element. Longer lists are scaled to scroll within this height.
  */
-const MOST_PIXELS = 8_000_000;
+const MAX_SCROLL_HEIGHT = 8_000_000;
 const OVERSCAN = 10;
-const HEADS = ['event', 'time', 'node', 'kind', 'description'] as const;
+const COLUMN_TITLES = ['event', 'time', 'node', 'kind', 'description'] as const;
 
 /**
  * A table of all rows of the run, which is also the accessible alternative to the diagram. It is
@@ -36,7 +36,8 @@ export class EventsTable {
       id: 'filter',
       type: 'search',
       placeholder: 'filter: n1 kind:drop AppendEntries …',
-      'aria-label': 'Filter events. A row must match every term: a node name, a kind such as kind:drop, or any text',
+      'aria-label':
+        'Filter events. A row must match every term: a node name, a kind such as kind:drop, or any text',
       oninput: () => {
         store.set({ filter: this.#input.value });
       },
@@ -46,7 +47,7 @@ export class EventsTable {
     this.#table = h(
       'table',
       { class: 'events', 'aria-label': 'Events of the run' },
-      h('thead', {}, h('tr', {}, ...HEADS.map((name) => h('th', { scope: 'col' }, name)))),
+      h('thead', {}, h('tr', {}, ...COLUMN_TITLES.map((name) => h('th', { scope: 'col' }, name)))),
       this.#body,
     );
     this.#spacer = h('div', { class: 'spacer' }, this.#table);
@@ -102,11 +103,11 @@ export class EventsTable {
   }
 
   get #height(): number {
-    return Math.min(MOST_PIXELS, this.#length * ROW_HEIGHT);
+    return Math.min(MAX_SCROLL_HEIGHT, this.#length * ROW_HEIGHT);
   }
 
   /** Returns the scroll offset of a list item, in pixels. */
-  #topOf(index: number): number {
+  #getOffset(index: number): number {
     return this.#length === 0 ? 0 : (index / this.#length) * this.#height;
   }
 
@@ -114,7 +115,7 @@ export class EventsTable {
     const { cursor } = this.#store.state;
     if (cursor < 0) return;
     const index = this.#rows === null ? cursor : firstAtLeast(this.#rows, cursor);
-    const top = this.#topOf(index);
+    const top = this.#getOffset(index);
     const { scrollTop, clientHeight } = this.#scroller;
     if (top < scrollTop + ROW_HEIGHT || top > scrollTop + clientHeight - 2 * ROW_HEIGHT)
       this.#scroller.scrollTop = Math.max(0, top - clientHeight / 2);
@@ -127,7 +128,7 @@ export class EventsTable {
     const first = Math.floor((scrollTop / Math.max(1, this.#height)) * this.#length);
     const from = Math.max(0, first - OVERSCAN);
     const to = Math.min(this.#length, first + visibleRows + OVERSCAN);
-    const offset = Math.max(0, this.#topOf(first) - (first - from) * ROW_HEIGHT);
+    const offset = Math.max(0, this.#getOffset(first) - (first - from) * ROW_HEIGHT);
     this.#table.style.transform = `translateY(${offset}px)`;
     const items: HTMLElement[] = [];
     for (let index = from; index < to; index += 1) items.push(this.#item(index));
@@ -155,7 +156,7 @@ export class EventsTable {
       h('td', { class: 'number' }, (model.timeUs(row) / 1_000_000).toFixed(6)),
       h('td', {}, model.names[rows.node[row]!] ?? ''),
       h('td', {}, kind),
-      h('td', { class: 'what' }, foreign(clipAndCount(model.describe(row), MAX_TEXT_LENGTH))),
+      h('td', { class: 'what' }, isolateText(clipAndCount(model.describe(row), MAX_TEXT_LENGTH))),
     );
   }
 }

@@ -2,8 +2,8 @@ import type { ReportData } from '../../html/report-data.ts';
 import { SHORT_HASH_DIGITS } from '../../text/format.ts';
 import type { Store } from '../app/store.ts';
 import type { Theme } from '../app/theme.ts';
-import { headlineOf } from '../model/headline.ts';
-import { byId, h, replace, visible } from './dom.ts';
+import { buildHeadline } from '../model/headline.ts';
+import { byId, h, replace, escapeControls } from './dom.ts';
 
 export interface HeaderActions {
   readonly copyReproduce: () => void;
@@ -24,12 +24,12 @@ export function mountHeader(
     if (store.current === shown) return;
     shown = store.current;
     const { head } = store.current.model.data;
-    const { mood, sign, badge } = headlineOf(head);
+    const { status: mood, sign, badge } = buildHeadline(head);
     replace(
       element,
       h('span', { class: `badge ${mood}`, 'data-testid': 'badge' }, `${sign} ${badge}`),
-      h('span', { class: 'scenario' }, visible(head.scenario)),
-      h('span', { class: 'fact' }, 'seed ', h('code', {}, visible(head.seed))),
+      h('span', { class: 'scenario' }, escapeControls(head.scenario)),
+      h('span', { class: 'fact' }, 'seed ', h('code', {}, escapeControls(head.seed))),
       head.hash === ''
         ? null
         : h(
@@ -41,7 +41,7 @@ export function mountHeader(
       head.bug === null
         ? null
         : h('span', { class: 'fact' }, 'planted bug ', h('code', {}, head.bug)),
-      report.runs.length > 1 ? runPicker(report, store) : null,
+      report.runs.length > 1 ? renderRunPicker(report, store) : null,
       h('span', { class: 'gap' }),
       head.reproduce === ''
         ? null
@@ -63,14 +63,19 @@ export function mountHeader(
       ),
       h(
         'button',
-        { id: 'help-button', title: 'Keyboard shortcuts (?)', 'aria-keyshortcuts': '?', onclick: actions.help },
+        {
+          id: 'help-button',
+          title: 'Keyboard shortcuts (?)',
+          'aria-keyshortcuts': '?',
+          onclick: actions.help,
+        },
         '? Shortcuts',
       ),
     );
   });
 }
 
-function runPicker(report: ReportData, store: Store): HTMLElement {
+function renderRunPicker(report: ReportData, store: Store): HTMLElement {
   const select = h('select', {
     'aria-label': 'Run',
     onchange: () => {
@@ -83,7 +88,7 @@ function runPicker(report: ReportData, store: Store): HTMLElement {
       h(
         'option',
         { value: index },
-        `${letter}: ${visible(head.scenario)}, seed ${visible(head.seed)}`,
+        `${letter}: ${escapeControls(head.scenario)}, seed ${escapeControls(head.seed)}`,
       ),
     );
   }

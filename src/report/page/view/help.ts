@@ -10,13 +10,12 @@ export function mountHelp(): { readonly open: () => void; readonly close: () => 
     h(
       'dl',
       { class: 'keys' },
-      ...KEYS.flatMap(({ shown, what }) => [h('dt', {}, h('kbd', {}, shown)), h('dd', {}, what)]),
+      ...KEYS.flatMap(({ label: shown, description: what }) => [
+        h('dt', {}, h('kbd', {}, shown)),
+        h('dd', {}, what),
+      ]),
     ),
-    h(
-      'p',
-      {},
-      'Drag the diagram to pan, scroll to zoom, and click an item to inspect it.',
-    ),
+    h('p', {}, 'Drag the diagram to pan, scroll to zoom, and click an item to inspect it.'),
     h(
       'button',
       {

@@ -1,11 +1,11 @@
 import * as Kind from '../../../sim/engine/event-kind.ts';
-import { isQuiet } from '../draw/events.ts';
-import { arrowOf, sendsInView } from '../draw/messages.ts';
-import { operationExtent, operationsInView } from '../draw/operations.ts';
-import { faultExtent } from '../draw/bands.ts';
+import { isCollapsed } from '../draw/events.ts';
+import { layOutArrow, findVisibleSends } from '../draw/messages.ts';
+import { measureOperationExtent, findVisibleOperations } from '../draw/operations.ts';
+import { measureFaultExtent } from '../draw/bands.ts';
 import { laneAt, FAULT_ROW_HEIGHT } from '../layout/lanes.ts';
 import { rowX, type Scene } from '../draw/scene.ts';
-import { operationText } from '../model/operation-index.ts';
+import { formatOperation } from '../model/operation-index.ts';
 
 /** An item under the pointer: its row and operation (each -1 if none), and its tooltip text. */
 export interface Hit {
@@ -14,12 +14,12 @@ export interface Hit {
   readonly text: string;
 }
 
-const NEAR = 5;
+const HIT_RADIUS = 5;
 
 /**
  * Returns the item at a point. Faults take priority, then operations, events, messages and states.
  */
-export function hitAt(scene: Scene, x: number, y: number): Hit | null {
+export function hitTest(scene: Scene, x: number, y: number): Hit | null {
   if (x < scene.left) return null;
   return (
     faultAt(scene, x, y) ??
@@ -35,7 +35,7 @@ function faultAt(scene: Scene, x: number, y: number): Hit | null {
   const at = Math.floor((y - layout.faultTop) / FAULT_ROW_HEIGHT);
   if (at < 0 || at >= layout.faultRows) return null;
   for (const [index, fault] of model.data.head.faults.entries()) {
-    const extent = faultExtent(scene, fault);
+    const extent = measureFaultExtent(scene, fault);
     if (faultRows[index] !== at || extent === null) continue;
     if (x < extent[0] - 2 || x > Math.max(extent[1], extent[0] + 6)) continue;
     const on = fault.targets.map((node) => model.names[node]).join(', ');
@@ -52,12 +52,12 @@ function operationAt(scene: Scene, x: number, y: number): Hit | null {
   const lane = laneAt(scene.layout, y);
   if (lane === undefined || y < lane.barTop || y > lane.barTop + lane.barHeight) return null;
   const { model } = scene;
-  for (const operation of operationsInView(scene)) {
+  for (const operation of findVisibleOperations(scene)) {
     if (operation.node !== lane.node) continue;
-    const extent = operationExtent(scene, operation);
+    const extent = measureOperationExtent(scene, operation);
     if (extent === null || x < extent[0] - 2 || x > extent[1] + 2) continue;
     const row = operation.completeRow >= 0 ? operation.completeRow : operation.invokeRow;
-    return { row, operation: operation.index, text: operationText(operation, model.names) };
+    return { row, operation: operation.index, text: formatOperation(operation, model.names) };
   }
   return null;
 }
@@ -68,11 +68,11 @@ function eventAt(scene: Scene, x: number, y: number): Hit | null {
   const { model } = scene;
   const { kind, node } = model.data.rows;
   let best = -1;
-  let distance = NEAR;
+  let distance = HIT_RADIUS;
   for (let row = scene.firstRow; row < scene.endRow; row += 1) {
     if (node[row] !== lane.node) continue;
     if (kind[row]! >= Kind.FIRST_INNER_KIND && kind[row] !== Kind.MARK) continue;
-    if (isQuiet(scene, row)) continue;
+    if (isCollapsed(scene, row)) continue;
     const away = Math.abs(rowX(scene, row) - x);
     if (away < distance) [best, distance] = [row, away];
   }
@@ -82,28 +82,28 @@ function eventAt(scene: Scene, x: number, y: number): Hit | null {
 function messageAt(scene: Scene, x: number, y: number): Hit | null {
   if (scene.endRow - scene.firstRow > 30_000) return null;
   let best = -1;
-  let distance = NEAR;
-  for (const send of sendsInView(scene)) {
-    const arrow = arrowOf(scene, send);
+  let distance = HIT_RADIUS;
+  for (const send of findVisibleSends(scene)) {
+    const arrow = layOutArrow(scene, send);
     if (arrow === null) continue;
     const away = distanceToLine(x, y, arrow.x1, arrow.y1, arrow.x2, arrow.y2);
     if (away < distance) [best, distance] = [send, away];
   }
   if (best < 0) return null;
   const { model } = scene;
-  const end = model.fate[best]!;
+  const end = model.outcomeRow[best]!;
   const hit = rowHit(scene, end >= 0 ? end : best);
-  const way =
+  const latency =
     end >= 0
       ? ` (${((model.timeUs(end) - model.timeUs(best)) / 1_000).toFixed(1)} ms in flight)`
       : '';
-  return { ...hit, text: `${model.describe(best)}\n${hit.text}${way}` };
+  return { ...hit, text: `${model.describe(best)}\n${hit.text}${latency}` };
 }
 
 function segmentAt(scene: Scene, x: number, y: number): Hit | null {
   const lane = laneAt(scene.layout, y);
   if (lane === undefined || y > lane.barTop + lane.barHeight) return null;
-  for (const { fromRow, toRow, look } of scene.fixtures.segments[lane.node] ?? [])
+  for (const { fromRow, toRow, look } of scene.staticLayout.segments[lane.node] ?? [])
     if (x >= rowX(scene, fromRow) && x < rowX(scene, toRow))
       return {
         row: fromRow,

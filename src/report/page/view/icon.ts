@@ -15,7 +15,7 @@ const PATHS = {
 export type IconName = keyof typeof PATHS;
 
 /** Creates a decorative icon. The button that contains it must provide an accessible label. */
-export function icon(name: IconName): SVGSVGElement {
+export function createIcon(name: IconName): SVGSVGElement {
   const svg = document.createElementNS(SVG, 'svg');
   svg.setAttribute('viewBox', '0 0 16 16');
   svg.setAttribute('class', 'icon');

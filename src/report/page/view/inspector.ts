@@ -3,31 +3,31 @@ import * as Kind from '../../../sim/engine/event-kind.ts';
 import type { Fields } from '../../html/state-delta.ts';
 import type { FaultData } from '../../html/report-data.ts';
 import type { Store } from '../app/store.ts';
-import { effectsOf, whyChain } from '../model/causality.ts';
-import { guessRelatedFault, faultOfLoss } from '../model/related-faults.ts';
+import { findEffects, findCausalChain } from '../model/causality.ts';
+import { guessRelatedFault, findDroppingFault } from '../model/related-faults.ts';
 import { getCause, listProvenFaults } from '../model/stated-cause.ts';
 import type { RunModel } from '../model/run-model.ts';
-import { operationText } from '../model/operation-index.ts';
+import { formatOperation } from '../model/operation-index.ts';
 import { formatUnchecked, formatVerdict } from '../../text/verdict-text.ts';
 import { displayName } from '../../../util/aliases.ts';
-import { byId, clip, foreign, h, replace, visible } from './dom.ts';
+import { byId, clip, isolateText, h, replace, escapeControls } from './dom.ts';
 
 const MAX_TEXT_LENGTH = 160;
 
-const SHOWN = 2_000;
+const MAX_INLINE_LENGTH = 2_000;
 
 /** Renders untrusted text. Very long text is truncated, with a button that shows all of it. */
-function longText(text: string): HTMLElement {
-  if (text.length <= SHOWN) return h('bdi', {}, visible(text));
+function renderLongText(text: string): HTMLElement {
+  if (text.length <= MAX_INLINE_LENGTH) return h('bdi', {}, escapeControls(text));
   const rest = h('button', { class: 'small' }, `show all ${text.length} characters`);
-  const element = h('bdi', {}, visible(text.slice(0, SHOWN)), '… ', rest);
+  const element = h('bdi', {}, escapeControls(text.slice(0, MAX_INLINE_LENGTH)), '… ', rest);
   rest.addEventListener('click', () => {
-    element.replaceChildren(visible(text));
+    element.replaceChildren(escapeControls(text));
   });
   return element;
 }
 
-const EFFECTS = 6;
+const MAX_EFFECTS = 6;
 
 /**
  * Mounts the inspector, which shows the selected row's causes, effects, state changes and source
@@ -47,21 +47,21 @@ export function mountInspector(store: Store): void {
           { class: 'empty' },
           'No event is selected. Click one, or press → to go to the first notable event.',
         ),
-        ...propertyList(model),
+        ...renderChecks(model),
       );
       return;
     }
-    const node = model.actorOf(row);
+    const node = model.getActor(row);
     replace(
       element,
-      h('h2', { 'data-testid': 'inspected' }, foreign(model.describe(row))),
-      facts(model, row),
-      operationPart(store, row),
-      whyPart(store, row),
-      effectPart(store, row),
+      h('h2', { 'data-testid': 'inspected' }, isolateText(model.describe(row))),
+      renderDetails(model, row),
+      renderOperation(store, row),
+      renderCauses(store, row),
+      renderEffects(store, row),
       node < 0
         ? null
-        : statePart(
+        : renderStateDiff(
             states.before(node, row).fields,
             states.at(node, row).fields,
             model.names[node]!,
@@ -71,7 +71,7 @@ export function mountInspector(store: Store): void {
               render();
             },
           ),
-      payloadPart(model, row),
+      renderPayload(model, row),
     );
   };
   let shown: unknown = null;
@@ -83,7 +83,7 @@ export function mountInspector(store: Store): void {
 }
 
 /** Lists the verdict of each property. */
-function propertyList(model: RunModel): HTMLElement[] {
+function renderChecks(model: RunModel): HTMLElement[] {
   const { properties } = model.data.head;
   const signs = { holds: '✓', violated: '✗', inconclusive: '?', vacuous: '∅' };
   return [
@@ -101,14 +101,16 @@ function propertyList(model: RunModel): HTMLElement[] {
           : h(
               'li',
               { class: 'not-judged' },
-              visible(`– ${displayName(name)} ${formatUnchecked({ procedure })}: ${notJudged}`),
+              escapeControls(
+                `– ${displayName(name)} ${formatUnchecked({ procedure })}: ${notJudged}`,
+              ),
             ),
       ),
     ),
   ];
 }
 
-function facts(model: RunModel, row: number): HTMLElement {
+function renderDetails(model: RunModel, row: number): HTMLElement {
   const { rows, head } = model.data;
   const place = head.places[rows.place[row]!];
   const entries: [string, string][] = [
@@ -124,7 +126,7 @@ function facts(model: RunModel, row: number): HTMLElement {
       'latency',
       `${((model.timeUs(row) - model.timeUs(send)) / 1_000).toFixed(3)} ms`,
     ]);
-  const cut = faultOfLoss(model, row);
+  const cut = findDroppingFault(model, row);
   if (cut !== null) entries.push(['dropped by', cut.id]);
   return h(
     'dl',
@@ -133,7 +135,7 @@ function facts(model: RunModel, row: number): HTMLElement {
   );
 }
 
-function operationPart(store: Store, row: number): HTMLElement | null {
+function renderOperation(store: Store, row: number): HTMLElement | null {
   const { model } = store.current;
   const operation = model.operation(model.operationOfRow[row]!);
   if (operation === undefined) return null;
@@ -142,13 +144,13 @@ function operationPart(store: Store, row: number): HTMLElement | null {
     'p',
     { class: isCulprit ? 'operation-line bad' : 'operation-line' },
     isCulprit ? '✗ violating operation ' : '',
-    foreign(operationText(operation, model.names)),
+    isolateText(formatOperation(operation, model.names)),
   );
 }
 
-function whyPart(store: Store, row: number): HTMLElement {
+function renderCauses(store: Store, row: number): HTMLElement {
   const { model } = store.current;
-  const chain = whyChain(model, row);
+  const chain = findCausalChain(model, row);
   return h(
     'section',
     {},
@@ -157,7 +159,7 @@ function whyPart(store: Store, row: number): HTMLElement {
     h(
       'ol',
       { class: 'chain', 'data-testid': 'why' },
-      ...chain.map((one) => h('li', {}, rowLink(store, one))),
+      ...chain.map((one) => h('li', {}, renderRowLink(store, one))),
     ),
     ...createFaultLines(store, row),
   );
@@ -175,38 +177,40 @@ function createFaultLines(store: Store, row: number): HTMLElement[] {
       'p',
       { class: 'fault-line' },
       `⚡ ${label}: `,
-      faultLink(store, startRow, text),
+      renderFaultLink(store, startRow, text),
       index === 0 ? h('kbd', {}, 'f') : null,
     );
   const cause = row === head.violationRow ? getCause(head) : null;
   const proven = listProvenFaults(head);
   if (cause !== null)
     return proven.length === 0
-      ? [h('p', { class: 'fault-line' }, visible(cause.sentence))]
+      ? [h('p', { class: 'fault-line' }, escapeControls(cause.sentence))]
       : proven.map((fault, index) => createLine('proven cause', fault, index));
   const guess = guessRelatedFault(model, row);
   if (guess === null || guess.startRow < 0) return [];
-  const isOwnStart = guess.startRow === row && proven.includes(guess);
+  const isProvenFaultStart = guess.startRow === row && proven.includes(guess);
   return [
     createLine(
-      isOwnStart ? 'proven cause of the violation' : 'nearest fault (a guess, not a proven cause)',
+      isProvenFaultStart
+        ? 'proven cause of the violation'
+        : 'nearest fault (a guess, not a proven cause)',
       guess,
     ),
   ];
 }
 
-function effectPart(store: Store, row: number): HTMLElement | null {
-  const found = effectsOf(store.current.model, row, EFFECTS);
+function renderEffects(store: Store, row: number): HTMLElement | null {
+  const found = findEffects(store.current.model, row, MAX_EFFECTS);
   if (found.length === 0) return null;
   return h(
     'section',
     {},
     h('h3', {}, 'Effects'),
-    h('ul', { class: 'chain' }, ...found.map((one) => h('li', {}, rowLink(store, one)))),
+    h('ul', { class: 'chain' }, ...found.map((one) => h('li', {}, renderRowLink(store, one)))),
   );
 }
 
-function rowLink(store: Store, row: number): HTMLElement {
+function renderRowLink(store: Store, row: number): HTMLElement {
   const { model } = store.current;
   const time = (model.timeUs(row) / 1_000_000).toFixed(3);
   return h(
@@ -218,11 +222,11 @@ function rowLink(store: Store, row: number): HTMLElement {
       },
     },
     h('span', { class: 'time' }, `${time} s `),
-    foreign(clip(model.describe(row), MAX_TEXT_LENGTH)),
+    isolateText(clip(model.describe(row), MAX_TEXT_LENGTH)),
   );
 }
 
-function faultLink(store: Store, row: number, text: string): HTMLElement {
+function renderFaultLink(store: Store, row: number, text: string): HTMLElement {
   return h(
     'button',
     {
@@ -232,11 +236,11 @@ function faultLink(store: Store, row: number, text: string): HTMLElement {
         store.moveTo(row);
       },
     },
-    visible(text),
+    escapeControls(text),
   );
 }
 
-function statePart(
+function renderStateDiff(
   before: Fields,
   after: Fields,
   name: string,
@@ -290,9 +294,9 @@ function statePart(
               h(
                 'tr',
                 { class: changed.includes(field) ? 'changed' : '' },
-                h('th', { scope: 'row' }, visible(field)),
-                h('td', {}, valueNode(before[field])),
-                h('td', {}, valueNode(after[field])),
+                h('th', { scope: 'row' }, escapeControls(field)),
+                h('td', {}, renderValue(before[field])),
+                h('td', {}, renderValue(after[field])),
               ),
             ),
           ),
@@ -300,23 +304,25 @@ function statePart(
   );
 }
 
-const MOST_ITEMS = 6;
+const MAX_ITEMS = 6;
 
 /** Renders a state value. A long list shows only its last items, because logs change at the end. */
-export function valueNode(value: LaneValue | undefined): HTMLElement {
+export function renderValue(value: LaneValue | undefined): HTMLElement {
   if (value === undefined) return h('span', { class: 'empty' }, '–');
   if (Array.isArray(value)) {
     const items = value as readonly LaneValue[];
-    const left = items.length - MOST_ITEMS;
+    const omitted = items.length - MAX_ITEMS;
     const shown = items
-      .slice(-MOST_ITEMS)
+      .slice(-MAX_ITEMS)
       .map((item) => (typeof item === 'string' ? item : JSON.stringify(item)));
-    return longText(`${left > 0 ? `(${left} earlier) ` : ''}${shown.join(' · ') || 'empty'}`);
+    return renderLongText(
+      `${omitted > 0 ? `(${omitted} earlier) ` : ''}${shown.join(' · ') || 'empty'}`,
+    );
   }
-  return longText(typeof value === 'string' ? value : JSON.stringify(value));
+  return renderLongText(typeof value === 'string' ? value : JSON.stringify(value));
 }
 
-function payloadPart(model: RunModel, row: number): HTMLElement | null {
+function renderPayload(model: RunModel, row: number): HTMLElement | null {
   const text = model.payloadText(row);
   if (text === null) return null;
   const pretty = text.length > 20_000 ? text : JSON.stringify(JSON.parse(text), null, 1);
@@ -324,6 +330,6 @@ function payloadPart(model: RunModel, row: number): HTMLElement | null {
     'section',
     {},
     h('h3', {}, 'Payload'),
-    h('pre', { class: 'payload', 'data-testid': 'payload' }, longText(pretty)),
+    h('pre', { class: 'payload', 'data-testid': 'payload' }, renderLongText(pretty)),
   );
 }

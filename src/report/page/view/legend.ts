@@ -1,10 +1,10 @@
 import { OKABE_ITO, readPalette } from '../draw/palette.ts';
 import { OVERRUN } from '../draw/swimlanes.ts';
-import { fillPattern, TONES, type Tone } from '../draw/tones.ts';
+import { fillPattern, STATE_STYLES, type StateStyleName } from '../draw/state-styles.ts';
 import type { Store } from '../app/store.ts';
 import type { Theme } from '../app/theme.ts';
 import { byId, h, replace } from './dom.ts';
-import { swatch, toneSwatch } from './swatch.ts';
+import { createSwatch, createStateSwatch } from './swatch.ts';
 
 /** Mounts the legend, which uses the protocol's role names and the diagram's drawing functions. */
 export function mountLegend(store: Store, theme: Theme): void {
@@ -13,22 +13,26 @@ export function mountLegend(store: Store, theme: Theme): void {
   const render = (): void => {
     const { head } = store.current.model.data;
     const { message, past, future, drop } = readPalette(element);
-    const roles = rolesByTone(head.looks);
+    const roles = groupRolesByStyle(head.looks);
     replace(
       element,
-      ...[...roles].map(([tone, words]) => item(toneSwatch(tone), words.join(', '))),
+      ...[...roles].map(([tone, roleNames]) =>
+        renderItem(createStateSwatch(tone), roleNames.join(', ')),
+      ),
       (head.overruns ?? []).length === 0
         ? null
-        : item(overrunSwatch(), 'believes it holds a lock that it lost'),
-      item(arrow(message, []), 'message'),
-      item(arrow(past, []), 'happened before the selected event'),
-      item(arrow(future, [5, 3]), 'happened after it'),
-      item(arrow(drop, [], true), 'dropped'),
-      item(box(OKABE_ITO.green), 'ok'),
-      item(box('#8a8a8a', true), 'failed'),
-      item(box(OKABE_ITO.yellow, false, true), 'unknown outcome'),
-      head.culprit === null ? null : item(box(OKABE_ITO.vermillion), 'violating operation'),
-      ...head.nodes.map(({ name }, node) => toggle(store, name, node)),
+        : renderItem(renderOverrunSwatch(), 'believes it holds a lock that it lost'),
+      renderItem(renderArrow(message, []), 'message'),
+      renderItem(renderArrow(past, []), 'happened before the selected event'),
+      renderItem(renderArrow(future, [5, 3]), 'happened after it'),
+      renderItem(renderArrow(drop, [], true), 'dropped'),
+      renderItem(renderBox(OKABE_ITO.green), 'ok'),
+      renderItem(renderBox('#8a8a8a', true), 'failed'),
+      renderItem(renderBox(OKABE_ITO.yellow, false, true), 'unknown outcome'),
+      head.culprit === null
+        ? null
+        : renderItem(renderBox(OKABE_ITO.vermillion), 'violating operation'),
+      ...head.nodes.map(({ name }, node) => renderNodeToggle(store, name, node)),
     );
   };
   store.listen((state, before) => {
@@ -39,25 +43,25 @@ export function mountLegend(store: Store, theme: Theme): void {
   theme.listen(render);
 }
 
-function rolesByTone(
-  looks: readonly { readonly tone: Tone; readonly role: string }[],
-): Map<Tone, string[]> {
-  const found = new Map<Tone, string[]>();
-  for (const tone of Object.keys(TONES) as Tone[]) {
-    const words = [
+function groupRolesByStyle(
+  looks: readonly { readonly tone: StateStyleName; readonly role: string }[],
+): Map<StateStyleName, string[]> {
+  const found = new Map<StateStyleName, string[]>();
+  for (const tone of Object.keys(STATE_STYLES) as StateStyleName[]) {
+    const roleNames = [
       ...new Set(looks.filter((look) => look.tone === tone).map(({ role }) => role)),
-    ].filter((word) => word !== 'up');
-    if (words.length > 0) found.set(tone, words);
+    ].filter((roleName) => roleName !== 'up');
+    if (roleNames.length > 0) found.set(tone, roleNames);
   }
   return found;
 }
 
-function item(picture: HTMLElement, text: string): HTMLElement {
+function renderItem(picture: HTMLElement, text: string): HTMLElement {
   return h('span', { class: 'legend-item' }, picture, text);
 }
 
-function arrow(color: string, dash: number[], cross = false): HTMLElement {
-  return swatch(26, 12, (context) => {
+function renderArrow(color: string, dash: number[], cross = false): HTMLElement {
+  return createSwatch(26, 12, (context) => {
     context.strokeStyle = color;
     context.lineWidth = 1.4;
     context.setLineDash(dash);
@@ -76,14 +80,14 @@ function arrow(color: string, dash: number[], cross = false): HTMLElement {
   });
 }
 
-function overrunSwatch(): HTMLElement {
-  return swatch(22, 12, (context) => {
+function renderOverrunSwatch(): HTMLElement {
+  return createSwatch(22, 12, (context) => {
     fillPattern(context, OVERRUN, 0, 3, 22, 6);
   });
 }
 
-function box(color: string, strike = false, dashed = false): HTMLElement {
-  return swatch(22, 12, (context) => {
+function renderBox(color: string, strike = false, dashed = false): HTMLElement {
+  return createSwatch(22, 12, (context) => {
     context.globalAlpha = 0.35;
     context.fillStyle = color;
     context.fillRect(0, 0, 22, 12);
@@ -99,7 +103,7 @@ function box(color: string, strike = false, dashed = false): HTMLElement {
   });
 }
 
-function toggle(store: Store, name: string, node: number): HTMLElement {
+function renderNodeToggle(store: Store, name: string, node: number): HTMLElement {
   const shown = !store.state.hidden.has(node);
   return h(
     'button',

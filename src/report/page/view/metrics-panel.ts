@@ -2,18 +2,18 @@ import uPlot from 'uplot';
 
 import type { Store } from '../app/store.ts';
 import type { Theme } from '../app/theme.ts';
-import { definitionOf } from '../../../sim/faults/fault-kinds.ts';
+import { getFaultDefinition } from '../../../sim/faults/fault-kinds.ts';
 import { OKABE_ITO, readPalette } from '../draw/palette.ts';
-import { nameWidth } from '../draw/scene.ts';
-import { metricsOf, type Metrics } from '../model/metrics.ts';
-import type { FigureData } from '../../html/report-data.ts';
+import { measureNameColumn } from '../draw/scene.ts';
+import { computeMetrics, type Metrics } from '../model/metrics.ts';
+import type { MetricData } from '../../html/report-data.ts';
 import { displayName } from '../../../util/aliases.ts';
 import { byId, h, replace } from './dom.ts';
 
 const CHART_HEIGHT = 132;
 const RIGHT = 14;
 /** If fewer data points than this are in view, opening the tab zooms out to the whole run. */
-const FEWEST_POINTS = 12;
+const MIN_POINTS = 12;
 
 interface Line {
   readonly label: string;
@@ -30,18 +30,18 @@ const NODE_LINES: readonly Pick<Line, 'color' | 'dash'>[] = [[], [6, 3], [2, 2]]
 );
 
 /** Renders all metrics of the run with their descriptions. */
-function figureTable(figures: readonly FigureData[]): HTMLElement {
+function renderMetricTable(runMetrics: readonly MetricData[]): HTMLElement {
   return h(
     'details',
     { 'data-testid': 'figures', class: 'figures' },
-    h('summary', {}, `All ${figures.length} metrics of this run`),
+    h('summary', {}, `All ${runMetrics.length} metrics of this run`),
     h(
       'table',
       {},
       h(
         'tbody',
         {},
-        ...figures.map(({ name, value, sentence }) =>
+        ...runMetrics.map(({ name, value, sentence }) =>
           h(
             'tr',
             {},
@@ -61,23 +61,23 @@ function figureTable(figures: readonly FigureData[]): HTMLElement {
 export class MetricsPanel {
   readonly #store: Store;
   #charts: uPlot[] = [];
-  #drawn: unknown = null;
+  #renderedRun: unknown = null;
   #metrics: Metrics | null = null;
   /** A note that appears when the charts show only part of the run. */
-  readonly #shown: HTMLElement = h('p', {});
+  readonly #rangeNote: HTMLElement = h('p', {});
 
   constructor(store: Store, theme: Theme) {
     this.#store = store;
     store.listen((state, before) => {
       if (state.tab !== 'metrics') return;
-      if (this.#drawn !== store.current) this.#build();
+      if (this.#renderedRun !== store.current) this.#build();
       // Zoom out when the user switches here from a narrow view. A link that opens this tab keeps
       // its range.
-      if (before.tab !== 'metrics' && this.#pointsInView() < FEWEST_POINTS) this.#showAll();
+      if (before.tab !== 'metrics' && this.#pointsInView() < MIN_POINTS) this.#showAll();
       this.#follow();
     });
     theme.listen(() => {
-      this.#drawn = null;
+      this.#renderedRun = null;
       if (store.state.tab === 'metrics') {
         this.#build();
         this.#follow();
@@ -98,11 +98,11 @@ export class MetricsPanel {
   }
 
   #build(): void {
-    this.#drawn = this.#store.current;
+    this.#renderedRun = this.#store.current;
     for (const chart of this.#charts) chart.destroy();
     this.#charts = [];
     const { model } = this.#store.current;
-    const metrics = metricsOf(model);
+    const metrics = computeMetrics(model);
     this.#metrics = metrics;
     const box = h('div', { class: 'charts' });
     const seconds = metrics.unavailable.reduce((sum, [from, to]) => sum + to - from, 0) / 1_000_000;
@@ -120,7 +120,7 @@ export class MetricsPanel {
               )
               .join(', ')}.`,
       ),
-      this.#shown,
+      this.#rangeNote,
       box,
     );
     const { dark } = readPalette(box);
@@ -156,27 +156,27 @@ export class MetricsPanel {
     this.#add(box, 'messages in flight', metrics, [
       { label: 'in flight', color: OKABE_ITO.blue, values: metrics.inFlight },
     ]);
-    if (metrics.deciding.length > 0)
+    if (metrics.leadingRoles.length > 0)
       this.#add(
         box,
         'nodes by role',
         metrics,
-        metrics.deciding.map(({ role, values }, at) => ({
+        metrics.leadingRoles.map(({ role, values }, at) => ({
           label: role,
           values,
           ...NODE_LINES[at % NODE_LINES.length]!,
         })),
       );
-    const { figures = [] } = model.data.head;
-    if (figures.length > 0) byId('panel-metrics').append(figureTable(figures));
+    const { figures: runMetrics = [] } = model.data.head;
+    if (runMetrics.length > 0) byId('panel-metrics').append(renderMetricTable(runMetrics));
   }
 
   /** Adds a chart of the requests that were sent to one side of a partition. */
   #addSide(box: HTMLElement, side: 'larger' | 'smaller', metrics: Metrics): void {
     const requests = metrics[side];
     if (requests === null) return;
-    const who = side === 'larger' ? 'the larger side' : 'the smaller side';
-    this.#add(box, `partition: requests / s to ${who}, by start time`, metrics, [
+    const sideName = side === 'larger' ? 'the larger side' : 'the smaller side';
+    this.#add(box, `partition: requests / s to ${sideName}, by start time`, metrics, [
       { label: 'succeeded', color: OKABE_ITO.green, values: requests.answered },
       { label: 'rejected', color: OKABE_ITO.vermillion, dash: [6, 3], values: requests.refused },
       {
@@ -211,7 +211,7 @@ export class MetricsPanel {
             size: 24,
             values: (_chart, ticks) => ticks.map((tick) => `${Number(tick.toFixed(6))} s`),
           },
-          { ...axis, size: nameWidth(this.#store.current.model.names) },
+          { ...axis, size: measureNameColumn(this.#store.current.model.names) },
         ],
         series: [
           { label: 's' },
@@ -263,9 +263,9 @@ export class MetricsPanel {
     const line = this.#store.current.axis(axis);
     const [min, max] = [line.timeAt(from) / 1_000_000, line.timeAt(to) / 1_000_000];
     const end = line.timeAt(line.end) / 1_000_000;
-    this.#shown.hidden = max - min >= end * 0.99;
+    this.#rangeNote.hidden = max - min >= end * 0.99;
     replace(
-      this.#shown,
+      this.#rangeNote,
       `Zoomed to the diagram's range: ${min.toFixed(3)}–${max.toFixed(3)} s of ${end.toFixed(3)} s. `,
       h(
         'button',
@@ -292,7 +292,7 @@ export class MetricsPanel {
       );
     ctx.save();
     for (const { kind, startUs, endUs, effect } of model.data.head.faults) {
-      if (startUs === null || definitionOf(kind).harmless === true) continue;
+      if (startUs === null || getFaultDefinition(kind).harmless === true) continue;
       const [from, to] = [at(startUs), at(endUs ?? model.endUs)];
       ctx.globalAlpha = effect > 0 ? 0.22 : 0.08;
       ctx.fillStyle = palette.sides[0]!;

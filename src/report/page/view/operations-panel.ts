@@ -1,13 +1,13 @@
 import type { OperationData } from '../../html/report-data.ts';
 import type { Store } from '../app/store.ts';
-import { outcomeText, requestText } from '../../../history/formats/operation-text.ts';
-import { puzzlesOf, type Puzzle } from '../model/own-order.ts';
-import { byId, clipAndCount, foreign, h, replace, visible } from './dom.ts';
-import { OwnOrder } from './own-order-view.ts';
+import { formatOutcome, formatRequest } from '../../../history/formats/operation-text.ts';
+import { buildOrderProblems, type OrderProblem } from '../model/manual-order.ts';
+import { byId, clipAndCount, isolateText, h, replace, escapeControls } from './dom.ts';
+import { ManualOrderEditor } from './manual-order-editor.ts';
 
 const MAX_TEXT_LENGTH = 120;
 
-const MOST_LISTED = 500;
+const MAX_LISTED = 500;
 
 /**
  * Mounts the Operations tab: the history, its linearization, and an editor for trying other orders.
@@ -15,20 +15,20 @@ const MOST_LISTED = 500;
 export function mountOperations(store: Store): void {
   const element = byId('panel-operations');
   let shownRun: unknown = null;
-  let puzzles: Puzzle[] = [];
+  let problems: OrderProblem[] = [];
   let chosen = 0;
   const render = (): void => {
     const { model } = store.current;
     const { head } = model.data;
     if (shownRun !== store.current) {
       shownRun = store.current;
-      puzzles = head.model === null ? [] : puzzlesOf(head.operations, head.model);
+      problems = head.model === null ? [] : buildOrderProblems(head.operations, head.model);
       chosen = Math.max(
         0,
-        puzzles.findIndex((one) => one.calls.has(head.culprit ?? -1)),
+        problems.findIndex((one) => one.calls.has(head.culprit ?? -1)),
       );
     }
-    const puzzle = puzzles[chosen];
+    const problem = problems[chosen];
     replace(
       element,
       h(
@@ -38,10 +38,10 @@ export function mountOperations(store: Store): void {
           'section',
           {},
           h('h3', {}, 'Client operations'),
-          orderSentence(store, puzzle),
-          operationList(store, puzzle),
+          renderOrderSummary(store, problem),
+          renderOperationList(store, problem),
         ),
-        puzzle === undefined
+        problem === undefined
           ? h(
               'section',
               {},
@@ -54,12 +54,12 @@ export function mountOperations(store: Store): void {
                   : 'This history has no sequential model, so there is no order to try.',
               ),
             )
-          : new OwnOrder(store, puzzle, picker()).element,
+          : new ManualOrderEditor(store, problem, picker()).element,
       ),
     );
   };
   const picker = (): HTMLElement | null => {
-    if (puzzles.length < 2) return null;
+    if (problems.length < 2) return null;
     const select = h('select', {
       'aria-label': 'Object',
       onchange: () => {
@@ -67,22 +67,22 @@ export function mountOperations(store: Store): void {
         render();
       },
     });
-    for (const [index, { object, operations }] of puzzles.entries())
+    for (const [index, { object, operations }] of problems.entries())
       select.append(
         h(
           'option',
           { value: index },
-          `${visible(object ?? 'all')} (${operations.length} operations)`,
+          `${escapeControls(object ?? 'all')} (${operations.length} operations)`,
         ),
       );
     select.value = String(chosen);
     return select;
   };
-  let drawnRun: unknown = null;
+  let renderedRun: unknown = null;
   store.listen((state) => {
     if (state.tab !== 'operations') return;
-    if (drawnRun !== store.current) {
-      drawnRun = store.current;
+    if (renderedRun !== store.current) {
+      renderedRun = store.current;
       render();
     }
     for (const row of element.querySelectorAll('tr[data-operation]')) {
@@ -92,10 +92,10 @@ export function mountOperations(store: Store): void {
   });
 }
 
-function orderSentence(store: Store, puzzle: Puzzle | undefined): HTMLElement | null {
+function renderOrderSummary(store: Store, problem: OrderProblem | undefined): HTMLElement | null {
   const { orders, culprit } = store.current.model.data.head;
   const order =
-    orders.find(({ object }) => object === (puzzle?.object ?? null)) ??
+    orders.find(({ object }) => object === (problem?.object ?? null)) ??
     (orders.length === 1 ? orders[0] : undefined);
   if (order === undefined) return null;
   const text = order.complete
@@ -117,17 +117,17 @@ function orderSentence(store: Store, puzzle: Puzzle | undefined): HTMLElement | 
   );
 }
 
-function operationList(store: Store, puzzle: Puzzle | undefined): HTMLElement {
+function renderOperationList(store: Store, problem: OrderProblem | undefined): HTMLElement {
   const { model } = store.current;
   const { head } = model.data;
   const witness = new Set(head.properties[head.told]?.operations ?? []);
   const all =
-    puzzle === undefined
+    problem === undefined
       ? head.operations
       : head.operations.filter(
-          ({ index, key }) => puzzle.calls.has(index) || key === puzzle.object,
+          ({ index, key }) => problem.calls.has(index) || key === problem.object,
         );
-  const near = aroundOf(all, head.culprit);
+  const near = selectAroundCulprit(all, head.culprit);
   return h(
     'div',
     { class: 'scroll', tabindex: 0, role: 'region', 'aria-label': 'Operations' },
@@ -156,7 +156,7 @@ function operationList(store: Store, puzzle: Puzzle | undefined): HTMLElement {
         'tbody',
         {},
         ...near.map((operation) =>
-          operationRow(
+          renderOperationRow(
             store,
             operation,
             head.culprit === operation.index
@@ -171,14 +171,17 @@ function operationList(store: Store, puzzle: Puzzle | undefined): HTMLElement {
   );
 }
 
-function aroundOf(all: readonly OperationData[], culprit: number | null): readonly OperationData[] {
-  if (all.length <= MOST_LISTED) return all;
+function selectAroundCulprit(
+  all: readonly OperationData[],
+  culprit: number | null,
+): readonly OperationData[] {
+  if (all.length <= MAX_LISTED) return all;
   const at = all.findIndex(({ index }) => index === culprit);
-  const from = Math.max(0, Math.min(at < 0 ? 0 : at - MOST_LISTED / 2, all.length - MOST_LISTED));
-  return all.slice(from, from + MOST_LISTED);
+  const from = Math.max(0, Math.min(at < 0 ? 0 : at - MAX_LISTED / 2, all.length - MAX_LISTED));
+  return all.slice(from, from + MAX_LISTED);
 }
 
-function operationRow(store: Store, operation: OperationData, role: string): HTMLElement {
+function renderOperationRow(store: Store, operation: OperationData, role: string): HTMLElement {
   const { model } = store.current;
   const seconds = (us: number | null): string =>
     us === null ? '–' : `${(us / 1_000_000).toFixed(3)} s`;
@@ -194,10 +197,10 @@ function operationRow(store: Store, operation: OperationData, role: string): HTM
       },
     },
     h('td', { class: 'number' }, `${role === 'culprit' ? '✗ ' : ''}#${operation.index}`),
-    h('td', {}, visible(model.names[operation.node] ?? String(operation.process))),
-    h('td', {}, foreign(clipAndCount(requestText(operation), MAX_TEXT_LENGTH))),
+    h('td', {}, escapeControls(model.names[operation.node] ?? String(operation.process))),
+    h('td', {}, isolateText(clipAndCount(formatRequest(operation), MAX_TEXT_LENGTH))),
     h('td', { class: 'number' }, seconds(operation.invokeUs)),
     h('td', { class: 'number' }, operation.complete === null ? '…' : seconds(operation.completeUs)),
-    h('td', {}, foreign(clipAndCount(outcomeText(operation), MAX_TEXT_LENGTH))),
+    h('td', {}, isolateText(clipAndCount(formatOutcome(operation), MAX_TEXT_LENGTH))),
   );
 }

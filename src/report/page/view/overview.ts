@@ -1,8 +1,8 @@
 import type { Store } from '../app/store.ts';
 import type { Theme } from '../app/theme.ts';
-import { panned } from '../app/view-window.ts';
+import { panRange } from '../app/view-window.ts';
 import { readPalette } from '../draw/palette.ts';
-import { isMoment } from '../layout/fault-rows.ts';
+import { isInstantaneous } from '../layout/fault-rows.ts';
 import { prepareCanvas } from './canvas.ts';
 import { byId } from './dom.ts';
 
@@ -59,7 +59,7 @@ export class Overview {
     for (const fault of model.data.head.faults) {
       if (fault.startUs === null) continue;
       const from = x(axis.ofTime(fault.startUs));
-      const to = isMoment(fault)
+      const to = isInstantaneous(fault)
         ? from + 2
         : x(fault.endUs === null ? axis.end : axis.ofTime(fault.endUs));
       context.globalAlpha = fault.effect > 0 ? 0.35 : 0.12;
@@ -96,13 +96,13 @@ export class Overview {
     color: string,
   ): void {
     const counts = this.#countsFor(inner, part);
-    const most = counts.reduce((max, count) => Math.max(max, count), 1);
+    const maxCount = counts.reduce((max, count) => Math.max(max, count), 1);
     context.fillStyle = color;
     context.globalAlpha = 0.8;
     context.beginPath();
     for (const [column, count] of counts.entries()) {
       if (count === 0) continue;
-      const height = Math.max(1, (Math.log1p(count) / Math.log1p(most)) * (HEIGHT - 14));
+      const height = Math.max(1, (Math.log1p(count) / Math.log1p(maxCount)) * (HEIGHT - 14));
       context.rect(SIDE + column, HEIGHT - 3 - height, 1, height);
     }
     context.fill();
@@ -135,7 +135,7 @@ export class Overview {
     this.#canvas.setPointerCapture(event.pointerId);
     if (at < from || at > to) {
       const { end } = this.#store.current.axis(axis);
-      this.#store.set(panned(from, to, at - (from + to) / 2, end));
+      this.#store.set(panRange(from, to, at - (from + to) / 2, end));
     }
     this.#drag = { at, from: this.#store.state.from, to: this.#store.state.to };
   }
@@ -144,6 +144,6 @@ export class Overview {
     if (this.#drag === null) return;
     const { at, from, to } = this.#drag;
     const { end } = this.#store.current.axis(this.#store.state.axis);
-    this.#store.set(panned(from, to, this.#positionAt(event) - at, end));
+    this.#store.set(panRange(from, to, this.#positionAt(event) - at, end));
   }
 }

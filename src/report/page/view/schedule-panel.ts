@@ -1,13 +1,13 @@
 import type { Store } from '../app/store.ts';
-import { byId, h, replace, visible } from './dom.ts';
+import { byId, h, replace, escapeControls } from './dom.ts';
 
 /** Mounts the Schedule tab: the run's faults and the shrunk schedule, each with YAML to copy. */
 export function mountSchedule(store: Store, copy: (text: string) => void): void {
   const element = byId('panel-schedule');
-  let drawn: unknown = null;
+  let renderedRun: unknown = null;
   store.listen((state) => {
-    if (state.tab !== 'schedule' || drawn === store.current) return;
-    drawn = store.current;
+    if (state.tab !== 'schedule' || renderedRun === store.current) return;
+    renderedRun = store.current;
     const { model } = store.current;
     const { schedule, faults } = model.data.head;
     const { shrunk } = schedule;
@@ -22,8 +22,8 @@ export function mountSchedule(store: Store, copy: (text: string) => void): void 
           h('h3', {}, `Faults in this run (${faults.length})`),
           faults.length === 0
             ? h('p', { class: 'empty' }, 'No faults were scheduled.')
-            : faultTable(store),
-          schedule.yaml === '' ? null : paste('Scenario YAML', schedule.yaml, copy),
+            : renderFaultTable(store),
+          schedule.yaml === '' ? null : renderSnippet('Scenario YAML', schedule.yaml, copy),
         ),
         h(
           'section',
@@ -73,15 +73,15 @@ export function mountSchedule(store: Store, copy: (text: string) => void): void 
                       h(
                         'tr',
                         {},
-                        h('td', {}, visible(text)),
+                        h('td', {}, escapeControls(text)),
                         h('td', {}, needed ? '● required' : '○ not proven'),
                         h('td', {}, necessity),
                       ),
                     ),
                   ),
                 ),
-                ...shrunk.twin.map((line) => h('p', { class: 'twin' }, visible(line))),
-                paste('Shrunk scenario YAML', shrunk.yaml, copy),
+                ...shrunk.twin.map((line) => h('p', { class: 'twin' }, escapeControls(line))),
+                renderSnippet('Shrunk scenario YAML', shrunk.yaml, copy),
               ),
         ),
       ),
@@ -89,7 +89,7 @@ export function mountSchedule(store: Store, copy: (text: string) => void): void 
   });
 }
 
-function faultTable(store: Store): HTMLElement {
+function renderFaultTable(store: Store): HTMLElement {
   const { faults, nodes } = store.current.model.data.head;
   const seconds = (us: number | null, never: string): string =>
     us === null ? never : `${(us / 1_000_000).toFixed(3)} s`;
@@ -119,7 +119,7 @@ function faultTable(store: Store): HTMLElement {
               if (startRow >= 0) store.moveTo(startRow);
             },
           },
-          h('td', {}, visible(text)),
+          h('td', {}, escapeControls(text)),
           h('td', { class: 'number' }, seconds(startUs, 'never')),
           h('td', { class: 'number' }, startUs === null ? '' : seconds(endUs, 'end of run')),
           h('td', {}, targets.map((node) => nodes[node]?.name ?? '').join(' ')),
@@ -130,7 +130,7 @@ function faultTable(store: Store): HTMLElement {
   );
 }
 
-function paste(title: string, text: string, copy: (text: string) => void): HTMLElement {
+function renderSnippet(title: string, text: string, copy: (text: string) => void): HTMLElement {
   return h(
     'div',
     { class: 'paste' },

@@ -1,7 +1,7 @@
 import type { Store } from '../app/store.ts';
-import { panned, zoomed } from '../app/view-window.ts';
+import { panRange, zoomRange } from '../app/view-window.ts';
 import type { Scene } from '../draw/scene.ts';
-import { hitAt, type Hit } from './hit-test.ts';
+import { hitTest, type Hit } from './hit-test.ts';
 
 interface PointerActions {
   readonly hover: (hit: Hit | null, event: PointerEvent) => void;
@@ -57,7 +57,7 @@ export class SpaceTimePointer {
 
   #hit(event: PointerEvent): Hit | null {
     const scene = this.#scene();
-    return scene === null ? null : hitAt(scene, event.offsetX, event.offsetY);
+    return scene === null ? null : hitTest(scene, event.offsetX, event.offsetY);
   }
 
   #move(event: PointerEvent): void {
@@ -73,7 +73,7 @@ export class SpaceTimePointer {
     if (Math.abs(pixels) > DRAG_PIXELS) this.#dragged = true;
     if (!this.#dragged) return;
     const { from, to } = this.#down;
-    this.#store.set(panned(from, to, (-pixels * (to - from)) / scene.width, scene.axis.end));
+    this.#store.set(panRange(from, to, (-pixels * (to - from)) / scene.width, scene.axis.end));
   }
 
   #wheel(event: WheelEvent): void {
@@ -84,11 +84,11 @@ export class SpaceTimePointer {
     const { from, to } = this.#store.state;
     if (event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY)) {
       const by = event.deltaX !== 0 ? event.deltaX : event.deltaY;
-      this.#store.set(panned(from, to, (by * (to - from)) / scene.width, scene.axis.end));
+      this.#store.set(panRange(from, to, (by * (to - from)) / scene.width, scene.axis.end));
       return;
     }
     const around = from + ((event.offsetX - scene.left) / scene.width) * (to - from);
     const factor = event.deltaY > 0 ? ZOOM_PER_NOTCH : 1 / ZOOM_PER_NOTCH;
-    this.#store.set(zoomed(from, to, around, factor, scene.axis.end));
+    this.#store.set(zoomRange(from, to, around, factor, scene.axis.end));
   }
 }

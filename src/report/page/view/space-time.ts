@@ -1,32 +1,32 @@
 import type { Store } from '../app/store.ts';
 import type { Theme } from '../app/theme.ts';
-import { drawScene, type Shown } from '../draw/draw-scene.ts';
+import { drawScene, type FrameStats } from '../draw/draw-scene.ts';
 import { readPalette, type Palette } from '../draw/palette.ts';
-import { fixturesOf, sceneOf, type Fixtures, type Scene } from '../draw/scene.ts';
+import { buildStaticLayout, buildScene, type StaticLayout, type Scene } from '../draw/scene.ts';
 import { prepareCanvas } from './canvas.ts';
 import { byId } from './dom.ts';
-import { hitAt, type Hit } from './hit-test.ts';
+import { hitTest, type Hit } from './hit-test.ts';
 import { SpaceTimePointer } from './space-time-pointer.ts';
 import { showTooltip, hideTooltip } from './tooltip.ts';
 
 /** The fraction of the window height that the diagram uses. It grows if the lanes need more. */
-const ROOM_PART = 0.46;
+const HEIGHT_FRACTION = 0.46;
 const MIN_HEIGHT = 240;
 const MAX_HEIGHT = 640;
 
-function roomFor(windowHeight: number): number {
-  return Math.min(MAX_HEIGHT, Math.max(MIN_HEIGHT, windowHeight * ROOM_PART));
+function computeHeight(windowHeight: number): number {
+  return Math.min(MAX_HEIGHT, Math.max(MIN_HEIGHT, windowHeight * HEIGHT_FRACTION));
 }
 
 /** The space-time diagram, which shows messages, states, operations and faults over time. */
 export class SpaceTime {
   readonly canvas: HTMLCanvasElement;
   readonly #store: Store;
-  readonly #fixtures: (Fixtures | undefined)[] = [];
+  readonly #fixtures: (StaticLayout | undefined)[] = [];
   readonly #fixtureRuns: unknown[] = [];
   #palette: Palette | null = null;
   #scene: Scene | null = null;
-  #onShown: (shown: Shown, scene: Scene) => void;
+  #onShown: (shown: FrameStats, scene: Scene) => void;
   readonly #run: number | null;
   /** The selected row at the time of the last draw. */
   #cursor = -1;
@@ -36,7 +36,7 @@ export class SpaceTime {
     store: Store,
     theme: Theme,
     canvasId: string,
-    onShown: (shown: Shown, scene: Scene) => void,
+    onShown: (shown: FrameStats, scene: Scene) => void,
     run: number | null = null,
   ) {
     this.#store = store;
@@ -68,35 +68,35 @@ export class SpaceTime {
     return this.#scene;
   }
 
-  get fixtures(): Fixtures {
+  get fixtures(): StaticLayout {
     const index = this.#run ?? this.#store.state.run;
     const run = this.#store.open(index);
     if (this.#fixtureRuns[index] !== run) {
       this.#fixtureRuns[index] = run;
-      this.#fixtures[index] = fixturesOf(run);
+      this.#fixtures[index] = buildStaticLayout(run);
     }
     return this.#fixtures[index]!;
   }
 
   draw(): void {
     const box = this.canvas.parentElement!;
-    const size = { width: box.clientWidth, height: roomFor(window.innerHeight) };
+    const size = { width: box.clientWidth, height: computeHeight(window.innerHeight) };
     if (size.width === 0) return;
     this.#palette ??= readPalette(this.canvas);
     const { state } = this.#store;
     const run = this.#store.open(this.#run ?? state.run);
-    const scene = sceneOf(run, state, this.fixtures, size, this.#palette);
+    const scene = buildScene(run, state, this.fixtures, size, this.#palette);
     const context = prepareCanvas(this.canvas, size.width, scene.layout.height);
     this.#scene = scene;
     const shown = drawScene(context, scene);
     this.#onShown(shown, scene);
     if (state.cursor === this.#cursor) return;
     this.#cursor = state.cursor;
-    this.#showLaneOf(run.model.data.rows.node[state.cursor] ?? -1, scene);
+    this.#scrollToLane(run.model.data.rows.node[state.cursor] ?? -1, scene);
   }
 
   /** Scrolls the lane of the selected event into view if not all lanes fit. */
-  #showLaneOf(node: number, { layout }: Scene): void {
+  #scrollToLane(node: number, { layout }: Scene): void {
     const box = this.canvas.parentElement!;
     const lane = layout.byNode[node];
     if (lane === undefined) return;
@@ -107,7 +107,7 @@ export class SpaceTime {
 
   /** Returns the item at a point on the canvas. */
   hit(x: number, y: number): Hit | null {
-    return this.#scene === null ? null : hitAt(this.#scene, x, y);
+    return this.#scene === null ? null : hitTest(this.#scene, x, y);
   }
 
   #click(hit: Hit | null): void {

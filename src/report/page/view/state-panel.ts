@@ -1,9 +1,9 @@
 import { LOG_FIELD, LOG_FIRST_FIELD } from '../../../protocols/kit/lane.ts';
 import type { Store } from '../app/store.ts';
-import { conflictingIndexes, entryAt, logOf, termOf, type HeldLog } from '../model/logs.ts';
-import { byId, h, replace, visible } from './dom.ts';
-import { valueNode } from './inspector.ts';
-import { toneSwatch } from './swatch.ts';
+import { findConflicts, entryAt, extractLog, parseTerm, type NodeLog } from '../model/logs.ts';
+import { byId, h, replace, escapeControls } from './dom.ts';
+import { renderValue } from './inspector.ts';
+import { createStateSwatch } from './swatch.ts';
 
 const SHOWN_ENTRIES = 40;
 const LOG_FIELDS: readonly string[] = [LOG_FIELD, LOG_FIRST_FIELD];
@@ -28,12 +28,14 @@ export function mountStates(store: Store): void {
       return;
     }
     const now = model.names.map((_, node) => states.at(node, state.cursor));
-    const logs = now.map(({ fields }, node) => logOf(node, fields)).filter((log) => log !== null);
+    const logs = now
+      .map(({ fields }, node) => extractLog(node, fields))
+      .filter((log) => log !== null);
     const time = (model.timeUs(state.cursor) / 1_000_000).toFixed(6);
     replace(
       element,
       h('h3', {}, `States at event ${model.data.rows.event[state.cursor]!}, ${time} s`),
-      logs.length === 0 ? null : logStrip(logs, model.names),
+      logs.length === 0 ? null : renderLogs(logs, model.names),
       h(
         'div',
         { class: 'cards' },
@@ -44,7 +46,7 @@ export function mountStates(store: Store): void {
             h(
               'h4',
               {},
-              toneSwatch(look.tone),
+              createStateSwatch(look.tone),
               ` ${model.names[node]!} `,
               h('span', { class: 'role' }, `${look.role} ${look.label}`),
             ),
@@ -54,8 +56,8 @@ export function mountStates(store: Store): void {
               ...Object.entries(fields)
                 .filter(([name]) => !LOG_FIELDS.includes(name))
                 .flatMap(([name, value]) => [
-                  h('dt', {}, visible(name)),
-                  h('dd', {}, valueNode(value)),
+                  h('dt', {}, escapeControls(name)),
+                  h('dd', {}, renderValue(value)),
                 ]),
             ),
           ),
@@ -69,10 +71,10 @@ export function mountStates(store: Store): void {
  * Renders the logs with one row per node and one column per index. Each cell shows the entry's
  * term. Committed entries are bold, and conflicting entries are framed.
  */
-function logStrip(logs: readonly HeldLog[], names: readonly string[]): HTMLElement {
+function renderLogs(logs: readonly NodeLog[], names: readonly string[]): HTMLElement {
   const last = Math.max(...logs.map(({ first, entries }) => first + entries.length - 1), 1);
   const first = Math.max(Math.min(...logs.map((log) => log.first)), last - SHOWN_ENTRIES + 1);
-  const conflicts = conflictingIndexes(logs);
+  const conflicts = findConflicts(logs);
   const indexes = Array.from(
     { length: Math.max(0, last - first + 1) },
     (_, offset) => first + offset,
@@ -119,7 +121,7 @@ function logStrip(logs: readonly HeldLog[], names: readonly string[]): HTMLEleme
               `${names[log.node]!} `,
               h('span', { class: 'commit' }, `commit ${log.commit}`),
             ),
-            ...indexes.map((index) => logCell(log, index, conflicts)),
+            ...indexes.map((index) => renderLogCell(log, index, conflicts)),
           ),
         ),
       ),
@@ -127,7 +129,7 @@ function logStrip(logs: readonly HeldLog[], names: readonly string[]): HTMLEleme
   );
 }
 
-function logCell(log: HeldLog, index: number, conflicts: readonly number[]): HTMLElement {
+function renderLogCell(log: NodeLog, index: number, conflicts: readonly number[]): HTMLElement {
   const entry = entryAt(log, index);
   if (entry === undefined)
     return h(
@@ -137,12 +139,12 @@ function logCell(log: HeldLog, index: number, conflicts: readonly number[]): HTM
     );
   const committed = index <= log.commit;
   const conflict = conflicts.includes(index);
-  const term = termOf(entry);
+  const term = parseTerm(entry);
   return h(
     'td',
     {
       class: `term-${Number(term) % 6}${committed ? ' committed' : ' uncommitted'}${conflict ? ' conflict' : ''}`,
-      title: `index ${index}, term ${visible(entry)}${committed ? ', committed on this node' : ', not committed on this node'}${conflict ? ', conflicts with another node' : ''}`,
+      title: `index ${index}, term ${escapeControls(entry)}${committed ? ', committed on this node' : ', not committed on this node'}${conflict ? ', conflicts with another node' : ''}`,
     },
     term,
   );

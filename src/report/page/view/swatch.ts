@@ -1,15 +1,15 @@
-import { fillTone, type Tone } from '../draw/tones.ts';
+import { fillStateStyle, type StateStyleName } from '../draw/state-styles.ts';
 import { prepareCanvas } from './canvas.ts';
 import { h } from './dom.ts';
 
 /** Draws a legend sample with the same function as the lanes, so that the two always match. */
-export function toneSwatch(tone: Tone): HTMLElement {
-  return swatch(22, 12, (context) => {
-    fillTone(context, tone, 0, 0, 22, 12);
+export function createStateSwatch(tone: StateStyleName): HTMLElement {
+  return createSwatch(22, 12, (context) => {
+    fillStateStyle(context, tone, 0, 0, 22, 12);
   });
 }
 
-export function swatch(
+export function createSwatch(
   width: number,
   height: number,
   draw: (context: CanvasRenderingContext2D) => void,

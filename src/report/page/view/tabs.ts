@@ -17,8 +17,8 @@ const TITLES: Readonly<Record<Tab, string>> = {
  * Mounts the tabs below the diagram, except for `omitted`. They follow the WAI-ARIA tabs pattern:
  * one tab stop, with arrow keys to switch.
  */
-export function mountTabs(store: Store, left: readonly Tab[]): void {
-  const offered = TABS.filter((tab) => !left.includes(tab));
+export function mountTabs(store: Store, omitted: readonly Tab[]): void {
+  const offered = TABS.filter((tab) => !omitted.includes(tab));
   const buttons = offered.map((tab) =>
     h(
       'button',

@@ -1,15 +1,15 @@
 import { byId } from './dom.ts';
-import { visible } from './dom.ts';
+import { escapeControls } from './dom.ts';
 
-const MOST_CHARACTERS = 600;
+const MAX_CHARACTERS = 600;
 
 /** Shows a tooltip next to the pointer. */
 export function showTooltip(text: string, event: PointerEvent): void {
   const tooltip = byId('tooltip');
-  const shown = visible(text);
+  const shown = escapeControls(text);
   tooltip.textContent =
-    shown.length > MOST_CHARACTERS
-      ? `${shown.slice(0, MOST_CHARACTERS)}… (${shown.length} characters)`
+    shown.length > MAX_CHARACTERS
+      ? `${shown.slice(0, MAX_CHARACTERS)}… (${shown.length} characters)`
       : shown;
   tooltip.hidden = false;
   const { innerWidth, innerHeight } = window;

@@ -21,10 +21,10 @@ export function adviseOnFailedRequests(
     .filter(({ id }) => !activity.clients.has(id))
     .map(({ name }) => name);
   const hadFaults = faults.reports().some(({ effect }) => effect > 0);
-  const answered = requests.filter(({ status }) => status !== null);
+  const responded = requests.filter(({ status }) => status !== null);
   const advice = new Set([
     ...unknownHosts.map((host) => `No service is named ${host}. Use one of: ${names.join(', ')}.`),
-    ...answered.slice(0, 1).map((request) => adviseOnResponse(activity, request)),
+    ...responded.slice(0, 1).map((request) => adviseOnResponse(activity, request)),
     ...failedConnections.flatMap(({ from, peer, port }) =>
       peer === from
         ? [
@@ -64,13 +64,13 @@ function adviseOnResponse(
   { peer, method, path, status, grpcStatus }: Request,
 ): string {
   const response = grpcStatus === undefined ? String(status) : `gRPC status ${grpcStatus}`;
-  const what = `${simulation.nameOf(peer)} responded ${response} to ${method} ${stripQuery(path)}.`;
+  const summary = `${simulation.nameOf(peer)} responded ${response} to ${method} ${stripQuery(path)}.`;
   if (grpcStatus !== undefined || status! >= 500)
-    return `${what} Check its \`env\` and the services that it depends on.${quoteLogLine(services.get(peer)?.lastLogLine ?? null)}`;
+    return `${summary} Check its \`env\` and the services that it depends on.${quoteLogLine(services.get(peer)?.lastLogLine ?? null)}`;
   const part = [401, 403].includes(status!)
     ? 'credentials (fetch can send headers)'
     : [404, 405].includes(status!)
       ? 'method and path'
       : 'body and parameters';
-  return `${what} Check the request's ${part}. If the test expects this status, set \`expectedStatuses: [${status!}]\`.`;
+  return `${summary} Check the request's ${part}. If the test expects this status, set \`expectedStatuses: [${status!}]\`.`;
 }

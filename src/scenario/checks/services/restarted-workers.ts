@@ -1,8 +1,8 @@
-import { because, fact, tell } from '../../../checker/verdict/fact.ts';
-import { propertyOf } from '../judgement.ts';
+import { because, fact, renderViolation } from '../../../checker/verdict/fact.ts';
+import { createProperty } from '../check-result.ts';
 import type { PropertyResult, RunResult } from '../../run/run-result.ts';
 import { findFinalExit, ServiceActivity, type NodeExit } from './service-activity.ts';
-import { SERVICES_RETURN } from './service-watch.ts';
+import { SERVICE_RECOVERS } from './service-monitor.ts';
 import type { World } from '../../run/world.ts';
 import { formatDuration } from '../../spec/units.ts';
 import { quoteLogLine } from './service-notes.ts';
@@ -13,7 +13,7 @@ import { quoteLogLine } from './service-notes.ts';
 /** Lists the services that a fault took down and that exited after their restart. */
 export function listExitsAfterRestart({ world, properties, failures }: RunResult): NodeExit[] {
   const activity = ServiceActivity.find(world.simulation);
-  const property = properties.find(({ name }) => name === SERVICES_RETURN);
+  const property = properties.find(({ name }) => name === SERVICE_RECOVERS);
   if (activity === null || property?.verdict !== 'holds' || property.notJudged !== undefined)
     return [];
   const exits = activity.listExits(activity.services);
@@ -30,7 +30,7 @@ export function listExitsAfterRestart({ world, properties, failures }: RunResult
  * Returns a violation of `service-recovers` if one of these services survives the run without
  * faults.
  */
-export function judgeExitsAfterRestart(
+export function checkExitsAfterRestart(
   exits: readonly NodeExit[],
   { simulation, scenario }: World,
 ): PropertyResult | null {
@@ -43,15 +43,15 @@ export function judgeExitsAfterRestart(
   const { node, code, event, atUs, lastLogLine } = exit;
   const anomaly = fact`${node} exited with code ${code} at ${formatDuration(atUs)}, after a fault restarted it.${quoteLogLine(lastLogLine)}`;
   const proof = because('without faults', fact`Without faults, ${node} runs until the end.`);
-  return propertyOf(
-    SERVICES_RETURN,
+  return createProperty(
+    SERVICE_RECOVERS,
     {
       verdict: 'violated',
-      ...tell({ ...anomaly, kind: SERVICES_RETURN }, [proof]),
+      ...renderViolation({ ...anomaly, kind: SERVICE_RECOVERS }, [proof]),
       nodes: [node],
       event,
       procedure: 'run without faults',
     },
-    scenario.declared[SERVICES_RETURN],
+    scenario.declared[SERVICE_RECOVERS],
   );
 }

@@ -1,6 +1,6 @@
 import { READS } from '../../../checker/recognition/independent-keys.ts';
 import type { NodeActivity } from '../../../services/runtime/node-activity.ts';
-import type { Judgement } from '../judgement.ts';
+import type { CheckResult } from '../check-result.ts';
 import { adviseOnFailedRequests } from './request-advice.ts';
 import { isPreparation, isRead, isSuccess, isWrite, stripQuery } from '../request-kinds.ts';
 import { findFinalExit, ServiceActivity, type Request, type Traffic } from './service-activity.ts';
@@ -41,7 +41,7 @@ export function checkServiceCoverage(world: World): CoverageCheck[] | null {
  * Reports a client that exited with a non-zero code, which may signal a failed check. Returns null
  * if none did.
  */
-export function judgeClientExits({ simulation }: World): Judgement | null {
+export function checkClientExits({ simulation }: World): CheckResult | null {
   const activity = ServiceActivity.find(simulation);
   const exit = activity?.listExits(activity.clients).find(({ code }) => code !== 0);
   if (exit === undefined) return null;
@@ -121,7 +121,7 @@ function checkWrites(world: World, activity: ServiceActivity, traffic: Traffic):
   if (writes.length === 0) return [];
   const areInterrupted =
     writes.every((write) => write.status === null && !traffic.unsent.includes(write)) &&
-    mayBeAimedAt(world, writes.length);
+    canFaultsExplain(world, writes.length);
   if (areInterrupted || writes.some((write) => isSuccess(write, activity.setup.expectedStatuses)))
     return [{ name: 'writes', gap: null }];
   return [{ name: 'writes', gap: describeGap(world, activity, traffic, 'write', writes) }];
@@ -131,7 +131,7 @@ function checkWrites(world: World, activity: ServiceActivity, traffic: Traffic):
  * Whether the scenario's own faults can account for this many writes of unknown outcome. A scenario
  * that kills a service during its only write, and then reads, tests exactly that outcome.
  */
-export function mayBeAimedAt({ scenario, faults, drivers }: World, writes: number): boolean {
+export function canFaultsExplain({ scenario, faults, drivers }: World, writes: number): boolean {
   if (scenario.nemesis !== null) return false;
   return writes <= faults.reports().filter(({ effect }) => effect > 0).length * drivers.length;
 }

@@ -104,8 +104,8 @@ export function listIgnoredSettings(env: Variables): string[] {
  */
 function parseFlags({ NODE_OPTIONS: text }: Variables): string[] {
   const flags: string[] = [];
-  for (const word of String(text ?? '').match(/(?:"(?:\\.|[^"\\])*"|\S)+/g) ?? []) {
-    const bare = word.replaceAll('"', '');
+  for (const token of String(text ?? '').match(/(?:"(?:\\.|[^"\\])*"|\S)+/g) ?? []) {
+    const bare = token.replaceAll('"', '');
     const last = flags.at(-1);
     if (!bare.startsWith('-') && last?.includes('=') === false)
       flags.splice(-1, 1, `${last}=${bare}`);

@@ -40,12 +40,12 @@ export function countRequests({
   failedConnections,
 }: Pick<Traffic, 'requests' | 'failedConnections'>): RequestCounts {
   const responses: Record<string, number> = {};
-  const answered = requests.filter(({ status }) => status !== null);
-  for (const name of answered.map(classifyResponse).sort((x, y) => (x < y ? -1 : 1)))
+  const responded = requests.filter(({ status }) => status !== null);
+  for (const name of responded.map(classifyResponse).sort((x, y) => (x < y ? -1 : 1)))
     responses[name] = (responses[name] ?? 0) + 1;
   return {
     responses,
-    unanswered: requests.length - answered.length,
+    unanswered: requests.length - responded.length,
     failedConnections: failedConnections.length,
   };
 }

@@ -1,7 +1,7 @@
 /**
  * Copies values of `object` into `into`, starting at `at`. Returns the index after the last one.
  */
-export type Read = (object: object, into: unknown[], at: number) => number;
+export type Read = (object: object, into: unknown[], position: number) => number;
 
 /** Access to the fields that one class declares. tools/build/snapshot-fields.mjs generates it. */
 export interface ClassFields {
@@ -11,7 +11,7 @@ export interface ClassFields {
   readonly variables: readonly string[];
   readonly readConstants: Read;
   readonly readVariables: Read;
-  readonly writeVariables: (object: object, from: readonly unknown[], at: number) => void;
+  readonly writeVariables: (object: object, from: readonly unknown[], position: number) => void;
 }
 
 type Generated = readonly [
@@ -30,9 +30,13 @@ const SNAPSHOT_FIELDS: unique symbol = Symbol.for('splitbrain.snapshotFields');
  */
 export function findClassFields(prototype: object): readonly ClassFields[] | null {
   const chain: ClassFields[] = [];
-  for (let at = prototype; at !== Object.prototype; at = Object.getPrototypeOf(at) as object) {
-    if (!Object.hasOwn(at.constructor, SNAPSHOT_FIELDS)) return null;
-    chain.unshift(parse(Reflect.get(at.constructor, SNAPSHOT_FIELDS) as Generated));
+  for (
+    let position = prototype;
+    position !== Object.prototype;
+    position = Object.getPrototypeOf(position) as object
+  ) {
+    if (!Object.hasOwn(position.constructor, SNAPSHOT_FIELDS)) return null;
+    chain.unshift(parse(Reflect.get(position.constructor, SNAPSHOT_FIELDS) as Generated));
   }
   return chain;
 }

@@ -21,11 +21,11 @@ const CONSTANT: Layout = { read: null, write: () => undefined };
 export const ITERATOR: Layout = { ...CONSTANT };
 
 export const ARRAY: Layout = {
-  read: (object, into, at) => {
+  read: (object, into, offset) => {
     const items = object as unknown[];
     const { length } = items;
-    for (let index = 0; index < length; index += 1) into[at + index] = items[index];
-    return at + length;
+    for (let index = 0; index < length; index += 1) into[offset + index] = items[index];
+    return offset + length;
   },
   write: (object, from, start, end) => {
     const items = object as unknown[];
@@ -40,10 +40,10 @@ export const ARRAY: Layout = {
 };
 
 export const MAP: Layout = {
-  read: (object, into, at) => {
+  read: (object, into, offset) => {
     const map = object as Map<unknown, unknown>;
-    if (map.size === 0) return at;
-    let end = at;
+    if (map.size === 0) return offset;
+    let end = offset;
     for (const [key, value] of map) {
       into[end] = key;
       into[end + 1] = value;
@@ -56,7 +56,7 @@ export const MAP: Layout = {
     if (isSameMap(map, from, start, end)) return;
     // Rebuild it, because the iteration order is part of the state.
     map.clear();
-    for (let at = start; at < end; at += 2) map.set(from[at], from[at + 1]);
+    for (let offset = start; offset < end; offset += 2) map.set(from[offset], from[offset + 1]);
   },
 };
 
@@ -68,19 +68,19 @@ function isSameMap(
 ): boolean {
   if (start + 2 * map.size !== end) return false;
   if (start === end) return true;
-  let at = start;
+  let offset = start;
   for (const [key, value] of map) {
-    if (from[at] !== key || from[at + 1] !== value) return false;
-    at += 2;
+    if (from[offset] !== key || from[offset + 1] !== value) return false;
+    offset += 2;
   }
   return true;
 }
 
 export const SET: Layout = {
-  read: (object, into, at) => {
+  read: (object, into, offset) => {
     const set = object as Set<unknown>;
-    if (set.size === 0) return at;
-    let end = at;
+    if (set.size === 0) return offset;
+    let end = offset;
     for (const item of set) {
       into[end] = item;
       end += 1;
@@ -91,7 +91,7 @@ export const SET: Layout = {
     const set = object as Set<unknown>;
     if (isSameSet(set, from, start, end)) return;
     set.clear();
-    for (let at = start; at < end; at += 1) set.add(from[at]);
+    for (let offset = start; offset < end; offset += 1) set.add(from[offset]);
   },
 };
 
@@ -103,10 +103,10 @@ function isSameSet(
 ): boolean {
   if (start + set.size !== end) return false;
   if (start === end) return true;
-  let at = start;
+  let offset = start;
   for (const item of set) {
-    if (from[at] !== item) return false;
-    at += 1;
+    if (from[offset] !== item) return false;
+    offset += 1;
   }
   return true;
 }
@@ -115,8 +115,8 @@ type Fields = Record<string, unknown>;
 
 /** A plain object. Its keys are saved too, because they can be added and deleted. */
 const PLAIN: Layout = {
-  read: (object, into, at) => {
-    let end = at;
+  read: (object, into, offset) => {
+    let end = offset;
     // `for...in` allocates no array of keys.
     for (const name in object) {
       into[end] = name;
@@ -128,7 +128,8 @@ const PLAIN: Layout = {
   write: (object, from, start, end) => {
     if (writeValues(object as Fields, from, start, end)) return;
     for (const name of Object.keys(object)) Reflect.deleteProperty(object, name);
-    for (let at = start; at < end; at += 2) (object as Fields)[from[at] as string] = from[at + 1];
+    for (let offset = start; offset < end; offset += 2)
+      (object as Fields)[from[offset] as string] = from[offset + 1];
   },
 };
 
@@ -139,24 +140,24 @@ function writeValues(
   start: number,
   end: number,
 ): boolean {
-  let at = start;
+  let offset = start;
   for (const name in object) {
-    if (at >= end || from[at] !== name) return false;
-    const value = from[at + 1];
+    if (offset >= end || from[offset] !== name) return false;
+    const value = from[offset + 1];
     // Writing an unchanged value would throw if the object is frozen.
     if (object[name] !== value) object[name] = value;
-    at += 2;
+    offset += 2;
   }
-  return at === end;
+  return offset === end;
 }
 
 type TypedArray = Int32Array | Float64Array;
 
 const TYPED_ARRAY: Layout = {
   copies: true,
-  read: (object, into, at) => {
-    into[at] = (object as TypedArray).slice();
-    return at + 1;
+  read: (object, into, offset) => {
+    into[offset] = (object as TypedArray).slice();
+    return offset + 1;
   },
   write: (object, from, start) => {
     (object as TypedArray).set(from[start] as TypedArray);
@@ -167,8 +168,8 @@ function createClassLayout(prototype: object): Layout | null {
   if (STATE_IN_CLOSURES in prototype.constructor) return null;
   const chain = findClassFields(prototype);
   if (chain === null) return null;
-  const readConstants: Read = (object, into, at) =>
-    chain.reduce((end, fields) => fields.readConstants(object, into, end), at);
+  const readConstants: Read = (object, into, offset) =>
+    chain.reduce((end, fields) => fields.readConstants(object, into, end), offset);
   const changing = chain.filter(({ variables }) => variables.length > 0);
   const [first, ...others] = changing;
   if (first === undefined) return { ...CONSTANT, readConstants };
@@ -176,16 +177,16 @@ function createClassLayout(prototype: object): Layout | null {
     return { readConstants, read: first.readVariables, write: first.writeVariables };
   return {
     readConstants,
-    read: (object, into, at) => {
-      let end = at;
+    read: (object, into, offset) => {
+      let end = offset;
       for (const { readVariables } of changing) end = readVariables(object, into, end);
       return end;
     },
     write: (object, from, start) => {
-      let at = start;
+      let offset = start;
       for (const { writeVariables, variables } of changing) {
-        writeVariables(object, from, at);
-        at += variables.length;
+        writeVariables(object, from, offset);
+        offset += variables.length;
       }
     },
   };
@@ -193,7 +194,7 @@ function createClassLayout(prototype: object): Layout | null {
 
 /** Copies only the slots in use: most are free. */
 const QUEUE: Layout = {
-  read: (object, into, at) => (object as EventQueue).copyTo(into, at),
+  read: (object, into, offset) => (object as EventQueue).copyTo(into, offset),
   write: (object, from, start, end) => {
     (object as EventQueue).replaceBy(from, start, end);
   },
@@ -201,9 +202,9 @@ const QUEUE: Layout = {
 
 const ALEA: Layout = {
   copies: true,
-  read: (object, into, at) => {
-    into[at] = (object as Alea).getState();
-    return at + 1;
+  read: (object, into, offset) => {
+    into[offset] = (object as Alea).getState();
+    return offset + 1;
   },
   write: (object, from, start) => {
     (object as Alea).setState(from[start] as AleaState);

@@ -79,8 +79,8 @@ export class Region {
       end = layout.read!(object, buffer, start);
       // A value that is unchanged since the last snapshot has been visited already.
       let before = index < knownStarts.length ? knownStarts[index]! : 0;
-      for (let at = layout.copies ? end : start; at < end; at += 1, before += 1) {
-        const value = buffer[at];
+      for (let offset = layout.copies ? end : start; offset < end; offset += 1, before += 1) {
+        const value = buffer[offset];
         if (known[before] !== value && typeof value === 'object' && value !== null)
           if (!visited.has(value) && !this.#visit(members, value)) return null;
       }

@@ -8,7 +8,7 @@
 // - A snapshot of a node with a suspended generator expires at that node's next event.
 // - A world has no snapshot if it contains an object that is marked `STATE_IN_CLOSURES`, or whose
 //   class is not instrumented.
-import { RequirementWatch } from '../../../scenario/checks/requirement-watch.ts';
+import { RequirementMonitor } from '../../../scenario/checks/requirement-monitor.ts';
 import type { World } from '../../../scenario/run/world.ts';
 import { NodeClock } from '../../../sim/engine/clock.ts';
 import { Digester } from '../../../sim/engine/digest.ts';
@@ -25,7 +25,7 @@ import { Region, type RegionSnapshot } from './region.ts';
 // These hold only a cache and the host's state.
 skipClasses(Digester, RunGuard);
 // An explored world has no faults, clock changes, links or requirements.
-skipClasses(FaultEngine, TriggerHub, NodeClock, Network, RequirementWatch);
+skipClasses(FaultEngine, TriggerHub, NodeClock, Network, RequirementMonitor);
 // `ExploredCluster` restores the list of messages itself.
 skipClasses(HeldMessages, SentMessage);
 

@@ -1,32 +1,32 @@
 import { createRequire } from 'node:module';
 
 import { getBlobClasses } from '../globals/blobs.ts';
-import { broadcastChannelOf } from '../globals/broadcast-channel.ts';
-import { cryptoOf, type Chance } from '../globals/chance.ts';
-import { dateOf, type Clocks } from '../globals/clocks.ts';
-import { fsOf } from '../../../node-internals/fs/fs.ts';
+import { defineBroadcastChannel } from '../globals/broadcast-channel.ts';
+import { createCryptoModule, type ProcessRng } from '../globals/random.ts';
+import { createDateClass, type Clocks } from '../globals/clocks.ts';
+import { createFs } from '../../../node-internals/fs/fs.ts';
 import type { EventLoop } from '../../../node-internals/library/event-loop.ts';
 import { LibraryModules } from '../../../node-internals/library/library-modules.ts';
 import type { TimersBinding } from '../../../node-internals/library/timers-binding.ts';
 import { createQueueMicrotask } from '../isolation/job-queues.ts';
-import { messagePorts } from '../globals/message-ports.ts';
-import { osOf } from './os.ts';
-import { clusterOf } from './cluster.ts';
+import { defineMessagePorts } from '../globals/message-ports.ts';
+import { createOsModule } from './os.ts';
+import { createClusterModule } from './cluster.ts';
 import { createPerfHooks } from './perf-hooks.ts';
-import { Refusals } from './refusals.ts';
+import { UnsupportedApis } from './unsupported-apis.ts';
 import { createTls } from './tls.ts';
-import type { Site } from '../site.ts';
-import { childProcesses } from './missing-programs.ts';
-import { moduleWith } from './module-with.ts';
+import type { ProcessContext } from '../process-context.ts';
+import { createChildProcessModule } from './child-process.ts';
+import { withOverrides } from './with-overrides.ts';
 import { Console } from 'node:console';
 
 type Exports = Record<string, unknown>;
 
 /** The parts of a process that the built-in modules depend on. */
-interface ProcessParts {
+interface BuiltInDeps {
   readonly process: NodeJS.Process;
   readonly clocks: Clocks;
-  readonly chance: Chance;
+  readonly chance: ProcessRng;
   readonly print: (descriptor: number, bytes: Uint8Array) => void;
   /** Reports an uncaught exception. */
   readonly fail: (error: unknown) => void;
@@ -47,20 +47,20 @@ export class BuiltIns {
   readonly hasSubscribers: () => boolean;
   readonly #library: LibraryModules;
   readonly #loaded = new Map<string, unknown>();
-  readonly #makers: Readonly<Record<string, () => unknown>>;
-  readonly #parts: ProcessParts;
+  readonly #factories: Readonly<Record<string, () => unknown>>;
+  readonly #deps: BuiltInDeps;
 
-  constructor(site: Site, parts: ProcessParts) {
-    const { process, clocks, chance } = parts;
-    this.#parts = parts;
-    this.queueMicrotask = createQueueMicrotask(site);
-    const library = new LibraryModules(site, {
+  constructor(context: ProcessContext, deps: BuiltInDeps) {
+    const { process, clocks, chance: rng } = deps;
+    this.#deps = deps;
+    this.queueMicrotask = createQueueMicrotask(context);
+    const library = new LibraryModules(context, {
       process,
-      Date: dateOf(clocks),
+      Date: createDateClass(clocks),
       queueMicrotask: this.queueMicrotask,
-      fail: parts.fail,
+      fail: deps.fail,
       load: (name) => this.load(name),
-      evaluate: parts.undici,
+      evaluate: deps.undici,
     });
     const { loop } = library;
     this.#library = library;
@@ -68,39 +68,39 @@ export class BuiltIns {
     this.timers = library.timers;
     this.hasSubscribers = library.hasSubscribers;
     const fs = (): Exports =>
-      fsOf(site, {
+      createFs(context, {
         process,
         cwd: () => process.cwd(),
-        print: parts.print,
+        print: deps.print,
         loop,
         Blob: this.load('buffer')['Blob'] as typeof Blob,
         modules: { timers: this.load('timers') },
       });
-    const later = (name: string, tell: () => void): void => {
-      loop.later(name, tell);
+    const later = (name: string, callback: () => void): void => {
+      loop.scheduleCallback(name, callback);
     };
-    const refusals = new Refusals(site);
-    this.#makers = {
+    const refusals = new UnsupportedApis(context);
+    this.#factories = {
       fs,
       'fs/promises': () => this.load('fs')['promises'],
       process: () => process,
-      console: () => consoleOf(process),
-      buffer: () => hostWith('buffer', getBlobClasses(clocks)),
-      crypto: () => cryptoOf(site, chance, clocks, later),
-      perf_hooks: () => createPerfHooks(site, clocks, loop),
-      os: () => osOf(site, clocks),
-      child_process: () => childProcesses(later, refusals),
+      console: () => createConsole(process),
+      buffer: () => extendHostModule('buffer', getBlobClasses(clocks)),
+      crypto: () => createCryptoModule(context, rng, clocks, later),
+      perf_hooks: () => createPerfHooks(context, clocks, loop),
+      os: () => createOsModule(context, clocks),
+      child_process: () => createChildProcessModule(later, refusals),
       worker_threads: () =>
-        hostWith('worker_threads', {
-          ...messagePorts(loop),
-          BroadcastChannel: broadcastChannelOf(loop, (begin) => {
-            site.onMove(begin);
+        extendHostModule('worker_threads', {
+          ...defineMessagePorts(loop),
+          BroadcastChannel: defineBroadcastChannel(loop, (begin) => {
+            context.onReuse(begin);
           }),
           Worker: refusals.replace('worker_threads.Worker'),
         }),
-      cluster: () => clusterOf(process, refusals.replace('cluster.fork')),
+      cluster: () => createClusterModule(process, refusals.replace('cluster.fork')),
       dgram: () =>
-        hostWith('dgram', {
+        extendHostModule('dgram', {
           createSocket: refusals.replace('dgram.createSocket'),
           Socket: refusals.replace('dgram.Socket'),
         }),
@@ -108,11 +108,11 @@ export class BuiltIns {
         const net = this.load('net') as never;
         const StreamSocket = library.defineStreamSocket(net);
         const load = (name: string): unknown => this.load(name);
-        return createTls(site, { net, StreamSocket, process, clocks, load });
+        return createTls(context, { net, StreamSocket, process, clocks, load });
       },
       async_hooks: () => {
         library.trackContexts();
-        return parts.createModule('async_hooks');
+        return deps.createModule('async_hooks');
       },
     };
   }
@@ -123,9 +123,9 @@ export class BuiltIns {
   }
 
   #make(name: string): unknown {
-    const make = this.#makers[name];
+    const make = this.#factories[name];
     if (make !== undefined) return make();
-    return this.#library.require(name) ?? this.#parts.createModule(name);
+    return this.#library.require(name) ?? this.#deps.createModule(name);
   }
 
   binding(name: string): unknown {
@@ -137,11 +137,11 @@ export class BuiltIns {
   }
 }
 
-function hostWith(name: string, own: Exports): Exports {
-  return moduleWith(hostRequire(`node:${name}`) as Exports, own);
+function extendHostModule(name: string, overrides: Exports): Exports {
+  return withOverrides(hostRequire(`node:${name}`) as Exports, overrides);
 }
 
 /** Creates the `console` of one process, which also serves as the `node:console` module. */
-function consoleOf({ stdout, stderr }: NodeJS.Process): Console {
-  return moduleWith(new Console({ stdout, stderr }), { Console });
+function createConsole({ stdout, stderr }: NodeJS.Process): Console {
+  return withOverrides(new Console({ stdout, stderr }), { Console });
 }

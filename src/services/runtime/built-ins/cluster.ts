@@ -4,7 +4,7 @@ import { EventEmitter } from 'node:events';
  * Creates the `cluster` module. A process is a worker if NODE_UNIQUE_ID is set, as a real primary
  * would set it.
  */
-export function clusterOf(process: NodeJS.Process, fork: () => never): object {
+export function createClusterModule(process: NodeJS.Process, fork: () => never): object {
   const id = process.env['NODE_UNIQUE_ID'];
   const isWorker = id !== undefined;
   const worker = isWorker

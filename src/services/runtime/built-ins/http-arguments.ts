@@ -11,8 +11,8 @@ const USE_FETCH =
 const NOT_JSON = ['FormData', 'URLSearchParams', 'Blob', 'File', 'ArrayBuffer', 'ReadableStream'];
 
 /** Returns null if the built-in client can honour every argument. */
-export function findHttpMisuse(method: string, given: readonly unknown[]): HttpMisuse | null {
-  const [service, path, body, ...surplus] = given;
+export function findHttpMisuse(method: string, args: readonly unknown[]): HttpMisuse | null {
+  const [service, path, body, ...surplus] = args;
   if (typeof service !== 'string' || (typeof path !== 'string' && !isUrl(path)))
     return {
       argument: 'a missing service name or path',

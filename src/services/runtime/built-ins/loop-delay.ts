@@ -66,9 +66,9 @@ class LoopDelaySampler {
 /** `monitorEventLoopDelay` for a simulated event loop. */
 export function monitorLoopDelay(phases: LoopPhases, options: LoopDelayOptions): IntervalHistogram {
   // Node.js validates the options; its monitor is never enabled.
-  if (options !== undefined) AmbientGuard.asTool(() => monitorEventLoopDelay(options));
+  if (options !== undefined) AmbientGuard.runUnguarded(() => monitorEventLoopDelay(options));
   const sampler = new LoopDelaySampler(phases, (options?.resolution ?? 10) * 1_000);
-  const own = new Map<PropertyKey, unknown>([
+  const overrides = new Map<PropertyKey, unknown>([
     ['enable', () => sampler.enable()],
     ['disable', () => sampler.disable()],
     [Symbol.dispose, () => sampler.disable()],
@@ -76,7 +76,7 @@ export function monitorLoopDelay(phases: LoopPhases, options: LoopDelayOptions):
   ]);
   const get = (histogram: object, key: PropertyKey): unknown => {
     sampler.catchUp();
-    return own.get(key) ?? Reflect.get(histogram, key);
+    return overrides.get(key) ?? Reflect.get(histogram, key);
   };
   return new Proxy(sampler.histogram, { get }) as unknown as IntervalHistogram;
 }

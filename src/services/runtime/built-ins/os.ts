@@ -3,7 +3,7 @@
 import hostOs from 'node:os';
 
 import type { Clocks } from '../globals/clocks.ts';
-import type { Site } from '../site.ts';
+import type { ProcessContext } from '../process-context.ts';
 
 const MEMORY_BYTES = 8 * 1024 ** 3;
 export const CPU_COUNT = 2;
@@ -20,11 +20,11 @@ function describeInterface(address: string, internal: boolean): hostOs.NetworkIn
 }
 
 /** Creates the `os` module. It reports fixed values so that runs are identical on every host. */
-export function osOf(site: Site, clocks: Clocks): typeof hostOs {
+export function createOsModule(context: ProcessContext, clocks: Clocks): typeof hostOs {
   const user = { username: 'node', uid: 1000, gid: 1000, shell: '/bin/sh', homedir: '/root' };
   const os: typeof hostOs = {
     ...hostOs,
-    hostname: () => site.env.name,
+    hostname: () => context.env.name,
     uptime: () => clocks.monotonicUs / 1e6,
     loadavg: () => [0, 0, 0],
     totalmem: () => MEMORY_BYTES,
@@ -42,7 +42,7 @@ export function osOf(site: Site, clocks: Clocks): typeof hostOs {
     userInfo: () => ({ ...user }) as never,
     networkInterfaces: () => ({
       lo: [describeInterface('127.0.0.1', true)],
-      eth0: [describeInterface(site.tcp.address, false)],
+      eth0: [describeInterface(context.tcp.address, false)],
     }),
     getPriority: () => 0,
     setPriority: () => undefined,

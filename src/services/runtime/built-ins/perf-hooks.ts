@@ -3,30 +3,34 @@ import hostPerfHooks, { type EventLoopUtilization } from 'node:perf_hooks';
 import type { EventLoop } from '../../../node-internals/library/event-loop.ts';
 import type { Clocks } from '../globals/clocks.ts';
 import { monitorLoopDelay, type LoopDelayOptions } from './loop-delay.ts';
-import { moduleWith } from './module-with.ts';
+import { withOverrides } from './with-overrides.ts';
 import { PerformanceTimeline } from '../globals/performance-timeline.ts';
-import { rejectFeature } from './refusals.ts';
-import type { Site } from '../site.ts';
+import { rejectFeature } from './unsupported-apis.ts';
+import type { ProcessContext } from '../process-context.ts';
 
 /**
  * Creates the `perf_hooks` module of one process. Its times count from the start of the process.
  */
-export function createPerfHooks(site: Site, clocks: Clocks, loop: EventLoop): typeof hostPerfHooks {
+export function createPerfHooks(
+  context: ProcessContext,
+  clocks: Clocks,
+  loop: EventLoop,
+): typeof hostPerfHooks {
   const timeline = new PerformanceTimeline({
     nowMs: () => clocks.uptimeUs / 1_000,
     later: (callback) => {
-      loop.later('performance entries', callback);
+      loop.scheduleCallback('performance entries', callback);
     },
     onUnsupportedType: (type) => {
       // A simulated process has no garbage collection, so there is no entry to miss.
       if (type === 'gc') return;
-      site.host.simulation.limits.note({
+      context.host.simulation.limits.note({
         kind: 'performance-entries',
-        message: `${site.host.name} observes ${JSON.stringify(type)} performance entries, which are not simulated: its PerformanceObserver received none.`,
+        message: `${context.host.name} observes ${JSON.stringify(type)} performance entries, which are not simulated: its PerformanceObserver received none.`,
       });
     },
   });
-  site.onMove(() => {
+  context.onReuse(() => {
     timeline.reset();
   });
   const performance = createPerformance(clocks, timeline);
@@ -36,18 +40,18 @@ export function createPerfHooks(site: Site, clocks: Clocks, loop: EventLoop): ty
     createSlidingWindowHistogram: (options?: { readonly chunkDuration?: number }): unknown => {
       const feature = 'perf_hooks.createSlidingWindowHistogram({ chunkDuration })';
       if (options?.chunkDuration !== undefined)
-        throw rejectFeature(site, feature, 'Use recordsPerChunk instead.');
+        throw rejectFeature(context, feature, 'Use recordsPerChunk instead.');
       const create = Reflect.get(hostPerfHooks, 'createSlidingWindowHistogram') as Create;
       return create(options);
     },
   };
-  return moduleWith(hostPerfHooks, {
+  return withOverrides(hostPerfHooks, {
     performance,
     PerformanceObserver: timeline.PerformanceObserver,
     monitorEventLoopDelay: (options?: LoopDelayOptions & { samplePerIteration?: boolean }) => {
       const feature = 'perf_hooks.monitorEventLoopDelay({ samplePerIteration })';
       if (options?.samplePerIteration === true)
-        throw rejectFeature(site, feature, 'Use the resolution option instead.');
+        throw rejectFeature(context, feature, 'Use the resolution option instead.');
       return monitorLoopDelay(loop.phases, options);
     },
     createHistogram: (options?: hostPerfHooks.CreateHistogramOptions) =>
@@ -73,7 +77,7 @@ function createPerformance(
     const [idle, active] = [to.idle - from.idle, to.active - from.active];
     return { idle, active, utilization: active === 0 ? 0 : active / (idle + active) };
   };
-  const own = {
+  const overrides = {
     ...timeline.api,
     now,
     eventLoopUtilization,
@@ -92,12 +96,12 @@ function createPerformance(
     clearResourceTimings: () => undefined,
     setResourceTimingBufferSize: () => undefined,
     toJSON: (): object => ({
-      nodeTiming: own.nodeTiming,
-      timeOrigin: own.timeOrigin,
+      nodeTiming: overrides.nodeTiming,
+      timeOrigin: overrides.timeOrigin,
       eventLoopUtilization: eventLoopUtilization(),
     }),
   };
-  const properties = Object.getOwnPropertyDescriptors(own);
+  const properties = Object.getOwnPropertyDescriptors(overrides);
   return Object.create(hostPerfHooks.performance, properties) as typeof hostPerfHooks.performance;
 }
 

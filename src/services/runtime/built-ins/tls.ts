@@ -7,9 +7,9 @@ import hostTls, { type SecureContext, type SecureContextOptions } from 'node:tls
 
 import type { StreamSocketClass } from '../../../node-internals/library/stream-socket.ts';
 import type { Clocks } from '../globals/clocks.ts';
-import { moduleWith } from './module-with.ts';
-import { rejectFeature } from './refusals.ts';
-import type { Site } from '../site.ts';
+import { withOverrides } from './with-overrides.ts';
+import { rejectFeature } from './unsupported-apis.ts';
+import type { ProcessContext } from '../process-context.ts';
 import { splitPem, type Pem } from '../../../node-internals/tls/certificates.ts';
 import { SecureContexts } from '../../../node-internals/tls/secure-contexts.ts';
 import {
@@ -20,7 +20,7 @@ import {
   readConnectedHost,
 } from '../../../node-internals/tls/tls-socket.ts';
 
-export interface TlsParts {
+export interface TlsDeps {
   readonly net: typeof nodeNet;
   readonly StreamSocket: StreamSocketClass;
   readonly process: NodeJS.Process;
@@ -32,35 +32,38 @@ export interface TlsParts {
 const HANDSHAKE_TIMEOUT_MS = 120_000;
 
 /** Creates the `tls` module of one process. */
-export function createTls(site: Site, parts: TlsParts): object {
-  const { net, process } = parts;
+export function createTls(processContext: ProcessContext, deps: TlsDeps): object {
+  const { net, process } = deps;
   const rejectOption = (option: string, advice: string): Error =>
-    rejectFeature(site, `\`${option}\` of node:tls`, advice);
+    rejectFeature(processContext, `\`${option}\` of node:tls`, advice);
   const note = (text: string): void => {
-    site.host.simulation.limits.note({ kind: 'tls', message: `${site.host.name} ${text}` });
+    processContext.host.simulation.limits.note({
+      kind: 'tls',
+      message: `${processContext.host.name} ${text}`,
+    });
   };
   const readExtraAuthorities = (): Pem => {
-    const fs = parts.load('fs') as typeof nodeFs;
+    const fs = deps.load('fs') as typeof nodeFs;
     const path = process.env['NODE_EXTRA_CA_CERTS'];
     return path !== undefined && fs.existsSync(path) ? fs.readFileSync(path) : '';
   };
   const contexts = new SecureContexts({ rejectOption, readExtraAuthorities });
-  site.onMove(() => {
+  processContext.onReuse(() => {
     contexts.defaultAuthorities = null;
   });
-  const { nowMs } = parts.clocks;
-  const TLSSocket = defineTlsSocket({ ...parts, contexts, nowMs, rejectOption, note });
+  const { nowMs } = deps.clocks;
+  const TLSSocket = defineTlsSocket({ ...deps, contexts, nowMs, rejectOption, note });
   const Server = defineServer(net, TLSSocket, contexts);
 
-  const connect = (...given: unknown[]): SimulatedTlsSocket => {
+  const connect = (...args: unknown[]): SimulatedTlsSocket => {
     const rejectUnauthorized = process.env['NODE_TLS_REJECT_UNAUTHORIZED'] !== '0';
-    const options = { rejectUnauthorized, ...parseConnectArguments(given) };
+    const options = { rejectUnauthorized, ...parseConnectArguments(args) };
     const socket = new TLSSocket(options.socket, options);
     socket.once('verifyServer', () => {
       verifyServer(socket, options);
     });
     socket.once('secure', () => socket.emit('secureConnect'));
-    const listener = given.findLast((one) => typeof one === 'function') as (() => void) | undefined;
+    const listener = args.findLast((one) => typeof one === 'function') as (() => void) | undefined;
     if (listener !== undefined) socket.once('secureConnect', listener);
     if (options.socket !== undefined) return socket;
     if (options.timeout) socket.setTimeout(options.timeout);
@@ -76,24 +79,24 @@ export function createTls(site: Site, parts: TlsParts): object {
       contexts.defaultAuthorities = splitPem(certificates);
     },
   };
-  return moduleWith(hostTls, {
+  return withOverrides(hostTls, {
     TLSSocket,
     Server,
     connect,
-    createServer: (...given: unknown[]): unknown => Reflect.construct(Server, given),
+    createServer: (...args: unknown[]): unknown => Reflect.construct(Server, args),
     createSecureContext: (options?: SecureContextOptions) => contexts.create(options ?? {}),
     ...Object.fromEntries(Object.entries(authorities).filter(([name]) => name in hostTls)),
   });
 }
 
-function parseConnectArguments(given: readonly unknown[]): TlsOptions {
-  const [first, host] = given;
+function parseConnectArguments(args: readonly unknown[]): TlsOptions {
+  const [first, host] = args;
   const isPath = typeof first === 'string' && Number.isNaN(Number(first));
   return Object.assign(
     {},
     typeof first === 'object' ? {} : { [isPath ? 'path' : 'port']: first },
     typeof host === 'string' ? { host } : {},
-    ...given.filter((one) => typeof one === 'object'),
+    ...args.filter((one) => typeof one === 'object'),
   ) as TlsOptions;
 }
 
@@ -127,7 +130,7 @@ function defineServer(
   net: typeof nodeNet,
   TLSSocket: TlsSocketClass,
   contexts: SecureContexts,
-): (...given: never[]) => unknown {
+): (...args: never[]) => unknown {
   const servers = new WeakMap<object, ServerContexts>();
 
   function accept(server: TlsServer, socket: nodeNet.Socket, options: TlsOptions): void {
@@ -170,11 +173,10 @@ function defineServer(
   }
 
   // Not a class: `https.Server` calls it on its own instance.
-  function Server(this: TlsServer | undefined, ...given: unknown[]): unknown {
-    if (this === undefined || !(this instanceof net.Server))
-      return Reflect.construct(Server, given);
-    const options = (given.find((one) => typeof one === 'object') ?? {}) as TlsOptions;
-    const listener = given.find((one) => typeof one === 'function') as (() => void) | undefined;
+  function Server(this: TlsServer | undefined, ...args: unknown[]): unknown {
+    if (this === undefined || !(this instanceof net.Server)) return Reflect.construct(Server, args);
+    const options = (args.find((one) => typeof one === 'object') ?? {}) as TlsOptions;
+    const listener = args.find((one) => typeof one === 'function') as (() => void) | undefined;
     servers.set(this, { main: contexts.create(options), byName: [] });
     this.requestCert = options.requestCert === true;
     this.rejectUnauthorized = options.rejectUnauthorized !== false;
@@ -191,9 +193,9 @@ function defineServer(
     setSecureContext(this: TlsServer, options: SecureContextOptions): void {
       servers.get(this)!.main = contexts.create(options);
     },
-    addContext(this: TlsServer, name: string, given: SecureContext | SecureContextOptions): void {
+    addContext(this: TlsServer, name: string, args: SecureContext | SecureContextOptions): void {
       const source = name.replace(/[^\w*]/g, '\\$&').replaceAll('*', '[^.]*');
-      const context = 'context' in given ? given : contexts.create(given);
+      const context = 'context' in args ? args : contexts.create(args);
       servers.get(this)!.byName.push({ pattern: new RegExp(`^${source}$`), context });
     },
   });

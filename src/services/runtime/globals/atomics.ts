@@ -1,5 +1,5 @@
 import type { Clocks } from './clocks.ts';
-import { moduleWith } from '../built-ins/module-with.ts';
+import { withOverrides } from '../built-ins/with-overrides.ts';
 
 type Cells = Int32Array | BigInt64Array;
 
@@ -50,5 +50,5 @@ export function createAtomics(clocks: Clocks, setTimer: typeof setTimeout): Atom
     for (const { wake } of woken) wake('ok');
     return woken.length;
   };
-  return moduleWith(Atomics, { wait, waitAsync, notify });
+  return withOverrides(Atomics, { wait, waitAsync, notify });
 }

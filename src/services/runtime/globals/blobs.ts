@@ -35,7 +35,7 @@ for (const [name, read] of Object.entries({
   const original = Reflect.get(Blob.prototype, name) as Method | undefined;
   if (original === undefined) continue;
   const method: Method = function () {
-    return AmbientGuard.ownGlobals === null ? original.call(this) : read(this);
+    return AmbientGuard.programGlobals === null ? original.call(this) : read(this);
   };
   Reflect.set(Blob.prototype, name, Object.defineProperty(method, 'name', { value: name }));
 }
@@ -50,12 +50,11 @@ export function getBlobClasses(clocks: Clocks): { Blob: typeof Blob; File: typeo
 
 function defineFile(clocks: Clocks): typeof HostFile {
   return class File extends HostFile {
-    constructor(...given: ConstructorParameters<typeof HostFile>) {
-      const [parts, name, options] = given;
+    constructor(...args: ConstructorParameters<typeof HostFile>) {
+      const [parts, name, options] = args;
       const lastModified = options?.lastModified ?? clocks.nowMs();
       // Node.js reports missing arguments by their count.
-      const all: typeof given =
-        given.length < 2 ? given : [parts, name, { ...options, lastModified }];
+      const all: typeof args = args.length < 2 ? args : [parts, name, { ...options, lastModified }];
       super(...all);
     }
 

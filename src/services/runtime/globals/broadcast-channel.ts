@@ -7,12 +7,12 @@ type Listener = Parameters<EventTarget['addEventListener']>[1];
  * Creates the `BroadcastChannel` class of one process. Each channel with the same name receives a
  * message in a separate event.
  */
-export function broadcastChannelOf(
+export function defineBroadcastChannel(
   loop: EventLoop,
-  onMove: (begin: () => void) => void,
+  onReuse: (begin: () => void) => void,
 ): new (name: string) => EventTarget {
   const open = new Set<BroadcastChannel>();
-  onMove(() => {
+  onReuse(() => {
     open.clear();
   });
 
@@ -58,7 +58,7 @@ export function broadcastChannelOf(
       for (const other of open) {
         if (other === this || other.name !== this.name) continue;
         const data: unknown = structuredClone(value);
-        loop.later('message', () => {
+        loop.scheduleCallback('message', () => {
           if (open.has(other)) other.dispatchEvent(new MessageEvent('message', { data }));
         });
       }

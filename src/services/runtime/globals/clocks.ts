@@ -1,38 +1,38 @@
 import { EPOCH_MS } from '../../../sim/engine/clock.ts';
 import { ProcessExit } from '../../../sim/engine/ports.ts';
 import { HostDate } from '../../../node-internals/host/originals.ts';
-import type { Site } from '../site.ts';
+import type { ProcessContext } from '../process-context.ts';
 
 /** Code that reads the clock more often than this in one event is assumed to be busy-waiting. */
-const FREE_LOOKS = 1_000;
-const LOOK_US = 10;
-const LONGEST_EVENT_US = 600_000_000;
+const MAX_FREE_READS = 1_000;
+const BUSY_READ_US = 10;
+const MAX_EVENT_US = 600_000_000;
 const UTC_NAMES = /^:?(?:(?:Etc\/)?(?:UTC|GMT|UCT|Universal|Zulu)[+-]?0?)?$/i;
 
 /** The simulated clocks behind `Date`, `performance` and `process.hrtime` in one process. */
 export class Clocks {
   /** The wall-clock time at which the process started. */
   startedAtMs = 0;
-  readonly #site: Site;
+  readonly #context: ProcessContext;
   #startedUs = 0;
   /** The event in which a clock was last read. `#reads` counts the reads in that event. */
   #event = -1;
-  #looks = 0;
+  #reads = 0;
 
-  constructor(site: Site) {
-    this.#site = site;
+  constructor(context: ProcessContext) {
+    this.#context = context;
     const start = (): void => {
       this.#event = -1;
-      this.#startedUs = site.env.monotonicUs();
-      this.startedAtMs = EPOCH_MS + site.env.wallUs() / 1_000;
+      this.#startedUs = context.env.monotonicUs();
+      this.startedAtMs = EPOCH_MS + context.env.wallUs() / 1_000;
     };
     start();
-    site.onMove(start);
+    context.onReuse(start);
   }
 
   readonly nowMs = (): number => {
-    this.#look();
-    return EPOCH_MS + Math.floor(this.#site.env.wallUs() / 1_000);
+    this.#countRead();
+    return EPOCH_MS + Math.floor(this.#context.env.wallUs() / 1_000);
   };
 
   /** Time since the process started. */
@@ -42,7 +42,7 @@ export class Clocks {
 
   /** Time that the process has spent computing, as opposed to waiting for events. */
   get busyUs(): number {
-    return this.#site.host.loop?.busyUs ?? 0;
+    return this.#context.host.loop?.busyUs ?? 0;
   }
 
   /**
@@ -50,20 +50,20 @@ export class Clocks {
    * ends.
    */
   get cpuUs(): number {
-    this.#look();
+    this.#countRead();
     return this.busyUs;
   }
 
   /** Time since the machine booted. */
   get monotonicUs(): number {
-    this.#look();
-    return this.#site.env.monotonicUs();
+    this.#countRead();
+    return this.#context.env.monotonicUs();
   }
 
   /** Called with each value of `TZ`. All simulated machines share the time zone of the thread. */
   requestTimeZone(zone: string): void {
     if (UTC_NAMES.test(zone)) return;
-    const { name: node, simulation } = this.#site.host;
+    const { name: node, simulation } = this.#context.host;
     const message = `${node} sets TZ to ${JSON.stringify(zone)}, which is not simulated: local time is always UTC. Set TZ to UTC, or pass a timeZone to Intl.`;
     simulation.limits.tolerate({ node, feature: 'TZ', message });
   }
@@ -72,22 +72,22 @@ export class Clocks {
    * Counts a clock read. In a busy-wait loop each read advances this process's time, so that the
    * loop terminates.
    */
-  #look(): void {
-    const { events } = this.#site.host.simulation.trace;
+  #countRead(): void {
+    const { events } = this.#context.host.simulation.trace;
     if (events !== this.#event) {
       this.#event = events;
-      this.#looks = 0;
+      this.#reads = 0;
     }
-    this.#looks += 1;
-    if (this.#looks > FREE_LOOKS) this.wait(LOOK_US);
+    this.#reads += 1;
+    if (this.#reads > MAX_FREE_READS) this.wait(BUSY_READ_US);
   }
 
   /** Blocks the process for `us` microseconds of simulated time. */
   wait(us: number): void {
-    const { host, isLeft } = this.#site;
+    const { host, hasEnded: isLeft } = this.#context;
     if (isLeft) throw new ProcessExit('the process has ended');
     host.compute(us);
-    if (host.aheadUs > LONGEST_EVENT_US)
+    if (host.aheadUs > MAX_EVENT_US)
       throw new Error(
         `${host.name} blocked its event loop for 10 minutes of simulated time. Check for an infinite loop or a wait without a timeout.`,
       );
@@ -98,7 +98,7 @@ export class Clocks {
  * Creates a `Date` constructor that reads the simulated clock. Its instances are ordinary host
  * dates.
  */
-export function dateOf({ nowMs }: Clocks): DateConstructor {
+export function createDateClass({ nowMs }: Clocks): DateConstructor {
   const construct = (date: DateConstructor, parts: unknown[], target: unknown): object =>
     Reflect.construct(date, parts.length === 0 ? [nowMs()] : parts, target as () => void) as object;
   const apply = (date: DateConstructor): string => new date(nowMs()).toString();

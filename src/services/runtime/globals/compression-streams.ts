@@ -19,8 +19,8 @@ const DECOMPRESS: Readonly<Record<string, Make>> = {
 };
 
 /** Defines `CompressionStream` and `DecompressionStream` on top of the process's `zlib` module. */
-export function compressionStreams(zlib: () => Zlib): Readonly<Record<string, unknown>> {
-  const streamsOf = (formats: Readonly<Record<string, Make>>, format: string): object => {
+export function defineCompressionStreams(zlib: () => Zlib): Readonly<Record<string, unknown>> {
+  const createStreams = (formats: Readonly<Record<string, Make>>, format: string): object => {
     const make = formats[format];
     if (make === undefined)
       throw Object.assign(
@@ -47,12 +47,12 @@ export function compressionStreams(zlib: () => Zlib): Readonly<Record<string, un
   return {
     CompressionStream: class CompressionStream extends Pair {
       constructor(format: string) {
-        super(streamsOf(COMPRESS, format));
+        super(createStreams(COMPRESS, format));
       }
     },
     DecompressionStream: class DecompressionStream extends Pair {
       constructor(format: string) {
-        super(streamsOf(DECOMPRESS, format));
+        super(createStreams(DECOMPRESS, format));
       }
     },
   };

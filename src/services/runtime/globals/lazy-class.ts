@@ -1,4 +1,4 @@
-type Class = (new (...given: unknown[]) => object) & { readonly prototype: object };
+type Class = (new (...args: unknown[]) => object) & { readonly prototype: object };
 
 /**
  * Returns a proxy that loads an expensive class on first use. Modules capture their globals when
@@ -9,15 +9,15 @@ export function createLazyClass(loadClass: () => unknown): unknown {
   const load = (): Class => {
     if (loaded !== undefined) return loaded;
     loaded = loadClass() as Class;
-    Object.defineProperty(loaded.prototype, 'constructor', { value: standIn });
+    Object.defineProperty(loaded.prototype, 'constructor', { value: proxy });
     return loaded;
   };
   // The target is a bound function because it is constructible and has no non-configurable
   // properties, which a proxy would have to report.
-  const standIn: unknown = new Proxy(Object.bind(null), {
-    construct: (_, given: unknown[], newTarget) =>
-      Reflect.construct(load(), given, newTarget === standIn ? load() : newTarget) as object,
-    apply: (_, self, given) => Reflect.apply(load(), self, given) as unknown,
+  const proxy: unknown = new Proxy(Object.bind(null), {
+    construct: (_, args: unknown[], newTarget) =>
+      Reflect.construct(load(), args, newTarget === proxy ? load() : newTarget) as object,
+    apply: (_, self, args) => Reflect.apply(load(), self, args) as unknown,
     get: (_, key, receiver) => Reflect.get(load(), key, receiver) as unknown,
     set: (_, key, value, receiver) => Reflect.set(load(), key, value, receiver),
     has: (_, key) => key in load(),
@@ -30,5 +30,5 @@ export function createLazyClass(loadClass: () => unknown): unknown {
     deleteProperty: (_, key) => Reflect.deleteProperty(load(), key),
     getPrototypeOf: () => Reflect.getPrototypeOf(load()),
   });
-  return standIn;
+  return proxy;
 }

@@ -33,20 +33,20 @@ const NodeEventTarget = Object.getPrototypeOf(HostPort) as new () => NodeTarget;
  * Defines `MessageChannel` for use within one process. Each message is delivered in a separate
  * event.
  */
-export function messagePorts(loop: EventLoop): Ports {
-  const making = { isAllowed: false };
+export function defineMessagePorts(loop: EventLoop): Ports {
+  const construction = { isAllowed: false };
 
   class MessagePort extends NodeEventTarget implements Port {
     /** The other end of the channel, or null once the port is closed. */
     #other: MessagePort | null = null;
     #waiting: unknown[] = [];
-    #moves = loop.moves;
+    #moves = loop.reuseCount;
     readonly #task = loop.task();
     #isStarted = false;
     #isListening = false;
 
     constructor() {
-      if (!making.isAllowed)
+      if (!construction.isAllowed)
         throw Object.assign(new TypeError('Illegal constructor'), {
           code: 'ERR_CONSTRUCT_CALL_INVALID',
         });
@@ -66,7 +66,7 @@ export function messagePorts(loop: EventLoop): Ports {
     }
 
     postMessage(value: unknown, transfer: Transfer = []): void {
-      const message = cloneOf(value, transfer);
+      const message = cloneMessage(value, transfer);
       const other = this.#other;
       if (other === null) return;
       other.#inbox().push(message);
@@ -75,16 +75,16 @@ export function messagePorts(loop: EventLoop): Ports {
 
     /** A package may hold a port across runs, so messages from an earlier run are discarded. */
     #inbox(): unknown[] {
-      if (this.#moves !== loop.moves) this.#waiting = [];
-      this.#moves = loop.moves;
+      if (this.#moves !== loop.reuseCount) this.#waiting = [];
+      this.#moves = loop.reuseCount;
       return this.#waiting;
     }
 
     #deliverOne(): void {
-      loop.later('message', () => {
+      loop.scheduleCallback('message', () => {
         if (!this.#isStarted || this.#waiting.length === 0) return;
         this.emit('message', this.#waiting.shift());
-        this.#follow();
+        this.#updateListening();
       });
     }
 
@@ -100,7 +100,7 @@ export function messagePorts(loop: EventLoop): Ports {
       for (const port of [this, other]) port.#other = null;
       this.#waiting.length = 0;
       for (const port of [this, other])
-        loop.later('close', () => {
+        loop.scheduleCallback('close', () => {
           port.#task.end();
           port.emit('close');
         });
@@ -118,18 +118,18 @@ export function messagePorts(loop: EventLoop): Ports {
       return this.#task.hasRef;
     }
 
-    override addEventListener(...given: Listening): void {
-      super.addEventListener(...given);
-      this.#follow();
+    override addEventListener(...args: Listening): void {
+      super.addEventListener(...args);
+      this.#updateListening();
     }
 
-    override removeEventListener(...given: Listening): void {
-      super.removeEventListener(...given);
-      this.#follow();
+    override removeEventListener(...args: Listening): void {
+      super.removeEventListener(...args);
+      this.#updateListening();
     }
 
     /** As in Node.js, a `message` listener starts the port and keeps the process alive. */
-    #follow(): void {
+    #updateListening(): void {
       const isListening = this.listenerCount('message') > 0;
       if (isListening === this.#isListening) return;
       this.#isListening = isListening;
@@ -150,12 +150,12 @@ export function messagePorts(loop: EventLoop): Ports {
     readonly port2: MessagePort;
 
     constructor() {
-      making.isAllowed = true;
+      construction.isAllowed = true;
       try {
         this.port1 = new MessagePort();
         this.port2 = new MessagePort();
       } finally {
-        making.isAllowed = false;
+        construction.isAllowed = false;
       }
       MessagePort.join(this.port1, this.port2);
     }
@@ -170,7 +170,7 @@ export function messagePorts(loop: EventLoop): Ports {
 }
 
 /** Returns the structured clone that the receiver gets. */
-function cloneOf(value: unknown, transfer: Transfer): unknown {
+function cloneMessage(value: unknown, transfer: Transfer): unknown {
   const list = Array.isArray(transfer)
     ? (transfer as unknown[])
     : (transfer as { readonly transfer?: unknown[] }).transfer;

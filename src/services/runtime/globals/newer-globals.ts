@@ -1,5 +1,5 @@
 import type { Clocks } from './clocks.ts';
-import { moduleWith } from '../built-ins/module-with.ts';
+import { withOverrides } from '../built-ins/with-overrides.ts';
 import { CPU_COUNT } from '../built-ins/os.ts';
 
 /** The part of Temporal that is used here; TypeScript has no types for it yet. */
@@ -28,7 +28,7 @@ export function createNewerGlobals(clocks: Clocks): Record<string, unknown> {
 function createTemporal(host: Temporal, { nowMs }: Clocks): Temporal {
   const instant = () => host.Instant.fromEpochMilliseconds(nowMs());
   const zonedDateTimeISO = (zone: unknown = 'UTC') => instant().toZonedDateTimeISO(zone);
-  const Now = moduleWith(host.Now, {
+  const Now = withOverrides(host.Now, {
     instant,
     zonedDateTimeISO,
     timeZoneId: () => 'UTC',
@@ -36,7 +36,7 @@ function createTemporal(host: Temporal, { nowMs }: Clocks): Temporal {
     plainDateISO: (zone?: unknown) => zonedDateTimeISO(zone).toPlainDate(),
     plainTimeISO: (zone?: unknown) => zonedDateTimeISO(zone).toPlainTime(),
   });
-  return moduleWith(host, { Now });
+  return withOverrides(host, { Now });
 }
 
 function createNavigator(userAgent: string): object {

@@ -1,7 +1,7 @@
 import hostPerfHooks, { type PerformanceEntry, type RecordableHistogram } from 'node:perf_hooks';
 
 type Time = string | number | undefined;
-type Work = (...given: unknown[]) => unknown;
+type Work = (...args: unknown[]) => unknown;
 
 interface MeasureOptions {
   readonly start?: Time;
@@ -16,7 +16,7 @@ interface ObserveOptions {
   readonly buffered?: boolean;
 }
 
-export interface TimelineNeeds {
+export interface TimelineDeps {
   readonly nowMs: () => number;
   /** Runs a callback in a later event. */
   readonly later: (callback: () => void) => void;
@@ -61,13 +61,13 @@ export class PerformanceTimeline {
   /** The functions of `performance` that use the timeline. */
   readonly api: object;
   readonly PerformanceObserver: unknown;
-  readonly #needs: TimelineNeeds;
+  readonly #deps: TimelineDeps;
   readonly #observers = new Set<(entry: PerformanceEntry) => void>();
   #entries: PerformanceEntry[] = [];
 
-  constructor(needs: TimelineNeeds) {
-    this.#needs = needs;
-    this.PerformanceObserver = defineObserver(needs, this.#observers, () => this.#entries);
+  constructor(deps: TimelineDeps) {
+    this.#deps = deps;
+    this.PerformanceObserver = defineObserver(deps, this.#observers, () => this.#entries);
     const clear = (type: string) => (name?: string) => {
       this.#entries = this.#entries.filter(
         (entry) => entry.entryType !== type || entry.name !== (name ?? entry.name),
@@ -95,7 +95,7 @@ export class PerformanceTimeline {
   }
 
   #mark(name: string, options?: { startTime?: number; detail?: unknown }): PerformanceEntry {
-    const startTime = options?.startTime ?? this.#needs.nowMs();
+    const startTime = options?.startTime ?? this.#deps.nowMs();
     const detail = options?.detail ?? null;
     return this.#add(createEntry('mark', { name, startTime, duration: 0, detail }));
   }
@@ -106,7 +106,7 @@ export class PerformanceTimeline {
     const start = this.#resolve(options.start);
     const end =
       this.#resolve(endMark ?? options.end) ??
-      (start !== undefined && duration !== undefined ? start + duration : this.#needs.nowMs());
+      (start !== undefined && duration !== undefined ? start + duration : this.#deps.nowMs());
     const startTime = start ?? (duration === undefined ? 0 : end - duration);
     return this.#add(
       createEntry('measure', { name, startTime, duration: end - startTime, detail }),
@@ -125,7 +125,7 @@ export class PerformanceTimeline {
   }
 
   #timerify(work: Work, options?: { readonly histogram?: RecordableHistogram }): Work {
-    const { nowMs } = this.#needs;
+    const { nowMs } = this.#deps;
     const measure = (run: () => unknown, detail: unknown[]): unknown => {
       const startTime = nowMs();
       const finish = (): void => {
@@ -139,15 +139,15 @@ export class PerformanceTimeline {
       return result;
     };
     return new Proxy(work, {
-      apply: (_, self, given: unknown[]) => measure(() => Reflect.apply(work, self, given), given),
-      construct: (_, given: unknown[]) =>
-        measure(() => Reflect.construct(work, given), given) as object,
+      apply: (_, self, args: unknown[]) => measure(() => Reflect.apply(work, self, args), args),
+      construct: (_, args: unknown[]) =>
+        measure(() => Reflect.construct(work, args), args) as object,
     });
   }
 }
 
 function defineObserver(
-  needs: TimelineNeeds,
+  deps: TimelineDeps,
   observers: Set<(entry: PerformanceEntry) => void>,
   listEntries: () => readonly PerformanceEntry[],
 ): unknown {
@@ -163,7 +163,7 @@ function defineObserver(
 
     readonly #enqueue = (entry: PerformanceEntry): void => {
       if (!this.#types.has(entry.entryType) || this.#pending.push(entry) > 1) return;
-      needs.later(() => {
+      deps.later(() => {
         const entries = this.takeRecords();
         const list = createQueries(() => entries);
         if (entries.length > 0) this.#callback(list, this);
@@ -174,7 +174,7 @@ function defineObserver(
       if (entryTypes !== undefined) this.#types.clear();
       for (const one of entryTypes ?? (type === undefined ? [] : [type])) {
         this.#types.add(one);
-        if (!(one in PROTOTYPES)) needs.onUnsupportedType(one);
+        if (!(one in PROTOTYPES)) deps.onUnsupportedType(one);
       }
       observers.add(this.#enqueue);
       if (buffered === true)

@@ -1,19 +1,19 @@
 import { createAtomics } from './atomics.ts';
-import { dateOf, type Clocks } from './clocks.ts';
+import { createDateClass, type Clocks } from './clocks.ts';
 import { getBlobClasses } from './blobs.ts';
-import { compressionStreams } from './compression-streams.ts';
-import { webAssembly } from './web-assembly.ts';
-import { mathOf, type Chance } from './chance.ts';
+import { defineCompressionStreams } from './compression-streams.ts';
+import { createWebAssembly } from './web-assembly.ts';
+import { createMath, type ProcessRng } from './random.ts';
 import { SHARED_GLOBALS } from '../isolation/shared-globals.ts';
-import { moduleWith } from '../built-ins/module-with.ts';
+import { withOverrides } from '../built-ins/with-overrides.ts';
 import { createLazyClass } from './lazy-class.ts';
 import { createNewerGlobals } from './newer-globals.ts';
-import { ownGlobalObject } from './own-global-object.ts';
+import { createGlobalObject } from './global-object.ts';
 
 type Values = Record<string, unknown>;
 
 /** Globals that Node.js takes from its bundled `undici`. */
-const FETCHING = [
+const UNDICI_GLOBALS = [
   'Headers',
   'Request',
   'Response',
@@ -25,9 +25,9 @@ const FETCHING = [
 
 const CHANNELS = ['MessageChannel', 'MessagePort', 'BroadcastChannel'] as const;
 
-export interface GlobalParts {
+export interface GlobalDeps {
   readonly clocks: Clocks;
-  readonly chance: Chance;
+  readonly chance: ProcessRng;
   readonly process: NodeJS.Process;
   readonly timers: Values;
   readonly performance: unknown;
@@ -48,44 +48,44 @@ export interface GlobalParts {
  * `globalThis` is a separate object, because values that other code has put on the host's could
  * reach real sockets.
  */
-export function processGlobals(parts: GlobalParts): Values {
-  const { clocks, process, timers, undici } = parts;
-  const own: Values = {
+export function createProcessGlobals(deps: GlobalDeps): Values {
+  const { clocks, process, timers, undici } = deps;
+  const overrides: Values = {
     process,
-    Date: dateOf(clocks),
-    Math: mathOf(parts.chance),
+    Date: createDateClass(clocks),
+    Math: createMath(deps.chance),
     Atomics: createAtomics(clocks, timers['setTimeout'] as typeof setTimeout),
     // reflect-metadata adds a dozen properties here, too many to swap at every event.
-    Reflect: moduleWith(Reflect, {}),
-    performance: parts.performance,
-    PerformanceObserver: parts.observer,
-    console: parts.console,
-    crypto: parts.crypto.webcrypto,
-    queueMicrotask: parts.queueMicrotask,
+    Reflect: withOverrides(Reflect, {}),
+    performance: deps.performance,
+    PerformanceObserver: deps.observer,
+    console: deps.console,
+    crypto: deps.crypto.webcrypto,
+    queueMicrotask: deps.queueMicrotask,
     ...getBlobClasses(clocks),
     ...createNewerGlobals(clocks),
-    ...compressionStreams(parts.zlib as never),
-    AbortSignal: abortSignalWith(timers['setTimeout'] as typeof setTimeout),
-    fetch: (...given: unknown[]) => (undici()['fetch'] as (...all: unknown[]) => unknown)(...given),
-    WebAssembly: webAssembly(),
+    ...defineCompressionStreams(deps.zlib as never),
+    AbortSignal: createAbortSignalClass(timers['setTimeout'] as typeof setTimeout),
+    fetch: (...args: unknown[]) => (undici()['fetch'] as (...all: unknown[]) => unknown)(...args),
+    WebAssembly: createWebAssembly(),
     WeakRef: StrongRef,
-    FinalizationRegistry: QuietRegistry,
+    FinalizationRegistry: NoopRegistry,
   };
   for (const name of ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval'])
-    own[name] = timers[name];
-  for (const name of ['setImmediate', 'clearImmediate']) own[name] = timers[name];
-  for (const name of CHANNELS) own[name] = parts.workerThreads[name];
-  for (const name of FETCHING) own[name] = createLazyClass(() => undici()[name]);
+    overrides[name] = timers[name];
+  for (const name of ['setImmediate', 'clearImmediate']) overrides[name] = timers[name];
+  for (const name of CHANNELS) overrides[name] = deps.workerThreads[name];
+  for (const name of UNDICI_GLOBALS) overrides[name] = createLazyClass(() => undici()[name]);
 
   const names = Object.create(Object.prototype) as Values;
-  const world = ownGlobalObject(names, parts.assign);
+  const globalObject = createGlobalObject(names, deps.assign);
   const host = globalThis as unknown as Values;
   for (const name of SHARED_GLOBALS)
-    if (name in host && !(name in own)) define(names, name, host[name]);
-  for (const [name, value] of Object.entries(own)) define(names, name, value);
-  for (const name of ['globalThis', 'global']) define(names, name, world);
+    if (name in host && !(name in overrides)) define(names, name, host[name]);
+  for (const [name, value] of Object.entries(overrides)) define(names, name, value);
+  for (const name of ['globalThis', 'global']) define(names, name, globalObject);
   Object.defineProperty(names, Symbol.toStringTag, { value: 'global', configurable: true });
-  return { ...own, globalThis: world, global: world };
+  return { ...overrides, globalThis: globalObject, global: globalObject };
 }
 
 function define(target: object, name: string, value: unknown): void {
@@ -97,7 +97,7 @@ function define(target: object, name: string, value: unknown): void {
   });
 }
 
-function abortSignalWith(wait: typeof setTimeout): typeof AbortSignal {
+function createAbortSignalClass(wait: typeof setTimeout): typeof AbortSignal {
   const timeout = (delayMs: number): AbortSignal => {
     const controller = new AbortController();
     wait(() => {
@@ -125,7 +125,7 @@ class StrongRef<T> {
   }
 }
 
-class QuietRegistry {
+class NoopRegistry {
   register(): void {
     // Finalizers never run, because garbage collection is nondeterministic.
   }

@@ -8,7 +8,7 @@ interface Types {
  * Creates a `WebAssembly` namespace that compiles synchronously, because the host's background
  * threads take real time.
  */
-export function webAssembly(): object {
+export function createWebAssembly(): object {
   const host = (globalThis as unknown as { readonly WebAssembly: Types }).WebAssembly;
   const { Module, Instance } = host;
   // These functions are async so that errors become rejections, as on the host.
@@ -18,17 +18,17 @@ export function webAssembly(): object {
     const module = new Module(source);
     return Promise.resolve({ module, instance: new Instance(module, imports) });
   };
-  const bodyOf = async (answer: unknown): Promise<unknown> =>
-    ((await answer) as { arrayBuffer(): Promise<ArrayBuffer> }).arrayBuffer();
-  const own = {
+  const readBody = async (response: unknown): Promise<unknown> =>
+    ((await response) as { arrayBuffer(): Promise<ArrayBuffer> }).arrayBuffer();
+  const overrides = {
     compile,
     instantiate,
-    compileStreaming: async (answer: unknown) => compile(await bodyOf(answer)),
-    instantiateStreaming: async (answer: unknown, imports?: unknown) =>
-      instantiate(await bodyOf(answer), imports),
+    compileStreaming: async (response: unknown) => compile(await readBody(response)),
+    instantiateStreaming: async (response: unknown, imports?: unknown) =>
+      instantiate(await readBody(response), imports),
   };
   return Object.create(Object.prototype, {
     ...Object.getOwnPropertyDescriptors(host),
-    ...Object.getOwnPropertyDescriptors(own),
+    ...Object.getOwnPropertyDescriptors(overrides),
   }) as object;
 }

@@ -5,7 +5,7 @@ import asyncHooks from 'node:async_hooks';
 import { promiseHooks } from 'node:v8';
 
 import { suspendStorages } from '../../../node-internals/host/local-storages.ts';
-import { moduleWith } from '../built-ins/module-with.ts';
+import { withOverrides } from '../built-ins/with-overrides.ts';
 
 type Callback = (...args: never[]) => unknown;
 type Callbacks = Readonly<Record<string, Callback | undefined>>;
@@ -68,7 +68,7 @@ export class ProcessHooks {
         storages.push(this);
       }
     }
-    return moduleWith(asyncHooks, { createHook, AsyncLocalStorage });
+    return withOverrides(asyncHooks, { createHook, AsyncLocalStorage });
   }
 
   /** Creates `v8.promiseHooks`. */

@@ -21,8 +21,8 @@ let hostLocale: string | undefined;
 
 function withLocale(args: readonly unknown[], position: number): unknown[] {
   const filled = [...args];
-  const given = filled[position];
-  if (given === undefined || (Array.isArray(given) && given.length === 0))
+  const locales = filled[position];
+  if (locales === undefined || (Array.isArray(locales) && locales.length === 0))
     filled[position] = LOCALE;
   return filled;
 }

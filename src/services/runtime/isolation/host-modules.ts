@@ -4,7 +4,7 @@
 import { createRequire } from 'node:module';
 import type util from 'node:util';
 
-import { moduleWith } from '../built-ins/module-with.ts';
+import { withOverrides } from '../built-ins/with-overrides.ts';
 import type { Boundary } from './boundary.ts';
 import { createSqliteModule } from './sqlite.ts';
 
@@ -56,9 +56,9 @@ const HEAP = {
   external_memory: 2_000_000,
 };
 
-const nothing = (): undefined => undefined;
+const noop = (): undefined => undefined;
 
-export interface HostModuleParts {
+export interface HostModuleDeps {
   readonly boundary: Boundary;
   readonly process: () => NodeJS.Process;
   /** Returns another built-in module of the same process. */
@@ -69,14 +69,14 @@ export interface HostModuleParts {
 export class HostModules {
   /** The flags that the process has passed to `v8.setFlagsFromString`. */
   v8Flags = '';
-  readonly #parts: HostModuleParts;
+  readonly #deps: HostModuleDeps;
 
-  constructor(parts: HostModuleParts) {
-    this.#parts = parts;
+  constructor(deps: HostModuleDeps) {
+    this.#deps = deps;
   }
 
   create(name: string): unknown {
-    const { boundary, load } = this.#parts;
+    const { boundary, load } = this.#deps;
     switch (name) {
       case 'sys':
         return load('util');
@@ -94,29 +94,32 @@ export class HostModules {
       case 'tty':
         return this.#createTty();
       case 'sea':
-        return copyOf(name, { isSea: () => false });
+        return copyHostModule(name, { isSea: () => false });
       case 'sqlite':
         return createSqliteModule(loadHost(name), boundary);
       case 'repl':
         // Loading the host's module would install `domain` for all processes.
         return { Recoverable: SyntaxError, ...this.#reject(name, ['start', 'REPLServer'], REMOVE) };
       default:
-        return PURE.test(name) ? copyOf(name, {}) : this.#createRejected(name);
+        return PURE.test(name) ? copyHostModule(name, {}) : this.#createRejected(name);
     }
   }
 
   #createPath(): Exports {
-    const path = copyOf('path', {});
+    const path = copyHostModule('path', {});
     if (path['posix'] === loadHost('path')) path['posix'] = path;
     return path;
   }
 
   #createUtil(): Exports {
-    const process = this.#parts.process();
+    const process = this.#deps.process();
     const host = loadHost('util') as unknown as typeof util;
     const debuglog = (section: string, onReady?: (log: unknown) => void): unknown => {
-      const wanted = (process.env['NODE_DEBUG'] ?? '').replace(/[|\\{}()[\]^$+?.]/g, '\\$&');
-      const pattern = new RegExp(`^(?:${wanted.replaceAll('*', '.*').replaceAll(',', '|')})$`, 'i');
+      const sections = (process.env['NODE_DEBUG'] ?? '').replace(/[|\\{}()[\]^$+?.]/g, '\\$&');
+      const pattern = new RegExp(
+        `^(?:${sections.replaceAll('*', '.*').replaceAll(',', '|')})$`,
+        'i',
+      );
       const enabled = pattern.test(section);
       const state = { isReady: false };
       const write = (...args: unknown[]): void => {
@@ -136,7 +139,7 @@ export class HostModules {
       Reflect.apply(host.styleText, host, [format, text, { stream: process.stdout, ...options }]);
     const timed = ['debounce', 'throttle'].filter((name) => name in host);
     const advice = 'It would use real timers. Use setTimeout() or a package such as lodash.';
-    return copyOf('util', {
+    return copyHostModule('util', {
       ...this.#reject('util', timed, advice),
       debuglog,
       debug: debuglog,
@@ -145,11 +148,11 @@ export class HostModules {
   }
 
   #createV8(): Exports {
-    const { boundary, promiseHooks } = this.#parts;
+    const { boundary, promiseHooks } = this.#deps;
     const host = loadHost('v8');
     const replaced = {
       ...this.#reject('v8', V8_PROFILING, PROFILING),
-      ...Object.fromEntries(V8_WITHOUT_EFFECT.map((name) => [name, nothing])),
+      ...Object.fromEntries(V8_WITHOUT_EFFECT.map((name) => [name, noop])),
       getHeapStatistics: () => ({ ...HEAP }),
       getHeapSpaceStatistics: () => [],
       getHeapCodeStatistics: () => ({}),
@@ -164,14 +167,14 @@ export class HostModules {
         );
       },
     };
-    return moduleWith(
+    return withOverrides(
       host,
       Object.fromEntries(Object.entries(replaced).filter(([name]) => name in host)),
     );
   }
 
   #createInspector(name: string): Exports {
-    const { boundary, load } = this.#parts;
+    const { boundary, load } = this.#deps;
     const connect = (): never =>
       boundary.reject('inspector.Session', `It would inspect the simulator itself. ${REMOVE}`);
     // Packages create a session early and connect it only when profiling is requested.
@@ -179,12 +182,12 @@ export class HostModules {
       connect = connect;
       connectToMainThread = connect;
     }
-    return copyOf(name, {
+    return copyHostModule(name, {
       Session,
-      open: nothing,
-      close: nothing,
-      url: nothing,
-      waitForDebugger: nothing,
+      open: noop,
+      close: noop,
+      url: noop,
+      waitForDebugger: noop,
       console: load('console'),
     });
   }
@@ -208,14 +211,14 @@ export class HostModules {
     const host = loadHost(name);
     const advice = `It would use the real machine. ${REMOVE}`;
     const names = Object.keys(host).filter((key) => typeof host[key] === 'function');
-    const own = { ...host, ...this.#reject(name, names, advice) };
-    if (typeof host !== 'function') return own;
-    return Object.assign(() => this.#parts.boundary.reject(`node:${name}`, advice), own);
+    const stubs = { ...host, ...this.#reject(name, names, advice) };
+    if (typeof host !== 'function') return stubs;
+    return Object.assign(() => this.#deps.boundary.reject(`node:${name}`, advice), stubs);
   }
 
   /** Returns functions that reject their use, with or without `new`. */
   #reject(module: string, names: readonly string[], advice: string): Record<string, () => never> {
-    const { boundary } = this.#parts;
+    const { boundary } = this.#deps;
     const rejected = (name: string) =>
       function (): never {
         return boundary.reject(`${module}.${name}`, advice);
@@ -232,7 +235,7 @@ function loadHost(name: string): Exports {
  * A module that is a class, such as `events`, cannot be copied. `SharedRealm` isolates patches to
  * it instead.
  */
-function copyOf(name: string, replaced: Exports): Exports {
+function copyHostModule(name: string, replaced: Exports): Exports {
   const host = loadHost(name);
-  return typeof host === 'function' ? host : moduleWith(host, replaced);
+  return typeof host === 'function' ? host : withOverrides(host, replaced);
 }

@@ -3,7 +3,7 @@
 // Node.js modules read the host's `process`. During a run, both are redirected to the active
 // process.
 
-import { framesAbove, type Callee } from '../../../sim/guard/callers.ts';
+import { captureCallerFrames, type Callee } from '../../../sim/guard/callers.ts';
 import { AmbientGuard } from '../../../sim/guard/guard.ts';
 import { isServiceScript } from '../modules/source-unit.ts';
 import type { Replacements } from './replacements.ts';
@@ -66,10 +66,10 @@ const isNodeModule: IsCaller = (frame) => frame.getFileName()?.startsWith('node:
 
 /** Returns the active process's globals if `isCaller` accepts the caller of `callee`. */
 function findGlobals(callee: Callee, isCaller: IsCaller): Values | null {
-  const globals = AmbientGuard.ownGlobals as Values | null;
+  const globals = AmbientGuard.programGlobals as Values | null;
   if (globals === null) return null;
   // Built-in functions such as `Reflect.get` have frames without a script.
-  const caller = framesAbove(callee, 3).find((frame) => frame.getLineNumber() !== null);
+  const caller = captureCallerFrames(callee, 3).find((frame) => frame.getLineNumber() !== null);
   return caller !== undefined && isCaller(caller) ? globals : null;
 }
 
@@ -82,8 +82,8 @@ function redirect(
   const host = Reflect.getOwnPropertyDescriptor(owner, key);
   const state = { value: host?.value as unknown };
   const get = (): unknown => {
-    const own = findOwner(get, false);
-    if (own !== null) return own[key];
+    const active = findOwner(get, false);
+    if (active !== null) return active[key];
     // A lazy getter of Node.js would replace this accessor with its value.
     if (host?.get !== undefined && state.value === undefined) {
       state.value = host.get.call(owner);
@@ -92,9 +92,9 @@ function redirect(
     return state.value;
   };
   const set = (value: unknown): void => {
-    const own = findOwner(set, true);
-    if (own === null) state.value = value;
-    else own[key] = value;
+    const active = findOwner(set, true);
+    if (active === null) state.value = value;
+    else active[key] = value;
   };
   replacements.define(owner, key, { get, set });
 }
@@ -103,7 +103,7 @@ function redirect(
 export function redirectAssigned(replacements: Replacements, name: string): void {
   if (REDIRECTED.includes(name)) return;
   redirect(replacements, serviceGlobal, name, (_, isWrite) => {
-    const globals = AmbientGuard.ownGlobals as Values | null;
+    const globals = AmbientGuard.programGlobals as Values | null;
     return globals !== null && (isWrite || Object.hasOwn(globals, name)) ? globals : null;
   });
 }
@@ -116,8 +116,8 @@ export function redirectHost(replacements: Replacements): void {
   const timeStamp = Reflect.getOwnPropertyDescriptor(prototype, 'timeStamp')!;
   replacements.define(prototype, 'timeStamp', {
     get(): unknown {
-      const own = AmbientGuard.ownGlobals as typeof globalThis | null;
-      return own === null ? timeStamp.get!.call(this) : own.performance.now();
+      const active = AmbientGuard.programGlobals as typeof globalThis | null;
+      return active === null ? timeStamp.get!.call(this) : active.performance.now();
     },
   });
 }
@@ -135,15 +135,15 @@ function redirectHostProcess(replacements: Replacements): void {
     redirect(replacements, hostProcess, key, findProcess);
   const emitOnHost = Reflect.get(hostProcess, 'emitWarning') as (...args: unknown[]) => void;
   const emitWarning = (...args: unknown[]): void => {
-    const own = findProcess(emitWarning) as { emitWarning(...args: unknown[]): void } | null;
+    const active = findProcess(emitWarning) as { emitWarning(...args: unknown[]): void } | null;
     const [warning, options] = args as [{ name?: string }, { type?: string }?];
-    if (own === null) emitOnHost.apply(hostProcess, args);
+    if (active === null) emitOnHost.apply(hostProcess, args);
     else if (!HOST_WARNINGS.includes(options?.type ?? options ?? warning.name))
-      own.emitWarning(...args);
+      active.emitWarning(...args);
   };
   replacements.setValue(hostProcess, 'emitWarning', emitWarning);
   const forwardHandled = (promise: Promise<unknown>): void => {
-    (AmbientGuard.ownGlobals as typeof globalThis | null)?.process.emit(
+    (AmbientGuard.programGlobals as typeof globalThis | null)?.process.emit(
       'rejectionHandled',
       promise,
     );

@@ -2,14 +2,14 @@
 // promise jobs, so those still run, but the simulated network, disk and timers ignore them.
 
 import { hostNextTick, hostQueueMicrotask } from '../../../node-internals/host/originals.ts';
-import type { Site } from '../site.ts';
+import type { ProcessContext } from '../process-context.ts';
 
 type Callback = (...args: unknown[]) => unknown;
 
 /** `process.nextTick`, whose callbacks are dropped once the process has ended. */
-export function createNextTick(site: Site): typeof process.nextTick {
+export function createNextTick(context: ProcessContext): typeof process.nextTick {
   const run = (callback: Callback, args: unknown[]): void => {
-    if (!site.isLeft) callback(...args);
+    if (!context.hasEnded) callback(...args);
   };
   return function nextTick(callback, ...args: unknown[]) {
     // The host throws the error for an invalid callback.
@@ -22,14 +22,14 @@ export function createNextTick(site: Site): typeof process.nextTick {
  * Creates `queueMicrotask`. It catches errors, which would otherwise reach the host's
  * `uncaughtException` listeners.
  */
-export function createQueueMicrotask(site: Site): typeof queueMicrotask {
+export function createQueueMicrotask(context: ProcessContext): typeof queueMicrotask {
   return (callback) => {
     if (typeof callback !== 'function') hostQueueMicrotask(callback);
     hostQueueMicrotask(() => {
       try {
-        if (!site.isLeft) callback();
+        if (!context.hasEnded) callback();
       } catch (error) {
-        site.host.fail(error);
+        context.host.fail(error);
       }
     });
   };

@@ -7,7 +7,7 @@ import type { Boundary } from './boundary.ts';
 const CACHE_DISABLED = 3;
 const LOADER_ADVICE = 'Start the service from its built files, and import modules by their paths.';
 
-const nothing = (): undefined => undefined;
+const noop = (): undefined => undefined;
 
 /** The functions of `node:module` that would configure the host's loader or write its cache. */
 export function createModuleFunctions(boundary: Boundary): Record<string, unknown> {
@@ -20,7 +20,7 @@ export function createModuleFunctions(boundary: Boundary): Record<string, unknow
       'loader-hooks',
       `${packageName} calls module.${name} in ${boundary.node}. Loader hooks have no effect in the simulation.`,
     );
-    return { deregister: nothing };
+    return { deregister: noop };
   };
   const functions = {
     register: registerHooks('register'),
@@ -29,10 +29,10 @@ export function createModuleFunctions(boundary: Boundary): Record<string, unknow
     runMain: reject('runMain'),
     _initPaths: reject('_initPaths'),
     enableCompileCache: () => ({ status: CACHE_DISABLED }),
-    flushCompileCache: nothing,
-    getCompileCacheDir: nothing,
+    flushCompileCache: noop,
+    getCompileCacheDir: noop,
     getSourceMapsSupport: () => ({ enabled: false, nodeModules: false, generatedCode: false }),
-    setSourceMapsSupport: nothing,
+    setSourceMapsSupport: noop,
   };
   return Object.fromEntries(Object.entries(functions).filter(([name]) => name in hostModule));
 }

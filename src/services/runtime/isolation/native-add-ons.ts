@@ -1,7 +1,7 @@
 import { createRequire } from 'node:module';
 import { basename } from 'node:path';
 
-import type { AddOnLoader, CommonJsModule } from '../modules/loader-parts.ts';
+import type { AddOnLoader, CommonJsModule } from '../modules/loader-interfaces.ts';
 import type { Boundary } from './boundary.ts';
 import { restrictToMemory, SQLITE_ADVICE, type DatabaseClass } from './sqlite.ts';
 

@@ -1,7 +1,7 @@
 import { AmbientGuard } from '../../../sim/guard/guard.ts';
-import { rejectFeature } from '../built-ins/refusals.ts';
+import { rejectFeature } from '../built-ins/unsupported-apis.ts';
 import { SharedRealm } from '../shared-realm.ts';
-import type { Site } from '../site.ts';
+import type { ProcessContext } from '../process-context.ts';
 import { ProcessHooks } from './async-hooks.ts';
 import type { Boundary } from './boundary.ts';
 import { createDomainModule } from './domain.ts';
@@ -12,7 +12,7 @@ import { createVmModule } from './vm.ts';
 
 type Exports = Record<string, unknown>;
 
-export interface IsolationParts {
+export interface IsolationDeps {
   readonly process: () => NodeJS.Process;
   readonly globals: () => object;
   /** Returns a built-in module of the process. */
@@ -22,8 +22,8 @@ export interface IsolationParts {
 /** Separates one process from the real machine and from all other processes. */
 export class ProcessIsolation implements Boundary {
   readonly addOns: NativeAddOns = new NativeAddOns(this);
-  readonly #site: Site;
-  readonly #parts: IsolationParts;
+  readonly #context: ProcessContext;
+  readonly #deps: IsolationDeps;
   readonly #patches: RealmPatches;
   readonly #hooks: ProcessHooks;
   readonly #hostModules: HostModules;
@@ -31,15 +31,15 @@ export class ProcessIsolation implements Boundary {
   readonly #notes = new Map<string, string>();
   #usesDomains = false;
 
-  constructor(site: Site, parts: IsolationParts) {
-    this.#site = site;
-    this.#parts = parts;
+  constructor(context: ProcessContext, deps: IsolationDeps) {
+    this.#context = context;
+    this.#deps = deps;
     const hooks = new ProcessHooks(
-      () => !site.isLeft && AmbientGuard.ownGlobals === parts.globals(),
+      () => !context.hasEnded && AmbientGuard.programGlobals === deps.globals(),
     );
     this.#hooks = hooks;
     this.#hostModules = new HostModules({
-      ...parts,
+      ...deps,
       boundary: this,
       promiseHooks: () => hooks.createPromiseHooks(),
     });
@@ -57,7 +57,7 @@ export class ProcessIsolation implements Boundary {
         );
       },
     });
-    site.onMove(() => {
+    context.onReuse(() => {
       for (const [message, kind] of this.#notes) this.note(kind, message);
     });
     // The process is about to copy `Math` and other objects, which must not contain another
@@ -66,7 +66,7 @@ export class ProcessIsolation implements Boundary {
   }
 
   get node(): string {
-    return this.#site.env.name;
+    return this.#context.env.name;
   }
 
   /** Returns false if patches or hooks from this run would leak into a later one. */
@@ -75,12 +75,12 @@ export class ProcessIsolation implements Boundary {
   }
 
   reject(feature: string, advice: string): never {
-    throw rejectFeature(this.#site, feature, advice);
+    throw rejectFeature(this.#context, feature, advice);
   }
 
   note(kind: string, message: string): void {
     this.#notes.set(message, kind);
-    this.#site.host.simulation.limits.note({ kind, message });
+    this.#context.host.simulation.limits.note({ kind, message });
   }
 
   /**
@@ -88,7 +88,7 @@ export class ProcessIsolation implements Boundary {
    * code.
    */
   readonly beforeLoad = (): void => {
-    SharedRealm.current?.register(this.#parts.globals(), this.#patches);
+    SharedRealm.current?.register(this.#deps.globals(), this.#patches);
     this.#patches.needsThoroughCheck = true;
   };
 
@@ -102,7 +102,7 @@ export class ProcessIsolation implements Boundary {
       case 'vm':
         return createVmModule({
           boundary: this,
-          globals: this.#parts.globals,
+          globals: this.#deps.globals,
           exposesGc: () => /--expose[-_]gc/.test(this.#hostModules.v8Flags),
           onLoad: this.beforeLoad,
         });
@@ -116,13 +116,13 @@ export class ProcessIsolation implements Boundary {
     const { code } = Object(error) as { readonly code?: unknown };
     if (typeof code === 'string' && code.startsWith('ERR_VM_DYNAMIC_IMPORT_CALLBACK_MISSING'))
       rejectFeature(
-        this.#site,
+        this.#context,
         'import() in evaluated code',
         'Write the import() in a file, not in a string for eval, Function or vm.',
       );
     else if (this.#usesDomains)
       rejectFeature(
-        this.#site,
+        this.#context,
         'node:domain to handle an uncaught error',
         `Catch the error, or listen to 'uncaughtException'. The error was: ${String(error)}`,
       );

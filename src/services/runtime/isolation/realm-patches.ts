@@ -11,7 +11,7 @@ export interface PatchOwner {
   readonly onLock?: (api: string) => void;
 }
 
-export interface StandIn {
+export interface ClassProxy {
   readonly prototype: object;
 }
 
@@ -25,7 +25,7 @@ export class RealmPatches {
    * The process's proxies for shared classes, such as its `Date`. While the process is active, each
    * proxy is the `constructor` of that class's instances.
    */
-  standIns: readonly StandIn[] = [];
+  classProxies: readonly ClassProxy[] = [];
   #replacedConstructors: readonly (readonly [prototype: object, constructor: unknown])[] = [];
   /** Up to date whenever the process is not active. */
   #patches: readonly Patch[] = [];
@@ -46,19 +46,19 @@ export class RealmPatches {
     return this.#patches.length === 0 && this.#settings === null;
   }
 
-  putOn(): void {
+  install(): void {
     for (const patch of this.#patches) patch.target.apply(patch);
     if (this.#settings !== null) writeSettings(this.#settings);
-    this.#replacedConstructors = this.standIns.map((standIn) => {
-      const { prototype } = standIn;
+    this.#replacedConstructors = this.classProxies.map((proxy) => {
+      const { prototype } = proxy;
       const { constructor } = prototype;
-      Reflect.set(prototype, 'constructor', standIn);
+      Reflect.set(prototype, 'constructor', proxy);
       return [prototype, constructor];
     });
     this.owner.onActivate?.();
   }
 
-  takeOff(): void {
+  uninstall(): void {
     this.owner.onDeactivate?.();
     for (const [prototype, constructor] of this.#replacedConstructors)
       Reflect.set(prototype, 'constructor', constructor);

@@ -34,8 +34,11 @@ const defineOne: Wrap = (original) =>
 const defineMany: Wrap = (original) =>
   function defineProperties(owner, properties) {
     if (!SHARED_OBJECTS.has(owner)) return original(owner, properties);
-    const given = properties as PropertyDescriptorMap;
-    const entries = ownKeys(given).map((key) => [key, makeReversible(owner, key, given[key]!)]);
+    const descriptors = properties as PropertyDescriptorMap;
+    const entries = ownKeys(descriptors).map((key) => [
+      key,
+      makeReversible(owner, key, descriptors[key]!),
+    ]);
     return original(owner, Object.fromEntries(entries));
   };
 

@@ -27,16 +27,16 @@ const DATE_FUNCTIONS: Readonly<Record<string, readonly number[]>> = {
 const evaluators = new WeakMap<object, SqliteConnection>();
 
 function activeGlobals(): typeof globalThis {
-  return AmbientGuard.ownGlobals as typeof globalThis;
+  return AmbientGuard.programGlobals as typeof globalThis;
 }
 
-function evaluateDate(name: string, given: readonly unknown[]): unknown {
+function evaluateDate(name: string, params: readonly unknown[]): unknown {
   const globals = activeGlobals();
   const now = new globals.Date().toISOString();
-  const args = [...given];
-  for (const at of DATE_FUNCTIONS[name]!) {
-    if (/^subsec(?:ond)?$/i.test(String(args[at]))) args.splice(at, 0, now);
-    else if (at === args.length || /^now$/i.test(String(args[at]))) args[at] = now;
+  const args = [...params];
+  for (const index of DATE_FUNCTIONS[name]!) {
+    if (/^subsec(?:ond)?$/i.test(String(args[index]))) args.splice(index, 0, now);
+    else if (index === args.length || /^now$/i.test(String(args[index]))) args[index] = now;
   }
   const sql = `select ${name}(${args.map(() => '?').join()}) as value`;
   const row = evaluators
@@ -48,7 +48,7 @@ function evaluateDate(name: string, given: readonly unknown[]): unknown {
   return name === 'unixepoch' && Number.isInteger(value) ? BigInt(value as number) : value;
 }
 
-function drawBytes(count: number): Buffer {
+function randomBytes(count: number): Buffer {
   return activeGlobals().crypto.getRandomValues(Buffer.alloc(count));
 }
 
@@ -61,9 +61,9 @@ function register(connection: SqliteConnection): void {
   connection.function('current_date', {}, () => evaluateDate('date', []));
   connection.function('current_time', {}, () => evaluateDate('time', []));
   connection.function('current_timestamp', {}, () => evaluateDate('datetime', []));
-  connection.function('random', {}, () => drawBytes(8).readBigInt64LE());
+  connection.function('random', {}, () => randomBytes(8).readBigInt64LE());
   connection.function('randomblob', {}, (size: unknown) =>
-    drawBytes(Math.max(1, Math.trunc(Number(size)) || 1)),
+    randomBytes(Math.max(1, Math.trunc(Number(size)) || 1)),
   );
 }
 

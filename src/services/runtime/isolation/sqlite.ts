@@ -1,7 +1,7 @@
 // SQLite is native code that opens real files and bypasses the simulated disk, so only in-memory
 // databases are allowed.
 
-import { moduleWith } from '../built-ins/module-with.ts';
+import { withOverrides } from '../built-ins/with-overrides.ts';
 import type { Boundary } from './boundary.ts';
 import { simulateBuiltins, type SqliteConnection } from './sqlite-builtins.ts';
 
@@ -128,7 +128,7 @@ export function createSqliteModule(host: Record<string, unknown>, boundary: Boun
   // Newer releases export the class under a second name.
   const restricted = restrictToMemory(host['DatabaseSync'] as DatabaseClass, driver, boundary);
   const names = Object.keys(host).filter((name) => host[name] === host['DatabaseSync']);
-  return moduleWith(host, {
+  return withOverrides(host, {
     ...Object.fromEntries(names.map((name) => [name, restricted])),
     backup: () => boundary.reject('node:sqlite with backup()', SQLITE_ADVICE),
   });

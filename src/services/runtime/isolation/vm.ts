@@ -1,6 +1,6 @@
 import vm from 'node:vm';
 
-import { moduleWith } from '../built-ins/module-with.ts';
+import { withOverrides } from '../built-ins/with-overrides.ts';
 import { markServiceScript } from '../modules/source-unit.ts';
 import type { Boundary } from './boundary.ts';
 import { pinDefaultLocale } from './default-locale.ts';
@@ -52,7 +52,7 @@ const PRELUDE_NAMES: readonly string[] = [
   'Temporal',
 ];
 
-export interface VmParts {
+export interface VmDeps {
   readonly boundary: Boundary;
   /** The global object of the process. */
   readonly globals: () => object;
@@ -62,7 +62,7 @@ export interface VmParts {
 }
 
 /** Creates the `node:vm` module of one process. New contexts use the process's clock and RNG. */
-export function createVmModule({ boundary, globals, exposesGc, onLoad }: VmParts): object {
+export function createVmModule({ boundary, globals, exposesGc, onLoad }: VmDeps): object {
   const createContext = (sandbox: vm.Context = {}, options?: vm.CreateContextOptions): object => {
     if (typeof sandbox === 'object' && vm.isContext(sandbox)) return sandbox;
     const context = vm.createContext(sandbox, withoutHostLoader(options));
@@ -80,10 +80,10 @@ export function createVmModule({ boundary, globals, exposesGc, onLoad }: VmParts
     return context;
   };
   const contextFor = (sandbox: vm.Context | undefined, options: Options): vm.Context => {
-    const given = typeof options === 'object' ? options : {};
+    const contextOptions = typeof options === 'object' ? options : {};
     return createContext(sandbox, {
-      codeGeneration: given.contextCodeGeneration,
-      microtaskMode: given.microtaskMode,
+      codeGeneration: contextOptions.contextCodeGeneration,
+      microtaskMode: contextOptions.microtaskMode,
     });
   };
 
@@ -113,7 +113,7 @@ export function createVmModule({ boundary, globals, exposesGc, onLoad }: VmParts
     }
   }
 
-  return moduleWith(vm, {
+  return withOverrides(vm, {
     Script,
     createContext,
     createScript: (code: string, options?: vm.ScriptOptions) => new Script(code, options),

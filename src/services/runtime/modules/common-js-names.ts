@@ -16,17 +16,17 @@ let isReady = false;
  * Returns the named exports that `import` can see in a CommonJS file. They must be known before the
  * file runs, so Node.js extracts them from the source, and this uses the same lexer.
  */
-export function commonJsNames(
+export function findCommonJsExports(
   path: string,
   files: ModuleFiles,
-  unitOf: (path: string) => SourceUnit,
+  getUnit: (path: string) => SourceUnit,
   resolve: (specifier: string, from: string) => string,
   seen = new Set<string>(),
 ): Set<string> {
   const names = new Set<string>();
   if (seen.has(path) || !/\.[cm]?[jt]sx?$|\/[^.]+$/.test(path)) return names;
   seen.add(path);
-  const found = namesIn(path, files, unitOf);
+  const found = lexExports(path, files, getUnit);
   for (const name of found.exports) names.add(name);
   for (const specifier of found.reexports) {
     let other: string;
@@ -36,15 +36,19 @@ export function commonJsNames(
     } catch {
       continue; // The error surfaces when the file requires the module.
     }
-    for (const name of commonJsNames(other, files, unitOf, resolve, seen)) names.add(name);
+    for (const name of findCommonJsExports(other, files, getUnit, resolve, seen)) names.add(name);
   }
   return names;
 }
 
-function namesIn(path: string, files: ModuleFiles, unitOf: (path: string) => SourceUnit): Lexed {
+function lexExports(
+  path: string,
+  files: ModuleFiles,
+  getUnit: (path: string) => SourceUnit,
+): Lexed {
   const text = files.read(path);
   return lexed.get(path, text, () => {
-    const syntax = /\.[cm]?tsx?$/.test(path) ? unitOf(path).syntax : null;
+    const syntax = /\.[cm]?tsx?$/.test(path) ? getUnit(path).syntax : null;
     if (syntax !== null)
       return {
         exports: ['__esModule', ...syntax.exports, ...syntax.forwarded.map(({ name }) => name)],

@@ -8,12 +8,12 @@ import type {
   CommonJsSide,
   EsModuleSide,
   PackageLoads,
-} from './loader-parts.ts';
-import { adviceFor, moduleError } from './module-error.ts';
+} from './loader-interfaces.ts';
+import { getNotFoundHint, moduleError } from './module-error.ts';
 import type { ModuleFiles } from './module-files.ts';
 import type { SetGlobal, SourceUnit } from './source-unit.ts';
 import { builtinName, type Resolver } from './resolver.ts';
-import { linkTyped } from './typed-commonjs.ts';
+import { linkTypeScriptModule } from './typed-commonjs.ts';
 
 type Handler = (module: CommonJsModule & Compiling, filename: string) => void;
 interface Compiling {
@@ -30,11 +30,11 @@ interface Require {
   cache: Record<string, CommonJsModule | undefined>;
 }
 
-export interface CommonJsNeeds {
+export interface CommonJsDeps {
   readonly files: ModuleFiles;
   readonly resolver: Resolver;
   readonly globals: readonly unknown[];
-  readonly setterOf: (path: string) => (setter: SetGlobal) => void;
+  readonly registerSetter: (path: string) => (setter: SetGlobal) => void;
   readonly esModules: EsModuleSide;
   readonly packages: PackageLoads | undefined;
   readonly addOns: AddOnLoader;
@@ -52,12 +52,12 @@ export interface CommonJs extends CommonJsSide {
   start(path: string): CommonJsModule;
   requireFrom(path: string): Require;
   /** Evicts all modules except those of installed packages from the cache. */
-  forgetOwn(isPackage: (path: string) => boolean): void;
+  unloadUserModules(isPackage: (path: string) => boolean): void;
 }
 
 /** Creates the CommonJS loader of one process. */
-export function commonJs(needs: CommonJsNeeds): CommonJs {
-  const { files, resolver, esModules } = needs;
+export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
+  const { files, resolver, esModules } = deps;
   let main: CommonJsModule | undefined;
 
   class Module implements CommonJsModule, Compiling {
@@ -86,18 +86,18 @@ export function commonJs(needs: CommonJsNeeds): CommonJs {
     }
 
     static _load(request: string, parent?: CommonJsModule | null, isMain = false): unknown {
-      if (request.startsWith('node:')) return needs.builtin(request.slice(5));
+      if (request.startsWith('node:')) return deps.builtin(request.slice(5));
       const filename = Module._resolveFilename(request, parent, isMain);
       const cached = Module._cache[filename];
       const isPackage =
-        needs.packages?.has(filename) === true && !needs.packages.has(parent?.filename ?? '');
+        deps.packages?.has(filename) === true && !deps.packages.has(parent?.filename ?? '');
       if (cached !== undefined) {
-        if (isPackage) needs.packages.request(filename);
+        if (isPackage) deps.packages.request(filename);
         if (parent != null && !parent.children.includes(cached)) parent.children.push(cached);
         return cached.exports;
       }
       const builtin = builtinName(filename);
-      if (builtin !== null) return needs.builtin(builtin);
+      if (builtin !== null) return deps.builtin(builtin);
       const module = new Module(filename, parent);
       if (isMain) {
         main = module;
@@ -107,7 +107,7 @@ export function commonJs(needs: CommonJsNeeds): CommonJs {
       let isDone = false;
       try {
         if (isPackage)
-          needs.packages.load(filename, () => {
+          deps.packages.load(filename, () => {
             module.load(filename);
           });
         else module.load(filename);
@@ -131,16 +131,16 @@ export function commonJs(needs: CommonJsNeeds): CommonJs {
       if (builtinName(request) !== null) return request;
       const from = parent?.filename ?? join(parent?.path ?? '.', 'noop.js');
       const extensions = Object.keys(Module._extensions);
-      const places = options?.paths;
+      const searchPaths = options?.paths;
       const found =
-        places === undefined
+        searchPaths === undefined
           ? resolver.require(request, resolve(from), parent?.paths ?? [], extensions)
-          : firstFound(places, (place) => {
-              const inside = join(resolve(place), 'noop.js');
+          : firstFound(searchPaths, (searchPath) => {
+              const inside = join(resolve(searchPath), 'noop.js');
               return resolver.require(
                 request,
                 inside,
-                resolver.packageFolders(resolve(place)),
+                resolver.packageFolders(resolve(searchPath)),
                 extensions,
               );
             });
@@ -149,7 +149,9 @@ export function commonJs(needs: CommonJsNeeds): CommonJs {
       for (let at = parent; at != null; at = at.parent) requireStack.push(at.filename ?? at.id);
       const stack =
         requireStack.length === 0 ? '' : `\nRequire stack:\n- ${requireStack.join('\n- ')}`;
-      const error = new Error(`Cannot find module '${request}'${stack}\n${adviceFor(request)}`);
+      const error = new Error(
+        `Cannot find module '${request}'${stack}\n${getNotFoundHint(request)}`,
+      );
       throw Object.assign(error, { code: 'MODULE_NOT_FOUND', requireStack });
     }
 
@@ -183,7 +185,7 @@ export function commonJs(needs: CommonJsNeeds): CommonJs {
       this.paths = Module._nodeModulePaths(dirname(filename));
       const extension = extname(filename);
       (Module._extensions[extension] ?? Module._extensions['.js']!)(this, filename);
-      needs.addOns.adapt(filename, this);
+      deps.addOns.adapt(filename, this);
       this.loaded = true;
     }
 
@@ -204,15 +206,15 @@ export function commonJs(needs: CommonJsNeeds): CommonJs {
     }
 
     _compile(content: string, filename: string): unknown {
-      const unit = needs.compile(filename, content);
+      const unit = deps.compile(filename, content);
       if (unit.format === 'module') {
         this.exports = esModules.require(filename);
         return undefined;
       }
       const importCall = (specifier: string, options?: unknown): Promise<unknown> =>
         esModules.import(specifier, filename, options);
-      const run = unit.bind(...needs.globals, needs.setterOf(filename), importCall) as (
-        ...own: unknown[]
+      const run = unit.bind(...deps.globals, deps.registerSetter(filename), importCall) as (
+        ...args: unknown[]
       ) => unknown;
       const require = makeRequire(this);
       const result = run.call(
@@ -223,7 +225,7 @@ export function commonJs(needs: CommonJsNeeds): CommonJs {
         filename,
         dirname(filename),
       );
-      if (unit.format === 'typed') linkTyped(unit.syntax!, result, this, require);
+      if (unit.format === 'typed') linkTypeScriptModule(unit.syntax!, result, this, require);
       return result;
     }
   }
@@ -240,7 +242,7 @@ export function commonJs(needs: CommonJsNeeds): CommonJs {
     }
   };
   Module._extensions['.node'] = (module, filename) => {
-    module.exports = needs.addOns.load(filename);
+    module.exports = deps.addOns.load(filename);
   };
 
   function makeRequire(module: Module): Require {
@@ -291,9 +293,9 @@ export function commonJs(needs: CommonJsNeeds): CommonJs {
     resolve(specifier, from) {
       return Module._resolveFilename(specifier, fileModule(from));
     },
-    builtin: (name) => needs.builtin(name),
+    builtin: (name) => deps.builtin(name),
     requireFrom: (path) => Module.createRequire(path),
-    forgetOwn: (isPackage) => {
+    unloadUserModules: (isPackage) => {
       main = undefined;
       for (const [path, module] of Object.entries(Module._cache))
         if (!isPackage(path) || module?.loaded !== true)
@@ -310,11 +312,11 @@ export function commonJs(needs: CommonJsNeeds): CommonJs {
 }
 
 function firstFound(
-  places: readonly string[],
-  find: (place: string) => string | null,
+  searchPaths: readonly string[],
+  find: (searchPath: string) => string | null,
 ): string | null {
-  for (const place of places) {
-    const found = find(place);
+  for (const searchPath of searchPaths) {
+    const found = find(searchPath);
     if (found !== null) return found;
   }
   return null;

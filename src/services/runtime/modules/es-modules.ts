@@ -2,39 +2,39 @@ import { dirname } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 
 import { AwaitedLoop } from './awaited-loop.ts';
-import { commonJsNames } from './common-js-names.ts';
+import { findCommonJsExports } from './common-js-names.ts';
 import { Evaluator } from './evaluate.ts';
-import type { CommonJsSide, EsModuleSide } from './loader-parts.ts';
+import type { CommonJsSide, EsModuleSide } from './loader-interfaces.ts';
 import { moduleError, syntaxErrorAt } from './module-error.ts';
 import type { ModuleFiles } from './module-files.ts';
 import { type ModuleRecord, ValueRecord } from './module-record.ts';
-import { type Resolver, isTyped } from './resolver.ts';
+import { type Resolver, isTypeScript } from './resolver.ts';
 import { type BodyFunction, SourceRecord } from './source-record.ts';
 import type { SetGlobal, SourceUnit } from './source-unit.ts';
 
-export interface EsModuleNeeds {
+export interface EsModuleDeps {
   readonly files: ModuleFiles;
   readonly resolver: Resolver;
   readonly globals: readonly unknown[];
-  readonly setterOf: (path: string) => (setter: SetGlobal) => void;
+  readonly registerSetter: (path: string) => (setter: SetGlobal) => void;
   readonly commonJs: CommonJsSide;
-  unitOf(path: string): SourceUnit;
+  getUnit(path: string): SourceUnit;
 }
 
 /**
  * Since Node.js 23, `import` also exposes a CommonJS module's exports under the name
  * `module.exports`.
  */
-const NAMES_WHOLE = Number.parseInt(process.versions.node) >= 23;
+const HAS_MODULE_EXPORTS_NAME = Number.parseInt(process.versions.node) >= 23;
 
 /** The ES module loader of one process. */
 export class EsModules implements EsModuleSide {
-  readonly #needs: EsModuleNeeds;
+  readonly #deps: EsModuleDeps;
   readonly #records = new Map<string, ModuleRecord>();
   readonly #evaluator = new Evaluator();
 
-  constructor(needs: EsModuleNeeds) {
-    this.#needs = needs;
+  constructor(deps: EsModuleDeps) {
+    this.#deps = deps;
   }
 
   /** Implements `import()`. It never evaluates a module synchronously. */
@@ -42,7 +42,7 @@ export class EsModules implements EsModuleSide {
     const name = specifier;
     const type = (options as { with?: { type?: unknown } } | undefined)?.with?.type;
     await Promise.resolve();
-    const url = this.#needs.resolver.import(name, from);
+    const url = this.#deps.resolver.import(name, from);
     const record = this.#link(url, typeof type === 'string' ? type : undefined, from);
     const waiting = this.#evaluator.evaluate(record);
     if (waiting !== null) await waiting;
@@ -68,7 +68,7 @@ export class EsModules implements EsModuleSide {
           'ERR_REQUIRE_CYCLE_MODULE',
           `Cannot require() ES Module ${path} in a cycle. It is still being loaded by a module that led here.`,
         );
-      if (record.status !== 'evaluated' && waits(record))
+      if (record.status !== 'evaluated' && hasAsyncGraph(record))
         throw moduleError(
           'ERR_REQUIRE_ASYNC_MODULE',
           `require() cannot be used on an ES module with top-level await. Use import() instead: ${path}`,
@@ -79,7 +79,7 @@ export class EsModules implements EsModuleSide {
     if (Object.hasOwn(namespace, 'module.exports')) return namespace['module.exports'];
     if (!Object.hasOwn(namespace, 'default') || Object.hasOwn(namespace, '__esModule'))
       return namespace;
-    return markedAsModule(namespace);
+    return addEsModuleFlag(namespace);
   }
 
   /** Implements `module.syncBuiltinESMExports()`. */
@@ -89,28 +89,28 @@ export class EsModules implements EsModuleSide {
   }
 
   /** Evicts all modules except built-in ones and those of installed packages. */
-  forgetOwn(isPackage: (path: string) => boolean): void {
+  unloadUserModules(isPackage: (path: string) => boolean): void {
     for (const [key, record] of this.#records) {
       const isDone =
         !(record instanceof SourceRecord) || (record.status === 'evaluated' && !record.error);
-      const isKept = record.url.startsWith('node:') || isPackage(fileURLToPath(record.url));
-      if (!isDone || !isKept) this.#records.delete(key);
+      const isRetained = record.url.startsWith('node:') || isPackage(fileURLToPath(record.url));
+      if (!isDone || !isRetained) this.#records.delete(key);
     }
   }
 
   /** Resolves, reads and links a module and its transitive imports, without evaluating anything. */
   #link(url: string, type: string | undefined, from: string): ModuleRecord {
     const fresh: SourceRecord[] = [];
-    const made: string[] = [];
+    const createdKeys: string[] = [];
     try {
-      const record = this.#record(url, type, from, fresh, made);
-      for (const each of fresh) each.instantiate(this.#bodyOf(each));
+      const record = this.#record(url, type, from, fresh, createdKeys);
+      for (const each of fresh) each.instantiate(this.#bindBody(each));
       for (const each of fresh) checkImports(each);
-      for (const key of made) this.#records.get(key)!.show();
+      for (const key of createdKeys) this.#records.get(key)!.populateNamespace();
       return record;
     } catch (error) {
       // Discard the partial graph, so that the next import starts from scratch.
-      for (const key of made) this.#records.delete(key);
+      for (const key of createdKeys) this.#records.delete(key);
       throw error;
     }
   }
@@ -120,14 +120,14 @@ export class EsModules implements EsModuleSide {
     type: string | undefined,
     from: string,
     fresh: SourceRecord[],
-    made: string[],
+    createdKeys: string[],
   ): ModuleRecord {
     const key = type === undefined ? url : `${url} ${type}`;
     const known = this.#records.get(key);
     if (known !== undefined) return known;
     const add = <T extends ModuleRecord>(record: T): T => {
       this.#records.set(key, record);
-      made.push(key);
+      createdKeys.push(key);
       return record;
     };
     if (url.startsWith('node:')) return add(this.#builtin(url));
@@ -139,36 +139,38 @@ export class EsModules implements EsModuleSide {
         `Unknown file extension "${path.slice(path.lastIndexOf('.'))}" for ${path}`,
         TypeError,
       );
-    const unit = this.#needs.unitOf(path);
+    const unit = this.#deps.getUnit(path);
     if (unit.format !== 'module') return add(this.#commonJs(url, path));
     const record = add(new SourceRecord(url, unit.syntax!));
     fresh.push(record);
     record.requested = unit.syntax!.requests.map((request) =>
       this.#record(
-        this.#needs.resolver.import(request.specifier, path),
+        this.#deps.resolver.import(request.specifier, path),
         request.type,
         path,
         fresh,
-        made,
+        createdKeys,
       ),
     );
     return record;
   }
 
-  #bodyOf(record: SourceRecord): BodyFunction {
+  #bindBody(record: SourceRecord): BodyFunction {
     const path = fileURLToPath(record.url);
     const importCall = (specifier: string, options?: unknown): Promise<unknown> =>
       this.import(specifier, path, options);
-    const meta = record.syntax.usesImportMeta ? this.#metaOf(record.url, path) : undefined;
-    const bind = this.#needs.unitOf(path).bind;
-    const { globals, setterOf } = this.#needs;
+    const meta = record.syntax.usesImportMeta
+      ? this.#createImportMeta(record.url, path)
+      : undefined;
+    const bind = this.#deps.getUnit(path).bind;
+    const { globals, registerSetter: setterOf } = this.#deps;
     return bind(...globals, setterOf(path), importCall, meta, AwaitedLoop) as BodyFunction;
   }
 
-  #metaOf(url: string, path: string): object {
+  #createImportMeta(url: string, path: string): object {
     const resolve = (specifier: string): string => {
       try {
-        return this.#needs.resolver.import(specifier, path);
+        return this.#deps.resolver.import(specifier, path);
       } catch (error) {
         // Node.js returns the URL even if the file does not exist.
         const { code, url: missing } = error as { code?: unknown; url?: unknown };
@@ -185,7 +187,7 @@ export class EsModules implements EsModuleSide {
   }
 
   #builtin(url: string): ValueRecord {
-    const exports = this.#needs.commonJs.builtin(url.slice('node:'.length)) as Record<
+    const exports = this.#deps.commonJs.builtin(url.slice('node:'.length)) as Record<
       string,
       unknown
     >;
@@ -208,7 +210,7 @@ export class EsModules implements EsModuleSide {
   }
 
   #json(url: string, path: string, type: string | undefined, from: string): ValueRecord {
-    if (type !== 'json' && !(type === undefined && isTyped(from)))
+    if (type !== 'json' && !(type === undefined && isTypeScript(from)))
       throw type === undefined
         ? moduleError(
             'ERR_IMPORT_ATTRIBUTE_MISSING',
@@ -221,20 +223,20 @@ export class EsModules implements EsModuleSide {
             TypeError,
           );
     return new ValueRecord(url, ['default'], () => ({
-      default: this.#needs.commonJs.load(path).exports,
+      default: this.#deps.commonJs.load(path).exports,
     }));
   }
 
   #commonJs(url: string, path: string): ValueRecord {
-    const { commonJs, files } = this.#needs;
-    const names = commonJsNames(
+    const { commonJs, files } = this.#deps;
+    const names = findCommonJsExports(
       path,
       files,
-      (other) => this.#needs.unitOf(other),
+      (other) => this.#deps.getUnit(other),
       (specifier, from) => commonJs.resolve(specifier, from),
     );
     names.add('default');
-    if (NAMES_WHOLE) names.add('module.exports');
+    if (HAS_MODULE_EXPORTS_NAME) names.add('module.exports');
     return new ValueRecord(url, names, () => {
       const exports = commonJs.load(path).exports as Record<string, unknown> | null | undefined;
       const values: Record<string, unknown> = { default: exports, 'module.exports': exports };
@@ -256,28 +258,30 @@ function checkImports({ syntax, requested, url }: SourceRecord): void {
     const binding = name === '*' || requested[request]!.resolve(name);
     if (binding !== null && binding !== 'ambiguous') return;
     const { specifier } = syntax.requests[request]!;
-    const what =
+    const problem =
       binding === null
         ? `does not provide an export named '${name}'`
         : `contains conflicting star exports for name '${name}'`;
-    throw syntaxErrorAt(`The requested module '${specifier}' ${what}`, url, '', line, 0);
+    throw syntaxErrorAt(`The requested module '${specifier}' ${problem}`, url, '', line, 0);
   };
   for (const { request, name, line } of syntax.imports) check(request, name, line);
   for (const { request, imported } of syntax.forwarded) check(request, imported, 1);
 }
 
 /** Returns true if the module or any of its imports uses top-level await. */
-function waits(record: ModuleRecord, seen = new Set<ModuleRecord>()): boolean {
+function hasAsyncGraph(record: ModuleRecord, seen = new Set<ModuleRecord>()): boolean {
   if (!(record instanceof SourceRecord) || seen.has(record)) return false;
   seen.add(record);
-  return record.syntax.hasTopLevelAwait || record.requested.some((other) => waits(other, seen));
+  return (
+    record.syntax.hasTopLevelAwait || record.requested.some((other) => hasAsyncGraph(other, seen))
+  );
 }
 
 /**
  * Adds `__esModule` to a required ES module that has a default export, because transpiled code
  * checks for it.
  */
-function markedAsModule(namespace: object): object {
+function addEsModuleFlag(namespace: object): object {
   const marked = Object.create(null) as object;
   const names = [...Object.keys(namespace), '__esModule'].sort((a, b) => (a < b ? -1 : 1));
   for (const name of names) {

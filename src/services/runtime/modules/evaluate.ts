@@ -141,14 +141,14 @@ function reject(record: SourceRecord, value: unknown): void {
 async function drive(body: Generator<unknown, void>): Promise<void> {
   let step = body.next();
   while (step.done !== true) {
-    let goOn: () => typeof step;
+    let resume: () => typeof step;
     try {
       const value = await step.value;
-      goOn = () => body.next(value);
+      resume = () => body.next(value);
     } catch (error) {
-      goOn = () => body.throw(error);
+      resume = () => body.throw(error);
     }
-    step = goOn();
+    step = resume();
   }
 }
 
@@ -156,9 +156,9 @@ async function drive(body: Generator<unknown, void>): Promise<void> {
 function withResolvers(): Completion {
   let resolve!: () => void;
   let reject!: (reason: unknown) => void;
-  const promise = new Promise<void>((fulfil, refuse) => {
-    resolve = fulfil;
-    reject = refuse;
+  const promise = new Promise<void>((onFulfilled, onRejected) => {
+    resolve = onFulfilled;
+    reject = onRejected;
   });
   return { promise, resolve, reject };
 }

@@ -19,7 +19,7 @@ export function moduleError(
 /**
  * Extracts the package name from a specifier such as `express/lib/router` or `@scope/name/file`.
  */
-export function packageNameOf(specifier: string): string {
+export function getPackageName(specifier: string): string {
   return specifier
     .split('/')
     .slice(0, specifier.startsWith('@') ? 2 : 1)
@@ -27,10 +27,10 @@ export function packageNameOf(specifier: string): string {
 }
 
 /** Returns a hint for a module that was not found. */
-export function adviceFor(specifier: string): string {
+export function getNotFoundHint(specifier: string): string {
   if (/^(?:\.{0,2}\/|\.{1,2}$|file:)/.test(specifier)) return 'Check the path and its spelling.';
   if (specifier.startsWith('#')) return 'Check "imports" in package.json.';
-  return `Is it installed? 'npm install ${packageNameOf(specifier)}' adds it to the project.`;
+  return `Is it installed? 'npm install ${getPackageName(specifier)}' adds it to the project.`;
 }
 
 /**

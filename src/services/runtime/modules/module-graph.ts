@@ -1,15 +1,15 @@
 import { dirname, resolve } from 'node:path';
 
-import { type CommonJs, commonJs } from './common-js.ts';
+import { type CommonJs, createCommonJsLoader } from './common-js.ts';
 import { EsModules } from './es-modules.ts';
-import type { AddOnLoader, PackageLoads } from './loader-parts.ts';
-import { adviceFor, moduleError } from './module-error.ts';
+import type { AddOnLoader, PackageLoads } from './loader-interfaces.ts';
+import { getNotFoundHint, moduleError } from './module-error.ts';
 import { HostFiles, type ModuleFiles } from './module-files.ts';
 import { Resolver } from './resolver.ts';
-import { Compiler, type SetGlobal, type SourceUnit, formatOf } from './source-unit.ts';
+import { Compiler, type SetGlobal, type SourceUnit, getSourceFormat } from './source-unit.ts';
 
 /** The environment that a process provides to its modules. */
-export interface ModuleWorld {
+export interface ModuleEnvironment {
   /**
    * Values that replace the host's globals in module code, such as `Date`, `process` and
    * `globalThis`.
@@ -61,22 +61,22 @@ export class ModuleGraph {
   readonly #globals: unknown[];
   #setters: { readonly path: string; readonly set: SetGlobal }[] = [];
 
-  constructor(world: ModuleWorld) {
-    this.#files = world.files ?? new HostFiles();
-    this.#packages = world.packages;
+  constructor(environment: ModuleEnvironment) {
+    this.#files = environment.files ?? new HostFiles();
+    this.#packages = environment.packages;
     this.#resolver = new Resolver(this.#files);
-    const names = Object.keys(world.globals).filter(
+    const names = Object.keys(environment.globals).filter(
       (name) => IDENTIFIER.test(name) && !NO_PARAMETERS.has(name),
     );
     this.#compiler = Compiler.for(names);
     this.#names = names;
-    this.#globals = names.map((name) => world.globals[name]);
+    this.#globals = names.map((name) => environment.globals[name]);
     const shared = {
       files: this.#files,
       resolver: this.#resolver,
       globals: this.#globals,
-      setterOf: (path: string) => {
-        world.onLoad?.();
+      registerSetter: (path: string) => {
+        environment.onLoad?.();
         return (set: SetGlobal) => {
           this.#setters.push({ path, set });
         };
@@ -87,20 +87,20 @@ export class ModuleGraph {
         this.#esModules.import(specifier, from, options),
       require: (path: string) => this.#esModules.require(path),
     };
-    this.#commonJs = commonJs({
+    this.#commonJs = createCommonJsLoader({
       ...shared,
       esModules: graph,
-      packages: world.packages,
-      addOns: world.addOns ?? NO_ADD_ONS,
-      builtin: (name) => (name === 'module' ? this.#commonJs.Module : world.builtin(name)),
+      packages: environment.packages,
+      addOns: environment.addOns ?? NO_ADD_ONS,
+      builtin: (name) => (name === 'module' ? this.#commonJs.Module : environment.builtin(name)),
       compile: (path, text) => this.#compile(path, text),
     });
     this.#esModules = new EsModules({
       ...shared,
       commonJs: this.#commonJs,
-      unitOf: (path) => this.#compile(path, this.#files.read(path)),
+      getUnit: (path) => this.#compile(path, this.#files.read(path)),
     });
-    Object.assign(this.#commonJs.Module, world.moduleFunctions);
+    Object.assign(this.#commonJs.Module, environment.moduleFunctions);
     Object.defineProperty(this.#commonJs.Module, 'syncBuiltinESMExports', {
       value: () => {
         this.#esModules.syncBuiltins();
@@ -131,7 +131,7 @@ export class ModuleGraph {
   }
 
   #isEsModule(path: string): boolean {
-    return !/\.(?:json|node)$/.test(path) && this.#unitOf(path).format === 'module';
+    return !/\.(?:json|node)$/.test(path) && this.#getUnit(path).format === 'module';
   }
 
   /**
@@ -139,20 +139,20 @@ export class ModuleGraph {
    * not inject that name.
    */
   assign(name: string, value: unknown): boolean {
-    const at = this.#names.indexOf(name);
-    if (at < 0) return false;
-    if (Object.is(this.#globals[at], value)) return true;
-    this.#globals[at] = value;
+    const index = this.#names.indexOf(name);
+    if (index < 0) return false;
+    if (Object.is(this.#globals[index], value)) return true;
+    this.#globals[index] = value;
     for (const { set } of this.#setters) set(name, value);
     return true;
   }
 
   /** Unloads all modules except installed packages, so that the program can be started again. */
-  forgetOwn(): void {
+  unloadUserModules(): void {
     const isPackage = (path: string): boolean => this.#packages?.has(path) === true;
     this.#setters = this.#setters.filter(({ path }) => isPackage(path));
-    this.#commonJs.forgetOwn(isPackage);
-    this.#esModules.forgetOwn(isPackage);
+    this.#commonJs.unloadUserModules(isPackage);
+    this.#esModules.unloadUserModules(isPackage);
   }
 
   /** Calls `require(specifier)` as if from the file `from`. */
@@ -166,8 +166,8 @@ export class ModuleGraph {
   }
 
   #entryPath(path: string): string {
-    const endings = ['.js', '.json', '.node', '.ts', '.mts', '.cts', '.tsx'];
-    const found = this.#resolver.require(path, path, [], endings);
+    const extensions = ['.js', '.json', '.node', '.ts', '.mts', '.cts', '.tsx'];
+    const found = this.#resolver.require(path, path, [], extensions);
     if (found !== null) return found;
     const folder = dirname(path);
     const where =
@@ -176,18 +176,18 @@ export class ModuleGraph {
         : ` The directory ${folder} does not exist either.`;
     throw moduleError(
       'MODULE_NOT_FOUND',
-      `Cannot find module '${path}': the entry file does not exist.${where} ${adviceFor(path)}`,
+      `Cannot find module '${path}': the entry file does not exist.${where} ${getNotFoundHint(path)}`,
       Error,
       { requireStack: [] },
     );
   }
 
-  #unitOf(path: string): SourceUnit {
+  #getUnit(path: string): SourceUnit {
     return this.#compile(path, this.#files.read(path));
   }
 
   #compile(path: string, text: string): SourceUnit {
-    const format = formatOf(path, this.#resolver.packages.around(dirname(path)));
+    const format = getSourceFormat(path, this.#resolver.packages.findScope(dirname(path)));
     return this.#compiler.compile(path, text, format);
   }
 }

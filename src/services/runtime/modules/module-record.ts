@@ -17,9 +17,9 @@ export abstract class ModuleRecord {
   readonly view: object = Object.create(this.namespace, {
     '*': { value: this.namespace },
   }) as object;
-  readonly whole: Binding = () => this.namespace;
+  readonly namespaceBinding: Binding = () => this.namespace;
   readonly #found = new Map<string, Found>();
-  #isShown = false;
+  #isPopulated = false;
 
   constructor(url: string) {
     this.url = url;
@@ -43,19 +43,19 @@ export abstract class ModuleRecord {
   resolve(name: string, seen = new Set<string>()): Found {
     const known = this.#found.get(name);
     if (known !== undefined) return known;
-    const place = `${this.url}\0${name}`;
-    if (seen.has(place)) return null;
-    const isWhole = seen.size === 0;
-    const found = this.find(name, seen.add(place));
+    const key = `${this.url}\0${name}`;
+    if (seen.has(key)) return null;
+    const isTopLevel = seen.size === 0;
+    const found = this.find(name, seen.add(key));
     // A nested result may be incomplete inside a cycle, so only top-level results are cached.
-    if (isWhole) this.#found.set(name, found);
+    if (isTopLevel) this.#found.set(name, found);
     return found;
   }
 
   /** Populates the namespace object. All modules in the graph must already be instantiated. */
-  show(): void {
-    if (this.#isShown) return;
-    this.#isShown = true;
+  populateNamespace(): void {
+    if (this.#isPopulated) return;
+    this.#isPopulated = true;
     for (const name of [...new Set(this.names())].sort(byCodeUnits)) {
       const binding = this.resolve(name);
       if (typeof binding === 'function')

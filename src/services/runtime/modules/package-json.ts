@@ -38,13 +38,13 @@ export class Packages {
    * Returns the nearest `package.json` at or above a directory, without crossing a `node_modules`
    * boundary.
    */
-  around(folder: string): PackageJson | null {
+  findScope(folder: string): PackageJson | null {
     const known = this.#scopes.get(folder);
     if (known !== undefined) return known;
     const parent = dirname(folder);
     const found = folder.endsWith('node_modules')
       ? null
-      : (this.in(folder) ?? (parent === folder ? null : this.around(parent)));
+      : (this.in(folder) ?? (parent === folder ? null : this.findScope(parent)));
     this.#scopes.set(folder, found);
     return found;
   }
@@ -61,13 +61,13 @@ function parse(path: string, text: string): PackageJson {
     );
   }
   const object = (typeof data === 'object' && data !== null ? data : {}) as Record<string, unknown>;
-  const textOf = (key: string): string | undefined =>
+  const getString = (key: string): string | undefined =>
     typeof object[key] === 'string' ? object[key] : undefined;
-  const type = textOf('type');
+  const type = getString('type');
   return {
     folder: dirname(path),
-    name: textOf('name'),
-    main: textOf('main'),
+    name: getString('name'),
+    main: getString('main'),
     type: type === 'module' || type === 'commonjs' ? type : undefined,
     exports: object['exports'],
     imports: object['imports'],

@@ -9,60 +9,60 @@ import type { PackageJson } from './package-json.ts';
  */
 export type Target = { readonly path: string } | { readonly specifier: string };
 
-interface Question {
+interface Lookup {
   readonly from: PackageJson;
   /** The requested key, such as `./lib/a.js` or `#db`. */
-  readonly asked: string;
+  readonly requested: string;
   readonly conditions: ReadonlySet<string>;
   readonly section: 'exports' | 'imports';
   /** The importing file, for error messages. */
-  readonly by: string;
+  readonly importer: string;
 }
 
 const FORBIDDEN_SEGMENT = /(?:^|[\\/])(?:\.{1,2}|node_modules)(?:[\\/]|$)/i;
 
 /** Resolves `subpath` (`.` or `./…`) to a file through a package's "exports". */
-export function exportsTarget(
+export function resolveExports(
   from: PackageJson,
   subpath: string,
   conditions: ReadonlySet<string>,
-  by: string,
+  importer: string,
 ): string {
-  const question: Question = { from, asked: subpath, conditions, section: 'exports', by };
-  const found = lookUp(entriesOf(from), question);
+  const lookup: Lookup = { from, requested: subpath, conditions, section: 'exports', importer };
+  const found = matchEntry(normalizeExports(from), lookup);
   if (found !== null && found !== undefined && 'path' in found) return found.path;
-  const what =
+  const problem =
     subpath === '.'
       ? 'No "exports" main defined'
       : `Package subpath '${subpath}' is not defined by "exports"`;
   throw moduleError(
     'ERR_PACKAGE_PATH_NOT_EXPORTED',
-    `${what} in ${join(from.folder, 'package.json')}${importedFrom(by)}`,
+    `${problem} in ${join(from.folder, 'package.json')}${importedFrom(importer)}`,
   );
 }
 
 /** Resolves a specifier such as `#db` through a package's "imports". */
-export function importsTarget(
+export function resolveImports(
   from: PackageJson | null,
   specifier: string,
   conditions: ReadonlySet<string>,
-  by: string,
+  importer: string,
 ): Target {
   if (specifier === '#' || specifier.startsWith('#/') || specifier.endsWith('/'))
     throw moduleError(
       'ERR_INVALID_MODULE_SPECIFIER',
-      `Invalid module "${specifier}" is not a valid internal imports specifier name${importedFrom(by)}`,
+      `Invalid module "${specifier}" is not a valid internal imports specifier name${importedFrom(importer)}`,
       TypeError,
     );
   if (from !== null && isObject(from.imports)) {
-    const question: Question = { from, asked: specifier, conditions, section: 'imports', by };
-    const found = lookUp(from.imports, question);
+    const lookup: Lookup = { from, requested: specifier, conditions, section: 'imports', importer };
+    const found = matchEntry(from.imports, lookup);
     if (found !== null && found !== undefined) return found;
   }
   const where = from === null ? '' : ` in package ${join(from.folder, 'package.json')}`;
   throw moduleError(
     'ERR_PACKAGE_IMPORT_NOT_DEFINED',
-    `Package import specifier "${specifier}" is not defined${where}${importedFrom(by)}`,
+    `Package import specifier "${specifier}" is not defined${where}${importedFrom(importer)}`,
     TypeError,
   );
 }
@@ -70,7 +70,7 @@ export function importsTarget(
 /**
  * Normalizes "exports" to a map of subpaths. A package with a single entry point may omit the map.
  */
-function entriesOf(from: PackageJson): Readonly<Record<string, unknown>> {
+function normalizeExports(from: PackageJson): Readonly<Record<string, unknown>> {
   const { exports } = from;
   if (!isObject(exports)) return { '.': exports };
   const keys = Object.keys(exports);
@@ -83,54 +83,58 @@ function entriesOf(from: PackageJson): Readonly<Record<string, unknown>> {
   );
 }
 
-function lookUp(
+function matchEntry(
   entries: Readonly<Record<string, unknown>>,
-  question: Question,
+  lookup: Lookup,
 ): Target | null | undefined {
-  const { asked } = question;
-  if (Object.hasOwn(entries, asked) && !asked.includes('*') && !asked.endsWith('/'))
-    return targetOf(entries[asked], null, question);
+  const { requested } = lookup;
+  if (Object.hasOwn(entries, requested) && !requested.includes('*') && !requested.endsWith('/'))
+    return resolveTarget(entries[requested], null, lookup);
   let best: { readonly key: string; readonly star: number; readonly match: string } | null = null;
   for (const key of Object.keys(entries)) {
     const star = key.indexOf('*');
     if (star === -1 || star !== key.lastIndexOf('*')) continue;
     const tail = key.slice(star + 1);
-    if (asked.length < key.length || !asked.startsWith(key.slice(0, star)) || !asked.endsWith(tail))
+    if (
+      requested.length < key.length ||
+      !requested.startsWith(key.slice(0, star)) ||
+      !requested.endsWith(tail)
+    )
       continue;
     // The pattern with the longest prefix before `*` wins, and then the longest key.
     if (best === null || star > best.star || (star === best.star && key.length > best.key.length))
-      best = { key, star, match: asked.slice(star, asked.length - tail.length) };
+      best = { key, star, match: requested.slice(star, requested.length - tail.length) };
   }
-  return best === null ? undefined : targetOf(entries[best.key], best.match, question);
+  return best === null ? undefined : resolveTarget(entries[best.key], best.match, lookup);
 }
 
 /** Returns null if the package blocks the path, and undefined if no condition matched. */
-function targetOf(
+function resolveTarget(
   target: unknown,
   match: string | null,
-  question: Question,
+  lookup: Lookup,
 ): Target | null | undefined {
   if (target === null) return null;
-  if (typeof target === 'string') return fileOf(target, match, question);
-  if (Array.isArray(target)) return firstOf(target, match, question);
-  if (!isObject(target)) throw invalidTarget(target, question);
+  if (typeof target === 'string') return resolveStringTarget(target, match, lookup);
+  if (Array.isArray(target)) return resolveFallbacks(target, match, lookup);
+  if (!isObject(target)) throw invalidTarget(target, lookup);
   for (const [condition, inner] of Object.entries(target)) {
-    if (condition !== 'default' && !question.conditions.has(condition)) continue;
-    const found = targetOf(inner, match, question);
+    if (condition !== 'default' && !lookup.conditions.has(condition)) continue;
+    const found = resolveTarget(inner, match, lookup);
     if (found !== undefined) return found;
   }
   return undefined;
 }
 
-function firstOf(
+function resolveFallbacks(
   targets: readonly unknown[],
   match: string | null,
-  question: Question,
+  lookup: Lookup,
 ): Target | null | undefined {
   let last: unknown = targets.length === 0 ? null : undefined;
   for (const target of targets) {
     try {
-      const found = targetOf(target, match, question);
+      const found = resolveTarget(target, match, lookup);
       if (found !== null && found !== undefined) return found;
       if (found === null) last = null;
     } catch (error) {
@@ -142,38 +146,35 @@ function firstOf(
   throw last as Error;
 }
 
-function fileOf(target: string, match: string | null, question: Question): Target {
+function resolveStringTarget(target: string, match: string | null, lookup: Lookup): Target {
   const filled = match === null ? target : target.replaceAll('*', () => match);
   if (!target.startsWith('./')) {
-    if (
-      question.section === 'imports' &&
-      !/^(?:\/|\.\.\/)/.test(target) &&
-      !/^\w+:\/\//.test(target)
-    )
+    if (lookup.section === 'imports' && !/^(?:\/|\.\.\/)/.test(target) && !/^\w+:\/\//.test(target))
       return { specifier: filled };
-    throw invalidTarget(target, question);
+    throw invalidTarget(target, lookup);
   }
-  if (FORBIDDEN_SEGMENT.test(target.slice(2))) throw invalidTarget(target, question);
+  if (FORBIDDEN_SEGMENT.test(target.slice(2))) throw invalidTarget(target, lookup);
   if (match !== null && FORBIDDEN_SEGMENT.test(match))
     throw moduleError(
       'ERR_INVALID_MODULE_SPECIFIER',
-      `Invalid module "${question.asked}" request is not a valid match for "${target}" in the "${question.section}" of ${join(question.from.folder, 'package.json')}${importedFrom(question.by)}`,
+      `Invalid module "${lookup.requested}" request is not a valid match for "${target}" in the "${lookup.section}" of ${join(lookup.from.folder, 'package.json')}${importedFrom(lookup.importer)}`,
       TypeError,
     );
   const path = filled.includes('%') ? decodeURIComponent(filled) : filled;
-  return { path: join(question.from.folder, path.replaceAll('/', sep)) };
+  return { path: join(lookup.from.folder, path.replaceAll('/', sep)) };
 }
 
-function invalidTarget(target: unknown, { from, asked, section, by }: Question): Error {
+function invalidTarget(target: unknown, { from, requested, section, importer }: Lookup): Error {
   const hint =
     typeof target === 'string' && !target.startsWith('./') ? '; targets must start with "./"' : '';
   return moduleError(
     'ERR_INVALID_PACKAGE_TARGET',
-    `Invalid "${section}" target ${JSON.stringify(target)} defined for '${asked}' in the package config ${join(from.folder, 'package.json')}${importedFrom(by)}${hint}`,
+    `Invalid "${section}" target ${JSON.stringify(target)} defined for '${requested}' in the package config ${join(from.folder, 'package.json')}${importedFrom(importer)}${hint}`,
   );
 }
 
-const importedFrom = (by: string): string => (by === '' ? '' : ` imported from ${by}`);
+const importedFrom = (importer: string): string =>
+  importer === '' ? '' : ` imported from ${importer}`;
 
 const isObject = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);

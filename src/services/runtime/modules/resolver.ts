@@ -4,10 +4,10 @@ import { builtinModules } from 'node:module';
 import { basename, dirname, isAbsolute, join, resolve, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 
-import { adviceFor, moduleError, packageNameOf } from './module-error.ts';
+import { getNotFoundHint, moduleError, getPackageName } from './module-error.ts';
 import type { ModuleFiles } from './module-files.ts';
 import { Packages, type PackageJson } from './package-json.ts';
-import { exportsTarget, importsTarget } from './package-targets.ts';
+import { resolveExports, resolveImports } from './package-targets.ts';
 
 const REQUIRE_CONDITIONS: ReadonlySet<string> = new Set([
   'require',
@@ -22,12 +22,12 @@ const IMPORT_CONDITIONS: ReadonlySet<string> = new Set([
   'node-addons',
 ]);
 
-const TYPED = /\.[cm]?tsx?$/;
+const TYPESCRIPT_FILE = /\.[cm]?tsx?$/;
 /**
  * Extensions that TypeScript files may omit from a specifier, in addition to those that Node.js
  * tries.
  */
-const TYPED_ENDINGS = ['.ts', '.tsx', '.mts', '.cts'];
+const TYPESCRIPT_EXTENSIONS = ['.ts', '.tsx', '.mts', '.cts'];
 const RELATIVE = /^\.{1,2}(?:[\\/]|$)/;
 
 const builtins = new Set(builtinModules);
@@ -44,7 +44,7 @@ export function builtinName(specifier: string): string | null {
  */
 export const isInstalled = (path: string): boolean =>
   path.includes(`${sep}node_modules${sep}`) || path.endsWith(`${sep}node_modules`);
-export const isTyped = (path: string): boolean => TYPED.test(path);
+export const isTypeScript = (path: string): boolean => TYPESCRIPT_FILE.test(path);
 
 /** Resolves specifiers to files, by the rules of `require` or `import`. */
 export class Resolver {
@@ -70,12 +70,12 @@ export class Resolver {
           'ERR_UNSUPPORTED_ESM_URL_SCHEME',
           `Only URLs with a scheme in: file, data, and node are supported by the default ESM loader. Received protocol '${specifier.slice(0, specifier.indexOf(':') + 1)}'`,
         );
-      const path = this.#bare(specifier, from, IMPORT_CONDITIONS, (entry) =>
-        this.#mainOf(entry, ['.js', '.json', '.node']),
+      const path = this.#resolveBare(specifier, from, IMPORT_CONDITIONS, (entry) =>
+        this.#resolveDirectory(entry, ['.js', '.json', '.node']),
       );
       if (path === null) throw this.#notFound(specifier, from, 'package');
       return builtinName(path) === null
-        ? this.#urlOf(path, '', from)
+        ? this.#resolveUrl(path, '', from)
         : `node:${builtinName(path) ?? ''}`;
     }
     const url = new URL(specifier, pathToFileURL(from));
@@ -85,7 +85,7 @@ export class Resolver {
         `Invalid module "${url.pathname}" must not include encoded "/" or "\\" characters imported from ${from}`,
         TypeError,
       );
-    return this.#urlOf(fileURLToPath(url), url.search + url.hash, from);
+    return this.#resolveUrl(fileURLToPath(url), url.search + url.hash, from);
   }
 
   /**
@@ -99,28 +99,32 @@ export class Resolver {
     extensions: readonly string[],
   ): string | null {
     const { found } = this.#files;
-    const place = [dirname(from), isTyped(from), specifier, ...lookIn, ...extensions].join('\0');
-    const known = found?.get(place);
+    const location = [dirname(from), isTypeScript(from), specifier, ...lookIn, ...extensions].join(
+      '\0',
+    );
+    const known = found?.get(location);
     if (known !== undefined) return known;
-    const path = this.#required(specifier, from, lookIn, extensions);
-    found?.set(place, path);
+    const path = this.#resolveRequire(specifier, from, lookIn, extensions);
+    found?.set(location, path);
     return path;
   }
 
-  #required(
+  #resolveRequire(
     specifier: string,
     from: string,
     lookIn: readonly string[],
     extensions: readonly string[],
   ): string | null {
-    const endings =
-      isTyped(from) && !isInstalled(from) ? [...extensions, ...TYPED_ENDINGS] : extensions;
+    const suffixes =
+      isTypeScript(from) && !isInstalled(from)
+        ? [...extensions, ...TYPESCRIPT_EXTENSIONS]
+        : extensions;
     if (RELATIVE.test(specifier) || isAbsolute(specifier)) {
       const path = resolve(dirname(from), specifier);
-      const found = this.#fileOrFolder(path, endings, /(?:^|[\\/])\.{0,2}$/.test(specifier));
-      return found === null ? this.#typedTwin(path, from) : this.#files.realPath(found);
+      const found = this.#fileOrFolder(path, suffixes, /(?:^|[\\/])\.{0,2}$/.test(specifier));
+      return found === null ? this.#findTypeScriptSource(path, from) : this.#files.realPath(found);
     }
-    const found = this.#bare(
+    const found = this.#resolveBare(
       specifier,
       from,
       REQUIRE_CONDITIONS,
@@ -129,8 +133,8 @@ export class Resolver {
     );
     if (found === null || builtinName(found) !== null) return found;
     if (this.#files.kind(found) === 'file') return this.#files.realPath(found);
-    const twin = this.#typedTwin(found, found);
-    if (twin !== null) return twin;
+    const sourcePath = this.#findTypeScriptSource(found, found);
+    if (sourcePath !== null) return sourcePath;
     throw moduleError('MODULE_NOT_FOUND', `Cannot find module '${found}'`, Error, { path: found });
   }
 
@@ -147,39 +151,39 @@ export class Resolver {
    * Resolves a bare specifier through "imports", a self-reference or `node_modules`. `entry` finds
    * the file in a package without "exports".
    */
-  #bare(
+  #resolveBare(
     specifier: string,
     from: string,
     conditions: ReadonlySet<string>,
     entry: (path: string) => string | null,
     lookIn: readonly string[] = this.packageFolders(dirname(from)),
   ): string | null {
-    const own = this.packages.around(dirname(from));
+    const scope = this.packages.findScope(dirname(from));
     if (specifier.startsWith('#')) {
-      const target = importsTarget(own, specifier, conditions, from);
+      const target = resolveImports(scope, specifier, conditions, from);
       if ('path' in target) return target.path;
       if (builtinName(target.specifier) !== null) return target.specifier;
-      return this.#bare(
+      return this.#resolveBare(
         target.specifier,
-        join(own?.folder ?? '/', 'package.json'),
+        join(scope?.folder ?? '/', 'package.json'),
         conditions,
         entry,
       );
     }
-    const name = packageNameOf(specifier);
+    const name = getPackageName(specifier);
     const subpath = `.${specifier.slice(name.length)}`;
-    if (own?.name === name && own.exports !== undefined && own.exports !== null)
-      return exportsTarget(own, subpath, conditions, from);
+    if (scope?.name === name && scope.exports !== undefined && scope.exports !== null)
+      return resolveExports(scope, subpath, conditions, from);
     for (const folder of lookIn) {
       if (this.#files.kind(folder) !== 'folder') continue;
-      const place = join(folder, name);
+      const location = join(folder, name);
       const found: PackageJson | null =
-        this.#files.kind(place) === 'folder' ? this.packages.in(place) : null;
+        this.#files.kind(location) === 'folder' ? this.packages.in(location) : null;
       if (found?.exports !== undefined && found.exports !== null)
-        return exportsTarget(found, subpath, conditions, from);
+        return resolveExports(found, subpath, conditions, from);
       if (conditions === IMPORT_CONDITIONS && subpath !== '.') {
         // `import` does not try extensions.
-        if (this.#files.kind(place) === 'folder') return join(folder, specifier);
+        if (this.#files.kind(location) === 'folder') return join(folder, specifier);
         continue;
       }
       const path = entry(join(folder, specifier));
@@ -188,46 +192,46 @@ export class Resolver {
     return null;
   }
 
-  #fileOrFolder(path: string, endings: readonly string[], folderOnly: boolean): string | null {
+  #fileOrFolder(path: string, suffixes: readonly string[], folderOnly: boolean): string | null {
     const kind = this.#files.kind(path);
     if (!folderOnly) {
       if (kind === 'file') return path;
-      const found = endings.find((ending) => this.#files.kind(path + ending) === 'file');
+      const found = suffixes.find((suffix) => this.#files.kind(path + suffix) === 'file');
       if (found !== undefined) return path + found;
     }
-    return kind === 'folder' ? this.#mainOf(path, endings) : null;
+    return kind === 'folder' ? this.#resolveDirectory(path, suffixes) : null;
   }
 
   /** Resolves a directory to the "main" of its `package.json`, or to its index file. */
-  #mainOf(folder: string, endings: readonly string[]): string | null {
+  #resolveDirectory(folder: string, suffixes: readonly string[]): string | null {
     const main = this.packages.in(folder)?.main;
-    const index = endings.map((ending) => `${sep}index${ending}`);
+    const index = suffixes.map((suffix) => `${sep}index${suffix}`);
     const candidates =
       main === undefined
         ? []
-        : ['', ...endings, ...index].map((ending) => join(folder, main) + ending);
-    candidates.push(...index.map((ending) => folder + ending));
+        : ['', ...suffixes, ...index].map((suffix) => join(folder, main) + suffix);
+    candidates.push(...index.map((suffix) => folder + suffix));
     return candidates.find((path) => this.#files.kind(path) === 'file') ?? null;
   }
 
   /** Resolves `./queue.js` to `./queue.ts`, because TypeScript imports name the output file. */
-  #typedTwin(path: string, from: string): string | null {
+  #findTypeScriptSource(path: string, from: string): string | null {
     if (isInstalled(path) || isInstalled(from)) return null;
-    const twin = path.replace(/\.([cm]?)js(x?)$/, '.$1ts$2');
-    const candidates = twin === path ? [] : [twin, twin.replace(/\.ts$/, '.tsx')];
+    const sourcePath = path.replace(/\.([cm]?)js(x?)$/, '.$1ts$2');
+    const candidates = sourcePath === path ? [] : [sourcePath, sourcePath.replace(/\.ts$/, '.tsx')];
     const found = candidates.find((candidate) => this.#files.kind(candidate) === 'file');
     return found === undefined ? null : this.#files.realPath(found);
   }
 
-  #urlOf(path: string, query: string, from: string): string {
+  #resolveUrl(path: string, query: string, from: string): string {
     let found: string | null = this.#files.kind(path) === 'file' ? path : null;
-    if (found === null && isTyped(from))
+    if (found === null && isTypeScript(from))
       found =
-        this.#typedTwin(path, from) ??
+        this.#findTypeScriptSource(path, from) ??
         (isInstalled(from)
           ? null
-          : this.#fileOrFolder(path, ['.js', '.json', ...TYPED_ENDINGS], false));
-    found ??= isInstalled(path) ? null : this.#typedTwin(path, path);
+          : this.#fileOrFolder(path, ['.js', '.json', ...TYPESCRIPT_EXTENSIONS], false));
+    found ??= isInstalled(path) ? null : this.#findTypeScriptSource(path, path);
     if (found !== null) return pathToFileURL(this.#files.realPath(found)).href + query;
     if (this.#files.kind(path) === 'folder')
       throw moduleError(
@@ -239,13 +243,13 @@ export class Resolver {
     throw this.#notFound(path, from, 'module');
   }
 
-  #notFound(name: string, from: string, what: 'module' | 'package'): Error {
-    const shown = what === 'package' ? packageNameOf(name) : name;
+  #notFound(name: string, from: string, text: 'module' | 'package'): Error {
+    const shown = text === 'package' ? getPackageName(name) : name;
     return moduleError(
       'ERR_MODULE_NOT_FOUND',
-      `Cannot find ${what} '${shown}' imported from ${from}\n${adviceFor(name)}`,
+      `Cannot find ${text} '${shown}' imported from ${from}\n${getNotFoundHint(name)}`,
       Error,
-      what === 'module' ? { url: pathToFileURL(name).href } : {},
+      text === 'module' ? { url: pathToFileURL(name).href } : {},
     );
   }
 }

@@ -17,7 +17,7 @@ export class SourceRecord extends ModuleRecord {
   /** The imported modules, in the order of `syntax.requests`. */
   requested: readonly ModuleRecord[] = [];
   body: Body | null = null;
-  #own: Readonly<Record<string, Binding>> = {};
+  #localBindings: Readonly<Record<string, Binding>> = {};
 
   // These fields are named as in ECMA-262 (Cyclic Module Records).
   status: Status = 'new';
@@ -45,9 +45,9 @@ export class SourceRecord extends ModuleRecord {
    */
   instantiate(create: BodyFunction): void {
     this.body = create(...this.requested.map(({ view }) => view));
-    this.#own = this.body.next().value as Readonly<Record<string, Binding>>;
+    this.#localBindings = this.body.next().value as Readonly<Record<string, Binding>>;
     if (this.syntax.hasUnnamedDefault)
-      Object.defineProperty(this.#own['default']!(), 'name', {
+      Object.defineProperty(this.#localBindings['default']!(), 'name', {
         value: 'default',
         configurable: true,
       });
@@ -64,11 +64,13 @@ export class SourceRecord extends ModuleRecord {
   }
 
   protected find(name: string, seen: Set<string>): Binding | 'ambiguous' | null {
-    if (this.syntax.exports.includes(name)) return this.#own[name]!;
+    if (this.syntax.exports.includes(name)) return this.#localBindings[name]!;
     const forwarded = this.syntax.forwarded.find((each) => each.name === name);
     if (forwarded !== undefined) {
       const origin = this.requested[forwarded.request]!;
-      return forwarded.imported === '*' ? origin.whole : origin.resolve(forwarded.imported, seen);
+      return forwarded.imported === '*'
+        ? origin.namespaceBinding
+        : origin.resolve(forwarded.imported, seen);
     }
     if (name === 'default') return null;
     let found: Binding | null = null;

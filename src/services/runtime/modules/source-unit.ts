@@ -10,7 +10,7 @@ import { BodyRewriter } from './syntax/rewrite-body.ts';
 import { Edits } from './syntax/edits.ts';
 import {
   type EsModuleSyntax,
-  doorsFor,
+  pickHelperNames,
   isModuleSyntax,
   parseProgram,
   rewriteEsModule,
@@ -33,7 +33,7 @@ export interface SourceUnit {
    * Takes the process's globals, a callback that receives the file's `SetGlobal`, and then the
    * implementations of `import()`, `import.meta` and `for await`.
    */
-  readonly bind: (...values: unknown[]) => (...own: never[]) => unknown;
+  readonly bind: (...values: unknown[]) => (...wrapper: never[]) => unknown;
 }
 
 /** Changes the value of one of a file's injected globals. */
@@ -50,7 +50,7 @@ const IMPORT_CALL = /\bimport\s*(?:\(|\/[*/])/;
 const COMMENTS = /^[ \t]*(?:\/\*\*[^]*?\*\/|\/\/.*)[ \t]*$/gm;
 const MODULE_SYNTAX = /\b(?:import|export|await)\b/;
 
-export function formatOf(path: string, scope: PackageJson | null): SourceFormat {
+export function getSourceFormat(path: string, scope: PackageJson | null): SourceFormat {
   const letter = /\.([cm])[jt]sx?$/.exec(path)?.[1];
   if (letter !== undefined) return letter === 'm' ? 'module' : 'commonjs';
   return scope?.type ?? 'detect';
@@ -76,7 +76,7 @@ export class Compiler {
   compile(path: string, text: string, format: SourceFormat): SourceUnit {
     return this.#units.get(`${format} ${path}`, text, () => {
       const source = text.replace(/^\uFEFF/, '');
-      if (/\.[cm]?tsx?$/.test(path)) return this.#typed(path, withoutTypes(path, source), format);
+      if (/\.[cm]?tsx?$/.test(path)) return this.#typed(path, stripTypes(path, source), format);
       if (format === 'module') return this.#module(path, rewriteEsModule(source, path), 'module');
       try {
         return this.#commonJs(path, source);
@@ -84,7 +84,7 @@ export class Compiler {
         // As in Node.js, a file that fails to parse as CommonJS may be an ES module if its package
         // has no "type".
         const syntax =
-          format === 'detect' && MODULE_SYNTAX.test(source) ? moduleIn(source, path) : null;
+          format === 'detect' && MODULE_SYNTAX.test(source) ? tryParseEsModule(source, path) : null;
         if (syntax === null) throw error;
         return this.#module(path, syntax, 'module');
       }
@@ -103,10 +103,10 @@ export class Compiler {
   }
 
   #module(path: string, syntax: EsModuleSyntax, format: 'module' | 'typed'): SourceUnit {
-    const { setter, importCall, importMeta, awaitedLoop } = syntax.doors;
-    const own = format === 'typed' ? `return function(${COMMONJS_PARAMETERS.join()}){` : '';
-    const head = `(function(${[...this.#globals, setter, importCall, importMeta, awaitedLoop].join()}){${this.#setterFor(syntax.code, setter)}${own}return (`;
-    const code = `${head}${syntax.code})${own === '' ? '' : '}'}})`;
+    const { setter, importCall, importMeta, awaitedLoop } = syntax.helperNames;
+    const wrapper = format === 'typed' ? `return function(${COMMONJS_PARAMETERS.join()}){` : '';
+    const head = `(function(${[...this.#globals, setter, importCall, importMeta, awaitedLoop].join()}){${this.#setterFor(syntax.code, setter)}${wrapper}return (`;
+    const code = `${head}${syntax.code})${wrapper === '' ? '' : '}'}})`;
     const filename = format === 'typed' ? path : pathToFileURL(path).href;
     return { format, syntax, bind: run(code, filename, head.length + syntax.shift) };
   }
@@ -124,10 +124,10 @@ export class Compiler {
 
   #commonJs(path: string, text: string): SourceUnit {
     const source = text.replace(/^#!/, '//');
-    const doors = doorsFor(source);
+    const helperNames = pickHelperNames(source);
     const callsImport = IMPORT_CALL.test(source) && IMPORT_CALL.test(source.replace(COMMENTS, ''));
-    const body = callsImport ? withImportCalls(source, path) : source;
-    const head = `(function(${[...this.#globals, doors.setter, doors.importCall].join()}){${this.#setterFor(source, doors.setter)}return (function(${COMMONJS_PARAMETERS.join()}){`;
+    const body = callsImport ? rewriteImportCalls(source, path) : source;
+    const head = `(function(${[...this.#globals, helperNames.setter, helperNames.importCall].join()}){${this.#setterFor(source, helperNames.setter)}return (function(${COMMONJS_PARAMETERS.join()}){`;
     try {
       return {
         format: 'commonjs',
@@ -160,11 +160,11 @@ function run(code: string, filename: string, shift: number): SourceUnit['bind'] 
 }
 
 /** Rewrites `import()` in CommonJS code to call the process's loader. */
-function withImportCalls(source: string, path: string): string {
+function rewriteImportCalls(source: string, path: string): string {
   const edits = new Edits(source);
   try {
     const program = parseProgram(source, path, 'script');
-    const rewriter = new BodyRewriter(edits, doorsFor(source), new Map());
+    const rewriter = new BodyRewriter(edits, pickHelperNames(source), new Map());
     for (const node of program.body) rewriter.visit(node);
   } catch {
     return source; // V8 reports the syntax error when it compiles the source.
@@ -172,7 +172,7 @@ function withImportCalls(source: string, path: string): string {
   return edits.toString();
 }
 
-function moduleIn(source: string, path: string): EsModuleSyntax | null {
+function tryParseEsModule(source: string, path: string): EsModuleSyntax | null {
   try {
     const syntax = rewriteEsModule(source, path);
     return isModuleSyntax(syntax) ? syntax : null;
@@ -181,7 +181,7 @@ function moduleIn(source: string, path: string): EsModuleSyntax | null {
   }
 }
 
-function withoutTypes(path: string, source: string): string {
+function stripTypes(path: string, source: string): string {
   try {
     return transform(source, {
       transforms: path.endsWith('x') ? ['typescript', 'jsx'] : ['typescript'],
@@ -189,9 +189,9 @@ function withoutTypes(path: string, source: string): string {
       production: true,
     }).code;
   } catch (error) {
-    const place = /^(.*) \((\d+):(\d+)\)$/s.exec((error as Error).message);
-    if (place === null) throw error;
-    const [, message, line, column] = place;
+    const location = /^(.*) \((\d+):(\d+)\)$/s.exec((error as Error).message);
+    if (location === null) throw error;
+    const [, message, line, column] = location;
     throw syntaxErrorAt(message!, path, source, Number(line), Number(column) - 1);
   }
 }

@@ -1,4 +1,4 @@
-import type { CommonJsModule } from './loader-parts.ts';
+import type { CommonJsModule } from './loader-interfaces.ts';
 import type { EsModuleSyntax } from './syntax/es-module.ts';
 
 type Values = Readonly<Record<string, unknown>>;
@@ -8,31 +8,31 @@ type Values = Readonly<Record<string, unknown>>;
  * `esModuleInterop` enabled, each import becomes a `require` and each export a property of
  * `module.exports`.
  */
-export function linkTyped(
+export function linkTypeScriptModule(
   syntax: EsModuleSyntax,
   create: unknown,
   module: CommonJsModule,
   require: (specifier: string) => unknown,
 ): void {
   const loaded: unknown[] = [];
-  const views = syntax.requests.map((_, index) => viewOf(() => loaded[index]));
+  const views = syntax.requests.map((_, index) => createImportView(() => loaded[index]));
   const body = (create as (...views: object[]) => Generator<unknown, void>)(...views);
   const exports = module.exports as object;
   Object.defineProperty(exports, '__esModule', { value: true, configurable: true });
   const getters = body.next().value as Readonly<Record<string, () => unknown>>;
-  const show = (name: string, get: () => unknown): void => {
+  const defineExport = (name: string, get: () => unknown): void => {
     if (!Object.hasOwn(exports, name))
       Object.defineProperty(exports, name, { get, enumerable: true, configurable: true });
   };
-  for (const [name, get] of Object.entries(getters)) show(name, get);
+  for (const [name, get] of Object.entries(getters)) defineExport(name, get);
   for (const { name, request, imported } of syntax.forwarded)
-    show(name, () => (views[request] as Values)[imported]);
+    defineExport(name, () => (views[request] as Values)[imported]);
   syntax.requests.forEach(({ specifier }, index) => {
     const value = require(specifier);
     loaded[index] = value;
     if (!syntax.stars.includes(index) || value === null || typeof value !== 'object') return;
     for (const name of Object.keys(value))
-      if (name !== 'default') show(name, () => (value as Values)[name]);
+      if (name !== 'default') defineExport(name, () => (value as Values)[name]);
   });
   body.next();
 }
@@ -41,7 +41,7 @@ export function linkTyped(
  * Creates the object that rewritten imports read from. `default` and `*` follow the
  * `esModuleInterop` rules.
  */
-function viewOf(loaded: () => unknown): object {
+function createImportView(loaded: () => unknown): object {
   return new Proxy(Object.create(null) as object, {
     get(_, name) {
       const value = loaded() as Values | undefined;

@@ -17,11 +17,11 @@ type Warned = Pick<NodeJS.Process, 'emit' | 'pid'> & { readonly noDeprecation?: 
  * Creates `process.emitWarning`, which prints to the simulated process's stderr and notifies its
  * listeners.
  */
-export function emitWarningOf(
+export function createEmitWarning(
   process: Warned,
   print: (text: string) => void,
 ): NodeJS.Process['emitWarning'] {
-  return (given: string | Error, ...rest: unknown[]): void => {
+  return (input: string | Error, ...rest: unknown[]): void => {
     const [first, code] = rest;
     const options: WarningOptions =
       typeof first === 'object' && first !== null
@@ -30,8 +30,8 @@ export function emitWarningOf(
             ...(typeof first === 'string' ? { type: first } : {}),
             ...(typeof code === 'string' ? { code } : {}),
           };
-    const warning = typeof given === 'string' ? (new Error(given) as Warning) : (given as Warning);
-    if (typeof given === 'string') {
+    const warning = typeof input === 'string' ? (new Error(input) as Warning) : (input as Warning);
+    if (typeof input === 'string') {
       warning.name = options.type ?? 'Warning';
       if (options.code !== undefined) warning.code = options.code;
       if (options.detail !== undefined) warning.detail = options.detail;

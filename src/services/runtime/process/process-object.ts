@@ -7,9 +7,9 @@ import { Readable, Writable } from 'node:stream';
 import { format, inspect, parseEnv } from 'node:util';
 
 import type { Clocks } from '../globals/clocks.ts';
-import { emitWarningOf } from './emit-warning.ts';
+import { createEmitWarning } from './emit-warning.ts';
 import { ExceptionCapture } from './exception-capture.ts';
-import { OF_NODE, processFacts } from './process-facts.ts';
+import { RELEASE_PROPERTIES, createSystemInfo } from './system-info.ts';
 
 export interface ProcessStart {
   readonly argv: readonly string[];
@@ -17,7 +17,7 @@ export interface ProcessStart {
   readonly cwd: string;
 }
 
-export interface ProcessDoors {
+export interface ProcessDeps {
   readonly clocks: Clocks;
   readonly pid: number;
   readonly nextTick: typeof process.nextTick;
@@ -60,11 +60,11 @@ export interface ProcessObject {
   readonly reset: () => void;
 }
 
-export function processObject(start: ProcessStart, doors: ProcessDoors): ProcessObject {
-  const { clocks } = doors;
+export function createProcessObject(start: ProcessStart, deps: ProcessDeps): ProcessObject {
+  const { clocks } = deps;
   const first = { cwd: start.cwd, umask: 0o022 };
   const capture = new ExceptionCapture();
-  const fs = (): typeof nodeFs => doors.builtIn('fs') as typeof nodeFs;
+  const fs = (): typeof nodeFs => deps.builtIn('fs') as typeof nodeFs;
   const state = { ...first };
   const env: Record<string, string> = { ...start.env };
   clocks.requestTimeZone(env['TZ'] ?? '');
@@ -77,14 +77,14 @@ export function processObject(start: ProcessStart, doors: ProcessDoors): Process
   };
   const self = Object.create(Object.getPrototypeOf(process) as object) as NodeJS.Process;
   Reflect.apply(EventEmitter, self, []);
-  const own: Record<string, unknown> = {
-    ...processFacts(clocks),
-    env: environmentOf(env, clocks),
+  const members: Record<string, unknown> = {
+    ...createSystemInfo(clocks),
+    env: createEnv(env, clocks),
     argv: [...start.argv],
-    pid: doors.pid,
-    nextTick: doors.nextTick,
+    pid: deps.pid,
+    nextTick: deps.nextTick,
     dlopen: (module: { exports: unknown }, file: string) => {
-      module.exports = doors.loadAddOn(resolve(state.cwd, file));
+      module.exports = deps.loadAddOn(resolve(state.cwd, file));
     },
     hrtime: Object.assign(hrtime, { bigint: () => BigInt(clocks.monotonicUs) * NS }),
     uptime: () => clocks.uptimeUs / 1e6,
@@ -100,25 +100,25 @@ export function processObject(start: ProcessStart, doors: ProcessDoors): Process
       state.umask = typeof mask === 'string' ? Number.parseInt(mask, 8) : (mask ?? before);
       return before;
     },
-    emitWarning: emitWarningOf(self, (text) => {
-      doors.print(2, Buffer.from(text));
+    emitWarning: createEmitWarning(self, (text) => {
+      deps.print(2, Buffer.from(text));
     }),
-    exit: (code?: number) => doors.exit(code),
-    reallyExit: (code?: number) => doors.exit(code),
+    exit: (code?: number) => deps.exit(code),
+    reallyExit: (code?: number) => deps.exit(code),
     abort: () => {
-      doors.signal('SIGABRT');
+      deps.signal('SIGABRT');
     },
     kill: (pid: number, signal: string | number = 'SIGTERM') => {
-      if (pid !== doors.pid)
+      if (pid !== deps.pid)
         throw Object.assign(new Error('kill ESRCH'), { code: 'ESRCH', errno: -3, syscall: 'kill' });
-      if (signal !== 0) doors.signal(signalOf(signal));
+      if (signal !== 0) deps.signal(getSignalName(signal));
       return true;
     },
     getBuiltinModule: (name: string) => {
       const bare = name.replace(/^node:/, '');
-      return isBuiltin(name) ? doors.builtIn(bare) : undefined;
+      return isBuiltin(name) ? deps.builtIn(bare) : undefined;
     },
-    binding: (name: string) => doors.binding(name),
+    binding: (name: string) => deps.binding(name),
     ...capture.api,
     loadEnvFile: (path: nodeFs.PathLike = '.env') => {
       for (const [name, value] of Object.entries(parseEnv(fs().readFileSync(path, 'utf8'))))
@@ -127,23 +127,23 @@ export function processObject(start: ProcessStart, doors: ProcessDoors): Process
     ref: createRefCaller('ref'),
     unref: createRefCaller('unref'),
     execve: () => {
-      throw doors.reject('process.execve', 'Use the other program as the entry of the service.');
+      throw deps.reject('process.execve', 'Use the other program as the entry of the service.');
     },
     openStdin: () => self.stdin.resume(),
-    _rawDebug: (...given: unknown[]) => {
-      doors.print(2, Buffer.from(`${format(...given)}\n`));
+    _rawDebug: (...variables: unknown[]) => {
+      deps.print(2, Buffer.from(`${format(...variables)}\n`));
     },
-    finalization: { register: nothing, registerBeforeExit: nothing, unregister: nothing },
-    setSourceMapsEnabled: nothing,
-    stdout: outputStream(1, doors),
-    stderr: outputStream(2, doors),
+    finalization: { register: noop, registerBeforeExit: noop, unregister: noop },
+    setSourceMapsEnabled: noop,
+    stdout: outputStream(1, deps),
+    stderr: outputStream(2, deps),
   };
-  for (const name of OF_NODE) own[name] = process[name];
-  for (const name of NEWER) if (!(name in process)) Reflect.deleteProperty(own, name);
-  Object.defineProperties(self, Object.getOwnPropertyDescriptors(own));
+  for (const name of RELEASE_PROPERTIES) members[name] = process[name];
+  for (const name of NEWER) if (!(name in process)) Reflect.deleteProperty(members, name);
+  Object.defineProperties(self, Object.getOwnPropertyDescriptors(members));
   Object.defineProperty(self, Symbol.toStringTag, { value: 'process', writable: true });
   defineExitCode(self);
-  Object.defineProperty(self, 'stdin', { get: lazily(noInput), configurable: true });
+  Object.defineProperty(self, 'stdin', { get: lazily(createEmptyStdin), configurable: true });
   const properties = Object.getOwnPropertyDescriptors(self);
   const reset = (): void => {
     for (const key of Reflect.ownKeys(self))
@@ -161,7 +161,7 @@ export function processObject(start: ProcessStart, doors: ProcessDoors): Process
   return { process: self, capture, reset };
 }
 
-const nothing = (): undefined => undefined;
+const noop = (): undefined => undefined;
 
 function createRefCaller(name: 'ref' | 'unref'): (target?: Record<PropertyKey, unknown>) => void {
   return (target) => {
@@ -171,12 +171,12 @@ function createRefCaller(name: 'ref' | 'unref'): (target?: Record<PropertyKey, u
 }
 
 /** Creates `process.env`, which converts assigned values to strings, as in Node.js. */
-function environmentOf(given: Record<string, string>, clocks: Clocks): Record<string, string> {
+function createEnv(variables: Record<string, string>, clocks: Clocks): Record<string, string> {
   const set = (target: object, name: string, value: unknown): boolean => {
     if (name === 'TZ') clocks.requestTimeZone(String(value));
     return Reflect.set(target, name, String(value));
   };
-  return new Proxy<Record<string, string>>(given, {
+  return new Proxy<Record<string, string>>(variables, {
     set,
     defineProperty: (target, name: string, { value }) => set(target, name, value),
   });
@@ -200,11 +200,11 @@ function defineExitCode(self: object): void {
 }
 
 /** Converts `process.exitCode` to the 8-bit exit status. */
-export function codeOf(code: unknown): number {
+export function toExitStatus(code: unknown): number {
   return Number(code ?? 0) & 0xff;
 }
 
-function signalOf(signal: string | number): string {
+function getSignalName(signal: string | number): string {
   const found = Object.entries(osSignals).find(([name, number]) => [name, number].includes(signal));
   if (found !== undefined) return found[0];
   const error = new TypeError(`Unknown signal: ${signal}`);
@@ -212,17 +212,17 @@ function signalOf(signal: string | number): string {
 }
 
 function lazily<T>(make: () => T): () => T {
-  const made: { value?: T } = {};
-  return () => (made.value ??= make());
+  const cache: { value?: T } = {};
+  return () => (cache.value ??= make());
 }
 
 /** Creates an empty stdin. */
-function noInput(): Readable {
+function createEmptyStdin(): Readable {
   return Object.assign(Readable.from([]), { fd: 0 });
 }
 
 /** Creates a stream that behaves like a pipe without backpressure. */
-function outputStream(descriptor: number, { print }: ProcessDoors): Writable {
+function outputStream(descriptor: number, { print }: ProcessDeps): Writable {
   const stream = new Writable({
     decodeStrings: true,
     write: (chunk: Buffer, _encoding, done) => {

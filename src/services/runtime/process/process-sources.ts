@@ -1,9 +1,9 @@
 import { AmbientGuard } from '../../../sim/guard/guard.ts';
 import { FileError } from '../../../sim/files/file-error.ts';
 import type { Inode } from '../../../sim/files/inode.ts';
-import { systemError } from '../../../node-internals/fs/system-error.ts';
+import { createSystemError } from '../../../node-internals/fs/system-error.ts';
 import { HostFiles, type ModuleFiles } from '../modules/module-files.ts';
-import type { Site } from '../site.ts';
+import type { ProcessContext } from '../process-context.ts';
 
 /** Shared by all processes in this thread, so that each source file is read once. */
 const project = new HostFiles();
@@ -13,10 +13,10 @@ const project = new HostFiles();
  * written to its simulated disk.
  */
 export class ProcessSources implements ModuleFiles {
-  readonly #site: Site;
+  readonly #context: ProcessContext;
 
-  constructor(site: Site) {
-    this.#site = site;
+  constructor(context: ProcessContext) {
+    this.#context = context;
   }
 
   /**
@@ -24,28 +24,28 @@ export class ProcessSources implements ModuleFiles {
    * files of its own.
    */
   get found(): Map<string, string | null> | undefined {
-    return this.#site.files.system.hasOwnNames ? undefined : project.found;
+    return this.#context.files.system.hasCreatedEntries ? undefined : project.found;
   }
 
   kind(path: string): 'file' | 'folder' | null {
-    const kind = AmbientGuard.asTool(() => project.kind(path));
+    const kind = AmbientGuard.runUnguarded(() => project.kind(path));
     if (kind !== null) return kind;
-    const written = this.#written(path);
+    const written = this.#findWritten(path);
     return written === null ? null : written.kind === 'folder' ? 'folder' : 'file';
   }
 
   read(path: string): string {
-    if (AmbientGuard.asTool(() => project.kind(path)) !== null)
-      return AmbientGuard.asTool(() => project.read(path));
-    const written = this.#written(path);
-    if (written?.kind !== 'file') throw systemError('ENOENT', 'open', [path]);
+    if (AmbientGuard.runUnguarded(() => project.kind(path)) !== null)
+      return AmbientGuard.runUnguarded(() => project.read(path));
+    const written = this.#findWritten(path);
+    if (written?.kind !== 'file') throw createSystemError('ENOENT', 'open', [path]);
     return Buffer.from(written.bytes.read(0, written.bytes.size)).toString();
   }
 
-  #written(path: string): Inode | null {
-    if (!this.#site.files.system.hasOwnNames) return null;
+  #findWritten(path: string): Inode | null {
+    if (!this.#context.files.system.hasCreatedEntries) return null;
     try {
-      return this.#site.files.system.find(path).inode ?? null;
+      return this.#context.files.system.find(path).inode ?? null;
     } catch (error) {
       if (error instanceof FileError) return null;
       throw error;
@@ -53,8 +53,8 @@ export class ProcessSources implements ModuleFiles {
   }
 
   realPath(path: string): string {
-    return AmbientGuard.asTool(() => project.kind(path)) === null
+    return AmbientGuard.runUnguarded(() => project.kind(path)) === null
       ? path
-      : AmbientGuard.asTool(() => project.realPath(path));
+      : AmbientGuard.runUnguarded(() => project.realPath(path));
   }
 }

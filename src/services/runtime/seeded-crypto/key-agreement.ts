@@ -1,7 +1,7 @@
 import hostCrypto from 'node:crypto';
 
-import { rejectFeature } from '../built-ins/refusals.ts';
-import type { Site } from '../site.ts';
+import { rejectFeature } from '../built-ins/unsupported-apis.ts';
+import type { ProcessContext } from '../process-context.ts';
 import type { SeededOperations } from './seeded-operations.ts';
 
 type Encoding = hostCrypto.BinaryToTextEncoding;
@@ -18,7 +18,7 @@ const UNSEEDED: Readonly<Record<string, string>> = {
  * functions that cannot be seeded are rejected or reported.
  */
 export function createKeyAgreement(
-  site: Site,
+  context: ProcessContext,
   { random, onUnseeded }: SeededOperations,
 ): Record<string, unknown> {
   const createECDH = (curve: string): hostCrypto.ECDH => {
@@ -43,7 +43,7 @@ export function createKeyAgreement(
     .map(([name, advice]): [string, () => never] => [
       name,
       () => {
-        throw rejectFeature(site, `crypto.${name}`, advice);
+        throw rejectFeature(context, `crypto.${name}`, advice);
       },
     ]);
   const noted = (

@@ -42,20 +42,22 @@ const PKCS8: Readonly<Record<string, string>> = {
  * Implements `generateKey` with the process's RNG. Returns null for unsupported algorithms and
  * invalid arguments.
  */
-export function seededKey(given: readonly unknown[], random: RandomBytes): Imports | null {
-  const [wanted, extractable, usages] = given;
-  const algorithm = (typeof wanted === 'string' ? { name: wanted } : wanted) as KeyAlgorithm | null;
+export function generateSeededKey(args: readonly unknown[], random: RandomBytes): Imports | null {
+  const [requested, extractable, usages] = args;
+  const algorithm = (
+    typeof requested === 'string' ? { name: requested } : requested
+  ) as KeyAlgorithm | null;
   if (typeof algorithm?.name !== 'string' || !Array.isArray(usages)) return null;
   const bits = secretBits(algorithm);
   if (bits !== null) return { secret: ['raw', random(bits / 8), algorithm, extractable, usages] };
-  const jwk = privateJwk(algorithm, random);
+  const jwk = generatePrivateJwk(algorithm, random);
   if (jwk === null) return null;
-  const open = createPublicKey({ key: jwk, format: 'jwk' }).export({ format: 'jwk' });
+  const publicJwk = createPublicKey({ key: jwk, format: 'jwk' }).export({ format: 'jwk' });
   const isPublic = (usage: unknown): boolean => PUBLIC_USAGES.includes(usage);
   const privateUsages = usages.filter((usage) => !isPublic(usage));
   return {
     privateKey: ['jwk', jwk, algorithm, extractable, privateUsages],
-    publicKey: ['jwk', open, algorithm, true, usages.filter(isPublic)],
+    publicKey: ['jwk', publicJwk, algorithm, true, usages.filter(isPublic)],
   };
 }
 
@@ -68,7 +70,7 @@ function secretBits({ name, length, hash }: KeyAlgorithm): number | null {
 }
 
 /** Generates a private RSA, EC, Ed25519 or X25519 key. Returns null for other key types. */
-export function privateJwk(
+export function generatePrivateJwk(
   { name, namedCurve = '', modulusLength = 0, publicExponent = 0 }: KeyAlgorithm,
   random: RandomBytes,
 ): JsonWebKey | null {

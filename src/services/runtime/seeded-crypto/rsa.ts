@@ -17,8 +17,8 @@ export function generateRsaKey(
 ): JsonWebKey | null {
   if (!Number.isInteger(bits) || bits < MIN_KEY_BITS || exponent < 3n || exponent % 2n === 0n)
     return null;
-  const p = drawPrime(Math.ceil(bits / 2), exponent, random);
-  const q = drawPrime(Math.floor(bits / 2), exponent, random);
+  const p = generatePrime(Math.ceil(bits / 2), exponent, random);
+  const q = generatePrime(Math.floor(bits / 2), exponent, random);
   const d = invert(exponent, (p - 1n) * (q - 1n))!;
   const parts = { n: p * q, e: exponent, d, p, q, dp: d % (p - 1n), dq: d % (q - 1n) };
   const entries = Object.entries({ ...parts, qi: invert(q, p)! });
@@ -26,13 +26,13 @@ export function generateRsaKey(
   return { kty: 'RSA', ...Object.fromEntries(encoded) } as JsonWebKey;
 }
 
-function drawPrime(bits: number, exponent: bigint, random: RandomBytes): bigint {
-  const drawn = BigInt.asUintN(bits - 3, toInteger(random(Math.ceil(bits / 8))));
+function generatePrime(bits: number, exponent: bigint, random: RandomBytes): bigint {
+  const randomBits = BigInt.asUintN(bits - 3, toInteger(random(Math.ceil(bits / 8))));
   // With the two highest bits set, the product of two primes has its full length.
-  let candidate = (3n << BigInt(bits - 2)) | drawn | 1n;
+  let candidate = (3n << BigInt(bits - 2)) | randomBits | 1n;
   const isUsable = (): boolean =>
     invert(exponent, candidate - 1n) !== null &&
-    AmbientGuard.asTool(() => hostCrypto.checkPrimeSync(candidate));
+    AmbientGuard.runUnguarded(() => hostCrypto.checkPrimeSync(candidate));
   while (!isUsable()) candidate += 2n;
   return candidate;
 }
@@ -52,12 +52,12 @@ export function signPss(
 ): Buffer {
   const bits = key.asymmetricKeyDetails!.modulusLength! - 1;
   const blockSize = Math.ceil(bits / 8) - digest.length - 1;
-  const wanted = saltLength === RSA_PSS_SALTLEN_DIGEST ? digest.length : (saltLength ?? -1);
-  const salt = random(wanted < 0 ? blockSize - 1 : wanted);
+  const requested = saltLength === RSA_PSS_SALTLEN_DIGEST ? digest.length : (saltLength ?? -1);
+  const salt = random(requested < 0 ? blockSize - 1 : requested);
   const salted = hashAll(hash, Buffer.alloc(8), digest, salt);
   const block = Buffer.concat([Buffer.alloc(blockSize - salt.length - 1), Buffer.of(1), salt]);
   const encoded = toInteger(Buffer.concat([mask(block, salted, hash), salted, Buffer.of(0xbc)]));
-  const padded = toBytes(BigInt.asUintN(bits, encoded), sizeOf(key));
+  const padded = toBytes(BigInt.asUintN(bits, encoded), getModulusBytes(key));
   return hostCrypto.privateEncrypt({ key, padding: RSA_NO_PADDING }, padded);
 }
 
@@ -69,7 +69,7 @@ export function encryptOaep(
   random: RandomBytes,
 ): Buffer {
   const labelHash = hashAll(hash, label);
-  const zeros = Buffer.alloc(sizeOf(key) - message.length - 2 * labelHash.length - 2);
+  const zeros = Buffer.alloc(getModulusBytes(key) - message.length - 2 * labelHash.length - 2);
   const seed = random(labelHash.length);
   const block = mask(Buffer.concat([labelHash, zeros, Buffer.of(1), message]), seed, hash);
   return encryptPadded(key, [Buffer.of(0), mask(seed, block, hash), block]);
@@ -77,7 +77,7 @@ export function encryptOaep(
 
 /** Encrypts with RSAES-PKCS1-v1_5 (section 7.2.1). */
 export function encryptPkcs1(key: KeyObject, message: Buffer, random: RandomBytes): Buffer {
-  const filler = random(sizeOf(key) - message.length - 3).map((byte) => byte || 1);
+  const filler = random(getModulusBytes(key) - message.length - 3).map((byte) => byte || 1);
   return encryptPadded(key, [Buffer.of(0, 2), filler, Buffer.of(0), message]);
 }
 
@@ -85,7 +85,7 @@ function encryptPadded(key: KeyObject, parts: readonly Uint8Array[]): Buffer {
   return hostCrypto.publicEncrypt({ key, padding: RSA_NO_PADDING }, Buffer.concat(parts));
 }
 
-function sizeOf(key: KeyObject): number {
+function getModulusBytes(key: KeyObject): number {
   return Math.ceil(key.asymmetricKeyDetails!.modulusLength! / 8);
 }
 

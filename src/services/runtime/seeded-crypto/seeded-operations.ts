@@ -42,9 +42,9 @@ export class SeededOperations {
     this.onUnseeded = onUnseeded;
   }
 
-  sign(algorithm: string | null | undefined, data: Data, given: unknown): Buffer | null {
-    const { padding, saltLength, dsaEncoding } = Object(given) as KeyOptions;
-    const key = toKeyObject(given, hostCrypto.createPrivateKey);
+  sign(algorithm: string | null | undefined, data: Data, input: unknown): Buffer | null {
+    const { padding, saltLength, dsaEncoding } = Object(input) as KeyOptions;
+    const key = toKeyObject(input, hostCrypto.createPrivateKey);
     const type = key.asymmetricKeyType;
     const isPss = type === 'rsa' && padding === RSA_PKCS1_PSS_PADDING;
     if (!isPss && DETERMINISTIC_KEYS.includes(type)) return null;
@@ -57,10 +57,10 @@ export class SeededOperations {
     return signature;
   }
 
-  encrypt(given: unknown, data: Data): Buffer | null {
-    const { padding, oaepHash = 'sha1', oaepLabel = '', encoding } = Object(given) as KeyOptions;
+  encrypt(input: unknown, data: Data): Buffer | null {
+    const { padding, oaepHash = 'sha1', oaepLabel = '', encoding } = Object(input) as KeyOptions;
     if (padding === RSA_NO_PADDING) return null;
-    const key = toKeyObject(given, hostCrypto.createPublicKey);
+    const key = toKeyObject(input, hostCrypto.createPublicKey);
     const message = toBuffer(data, encoding);
     if (padding === RSA_PKCS1_PADDING) return encryptPkcs1(key, message, this.random);
     const label = toBuffer(oaepLabel, encoding);
@@ -74,8 +74,8 @@ export class SeededOperations {
   }
 
   #repeatSubtle(method: string, args: readonly unknown[]): Buffer | null {
-    const [given, key, data] = args as [SubtleAlgorithm | string, webcrypto.CryptoKey, Data];
-    const algorithm = Object(given) as SubtleAlgorithm;
+    const [input, key, data] = args as [SubtleAlgorithm | string, webcrypto.CryptoKey, Data];
+    const algorithm = Object(input) as SubtleAlgorithm;
     if (method === 'sign' || method === 'encrypt') {
       const { name, hash = algorithm.hash } = key.algorithm as SubtleAlgorithm;
       const hashName = (typeof hash === 'string' ? hash : hash?.name) ?? '';
@@ -103,9 +103,9 @@ export function toBuffer(data: Data, encoding?: BufferEncoding): Buffer {
 }
 
 /** `input` is a key in any format, or an options object with a `key` property. */
-function toKeyObject(given: unknown, parse: (encoded: never) => KeyObject): KeyObject {
-  const key = (Object(given) as KeyOptions).key ?? given;
+function toKeyObject(input: unknown, parse: (encoded: never) => KeyObject): KeyObject {
+  const key = (Object(input) as KeyOptions).key ?? input;
   if (key instanceof KeyObject) return key;
   const isCryptoKey = Object.prototype.toString.call(key) === '[object CryptoKey]';
-  return isCryptoKey ? KeyObject.from(key as webcrypto.CryptoKey) : parse(given as never);
+  return isCryptoKey ? KeyObject.from(key as webcrypto.CryptoKey) : parse(input as never);
 }

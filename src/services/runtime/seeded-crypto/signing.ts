@@ -18,18 +18,18 @@ export function createSigningExports(seeded: SeededOperations): Record<string, u
       done();
     };
     const sign = (key: hostCrypto.KeyObject, encoding?: BufferEncoding | 'buffer'): unknown => {
-      const ofHost = Reflect.apply(Reflect.get(hostCrypto.Sign.prototype, 'sign'), host, [
+      const hostResult = Reflect.apply(Reflect.get(hostCrypto.Sign.prototype, 'sign'), host, [
         key,
       ]) as Buffer;
-      const signature = seeded.sign(algorithm, Buffer.concat(chunks), key) ?? ofHost;
+      const signature = seeded.sign(algorithm, Buffer.concat(chunks), key) ?? hostResult;
       return !encoding || encoding === 'buffer' ? signature : signature.toString(encoding);
     };
     return Object.assign(host, { update, _write: write, sign });
   }
 
   const publicEncrypt = (key: hostCrypto.KeyObject, data: Buffer): Buffer => {
-    const ofHost = hostCrypto.publicEncrypt(key, data);
-    return seeded.encrypt(key, data) ?? ofHost;
+    const hostResult = hostCrypto.publicEncrypt(key, data);
+    return seeded.encrypt(key, data) ?? hostResult;
   };
   return { createSign, publicEncrypt };
 }

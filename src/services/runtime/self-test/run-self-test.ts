@@ -29,7 +29,7 @@ export function runSelfTest(): string | null {
       PRELOAD_FLAG.test(arg) || /^(?:-r|--require|--import)$/.test(execArgv[index - 1] ?? ''),
   );
   const args = [...preloads, workerPath('self-test')];
-  const { status, signal, stdout, error } = AmbientGuard.asTool(() =>
+  const { status, signal, stdout, error } = AmbientGuard.runUnguarded(() =>
     spawnSync(execPath, args, { env, encoding: 'utf8', timeout: TIMEOUT_MS }),
   );
   if (error !== undefined) knownFailure = `it did not finish: ${error.message}`;

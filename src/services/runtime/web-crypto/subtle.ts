@@ -2,11 +2,11 @@ import hostCrypto, { type webcrypto } from 'node:crypto';
 
 import { HostThread } from '../../threads/host-thread.ts';
 import { workerUrl } from '../../../util/package-paths.ts';
-import { seededKey } from '../seeded-crypto/keys.ts';
+import { generateSeededKey } from '../seeded-crypto/keys.ts';
 import type { SeededOperations } from '../seeded-crypto/seeded-operations.ts';
-import type { SubtleAnswer, SubtleCall, SubtleFailure } from './thread.ts';
+import type { SubtleResult, SubtleCall, SubtleFailure } from './thread.ts';
 
-type Later = (name: string, tell: () => void) => void;
+type Later = (name: string, callback: () => void) => void;
 
 /** The worker thread is stateless, so all processes and runs share it. */
 const shared: { thread: HostThread | null } = { thread: null };
@@ -16,25 +16,25 @@ const shared: { thread: HostThread | null } = { thread: null };
  * simulation blocks on a worker thread and delivers the result in a later event, regardless of the
  * real time taken.
  */
-export function subtleOf(seeded: SeededOperations, later: Later): webcrypto.SubtleCrypto {
+export function createSubtleCrypto(seeded: SeededOperations, later: Later): webcrypto.SubtleCrypto {
   const host = Object.getPrototypeOf(hostCrypto.webcrypto.subtle) as object;
-  const answer = (method: string, given: readonly unknown[]): unknown => {
-    const imports = method === 'generateKey' ? seededKey(given, seeded.random) : null;
+  const compute = (method: string, args: readonly unknown[]): unknown => {
+    const imports = method === 'generateKey' ? generateSeededKey(args, seeded.random) : null;
     if (imports === null) {
-      const ofHost = inThread(method, given);
-      return seeded.repeatSubtle(method, given) ?? ofHost;
+      const hostResult = callInWorker(method, args);
+      return seeded.repeatSubtle(method, args) ?? hostResult;
     }
-    if ('secret' in imports) return inThread('importKey', imports.secret);
+    if ('secret' in imports) return callInWorker('importKey', imports.secret);
     return {
-      publicKey: inThread('importKey', imports.publicKey),
-      privateKey: inThread('importKey', imports.privateKey),
+      publicKey: callInWorker('importKey', imports.publicKey),
+      privateKey: callInWorker('importKey', imports.privateKey),
     };
   };
   const methods = Object.getOwnPropertyNames(host).filter((name) => name !== 'constructor');
-  const own = methods.map((method) => {
-    const value = (...given: unknown[]): Promise<unknown> =>
+  const descriptors = methods.map((method) => {
+    const value = (...args: unknown[]): Promise<unknown> =>
       new Promise((resolve, reject) => {
-        const settled = outcomeOf(() => answer(method, given));
+        const settled = captureOutcome(() => compute(method, args));
         later(`subtle.${method}`, () => {
           if ('error' in settled) reject(settled.error);
           else resolve(settled.value);
@@ -44,11 +44,13 @@ export function subtleOf(seeded: SeededOperations, later: Later): webcrypto.Subt
   });
   return Object.create(
     host,
-    Object.fromEntries(own) as PropertyDescriptorMap,
+    Object.fromEntries(descriptors) as PropertyDescriptorMap,
   ) as webcrypto.SubtleCrypto;
 }
 
-function outcomeOf(work: () => unknown): { readonly value: unknown } | { readonly error: Error } {
+function captureOutcome(
+  work: () => unknown,
+): { readonly value: unknown } | { readonly error: Error } {
   try {
     return { value: work() };
   } catch (error) {
@@ -56,15 +58,15 @@ function outcomeOf(work: () => unknown): { readonly value: unknown } | { readonl
   }
 }
 
-function inThread(method: string, given: readonly unknown[]): unknown {
+function callInWorker(method: string, args: readonly unknown[]): unknown {
   shared.thread ??= new HostThread(workerUrl('web-crypto'));
-  const call: SubtleCall = { method, given };
-  const answer = shared.thread.call<SubtleAnswer>(call);
-  if ('failure' in answer) throw errorOf(answer.failure);
-  return answer.value;
+  const call: SubtleCall = { method, given: args };
+  const compute = shared.thread.call<SubtleResult>(call);
+  if ('failure' in compute) throw toError(compute.failure);
+  return compute.value;
 }
 
-function errorOf({ name, message, code }: SubtleFailure): Error {
+function toError({ name, message, code }: SubtleFailure): Error {
   // Only a DOMException has a numeric code.
   if (typeof code === 'number') return new DOMException(message, name);
   const error = name === 'TypeError' ? new TypeError(message) : new Error(message);

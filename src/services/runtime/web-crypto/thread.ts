@@ -12,11 +12,11 @@ export interface SubtleFailure {
   readonly message: string;
   readonly code: unknown;
 }
-export type SubtleAnswer = { readonly value: unknown } | { readonly failure: SubtleFailure };
+export type SubtleResult = { readonly value: unknown } | { readonly failure: SubtleFailure };
 
 type Methods = Readonly<Record<string, (...given: readonly unknown[]) => unknown>>;
 
-serveThread<SubtleCall>(async ({ method, given }): Promise<SubtleAnswer> => {
+serveThread<SubtleCall>(async ({ method, given }): Promise<SubtleResult> => {
   try {
     return { value: await (webcrypto.subtle as unknown as Methods)[method]!(...given) };
   } catch (error) {

@@ -12,10 +12,16 @@ import type {
 import type { NodeEnv, NodeId } from '../../../sim/engine/env.ts';
 import type { SimulatedTcp } from '../../../sim/tcp/simulated-tcp.ts';
 import type { Message } from '../../wire/protobuf.ts';
-import { listenForGrpc, STATUS, type Call, type Callee } from '../grpc/grpc-server.ts';
+import { listenForGrpc, STATUS, type Call, type CallHandler } from '../grpc/grpc-server.ts';
 import { KeyHistory } from './key-history.ts';
 import * as messages from './messages.ts';
-import { compareOf, endOf, messageOf, rangeAnswer, type RangeRequest } from './ranges.ts';
+import {
+  toFieldCompare,
+  parseRangeEnd,
+  toKeyValueMessage,
+  buildRangeResponse,
+  type RangeRequest,
+} from './ranges.ts';
 import { Watches } from './watches.ts';
 
 const VERSION = '3.4.23';
@@ -24,11 +30,11 @@ const SECOND_US = 1_000_000;
  * A request times out after five seconds plus two election timeouts (etcd 3.4, config.go,
  * ReqTimeout).
  */
-const GIVE_UP_US = 5 * SECOND_US;
+const REQUEST_TIMEOUT_US = 5 * SECOND_US;
 /** Retry interval of a request while the cluster has no leader. */
-const AGAIN_US = 50_000;
-const GIVE_UP = 'give up on request ';
-const AGAIN = 'request again ';
+const RETRY_US = 50_000;
+const TIMEOUT_TIMER_PREFIX = 'give up on request ';
+const RETRY_TIMER_PREFIX = 'request again ';
 const TIMED_OUT = 'etcdserver: request timed out';
 const FAILURES: Readonly<
   Record<'LeaseNotFound' | 'KeyNotFound', readonly [status: number, text: string]>
@@ -38,7 +44,7 @@ const FAILURES: Readonly<
 };
 
 /** A client request that this member has submitted to the cluster. */
-interface Asked {
+interface PendingRequest {
   readonly request: EtcdMessage;
   readonly answer: (outcome: Outcome | null, status: keyof typeof FAILURES | 'ok') => void;
   readonly giveUp: () => void;
@@ -55,11 +61,11 @@ export class EtcdMember extends EtcdServer {
   readonly #members: readonly NodeId[];
   readonly #history = new KeyHistory();
   readonly #watches: Watches;
-  readonly #asked = new Map<number, Asked>();
-  #lastAsked = 0;
+  readonly #pending = new Map<number, PendingRequest>();
+  #lastRequestId = 0;
 
   constructor(tcp: SimulatedTcp, env: NodeEnv, members: readonly NodeId[], port: number) {
-    super(env, configOf(members.length), [...members, NOBODY], null);
+    super(env, createConfig(members.length), [...members, NO_NODE], null);
     this.#tcp = tcp;
     this.#port = port;
     this.#members = members;
@@ -71,23 +77,24 @@ export class EtcdMember extends EtcdServer {
 
   override onStart(): void {
     super.onStart();
-    this.#watches.tell();
-    listenForGrpc(this.#tcp.machineOf(this.env.id), this.#port, (path) => this.#methodOf(path));
+    this.#watches.dispatch();
+    listenForGrpc(this.#tcp.machineOf(this.env.id), this.#port, (path) => this.#findMethod(path));
   }
 
   override onTimer(name: string): void {
-    if (name.startsWith(GIVE_UP)) {
-      const number = Number(name.slice(GIVE_UP.length));
-      const asked = this.#asked.get(number);
+    if (name.startsWith(TIMEOUT_TIMER_PREFIX)) {
+      const number = Number(name.slice(TIMEOUT_TIMER_PREFIX.length));
+      const pending = this.#pending.get(number);
       this.#forget(number);
-      asked?.giveUp();
-    } else if (name.startsWith(AGAIN)) this.#submit(Number(name.slice(AGAIN.length)));
+      pending?.giveUp();
+    } else if (name.startsWith(RETRY_TIMER_PREFIX))
+      this.#submit(Number(name.slice(RETRY_TIMER_PREFIX.length)));
     else super.onTimer(name);
   }
 
-  override applied(...given: Parameters<EtcdServer['applied']>): void {
-    super.applied(...given);
-    this.#watches.tell();
+  override applied(...args: Parameters<EtcdServer['applied']>): void {
+    super.applied(...args);
+    this.#watches.dispatch();
   }
 
   /** Returns the state shown in reports. */
@@ -98,46 +105,49 @@ export class EtcdMember extends EtcdServer {
 
   // --- Bridge between gRPC calls and the Raft-based server ---
 
-  #ask(call: Call, request: EtcdMessage, answer: Asked['answer']): void {
-    this.#lastAsked += 1;
-    const number = this.#lastAsked;
+  #request(call: Call, request: EtcdMessage, sendResponse: PendingRequest['answer']): void {
+    this.#lastRequestId += 1;
+    const number = this.#lastRequestId;
     const giveUp = (): void => {
       call.end(STATUS.unavailable, TIMED_OUT);
     };
-    this.#asked.set(number, { request, answer, giveUp });
+    this.#pending.set(number, { request, answer: sendResponse, giveUp });
     const { electionTimeoutMaxUs } = this.config.raft;
-    this.env.setTimer(`${GIVE_UP}${number}`, GIVE_UP_US + 2 * electionTimeoutMaxUs);
+    this.env.setTimer(
+      `${TIMEOUT_TIMER_PREFIX}${number}`,
+      REQUEST_TIMEOUT_US + 2 * electionTimeoutMaxUs,
+    );
     this.#submit(number);
   }
 
   #submit(number: number): void {
-    const asked = this.#asked.get(number);
-    if (asked !== undefined) this.onMessage(this.env.id, asked.request, number);
+    const pending = this.#pending.get(number);
+    if (pending !== undefined) this.onMessage(this.env.id, pending.request, number);
   }
 
   #forget(number: number): void {
-    this.#asked.delete(number);
-    this.env.cancelTimer(`${GIVE_UP}${number}`);
+    this.#pending.delete(number);
+    this.env.cancelTimer(`${TIMEOUT_TIMER_PREFIX}${number}`);
   }
 
-  protected override answer(
+  protected override respond(
     caller: Caller,
     status: EtcdReply['status'],
     outcome: Outcome | null,
   ): void {
     const { from, replyTo } = caller;
     if (from !== this.env.id) {
-      super.answer(caller, status, outcome);
+      super.respond(caller, status, outcome);
       return;
     }
-    const asked = this.#asked.get(replyTo);
-    if (asked === undefined) return;
+    const pending = this.#pending.get(replyTo);
+    if (pending === undefined) return;
     if (status === 'refused') {
-      this.env.setTimer(`${AGAIN}${replyTo}`, AGAIN_US);
+      this.env.setTimer(`${RETRY_TIMER_PREFIX}${replyTo}`, RETRY_US);
       return;
     }
     this.#forget(replyTo);
-    asked.answer(outcome, status);
+    pending.answer(outcome, status);
   }
 
   /**
@@ -145,7 +155,7 @@ export class EtcdMember extends EtcdServer {
    * status.
    */
   #change(call: Call, change: Change, then: (outcome: Outcome) => void): void {
-    this.#ask(call, { type: 'Propose', change }, (outcome, status) => {
+    this.#request(call, { type: 'Propose', change }, (outcome, status) => {
       if (status === 'ok') then(outcome!);
       else call.end(...FAILURES[status]);
     });
@@ -162,7 +172,7 @@ export class EtcdMember extends EtcdServer {
     };
   }
 
-  #methodOf(path: string): ((call: Call) => Callee) | null {
+  #findMethod(path: string): ((call: Call) => CallHandler) | null {
     const name = path.replace(/^\/etcdserverpb\./, '');
     if (name === 'Watch/Watch') return this.#watches.serve;
     const method = this.#methods[name];
@@ -173,26 +183,30 @@ export class EtcdMember extends EtcdServer {
     };
   }
 
-  readonly #methods: Readonly<Record<string, (call: Call) => Callee>> = {
+  readonly #methods: Readonly<Record<string, (call: Call) => CallHandler>> = {
     'KV/Range': unary(messages.rangeRequest, (request, call) => {
       this.#range(request, call);
     }),
     'KV/Put': unary(messages.putRequest, (request, call) => {
       const { prev_kv: hasBefore } = request;
       this.#txn(call, [{ request_put: request }], ({ revision, results: [before = []] }) => {
-        answer(call, messages.putResponse, {
+        sendResponse(call, messages.putResponse, {
           header: this.#header(revision),
-          prev_kv: hasBefore && before.length > 0 ? messageOf(before[0]!) : null,
+          prev_kv: hasBefore && before.length > 0 ? toKeyValueMessage(before[0]!) : null,
         });
       });
     }),
     'KV/DeleteRange': unary(messages.deleteRequest, (request, call) => {
-      this.#txn(call, [{ request_delete_range: request }], ({ revision, results: [gone = []] }) => {
-        answer(call, messages.deleteResponse, {
-          header: this.#header(revision),
-          ...deletedOf(gone, request.prev_kv),
-        });
-      });
+      this.#txn(
+        call,
+        [{ request_delete_range: request }],
+        ({ revision, results: [deleted = []] }) => {
+          sendResponse(call, messages.deleteResponse, {
+            header: this.#header(revision),
+            ...toDeleteResponse(deleted, request.prev_kv),
+          });
+        },
+      );
     }),
     'KV/Txn': unary(messages.txnRequest, (request, call) => {
       const unsupported = findUnsupported(request);
@@ -200,25 +214,25 @@ export class EtcdMember extends EtcdServer {
         rejectCall(call, unsupported);
         return;
       }
-      const refusal = refusalOf(request);
-      if (refusal !== null) {
-        call.end(...refusal);
+      const rejection = validateTxn(request);
+      if (rejection !== null) {
+        call.end(...rejection);
         return;
       }
       const { success, failure } = request;
       const change: Change = {
         op: 'txn',
-        compare: request.compare.map((one) => compareOf(one!)),
-        success: success.map(operationOf),
-        failure: failure.map(operationOf),
+        compare: request.compare.map((one) => toFieldCompare(one!)),
+        success: success.map(toOperation),
+        failure: failure.map(toOperation),
       };
       this.#change(call, change, ({ succeeded, results, revision }) => {
         const header = this.#header(revision);
         const done = succeeded ? success : failure;
-        answer(call, messages.txnResponse, {
+        sendResponse(call, messages.txnResponse, {
           header,
           succeeded,
-          responses: done.map((one, at) => responseOf(one, results[at]!, header)),
+          responses: done.map((one, at) => toResponseOp(one, results[at]!, header)),
         });
       });
     }),
@@ -228,10 +242,10 @@ export class EtcdMember extends EtcdServer {
         return;
       }
       const { electionTimeoutMinUs } = this.config.raft;
-      const leastS = Math.ceil((1.5 * electionTimeoutMinUs) / SECOND_US);
-      const ttlS = Math.max(TTL, leastS);
+      const minTtlS = Math.ceil((1.5 * electionTimeoutMinUs) / SECOND_US);
+      const ttlS = Math.max(TTL, minTtlS);
       this.#change(call, { op: 'grant', ttlUs: ttlS * SECOND_US }, ({ lease, revision }) => {
-        answer(call, messages.leaseResponse, {
+        sendResponse(call, messages.leaseResponse, {
           header: this.#header(revision),
           ID: lease,
           TTL: ttlS,
@@ -240,13 +254,13 @@ export class EtcdMember extends EtcdServer {
     }),
     'Lease/LeaseRevoke': unary(messages.revokeRequest, ({ ID }, call) => {
       this.#change(call, { op: 'revoke', lease: ID }, ({ revision }) => {
-        answer(call, messages.revokeResponse, { header: this.#header(revision) });
+        sendResponse(call, messages.revokeResponse, { header: this.#header(revision) });
       });
     }),
     'Lease/LeaseKeepAlive': (call) => ({
       message: (bytes) => {
         const { ID } = messages.keepAliveRequest.decode(bytes);
-        this.#ask(call, { type: 'KeepAlive', lease: ID }, (_, status) => {
+        this.#request(call, { type: 'KeepAlive', lease: ID }, (_, status) => {
           const ttlUs = status === 'ok' ? (this.replica.state.leases.get(ID) ?? 0) : 0;
           const response = { header: this.#header(), ID, TTL: ttlUs / SECOND_US };
           call.send(messages.leaseResponse.encode(response));
@@ -258,7 +272,7 @@ export class EtcdMember extends EtcdServer {
     }),
     'Lease/LeaseLeases': unary(messages.revokeResponse, (_, call) => {
       const leases = [...this.replica.state.leases.keys()].map((ID) => ({ ID }));
-      answer(call, messages.leasesResponse, { header: this.#header(), leases });
+      sendResponse(call, messages.leasesResponse, { header: this.#header(), leases });
     }),
     'Cluster/MemberList': unary(messages.revokeResponse, (_, call) => {
       const members = this.#members.map((id) => ({
@@ -267,11 +281,11 @@ export class EtcdMember extends EtcdServer {
         peerURLs: [`http://${this.env.nameOf(id)}:2380`],
         clientURLs: [`http://${this.env.nameOf(id)}:${this.#port}`],
       }));
-      answer(call, messages.membersResponse, { header: this.#header(), members });
+      sendResponse(call, messages.membersResponse, { header: this.#header(), members });
     }),
     'Maintenance/Status': unary(messages.revokeResponse, (_, call) => {
       const { leaderId, currentTerm, commitIndex, lastApplied } = this.replica;
-      answer(call, messages.statusResponse, {
+      sendResponse(call, messages.statusResponse, {
         header: this.#header(),
         version: VERSION,
         leader: leaderId === null ? 0 : leaderId + 1,
@@ -283,37 +297,37 @@ export class EtcdMember extends EtcdServer {
   };
 
   #txn(call: Call, operations: readonly RequestOp[], then: (outcome: Outcome) => void): void {
-    const success = operations.map(operationOf);
+    const success = operations.map(toOperation);
     this.#change(call, { op: 'txn', compare: [], success, failure: [] }, then);
   }
 
   #range(request: RangeRequest, call: Call): void {
     const { key, range_end: rangeEnd, revision, serializable } = request;
-    const end = endOf(rangeEnd);
-    const say = (now: number, found: readonly KeyValue[]): void => {
+    const end = parseRangeEnd(rangeEnd);
+    const respond = (now: number, found: readonly KeyValue[]): void => {
       if (revision > now) {
         call.end(STATUS.outOfRange, 'etcdserver: mvcc: required revision is a future revision');
         return;
       }
       const then = revision === 0 ? found : this.#history.between(revision, key, end);
-      answer(call, messages.rangeResponse, {
+      sendResponse(call, messages.rangeResponse, {
         header: this.#header(now),
-        ...rangeAnswer(request, then),
+        ...buildRangeResponse(request, then),
       });
     };
     const { state } = this.replica;
-    if (serializable) say(state.revision, state.between(key, end));
+    if (serializable) respond(state.revision, state.between(key, end));
     else
       this.#txn(call, [{ request_range: request }], ({ revision: now, results: [found = []] }) => {
-        say(now, found);
+        respond(now, found);
       });
   }
 }
 
 /** The etcd protocol expects the lock-protected resource as its last server. There is none here. */
-const NOBODY = -1;
+const NO_NODE = -1;
 
-function configOf(members: number): EtcdConfig {
+function createConfig(members: number): EtcdConfig {
   return etcd.parseConfig({ weakEnsemble: true }, members + 1);
 }
 
@@ -321,7 +335,7 @@ function configOf(members: number): EtcdConfig {
 function unary<F>(
   request: Message<F>,
   serve: (request: ReturnType<Message<F>['decode']>, call: Call) => void,
-): (call: Call) => Callee {
+): (call: Call) => CallHandler {
   return (call) => ({
     message: (bytes) => {
       serve(request.decode(bytes), call);
@@ -329,7 +343,7 @@ function unary<F>(
   });
 }
 
-function answer<F>(
+function sendResponse<F>(
   call: Call,
   response: Message<F>,
   values: Parameters<Message<F>['encode']>[0],
@@ -338,8 +352,8 @@ function answer<F>(
   call.end();
 }
 
-function operationOf(request: RequestOp): Operation {
-  const { request_range: range, request_put: put, request_delete_range: gone } = request!;
+function toOperation(request: RequestOp): Operation {
+  const { request_range: range, request_put: put, request_delete_range: deleted } = request!;
   if (put != null)
     return {
       op: 'set',
@@ -347,21 +361,23 @@ function operationOf(request: RequestOp): Operation {
       value: put.ignore_value === true ? null : (put.value ?? ''),
       lease: put.ignore_lease === true ? null : (put.lease ?? 0),
     };
-  const { key = '', range_end: end = '' } = range ?? gone ?? {};
-  return { op: range == null ? 'deleteRange' : 'select', key, end: endOf(end) };
+  const { key = '', range_end: end = '' } = range ?? deleted ?? {};
+  return { op: range == null ? 'deleteRange' : 'select', key, end: parseRangeEnd(end) };
 }
 
-function responseOf(request: RequestOp, found: readonly KeyValue[], header: object) {
-  const { request_range: range, request_put: put, request_delete_range: gone } = request!;
-  if (range != null) return { response_range: { header, ...rangeAnswer(range, found) } };
+function toResponseOp(request: RequestOp, found: readonly KeyValue[], header: object) {
+  const { request_range: range, request_put: put, request_delete_range: deleted } = request!;
+  if (range != null) return { response_range: { header, ...buildRangeResponse(range, found) } };
   if (put == null)
-    return { response_delete_range: { header, ...deletedOf(found, gone?.prev_kv ?? false) } };
+    return {
+      response_delete_range: { header, ...toDeleteResponse(found, deleted?.prev_kv ?? false) },
+    };
   const hasBefore = put.prev_kv === true && found.length > 0;
-  return { response_put: { header, prev_kv: hasBefore ? messageOf(found[0]!) : null } };
+  return { response_put: { header, prev_kv: hasBefore ? toKeyValueMessage(found[0]!) : null } };
 }
 
-function deletedOf(gone: readonly KeyValue[], isShown: boolean) {
-  return { deleted: gone.length, prev_kvs: isShown ? gone.map(messageOf) : [] };
+function toDeleteResponse(deleted: readonly KeyValue[], isShown: boolean) {
+  return { deleted: deleted.length, prev_kvs: isShown ? deleted.map(toKeyValueMessage) : [] };
 }
 
 function rejectCall(call: Call, feature: string): void {
@@ -378,7 +394,7 @@ function findUnsupported({ success, failure }: TxnRequest): string | null {
 }
 
 /** Returns the error that a real server gives for an invalid transaction, or null. */
-function refusalOf({
+function validateTxn({
   success,
   failure,
 }: TxnRequest): readonly [status: number, text: string] | null {

@@ -1,4 +1,4 @@
-import { membersOf, type Server } from '../server.ts';
+import { getClusterMembers, type Server } from '../server.ts';
 import { EtcdMember } from './etcd-member.ts';
 
 /** The options of `etcd()`. */
@@ -13,5 +13,5 @@ export interface EtcdServerOptions {
 
 /** Creates a simulated etcd server, reachable at `http://<node>:2379`. */
 export function etcd({ members = 1, port = 2379 }: EtcdServerOptions = {}): Server {
-  return ({ tcp }, env) => new EtcdMember(tcp, env, membersOf(env, members), port);
+  return ({ tcp }, env) => new EtcdMember(tcp, env, getClusterMembers(env, members), port);
 }

@@ -16,8 +16,8 @@ export class KeyHistory {
   }
 
   /** Returns the events starting at this index. */
-  from(at: number): readonly KeyEvent[] {
-    return this.#events.slice(at);
+  from(index: number): readonly KeyEvent[] {
+    return this.#events.slice(index);
   }
 
   since(revision: number): readonly KeyEvent[] {
@@ -28,13 +28,14 @@ export class KeyHistory {
   between(revision: number, key: string, end: string | null): readonly KeyValue[] {
     const keys = new Map<string, KeyValue | null>();
     for (const event of this.#events)
-      if (event.revision <= revision && isIn(event.key, key, end)) keys.set(event.key, event.after);
+      if (event.revision <= revision && isInRange(event.key, key, end))
+        keys.set(event.key, event.after);
     return [...keys.values()]
       .filter((one) => one !== null)
       .sort((a, b) => (a.key < b.key ? -1 : 1));
   }
 }
 
-export function isIn(key: string, from: string, end: string | null): boolean {
+export function isInRange(key: string, from: string, end: string | null): boolean {
   return end === null ? key === from : key >= from && key < end;
 }

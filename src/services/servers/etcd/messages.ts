@@ -1,6 +1,6 @@
 // Messages of etcd's API, version 3 (etcd.io/docs/latest/dev-guide/api_reference_v3).
 
-import { Message, bool, bytes, int, many, part, text } from '../../wire/protobuf.ts';
+import { Message, bool, bytes, int, repeated, nested, text } from '../../wire/protobuf.ts';
 
 const header = new Message({
   cluster_id: int(1),
@@ -35,8 +35,8 @@ export const rangeRequest = new Message({
 });
 
 export const rangeResponse = new Message({
-  header: part(1, header),
-  kvs: many(part(2, keyValue)),
+  header: nested(1, header),
+  kvs: repeated(nested(2, keyValue)),
   more: bool(3),
   count: int(4),
 });
@@ -50,27 +50,27 @@ export const putRequest = new Message({
   ignore_lease: bool(6),
 });
 
-export const putResponse = new Message({ header: part(1, header), prev_kv: part(2, keyValue) });
+export const putResponse = new Message({ header: nested(1, header), prev_kv: nested(2, keyValue) });
 
 export const deleteRequest = new Message({ key: bytes(1), range_end: bytes(2), prev_kv: bool(3) });
 
 export const deleteResponse = new Message({
-  header: part(1, header),
+  header: nested(1, header),
   deleted: int(2),
-  prev_kvs: many(part(3, keyValue)),
+  prev_kvs: repeated(nested(3, keyValue)),
 });
 
 const requestOp = new Message({
-  request_range: part(1, rangeRequest),
-  request_put: part(2, putRequest),
-  request_delete_range: part(3, deleteRequest),
-  request_txn: part(4, new Message({})),
+  request_range: nested(1, rangeRequest),
+  request_put: nested(2, putRequest),
+  request_delete_range: nested(3, deleteRequest),
+  request_txn: nested(4, new Message({})),
 });
 
 const responseOp = new Message({
-  response_range: part(1, rangeResponse),
-  response_put: part(2, putResponse),
-  response_delete_range: part(3, deleteResponse),
+  response_range: nested(1, rangeResponse),
+  response_put: nested(2, putResponse),
+  response_delete_range: nested(3, deleteResponse),
 });
 
 const compare = new Message({
@@ -86,74 +86,74 @@ const compare = new Message({
 });
 
 export const txnRequest = new Message({
-  compare: many(part(1, compare)),
-  success: many(part(2, requestOp)),
-  failure: many(part(3, requestOp)),
+  compare: repeated(nested(1, compare)),
+  success: repeated(nested(2, requestOp)),
+  failure: repeated(nested(3, requestOp)),
 });
 
 export const txnResponse = new Message({
-  header: part(1, header),
+  header: nested(1, header),
   succeeded: bool(2),
-  responses: many(part(3, responseOp)),
+  responses: repeated(nested(3, responseOp)),
 });
 
 export const watchRequest = new Message({
-  create_request: part(
+  create_request: nested(
     1,
     new Message({
       key: bytes(1),
       range_end: bytes(2),
       start_revision: int(3),
       progress_notify: bool(4),
-      filters: many(int(5)),
+      filters: repeated(int(5)),
       prev_kv: bool(6),
       watch_id: int(7),
     }),
   ),
-  cancel_request: part(2, new Message({ watch_id: int(1) })),
-  progress_request: part(3, new Message({})),
+  cancel_request: nested(2, new Message({ watch_id: int(1) })),
+  progress_request: nested(3, new Message({})),
 });
 
-const event = new Message({ type: int(1), kv: part(2, keyValue), prev_kv: part(3, keyValue) });
+const event = new Message({ type: int(1), kv: nested(2, keyValue), prev_kv: nested(3, keyValue) });
 
 export const watchResponse = new Message({
-  header: part(1, header),
+  header: nested(1, header),
   watch_id: int(2),
   created: bool(3),
   canceled: bool(4),
   compact_revision: int(5),
   cancel_reason: text(6),
-  events: many(part(11, event)),
+  events: repeated(nested(11, event)),
 });
 
 export const leaseRequest = new Message({ TTL: int(1), ID: int(2) });
-export const leaseResponse = new Message({ header: part(1, header), ID: int(2), TTL: int(3) });
+export const leaseResponse = new Message({ header: nested(1, header), ID: int(2), TTL: int(3) });
 export const revokeRequest = new Message({ ID: int(1) });
-export const revokeResponse = new Message({ header: part(1, header) });
+export const revokeResponse = new Message({ header: nested(1, header) });
 export const keepAliveRequest = revokeRequest;
 
 export const leasesResponse = new Message({
-  header: part(1, header),
-  leases: many(part(2, new Message({ ID: int(1) }))),
+  header: nested(1, header),
+  leases: repeated(nested(2, new Message({ ID: int(1) }))),
 });
 
 export const membersResponse = new Message({
-  header: part(1, header),
-  members: many(
-    part(
+  header: nested(1, header),
+  members: repeated(
+    nested(
       2,
       new Message({
         ID: int(1),
         name: text(2),
-        peerURLs: many(text(3)),
-        clientURLs: many(text(4)),
+        peerURLs: repeated(text(3)),
+        clientURLs: repeated(text(4)),
       }),
     ),
   ),
 });
 
 export const statusResponse = new Message({
-  header: part(1, header),
+  header: nested(1, header),
   version: text(2),
   dbSize: int(3),
   leader: int(4),

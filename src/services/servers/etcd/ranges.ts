@@ -12,12 +12,12 @@ const TARGETS = ['key', 'version', 'createRevision', 'modRevision', 'value'] as 
 const DESCENDING = 2;
 
 /** Converts `range_end` to the store's format, in which null selects a single key. */
-export function endOf(rangeEnd: string): string | null {
+export function parseRangeEnd(rangeEnd: string): string | null {
   if (rangeEnd === '') return null;
   return rangeEnd === ALL ? AFTER_ALL : rangeEnd;
 }
 
-export function messageOf(one: KeyValue) {
+export function toKeyValueMessage(one: KeyValue) {
   const { key, value, version, lease, createRevision, modRevision } = one;
   return {
     key,
@@ -30,9 +30,9 @@ export function messageOf(one: KeyValue) {
 }
 
 /** Applies a range request's filters, sort order and limit to the matching keys. */
-export function rangeAnswer(request: Partial<RangeRequest>, found: readonly KeyValue[]) {
-  const isWithin = (revision: number, least = 0, most = 0): boolean =>
-    revision >= least && (most === 0 || revision <= most);
+export function buildRangeResponse(request: Partial<RangeRequest>, found: readonly KeyValue[]) {
+  const isWithin = (revision: number, min = 0, max = 0): boolean =>
+    revision >= min && (max === 0 || revision <= max);
   const shown = found.filter(
     ({ modRevision, createRevision }) =>
       isWithin(modRevision, request.min_mod_revision, request.max_mod_revision) &&
@@ -44,15 +44,18 @@ export function rangeAnswer(request: Partial<RangeRequest>, found: readonly KeyV
     shown.sort((a, b) => (a[target] === b[target] ? 0 : a[target] < b[target] ? -sign : sign));
   const limit = request.limit ?? 0;
   const isMore = limit > 0 && shown.length > limit;
-  const kvs = (isMore ? shown.slice(0, limit) : shown).map(messageOf);
+  const kvs = (isMore ? shown.slice(0, limit) : shown).map(toKeyValueMessage);
   return {
-    kvs: request.count_only === true ? [] : kvs.map((one) => shownOf(one, request)),
+    kvs: request.count_only === true ? [] : kvs.map((one) => applyKeysOnly(one, request)),
     more: isMore,
     count: found.length,
   };
 }
 
-function shownOf<T extends { readonly value: string }>(one: T, request: Partial<RangeRequest>): T {
+function applyKeysOnly<T extends { readonly value: string }>(
+  one: T,
+  request: Partial<RangeRequest>,
+): T {
   return request.keys_only === true ? { ...one, value: '' } : one;
 }
 
@@ -60,7 +63,7 @@ const RELATIONS = ['=', '>', '<', '!='] as const;
 const FIELDS = ['version', 'createRevision', 'modRevision', 'value', 'lease'] as const;
 
 /** Converts a transaction's comparison to the store's format. */
-export function compareOf(one: {
+export function toFieldCompare(one: {
   readonly result?: number;
   readonly target?: number;
   readonly key?: string;
@@ -75,7 +78,7 @@ export function compareOf(one: {
   const target = one.target ?? 0;
   return {
     key: one.key ?? '',
-    end: endOf(one.range_end ?? ''),
+    end: parseRangeEnd(one.range_end ?? ''),
     field: FIELDS[target] ?? 'version',
     relation: RELATIONS[one.result ?? 0] ?? '=',
     than: operands[target] ?? 0,

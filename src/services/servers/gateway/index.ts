@@ -25,7 +25,7 @@ export function gateway({ to, ...options }: GatewayOptions): Server {
       timeoutMs: 10_000,
       port: 80,
       ...options,
-      to: originsOf(new URL(to), env),
+      to: resolveOrigins(new URL(to), env),
     };
     const entry = programPath('gateway');
     return run!({ entry, env: { GATEWAY: JSON.stringify(settings) } });
@@ -33,7 +33,7 @@ export function gateway({ to, ...options }: GatewayOptions): Server {
 }
 
 /** Returns the origin of the service, or one origin for each of its replicas (api1, api2, ...). */
-function originsOf({ hostname, port }: URL, env: NodeEnv): readonly string[] {
+function resolveOrigins({ hostname, port }: URL, env: NodeEnv): readonly string[] {
   const names = Array.from({ length: env.nodeCount }, (_, id) => env.nameOf(id));
   const replicas = names.filter((name) => name.replace(/\d+$/, '') === hostname);
   const found = names.includes(hostname) ? [hostname] : replicas;

@@ -16,7 +16,7 @@ import type { GatewaySettings } from './settings.ts';
 const SECOND_US = 1_000_000;
 const PAUSE_US = 100_000;
 /** Only safe methods are retried, because retrying any other could duplicate a side effect. */
-const REPEATABLE = ['GET', 'HEAD', 'OPTIONS'];
+const RETRYABLE_METHODS = ['GET', 'HEAD', 'OPTIONS'];
 
 const settings = JSON.parse(process.env['GATEWAY']!) as GatewaySettings;
 const { balancer, ejection, breaker, perSecond, atATime, attempts, timeoutMs } = settings;
@@ -31,7 +31,8 @@ const servers = new Balancer(
   stream,
   nowUs,
 );
-const fuse = breaker === 'none' ? null : new CircuitBreaker(BREAKER_PRESETS[breaker], nowUs);
+const circuitBreaker =
+  breaker === 'none' ? null : new CircuitBreaker(BREAKER_PRESETS[breaker], nowUs);
 const limiter =
   perSecond === 0
     ? null
@@ -43,43 +44,43 @@ const retry = new Retry(
   { attempts, pauseUs: PAUSE_US, doubles: true, jitter: true, budgetPercent: Infinity },
   stream,
 );
-let underWay = 0;
+let inFlight = 0;
 
 /** The upstream response, `silence` for a timeout, or `broken` for a connection error. */
 type Outcome = IncomingMessage | 'silence' | 'broken';
 
-const wentWell = (outcome: Outcome): boolean =>
+const isSuccess = (outcome: Outcome): boolean =>
   typeof outcome === 'object' && outcome.statusCode! < 500;
 
-function askOne({ method, url, headers }: IncomingMessage, body: Buffer): Promise<Outcome> {
+function forwardOnce({ method, url, headers }: IncomingMessage, body: Buffer): Promise<Outcome> {
   const server = servers.begin();
   const { hostname, port } = origins[server]!;
   return new Promise((resolve) => {
     const end = (outcome: Outcome): void => {
       resolve(outcome);
-      servers.end(server, wentWell(outcome));
+      servers.end(server, isSuccess(outcome));
     };
-    const asked = ask(
+    const upstream = ask(
       { hostname, port, method, path: url, headers, agent, timeout: timeoutMs },
       end,
     );
-    let isSilent = false;
-    asked.on('timeout', () => {
-      isSilent = true;
-      asked.destroy();
+    let hasTimedOut = false;
+    upstream.on('timeout', () => {
+      hasTimedOut = true;
+      upstream.destroy();
     });
-    asked.on('error', () => {
-      end(isSilent ? 'silence' : 'broken');
+    upstream.on('error', () => {
+      end(hasTimedOut ? 'silence' : 'broken');
     });
-    asked.end(body);
+    upstream.end(body);
   });
 }
 
-async function askOften(request: IncomingMessage, body: Buffer): Promise<Outcome> {
+async function forwardWithRetries(request: IncomingMessage, body: Buffer): Promise<Outcome> {
   retry.called();
   for (let failed = 1; ; failed += 1) {
-    const outcome = await askOne(request, body);
-    if (wentWell(outcome) || !REPEATABLE.includes(request.method!)) return outcome;
+    const outcome = await forwardOnce(request, body);
+    if (isSuccess(outcome) || !RETRYABLE_METHODS.includes(request.method!)) return outcome;
     const pauseUs = retry.pauseUs(failed);
     if (pauseUs === null) return outcome;
     if (typeof outcome === 'object') outcome.resume();
@@ -87,7 +88,7 @@ async function askOften(request: IncomingMessage, body: Buffer): Promise<Outcome
   }
 }
 
-function refuse(response: ServerResponse, status: number, error: string): void {
+function sendError(response: ServerResponse, status: number, error: string): void {
   response.writeHead(status, { 'content-type': 'application/json' });
   response.end(JSON.stringify({ error }));
 }
@@ -96,24 +97,24 @@ async function serve(request: IncomingMessage, response: ServerResponse): Promis
   const chunks: Buffer[] = [];
   for await (const chunk of request) chunks.push(chunk as Buffer);
   if (limiter?.admit() === false) {
-    refuse(response, 429, `more than ${perSecond} requests in a second`);
+    sendError(response, 429, `more than ${perSecond} requests in a second`);
     return;
   }
-  if (atATime > 0 && underWay >= atATime) {
-    refuse(response, 503, `more than ${atATime} requests under way`);
+  if (atATime > 0 && inFlight >= atATime) {
+    sendError(response, 503, `more than ${atATime} requests under way`);
     return;
   }
-  const permit = fuse?.begin();
+  const permit = circuitBreaker?.begin();
   if (permit === null) {
-    refuse(response, 503, 'the circuit breaker is open');
+    sendError(response, 503, 'the circuit breaker is open');
     return;
   }
-  underWay += 1;
-  const outcome = await askOften(request, Buffer.concat(chunks));
-  underWay -= 1;
-  if (permit !== undefined) fuse!.end(permit, wentWell(outcome) ? 'well' : 'wrong');
-  if (outcome === 'silence') refuse(response, 504, `no answer within ${timeoutMs} ms`);
-  else if (outcome === 'broken') refuse(response, 502, 'nobody answers there');
+  inFlight += 1;
+  const outcome = await forwardWithRetries(request, Buffer.concat(chunks));
+  inFlight -= 1;
+  if (permit !== undefined) circuitBreaker!.end(permit, isSuccess(outcome) ? 'well' : 'wrong');
+  if (outcome === 'silence') sendError(response, 504, `no answer within ${timeoutMs} ms`);
+  else if (outcome === 'broken') sendError(response, 502, 'nobody answers there');
   else {
     response.writeHead(outcome.statusCode!, outcome.headers);
     outcome.pipe(response);

@@ -20,7 +20,7 @@ export const STATUS = {
 const BACKLOG = 511;
 /** Each message starts with a compression flag (1 byte) and its length (4 bytes). */
 const PREFIX_BYTES = 5;
-const ANSWER: readonly Header[] = [
+const RESPONSE_HEADERS: readonly Header[] = [
   [':status', '200'],
   ['content-type', 'application/grpc'],
 ];
@@ -36,7 +36,7 @@ export interface Call {
 }
 
 /** A method's handler for one call. */
-export interface Callee {
+export interface CallHandler {
   message(bytes: Buffer): void;
   /** Called when the client has finished sending. */
   ended?(): void;
@@ -48,7 +48,7 @@ export interface Callee {
  * Returns the handler for a path such as `/package.Service/Method`, or null if there is no such
  * method.
  */
-export type Methods = (path: string) => ((call: Call) => Callee) | null;
+export type Methods = (path: string) => ((call: Call) => CallHandler) | null;
 
 /** Starts a gRPC server. A client's calls are multiplexed over one HTTP/2 connection. */
 export function listenForGrpc(machine: TcpMachine, port: number, methods: Methods): void {
@@ -92,10 +92,10 @@ class GrpcConnection {
         this.#socket.reject('HTTP/1.1 on a gRPC port', 'Use a gRPC client.');
         this.#socket.end();
       },
-      settings: nothing,
-      ping: nothing,
-      goaway: nothing,
-      other: nothing,
+      settings: noop,
+      ping: noop,
+      goaway: noop,
+      other: noop,
     });
     this.#socket = new Connection(end, {
       received: (bytes) => {
@@ -136,15 +136,15 @@ class GrpcConnection {
 }
 
 class GrpcCall implements Call {
-  callee: Callee | null = null;
+  callee: CallHandler | null = null;
   readonly reject: Call['reject'];
   readonly #http: Http2Connection;
   readonly #stream: Stream;
   readonly #flush: () => void;
-  #rest: Buffer = Buffer.alloc(0);
+  #buffer: Buffer = Buffer.alloc(0);
   #trailers: readonly Header[] = [];
-  #hasAnswered = false;
-  #isOver = false;
+  #hasSentHeaders = false;
+  #isEnded = false;
 
   constructor(http: Http2Connection, stream: Stream, flush: () => void, reject: Call['reject']) {
     this.reject = reject;
@@ -154,69 +154,69 @@ class GrpcCall implements Call {
   }
 
   readonly send = (message: Uint8Array): void => {
-    if (this.#isOver) return;
-    if (!this.#hasAnswered) this.#http.headers(this.#stream, ANSWER, false);
-    this.#hasAnswered = true;
+    if (this.#isEnded) return;
+    if (!this.#hasSentHeaders) this.#http.headers(this.#stream, RESPONSE_HEADERS, false);
+    this.#hasSentHeaders = true;
     const bytes = Buffer.alloc(PREFIX_BYTES + message.length);
     bytes.writeUInt32BE(message.length, 1);
     bytes.set(message, PREFIX_BYTES);
-    this.#stream.write(bytes, nothing);
+    this.#stream.write(bytes, noop);
     this.#flush();
   };
 
   readonly end = (status: number = STATUS.ok, text = ''): void => {
-    if (this.#isOver) return;
-    this.#isOver = true;
+    if (this.#isEnded) return;
+    this.#isEnded = true;
     this.#trailers = [
       ['grpc-status', String(status)],
       ...(text === '' ? [] : [['grpc-message', encodeURI(text)] as const]),
     ];
-    if (this.#hasAnswered) {
+    if (this.#hasSentHeaders) {
       this.#stream.hasTrailers = true;
       this.#stream.isEnding = true;
     } else {
-      this.#http.headers(this.#stream, [...ANSWER, ...this.#trailers], true);
-      this.#leave();
+      this.#http.headers(this.#stream, [...RESPONSE_HEADERS, ...this.#trailers], true);
+      this.#stopReceiving();
     }
     this.#flush();
   };
 
   sendTrailers(): void {
     this.#http.headers(this.#stream, this.#trailers, true);
-    this.#leave();
+    this.#stopReceiving();
   }
 
   /** Resets the stream with NO_ERROR if the client is still sending. */
-  #leave(): void {
-    if (!this.#stream.isRemoteOver) this.#http.reset(this.#stream, 0);
+  #stopReceiving(): void {
+    if (!this.#stream.isRemoteEnded) this.#http.reset(this.#stream, 0);
   }
 
   received(bytes: Buffer): void {
-    this.#rest = Buffer.concat([this.#rest, bytes]);
-    while (this.#rest.length >= PREFIX_BYTES && !this.#isOver) {
-      const end = PREFIX_BYTES + this.#rest.readUInt32BE(1);
-      if (this.#rest.length < end) return;
-      if (this.#rest[0] !== 0) {
+    this.#buffer = Buffer.concat([this.#buffer, bytes]);
+    while (this.#buffer.length >= PREFIX_BYTES && !this.#isEnded) {
+      const end = PREFIX_BYTES + this.#buffer.readUInt32BE(1);
+      if (this.#buffer.length < end) return;
+      if (this.#buffer[0] !== 0) {
         this.reject('gRPC compression');
         this.end(STATUS.unimplemented, 'packed messages are not understood');
         return;
       }
-      const message = this.#rest.subarray(PREFIX_BYTES, end);
-      this.#rest = this.#rest.subarray(end);
+      const message = this.#buffer.subarray(PREFIX_BYTES, end);
+      this.#buffer = this.#buffer.subarray(end);
       this.callee?.message(message);
     }
   }
 
   ended(): void {
-    if (!this.#isOver) this.callee?.ended?.();
+    if (!this.#isEnded) this.callee?.ended?.();
   }
 
   closed(): void {
-    this.#isOver = true;
+    this.#isEnded = true;
     this.callee?.closed?.();
   }
 }
 
-function nothing(): void {
+function noop(): void {
   // The server ignores these frames.
 }

@@ -8,7 +8,7 @@ import { ANY_ADDRESS } from '../../../sim/tcp/tcp-machine.ts';
 import { Connection } from '../connection.ts';
 import { rejectPort } from '../unsupported.ts';
 import { BadRequest, RequestReader, type RawRequest } from './request-reader.ts';
-import { routeOf, type HttpAnswer, type HttpRequest, type HttpRoutes } from './routes.ts';
+import { matchRoute, type HttpAnswer, type HttpRequest, type HttpRoutes } from './routes.ts';
 
 /** A request that an HTTP stub received, with its outcome. */
 export interface HttpRecord extends HttpRequest {
@@ -59,11 +59,11 @@ export interface HttpSettings {
 
 const HTTPS_PORT = 443;
 const HTTP2_PREFACE = 'PRI * HTTP/2.0';
-const OWN_STUB_ADVICE = 'Write this stub as a regular service with an `entry` file.';
+const STUB_SERVICE_ADVICE = 'Write this stub as a regular service with an `entry` file.';
 const CONTINUE = Buffer.from('HTTP/1.1 100 Continue\r\n\r\n');
 const BACKLOG = 511;
 const TIMER = 'answers ';
-const CAN_NOT: HttpAnswer = { status: 503, body: { error: 'service unavailable' } };
+const UNAVAILABLE: HttpAnswer = { status: 503, body: { error: 'service unavailable' } };
 
 interface Client {
   readonly end: TcpEnd;
@@ -81,7 +81,7 @@ export class HttpServer implements NodeProgram {
   readonly #settings: HttpSettings;
   readonly #records: HttpRecord[];
   readonly #random: RandomStream;
-  readonly #underWay = new Map<string, { readonly client: Client; readonly raw: RawRequest }>();
+  readonly #inFlight = new Map<string, { readonly client: Client; readonly raw: RawRequest }>();
   #count = 0;
 
   constructor(
@@ -106,13 +106,13 @@ export class HttpServer implements NodeProgram {
       'HTTPS',
       'Use an http:// URL in simulations.',
     );
-    const place = { address: ANY_ADDRESS, port: this.#settings.port };
-    this.#tcp.machineOf(this.#env.id).listen(place, BACKLOG, (end) => {
+    const endpoint = { address: ANY_ADDRESS, port: this.#settings.port };
+    this.#tcp.machineOf(this.#env.id).listen(endpoint, BACKLOG, (end) => {
       const client: Client = { end, reader: new RequestReader(), connection: null, isBusy: false };
       client.connection = new Connection(end, {
         received: (bytes) => {
           client.reader.push(bytes);
-          this.#take(client);
+          this.#readNextRequest(client);
         },
         // A request that was already received is still handled.
         closed: () => (client.connection = null),
@@ -121,55 +121,56 @@ export class HttpServer implements NodeProgram {
   }
 
   onTimer(name: string): void {
-    const { client, raw } = this.#underWay.get(name)!;
-    this.#underWay.delete(name);
+    const { client, raw } = this.#inFlight.get(name)!;
+    this.#inFlight.delete(name);
     this.#serve(client, raw);
     client.isBusy = false;
-    this.#take(client);
+    this.#readNextRequest(client);
   }
 
-  #take(client: Client): void {
+  #readNextRequest(client: Client): void {
     if (client.isBusy) return;
     try {
       const raw = client.reader.next();
       if (client.reader.takeContinue()) client.connection?.write(CONTINUE);
       if (raw === null) return;
       if (raw.headers['upgrade']?.toLowerCase() === 'websocket')
-        client.connection?.reject('WebSockets', OWN_STUB_ADVICE);
+        client.connection?.reject('WebSockets', STUB_SERVICE_ADVICE);
       client.isBusy = true;
       this.#count += 1;
       const name = `${TIMER}${this.#count}`;
-      this.#underWay.set(name, { client, raw });
-      const [leastMs, greatestMs] = this.#settings.latencyMs;
-      this.#env.setTimer(name, this.#random.between(leastMs * 1_000, greatestMs * 1_000));
+      this.#inFlight.set(name, { client, raw });
+      const [minMs, maxMs] = this.#settings.latencyMs;
+      this.#env.setTimer(name, this.#random.between(minMs * 1_000, maxMs * 1_000));
     } catch (thrown) {
       if (!(thrown instanceof BadRequest)) throw thrown;
-      if (thrown.message === HTTP2_PREFACE) client.connection?.reject('HTTP/2', OWN_STUB_ADVICE);
-      client.connection?.write(answerBytes({ status: 400, body: 'bad request' }, true));
+      if (thrown.message === HTTP2_PREFACE)
+        client.connection?.reject('HTTP/2', STUB_SERVICE_ADVICE);
+      client.connection?.write(encodeResponse({ status: 400, body: 'bad request' }, true));
       client.connection?.end();
     }
   }
 
   #serve({ connection, end }: Client, raw: RawRequest): void {
     const [path = '', search = ''] = raw.target.split('?');
-    const found = routeOf(this.#routes, raw.method, path);
+    const found = matchRoute(this.#routes, raw.method, path);
     const request: HttpRequest = {
       method: raw.method,
       path,
       params: found?.params ?? {},
       query: Object.fromEntries(new URLSearchParams(search)),
       headers: raw.headers,
-      body: bodyOf(raw),
+      body: parseBody(raw),
     };
     const { errorRate, lostAnswerRate } = this.#settings;
     // Both random values are always sampled, so that changing one rate does not affect the other's
     // outcomes.
     const fails = this.#random.chance(Math.round(errorRate * 1_000_000));
     const isLost = this.#random.chance(Math.round(lostAnswerRate * 1_000_000));
-    const answer = fails ? CAN_NOT : this.#answer(request, found?.route ?? null);
+    const response = fails ? UNAVAILABLE : this.#callHandler(request, found?.route ?? null);
     const outcome = fails ? 'refused' : isLost ? 'answer lost' : 'answered';
     const atMs = EPOCH_MS + Math.floor(this.#env.wallUs() / 1_000);
-    const status = answer.status ?? 200;
+    const status = response.status ?? 200;
     const { events } = this.#tcp.simulation.trace;
     const record: HttpRecord = {
       ...request,
@@ -179,12 +180,12 @@ export class HttpServer implements NodeProgram {
       status,
       outcome,
     };
-    const asker = this.#tcp.findClientEnd(end);
-    const readBefore = asker?.bytesRead ?? 0;
+    const clientEnd = this.#tcp.findClientEnd(end);
+    const readBefore = clientEnd?.bytesRead ?? 0;
     // The property is not enumerable, so that it does not appear when a record is printed or
     // compared.
     Object.defineProperty(record, 'isHeard', {
-      value: () => asker !== null && asker.bytesRead > readBefore,
+      value: () => clientEnd !== null && clientEnd.bytesRead > readBefore,
     });
     this.#records.push(record);
     if (isLost && !fails) {
@@ -193,7 +194,7 @@ export class HttpServer implements NodeProgram {
       return;
     }
     const closes = /close/i.test(raw.headers['connection'] ?? '');
-    connection?.write(answerBytes(answer, closes, raw.method === 'HEAD'));
+    connection?.write(encodeResponse(response, closes, raw.method === 'HEAD'));
     if (closes) connection?.end();
   }
 
@@ -203,15 +204,15 @@ export class HttpServer implements NodeProgram {
     simulation.record(PRINT, this.#env.id, -1, 0, simulation.digester.ofString(line), line);
   }
 
-  #answer(request: HttpRequest, route: string | null): HttpAnswer {
+  #callHandler(request: HttpRequest, route: string | null): HttpAnswer {
     if (route === null)
       return { status: 404, body: { error: `no ${request.method} ${request.path}` } };
-    const answer = this.#routes[route]!;
-    return typeof answer === 'function' ? answer(request) : answer;
+    const response = this.#routes[route]!;
+    return typeof response === 'function' ? response(request) : response;
   }
 }
 
-function bodyOf({ headers, body }: RawRequest): unknown {
+function parseBody({ headers, body }: RawRequest): unknown {
   const type = headers['content-type'] ?? '';
   const text = body.toString('utf8');
   if (type.includes('x-www-form-urlencoded')) return Object.fromEntries(new URLSearchParams(text));
@@ -223,7 +224,7 @@ function bodyOf({ headers, body }: RawRequest): unknown {
   }
 }
 
-function answerBytes(
+function encodeResponse(
   { status = 200, headers, body }: HttpAnswer,
   closes: boolean,
   isHead = false,

@@ -47,8 +47,8 @@ export function http(
 }
 
 /** Creates a stub from a scenario file's mapping, which mixes routes and options. */
-export function httpFrom(written: Readonly<Record<string, unknown>>): HttpService {
-  const entries = Object.entries(written);
+export function createHttpFromMapping(mapping: Readonly<Record<string, unknown>>): HttpService {
+  const entries = Object.entries(mapping);
   const routes = entries.filter(([key]) => ROUTE.test(key));
   const options = entries.filter(([key]) => !ROUTE.test(key));
   return http(Object.fromEntries(routes) as HttpRoutes, Object.fromEntries(options));

@@ -45,8 +45,8 @@ export class RequestReader {
     );
     const from = headEnd + HEAD_END.length;
     const found = /chunked/i.test(headers['transfer-encoding'] ?? '')
-      ? this.#chunks(from)
-      : this.#sized(from, headers['content-length'] ?? '0');
+      ? this.#readChunkedBody(from)
+      : this.#readSizedBody(from, headers['content-length'] ?? '0');
     if (this.#continue === 'unasked' && /100-continue/i.test(headers['expect'] ?? ''))
       this.#continue = 'due';
     if (found === null) return null;
@@ -55,25 +55,28 @@ export class RequestReader {
     return { method, target, headers, body: found.body };
   }
 
-  #sized(from: number, text: string): { readonly body: Buffer; readonly end: number } | null {
+  #readSizedBody(
+    from: number,
+    text: string,
+  ): { readonly body: Buffer; readonly end: number } | null {
     if (!/^\d{1,15}$/.test(text)) throw new BadRequest(`content-length: ${text}`);
     const end = from + Number(text);
     return this.#bytes.length < end ? null : { body: this.#bytes.subarray(from, end), end };
   }
 
-  #chunks(from: number): { readonly body: Buffer; readonly end: number } | null {
+  #readChunkedBody(from: number): { readonly body: Buffer; readonly end: number } | null {
     const parts: Buffer[] = [];
-    for (let at = from; ;) {
-      const lineEnd = this.#bytes.indexOf('\r\n', at);
+    for (let offset = from; ;) {
+      const lineEnd = this.#bytes.indexOf('\r\n', offset);
       if (lineEnd < 0) return null;
-      const [size] = /^[\da-f]{1,8}/i.exec(this.#bytes.toString('latin1', at, lineEnd)) ?? [];
+      const [size] = /^[\da-f]{1,8}/i.exec(this.#bytes.toString('latin1', offset, lineEnd)) ?? [];
       if (size === undefined) throw new BadRequest('a chunk without a size');
       const start = lineEnd + 2;
       const end = start + parseInt(size, 16);
       if (this.#bytes.length < end + 2) return null;
       if (end === start) return { body: Buffer.concat(parts), end: end + 2 };
       parts.push(this.#bytes.subarray(start, end));
-      at = end + 2;
+      offset = end + 2;
     }
   }
 }

@@ -33,24 +33,26 @@ export type HttpRoutes = Readonly<
 export const ROUTE: RegExp = /^[A-Z]+ \/\S*$/;
 
 /** Returns the first matching route and the values of its parameters, or null. */
-export function routeOf(
+export function matchRoute(
   routes: HttpRoutes,
   method: string,
   path: string,
 ): { readonly route: string; readonly params: Readonly<Record<string, string>> } | null {
   for (const route of Object.keys(routes)) {
-    const [verb, pattern = ''] = route.split(' ');
-    const [places, parts] = [pattern.split('/'), path.split('/')];
-    const fits = places.every((place, at) => place === parts[at] || isFilled(place, parts[at]));
-    if (verb !== method || places.length !== parts.length || !fits) continue;
-    const params = places.flatMap((place, at) =>
-      place.startsWith(':') ? [[place.slice(1), decodeURIComponent(parts[at]!)]] : [],
+    const [routeMethod, pattern = ''] = route.split(' ');
+    const [segments, parts] = [pattern.split('/'), path.split('/')];
+    const fits = segments.every(
+      (segment, i) => segment === parts[i] || matchesParameter(segment, parts[i]),
+    );
+    if (routeMethod !== method || segments.length !== parts.length || !fits) continue;
+    const params = segments.flatMap((segment, i) =>
+      segment.startsWith(':') ? [[segment.slice(1), decodeURIComponent(parts[i]!)]] : [],
     );
     return { route, params: Object.fromEntries(params) as Record<string, string> };
   }
   return null;
 }
 
-function isFilled(place: string, part: string | undefined): boolean {
-  return place.startsWith(':') && part !== undefined && part !== '';
+function matchesParameter(segment: string, part: string | undefined): boolean {
+  return segment.startsWith(':') && part !== undefined && part !== '';
 }

@@ -7,14 +7,14 @@ import { UNSUPPORTED_APIS } from './unsupported-apis.ts';
 export interface Api {
   readonly key: number;
   readonly version: number;
-  readonly serve: (request: Request, answer: Answer) => void;
+  readonly serve: (request: Request, respond: Respond) => void;
 }
 
 /** Kafka's `socket.request.max.bytes`. */
-const LONGEST_REQUEST = 104_857_600;
+const MAX_REQUEST_BYTES = 104_857_600;
 
 /** Sends the response to a request, now or later. Pass null if the client expects no response. */
-export type Answer = (write: ((writer: KafkaWriter) => void) | null) => void;
+export type Respond = (write: ((writer: KafkaWriter) => void) | null) => void;
 
 export interface Request {
   readonly key: number;
@@ -25,28 +25,28 @@ export interface Request {
   readonly reject: (feature: string) => void;
 }
 
-export interface Doors {
+export interface ConnectionDeps {
   /** Returns false if the API or its version is not supported. */
-  serve(request: Request, answer: Answer): boolean;
+  serve(request: Request, respond: Respond): boolean;
   log(text: string): void;
 }
 
 /** A client connection, whose requests are processed sequentially. */
 export class ClientConnection {
-  readonly #doors: Doors;
+  readonly #deps: ConnectionDeps;
   readonly #requests: FramedConnection;
 
-  constructor(end: TcpEnd, doors: Doors) {
-    this.#doors = doors;
-    this.#requests = new FramedConnection(end, LONGEST_REQUEST, {
+  constructor(end: TcpEnd, deps: ConnectionDeps) {
+    this.#deps = deps;
+    this.#requests = new FramedConnection(end, MAX_REQUEST_BYTES, {
       request: (bytes) => {
         this.#request(new KafkaReader(bytes));
       },
       tooLong: (bytes) => {
-        this.#refuse(`closed the connection: invalid request length of ${bytes} bytes`);
+        this.#logAndClose(`closed the connection: invalid request length of ${bytes} bytes`);
       },
-      unreadable: (why) => {
-        this.#refuse(`closed the connection: malformed request: ${why}`);
+      unreadable: (reason) => {
+        this.#logAndClose(`closed the connection: malformed request: ${reason}`);
       },
       closed: () => undefined,
     });
@@ -61,8 +61,8 @@ export class ClientConnection {
     const reject = (feature: string): void => {
       this.#requests.reject(`${feature} (Kafka)`);
     };
-    const isKnown = this.#doors.serve({ key, version, client, reader, reject }, (write) => {
-      this.#requests.goOn(() => {
+    const isKnown = this.#deps.serve({ key, version, client, reader, reject }, (write) => {
+      this.#requests.resume(() => {
         if (write === null) return;
         const writer = new KafkaWriter().int32(correlation);
         write(writer);
@@ -72,13 +72,13 @@ export class ClientConnection {
     });
     if (isKnown) return;
     reject(UNSUPPORTED_APIS.get(key) ?? `version ${version} of request ${key}`);
-    this.#refuse(
+    this.#logAndClose(
       `the simulated Kafka broker does not support version ${version} of request ${key}`,
     );
   }
 
-  #refuse(why: string): void {
-    this.#doors.log(why);
+  #logAndClose(reason: string): void {
+    this.#deps.log(reason);
     this.#requests.close();
   }
 }

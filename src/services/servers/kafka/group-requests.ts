@@ -1,9 +1,9 @@
 import type { Api } from './client-connection.ts';
-import { Group, type Joining } from './group.ts';
+import { Group, type JoinRequest } from './group.ts';
 import type { Offsets } from './offsets.ts';
 import { ERROR, type ErrorCode, type KafkaReader } from './records.ts';
 
-export interface GroupDoors {
+export interface GroupDeps {
   readonly offsets: Offsets;
   readonly host: string;
   readonly port: number;
@@ -13,42 +13,42 @@ export interface GroupDoors {
 }
 
 const MS = 1_000;
-const LONGEST_SESSION_MS = 1_800_000;
-const SHORTEST_SESSION_MS = 6_000;
+const MAX_SESSION_MS = 1_800_000;
+const MIN_SESSION_MS = 6_000;
 const BROKER = 0;
 
 /** Handles the consumer group and offset APIs. */
 export class GroupRequests {
-  readonly #doors: GroupDoors;
+  readonly #deps: GroupDeps;
   readonly #groups = new Map<string, Group>();
 
-  constructor(doors: GroupDoors) {
-    this.#doors = doors;
+  constructor(deps: GroupDeps) {
+    this.#deps = deps;
   }
 
   /** The timer name encodes the group and the name of that group's timer. */
   onTimer(name: string): void {
-    const [group, what] = JSON.parse(name) as [string, string];
-    this.#groups.get(group)?.onTimer(what);
+    const [group, timerName] = JSON.parse(name) as [string, string];
+    this.#groups.get(group)?.onTimer(timerName);
   }
 
   readonly apis: readonly Api[] = [
     {
       key: 8,
       version: 5,
-      serve: ({ reader }, answer) => {
+      serve: ({ reader }, respond) => {
         const group = reader.text();
         const generation = reader.int32();
         const error = this.#group(group).mayCommit(reader.text(), generation);
-        const topics = topicsIn(reader, () => ({
+        const topics = readTopics(reader, () => ({
           partition: reader.int32(),
           offset: reader.int64(),
           metadata: reader.text(),
         }));
         if (error === ERROR.none)
           for (const { topic, partitions } of topics)
-            for (const one of partitions) this.#doors.offsets.commit({ group, topic, ...one });
-        answer((writer) => {
+            for (const one of partitions) this.#deps.offsets.commit({ group, topic, ...one });
+        respond((writer) => {
           writer.int32(0).list(topics, ({ topic, partitions }) => {
             writer.text(topic).list(partitions, ({ partition }) => {
               writer.int32(partition).int16(error);
@@ -60,17 +60,17 @@ export class GroupRequests {
     {
       key: 9,
       version: 3,
-      serve: ({ reader }, answer) => {
+      serve: ({ reader }, respond) => {
         const group = reader.text();
-        const { offsets } = this.#doors;
-        const asked = reader.nullableList(() => ({
+        const { offsets } = this.#deps;
+        const requested = reader.nullableList(() => ({
           topic: reader.text(),
           partitions: reader.list(() => reader.int32()),
         }));
         const topics =
-          asked ??
+          requested ??
           offsets.of(group).map(({ topic, partition }) => ({ topic, partitions: [partition] }));
-        answer((writer) => {
+        respond((writer) => {
           writer.int32(0).list(topics, ({ topic, partitions }) => {
             writer.text(topic).list(partitions, (partition) => {
               const committed = offsets.get(group, topic, partition);
@@ -85,37 +85,37 @@ export class GroupRequests {
     {
       key: 10,
       version: 1,
-      serve: (_, answer) => {
-        answer((writer) => {
+      serve: (_, respond) => {
+        respond((writer) => {
           writer.int32(0).int16(ERROR.none).text(null);
-          writer.int32(BROKER).text(this.#doors.host).int32(this.#doors.port);
+          writer.int32(BROKER).text(this.#deps.host).int32(this.#deps.port);
         });
       },
     },
     {
       key: 11,
       version: 2,
-      serve: ({ reader, client }, answer) => {
+      serve: ({ reader, client }, respond) => {
         const group = this.#group(reader.text());
         const sessionMs = reader.int32();
         const rebalanceMs = reader.int32();
         const known = reader.text();
-        const joining: Joining = {
-          member: known === '' ? this.#doors.newName(`${client}-`) : known,
+        const joining: JoinRequest = {
+          member: known === '' ? this.#deps.newName(`${client}-`) : known,
           sessionTimeoutUs: sessionMs * MS,
           rebalanceTimeoutUs: rebalanceMs * MS,
           type: reader.text(),
           protocols: reader.list(() => [reader.text(), reader.data()] as const),
         };
-        if (sessionMs < SHORTEST_SESSION_MS || sessionMs > LONGEST_SESSION_MS) {
-          answer((writer) => {
+        if (sessionMs < MIN_SESSION_MS || sessionMs > MAX_SESSION_MS) {
+          respond((writer) => {
             writer.int32(0).int16(ERROR.invalidSessionTimeout).int32(-1);
             writer.text('').text('').text(known).int32(0);
           });
           return;
         }
         group.join(joining, known === '', (joined) => {
-          answer((writer) => {
+          respond((writer) => {
             writer.int32(0).int16(joined.error).int32(joined.generation).text(joined.protocol);
             writer.text(joined.leader).text(joined.member);
             writer.list(joined.members, ([member, metadata]) => {
@@ -128,33 +128,33 @@ export class GroupRequests {
     {
       key: 12,
       version: 1,
-      serve: ({ reader }, answer) => {
+      serve: ({ reader }, respond) => {
         const group = this.#group(reader.text());
         const generation = reader.int32();
         const error = group.heartbeat(reader.text(), generation);
-        answer((writer) => writer.int32(0).int16(error));
+        respond((writer) => writer.int32(0).int16(error));
       },
     },
     {
       key: 13,
       version: 1,
-      serve: ({ reader }, answer) => {
+      serve: ({ reader }, respond) => {
         const error = this.#group(reader.text()).leave(reader.text());
-        answer((writer) => writer.int32(0).int16(error));
+        respond((writer) => writer.int32(0).int16(error));
       },
     },
     {
       key: 14,
       version: 1,
-      serve: ({ reader }, answer) => {
+      serve: ({ reader }, respond) => {
         const group = this.#group(reader.text());
         const generation = reader.int32();
         const member = reader.text();
         const assignments = reader.list(() => [reader.text(), reader.data()] as const);
-        const say = (error: ErrorCode, assignment: string): void => {
-          answer((writer) => writer.int32(0).int16(error).data(assignment));
+        const sendResponse = (error: ErrorCode, assignment: string): void => {
+          respond((writer) => writer.int32(0).int16(error).data(assignment));
         };
-        group.sync(member, generation, new Map(assignments), say);
+        group.sync(member, generation, new Map(assignments), sendResponse);
       },
     },
   ];
@@ -162,8 +162,8 @@ export class GroupRequests {
   #group(name: string): Group {
     const known = this.#groups.get(name);
     if (known !== undefined) return known;
-    const group = new Group((what, delayUs) => {
-      this.#doors.setTimer(JSON.stringify([name, what]), delayUs);
+    const group = new Group((timerName, delayUs) => {
+      this.#deps.setTimer(JSON.stringify([name, timerName]), delayUs);
     });
     this.#groups.set(name, group);
     return group;
@@ -171,7 +171,7 @@ export class GroupRequests {
 }
 
 /** Reads a list of topics with their partitions, the layout that most requests use. */
-export function topicsIn<T>(
+export function readTopics<T>(
   reader: KafkaReader,
   read: () => T,
 ): readonly { readonly topic: string; readonly partitions: readonly T[] }[] {

@@ -1,6 +1,6 @@
 import { ERROR, type ErrorCode } from './records.ts';
 
-export interface Joining {
+export interface JoinRequest {
   readonly member: string;
   readonly sessionTimeoutUs: number;
   readonly rebalanceTimeoutUs: number;
@@ -9,7 +9,7 @@ export interface Joining {
   readonly protocols: readonly (readonly [name: string, metadata: string])[];
 }
 
-interface Joined {
+interface JoinResult {
   readonly error: ErrorCode;
   readonly generation: number;
   readonly protocol: string;
@@ -19,11 +19,11 @@ interface Joined {
   readonly members: readonly (readonly [member: string, metadata: string])[];
 }
 
-type OnJoined = (joined: Joined) => void;
+type OnJoined = (joined: JoinResult) => void;
 type OnSynced = (error: ErrorCode, assignment: string) => void;
 
 interface Member {
-  joining: Joining;
+  joining: JoinRequest;
   assignment: string;
   onJoined: OnJoined | null;
   onSynced: OnSynced | null;
@@ -52,9 +52,9 @@ export class Group {
     this.#setTimer = setTimer;
   }
 
-  join(joining: Joining, isNew: boolean, onJoined: OnJoined): void {
+  join(joining: JoinRequest, isNew: boolean, onJoined: OnJoined): void {
     const { member: id } = joining;
-    const error = this.#refusalOf(joining, isNew);
+    const error = this.#validateJoin(joining, isNew);
     if (error !== ERROR.none) {
       onJoined({ error, generation: -1, protocol: '', leader: '', member: id, members: [] });
       return;
@@ -69,7 +69,7 @@ export class Group {
       this.#state = 'joining';
       this.#isGathering = true;
       this.#setTimer('rebalance', FIRST_REBALANCE_US);
-    } else if (this.#state === 'joining') this.#joinedIfAll();
+    } else if (this.#state === 'joining') this.#completeJoinIfReady();
     else this.#rebalance();
   }
 
@@ -79,13 +79,13 @@ export class Group {
     assignments: ReadonlyMap<string, string>,
     onSynced: OnSynced,
   ): void {
-    const error = this.errorOf(id, generation);
+    const error = this.validateMember(id, generation);
     if (error !== ERROR.none || this.#state === 'joining') {
       onSynced(error === ERROR.none ? ERROR.rebalanceInProgress : error, '');
       return;
     }
     const member = this.#members.get(id)!;
-    this.#heard(id);
+    this.#renewSession(id);
     if (this.#state === 'stable') {
       onSynced(ERROR.none, member.assignment);
       return;
@@ -94,18 +94,18 @@ export class Group {
     if (id !== this.#leader) return;
     this.#state = 'stable';
     for (const [name, one] of this.#members) one.assignment = assignments.get(name) ?? '';
-    this.#answerSyncs(ERROR.none);
+    this.#respondToSyncs(ERROR.none);
   }
 
   heartbeat(id: string, generation: number): ErrorCode {
-    const error = this.errorOf(id, generation);
+    const error = this.validateMember(id, generation);
     if (error !== ERROR.none) return error;
-    this.#heard(id);
+    this.#renewSession(id);
     return this.#state === 'joining' ? ERROR.rebalanceInProgress : ERROR.none;
   }
 
   /** Returns an error code if the member is unknown or belongs to another generation. */
-  errorOf(id: string, generation: number): ErrorCode {
+  validateMember(id: string, generation: number): ErrorCode {
     if (!this.#members.has(id)) return ERROR.unknownMember;
     return generation === this.#generation ? ERROR.none : ERROR.illegalGeneration;
   }
@@ -113,38 +113,38 @@ export class Group {
   /** A consumer outside the group may commit offsets only while the group is empty. */
   mayCommit(id: string, generation: number): ErrorCode {
     if (generation < 0 && this.#members.size === 0) return ERROR.none;
-    const error = this.errorOf(id, generation);
-    if (error === ERROR.none) this.#heard(id);
+    const error = this.validateMember(id, generation);
+    if (error === ERROR.none) this.#renewSession(id);
     return error === ERROR.none && this.#state === 'syncing' ? ERROR.rebalanceInProgress : error;
   }
 
   leave(id: string): ErrorCode {
     if (!this.#members.delete(id)) return ERROR.unknownMember;
     this.#setTimer(`session ${id}`, null);
-    if (this.#state === 'joining') this.#joinedIfAll();
+    if (this.#state === 'joining') this.#completeJoinIfReady();
     else this.#rebalance();
     return ERROR.none;
   }
 
   onTimer(name: string): void {
-    if (name === 'rebalance') this.#joined();
+    if (name === 'rebalance') this.#completeJoin();
     else this.leave(name.slice('session '.length));
   }
 
-  #refusalOf({ member, type, protocols }: Joining, isNew: boolean): ErrorCode {
+  #validateJoin({ member, type, protocols }: JoinRequest, isNew: boolean): ErrorCode {
     if (!isNew && !this.#members.has(member)) return ERROR.unknownMember;
     const others = [...this.#members.values()]
       .map(({ joining }) => joining)
       .filter((other) => other.member !== member);
     const fits =
       others.every((other) => other.type === type) &&
-      protocols.some(([own]) =>
-        others.every((other) => other.protocols.some(([name]) => name === own)),
+      protocols.some(([candidate]) =>
+        others.every((other) => other.protocols.some(([name]) => name === candidate)),
       );
     return fits ? ERROR.none : ERROR.inconsistentGroupProtocol;
   }
 
-  #heard(id: string): void {
+  #renewSession(id: string): void {
     this.#setTimer(`session ${id}`, this.#members.get(id)!.joining.sessionTimeoutUs);
   }
 
@@ -153,18 +153,19 @@ export class Group {
    */
   #rebalance(): void {
     this.#state = 'joining';
-    this.#answerSyncs(ERROR.rebalanceInProgress);
+    this.#respondToSyncs(ERROR.rebalanceInProgress);
     const allowed = [...this.#members.values()].map(({ joining }) => joining.rebalanceTimeoutUs);
     this.#setTimer('rebalance', Math.max(0, ...allowed));
-    this.#joinedIfAll();
+    this.#completeJoinIfReady();
   }
 
-  #joinedIfAll(): void {
+  #completeJoinIfReady(): void {
     if (this.#isGathering) return;
-    if ([...this.#members.values()].every(({ onJoined }) => onJoined !== null)) this.#joined();
+    if ([...this.#members.values()].every(({ onJoined }) => onJoined !== null))
+      this.#completeJoin();
   }
 
-  #joined(): void {
+  #completeJoin(): void {
     this.#isGathering = false;
     this.#setTimer('rebalance', null);
     for (const [id, { onJoined }] of this.#members)
@@ -182,12 +183,12 @@ export class Group {
     if (!this.#members.has(this.#leader)) [this.#leader] = first;
     const all = [...this.#members.values()].map(({ joining }) => joining.protocols);
     const isShared = ([name]: readonly [string, string]): boolean =>
-      all.every((protocols) => protocols.some(([own]) => own === name));
+      all.every((protocols) => protocols.some(([candidate]) => candidate === name));
     this.#protocol = all[0]!.find(isShared)![0];
     for (const [id, member] of this.#members) {
       const { onJoined } = member;
       member.onJoined = null;
-      this.#heard(id);
+      this.#renewSession(id);
       onJoined!({
         error: ERROR.none,
         generation: this.#generation,
@@ -206,7 +207,7 @@ export class Group {
     });
   }
 
-  #answerSyncs(error: ErrorCode): void {
+  #respondToSyncs(error: ErrorCode): void {
     for (const member of this.#members.values()) {
       const { onSynced, assignment } = member;
       member.onSynced = null;

@@ -4,8 +4,8 @@ import { ANY_ADDRESS } from '../../../sim/tcp/tcp-machine.ts';
 import {
   ClientConnection,
   type Api,
-  type Answer,
-  type Doors,
+  type Respond,
+  type ConnectionDeps,
   type Request,
 } from './client-connection.ts';
 import { GroupRequests } from './group-requests.ts';
@@ -26,7 +26,7 @@ const GROUP = 'group ';
 const FETCH = 'fetch ';
 
 /** One incarnation of a Kafka broker, which is the only broker in its cluster. */
-export class KafkaBroker implements NodeProgram, Doors {
+export class KafkaBroker implements NodeProgram, ConnectionDeps {
   readonly #env: NodeEnv;
   readonly #tcp: SimulatedTcp;
   readonly #port: number;
@@ -50,16 +50,16 @@ export class KafkaBroker implements NodeProgram, Doors {
         if (delayUs === null) env.cancelTimer(kind + name);
         else env.setTimer(kind + name, delayUs);
       };
-    const place = { host: env.name, port };
+    const endpoint = { host: env.name, port };
     this.#groups = new GroupRequests({
-      ...place,
+      ...endpoint,
       offsets: new Offsets(env.disk),
       newName: (prefix) =>
         prefix + Array.from({ length: 20 }, () => random.below(36).toString(36)).join(''),
       setTimer: setTimer(GROUP),
     });
     this.#logs = new LogRequests({
-      ...place,
+      ...endpoint,
       topics: this.#topics,
       flushesAlways,
       whenSynced: (act) => {
@@ -78,8 +78,8 @@ export class KafkaBroker implements NodeProgram, Doors {
   }
 
   onStart(): void {
-    const place = { address: ANY_ADDRESS, port: this.#port };
-    this.#tcp.machineOf(this.#env.id).listen(place, BACKLOG, (end) => {
+    const endpoint = { address: ANY_ADDRESS, port: this.#port };
+    this.#tcp.machineOf(this.#env.id).listen(endpoint, BACKLOG, (end) => {
       new ClientConnection(end, this);
     });
     this.#env.setTimer(WRITEBACK, WRITEBACK_US);
@@ -111,15 +111,15 @@ export class KafkaBroker implements NodeProgram, Doors {
     return `topics=${this.#topics.names.length}`;
   }
 
-  serve(request: Request, answer: Answer): boolean {
+  serve(request: Request, respond: Respond): boolean {
     const { key, version } = request;
     if (key === API_VERSIONS) {
-      this.#tellVersions(version, answer);
+      this.#sendApiVersions(version, respond);
       return true;
     }
     const api = this.#apis.get(key);
     if (api?.version !== version) return false;
-    api.serve(request, answer);
+    api.serve(request, respond);
     return true;
   }
 
@@ -127,11 +127,11 @@ export class KafkaBroker implements NodeProgram, Doors {
     this.#env.log(() => text);
   }
 
-  #tellVersions(version: number, answer: Answer): void {
+  #sendApiVersions(version: number, respond: Respond): void {
     const isKnown = version <= NEWEST_API_VERSIONS;
     const all = [...this.#apis.values()].map((api) => [api.key, api.version, api.version] as const);
     for (const key of UNSUPPORTED_APIS.keys()) all.push([key, 0, 0]);
-    answer((writer) => {
+    respond((writer) => {
       writer.int16(isKnown ? ERROR.none : UNSUPPORTED_VERSION);
       writer.list([...all, [API_VERSIONS, 0, NEWEST_API_VERSIONS] as const], ([key, from, to]) => {
         writer.int16(key).int16(from).int16(to);

@@ -1,9 +1,9 @@
-import type { Api, Answer, Request } from './client-connection.ts';
-import { topicsIn } from './group-requests.ts';
+import type { Api, Respond, Request } from './client-connection.ts';
+import { readTopics } from './group-requests.ts';
 import { ERROR, type ErrorCode, type KafkaWriter } from './records.ts';
 import type { Topics } from './topics.ts';
 
-export interface LogDoors {
+export interface LogDeps {
   readonly topics: Topics;
   readonly host: string;
   readonly port: number;
@@ -21,11 +21,11 @@ interface Fetch {
    * Responds if enough data is available, or unconditionally if `isLate`. Returns true if it
    * responded.
    */
-  readonly tryAnswer: (isLate: boolean) => boolean;
+  readonly tryRespond: (isLate: boolean) => boolean;
 }
 
 /** One topic of a CreateTopics request. */
-interface Wanted {
+interface TopicRequest {
   readonly name: string;
   readonly partitions: number;
   readonly replicas: number;
@@ -33,7 +33,7 @@ interface Wanted {
   readonly settings: readonly (readonly [name: string, value: string | null])[];
 }
 
-interface Refusal {
+interface TopicResult {
   readonly error: ErrorCode;
   readonly text: string | null;
 }
@@ -44,17 +44,17 @@ const EARLIEST = -2;
 
 /** Handles the produce, fetch, metadata and topic administration APIs. */
 export class LogRequests {
-  readonly #doors: LogDoors;
+  readonly #deps: LogDeps;
   /** Fetches that are waiting for more records, by timer name. */
   readonly #fetches = new Map<string, Fetch>();
   #lastFetch = 0;
 
-  constructor(doors: LogDoors) {
-    this.#doors = doors;
+  constructor(deps: LogDeps) {
+    this.#deps = deps;
   }
 
   onTimer(name: string): void {
-    this.#fetches.get(name)?.tryAnswer(true);
+    this.#fetches.get(name)?.tryRespond(true);
     this.#fetches.delete(name);
   }
 
@@ -62,23 +62,24 @@ export class LogRequests {
     {
       key: 0,
       version: 5,
-      serve: ({ reader, reject }, answer) => {
+      serve: ({ reader, reject }, respond) => {
         const isTransactional = reader.nullableText() !== null;
         const acks = reader.int16();
         reader.int32();
         if (isTransactional) this.#reject('transactions', reject);
-        const topics = topicsIn(reader, () => [reader.int32(), reader.data()] as const);
+        const topics = readTopics(reader, () => [reader.int32(), reader.data()] as const);
         const results = topics.map(({ topic, partitions }) => ({
           topic,
           partitions: partitions.map(([number, bytes]) => {
-            const partition = this.#doors.topics.partition(topic, number);
-            if (isTransactional) return { number, ...refused(ERROR.transactionalIdRefused) };
-            if (partition === null) return { number, ...refused(ERROR.unknownTopicOrPartition) };
+            const partition = this.#deps.topics.partition(topic, number);
+            if (isTransactional) return { number, ...appendError(ERROR.transactionalIdRefused) };
+            if (partition === null)
+              return { number, ...appendError(ERROR.unknownTopicOrPartition) };
             return { number, ...partition.append(bytes) };
           }),
         }));
-        const say = (): void => {
-          answer((writer) => {
+        const sendResponse = (): void => {
+          respond((writer) => {
             writer.list(results, ({ topic, partitions }) => {
               writer.text(topic).list(partitions, ({ number, error, firstOffset }) => {
                 writer.int32(number).int16(error).int64(firstOffset).int64(-1).int64(0);
@@ -87,43 +88,43 @@ export class LogRequests {
             writer.int32(0);
           });
         };
-        if (acks === 0) answer(null);
-        else if (this.#doors.flushesAlways) this.#doors.whenSynced(say);
-        else say();
-        this.#recordsCame();
+        if (acks === 0) respond(null);
+        else if (this.#deps.flushesAlways) this.#deps.whenSynced(sendResponse);
+        else sendResponse();
+        this.#retryFetches();
       },
     },
     {
       key: 1,
       version: 4,
-      serve: ({ reader }, answer) => {
+      serve: ({ reader }, respond) => {
         reader.int32();
         const maxWaitMs = reader.int32();
         const minBytes = reader.int32();
         const maxBytes = reader.int32();
         reader.int8();
-        const topics = topicsIn(reader, () => ({
+        const topics = readTopics(reader, () => ({
           number: reader.int32(),
           offset: reader.int64(),
           maxBytes: reader.int32(),
         }));
-        const tryAnswer = (isLate: boolean): boolean =>
-          this.#fetch(topics, { minBytes: isLate ? 0 : minBytes, maxBytes }, answer);
-        if (tryAnswer(maxWaitMs <= 0)) return;
+        const tryRespond = (isLate: boolean): boolean =>
+          this.#fetch(topics, { minBytes: isLate ? 0 : minBytes, maxBytes }, respond);
+        if (tryRespond(maxWaitMs <= 0)) return;
         this.#lastFetch += 1;
         const name = String(this.#lastFetch);
-        this.#fetches.set(name, { tryAnswer });
-        this.#doors.setTimer(name, maxWaitMs * 1_000);
+        this.#fetches.set(name, { tryRespond });
+        this.#deps.setTimer(name, maxWaitMs * 1_000);
       },
     },
     {
       key: 2,
       version: 2,
-      serve: ({ reader }, answer) => {
+      serve: ({ reader }, respond) => {
         reader.int32();
         reader.int8();
-        const topics = topicsIn(reader, () => [reader.int32(), reader.int64()] as const);
-        answer((writer) => {
+        const topics = readTopics(reader, () => [reader.int32(), reader.int64()] as const);
+        respond((writer) => {
           writer.int32(0).list(topics, ({ topic, partitions }) => {
             writer.text(topic).list(partitions, ([number, timestamp]) => {
               writer.int32(number);
@@ -136,15 +137,15 @@ export class LogRequests {
     {
       key: 3,
       version: 4,
-      serve: ({ reader }, answer) => {
-        const asked = reader.nullableList(() => reader.text());
+      serve: ({ reader }, respond) => {
+        const requested = reader.nullableList(() => reader.text());
         const creates = reader.bool();
-        const found = (asked ?? this.#doors.topics.names).map((name) => ({
+        const found = (requested ?? this.#deps.topics.names).map((name) => ({
           name,
-          ...this.#metadataOf(name, creates),
+          ...this.#getMetadata(name, creates),
         }));
-        answer((writer) => {
-          const { host, port } = this.#doors;
+        respond((writer) => {
+          const { host, port } = this.#deps;
           writer
             .int32(0)
             .list([host], () => writer.int32(BROKER).text(host).int32(port).text(null));
@@ -169,7 +170,7 @@ export class LogRequests {
     {
       key: 19,
       version: 2,
-      serve: ({ reader, reject }, answer) => {
+      serve: ({ reader, reject }, respond) => {
         const topics = reader.list(() => ({
           name: reader.text(),
           partitions: reader.int32(),
@@ -178,13 +179,13 @@ export class LogRequests {
           settings: reader.list(() => [reader.text(), reader.nullableText()] as const),
         }));
         reader.int32();
-        const isTrial = reader.bool();
+        const validateOnly = reader.bool();
         const results = topics.map((topic) => ({
           name: topic.name,
-          ...(this.#refusalOf(topic, reject) ?? this.#create(topic, isTrial)),
+          ...(this.#validateTopic(topic, reject) ?? this.#create(topic, validateOnly)),
         }));
-        this.#doors.whenSynced(() => {
-          answer((writer) => {
+        this.#deps.whenSynced(() => {
+          respond((writer) => {
             writer.int32(0).list(results, ({ name, error, text }) => {
               writer.text(name).int16(error).text(text);
             });
@@ -195,11 +196,11 @@ export class LogRequests {
     {
       key: 20,
       version: 1,
-      serve: ({ reader }, answer) => {
+      serve: ({ reader }, respond) => {
         const names = reader.list(() => reader.text());
-        const results = names.map((name) => [name, this.#doors.topics.delete(name)] as const);
-        this.#doors.whenSynced(() => {
-          answer((writer) => {
+        const results = names.map((name) => [name, this.#deps.topics.delete(name)] as const);
+        this.#deps.whenSynced(() => {
+          respond((writer) => {
             writer.int32(0).list(results, ([name, error]) => writer.text(name).int16(error));
           });
         });
@@ -208,58 +209,58 @@ export class LogRequests {
     {
       key: 22,
       version: 1,
-      serve: ({ reader, reject }, answer) => {
+      serve: ({ reader, reject }, respond) => {
         const isTransactional = reader.nullableText() !== null;
         if (isTransactional) this.#reject('transactions', reject);
-        answer((writer) => {
+        respond((writer) => {
           writer.int32(0).int16(isTransactional ? ERROR.transactionalIdRefused : ERROR.none);
-          writer.int64(isTransactional ? -1 : this.#doors.newProducer()).int16(0);
+          writer.int64(isTransactional ? -1 : this.#deps.newProducer()).int16(0);
         });
       },
     },
   ];
 
-  #recordsCame(): void {
-    for (const [name, { tryAnswer }] of [...this.#fetches]) {
-      if (!tryAnswer(false)) continue;
+  #retryFetches(): void {
+    for (const [name, { tryRespond }] of [...this.#fetches]) {
+      if (!tryRespond(false)) continue;
       this.#fetches.delete(name);
-      this.#doors.setTimer(name, null);
+      this.#deps.setTimer(name, null);
     }
   }
 
   /** Responds and returns true if at least `minBytes` are available or a partition has an error. */
   #fetch(
     topics: ReturnType<
-      typeof topicsIn<{
+      typeof readTopics<{
         readonly number: number;
         readonly offset: number;
         readonly maxBytes: number;
       }>
     >,
     { minBytes, maxBytes }: { readonly minBytes: number; readonly maxBytes: number },
-    answer: Answer,
+    respond: Respond,
   ): boolean {
     let bytesLeft = maxBytes;
     const results = topics.map(({ topic, partitions }) => ({
       topic,
-      partitions: partitions.map(({ number, offset, maxBytes: most }) => {
-        const partition = this.#doors.topics.partition(topic, number);
+      partitions: partitions.map(({ number, offset, maxBytes: partitionMaxBytes }) => {
+        const partition = this.#deps.topics.partition(topic, number);
         const end = partition?.nextOffset ?? -1;
-        const isThere = partition !== null && offset >= 0 && offset <= end;
+        const exists = partition !== null && offset >= 0 && offset <= end;
         const bytes =
-          isThere && bytesLeft > 0
-            ? partition.read(offset, Math.min(most, bytesLeft))
+          exists && bytesLeft > 0
+            ? partition.read(offset, Math.min(partitionMaxBytes, bytesLeft))
             : Buffer.alloc(0);
         bytesLeft -= bytes.length;
         const wrong = partition === null ? ERROR.unknownTopicOrPartition : ERROR.offsetOutOfRange;
-        return { number, error: isThere ? ERROR.none : wrong, end, bytes };
+        return { number, error: exists ? ERROR.none : wrong, end, bytes };
       }),
     }));
     const isWrong = results.some(({ partitions }) =>
       partitions.some(({ error }) => error !== ERROR.none),
     );
     if (!isWrong && maxBytes - bytesLeft < minBytes) return false;
-    answer((writer) => {
+    respond((writer) => {
       writer.int32(0).list(results, ({ topic, partitions }) => {
         writer.text(topic).list(partitions, ({ number, error, end, bytes }) => {
           writer.int32(number).int16(error).int64(end).int64(end).int32(0);
@@ -271,7 +272,7 @@ export class LogRequests {
   }
 
   #writeOffsetAt(writer: KafkaWriter, topic: string, number: number, timestamp: number): void {
-    const partition = this.#doors.topics.partition(topic, number);
+    const partition = this.#deps.topics.partition(topic, number);
     if (partition === null) writer.int16(ERROR.unknownTopicOrPartition).int64(-1).int64(-1);
     else if (timestamp === LATEST) writer.int16(ERROR.none).int64(-1).int64(partition.nextOffset);
     else if (timestamp === EARLIEST) writer.int16(ERROR.none).int64(-1).int64(0);
@@ -282,44 +283,50 @@ export class LogRequests {
   }
 
   /** A missing topic is auto-created, but the first response reports that it has no leader yet. */
-  #metadataOf(
+  #getMetadata(
     name: string,
     creates: boolean,
   ): { readonly error: ErrorCode; readonly partitions: number } {
-    const { topics } = this.#doors;
-    const there = topics.partitionsOf(name);
-    if (there !== null) return { error: ERROR.none, partitions: there.length };
+    const { topics } = this.#deps;
+    const existing = topics.getPartitions(name);
+    if (existing !== null) return { error: ERROR.none, partitions: existing.length };
     const error = creates ? topics.create(name, 1) : ERROR.unknownTopicOrPartition;
     return { error: error === ERROR.none ? ERROR.leaderNotAvailable : error, partitions: 0 };
   }
 
-  #create({ name, partitions }: Wanted, isTrial: boolean): Refusal {
-    const isThere = this.#doors.topics.partitionsOf(name) !== null;
-    if (isTrial) return { error: isThere ? ERROR.topicAlreadyExists : ERROR.none, text: null };
+  #create({ name, partitions }: TopicRequest, validateOnly: boolean): TopicResult {
+    const exists = this.#deps.topics.getPartitions(name) !== null;
+    if (validateOnly) return { error: exists ? ERROR.topicAlreadyExists : ERROR.none, text: null };
     const count = partitions === -1 ? 1 : partitions;
-    return { error: this.#doors.topics.create(name, count), text: null };
+    return { error: this.#deps.topics.create(name, count), text: null };
   }
 
   /** KafkaJS reports only the error code, so the text is also logged. */
-  #refusalOf({ replicas, assigned, settings }: Wanted, reject: Request['reject']): Refusal | null {
+  #validateTopic(
+    { replicas, assigned, settings }: TopicRequest,
+    reject: Request['reject'],
+  ): TopicResult | null {
     const [setting] = settings;
-    const [error, what] =
+    const [error, feature] =
       replicas > 1 || assigned.length > 0
         ? [ERROR.invalidReplicationFactor, 'more than one broker']
         : [ERROR.invalidConfig, setting?.[0]];
-    if (what === undefined) return null;
-    return { error, text: this.#reject(what, reject) };
+    if (feature === undefined) return null;
+    return { error, text: this.#reject(feature, reject) };
   }
 
   /** Returns the text for the client. */
   #reject(feature: string, reject: Request['reject']): string {
     const text = `the simulated Kafka has no ${feature}`;
-    this.#doors.log(text);
+    this.#deps.log(text);
     reject(feature);
     return text;
   }
 }
 
-function refused(error: ErrorCode): { readonly error: ErrorCode; readonly firstOffset: number } {
+function appendError(error: ErrorCode): {
+  readonly error: ErrorCode;
+  readonly firstOffset: number;
+} {
   return { error, firstOffset: -1 };
 }

@@ -9,7 +9,7 @@ export interface Committed {
 }
 
 const FILE = '__consumer_offsets';
-const LEAST_TO_COMPACT = 1_000;
+const MIN_RECORDS_TO_COMPACT = 1_000;
 
 /** The committed offsets of consumer groups. */
 export class Offsets {
@@ -25,14 +25,14 @@ export class Offsets {
     const whole = (
       torn === -1 ? records : records.slice(0, torn)
     ) as readonly (readonly Committed[])[];
-    for (const committed of whole.flat()) this.#latest.set(keyOf(committed), committed);
+    for (const committed of whole.flat()) this.#latest.set(toKey(committed), committed);
     this.#written = whole.length;
   }
 
   commit(committed: Committed): void {
-    this.#latest.set(keyOf(committed), committed);
+    this.#latest.set(toKey(committed), committed);
     this.#written += 1;
-    if (this.#written < Math.max(LEAST_TO_COMPACT, 2 * this.#latest.size))
+    if (this.#written < Math.max(MIN_RECORDS_TO_COMPACT, 2 * this.#latest.size))
       this.#disk.append(FILE, [committed]);
     else {
       this.#disk.put(FILE, [...this.#latest.values()]);
@@ -41,7 +41,7 @@ export class Offsets {
   }
 
   get(group: string, topic: string, partition: number): Committed | null {
-    return this.#latest.get(keyOf({ group, topic, partition })) ?? null;
+    return this.#latest.get(toKey({ group, topic, partition })) ?? null;
   }
 
   of(group: string): readonly Committed[] {
@@ -49,7 +49,7 @@ export class Offsets {
   }
 }
 
-function keyOf({
+function toKey({
   group,
   topic,
   partition,

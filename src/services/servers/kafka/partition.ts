@@ -21,7 +21,7 @@ const FORMAT = 2;
 /** Size of the base offset, length and leader epoch, which the broker writes. */
 const HEAD_BYTES = 16;
 /** Number of a producer's latest batches that are checked for duplicates (ProducerStateEntry). */
-const KNOWN_BATCHES = 5;
+const DEDUPLICATION_WINDOW = 5;
 
 export interface Appended {
   readonly error: ErrorCode;
@@ -52,13 +52,13 @@ export class Partition {
     const firstOffset = this.nextOffset;
     const batches: Batch[] = [];
     for (let at = 0; at < bytes.length;) {
-      const batch = batchIn(bytes.slice(at), batches.at(-1)?.nextOffset ?? firstOffset);
+      const batch = parseBatch(bytes.slice(at), batches.at(-1)?.nextOffset ?? firstOffset);
       if (batch === null) return { error: ERROR.unsupportedForMessageFormat, firstOffset: -1 };
       batches.push(batch);
       at += HEAD_BYTES + batch.bytes.length;
     }
     for (const batch of batches) {
-      const known = this.#known(batch);
+      const known = this.#checkSequence(batch);
       if (typeof known !== 'boolean') return known;
     }
     for (const batch of batches) {
@@ -72,10 +72,12 @@ export class Partition {
    * Deduplicates the retries of an idempotent producer. Returns false if the batch is new and in
    * sequence.
    */
-  #known({ producer, firstSequence }: Batch): Appended | false {
+  #checkSequence({ producer, firstSequence }: Batch): Appended | false {
     if (producer === -1) return false;
     const earlier = this.#batches.filter((batch) => batch.producer === producer);
-    const again = earlier.slice(-KNOWN_BATCHES).find((one) => one.firstSequence === firstSequence);
+    const again = earlier
+      .slice(-DEDUPLICATION_WINDOW)
+      .find((one) => one.firstSequence === firstSequence);
     if (again !== undefined) return { error: ERROR.none, firstOffset: again.firstOffset };
     const last = earlier.at(-1);
     if (last === undefined || last.nextSequence === firstSequence) return false;
@@ -125,7 +127,7 @@ export class Partition {
 }
 
 /** Parses the first batch. Returns null if it uses an older message format. */
-function batchIn(bytes: string, firstOffset: number): Batch | null {
+function parseBatch(bytes: string, firstOffset: number): Batch | null {
   const reader = new KafkaReader(Buffer.from(bytes.slice(0, 61), 'latin1'));
   reader.int64();
   const length = reader.int32();

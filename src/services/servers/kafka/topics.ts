@@ -3,7 +3,7 @@ import { Partition } from './partition.ts';
 import { ERROR, type ErrorCode } from './records.ts';
 
 const FILE = 'topics';
-const GOOD_NAME = /^[\w.-]{1,249}$/;
+const VALID_NAME = /^[\w.-]{1,249}$/;
 
 /** The broker's topics, with one log file per partition. */
 export class Topics {
@@ -12,15 +12,15 @@ export class Topics {
 
   constructor(disk: Disk) {
     this.#disk = disk;
-    const [kept = []] = disk.read(FILE) as readonly (readonly (readonly [string, number])[])[];
-    for (const [name, count] of kept) this.#all.set(name, this.#partitions(name, count));
+    const [saved = []] = disk.read(FILE) as readonly (readonly (readonly [string, number])[])[];
+    for (const [name, count] of saved) this.#all.set(name, this.#partitions(name, count));
   }
 
   get names(): readonly string[] {
     return [...this.#all.keys()];
   }
 
-  partitionsOf(name: string): readonly Partition[] | null {
+  getPartitions(name: string): readonly Partition[] | null {
     return this.#all.get(name) ?? null;
   }
 
@@ -29,11 +29,11 @@ export class Topics {
   }
 
   create(name: string, partitions: number): ErrorCode {
-    if (!GOOD_NAME.test(name) || name === '.' || name === '..') return ERROR.invalidTopic;
+    if (!VALID_NAME.test(name) || name === '.' || name === '..') return ERROR.invalidTopic;
     if (this.#all.has(name)) return ERROR.topicAlreadyExists;
     if (partitions < 1) return ERROR.invalidPartitions;
     this.#all.set(name, this.#partitions(name, partitions));
-    this.#keep();
+    this.#save();
     return ERROR.none;
   }
 
@@ -42,11 +42,11 @@ export class Topics {
     if (partitions === undefined) return ERROR.unknownTopicOrPartition;
     this.#all.delete(name);
     for (const partition of partitions) partition.delete();
-    this.#keep();
+    this.#save();
     return ERROR.none;
   }
 
-  #keep(): void {
+  #save(): void {
     this.#disk.put(
       FILE,
       [...this.#all].map(([name, { length }]) => [name, length]),

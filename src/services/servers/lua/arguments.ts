@@ -16,48 +16,51 @@ export class Arguments {
   }
 
   /** Positions are 1-based. `fallback` is used for an omitted argument. */
-  number(place: number, missing?: number): number {
-    const value = this.all[place - 1];
-    if (value === undefined && missing !== undefined) return missing;
-    return toNumber(value) ?? this.#wrong(place, 'number');
+  number(position: number, fallback?: number): number {
+    const value = this.all[position - 1];
+    if (value === undefined && fallback !== undefined) return fallback;
+    return toNumber(value) ?? this.#failType(position, 'number');
   }
 
-  integer(place: number, missing?: number): number {
-    return Math.trunc(this.number(place, missing));
+  integer(position: number, fallback?: number): number {
+    return Math.trunc(this.number(position, fallback));
   }
 
-  text(place: number, missing?: string): string {
-    const value = this.all[place - 1];
-    if (value === undefined && missing !== undefined) return missing;
-    return toText(value) ?? this.#wrong(place, 'string');
+  text(position: number, fallback?: string): string {
+    const value = this.all[position - 1];
+    if (value === undefined && fallback !== undefined) return fallback;
+    return toText(value) ?? this.#failType(position, 'string');
   }
 
-  table(place: number): LuaTable {
-    const value = this.all[place - 1];
-    return value instanceof LuaTable ? value : this.#wrong(place, 'table');
+  table(position: number): LuaTable {
+    const value = this.all[position - 1];
+    return value instanceof LuaTable ? value : this.#failType(position, 'table');
   }
 
-  fail(place: number, why: string): never {
-    return this.#lua.fail(`bad argument #${place} to '${this.#name}' (${why})`);
+  fail(position: number, reason: string): never {
+    return this.#lua.fail(`bad argument #${position} to '${this.#name}' (${reason})`);
   }
 
-  #wrong(place: number, type: string): never {
-    const value = this.all[place - 1];
-    const given = place > this.all.length ? 'no value' : typeOf(value);
-    return this.fail(place, `${type} expected, got ${given}`);
+  #failType(position: number, type: string): never {
+    const value = this.all[position - 1];
+    const actual = position > this.all.length ? 'no value' : typeOf(value);
+    return this.fail(position, `${type} expected, got ${actual}`);
   }
 }
 
 /** A library function, which returns one result or a list of results. */
-export type Native = (given: Arguments) => readonly LuaValue[] | LuaValue;
+export type Native = (actual: Arguments) => readonly LuaValue[] | LuaValue;
 
-export function library(lua: Operators, functions: Readonly<Record<string, Native>>): LuaTable {
+export function createLibrary(
+  lua: Operators,
+  functions: Readonly<Record<string, Native>>,
+): LuaTable {
   const table = new LuaTable();
-  for (const [name, run] of Object.entries(functions)) table.set(name, native(lua, name, run));
+  for (const [name, run] of Object.entries(functions)) table.set(name, wrapNative(lua, name, run));
   return table;
 }
 
-export function native(lua: Operators, name: string, run: Native): LuaFunction {
+export function wrapNative(lua: Operators, name: string, run: Native): LuaFunction {
   return (...args) => {
     const results = run(new Arguments(lua, name, args));
     return Array.isArray(results) ? (results as readonly LuaValue[]) : [results as LuaValue];

@@ -1,12 +1,12 @@
-import { library } from './arguments.ts';
+import { createLibrary } from './arguments.ts';
 import { toNumber } from './numbers.ts';
-import { general } from './numbers.ts';
+import { formatGeneral } from './numbers.ts';
 import type { Operators } from './operators.ts';
 import { LuaTable } from './table.ts';
 import { LightUserdata, typeOf, type LuaValue } from './value.ts';
 
 const NULL = new LightUserdata('cjson.null');
-const DEEPEST = 1_000;
+const MAX_DEPTH = 1_000;
 /**
  * An array is rejected as too sparse if its highest index exceeds both 10 and this multiple of its
  * item count.
@@ -29,16 +29,16 @@ const ESCAPES: Readonly<Record<string, string>> = {
  * Creates Redis' `cjson` library. An empty table encodes as an object, and JSON null decodes to
  * `cjson.null`.
  */
-export function cjsonLibrary(lua: Operators): LuaTable {
-  let keepsNumbers = 14;
+export function createCjsonLibrary(lua: Operators): LuaTable {
+  let numberPrecision = 14;
   const encode = (value: LuaValue, depth: number): string => {
-    if (depth > DEEPEST) lua.fail(`Cannot serialise, excessive depth (${depth})`);
+    if (depth > MAX_DEPTH) lua.fail(`Cannot serialise, excessive depth (${depth})`);
     if (value === undefined || value === NULL) return 'null';
-    if (typeof value === 'string') return quoted(value);
+    if (typeof value === 'string') return quote(value);
     if (typeof value === 'boolean') return String(value);
     if (typeof value === 'number')
       return Number.isFinite(value)
-        ? general(value, keepsNumbers)
+        ? formatGeneral(value, numberPrecision)
         : lua.fail('Cannot serialise number: must not be NaN or Inf');
     if (!(value instanceof LuaTable))
       return lua.fail(`Cannot serialise ${typeOf(value)}: type not supported`);
@@ -50,21 +50,22 @@ export function cjsonLibrary(lua: Operators): LuaTable {
     const members = [...value.entries()].map(([key, member]) => {
       if (typeof key !== 'string' && typeof key !== 'number')
         lua.fail('Cannot serialise table: table key must be a number or string');
-      const name = typeof key === 'number' ? `"${general(key, keepsNumbers)}"` : quoted(key);
+      const name =
+        typeof key === 'number' ? `"${formatGeneral(key, numberPrecision)}"` : quote(key);
       return `${name}:${encode(member, depth + 1)}`;
     });
     return `{${members.join(',')}}`;
   };
-  const table = library(lua, {
+  const table = createLibrary(lua, {
     encode: ({ all }) =>
       all.length === 1
         ? encode(all[0], 1)
         : lua.fail("bad argument #1 to 'encode' (expected 1 argument)"),
-    decode: (given) => new Reader(given.text(1), lua).whole(),
-    encode_number_precision: (given) => (keepsNumbers = given.integer(1, keepsNumbers)),
+    decode: (args) => new Reader(args.text(1), lua).parse(),
+    encode_number_precision: (args) => (numberPrecision = args.integer(1, numberPrecision)),
     encode_keep_buffer: () => true,
-    encode_max_depth: () => DEEPEST,
-    decode_max_depth: () => DEEPEST,
+    encode_max_depth: () => MAX_DEPTH,
+    decode_max_depth: () => MAX_DEPTH,
     encode_invalid_numbers: () => false,
     decode_invalid_numbers: () => true,
     encode_sparse_array: () => [false, SPARSE_RATIO, SPARSE_FROM],
@@ -89,7 +90,7 @@ function arrayLength(lua: Operators, table: LuaTable): number {
   return last;
 }
 
-function quoted(text: string): string {
+function quote(text: string): string {
   const escaped = text.replace(/["\\/\0-\x1f\x7f]/g, (char) => {
     return ESCAPES[char] ?? `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`;
   });
@@ -100,50 +101,52 @@ function quoted(text: string): string {
 class Reader {
   readonly #text: string;
   readonly #lua: Operators;
-  #at = 0;
+  #offset = 0;
 
   constructor(text: string, lua: Operators) {
     this.#text = text;
     this.#lua = lua;
   }
 
-  whole(): LuaValue {
+  parse(): LuaValue {
     const value = this.#value();
-    if (this.#space() !== undefined) this.#fail('the end');
+    if (this.#peekToken() !== undefined) this.#fail('the end');
     return value;
   }
 
   /** Skips whitespace and returns the next character. */
-  #space(): string | undefined {
-    while (/[ \t\n\r]/.test(this.#text[this.#at] ?? 'x')) this.#at += 1;
-    return this.#text[this.#at];
+  #peekToken(): string | undefined {
+    while (/[ \t\n\r]/.test(this.#text[this.#offset] ?? 'x')) this.#offset += 1;
+    return this.#text[this.#offset];
   }
 
   #fail(expected: string): never {
-    const found = this.#at >= this.#text.length ? 'T_END' : 'invalid token';
-    return this.#lua.fail(`Expected ${expected} but found ${found} at character ${this.#at + 1}`);
+    const found = this.#offset >= this.#text.length ? 'T_END' : 'invalid token';
+    return this.#lua.fail(
+      `Expected ${expected} but found ${found} at character ${this.#offset + 1}`,
+    );
   }
 
   #value(): LuaValue {
-    const char = this.#space();
+    const char = this.#peekToken();
     if (char === '{') return this.#object();
     if (char === '[') return this.#array();
     if (char === '"') return this.#string();
-    const [word] = /^[-+.\w]*/.exec(this.#text.slice(this.#at, this.#at + 400))!;
-    const known = { true: true, false: false, null: NULL }[word];
-    const value = known ?? toNumber(word);
+    const [token] = /^[-+.\w]*/.exec(this.#text.slice(this.#offset, this.#offset + 400))!;
+    const known = { true: true, false: false, null: NULL }[token];
+    const value = known ?? toNumber(token);
     if (value === undefined) this.#fail('value');
-    this.#at += word.length;
+    this.#offset += token.length;
     return value;
   }
 
   #object(): LuaTable {
     const table = new LuaTable();
     this.#items('}', () => {
-      if (this.#space() !== '"') this.#fail('object key string');
+      if (this.#peekToken() !== '"') this.#fail('object key string');
       const key = this.#string();
-      if (this.#space() !== ':') this.#fail('colon');
-      this.#at += 1;
+      if (this.#peekToken() !== ':') this.#fail('colon');
+      this.#offset += 1;
       table.set(key, this.#value());
     });
     return table;
@@ -151,33 +154,33 @@ class Reader {
 
   #array(): LuaTable {
     const table = new LuaTable();
-    let place = 0;
+    let index = 0;
     this.#items(']', () => {
-      place += 1;
-      table.set(place, this.#value());
+      index += 1;
+      table.set(index, this.#value());
     });
     return table;
   }
 
   #items(end: string, read: () => void): void {
-    this.#at += 1;
-    if (this.#space() !== end) {
+    this.#offset += 1;
+    if (this.#peekToken() !== end) {
       read();
-      while (this.#space() === ',') {
-        this.#at += 1;
+      while (this.#peekToken() === ',') {
+        this.#offset += 1;
         read();
       }
     }
-    if (this.#space() !== end) this.#fail(`comma or ${end === '}' ? 'object' : 'array'} end`);
-    this.#at += 1;
+    if (this.#peekToken() !== end) this.#fail(`comma or ${end === '}' ? 'object' : 'array'} end`);
+    this.#offset += 1;
   }
 
   #string(): string {
     const match = /"((?:[^"\\]|\\[\s\S])*)"/y;
-    match.lastIndex = this.#at;
+    match.lastIndex = this.#offset;
     const found = match.exec(this.#text);
     if (found === null) this.#fail('value');
-    this.#at = match.lastIndex;
+    this.#offset = match.lastIndex;
     if (!found[1]!.includes('\\')) return found[1]!;
     try {
       // Non-ASCII bytes are left unchanged, and an escape sequence becomes its UTF-8 bytes.

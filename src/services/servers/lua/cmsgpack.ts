@@ -1,52 +1,52 @@
-import { library } from './arguments.ts';
+import { createLibrary } from './arguments.ts';
 import type { Operators } from './operators.ts';
 import { LuaTable } from './table.ts';
 import type { LuaValue } from './value.ts';
 
 /** Tables that are nested deeper are packed as nil. */
-const DEEPEST = 16;
+const MAX_DEPTH = 16;
 
 /** Creates Redis' `cmsgpack` library. */
-export function cmsgpackLibrary(lua: Operators): LuaTable {
-  return library(lua, {
-    pack: (given) => {
-      if (given.all.length === 0) given.fail(0, 'MessagePack pack needs input.');
-      const bytes = given.all.flatMap((value) => packed(value, 0));
+export function createCmsgpackLibrary(lua: Operators): LuaTable {
+  return createLibrary(lua, {
+    pack: (args) => {
+      if (args.all.length === 0) args.fail(0, 'MessagePack pack needs input.');
+      const bytes = args.all.flatMap((value) => pack(value, 0));
       return bytes.map((part) => part.toString('latin1')).join('');
     },
-    unpack: (given) => new Unpacker(given.text(1), lua).values(Infinity),
-    unpack_one: (given) => {
-      const unpacker = new Unpacker(given.text(1), lua, given.integer(2, 0));
+    unpack: (args) => new Unpacker(args.text(1), lua).values(Infinity),
+    unpack_one: (args) => {
+      const unpacker = new Unpacker(args.text(1), lua, args.integer(2, 0));
       const values = unpacker.values(1);
-      return [unpacker.place, ...values];
+      return [unpacker.nextOffset, ...values];
     },
-    unpack_limit: (given) => {
-      const unpacker = new Unpacker(given.text(1), lua, given.integer(3, 0));
-      const values = unpacker.values(given.integer(2));
-      return [unpacker.place, ...values];
+    unpack_limit: (args) => {
+      const unpacker = new Unpacker(args.text(1), lua, args.integer(3, 0));
+      const values = unpacker.values(args.integer(2));
+      return [unpacker.nextOffset, ...values];
     },
   });
 }
 
-function packed(value: LuaValue, depth: number): Buffer[] {
+function pack(value: LuaValue, depth: number): Buffer[] {
   if (typeof value === 'boolean') return [Buffer.of(value ? 0xc3 : 0xc2)];
-  if (typeof value === 'number') return [packedNumber(value)];
+  if (typeof value === 'number') return [packNumber(value)];
   if (typeof value === 'string') {
     const { length } = value;
-    const head = length < 32 ? Buffer.of(0xa0 | length) : sized(length, [0xd9, 0xda, 0xdb]);
+    const head = length < 32 ? Buffer.of(0xa0 | length) : packLength(length, [0xd9, 0xda, 0xdb]);
     return [head, Buffer.from(value, 'latin1')];
   }
-  if (!(value instanceof LuaTable) || depth === DEEPEST) return [Buffer.of(0xc0)];
+  if (!(value instanceof LuaTable) || depth === MAX_DEPTH) return [Buffer.of(0xc0)];
   const entries = [...value.entries()];
   const { length } = entries;
   const isList = length === value.length;
   const head =
     length < 16
       ? Buffer.of((isList ? 0x90 : 0x80) | length)
-      : sized(length, isList ? [0, 0xdc, 0xdd] : [0, 0xde, 0xdf]);
+      : packLength(length, isList ? [0, 0xdc, 0xdd] : [0, 0xde, 0xdf]);
   const items = entries.flatMap(([key, item]) => [
-    ...(isList ? [] : packed(key, depth + 1)),
-    ...packed(item, depth + 1),
+    ...(isList ? [] : pack(key, depth + 1)),
+    ...pack(item, depth + 1),
   ]);
   return [head, ...items];
 }
@@ -55,7 +55,7 @@ function packed(value: LuaValue, depth: number): Buffer[] {
  * Encodes a length with the type byte for a 1-, 2- or 4-byte size. A type of 0 means that the size
  * does not exist.
  */
-function sized(length: number, [one, two, four]: readonly [number, number, number]): Buffer {
+function packLength(length: number, [one, two, four]: readonly [number, number, number]): Buffer {
   if (length < 0x100 && one !== 0) return Buffer.of(one, length);
   if (length < 0x1_0000) return Buffer.of(two, length >> 8, length & 0xff);
   const head = Buffer.alloc(5, four);
@@ -63,7 +63,7 @@ function sized(length: number, [one, two, four]: readonly [number, number, numbe
   return head;
 }
 
-function packedNumber(value: number): Buffer {
+function packNumber(value: number): Buffer {
   const head = Buffer.alloc(9);
   if (!Number.isInteger(value) || Math.abs(value) >= 2 ** 63) {
     const isSingle = Math.fround(value) === value || Number.isNaN(value);
@@ -91,55 +91,55 @@ function packedNumber(value: number): Buffer {
 class Unpacker {
   readonly #bytes: Buffer;
   readonly #lua: Operators;
-  #at: number;
+  #offset: number;
 
   constructor(text: string, lua: Operators, from = 0) {
     this.#bytes = Buffer.from(text, 'latin1');
     this.#lua = lua;
-    this.#at = from;
+    this.#offset = from;
   }
 
   /** Offset of the next value, or -1 at the end of the input. */
-  get place(): number {
-    return this.#at >= this.#bytes.length ? -1 : this.#at;
+  get nextOffset(): number {
+    return this.#offset >= this.#bytes.length ? -1 : this.#offset;
   }
 
-  values(most: number): LuaValue[] {
+  values(limit: number): LuaValue[] {
     const values: LuaValue[] = [];
-    while (values.length < most && this.#at < this.#bytes.length) values.push(this.#value());
+    while (values.length < limit && this.#offset < this.#bytes.length) values.push(this.#value());
     return values;
   }
 
   /** Consumes `length` bytes and returns their offset. */
   #take(length: number): number {
-    const at = this.#at;
-    this.#at += length;
-    if (this.#at > this.#bytes.length) this.#lua.fail('Missing bytes in input.');
-    return at;
+    const start = this.#offset;
+    this.#offset += length;
+    if (this.#offset > this.#bytes.length) this.#lua.fail('Missing bytes in input.');
+    return start;
   }
 
   #unsigned(length: number): number {
-    const at = this.#take(length);
+    const start = this.#take(length);
     return length === 8
-      ? Number(this.#bytes.readBigUInt64BE(at))
-      : this.#bytes.readUIntBE(at, length);
+      ? Number(this.#bytes.readBigUInt64BE(start))
+      : this.#bytes.readUIntBE(start, length);
   }
 
   #signed(length: number): number {
-    const at = this.#take(length);
+    const start = this.#take(length);
     return length === 8
-      ? Number(this.#bytes.readBigInt64BE(at))
-      : this.#bytes.readIntBE(at, length);
+      ? Number(this.#bytes.readBigInt64BE(start))
+      : this.#bytes.readIntBE(start, length);
   }
 
   #text(length: number): string {
-    const at = this.#take(length);
-    return this.#bytes.toString('latin1', at, at + length);
+    const start = this.#take(length);
+    return this.#bytes.toString('latin1', start, start + length);
   }
 
   #list(length: number): LuaTable {
     const table = new LuaTable();
-    for (let place = 1; place <= length; place += 1) table.set(place, this.#value());
+    for (let index = 1; index <= length; index += 1) table.set(index, this.#value());
     return table;
   }
 

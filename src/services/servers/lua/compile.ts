@@ -42,8 +42,8 @@ class Scope {
     return this.#names.get(name);
   }
 
-  add(name: string, given: string): void {
-    this.#names = new Map(this.#names).set(name, given);
+  add(name: string, generated: string): void {
+    this.#names = new Map(this.#names).set(name, generated);
   }
 
   inner(): Scope {
@@ -69,9 +69,9 @@ class Compiler {
   }
 
   #declare(scope: Scope, { name }: Syntax): string {
-    const given = this.#fresh(name as string);
-    scope.add(name as string, given);
-    return given;
+    const generated = this.#fresh(name as string);
+    scope.add(name as string, generated);
+    return generated;
   }
 
   #block(body: unknown, scope: Scope): string {
@@ -87,7 +87,7 @@ class Compiler {
       case 'AssignmentStatement':
         return this.#assignment(node, scope);
       case 'CallStatement':
-        return `${this.#many(node['expression'] as Syntax, scope)};`;
+        return `${this.#multiValue(node['expression'] as Syntax, scope)};`;
       case 'FunctionDeclaration':
         return this.#namedFunction(node, scope);
       case 'IfStatement':
@@ -121,14 +121,14 @@ class Compiler {
   }
 
   #test(node: Syntax, scope: Scope): string {
-    return `$.isTrue(${this.#one(node['condition'] as Syntax, scope)})`;
+    return `$.isTrue(${this.#singleValue(node['condition'] as Syntax, scope)})`;
   }
 
   #local(node: Syntax, scope: Scope): string {
     const variables = node['variables'] as readonly Syntax[];
     const values = node['init'] as readonly Syntax[];
     if (variables.length === 1 && values.length <= 1) {
-      const value = values.length === 0 ? 'undefined' : this.#one(values[0]!, scope);
+      const value = values.length === 0 ? 'undefined' : this.#singleValue(values[0]!, scope);
       return `let ${this.#declare(scope, variables[0]!)}=${value};`;
     }
     const list = this.#list(values, scope);
@@ -139,21 +139,21 @@ class Compiler {
     const targets = node['variables'] as readonly Syntax[];
     const values = node['init'] as readonly Syntax[];
     if (targets.length === 1 && values.length === 1)
-      return this.#assign(targets[0]!, this.#one(values[0]!, scope), scope);
+      return this.#assign(targets[0]!, this.#singleValue(values[0]!, scope), scope);
     // Lua evaluates the tables and keys of all targets before it assigns anything.
-    const places = targets.map((target) => {
+    const slots = targets.map((target) => {
       if (target.type === 'Identifier') return { before: '', assign: target };
       const [table, key] = [this.#fresh(), this.#fresh()];
-      const before = `const ${table}=${this.#one(target['base'] as Syntax, scope)},${key}=${this.#key(target, scope)};`;
+      const before = `const ${table}=${this.#singleValue(target['base'] as Syntax, scope)},${key}=${this.#key(target, scope)};`;
       return { before, assign: (value: string) => `$.setIndex(${table},${key},${value});` };
     });
     const list = this.#fresh();
-    const assigned = places.map(({ assign }, at) =>
+    const assigned = slots.map(({ assign }, at) =>
       typeof assign === 'function'
         ? assign(`${list}[${at}]`)
         : this.#assign(assign, `${list}[${at}]`, scope),
     );
-    const before = places.map((place) => place.before).join('');
+    const before = slots.map((slot) => slot.before).join('');
     return `{${before}const ${list}=${this.#list(values, scope)};${assigned.join('')}}`;
   }
 
@@ -166,7 +166,7 @@ class Compiler {
         : `${local}=${value};`;
     }
     const base = target['base'] as Syntax;
-    return `$.setIndex(${this.#one(base, scope)},${this.#key(target, scope)},${value},${what(base, scope)});`;
+    return `$.setIndex(${this.#singleValue(base, scope)},${this.#key(target, scope)},${value},${describeOperand(base, scope)});`;
   }
 
   #namedFunction(node: Syntax, scope: Scope): string {
@@ -191,7 +191,7 @@ class Compiler {
     const [at, end, step] = [this.#fresh(), this.#fresh(), this.#fresh()];
     const bound = (field: string, name: string): string => {
       const value = node[field] as Syntax | null;
-      return value === null ? '1' : `$.bound(${this.#one(value, scope)},"${name}")`;
+      return value === null ? '1' : `$.bound(${this.#singleValue(value, scope)},"${name}")`;
     };
     const start = `let ${at}=${bound('start', 'initial value')},${end}=${bound('end', 'limit')},${step}=${bound('step', 'step')}`;
     const inner = scope.inner();
@@ -220,8 +220,8 @@ class Compiler {
   /** Compiles an expression list. Only the last expression can produce multiple values. */
   #list(nodes: unknown, scope: Scope): string {
     const expressions = nodes as readonly Syntax[];
-    if (expressions.length === 1 && this.#isMany(expressions[0]!, 0))
-      return this.#many(expressions[0]!, scope);
+    if (expressions.length === 1 && this.#isMultiValue(expressions[0]!, 0))
+      return this.#multiValue(expressions[0]!, scope);
     return `[${this.#arguments(expressions, scope)}]`;
   }
 
@@ -232,9 +232,9 @@ class Compiler {
   #arguments(expressions: readonly Syntax[], scope: Scope, opened = 0): string {
     return expressions
       .map((node, at) =>
-        at === expressions.length - 1 && this.#isMany(node, at === 0 ? opened : 0)
-          ? `...${this.#many(node, scope)}`
-          : this.#one(node, scope),
+        at === expressions.length - 1 && this.#isMultiValue(node, at === 0 ? opened : 0)
+          ? `...${this.#multiValue(node, scope)}`
+          : this.#singleValue(node, scope),
       )
       .join(',');
   }
@@ -243,38 +243,38 @@ class Compiler {
    * Parentheses truncate a call to one value. The syntax tree omits them, so this checks the source
    * text.
    */
-  #isMany({ type, range }: Syntax, opened: number): boolean {
+  #isMultiValue({ type, range }: Syntax, opened: number): boolean {
     if (type !== 'VarargLiteral' && !type.endsWith('CallExpression')) return false;
     const before = /[(\s]*$/.exec(this.#text.slice(0, range[0]))![0];
     return before.replace(/\s/g, '').length <= opened;
   }
 
   /** Compiles a call or `...` to an array of all its values. */
-  #many(node: Syntax, scope: Scope): string {
+  #multiValue(node: Syntax, scope: Scope): string {
     if (node.type === 'VarargLiteral') return 'rest';
     const base = node['base'] as Syntax;
-    const given =
+    const generated =
       node.type === 'StringCallExpression'
         ? [node['argument'] as Syntax]
         : node.type === 'TableCallExpression'
           ? [node['arguments'] as Syntax]
           : (node['arguments'] as readonly Syntax[]);
-    const args = given.length === 0 ? '' : `,${this.#arguments(given, scope, 1)}`;
+    const args = generated.length === 0 ? '' : `,${this.#arguments(generated, scope, 1)}`;
     if (base.type === 'MemberExpression' && base['indexer'] === ':') {
       const self = base['base'] as Syntax;
-      return `$.method(${this.#one(self, scope)},${this.#key(base, scope)},${what(self, scope)}${args})`;
+      return `$.method(${this.#singleValue(self, scope)},${this.#key(base, scope)},${describeOperand(self, scope)}${args})`;
     }
-    return `$.call(${this.#one(base, scope)},${what(base, scope)}${args})`;
+    return `$.call(${this.#singleValue(base, scope)},${describeOperand(base, scope)}${args})`;
   }
 
   #key(node: Syntax, scope: Scope): string {
     return node.type === 'IndexExpression'
-      ? this.#one(node['index'] as Syntax, scope)
+      ? this.#singleValue(node['index'] as Syntax, scope)
       : JSON.stringify((node['identifier'] as Syntax)['name']);
   }
 
   /** Compiles an expression to a single value. */
-  #one(node: Syntax, scope: Scope): string {
+  #singleValue(node: Syntax, scope: Scope): string {
     switch (node.type) {
       case 'NilLiteral':
         return 'undefined';
@@ -290,62 +290,64 @@ class Compiler {
       case 'IndexExpression':
       case 'MemberExpression': {
         const base = node['base'] as Syntax;
-        return `$.index(${this.#one(base, scope)},${this.#key(node, scope)},${what(base, scope)})`;
+        return `$.index(${this.#singleValue(base, scope)},${this.#key(node, scope)},${describeOperand(base, scope)})`;
       }
       case 'FunctionDeclaration':
         return this.#function(node, scope);
       case 'TableConstructorExpression':
         return this.#table(node, scope);
       case 'UnaryExpression':
-        return `$.${UNARY[node['operator'] as string]!}(${this.#one(node['argument'] as Syntax, scope)})`;
+        return `$.${UNARY[node['operator'] as string]!}(${this.#singleValue(node['argument'] as Syntax, scope)})`;
       case 'LogicalExpression':
         return this.#logical(node, scope);
       case 'BinaryExpression':
         return this.#binary(node, scope);
       default:
-        return `${this.#many(node, scope)}[0]`;
+        return `${this.#multiValue(node, scope)}[0]`;
     }
   }
 
   #binary(node: Syntax, scope: Scope): string {
     const operator = node['operator'] as string;
-    const left = this.#one(node['left'] as Syntax, scope);
-    const right = this.#one(node['right'] as Syntax, scope);
+    const left = this.#singleValue(node['left'] as Syntax, scope);
+    const right = this.#singleValue(node['right'] as Syntax, scope);
     if (operator === '~=') return `!$.equals(${left},${right})`;
     return `$.${BINARY[operator]!}(${left},${right})`;
   }
 
   #logical(node: Syntax, scope: Scope): string {
     const value = this.#fresh();
-    const left = this.#one(node['left'] as Syntax, scope);
-    const right = this.#one(node['right'] as Syntax, scope);
+    const left = this.#singleValue(node['left'] as Syntax, scope);
+    const right = this.#singleValue(node['right'] as Syntax, scope);
     const chosen = node['operator'] === 'and' ? `${right}:${value}` : `${value}:${right}`;
     return `((${value})=>$.isTrue(${value})?${chosen})(${left})`;
   }
 
   #table(node: Syntax, scope: Scope): string {
     const fields = node['fields'] as readonly Syntax[];
-    const places = fields.filter(({ type }) => type === 'TableValue');
+    const slots = fields.filter(({ type }) => type === 'TableValue');
     const isLast = fields.at(-1)?.type === 'TableValue';
-    const values = places.map((field) => field['value'] as Syntax);
+    const values = slots.map((field) => field['value'] as Syntax);
     // A call that is not the last field produces one value.
     const list = isLast
       ? this.#arguments(values, scope)
-      : values.map((value) => this.#one(value, scope)).join(',');
+      : values.map((value) => this.#singleValue(value, scope)).join(',');
     const entries = fields
       .filter(({ type }) => type !== 'TableValue')
       .map((field) => {
         const key = field['key'] as Syntax;
         const name =
-          field.type === 'TableKeyString' ? JSON.stringify(key['name']) : this.#one(key, scope);
-        return `[${name},${this.#one(field['value'] as Syntax, scope)}]`;
+          field.type === 'TableKeyString'
+            ? JSON.stringify(key['name'])
+            : this.#singleValue(key, scope);
+        return `[${name},${this.#singleValue(field['value'] as Syntax, scope)}]`;
       });
     return `$.table([${list}],[${entries.join(',')}])`;
   }
 }
 
 /** Returns a string literal that names an operand in error messages. */
-function what(node: Syntax, scope: Scope): string {
+function describeOperand(node: Syntax, scope: Scope): string {
   const name = node['name'] as string;
   if (node.type === 'Identifier')
     return JSON.stringify(`${scope.find(name) === undefined ? 'global' : 'local'} '${name}'`);

@@ -1,4 +1,4 @@
-import { library, type Arguments, type Native } from './arguments.ts';
+import { createLibrary, type Arguments, type Native } from './arguments.ts';
 import type { Operators } from './operators.ts';
 import type { LuaTable } from './table.ts';
 
@@ -20,7 +20,7 @@ const PLAIN = [
   'tan',
   'tanh',
 ] as const;
-const MOST = 2_147_483_647;
+const RAND_MAX = 2_147_483_647;
 
 /**
  * Lua's `math` library. `math.random` uses Redis' rand48 generator, which has a fixed seed at
@@ -32,25 +32,25 @@ export class MathLibrary {
 
   constructor(lua: Operators) {
     const plain = Object.fromEntries(
-      PLAIN.map((name): [string, Native] => [name, (given) => Math[name](given.number(1))]),
+      PLAIN.map((name): [string, Native] => [name, (args) => Math[name](args.number(1))]),
     );
-    const all = (given: Arguments): number[] => given.all.map((_, at) => given.number(at + 1));
-    this.table = library(lua, {
+    const all = (args: Arguments): number[] => args.all.map((_, at) => args.number(at + 1));
+    this.table = createLibrary(lua, {
       ...plain,
-      atan2: (given) => Math.atan2(given.number(1), given.number(2)),
-      deg: (given) => (given.number(1) * 180) / Math.PI,
-      rad: (given) => (given.number(1) * Math.PI) / 180,
-      fmod: (given) => given.number(1) % given.number(2),
-      mod: (given) => given.number(1) % given.number(2),
-      ldexp: (given) => given.number(1) * 2 ** given.integer(2),
-      max: (given) => Math.max(given.number(1), ...all(given)),
-      min: (given) => Math.min(given.number(1), ...all(given)),
-      modf: (given) => [Math.trunc(given.number(1)), given.number(1) % 1],
-      pow: (given) => given.number(1) ** given.number(2),
-      random: (given) => this.#random(given),
-      randomseed: (given) => {
+      atan2: (args) => Math.atan2(args.number(1), args.number(2)),
+      deg: (args) => (args.number(1) * 180) / Math.PI,
+      rad: (args) => (args.number(1) * Math.PI) / 180,
+      fmod: (args) => args.number(1) % args.number(2),
+      mod: (args) => args.number(1) % args.number(2),
+      ldexp: (args) => args.number(1) * 2 ** args.integer(2),
+      max: (args) => Math.max(args.number(1), ...all(args)),
+      min: (args) => Math.min(args.number(1), ...all(args)),
+      modf: (args) => [Math.trunc(args.number(1)), args.number(1) % 1],
+      pow: (args) => args.number(1) ** args.number(2),
+      random: (args) => this.#random(args),
+      randomseed: (args) => {
         // Follows `redisSrand48`.
-        this.#state = (BigInt.asUintN(32, BigInt(given.integer(1))) << 16n) | 0x330en;
+        this.#state = (BigInt.asUintN(32, BigInt(args.integer(1))) << 16n) | 0x330en;
         return [];
       },
     });
@@ -58,13 +58,13 @@ export class MathLibrary {
     this.table.set('huge', Infinity);
   }
 
-  #random(given: Arguments): number {
+  #random(args: Arguments): number {
     this.#state = BigInt.asUintN(48, this.#state * 0x5_deec_e66dn + 0xbn);
-    const drawn = (Number(this.#state >> 17n) % MOST) / MOST;
-    if (given.all.length === 0) return drawn;
-    const [least, greatest] =
-      given.all.length === 1 ? [1, given.integer(1)] : [given.integer(1), given.integer(2)];
-    if (least > greatest) given.fail(given.all.length, 'interval is empty');
-    return Math.floor(drawn * (greatest - least + 1)) + least;
+    const fraction = (Number(this.#state >> 17n) % RAND_MAX) / RAND_MAX;
+    if (args.all.length === 0) return fraction;
+    const [min, max] =
+      args.all.length === 1 ? [1, args.integer(1)] : [args.integer(1), args.integer(2)];
+    if (min > max) args.fail(args.all.length, 'interval is empty');
+    return Math.floor(fraction * (max - min + 1)) + min;
   }
 }

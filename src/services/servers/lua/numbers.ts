@@ -2,7 +2,7 @@ import { strtod } from '../../../redis/index.ts';
 import type { LuaValue } from './value.ts';
 
 /** Formats a number like C's `%.<digits>g`. */
-export function general(value: number, digits: number, keepsZeros = false): string {
+export function formatGeneral(value: number, digits: number, keepsZeros = false): string {
   if (Number.isNaN(value)) return 'nan';
   if (!Number.isFinite(value)) return value > 0 ? 'inf' : '-inf';
   if (value === 0) return Object.is(value, -0) ? '-0' : '0';
@@ -16,10 +16,10 @@ export function general(value: number, digits: number, keepsZeros = false): stri
   return `${short}e${exponent < 0 ? '-' : '+'}${String(Math.abs(exponent)).padStart(2, '0')}`;
 }
 
-export function numberText(value: number): string {
+export function formatNumber(value: number): string {
   return Number.isSafeInteger(value) && Math.abs(value) < 1e14 && !Object.is(value, -0)
     ? String(value)
-    : general(value, 14);
+    : formatGeneral(value, 14);
 }
 
 /** Coerces a value for arithmetic. Returns undefined if it is not a number or a numeric string. */
@@ -32,7 +32,7 @@ export function toNumber(value: LuaValue): number | undefined {
 /** Converts a string or number to text. Returns undefined for other types. */
 export function toText(value: LuaValue): string | undefined {
   return typeof value === 'number'
-    ? numberText(value)
+    ? formatNumber(value)
     : typeof value === 'string'
       ? value
       : undefined;

@@ -1,9 +1,9 @@
-import { numberText, toNumber, toText } from './numbers.ts';
+import { formatNumber, toNumber, toText } from './numbers.ts';
 import { LuaTable } from './table.ts';
 import { LuaError, isTrue, typeOf, type LuaFunction, type LuaValue } from './value.ts';
 
 /** A script whose loops exceed this many iterations is assumed never to terminate. */
-const MOST_TURNS = 50_000_000;
+const MAX_LOOP_ITERATIONS = 50_000_000;
 
 /**
  * The runtime that compiled code calls for each operation. `what` names the operand in error
@@ -14,7 +14,7 @@ export class Operators {
   readonly strings = new LuaTable();
   /** The line that is currently executing. */
   line = 0;
-  turns = 0;
+  iterations = 0;
   onUnsupported: ((feature: string) => void) | null = null;
 
   fail(text: string): never {
@@ -28,8 +28,9 @@ export class Operators {
   }
 
   turn(): void {
-    this.turns += 1;
-    if (this.turns > MOST_TURNS) this.reject(`a loop of more than ${MOST_TURNS} iterations`);
+    this.iterations += 1;
+    if (this.iterations > MAX_LOOP_ITERATIONS)
+      this.reject(`a loop of more than ${MAX_LOOP_ITERATIONS} iterations`);
   }
 
   #handler(value: LuaValue, event: string): LuaValue {
@@ -37,7 +38,7 @@ export class Operators {
     return value instanceof LuaTable ? value.metatable?.get(event) : undefined;
   }
 
-  index(value: LuaValue, key: LuaValue, what = ''): LuaValue {
+  index(value: LuaValue, key: LuaValue, label = ''): LuaValue {
     if (value instanceof LuaTable) {
       const found = value.get(key);
       if (found !== undefined || value.metatable === undefined) return found;
@@ -46,13 +47,13 @@ export class Operators {
     if (handler === undefined) {
       if (value instanceof LuaTable) return undefined;
       return this.fail(
-        `attempt to index ${what === '' ? '' : `${what} `}(a ${typeOf(value)} value)`,
+        `attempt to index ${label === '' ? '' : `${label} `}(a ${typeOf(value)} value)`,
       );
     }
     return typeof handler === 'function' ? handler(value, key)[0] : this.index(handler, key);
   }
 
-  setIndex(value: LuaValue, key: LuaValue, next: LuaValue, what = ''): void {
+  setIndex(value: LuaValue, key: LuaValue, next: LuaValue, label = ''): void {
     if (value instanceof LuaTable) {
       const handler =
         value.metatable === undefined || value.get(key) !== undefined
@@ -63,18 +64,20 @@ export class Operators {
       else this.setIndex(handler, key, next);
       return;
     }
-    this.fail(`attempt to index ${what === '' ? '' : `${what} `}(a ${typeOf(value)} value)`);
+    this.fail(`attempt to index ${label === '' ? '' : `${label} `}(a ${typeOf(value)} value)`);
   }
 
-  call(called: LuaValue, what: string, ...args: LuaValue[]): readonly LuaValue[] {
+  call(called: LuaValue, label: string, ...args: LuaValue[]): readonly LuaValue[] {
     if (typeof called === 'function') return called(...args);
     const handler = this.#handler(called, '__call');
     if (typeof handler === 'function') return handler(called, ...args);
-    return this.fail(`attempt to call ${what === '' ? '' : `${what} `}(a ${typeOf(called)} value)`);
+    return this.fail(
+      `attempt to call ${label === '' ? '' : `${label} `}(a ${typeOf(called)} value)`,
+    );
   }
 
-  method(self: LuaValue, name: string, what: string, ...args: LuaValue[]): readonly LuaValue[] {
-    return this.call(this.index(self, name, what), `method '${name}'`, self, ...args);
+  method(self: LuaValue, name: string, label: string, ...args: LuaValue[]): readonly LuaValue[] {
+    return this.call(this.index(self, name, label), `method '${name}'`, self, ...args);
   }
 
   arithmetic(
@@ -180,13 +183,10 @@ export class Operators {
     );
   }
 
-  table(
-    places: readonly LuaValue[],
-    entries: readonly (readonly [LuaValue, LuaValue])[],
-  ): LuaTable {
+  table(items: readonly LuaValue[], entries: readonly (readonly [LuaValue, LuaValue])[]): LuaTable {
     const table = new LuaTable();
     for (const [key, value] of entries) this.setIndex(table, key, value);
-    for (const [at, value] of places.entries()) table.set(at + 1, value);
+    for (const [at, value] of items.entries()) table.set(at + 1, value);
     return table;
   }
 
@@ -195,11 +195,11 @@ export class Operators {
     return toNumber(value) ?? this.fail(`'for' ${name} must be a number`);
   }
 
-  textOf(value: LuaValue): string {
+  stringify(value: LuaValue): string {
     const handler = typeof value === 'string' ? undefined : this.#handler(value, '__tostring');
     if (typeof handler === 'function') return handler(value)[0] as string;
     if (typeof value === 'string') return value;
-    if (typeof value === 'number') return numberText(value);
+    if (typeof value === 'number') return formatNumber(value);
     if (value === undefined) return 'nil';
     return typeof value === 'boolean' ? String(value) : `${typeOf(value)}: 0x0`;
   }

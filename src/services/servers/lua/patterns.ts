@@ -2,7 +2,7 @@ import type { Operators } from './operators.ts';
 import type { LuaValue } from './value.ts';
 
 const OPEN = -1;
-const PLACE = -2;
+const POSITION = -2;
 
 interface Capture {
   readonly start: number;
@@ -47,102 +47,111 @@ export class Matcher {
     if (this.captures.length === 0) return [this.#text.slice(start, end)];
     return this.captures.map((capture) => {
       if (capture.length === OPEN) return this.#lua.fail('unfinished capture');
-      if (capture.length === PLACE) return capture.start + 1;
+      if (capture.length === POSITION) return capture.start + 1;
       return this.#text.slice(capture.start, capture.start + capture.length);
     });
   }
 
-  #match(at: number, place: number): number {
+  #match(textIndex: number, patternIndex: number): number {
     const pattern = this.#pattern;
-    if (place === pattern.length) return at;
-    const char = pattern[place];
+    if (patternIndex === pattern.length) return textIndex;
+    const char = pattern[patternIndex];
     if (char === '(') {
-      const isPlace = pattern[place + 1] === ')';
-      return this.#begin(at, place + (isPlace ? 2 : 1), isPlace ? PLACE : OPEN);
+      const isPosition = pattern[patternIndex + 1] === ')';
+      return this.#begin(
+        textIndex,
+        patternIndex + (isPosition ? 2 : 1),
+        isPosition ? POSITION : OPEN,
+      );
     }
-    if (char === ')') return this.#end(at, place + 1);
-    if (char === '$' && place + 1 === pattern.length) return at === this.#text.length ? at : -1;
+    if (char === ')') return this.#end(textIndex, patternIndex + 1);
+    if (char === '$' && patternIndex + 1 === pattern.length)
+      return textIndex === this.#text.length ? textIndex : -1;
     if (char === '%') {
-      const next = pattern[place + 1] ?? '';
-      if (next === 'b') return this.#balanced(at, place + 2);
-      if (next === 'f') return this.#frontier(at, place + 2);
-      if (/\d/.test(next)) return this.#again(at, place + 2, Number(next) - 1);
+      const next = pattern[patternIndex + 1] ?? '';
+      if (next === 'b') return this.#balanced(textIndex, patternIndex + 2);
+      if (next === 'f') return this.#frontier(textIndex, patternIndex + 2);
+      if (/\d/.test(next))
+        return this.#backReference(textIndex, patternIndex + 2, Number(next) - 1);
     }
-    return this.#repeated(at, place, this.#itemEnd(place));
+    return this.#repeated(textIndex, patternIndex, this.#itemEnd(patternIndex));
   }
 
-  #begin(at: number, place: number, length: number): number {
-    this.captures.push({ start: at, length });
-    const end = this.#match(at, place);
+  #begin(textIndex: number, patternIndex: number, length: number): number {
+    this.captures.push({ start: textIndex, length });
+    const end = this.#match(textIndex, patternIndex);
     if (end < 0) this.captures.pop();
     return end;
   }
 
-  #end(at: number, place: number): number {
+  #end(textIndex: number, patternIndex: number): number {
     const capture = this.captures.findLast(({ length }) => length === OPEN);
     if (capture === undefined) return this.#lua.fail('invalid pattern capture');
-    capture.length = at - capture.start;
-    const end = this.#match(at, place);
+    capture.length = textIndex - capture.start;
+    const end = this.#match(textIndex, patternIndex);
     if (end < 0) capture.length = OPEN;
     return end;
   }
 
-  #balanced(at: number, place: number): number {
-    const [opens, closes] = [this.#pattern[place], this.#pattern[place + 1]];
+  #balanced(textIndex: number, patternIndex: number): number {
+    const [opens, closes] = [this.#pattern[patternIndex], this.#pattern[patternIndex + 1]];
     if (closes === undefined) return this.#lua.fail('unbalanced pattern');
-    if (this.#text[at] !== opens) return -1;
-    for (let depth = 1, next = at + 1; next < this.#text.length; next += 1) {
+    if (this.#text[textIndex] !== opens) return -1;
+    for (let depth = 1, next = textIndex + 1; next < this.#text.length; next += 1) {
       if (this.#text[next] === closes) {
         depth -= 1;
-        if (depth === 0) return this.#match(next + 1, place + 2);
+        if (depth === 0) return this.#match(next + 1, patternIndex + 2);
       } else if (this.#text[next] === opens) depth += 1;
     }
     return -1;
   }
 
-  #frontier(at: number, place: number): number {
-    if (this.#pattern[place] !== '[') return this.#lua.fail("missing '[' after '%f' in pattern");
-    const end = this.#itemEnd(place);
-    const isIn = (char: string): boolean => this.#inSet(char, place, end - 1);
-    const [before, next] = [this.#text[at - 1] ?? '\0', this.#text[at] ?? '\0'];
-    return !isIn(before) && isIn(next) ? this.#match(at, end) : -1;
+  #frontier(textIndex: number, patternIndex: number): number {
+    if (this.#pattern[patternIndex] !== '[')
+      return this.#lua.fail("missing '[' after '%f' in pattern");
+    const end = this.#itemEnd(patternIndex);
+    const isIn = (char: string): boolean => this.#inSet(char, patternIndex, end - 1);
+    const [before, next] = [this.#text[textIndex - 1] ?? '\0', this.#text[textIndex] ?? '\0'];
+    return !isIn(before) && isIn(next) ? this.#match(textIndex, end) : -1;
   }
 
-  #again(at: number, place: number, index: number): number {
+  #backReference(textIndex: number, patternIndex: number, index: number): number {
     const capture = this.captures[index];
     if (capture === undefined || capture.length === OPEN)
       return this.#lua.fail('invalid capture index');
     const text = this.#text.slice(capture.start, capture.start + capture.length);
-    return this.#text.startsWith(text, at) ? this.#match(at + text.length, place) : -1;
+    return this.#text.startsWith(text, textIndex)
+      ? this.#match(textIndex + text.length, patternIndex)
+      : -1;
   }
 
-  #repeated(at: number, place: number, end: number): number {
-    const fits = (index: number): boolean =>
-      index < this.#text.length && this.#fits(this.#text[index]!, place, end);
+  #repeated(textIndex: number, patternIndex: number, end: number): number {
+    const matches = (index: number): boolean =>
+      index < this.#text.length && this.#matchesItem(this.#text[index]!, patternIndex, end);
     switch (this.#pattern[end] ?? '') {
       case '?': {
-        const with_ = fits(at) ? this.#match(at + 1, end + 1) : -1;
-        return with_ >= 0 ? with_ : this.#match(at, end + 1);
+        const with_ = matches(textIndex) ? this.#match(textIndex + 1, end + 1) : -1;
+        return with_ >= 0 ? with_ : this.#match(textIndex, end + 1);
       }
       case '+':
-        return fits(at) ? this.#most(at + 1, end, fits) : -1;
+        return matches(textIndex) ? this.#matchGreedy(textIndex + 1, end, matches) : -1;
       case '*':
-        return this.#most(at, end, fits);
+        return this.#matchGreedy(textIndex, end, matches);
       case '-':
-        for (let next = at; ; next += 1) {
+        for (let next = textIndex; ; next += 1) {
           const found = this.#match(next, end + 1);
           if (found >= 0) return found;
-          if (!fits(next)) return -1;
+          if (!matches(next)) return -1;
         }
       default:
-        return fits(at) ? this.#match(at + 1, end) : -1;
+        return matches(textIndex) ? this.#match(textIndex + 1, end) : -1;
     }
   }
 
-  #most(at: number, end: number, fits: (index: number) => boolean): number {
-    let last = at;
-    while (fits(last)) last += 1;
-    for (; last >= at; last -= 1) {
+  #matchGreedy(textIndex: number, end: number, matches: (index: number) => boolean): number {
+    let last = textIndex;
+    while (matches(last)) last += 1;
+    for (; last >= textIndex; last -= 1) {
       const found = this.#match(last, end + 1);
       if (found >= 0) return found;
     }
@@ -150,14 +159,15 @@ export class Matcher {
   }
 
   /** Returns the pattern index after a single character, class or set. */
-  #itemEnd(place: number): number {
+  #itemEnd(patternIndex: number): number {
     const pattern = this.#pattern;
-    if (pattern[place] === '%') {
-      if (place + 1 === pattern.length) return this.#lua.fail("malformed pattern (ends with '%')");
-      return place + 2;
+    if (pattern[patternIndex] === '%') {
+      if (patternIndex + 1 === pattern.length)
+        return this.#lua.fail("malformed pattern (ends with '%')");
+      return patternIndex + 2;
     }
-    if (pattern[place] !== '[') return place + 1;
-    let end = place + (pattern[place + 1] === '^' ? 2 : 1);
+    if (pattern[patternIndex] !== '[') return patternIndex + 1;
+    let end = patternIndex + (pattern[patternIndex + 1] === '^' ? 2 : 1);
     do {
       if (end >= pattern.length) return this.#lua.fail("malformed pattern (missing ']')");
       end += pattern[end] === '%' ? 2 : 1;
@@ -165,25 +175,25 @@ export class Matcher {
     return end + 1;
   }
 
-  #fits(char: string, place: number, end: number): boolean {
-    const item = this.#pattern[place]!;
+  #matchesItem(char: string, patternIndex: number, end: number): boolean {
+    const item = this.#pattern[patternIndex]!;
     if (item === '.') return true;
-    if (item === '%') return isOfClass(char, this.#pattern[place + 1]!);
-    return item === '[' ? this.#inSet(char, place, end - 1) : item === char;
+    if (item === '%') return isOfClass(char, this.#pattern[patternIndex + 1]!);
+    return item === '[' ? this.#inSet(char, patternIndex, end - 1) : item === char;
   }
 
   /** `last` is the index of the closing bracket. */
-  #inSet(char: string, place: number, last: number): boolean {
+  #inSet(char: string, patternIndex: number, last: number): boolean {
     const pattern = this.#pattern;
-    const isNegated = pattern[place + 1] === '^';
-    for (let at = place + (isNegated ? 2 : 1); at < last; at += 1) {
-      if (pattern[at] === '%') {
-        at += 1;
-        if (isOfClass(char, pattern[at]!)) return !isNegated;
-      } else if (pattern[at + 1] === '-' && at + 2 < last) {
-        if (pattern[at]! <= char && char <= pattern[at + 2]!) return !isNegated;
-        at += 2;
-      } else if (pattern[at] === char) return !isNegated;
+    const isNegated = pattern[patternIndex + 1] === '^';
+    for (let textIndex = patternIndex + (isNegated ? 2 : 1); textIndex < last; textIndex += 1) {
+      if (pattern[textIndex] === '%') {
+        textIndex += 1;
+        if (isOfClass(char, pattern[textIndex]!)) return !isNegated;
+      } else if (pattern[textIndex + 1] === '-' && textIndex + 2 < last) {
+        if (pattern[textIndex]! <= char && char <= pattern[textIndex + 2]!) return !isNegated;
+        textIndex += 2;
+      } else if (pattern[textIndex] === char) return !isNegated;
     }
     return isNegated;
   }

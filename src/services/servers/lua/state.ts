@@ -1,12 +1,12 @@
-import { library, native } from './arguments.ts';
-import { baseFunctions, tableLibrary } from './base-library.ts';
-import { bitLibrary } from './bit-library.ts';
-import { cjsonLibrary } from './cjson.ts';
-import { cmsgpackLibrary } from './cmsgpack.ts';
+import { createLibrary, wrapNative } from './arguments.ts';
+import { createBaseFunctions, createTableLibrary } from './base-library.ts';
+import { createBitLibrary } from './bit-library.ts';
+import { createCjsonLibrary } from './cjson.ts';
+import { createCmsgpackLibrary } from './cmsgpack.ts';
 import { MathLibrary } from './math-library.ts';
-import { general } from './numbers.ts';
+import { formatGeneral } from './numbers.ts';
 import { Operators, type Compiled } from './operators.ts';
-import { stringFunctions } from './string-library.ts';
+import { createStringFunctions } from './string-library.ts';
 import { LuaTable } from './table.ts';
 import type { LuaFunction, LuaValue } from './value.ts';
 
@@ -35,16 +35,16 @@ export class LuaState {
 
   constructor() {
     const lua = this.operators;
-    for (const [name, value] of Object.entries(baseFunctions(lua))) this.define(name, value);
-    const strings = library(lua, stringFunctions(lua));
+    for (const [name, value] of Object.entries(createBaseFunctions(lua))) this.define(name, value);
+    const strings = createLibrary(lua, createStringFunctions(lua));
     lua.strings.set('__index', strings);
     this.define('string', strings);
     this.define('math', new MathLibrary(lua).table);
-    this.define('table', tableLibrary(lua));
-    this.define('bit', bitLibrary(lua));
-    this.define('cjson', cjsonLibrary(lua));
-    this.define('cmsgpack', cmsgpackLibrary(lua));
-    this.define('os', library(lua, { clock: () => 0 }));
+    this.define('table', createTableLibrary(lua));
+    this.define('bit', createBitLibrary(lua));
+    this.define('cjson', createCjsonLibrary(lua));
+    this.define('cmsgpack', createCmsgpackLibrary(lua));
+    this.define('os', createLibrary(lua, { clock: () => 0 }));
     for (const [owner, names] of Object.entries(MISSING_FUNCTIONS)) {
       const table = this.#globals.get(owner) as LuaTable;
       for (const name of names) table.set(name, () => lua.reject(`${owner}.${name}`));
@@ -54,17 +54,17 @@ export class LuaState {
     const metatable = new LuaTable();
     metatable.set(
       '__index',
-      native(lua, '', ({ all: [, name] }) =>
+      wrapNative(lua, '', ({ all: [, name] }) =>
         MISSING.includes(name as string)
           ? lua.reject(name as string)
           : lua.fail(
-              `Script attempted to access nonexistent global variable '${lua.textOf(name)}'`,
+              `Script attempted to access nonexistent global variable '${lua.stringify(name)}'`,
             ),
       ),
     );
     metatable.set(
       '__newindex',
-      native(lua, '', () => lua.fail('Attempt to modify a readonly table')),
+      wrapNative(lua, '', () => lua.fail('Attempt to modify a readonly table')),
     );
     this.#globals.metatable = metatable;
   }
@@ -82,16 +82,16 @@ export class LuaState {
   }
 
   run(script: LuaFunction): readonly LuaValue[] {
-    this.operators.turns = 0;
+    this.operators.iterations = 0;
     return script();
   }
 
   textOf(value: LuaValue): string {
-    return this.operators.textOf(value);
+    return this.operators.stringify(value);
   }
 
   /** Converts a value to a command argument. Redis formats numbers with full precision. */
-  wordOf(value: string | number): string {
-    return typeof value === 'string' ? value : general(value, 17);
+  toCommandArgument(value: string | number): string {
+    return typeof value === 'string' ? value : formatGeneral(value, 17);
   }
 }

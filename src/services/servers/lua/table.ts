@@ -8,7 +8,7 @@ export class LuaTable {
   readonly #list: LuaValue[] = [];
   readonly #others = new Map<LuaValue, LuaValue>();
   /** The position of the last {@link next} call. */
-  #walk: { key: LuaValue; readonly rest: MapIterator<[LuaValue, LuaValue]> } | null = null;
+  #cursor: { key: LuaValue; readonly rest: MapIterator<[LuaValue, LuaValue]> } | null = null;
 
   static of(list: readonly LuaValue[]): LuaTable {
     const table = new LuaTable();
@@ -33,7 +33,7 @@ export class LuaTable {
   }
 
   set(key: LuaValue, value: LuaValue): void {
-    if (typeof key === 'number' && this.#setPlace(key, value)) return;
+    if (typeof key === 'number' && this.#setArrayItem(key, value)) return;
     if (key === undefined) throw new LuaError('table index is nil');
     if (Number.isNaN(key)) throw new LuaError('table index is NaN');
     if (value === undefined) this.#others.delete(key);
@@ -41,43 +41,43 @@ export class LuaTable {
   }
 
   /** Returns false if the key does not belong in the array part. */
-  #setPlace(place: number, value: LuaValue): boolean {
+  #setArrayItem(index: number, value: LuaValue): boolean {
     const list = this.#list;
-    if (place === list.length + 1 && value !== undefined) {
+    if (index === list.length + 1 && value !== undefined) {
       list.push(value);
-      this.#others.delete(place);
+      this.#others.delete(index);
       for (let next = list.length + 1; this.#others.has(next); next += 1) {
         list.push(this.#others.get(next));
         this.#others.delete(next);
       }
       return true;
     }
-    if (place < 1 || place > list.length || !Number.isInteger(place)) return false;
-    list[place - 1] = value;
+    if (index < 1 || index > list.length || !Number.isInteger(index)) return false;
+    list[index - 1] = value;
     while (list.length > 0 && list.at(-1) === undefined) list.pop();
     return true;
   }
 
   /** Returns the entry after `key`, or undefined at the end. */
   next(key: LuaValue): readonly [LuaValue, LuaValue] | undefined {
-    const isPlace = typeof key === 'number' && key >= 1 && Number.isInteger(key);
-    if (key === undefined || (isPlace && key <= this.#list.length))
+    const isIndex = typeof key === 'number' && key >= 1 && Number.isInteger(key);
+    if (key === undefined || (isIndex && key <= this.#list.length))
       for (let at = key === undefined ? 0 : key; at < this.#list.length; at += 1)
         if (this.#list[at] !== undefined) return [at + 1, this.#list[at]];
-    if (this.#walk === null || this.#walk.key !== key || key === undefined) this.#seek(key);
-    const entry = this.#walk!.rest.next();
+    if (this.#cursor === null || this.#cursor.key !== key || key === undefined) this.#seek(key);
+    const entry = this.#cursor!.rest.next();
     if (entry.done === true) {
-      this.#walk = null;
+      this.#cursor = null;
       return undefined;
     }
-    this.#walk!.key = entry.value[0];
+    this.#cursor!.key = entry.value[0];
     return entry.value;
   }
 
   #seek(key: LuaValue): void {
-    this.#walk = { key, rest: this.#others.entries() };
+    this.#cursor = { key, rest: this.#others.entries() };
     if (!this.#others.has(key)) return;
-    for (const [other] of this.#walk.rest) if (other === key) break;
+    for (const [other] of this.#cursor.rest) if (other === key) break;
   }
 
   *entries(): Generator<readonly [LuaValue, LuaValue]> {

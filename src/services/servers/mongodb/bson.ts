@@ -4,7 +4,7 @@ import { notSimulated } from './errors.ts';
 import { isInt32, isDocument, isList } from './values.ts';
 import type { Document, Special, Value } from './values.ts';
 
-const FIRST_BYTES = 256;
+const INITIAL_CAPACITY = 256;
 
 export interface Read {
   readonly document: Document;
@@ -16,73 +16,73 @@ export interface Read {
 export function readBson(bytes: Buffer, start = 0): Read {
   const end = start + bytes.readInt32LE(start);
   const fields = new Map<string, Value>();
-  let at = start + 4;
-  while (at < end - 1) {
-    const type = bytes[at]!;
-    const nameEnd = bytes.indexOf(0, at + 1);
-    const name = bytes.toString('utf8', at + 1, nameEnd);
+  let offset = start + 4;
+  while (offset < end - 1) {
+    const type = bytes[offset]!;
+    const nameEnd = bytes.indexOf(0, offset + 1);
+    const name = bytes.toString('utf8', offset + 1, nameEnd);
     const [value, next] = readValue(type, bytes, nameEnd + 1);
     fields.set(name, value);
-    at = next;
+    offset = next;
   }
   return { document: fields, end };
 }
 
-function readValue(type: number, bytes: Buffer, at: number): readonly [Value, end: number] {
+function readValue(type: number, bytes: Buffer, offset: number): readonly [Value, end: number] {
   const special = (kind: Special['kind'], of: string | number, end: number) =>
     [{ kind, of }, end] as const;
-  const hex = (length: number): string => bytes.toString('hex', at, at + length);
+  const hex = (length: number): string => bytes.toString('hex', offset, offset + length);
   switch (type) {
     case 0x01:
-      return [bytes.readDoubleLE(at), at + 8];
+      return [bytes.readDoubleLE(offset), offset + 8];
     case 0x02:
     case 0x0e: {
-      const end = at + 4 + bytes.readInt32LE(at);
-      return [bytes.toString('utf8', at + 4, end - 1), end];
+      const end = offset + 4 + bytes.readInt32LE(offset);
+      return [bytes.toString('utf8', offset + 4, end - 1), end];
     }
     case 0x03: {
-      const { document, end } = readBson(bytes, at);
+      const { document, end } = readBson(bytes, offset);
       return [document, end];
     }
     case 0x04: {
-      const { document, end } = readBson(bytes, at);
+      const { document, end } = readBson(bytes, offset);
       return [[...document.values()], end];
     }
     case 0x05: {
-      const end = at + 5 + bytes.readInt32LE(at);
-      return special('binData', bytes.toString('hex', at + 4, end), end);
+      const end = offset + 5 + bytes.readInt32LE(offset);
+      return special('binData', bytes.toString('hex', offset + 4, end), end);
     }
     case 0x06:
     case 0x0a:
-      return [null, at];
+      return [null, offset];
     case 0x07:
-      return special('objectId', hex(12), at + 12);
+      return special('objectId', hex(12), offset + 12);
     case 0x08:
-      return [bytes[at] === 1, at + 1];
+      return [bytes[offset] === 1, offset + 1];
     case 0x09:
-      return special('date', Number(bytes.readBigInt64LE(at)), at + 8);
+      return special('date', Number(bytes.readBigInt64LE(offset)), offset + 8);
     case 0x0b: {
-      const middle = bytes.indexOf(0, at);
+      const middle = bytes.indexOf(0, offset);
       const end = bytes.indexOf(0, middle + 1);
       const flags = bytes.toString('utf8', middle + 1, end);
-      return special('regex', `${bytes.toString('utf8', at, middle)}/${flags}`, end + 1);
+      return special('regex', `${bytes.toString('utf8', offset, middle)}/${flags}`, end + 1);
     }
     case 0x0d: {
-      const end = at + 4 + bytes.readInt32LE(at);
-      return special('javascript', bytes.toString('utf8', at + 4, end - 1), end);
+      const end = offset + 4 + bytes.readInt32LE(offset);
+      return special('javascript', bytes.toString('utf8', offset + 4, end - 1), end);
     }
     case 0x10:
-      return [bytes.readInt32LE(at), at + 4];
+      return [bytes.readInt32LE(offset), offset + 4];
     case 0x11:
-      return special('timestamp', hex(8), at + 8);
+      return special('timestamp', hex(8), offset + 8);
     case 0x12:
-      return [bytes.readBigInt64LE(at), at + 8];
+      return [bytes.readBigInt64LE(offset), offset + 8];
     case 0x13:
-      return special('decimal', hex(16), at + 16);
+      return special('decimal', hex(16), offset + 16);
     case 0x7f:
-      return special('maxKey', '', at);
+      return special('maxKey', '', offset);
     case 0xff:
-      return special('minKey', '', at);
+      return special('minKey', '', offset);
     default:
       throw notSimulated(`the BSON type ${type}`);
   }
@@ -95,7 +95,7 @@ export function writeBson(document: Document): Buffer {
 }
 
 class Writer {
-  #bytes = Buffer.alloc(FIRST_BYTES);
+  #bytes = Buffer.alloc(INITIAL_CAPACITY);
   #length = 0;
 
   written(): Buffer {
@@ -118,13 +118,13 @@ class Writer {
   #value(value: Value): number {
     if (value === null) return 0x0a;
     if (typeof value === 'boolean') {
-      const at = this.#take(1);
-      this.#bytes[at] = Number(value);
+      const offset = this.#take(1);
+      this.#bytes[offset] = Number(value);
       return 0x08;
     }
     if (typeof value === 'bigint') {
-      const at = this.#take(8);
-      this.#bytes.writeBigInt64LE(BigInt.asIntN(64, value), at);
+      const offset = this.#take(8);
+      this.#bytes.writeBigInt64LE(BigInt.asIntN(64, value), offset);
       return 0x12;
     }
     if (typeof value === 'number') return this.#number(value);
@@ -133,7 +133,7 @@ class Writer {
       return 0x02;
     }
     if (isList(value)) {
-      this.document(value.map((one, at) => [String(at), one]));
+      this.document(value.map((one, offset) => [String(offset), one]));
       return 0x04;
     }
     if (isDocument(value)) {
@@ -145,26 +145,26 @@ class Writer {
 
   #number(value: number): number {
     if (isInt32(value)) {
-      const at = this.#take(4);
-      this.#bytes.writeInt32LE(value, at);
+      const offset = this.#take(4);
+      this.#bytes.writeInt32LE(value, offset);
       return 0x10;
     }
-    const at = this.#take(8);
-    this.#bytes.writeDoubleLE(value, at);
+    const offset = this.#take(8);
+    this.#bytes.writeDoubleLE(value, offset);
     return 0x01;
   }
 
   #special({ kind, of }: Special): number {
     switch (kind) {
       case 'date': {
-        const at = this.#take(8);
-        this.#bytes.writeBigInt64LE(BigInt(of), at);
+        const offset = this.#take(8);
+        this.#bytes.writeBigInt64LE(BigInt(of), offset);
         return 0x09;
       }
       case 'binData': {
-        const at = this.#take(4);
+        const offset = this.#take(4);
         const data = Buffer.from(String(of), 'hex');
-        this.#bytes.writeInt32LE(data.length - 1, at);
+        this.#bytes.writeInt32LE(data.length - 1, offset);
         this.#copy(data);
         return 0x05;
       }
@@ -195,9 +195,9 @@ class Writer {
   }
 
   #string(text: string): void {
-    const at = this.#take(4);
+    const offset = this.#take(4);
     this.#text(text);
-    this.#bytes.writeInt32LE(this.#length - at - 4, at);
+    this.#bytes.writeInt32LE(this.#length - offset - 4, offset);
   }
 
   #text(text: string): void {
@@ -205,18 +205,18 @@ class Writer {
   }
 
   #copy(data: Buffer): void {
-    const at = this.#take(data.length);
-    data.copy(this.#bytes, at);
+    const offset = this.#take(data.length);
+    data.copy(this.#bytes, offset);
   }
 
   #take(length: number): number {
-    const at = this.#length;
+    const offset = this.#length;
     this.#length += length;
     if (this.#length > this.#bytes.length) {
       const larger = Buffer.alloc(this.#length * 2);
       this.#bytes.copy(larger);
       this.#bytes = larger;
     }
-    return at;
+    return offset;
   }
 }

@@ -1,8 +1,8 @@
-import { namespaceOf } from './command.ts';
+import { getNamespace } from './command.ts';
 import type { Command } from './command.ts';
 import { MongoFailure, notSimulated } from './errors.ts';
-import { filterOf } from './filters.ts';
-import { documentOf, isDocument, isEqual, isTrue, shown } from './values.ts';
+import { compileFilter } from './filters.ts';
+import { toDocument, isDocument, isEqual, isTrue, formatValue } from './values.ts';
 import type { Document } from './values.ts';
 
 const INDEX_OPTIONS = new Set([
@@ -27,19 +27,19 @@ export const catalogueCommands: Readonly<Record<string, Command>> = {
   create: {
     options: [],
     run: (call) => {
-      const namespace = namespaceOf(call);
+      const namespace = getNamespace(call);
       if (call.store.has(namespace))
         throw new MongoFailure(48, 'NamespaceExists', `namespace ${namespace} already exists`);
       call.store.run({ op: 'create', namespace });
-      return documentOf({ ok: 1 });
+      return toDocument({ ok: 1 });
     },
   },
   drop: {
     options: [],
     run: (call) => {
-      const namespace = namespaceOf(call);
+      const namespace = getNamespace(call);
       if (call.store.has(namespace)) call.store.run({ op: 'drop', namespace });
-      return documentOf({ ns: namespace, ok: 1 });
+      return toDocument({ ns: namespace, ok: 1 });
     },
   },
   dropDatabase: {
@@ -47,7 +47,7 @@ export const catalogueCommands: Readonly<Record<string, Command>> = {
     run: ({ store, database }) => {
       for (const namespace of store.namespaces)
         if (namespace.startsWith(`${database}.`)) store.run({ op: 'drop', namespace });
-      return documentOf({ dropped: database, ok: 1 });
+      return toDocument({ dropped: database, ok: 1 });
     },
   },
   listCollections: {
@@ -57,30 +57,30 @@ export const catalogueCommands: Readonly<Record<string, Command>> = {
       const all = store.namespaces
         .filter((namespace) => namespace.startsWith(`${database}.`))
         .map((namespace) =>
-          documentOf({
+          toDocument({
             name: namespace.slice(database.length + 1),
             type: 'collection',
-            options: documentOf({}),
-            info: documentOf({ readOnly: false }),
+            options: toDocument({}),
+            info: toDocument({ readOnly: false }),
           }),
         );
-      const found = isDocument(query) ? all.filter(filterOf(query)) : all;
-      return cursors.answer(`${database}.$cmd.listCollections`, found, body.get('cursor'));
+      const found = isDocument(query) ? all.filter(compileFilter(query)) : all;
+      return cursors.open(`${database}.$cmd.listCollections`, found, body.get('cursor'));
     },
   },
   listDatabases: {
     options: ['nameOnly', 'authorizedDatabases'],
     run: ({ store }) => {
       const names = new Set(store.namespaces.map((namespace) => namespace.split('.')[0]!));
-      const databases = [...names].map((name) => documentOf({ name, empty: false }));
-      return documentOf({ databases, ok: 1 });
+      const databases = [...names].map((name) => toDocument({ name, empty: false }));
+      return toDocument({ databases, ok: 1 });
     },
   },
   createIndexes: {
     options: ['indexes', 'commitQuorum'],
     run: (call) => {
       const { store, body } = call;
-      const namespace = namespaceOf(call);
+      const namespace = getNamespace(call);
       const createdCollectionAutomatically = !store.has(namespace);
       const numIndexesBefore = store.indexes(namespace).length;
       for (const spec of body.get('indexes') as readonly Document[]) {
@@ -91,7 +91,8 @@ export const catalogueCommands: Readonly<Record<string, Command>> = {
         const same = store
           .indexes(namespace)
           .find((one) => one.get('name') === name || isEqual(one.get('key'), spec.get('key')));
-        if (same === undefined) store.run({ op: 'index', namespace, spec: asListed(spec) });
+        if (same === undefined)
+          store.run({ op: 'index', namespace, spec: normalizeIndexSpec(spec) });
         else if (!isSameIndex(same, spec))
           throw new MongoFailure(
             86,
@@ -99,7 +100,7 @@ export const catalogueCommands: Readonly<Record<string, Command>> = {
             `An existing index has the same name as the requested index, or the same key and other options: ${name as string}`,
           );
       }
-      return documentOf({
+      return toDocument({
         numIndexesBefore,
         numIndexesAfter: store.indexes(namespace).length,
         createdCollectionAutomatically,
@@ -110,39 +111,41 @@ export const catalogueCommands: Readonly<Record<string, Command>> = {
   listIndexes: {
     options: ['cursor'],
     run: (call) => {
-      const namespace = namespaceOf(call);
+      const namespace = getNamespace(call);
       if (!call.store.has(namespace)) throw noNamespace(namespace);
-      return call.cursors.answer(namespace, call.store.indexes(namespace), call.body.get('cursor'));
+      return call.cursors.open(namespace, call.store.indexes(namespace), call.body.get('cursor'));
     },
   },
   dropIndexes: {
     options: ['index'],
     run: (call) => {
       const { store, body } = call;
-      const namespace = namespaceOf(call);
+      const namespace = getNamespace(call);
       if (!store.has(namespace)) throw noNamespace(namespace);
       const indexes = store.indexes(namespace);
-      const asked = body.get('index');
-      const gone = indexes.filter(
+      const requested = body.get('index');
+      const dropped = indexes.filter(
         (one) =>
           one.get('name') !== '_id_' &&
-          (asked === '*' || one.get('name') === asked || isEqual(one.get('key'), asked)),
+          (requested === '*' ||
+            one.get('name') === requested ||
+            isEqual(one.get('key'), requested)),
       );
-      if (gone.length === 0 && asked !== '*')
+      if (dropped.length === 0 && requested !== '*')
         throw new MongoFailure(
           27,
           'IndexNotFound',
-          `index not found with name [${typeof asked === 'string' ? asked : shown(asked)}]`,
+          `index not found with name [${typeof requested === 'string' ? requested : formatValue(requested)}]`,
         );
-      for (const one of gone)
+      for (const one of dropped)
         store.run({ op: 'drop-index', namespace, name: one.get('name') as string });
-      return documentOf({ nIndexesWas: indexes.length, ok: 1 });
+      return toDocument({ nIndexesWas: indexes.length, ok: 1 });
     },
   },
 };
 
 /** Orders the fields as MongoDB lists them, with `v`, `key` and `name` first. */
-const asListed = (spec: Document): Document =>
+const normalizeIndexSpec = (spec: Document): Document =>
   new Map([['v', 2], ['key', spec.get('key')!], ['name', spec.get('name')!], ...spec]);
 
 const isSameIndex = (a: Document, b: Document): boolean =>

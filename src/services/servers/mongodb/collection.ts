@@ -1,8 +1,8 @@
 import { MongoFailure } from './errors.ts';
-import { filterOf } from './filters.ts';
+import { compileFilter } from './filters.ts';
 import type { Filter } from './filters.ts';
-import { found, itemsAt, partsOf } from './paths.ts';
-import { isDocument, keyOf, shown } from './values.ts';
+import { findValues, itemsAt, splitPath } from './paths.ts';
+import { isDocument, toKey, formatValue } from './values.ts';
 import type { Document, Value } from './values.ts';
 
 /** An index. Only unique indexes have an effect, because queries always scan. */
@@ -15,7 +15,7 @@ interface Index {
 }
 
 /** A key that a write must hold exclusively: a document's `_id`, or an entry in a unique index. */
-export interface Place {
+export interface WriteKey {
   readonly index: string | null;
   readonly key: string;
 }
@@ -44,22 +44,22 @@ export class Collection {
   }
 
   /** Returns the document or `_id` that currently occupies the key. */
-  holder({ index, key }: Place): Document | string | undefined {
+  holder({ index, key }: WriteKey): Document | string | undefined {
     return index === null ? this.documents.get(key) : this.#indexes.get(index)?.taken.get(key);
   }
 
   /**
    * Returns the keys that writing this document touches, including those of its previous version.
    */
-  placesOf(document: Document): readonly Place[] {
-    const id = keyOf(document.get('_id'));
+  getWriteKeys(document: Document): readonly WriteKey[] {
+    const id = toKey(document.get('_id'));
     const before = this.documents.get(id);
     return [
       { index: null, key: id },
       ...[...this.#indexes].flatMap(([name, index]) =>
         [
-          ...entriesOf(index, document),
-          ...(before === undefined ? [] : entriesOf(index, before)),
+          ...getIndexEntries(index, document),
+          ...(before === undefined ? [] : getIndexEntries(index, before)),
         ].map((key) => ({ index: name, key })),
       ),
     ];
@@ -67,21 +67,21 @@ export class Collection {
 
   /** Throws if the document would violate a unique index. */
   check(document: Document, namespace: string): void {
-    const id = keyOf(document.get('_id'));
+    const id = toKey(document.get('_id'));
     for (const [name, index] of this.#indexes)
-      for (const key of entriesOf(index, document)) {
+      for (const key of getIndexEntries(index, document)) {
         const other = index.taken.get(key);
         if (other !== undefined && other !== id)
-          throw duplicate(namespace, name, index.spec, document);
+          throw duplicateKeyError(namespace, name, index.spec, document);
       }
   }
 
   put(document: Document): void {
-    const id = keyOf(document.get('_id'));
+    const id = toKey(document.get('_id'));
     this.#forget(id);
     this.documents.set(id, document);
     for (const index of this.#indexes.values())
-      for (const key of entriesOf(index, document)) index.taken.set(key, id);
+      for (const key of getIndexEntries(index, document)) index.taken.set(key, id);
   }
 
   remove(id: string): void {
@@ -95,14 +95,15 @@ export class Collection {
     const index: Index = {
       spec,
       isUnique: spec.get('unique') === true,
-      covers: isDocument(partial) ? filterOf(partial) : () => true,
+      covers: isDocument(partial) ? compileFilter(partial) : () => true,
       taken: new Map(),
     };
     const name = spec.get('name') as string;
     for (const [id, document] of this.documents)
-      for (const key of entriesOf(index, document)) {
+      for (const key of getIndexEntries(index, document)) {
         const other = index.taken.get(key);
-        if (other !== undefined && other !== id) throw duplicate(namespace, name, spec, document);
+        if (other !== undefined && other !== id)
+          throw duplicateKeyError(namespace, name, spec, document);
         index.taken.set(key, id);
       }
     this.#indexes.set(name, index);
@@ -116,7 +117,7 @@ export class Collection {
     const before = this.documents.get(id);
     if (before === undefined) return;
     for (const index of this.#indexes.values())
-      for (const key of entriesOf(index, before)) index.taken.delete(key);
+      for (const key of getIndexEntries(index, before)) index.taken.delete(key);
   }
 }
 
@@ -124,23 +125,23 @@ export class Collection {
  * Returns a document's entries in a unique index, one per array item. Other indexes need no
  * entries.
  */
-function entriesOf({ spec, isUnique, covers }: Index, document: Document): readonly string[] {
+function getIndexEntries({ spec, isUnique, covers }: Index, document: Document): readonly string[] {
   if (!isUnique || !covers(document)) return [];
   const values = [...(spec.get('key') as Document).keys()].map((path) =>
-    itemsAt(document, partsOf(path)),
+    itemsAt(document, splitPath(path)),
   );
   if (spec.get('sparse') === true && values.flat().every((value) => value === undefined)) return [];
   const entries = values.reduce<readonly string[]>(
     (starts, all) =>
       starts.flatMap((start) =>
-        (all.length === 0 ? [undefined] : all).map((value) => `${start} ${keyOf(value)}`),
+        (all.length === 0 ? [undefined] : all).map((value) => `${start} ${toKey(value)}`),
       ),
     [''],
   );
   return [...new Set(entries)];
 }
 
-export function duplicate(
+export function duplicateKeyError(
   namespace: string,
   name: string,
   spec: Document,
@@ -148,8 +149,8 @@ export function duplicate(
 ): MongoFailure {
   const keyPattern = spec.get('key') as Document;
   const keyValue: Document = new Map<string, Value>(
-    [...keyPattern.keys()].map((path) => [path, found(document, partsOf(path))[0] ?? null]),
+    [...keyPattern.keys()].map((path) => [path, findValues(document, splitPath(path))[0] ?? null]),
   );
-  const text = `E11000 duplicate key error collection: ${namespace} index: ${name} dup key: ${shown(keyValue)}`;
+  const text = `E11000 duplicate key error collection: ${namespace} index: ${name} dup key: ${formatValue(keyValue)}`;
   return new MongoFailure(11_000, 'DuplicateKey', text, { duplicate: { keyPattern, keyValue } });
 }

@@ -1,6 +1,6 @@
 import type { Cursors } from './cursors.ts';
 import { notSimulated } from './errors.ts';
-import type { Surroundings } from './stages.ts';
+import type { PipelineContext } from './stages.ts';
 import type { Store } from './store.ts';
 import { isTrue } from './values.ts';
 import type { Document, Value } from './values.ts';
@@ -12,7 +12,7 @@ export interface Call {
   readonly database: string;
   /** Inside a transaction, this is the transaction's snapshot. */
   readonly store: Store;
-  readonly surroundings: Surroundings;
+  readonly context: PipelineContext;
   readonly cursors: Cursors;
   readonly newId: () => Value;
 }
@@ -30,7 +30,7 @@ export interface Command {
  * Options that every command accepts. The server handles sessions, concerns and preferences, and
  * the others do not affect results.
  */
-const ANY = new Set([
+const COMMON_OPTIONS = new Set([
   'lsid',
   '$db',
   'txnNumber',
@@ -51,12 +51,12 @@ const ANY = new Set([
   'bypassDocumentValidation',
 ]);
 
-export function refuseOptions({ name, body }: Call, known: readonly string[]): void {
+export function validateOptions({ name, body }: Call, known: readonly string[]): void {
   for (const [option, value] of body)
-    if (option !== name && !ANY.has(option) && !known.includes(option) && isTrue(value))
+    if (option !== name && !COMMON_OPTIONS.has(option) && !known.includes(option) && isTrue(value))
       throw notSimulated(`the option ${option} of ${name}`);
 }
 
 /** Returns the namespace of the collection named in the command's first field. */
-export const namespaceOf = ({ name, body, database }: Call): string =>
+export const getNamespace = ({ name, body, database }: Call): string =>
   `${database}.${body.get(name) as string}`;

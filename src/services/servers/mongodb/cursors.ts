@@ -1,5 +1,5 @@
 import { MongoFailure } from './errors.ts';
-import { documentOf, isDocument } from './values.ts';
+import { toDocument, isDocument } from './values.ts';
 import type { Document, Value } from './values.ts';
 
 const FIRST_BATCH = 101;
@@ -20,9 +20,9 @@ export class Cursors {
    * Returns the first batch, and opens a cursor for the rest. `options` may contain `batchSize` and
    * `singleBatch`.
    */
-  answer(namespace: string, documents: readonly Document[], options: Value = null): Document {
-    const asked = isDocument(options) ? options.get('batchSize') : undefined;
-    const size = asked === undefined ? FIRST_BATCH : Number(asked);
+  open(namespace: string, documents: readonly Document[], options: Value = null): Document {
+    const requestedSize = isDocument(options) ? options.get('batchSize') : undefined;
+    const size = requestedSize === undefined ? FIRST_BATCH : Number(requestedSize);
     const isSingle = isDocument(options) && options.get('singleBatch') === true;
     let id = 0n;
     if (documents.length > size && !isSingle) {
@@ -30,8 +30,8 @@ export class Cursors {
       id = this.#last;
       this.#open.set(id, documents.slice(size));
     }
-    return documentOf({
-      cursor: documentOf({ firstBatch: documents.slice(0, size), id, ns: namespace }),
+    return toDocument({
+      cursor: toDocument({ firstBatch: documents.slice(0, size), id, ns: namespace }),
       ok: 1,
     });
   }
@@ -41,11 +41,15 @@ export class Cursors {
     if (rest === undefined)
       throw new MongoFailure(43, 'CursorNotFound', `cursor id ${id} not found`);
     const size = batchSize ?? rest.length;
-    const isOver = rest.length <= size;
-    if (isOver) this.#open.delete(id);
+    const isExhausted = rest.length <= size;
+    if (isExhausted) this.#open.delete(id);
     else this.#open.set(id, rest.slice(size));
-    return documentOf({
-      cursor: documentOf({ nextBatch: rest.slice(0, size), id: isOver ? 0n : id, ns: namespace }),
+    return toDocument({
+      cursor: toDocument({
+        nextBatch: rest.slice(0, size),
+        id: isExhausted ? 0n : id,
+        ns: namespace,
+      }),
       ok: 1,
     });
   }

@@ -5,37 +5,37 @@ import type { Value } from './values.ts';
 type Result = Value | undefined;
 
 /** Dates are evaluated in UTC. A time zone is reported as not simulated. */
-const partOf =
+const createDatePartOperator =
   (part: (date: Date) => number) =>
   (value: Result): Result => {
     if (isDocument(value)) throw notSimulated('a time zone in an expression');
     return isSpecial(value, 'date') ? part(new Date(value.of)) : null;
   };
 
-const padded = (value: number, length = 2): string => String(value).padStart(length, '0');
+const pad = (value: number, length = 2): string => String(value).padStart(length, '0');
 
 const FORMATS = new Map<string, (date: Date) => string>([
-  ['%Y', (date) => padded(date.getUTCFullYear(), 4)],
-  ['%m', (date) => padded(date.getUTCMonth() + 1)],
-  ['%d', (date) => padded(date.getUTCDate())],
-  ['%H', (date) => padded(date.getUTCHours())],
-  ['%M', (date) => padded(date.getUTCMinutes())],
-  ['%S', (date) => padded(date.getUTCSeconds())],
-  ['%L', (date) => padded(date.getUTCMilliseconds(), 3)],
+  ['%Y', (date) => pad(date.getUTCFullYear(), 4)],
+  ['%m', (date) => pad(date.getUTCMonth() + 1)],
+  ['%d', (date) => pad(date.getUTCDate())],
+  ['%H', (date) => pad(date.getUTCHours())],
+  ['%M', (date) => pad(date.getUTCMinutes())],
+  ['%S', (date) => pad(date.getUTCSeconds())],
+  ['%L', (date) => pad(date.getUTCMilliseconds(), 3)],
   ['%z', () => '+0000'],
   ['%%', () => '%'],
 ]);
 
 /** Date expression operators. */
 export const dateOperators = new Map<string, (value: Result) => Result>([
-  ['$year', partOf((date) => date.getUTCFullYear())],
-  ['$month', partOf((date) => date.getUTCMonth() + 1)],
-  ['$dayOfMonth', partOf((date) => date.getUTCDate())],
-  ['$dayOfWeek', partOf((date) => date.getUTCDay() + 1)],
-  ['$hour', partOf((date) => date.getUTCHours())],
-  ['$minute', partOf((date) => date.getUTCMinutes())],
-  ['$second', partOf((date) => date.getUTCSeconds())],
-  ['$millisecond', partOf((date) => date.getUTCMilliseconds())],
+  ['$year', createDatePartOperator((date) => date.getUTCFullYear())],
+  ['$month', createDatePartOperator((date) => date.getUTCMonth() + 1)],
+  ['$dayOfMonth', createDatePartOperator((date) => date.getUTCDate())],
+  ['$dayOfWeek', createDatePartOperator((date) => date.getUTCDay() + 1)],
+  ['$hour', createDatePartOperator((date) => date.getUTCHours())],
+  ['$minute', createDatePartOperator((date) => date.getUTCMinutes())],
+  ['$second', createDatePartOperator((date) => date.getUTCSeconds())],
+  ['$millisecond', createDatePartOperator((date) => date.getUTCMilliseconds())],
   [
     '$toDate',
     (value) => {

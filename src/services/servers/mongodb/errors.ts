@@ -26,12 +26,12 @@ export class MongoFailure extends Error {
 }
 
 /** Runs `act` and prefixes its errors as MongoDB's plan executor does. */
-export function during<T>(what: string, act: () => T): T {
+export function withExecutorError<T>(operation: string, act: () => T): T {
   try {
     return act();
   } catch (error) {
     if (!(error instanceof MongoFailure)) throw error;
-    const text = `Plan executor error during ${what} :: caused by :: ${error.message}`;
+    const text = `Plan executor error during ${operation} :: caused by :: ${error.message}`;
     throw new MongoFailure(error.code, error.codeName, text, error);
   }
 }
@@ -45,8 +45,12 @@ export const typeMismatch = (text: string): MongoFailure =>
  * Error for a feature that real MongoDB has and the simulation lacks. This text is not from
  * MongoDB.
  */
-export const notSimulated = (what: string): MongoFailure =>
-  new MongoFailure(NOT_IMPLEMENTED, 'NotImplemented', `${what} is not simulated by splitbrain`);
+export const notSimulated = (operation: string): MongoFailure =>
+  new MongoFailure(
+    NOT_IMPLEMENTED,
+    'NotImplemented',
+    `${operation} is not simulated by splitbrain`,
+  );
 
 /**
  * Returns the argument of {@link notSimulated} if that function made the error, and null otherwise.

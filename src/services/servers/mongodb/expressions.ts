@@ -1,6 +1,6 @@
 import { dateOperators } from './date-operators.ts';
 import { badValue, MongoFailure, notSimulated } from './errors.ts';
-import { partsOf, valueAt } from './paths.ts';
+import { splitPath, valueAt } from './paths.ts';
 import { REAL_EXPRESSIONS } from './real-names.ts';
 import {
   compare,
@@ -10,7 +10,7 @@ import {
   isNumber,
   isSpecial,
   isTrue,
-  keyOf,
+  toKey,
   typeOf,
 } from './values.ts';
 import type { Document, Value } from './values.ts';
@@ -21,16 +21,16 @@ export type Variables = ReadonlyMap<string, Result>;
 export type Expression = (variables: Variables) => Result;
 
 /** Compiles an aggregation expression, so that it can be evaluated for many documents. */
-export function expressionOf(value: Value): Expression {
-  if (typeof value === 'string' && value.startsWith('$')) return pathOf(value);
+export function compileExpression(value: Value): Expression {
+  if (typeof value === 'string' && value.startsWith('$')) return compilePath(value);
   if (isList(value)) {
-    const items = value.map(expressionOf);
+    const items = value.map(compileExpression);
     return (variables) => items.map((item) => item(variables) ?? null);
   }
   if (!isDocument(value)) return () => value;
   const [name = '', operand = null] = [...value][0] ?? [];
-  if (name.startsWith('$')) return operationOf(name, operand);
-  const fields = [...value].map(([field, one]) => [field, expressionOf(one)] as const);
+  if (name.startsWith('$')) return compileOperator(name, operand);
+  const fields = [...value].map(([field, one]) => [field, compileExpression(one)] as const);
   return (variables) =>
     new Map(
       fields.flatMap(([field, one]) => {
@@ -40,9 +40,9 @@ export function expressionOf(value: Value): Expression {
     );
 }
 
-function pathOf(text: string): Expression {
+function compilePath(text: string): Expression {
   const isVariable = text.startsWith('$$');
-  const [name, ...rest] = partsOf(text.slice(isVariable ? 2 : 1));
+  const [name, ...rest] = splitPath(text.slice(isVariable ? 2 : 1));
   const [variable, parts] = isVariable ? [name!, rest] : ['CURRENT', [name!, ...rest]];
   if (variable === 'REMOVE') return () => undefined;
   return (variables) => {
@@ -51,34 +51,34 @@ function pathOf(text: string): Expression {
   };
 }
 
-function operationOf(name: string, operand: Value): Expression {
-  const form = forms.get(name);
+function compileOperator(name: string, operand: Value): Expression {
+  const form = specialForms.get(name);
   if (form !== undefined) return form(operand);
   const operator = operators.get(name) ?? dateOperators.get(name);
   if (operator === undefined)
     throw REAL_EXPRESSIONS.has(name)
       ? notSimulated(`${name} in an expression`)
       : new MongoFailure(168, 'InvalidPipelineOperator', `Unrecognized expression '${name}'`);
-  const args = (isList(operand) ? operand : [operand]).map(expressionOf);
+  const args = (isList(operand) ? operand : [operand]).map(compileExpression);
   return (variables) => operator(...args.map((arg) => arg(variables)));
 }
 
 /** Compiles a named argument, as in `{ $filter: { input, as, cond } }`. */
 const argument = (operand: Value, name: string): Expression => {
   const value = (operand as Document).get(name);
-  return value === undefined ? () => undefined : expressionOf(value);
+  return value === undefined ? () => undefined : compileExpression(value);
 };
 const nameIn = (operand: Value, name: string): string =>
   ((operand as Document).get(name) as string | undefined) ?? 'this';
 
 /** Operators that do not evaluate all their arguments eagerly. */
-const forms = new Map<string, (operand: Value) => Expression>([
+const specialForms = new Map<string, (operand: Value) => Expression>([
   ['$literal', (operand) => () => operand],
   [
     '$cond',
     (operand) => {
       const [test, yes, no] = isList(operand)
-        ? operand.map(expressionOf)
+        ? operand.map(compileExpression)
         : ['if', 'then', 'else'].map((name) => argument(operand, name));
       return (variables) => (isTrue(test!(variables)) ? yes!(variables) : no!(variables));
     },
@@ -98,7 +98,7 @@ const forms = new Map<string, (operand: Value) => Expression>([
     '$let',
     (operand) => {
       const bound = [...((operand as Document).get('vars') as Document)].map(
-        ([name, value]) => [name, expressionOf(value)] as const,
+        ([name, value]) => [name, compileExpression(value)] as const,
       );
       const within = argument(operand, 'in');
       return (variables) =>
@@ -172,10 +172,10 @@ const isWhole = (a: number | bigint, b: number | bigint): boolean =>
     ? Number.isInteger(Number(a)) && Number.isInteger(Number(b))
     : typeof a === 'bigint';
 
-const compared =
-  (holds: (difference: number) => boolean) =>
+const createComparison =
+  (test: (difference: number) => boolean) =>
   (a: Result, b: Result): boolean =>
-    holds(a === undefined && b !== undefined ? -1 : compare(a, b));
+    test(a === undefined && b !== undefined ? -1 : compare(a, b));
 
 /** Returns the items of a single array argument, or else all arguments. */
 const spread = (args: readonly Result[]): readonly Result[] =>
@@ -191,8 +191,8 @@ export function average(values: readonly Result[]): Value {
 
 /** `sign` is 1 for the minimum and -1 for the maximum. */
 export function extreme(values: readonly Result[], sign: number): Value {
-  const there = values.filter((value) => value !== undefined && value !== null);
-  return there.reduce<Value>(
+  const present = values.filter((value) => value !== undefined && value !== null);
+  return present.reduce<Value>(
     (best, value) => (best === null || compare(value, best) * sign < 0 ? value : best),
     null,
   );
@@ -204,27 +204,27 @@ export const distinct = (values: readonly Result[]): Value[] =>
     return all;
   }, []);
 
-const textOf = (value: Result): string => {
+const toText = (value: Result): string => {
   if (value === undefined || value === null) return '';
   if (typeof value === 'string') return value;
   if (isSpecial(value, 'date')) return new Date(value.of).toISOString();
-  return isSpecial(value, 'objectId') ? String(value.of) : keyOf(value);
+  return isSpecial(value, 'objectId') ? String(value.of) : toKey(value);
 };
 const toNumber = (value: Result): Value => {
   if (value === undefined || value === null) return null;
   const number = isSpecial(value, 'date') ? Number(value.of) : Number(value);
-  if (Number.isNaN(number)) throw badValue(`Failed to parse number '${textOf(value)}'`);
+  if (Number.isNaN(number)) throw badValue(`Failed to parse number '${toText(value)}'`);
   return number;
 };
 const whole = (value: Result): Value => {
   const number = toNumber(value);
   return number === null ? null : Math.trunc(number as number);
 };
-const listOf = (value: Result): readonly Value[] => {
+const expectArray = (value: Result): readonly Value[] => {
   if (!isList(value)) throw badValue('an array is needed');
   return value;
 };
-const rounded = (value: number, places = 0): number => {
+const round = (value: number, places = 0): number => {
   // Ties round to even.
   const scaled = Number(`${value}e${places}`);
   const [low, rest] = [Math.floor(scaled), scaled - Math.floor(scaled)];
@@ -233,12 +233,12 @@ const rounded = (value: number, places = 0): number => {
 };
 
 const operators = new Map<string, (...args: Result[]) => Result>([
-  ['$eq', compared((difference) => difference === 0)],
-  ['$ne', compared((difference) => difference !== 0)],
-  ['$gt', compared((difference) => difference > 0)],
-  ['$gte', compared((difference) => difference >= 0)],
-  ['$lt', compared((difference) => difference < 0)],
-  ['$lte', compared((difference) => difference <= 0)],
+  ['$eq', createComparison((difference) => difference === 0)],
+  ['$ne', createComparison((difference) => difference !== 0)],
+  ['$gt', createComparison((difference) => difference > 0)],
+  ['$gte', createComparison((difference) => difference >= 0)],
+  ['$lt', createComparison((difference) => difference < 0)],
+  ['$lte', createComparison((difference) => difference <= 0)],
   ['$cmp', (a, b) => Math.sign(compare(a, b))],
   ['$and', (...args) => args.every(isTrue)],
   ['$or', (...args) => args.some(isTrue)],
@@ -274,7 +274,7 @@ const operators = new Map<string, (...args: Result[]) => Result>([
   ['$ceil', arithmetic((a) => Math.ceil(a))],
   ['$floor', arithmetic((a) => Math.floor(a))],
   ['$trunc', arithmetic((a) => Math.trunc(a))],
-  ['$round', arithmetic((a, places) => rounded(a, places))],
+  ['$round', arithmetic((a, places) => round(a, places))],
   ['$sqrt', arithmetic((a) => Math.sqrt(a))],
   ['$pow', arithmetic((a, b) => a ** b)],
   ['$sum', (...args) => sum(spread(args))],
@@ -282,50 +282,53 @@ const operators = new Map<string, (...args: Result[]) => Result>([
   ['$min', (...args) => extreme(spread(args), 1)],
   ['$max', (...args) => extreme(spread(args), -1)],
   ['$concat', (...args) => (args.every((arg) => typeof arg === 'string') ? args.join('') : null)],
-  ['$toUpper', (value) => textOf(value).toUpperCase()],
-  ['$toLower', (value) => textOf(value).toLowerCase()],
-  ['$strLenCP', (value) => Array.from(textOf(value)).length],
+  ['$toUpper', (value) => toText(value).toUpperCase()],
+  ['$toLower', (value) => toText(value).toLowerCase()],
+  ['$strLenCP', (value) => Array.from(toText(value)).length],
   [
     '$substrCP',
     (value, from, length) =>
-      Array.from(textOf(value))
+      Array.from(toText(value))
         .slice(Number(from), Number(from) + Number(length))
         .join(''),
   ],
-  ['$split', (value, by) => (value == null ? null : textOf(value).split(textOf(by)))],
-  ['$toString', (value) => (value == null ? null : textOf(value))],
+  ['$split', (value, by) => (value == null ? null : toText(value).split(toText(by)))],
+  ['$toString', (value) => (value == null ? null : toText(value))],
   ['$toInt', whole],
   ['$toLong', whole],
   ['$toDouble', toNumber],
   ['$type', (value) => (value === undefined ? 'missing' : typeName(value))],
   ['$isArray', isList],
-  ['$size', (value) => listOf(value).length],
-  ['$in', (value, list) => listOf(list).some((one) => isEqual(one, value))],
-  ['$arrayElemAt', (list, at) => (list == null ? null : listOf(list).at(Number(at)))],
-  ['$first', (list) => (list == null ? null : listOf(list)[0])],
-  ['$last', (list) => (list == null ? null : listOf(list).at(-1))],
+  ['$size', (value) => expectArray(value).length],
+  ['$in', (value, list) => expectArray(list).some((one) => isEqual(one, value))],
+  ['$arrayElemAt', (list, at) => (list == null ? null : expectArray(list).at(Number(at)))],
+  ['$first', (list) => (list == null ? null : expectArray(list)[0])],
+  ['$last', (list) => (list == null ? null : expectArray(list).at(-1))],
   [
     '$slice',
     (list, from, length) => {
       if (list == null) return null;
       const [first, count] = [Number(from), Number(length)];
-      if (length !== undefined) return listOf(list).slice(first).slice(0, count);
-      return first < 0 ? listOf(list).slice(first) : listOf(list).slice(0, first);
+      if (length !== undefined) return expectArray(list).slice(first).slice(0, count);
+      return first < 0 ? expectArray(list).slice(first) : expectArray(list).slice(0, first);
     },
   ],
   ['$concatArrays', (...args) => (args.every(isList) ? args.flatMap((list) => list) : null)],
-  ['$reverseArray', (list) => (list == null ? null : [...listOf(list)].reverse())],
+  ['$reverseArray', (list) => (list == null ? null : [...expectArray(list)].reverse())],
   ['$setUnion', (...args) => (args.every(isList) ? distinct(args.flat()) : null)],
   [
     '$setIntersection',
     (first, ...others) =>
-      distinct(listOf(first)).filter((one) =>
-        others.every((other) => listOf(other).some((value) => isEqual(value, one))),
+      distinct(expectArray(first)).filter((one) =>
+        others.every((other) => expectArray(other).some((value) => isEqual(value, one))),
       ),
   ],
   [
     '$setDifference',
-    (a, b) => distinct(listOf(a)).filter((one) => !listOf(b).some((value) => isEqual(value, one))),
+    (a, b) =>
+      distinct(expectArray(a)).filter(
+        (one) => !expectArray(b).some((value) => isEqual(value, one)),
+      ),
   ],
   [
     '$mergeObjects',
@@ -349,7 +352,7 @@ const operators = new Map<string, (...args: Result[]) => Result>([
       list == null
         ? null
         : new Map(
-            listOf(list).map((one) =>
+            expectArray(list).map((one) =>
               isDocument(one)
                 ? [one.get('k') as string, one.get('v')!]
                 : (one as readonly [string, Value]),

@@ -1,9 +1,9 @@
 // The mingo package is not used because it does not compare BSON number types by value, as MongoDB
 // does.
 import { badValue, notSimulated } from './errors.ts';
-import { expressionOf } from './expressions.ts';
+import { compileExpression } from './expressions.ts';
 import type { Variables } from './expressions.ts';
-import { candidates, found, partsOf } from './paths.ts';
+import { findCandidates, findValues, splitPath } from './paths.ts';
 import { REAL_QUERY_OPERATORS } from './real-names.ts';
 import {
   compare,
@@ -24,42 +24,42 @@ type Test = (values: Values, whole: Values) => boolean;
 type Values = readonly (Value | undefined)[];
 
 /** Compiles a query to a predicate. */
-export function filterOf(query: Document, variables: Variables = new Map()): Filter {
-  const tests = [...query].map(([name, value]) => clauseOf(name, value, variables));
+export function compileFilter(query: Document, variables: Variables = new Map()): Filter {
+  const tests = [...query].map(([name, value]) => compileClause(name, value, variables));
   return (document) => tests.every((test) => test(document));
 }
 
-function clauseOf(name: string, value: Value, variables: Variables): Filter {
-  if (!name.startsWith('$')) return fieldOf(name, value, variables);
+function compileClause(name: string, value: Value, variables: Variables): Filter {
+  if (!name.startsWith('$')) return compileField(name, value, variables);
   if (name === '$comment') return () => true;
   if (name === '$expr') {
-    const expression = expressionOf(value);
+    const expression = compileExpression(value);
     return (document) =>
       isTrue(expression(new Map([...variables, ['ROOT', document], ['CURRENT', document]])));
   }
   if (!['$and', '$or', '$nor'].includes(name)) throw unknownOperator(name);
   if (!isList(value) || value.length === 0) throw badValue(`${name} must be a nonempty array`);
-  const filters = value.map((one) => filterOf(one as Document, variables));
+  const filters = value.map((one) => compileFilter(one as Document, variables));
   if (name === '$and') return (document) => filters.every((filter) => filter(document));
   const isOne: Filter = (document) => filters.some((filter) => filter(document));
   return name === '$or' ? isOne : (document) => !isOne(document);
 }
 
-function fieldOf(path: string, value: Value, variables: Variables): Filter {
-  const parts = partsOf(path);
-  const test = conditionOf(value, variables);
-  return (document) => test(candidates(document, parts), found(document, parts));
+function compileField(path: string, value: Value, variables: Variables): Filter {
+  const parts = splitPath(path);
+  const test = compileCondition(value, variables);
+  return (document) => test(findCandidates(document, parts), findValues(document, parts));
 }
 
 const hasOperators = (value: Value): value is Document =>
   isDocument(value) && [...value.keys()][0]?.startsWith('$') === true;
 
-function conditionOf(value: Value, variables: Variables): Test {
-  if (isSpecial(value, 'regex')) return regexTest(regexOf(value));
+function compileCondition(value: Value, variables: Variables): Test {
+  if (isSpecial(value, 'regex')) return regexTest(toRegExp(value));
   if (!hasOperators(value)) return equals(value);
   const tests = [...value].flatMap(([name, operand]) => {
     if (name === '$options') return [];
-    if (name === '$regex') return [regexTest(regexOf(operand, value.get('$options')))];
+    if (name === '$regex') return [regexTest(toRegExp(operand, value.get('$options')))];
     const operator = operators.get(name);
     if (operator === undefined) throw unknownOperator(name);
     return [operator(operand, variables)];
@@ -73,10 +73,10 @@ const equals =
     values.some((value) => isEqual(value, operand));
 
 const ordered =
-  (holds: (difference: number) => boolean) =>
+  (accepts: (difference: number) => boolean) =>
   (operand: Value): Test =>
   (values) =>
-    values.some((value) => typeOf(value) === typeOf(operand) && holds(compare(value, operand)));
+    values.some((value) => typeOf(value) === typeOf(operand) && accepts(compare(value, operand)));
 
 const not =
   (test: Test): Test =>
@@ -86,7 +86,7 @@ const not =
 function oneOf(operand: Value): Test {
   if (!isList(operand)) throw badValue('$in needs an array');
   const tests = operand.map((one) =>
-    isSpecial(one, 'regex') ? regexTest(regexOf(one)) : equals(one),
+    isSpecial(one, 'regex') ? regexTest(toRegExp(one)) : equals(one),
   );
   return (values, whole) => tests.some((test) => test(values, whole));
 }
@@ -100,7 +100,7 @@ const operators = new Map<string, (operand: Value, variables: Variables) => Test
   ['$lte', ordered((difference) => difference <= 0)],
   ['$in', oneOf],
   ['$nin', (operand) => not(oneOf(operand))],
-  ['$not', (operand, variables) => not(conditionOf(operand, variables))],
+  ['$not', (operand, variables) => not(compileCondition(operand, variables))],
   ['$exists', (operand) => (values) => values.some((one) => one !== undefined) === isTrue(operand)],
   [
     '$type',
@@ -127,21 +127,21 @@ const operators = new Map<string, (operand: Value, variables: Variables) => Test
   [
     '$all',
     (operand, variables) => {
-      const tests = (operand as readonly Value[]).map((one) => conditionOf(one, variables));
+      const tests = (operand as readonly Value[]).map((one) => compileCondition(one, variables));
       return (values, whole) => tests.length > 0 && tests.every((test) => test(values, whole));
     },
   ],
   [
     '$elemMatch',
     (operand, variables) => {
-      const holds = elementTest(operand, variables);
-      return (_, whole) => whole.some((value) => isList(value) && value.some(holds));
+      const accepts = compileElementTest(operand, variables);
+      return (_, whole) => whole.some((value) => isList(value) && value.some(accepts));
     },
   ],
 ]);
 
 /** Compiles the test that `$elemMatch` and `$pull` apply to each array item. */
-export function elementTest(
+export function compileElementTest(
   operand: Value,
   variables: Variables = new Map(),
 ): (item: Value) => boolean {
@@ -149,10 +149,10 @@ export function elementTest(
     !isDocument(operand) ||
     (hasOperators(operand) && !['$and', '$or', '$nor', '$expr'].includes([...operand.keys()][0]!));
   if (!isOfValue) {
-    const filter = filterOf(operand, variables);
+    const filter = compileFilter(operand, variables);
     return (item) => isDocument(item) && filter(item);
   }
-  const test = conditionOf(operand, variables);
+  const test = compileCondition(operand, variables);
   return (item) => test([item], [item]);
 }
 
@@ -161,7 +161,7 @@ const regexTest =
   (values) =>
     values.some((value) => typeof value === 'string' && regex.test(value));
 
-function regexOf(value: Value, options?: Value): RegExp {
+function toRegExp(value: Value, options?: Value): RegExp {
   if (typeof value !== 'string' && !isSpecial(value, 'regex'))
     throw badValue('$regex has to be a string');
   const text = typeof value === 'string' ? `${value}/` : String(value.of);

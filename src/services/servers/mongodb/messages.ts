@@ -19,12 +19,12 @@ export interface Request {
   /** True for a legacy OP_QUERY handshake, which needs an OP_REPLY. */
   readonly isQuery: boolean;
   /** True if the client expects no response (`w: 0`). */
-  readonly isSilent: boolean;
+  readonly isUnacknowledged: boolean;
   /**
    * True if the client allows multiple responses (`exhaustAllowed`), as a driver's server monitor
    * does.
    */
-  readonly isWatching: boolean;
+  readonly allowsExhaust: boolean;
 }
 
 /** Splits a byte stream into wire protocol messages. */
@@ -43,52 +43,52 @@ export class MessageReader {
     if (this.#bytes.length < length) return null;
     const message = this.#bytes.subarray(0, length);
     this.#bytes = this.#bytes.subarray(length);
-    return requestOf(message);
+    return parseRequest(message);
   }
 }
 
-function requestOf(message: Buffer): Request {
+function parseRequest(message: Buffer): Request {
   const id = message.readInt32LE(4);
   const code = message.readInt32LE(12);
   if (code === OP_QUERY) {
     const nameEnd = message.indexOf(0, HEADER + 4);
     const [database = ''] = message.toString('utf8', HEADER + 4, nameEnd).split('.');
     const { document: body } = readBson(message, nameEnd + 9);
-    return { id, body, database, isQuery: true, isSilent: false, isWatching: false };
+    return { id, body, database, isQuery: true, isUnacknowledged: false, allowsExhaust: false };
   }
   if (code !== OP_MSG) throw new Error(`unknown MongoDB opcode ${code}`);
   const flags = message.readUInt32LE(HEADER);
   const end = message.length - ((flags & CHECKSUM_PRESENT) === 0 ? 0 : 4);
   const body = new Map<string, Value>();
-  let at = HEADER + 4;
-  while (at < end) {
-    const kind = message[at];
-    at += 1;
+  let offset = HEADER + 4;
+  while (offset < end) {
+    const kind = message[offset];
+    offset += 1;
     if (kind === 0) {
-      const section = readBson(message, at);
+      const section = readBson(message, offset);
       for (const [name, value] of section.document) body.set(name, value);
-      at = section.end;
+      offset = section.end;
       continue;
     }
     // A document sequence, such as the documents of an insert.
-    const sectionEnd = at + message.readInt32LE(at);
-    const nameEnd = message.indexOf(0, at + 4);
+    const sectionEnd = offset + message.readInt32LE(offset);
+    const nameEnd = message.indexOf(0, offset + 4);
     const documents: Document[] = [];
     for (let next = nameEnd + 1; next < sectionEnd;) {
       const { document, end: after } = readBson(message, next);
       documents.push(document);
       next = after;
     }
-    body.set(message.toString('utf8', at + 4, nameEnd), documents);
-    at = sectionEnd;
+    body.set(message.toString('utf8', offset + 4, nameEnd), documents);
+    offset = sectionEnd;
   }
   return {
     id,
     body,
     database: body.get('$db') as string,
     isQuery: false,
-    isSilent: (flags & MORE_TO_COME) !== 0,
-    isWatching: (flags & EXHAUST_ALLOWED) !== 0,
+    isUnacknowledged: (flags & MORE_TO_COME) !== 0,
+    allowsExhaust: (flags & EXHAUST_ALLOWED) !== 0,
   };
 }
 
@@ -96,13 +96,13 @@ function requestOf(message: Buffer): Request {
  * Encodes a response. `isFollowed` sets `moreToCome`, which announces another response to the same
  * request.
  */
-export function answerTo(
+export function encodeResponse(
   { id, isQuery }: Pick<Request, 'id' | 'isQuery'>,
   number: number,
-  answer: Document,
+  response: Document,
   isFollowed = false,
 ): Buffer {
-  const document = writeBson(answer);
+  const document = writeBson(response);
   // OP_MSG starts with flags and the section kind. OP_REPLY starts with flags, cursor ID, start
   // index and count.
   const before = Buffer.alloc(isQuery ? 20 : 5);

@@ -5,20 +5,20 @@ import type { TcpEnd } from '../../../sim/tcp/tcp-end.ts';
 import { ANY_ADDRESS } from '../../../sim/tcp/tcp-machine.ts';
 import { Connection } from '../connection.ts';
 import { catalogueCommands } from './catalogue-commands.ts';
-import { refuseOptions } from './command.ts';
+import { validateOptions } from './command.ts';
 import type { Call, Command } from './command.ts';
 import { Cursors } from './cursors.ts';
 import { findNotSimulated, MongoFailure, notSimulated } from './errors.ts';
-import { filterOf } from './filters.ts';
-import { greeting, serverCommands, watchUs } from './greeting.ts';
+import { compileFilter } from './filters.ts';
+import { buildHelloResponse, serverCommands, getAwaitUs } from './hello.ts';
 import { Journal } from './journal.ts';
-import { answerTo, MessageReader } from './messages.ts';
+import { encodeResponse, MessageReader } from './messages.ts';
 import type { Request } from './messages.ts';
 import { readingCommands } from './reading-commands.ts';
 import { REAL_COMMANDS } from './real-names.ts';
 import { Store } from './store.ts';
-import { Held, Transactions } from './transactions.ts';
-import { dateOf, documentOf, isDocument, isNumber, keyOf } from './values.ts';
+import { WriteBlocked, Transactions } from './transactions.ts';
+import { toBsonDate, toDocument, isDocument, isNumber, toKey } from './values.ts';
 import type { Document, Value } from './values.ts';
 import { writingCommands } from './writing-commands.ts';
 
@@ -41,7 +41,7 @@ const EXPIRY_EVERY_US = 60_000_000;
 /** Timer name prefix, followed by the session ID and the transaction number. */
 const TRANSACTION_TIMER = 'transaction ';
 /** MongoDB's `transactionLifetimeLimitSeconds`. */
-const TRANSACTION_AT_MOST_US = 60_000_000;
+const MAX_TRANSACTION_US = 60_000_000;
 
 const commands: ReadonlyMap<string, Command> = new Map(
   Object.entries({
@@ -51,12 +51,14 @@ const commands: ReadonlyMap<string, Command> = new Map(
     ...serverCommands,
   }),
 );
-const ENDING = new Set(['commitTransaction', 'abortTransaction']);
+const TRANSACTION_END_COMMANDS = new Set(['commitTransaction', 'abortTransaction']);
 /** The commands that the server supports. */
-export const MONGODB_COMMANDS: readonly string[] = ['hello', ...commands.keys(), ...ENDING].sort(
-  (a, b) => (a < b ? -1 : 1),
-);
-const WRITING: ReadonlySet<string> = new Set([
+export const MONGODB_COMMANDS: readonly string[] = [
+  'hello',
+  ...commands.keys(),
+  ...TRANSACTION_END_COMMANDS,
+].sort((a, b) => (a < b ? -1 : 1));
+const WRITE_COMMANDS: ReadonlySet<string> = new Set([
   ...Object.keys(writingCommands),
   'create',
   'drop',
@@ -84,7 +86,7 @@ export class MongodbServer implements NodeProgram {
   /** Pending awaitable `hello` requests, by timer name. */
   readonly #watching = new Map<string, Waiting>();
   #connections = 0;
-  #answers = 0;
+  #responseCount = 0;
   #watched = 0;
 
   constructor(tcp: SimulatedTcp, env: NodeEnv, settings: MongodbSettings) {
@@ -97,8 +99,8 @@ export class MongodbServer implements NodeProgram {
 
   onStart(): void {
     for (const effect of this.#journal.load()) this.#store.apply(effect);
-    const place = { address: ANY_ADDRESS, port: this.#settings.port };
-    this.#tcp.machineOf(this.#env.id).listen(place, BACKLOG, (end) => {
+    const endpoint = { address: ANY_ADDRESS, port: this.#settings.port };
+    this.#tcp.machineOf(this.#env.id).listen(endpoint, BACKLOG, (end) => {
       this.#accept(end);
     });
     this.#env.setTimer(EXPIRY_TIMER, EXPIRY_EVERY_US);
@@ -109,7 +111,7 @@ export class MongodbServer implements NodeProgram {
     const watching = this.#watching.get(name);
     if (watching !== undefined) {
       this.#watching.delete(name);
-      this.#greetAgain(watching);
+      this.#sendAwaitedHello(watching);
       return;
     }
     if (name === EXPIRY_TIMER) {
@@ -118,7 +120,7 @@ export class MongodbServer implements NodeProgram {
     } else {
       const [session, number] = name.slice(TRANSACTION_TIMER.length).split(' ');
       if (this.#transactions.isOpen(session!, number!)) this.#transactions.abort(session!, number!);
-      this.#goOn();
+      this.#retryBlocked();
     }
   }
 
@@ -147,7 +149,7 @@ export class MongodbServer implements NodeProgram {
         } catch (error) {
           // The request could not be decoded, so the connection is closed without a response.
           if (!(error instanceof MongoFailure)) throw error;
-          reportUnsupported(connection, failureOf(error));
+          reportUnsupported(connection, toErrorResponse(error));
           connection.end();
         }
       },
@@ -164,28 +166,29 @@ export class MongodbServer implements NodeProgram {
 
   #serve(one: Waiting): void {
     const { connection, request } = one;
-    const afterUs = watchUs(request.body, this.#env.incarnation);
+    const afterUs = getAwaitUs(request.body, this.#env.incarnation);
     if (afterUs !== null) {
       this.#watch(one, afterUs);
       return;
     }
-    const answer = this.#answer(request);
-    if (answer === null) {
+    const response = this.#execute(request);
+    if (response === null) {
       this.#waiting.push(one);
       return;
     }
-    reportUnsupported(connection, answer);
+    reportUnsupported(connection, response);
     this.#journal.write(this.#store.takeEffects());
-    if (!request.isSilent) {
-      this.#answers += 1;
-      const bytes = answerTo(request, this.#answers, answer);
+    if (!request.isUnacknowledged) {
+      this.#responseCount += 1;
+      const bytes = encodeResponse(request, this.#responseCount, response);
       const send = (): void => {
         connection.write(bytes);
       };
       if (isAwaitingDisk(request.body)) this.#journal.whenSafe(send);
       else send();
     }
-    if (ENDING.has(commandOf(request.body)) || answer.get('ok') === 0) this.#goOn();
+    if (TRANSACTION_END_COMMANDS.has(getCommandName(request.body)) || response.get('ok') === 0)
+      this.#retryBlocked();
   }
 
   #watch(one: Waiting, afterUs: number): void {
@@ -199,55 +202,55 @@ export class MongodbServer implements NodeProgram {
    * Responds to an awaitable `hello` whose wait is over. The response serves as the driver's
    * heartbeat.
    */
-  #greetAgain({ connection, request }: Waiting): void {
-    this.#answers += 1;
-    const answer = this.#run(request, this.#store);
-    connection.write(answerTo(request, this.#answers, answer, request.isWatching));
-    if (!request.isWatching) return;
-    const next = { connection, request: { ...request, id: this.#answers } };
+  #sendAwaitedHello({ connection, request }: Waiting): void {
+    this.#responseCount += 1;
+    const response = this.#run(request, this.#store);
+    connection.write(encodeResponse(request, this.#responseCount, response, request.allowsExhaust));
+    if (!request.allowsExhaust) return;
+    const next = { connection, request: { ...request, id: this.#responseCount } };
     this.#watch(next, Number(request.body.get('maxAwaitTimeMS')) * 1_000);
   }
 
   /** Retries the blocked writes after a transaction has ended. */
-  #goOn(): void {
+  #retryBlocked(): void {
     const waiting = this.#waiting;
     this.#waiting = [];
     for (const one of waiting) this.#serve(one);
   }
 
   /** Returns the response, or null if the request must wait for a transaction. */
-  #answer(request: Request): Document | null {
+  #execute(request: Request): Document | null {
     const { body } = request;
-    const session = sessionOf(body);
-    const number = keyOf(body.get('txnNumber'));
+    const session = getSessionId(body);
+    const number = toKey(body.get('txnNumber'));
     const isInTransaction = body.get('autocommit') === false;
     try {
       if (isInTransaction) return this.#inTransaction(request, session, number);
-      const isRepeatable = body.has('txnNumber');
-      const known = this.#store.answered(session);
-      if (isRepeatable && known?.number === number) return known.answer;
-      if (!WRITING.has(commandOf(body))) return this.#run(request, this.#store);
-      return this.#transactions.outside((store) => {
-        const answer = this.#run(request, store);
-        if (isRepeatable) store.run({ op: 'answered', session, number, answer });
-        return answer;
+      const isRetryable = body.has('txnNumber');
+      const known = this.#store.getLastWrite(session);
+      if (isRetryable && known?.number === number) return known.answer;
+      if (!WRITE_COMMANDS.has(getCommandName(body))) return this.#run(request, this.#store);
+      return this.#transactions.writeOutsideTransaction((store) => {
+        const response = this.#run(request, store);
+        if (isRetryable) store.run({ op: 'answered', session, number, answer: response });
+        return response;
       });
     } catch (error) {
-      if (error instanceof Held) return null;
+      if (error instanceof WriteBlocked) return null;
       if (!(error instanceof MongoFailure)) throw error;
       // Any error aborts the transaction.
       if (isInTransaction && this.#transactions.isOpen(session, number))
         this.#transactions.abort(session, number);
-      return failureOf(error);
+      return toErrorResponse(error);
     }
   }
 
   #inTransaction(request: Request, session: string, number: string): Document {
     const { body } = request;
-    const name = commandOf(body);
-    const done = documentOf({ ok: 1 });
+    const name = getCommandName(body);
+    const done = toDocument({ ok: 1 });
     if (name === 'commitTransaction') {
-      if (this.#store.answered(session)?.number === number) return done;
+      if (this.#store.getLastWrite(session)?.number === number) return done;
       this.#transactions.commit(session, number);
       this.#store.run({ op: 'answered', session, number, answer: done });
       return done;
@@ -258,23 +261,23 @@ export class MongodbServer implements NodeProgram {
     }
     if (body.get('startTransaction') === true) {
       this.#transactions.begin(session, number);
-      this.#env.setTimer(`${TRANSACTION_TIMER}${session} ${number}`, TRANSACTION_AT_MOST_US);
+      this.#env.setTimer(`${TRANSACTION_TIMER}${session} ${number}`, MAX_TRANSACTION_US);
     }
-    const answer = this.#run(request, this.#transactions.storeOf(session, number));
-    if (answer.has('writeErrors')) this.#transactions.abort(session, number);
-    return answer;
+    const response = this.#run(request, this.#transactions.getSnapshot(session, number));
+    if (response.has('writeErrors')) this.#transactions.abort(session, number);
+    return response;
   }
 
   #run({ body, database, isQuery }: Request, store: Store): Document {
-    const name = commandOf(body);
+    const name = getCommandName(body);
     if (name === 'hello' || name.toLowerCase() === 'ismaster')
-      return greeting({
+      return buildHelloResponse({
         ...this.#settings,
         host: this.#env.name,
         incarnation: this.#env.incarnation,
         connection: this.#connections,
         nowMs: this.#nowMs(),
-        isOld: isQuery || name !== 'hello',
+        isLegacy: isQuery || name !== 'hello',
       });
     const command = commands.get(name);
     if (command === undefined)
@@ -282,17 +285,17 @@ export class MongodbServer implements NodeProgram {
         ? notSimulated(`the command ${name}`)
         : new MongoFailure(59, 'CommandNotFound', `no such command: '${name}'`);
     const random = this.#env.random('mongodb');
-    const given = body.get('let');
+    const letVariables = body.get('let');
     const call: Call = {
       name,
       body,
       database,
       store,
       cursors: this.#cursors,
-      surroundings: {
+      context: {
         variables: new Map<string, Value>([
-          ['NOW', dateOf(this.#nowMs())],
-          ...(isDocument(given) ? given : []),
+          ['NOW', toBsonDate(this.#nowMs())],
+          ...(isDocument(letVariables) ? letVariables : []),
         ]),
         random,
         from: (collection) => store.documents(`${database}.${collection}`),
@@ -307,22 +310,22 @@ export class MongodbServer implements NodeProgram {
         return { kind: 'objectId', of };
       },
     };
-    refuseOptions(call, command.options);
-    const answer = command.run(call);
-    return WRITING.has(name) ? withConcern(body, answer) : answer;
+    validateOptions(call, command.options);
+    const response = command.run(call);
+    return WRITE_COMMANDS.has(name) ? withConcern(body, response) : response;
   }
 
   /** Deletes the documents that TTL indexes have expired. */
   #expire(): void {
-    this.#transactions.outside((store) => {
+    this.#transactions.writeOutsideTransaction((store) => {
       for (const namespace of store.namespaces)
         for (const index of store.indexes(namespace)) {
           const seconds = index.get('expireAfterSeconds');
           const [path] = [...(index.get('key') as Document).keys()];
           if (!isNumber(seconds)) continue;
-          const before = dateOf(this.#nowMs() - Number(seconds) * 1_000);
-          const isOver = filterOf(documentOf({ [path!]: documentOf({ $lt: before }) }));
-          for (const document of store.documents(namespace).filter(isOver))
+          const before = toBsonDate(this.#nowMs() - Number(seconds) * 1_000);
+          const isExpired = compileFilter(toDocument({ [path!]: toDocument({ $lt: before }) }));
+          for (const document of store.documents(namespace).filter(isExpired))
             store.remove(namespace, document);
         }
     });
@@ -331,25 +334,25 @@ export class MongodbServer implements NodeProgram {
 }
 
 /** Reports errors in the response that stem from a feature that is not simulated. */
-function reportUnsupported(connection: Connection, answer: Document): void {
-  const writeErrors = (answer.get('writeErrors') ?? []) as readonly Document[];
-  for (const error of [answer, ...writeErrors]) {
+function reportUnsupported(connection: Connection, response: Document): void {
+  const writeErrors = (response.get('writeErrors') ?? []) as readonly Document[];
+  for (const error of [response, ...writeErrors]) {
     const feature = findNotSimulated(error.get('code'), error.get('errmsg') as string);
     if (feature !== null) connection.reject(`${feature} (MongoDB)`);
   }
-  if (answer.has('writeConcernError'))
+  if (response.has('writeConcernError'))
     connection.reject(
       'a MongoDB write concern with w > 1',
       "The replica set has one member: use w: 'majority'.",
     );
 }
 
-const commandOf = (body: Document): string => [...body.keys()][0] ?? '';
+const getCommandName = (body: Document): string => [...body.keys()][0] ?? '';
 
 /** Returns a session ID that contains no spaces, so that it can be part of a timer name. */
-function sessionOf(body: Document): string {
+function getSessionId(body: Document): string {
   const session = body.get('lsid');
-  return isDocument(session) ? keyOf(session.get('id')) : '';
+  return isDocument(session) ? toKey(session.get('id')) : '';
 }
 
 /**
@@ -357,13 +360,13 @@ function sessionOf(body: Document): string {
  * applies to `majority` and `linearizable` reads.
  */
 function isAwaitingDisk(body: Document): boolean {
-  const name = commandOf(body);
-  if (!WRITING.has(name) && !ENDING.has(name)) {
+  const name = getCommandName(body);
+  if (!WRITE_COMMANDS.has(name) && !TRANSACTION_END_COMMANDS.has(name)) {
     const concern = body.get('readConcern');
     const level = isDocument(concern) ? concern.get('level') : 'local';
     return level === 'majority' || level === 'linearizable';
   }
-  if (body.get('autocommit') === false && !ENDING.has(name)) return false;
+  if (body.get('autocommit') === false && !TRANSACTION_END_COMMANDS.has(name)) return false;
   const concern = body.get('writeConcern');
   if (!isDocument(concern)) return true;
   const journaled = concern.get('j');
@@ -373,20 +376,20 @@ function isAwaitingDisk(body: Document): boolean {
 }
 
 /** Adds a write concern error if `w` requires more than the single member. */
-function withConcern(body: Document, answer: Document): Document {
+function withConcern(body: Document, response: Document): Document {
   const concern = body.get('writeConcern');
   const members = isDocument(concern) ? concern.get('w') : undefined;
-  if (!isNumber(members) || Number(members) <= 1) return answer;
-  const writeConcernError = documentOf({
+  if (!isNumber(members) || Number(members) <= 1) return response;
+  const writeConcernError = toDocument({
     code: 100,
     codeName: 'UnsatisfiableWriteConcern',
     errmsg: 'Not enough data-bearing nodes',
   });
-  return new Map([...answer, ['writeConcernError', writeConcernError]]);
+  return new Map([...response, ['writeConcernError', writeConcernError]]);
 }
 
-function failureOf({ code, codeName, message, labels, duplicate }: MongoFailure): Document {
-  return documentOf({
+function toErrorResponse({ code, codeName, message, labels, duplicate }: MongoFailure): Document {
+  return toDocument({
     ok: 0,
     errmsg: message,
     code,

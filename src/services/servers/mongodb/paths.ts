@@ -1,31 +1,36 @@
 import { MongoFailure } from './errors.ts';
-import { isDocument, isList, shown } from './values.ts';
+import { isDocument, isList, formatValue } from './values.ts';
 import type { Document, Value } from './values.ts';
 
 const INDEX = /^\d+$/;
 
-export const partsOf = (path: string): readonly string[] => path.split('.');
+export const splitPath = (path: string): readonly string[] => path.split('.');
 
 /** Returns all values that a query finds at a path, descending into the documents of arrays. */
-export function found(
+export function findValues(
   value: Value | undefined,
   parts: readonly string[],
 ): readonly (Value | undefined)[] {
   const [part, ...rest] = parts;
   if (part === undefined) return [value];
-  if (isDocument(value)) return found(value.get(part), rest);
+  if (isDocument(value)) return findValues(value.get(part), rest);
   if (!isList(value)) return [undefined];
   const item = INDEX.test(part) ? value[Number(part)] : undefined;
-  const within = value.filter(isDocument).flatMap((one) => found(one, parts));
-  return item === undefined ? within : [...found(item, rest), ...within];
+  const within = value.filter(isDocument).flatMap((one) => findValues(one, parts));
+  return item === undefined ? within : [...findValues(item, rest), ...within];
 }
 
 /**
  * Also includes the items of arrays at the path, because a comparison matches an array if it
  * matches any item.
  */
-export function candidates(document: Document, parts: readonly string[]): (Value | undefined)[] {
-  return found(document, parts).flatMap((value) => (isList(value) ? [...value, value] : [value]));
+export function findCandidates(
+  document: Document,
+  parts: readonly string[],
+): (Value | undefined)[] {
+  return findValues(document, parts).flatMap((value) =>
+    isList(value) ? [...value, value] : [value],
+  );
 }
 
 /** An empty array sorts below null. */
@@ -33,7 +38,7 @@ const EMPTY: Value = { kind: 'minKey', of: '' };
 
 /** Returns the values that sorting and indexes use. An array is replaced by its items. */
 export function itemsAt(value: Value, parts: readonly string[]): readonly (Value | undefined)[] {
-  return found(value, parts).flatMap<Value | undefined>((one) =>
+  return findValues(value, parts).flatMap<Value | undefined>((one) =>
     isList(one) ? (one.length > 0 ? one : [EMPTY]) : [one],
   );
 }
@@ -72,7 +77,7 @@ function withChange(
     throw new MongoFailure(
       28,
       'PathNotViable',
-      `Cannot create field '${part}' in element {${name}: ${shown(value)}}`,
+      `Cannot create field '${part}' in element {${name}: ${formatValue(value)}}`,
     );
   }
   const before = value?.get(part);
@@ -85,10 +90,10 @@ function withChange(
 }
 
 /** Like {@link withChange}, for a top-level document and a dotted path. */
-export function changed(
+export function updatePath(
   document: Document,
   path: string,
   change: (before: Value | undefined) => Value | undefined,
 ): Document {
-  return withChange(document, partsOf(path), change) as Document;
+  return withChange(document, splitPath(path), change) as Document;
 }

@@ -1,38 +1,42 @@
 import { badValue, notSimulated } from './errors.ts';
-import { expressionOf } from './expressions.ts';
+import { compileExpression } from './expressions.ts';
 import type { Variables } from './expressions.ts';
-import { elementTest } from './filters.ts';
-import { changed, partsOf } from './paths.ts';
+import { compileElementTest } from './filters.ts';
+import { updatePath, splitPath } from './paths.ts';
 import { isDocument, isList, isNumber } from './values.ts';
 import type { Document, Value } from './values.ts';
 
 export type Projection = (document: Document, variables: Variables) => Document;
 
 /** Compiles a projection for `find` or `$project`. */
-export function projectionOf(fields: Document): Projection {
+export function compileProjection(fields: Document): Projection {
   const flat = flatten(fields);
-  const asked = flat.filter(([path]) => path !== '_id');
+  const requested = flat.filter(([path]) => path !== '_id');
   const isExcluding =
-    asked.length > 0
-      ? asked.every(([, value]) => isNo(value) || isSlice(value))
-      : isNo(fields.get('_id'));
-  if (!isExcluding && asked.some(([, value]) => isNo(value)))
+    requested.length > 0
+      ? requested.every(([, value]) => isExclusion(value) || isSlice(value))
+      : isExclusion(fields.get('_id'));
+  if (!isExcluding && requested.some(([, value]) => isExclusion(value)))
     throw badValue('Cannot do exclusion on a field in inclusion projection');
-  const kept = tree(
+  const includedPaths = buildTree(
     flat
-      .filter(([, value]) => isYes(value) || isFind(value) || isSlice(value))
+      .filter(([, value]) => isInclusion(value) || isElemMatch(value) || isSlice(value))
       .map(([path]) => path),
   );
-  const hasId = fields.has('_id') ? isYes(fields.get('_id')) : true;
-  const computed = flat.filter(([, value]) => !isYes(value) && !isNo(value)).map(computing);
+  const hasId = fields.has('_id') ? isInclusion(fields.get('_id')) : true;
+  const computed = flat
+    .filter(([, value]) => !isInclusion(value) && !isExclusion(value))
+    .map(compileComputedField);
   return (document, variables) => {
     let result = document;
     if (isExcluding) {
       for (const [path, value] of flat)
-        if (isNo(value)) result = changed(result, path, () => undefined);
+        if (isExclusion(value)) result = updatePath(result, path, () => undefined);
     } else {
       const id = document.get('_id');
-      const rest = [...(included(document, kept) as Document)].filter(([name]) => name !== '_id');
+      const rest = [...(pickFields(document, includedPaths) as Document)].filter(
+        ([name]) => name !== '_id',
+      );
       result = new Map([...(hasId && id !== undefined ? [['_id', id] as const] : []), ...rest]);
     }
     for (const compute of computed) result = compute(result, document, variables);
@@ -40,14 +44,14 @@ export function projectionOf(fields: Document): Projection {
   };
 }
 
-const isYes = (value: Value | undefined): boolean =>
+const isInclusion = (value: Value | undefined): boolean =>
   value === true || (isNumber(value) && Number(value) !== 0);
-const isNo = (value: Value | undefined): boolean =>
+const isExclusion = (value: Value | undefined): boolean =>
   value === false || (isNumber(value) && Number(value) === 0);
-const operatorOf = (value: Value | undefined): string =>
+const getOperator = (value: Value | undefined): string =>
   isDocument(value) ? ([...value.keys()][0] ?? '') : '';
 const isSlice = (value: Value): boolean =>
-  operatorOf(value) === '$slice' && !isExpressionSlice(value as Document);
+  getOperator(value) === '$slice' && !isExpressionSlice(value as Document);
 /**
  * `{ $slice: ['$items', 1] }` is an aggregation expression, whereas `{ $slice: [1, 2] }` is the
  * projection operator.
@@ -56,13 +60,13 @@ const isExpressionSlice = (value: Document): boolean => {
   const operand = value.get('$slice');
   return isList(operand) && !isNumber(operand[0]);
 };
-const isFind = (value: Value): boolean => operatorOf(value) === '$elemMatch';
+const isElemMatch = (value: Value): boolean => getOperator(value) === '$elemMatch';
 
 /** Flattens `{ a: { b: 1 } }` to `{ 'a.b': 1 }`. */
 function flatten(fields: Document, before = ''): readonly (readonly [path: string, Value])[] {
   return [...fields].flatMap(([name, value]) => {
     if (name.endsWith('.$') || name === '$') throw notSimulated('$ in a projection');
-    return isDocument(value) && !operatorOf(value).startsWith('$')
+    return isDocument(value) && !getOperator(value).startsWith('$')
       ? flatten(value, `${before}${name}.`)
       : [[`${before}${name}`, value] as const];
   });
@@ -71,39 +75,42 @@ function flatten(fields: Document, before = ''): readonly (readonly [path: strin
 /** A tree of included fields, in which null includes the whole value. */
 type Tree = ReadonlyMap<string, Tree | null>;
 
-function tree(paths: readonly string[]): Tree {
+function buildTree(paths: readonly string[]): Tree {
   const names = new Map<string, string[]>();
   for (const path of paths) {
-    const [name, ...rest] = partsOf(path);
+    const [name, ...rest] = splitPath(path);
     names.set(name!, [...(names.get(name!) ?? []), ...(rest.length > 0 ? [rest.join('.')] : [])]);
   }
-  return new Map([...names].map(([name, below]) => [name, below.length > 0 ? tree(below) : null]));
+  return new Map(
+    [...names].map(([name, below]) => [name, below.length > 0 ? buildTree(below) : null]),
+  );
 }
 
-function included(value: Value, kept: Tree): Value | undefined {
+function pickFields(value: Value, includedPaths: Tree): Value | undefined {
   if (isList(value))
     return value.flatMap((one) => {
-      const within = included(one, kept);
+      const within = pickFields(one, includedPaths);
       return within === undefined ? [] : [within];
     });
   if (!isDocument(value)) return undefined;
   return new Map(
     [...value].flatMap(([name, one]) => {
-      const below = kept.get(name);
-      const within = below === null ? one : below === undefined ? undefined : included(one, below);
+      const below = includedPaths.get(name);
+      const within =
+        below === null ? one : below === undefined ? undefined : pickFields(one, below);
       return within === undefined ? [] : [[name, within] as const];
     }),
   );
 }
 
-type Computing = (result: Document, document: Document, variables: Variables) => Document;
+type ComputedField = (result: Document, document: Document, variables: Variables) => Document;
 
-function computing([path, value]: readonly [string, Value]): Computing {
-  if (isFind(value)) {
-    const holds = elementTest((value as Document).get('$elemMatch')!);
+function compileComputedField([path, value]: readonly [string, Value]): ComputedField {
+  if (isElemMatch(value)) {
+    const matches = compileElementTest((value as Document).get('$elemMatch')!);
     return (result) =>
-      changed(result, path, (list) => {
-        const first = isList(list) ? list.find(holds) : undefined;
+      updatePath(result, path, (list) => {
+        const first = isList(list) ? list.find(matches) : undefined;
         return first === undefined ? undefined : [first];
       });
   }
@@ -111,15 +118,15 @@ function computing([path, value]: readonly [string, Value]): Computing {
     const operand = (value as Document).get('$slice')!;
     const [from, length] = isList(operand) ? operand.map(Number) : [Number(operand)];
     return (result) =>
-      changed(result, path, (list) => {
+      updatePath(result, path, (list) => {
         if (!isList(list)) return list;
         if (length !== undefined) return list.slice(from).slice(0, length);
         return from! < 0 ? list.slice(from) : list.slice(0, from);
       });
   }
-  const expression = expressionOf(value);
+  const expression = compileExpression(value);
   return (result, document, variables) => {
     const computed = expression(new Map([...variables, ['ROOT', document], ['CURRENT', document]]));
-    return changed(result, path, () => computed);
+    return updatePath(result, path, () => computed);
   };
 }

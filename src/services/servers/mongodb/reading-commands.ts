@@ -1,18 +1,18 @@
-import { namespaceOf } from './command.ts';
+import { getNamespace } from './command.ts';
 import type { Call, Command } from './command.ts';
 import { notSimulated } from './errors.ts';
 import { distinct } from './expressions.ts';
-import { filterOf } from './filters.ts';
-import { candidates, partsOf } from './paths.ts';
-import { projectionOf } from './projections.ts';
-import { orderOf } from './sorting.ts';
-import { pipelineOf } from './stages.ts';
-import { documentOf, isDocument, isList } from './values.ts';
+import { compileFilter } from './filters.ts';
+import { findCandidates, splitPath } from './paths.ts';
+import { compileProjection } from './projections.ts';
+import { compileSort } from './sorting.ts';
+import { compilePipeline } from './stages.ts';
+import { toDocument, isDocument, isList } from './values.ts';
 import type { Document, Value } from './values.ts';
 
 /** Returns the documents that match a query, after sorting, `skip` and `limit`. */
 export function select(
-  { store, surroundings, ...call }: Call,
+  { store, context, ...call }: Call,
   {
     query = null,
     sort = null,
@@ -20,9 +20,9 @@ export function select(
     limit = 0,
   }: { query?: Value; sort?: Value; skip?: Value; limit?: Value },
 ): readonly Document[] {
-  const all = store.documents(namespaceOf({ store, surroundings, ...call }));
-  let documents = isDocument(query) ? all.filter(filterOf(query, surroundings.variables)) : all;
-  if (isDocument(sort) && sort.size > 0) documents = [...documents].sort(orderOf(sort));
+  const all = store.documents(getNamespace({ store, context, ...call }));
+  let documents = isDocument(query) ? all.filter(compileFilter(query, context.variables)) : all;
+  if (isDocument(sort) && sort.size > 0) documents = [...documents].sort(compileSort(sort));
   const first = Number(skip);
   const count = Math.abs(Number(limit));
   return documents.slice(first, count === 0 ? undefined : first + count);
@@ -34,7 +34,7 @@ export const readingCommands: Readonly<Record<string, Command>> = {
   find: {
     options: ['filter', 'sort', 'projection', 'skip', 'limit', 'batchSize', 'singleBatch', 'let'],
     run: (call) => {
-      const { body, surroundings } = call;
+      const { body, context } = call;
       const found = select(call, {
         query: optional(body, 'filter'),
         sort: optional(body, 'sort'),
@@ -42,10 +42,10 @@ export const readingCommands: Readonly<Record<string, Command>> = {
         limit: optional(body, 'limit'),
       });
       const fields = body.get('projection');
-      const project = isDocument(fields) && fields.size > 0 ? projectionOf(fields) : null;
+      const project = isDocument(fields) && fields.size > 0 ? compileProjection(fields) : null;
       const documents =
-        project === null ? found : found.map((one) => project(one, surroundings.variables));
-      return call.cursors.answer(namespaceOf(call), documents, body);
+        project === null ? found : found.map((one) => project(one, context.variables));
+      return call.cursors.open(getNamespace(call), documents, body);
     },
   },
   getMore: {
@@ -65,7 +65,7 @@ export const readingCommands: Readonly<Record<string, Command>> = {
       const ids = body.get('cursors') as readonly bigint[];
       const killed = ids.filter((id) => cursors.close(id));
       const notFound = ids.filter((id) => !killed.includes(id));
-      return documentOf({ cursorsKilled: killed, cursorsNotFound: notFound, ok: 1 });
+      return toDocument({ cursorsKilled: killed, cursorsNotFound: notFound, ok: 1 });
     },
   },
   count: {
@@ -74,7 +74,7 @@ export const readingCommands: Readonly<Record<string, Command>> = {
       const [query, skip, limit] = ['query', 'skip', 'limit'].map((name) =>
         optional(call.body, name),
       );
-      return documentOf({
+      return toDocument({
         n: select(call, { query: query!, skip: skip!, limit: limit! }).length,
         ok: 1,
       });
@@ -83,22 +83,22 @@ export const readingCommands: Readonly<Record<string, Command>> = {
   distinct: {
     options: ['key', 'query'],
     run: (call) => {
-      const parts = partsOf(call.body.get('key') as string);
+      const parts = splitPath(call.body.get('key') as string);
       const values = select(call, { query: optional(call.body, 'query') }).flatMap((document) =>
-        candidates(document, parts).filter((value) => !isList(value)),
+        findCandidates(document, parts).filter((value) => !isList(value)),
       );
-      return documentOf({ values: distinct(values), ok: 1 });
+      return toDocument({ values: distinct(values), ok: 1 });
     },
   },
   aggregate: {
     options: ['pipeline', 'cursor', 'let'],
     run: (call) => {
-      const { body, store, surroundings, cursors } = call;
+      const { body, store, context, cursors } = call;
       if (typeof body.get('aggregate') !== 'string')
         throw notSimulated('an aggregation without a collection');
-      const run = pipelineOf(body.get('pipeline') as readonly Document[], surroundings);
-      const namespace = namespaceOf(call);
-      return cursors.answer(namespace, run(store.documents(namespace)), body.get('cursor'));
+      const run = compilePipeline(body.get('pipeline') as readonly Document[], context);
+      const namespace = getNamespace(call);
+      return cursors.open(namespace, run(store.documents(namespace)), body.get('cursor'));
     },
   },
 };

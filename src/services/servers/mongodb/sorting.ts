@@ -1,5 +1,5 @@
 import { notSimulated } from './errors.ts';
-import { itemsAt, partsOf } from './paths.ts';
+import { itemsAt, splitPath } from './paths.ts';
 import { compare, isNumber } from './values.ts';
 import type { Document, Value } from './values.ts';
 
@@ -7,10 +7,10 @@ import type { Document, Value } from './values.ts';
  * Compiles a `sort` to a comparator. An array sorts by its smallest item when ascending, and by its
  * largest when descending.
  */
-export function orderOf(sort: Document): (a: Value, b: Value) => number {
+export function compileSort(sort: Document): (a: Value, b: Value) => number {
   const keys = [...sort].map(([path, direction]) => {
     if (!isNumber(direction)) throw notSimulated('sorting by $meta');
-    return [partsOf(path), Number(direction)] as const;
+    return [splitPath(path), Number(direction)] as const;
   });
   const keyAt = (value: Value, parts: readonly string[], direction: number): Value | undefined =>
     itemsAt(value, parts).reduce((best, one) => (compare(one, best) * direction < 0 ? one : best));

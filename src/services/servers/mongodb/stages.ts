@@ -1,17 +1,17 @@
 import type { RandomStream } from '../../../sim/engine/random.ts';
 import { badValue, MongoFailure, notSimulated } from './errors.ts';
-import { average, distinct, expressionOf, extreme, sum } from './expressions.ts';
+import { average, distinct, compileExpression, extreme, sum } from './expressions.ts';
 import type { Variables } from './expressions.ts';
-import { filterOf } from './filters.ts';
-import { changed, partsOf, valueAt } from './paths.ts';
-import { projectionOf } from './projections.ts';
+import { compileFilter } from './filters.ts';
+import { updatePath, splitPath, valueAt } from './paths.ts';
+import { compileProjection } from './projections.ts';
 import { REAL_ACCUMULATORS, REAL_STAGES } from './real-names.ts';
-import { orderOf } from './sorting.ts';
-import { documentOf, isDocument, isList, keyOf } from './values.ts';
+import { compileSort } from './sorting.ts';
+import { toDocument, isDocument, isList, toKey } from './values.ts';
 import type { Document, Value } from './values.ts';
 
 /** The context that pipeline stages need besides their input documents. */
-export interface Surroundings {
+export interface PipelineContext {
   readonly variables: Variables;
   readonly random: RandomStream;
   /** Returns the documents of another collection in the same database. */
@@ -20,97 +20,97 @@ export interface Surroundings {
 
 export type Stage = (documents: readonly Document[]) => readonly Document[];
 
-export function pipelineOf(stages: readonly Document[], surroundings: Surroundings): Stage {
+export function compilePipeline(stages: readonly Document[], context: PipelineContext): Stage {
   const steps = stages.map((stage) => {
     const [name = '', operand = null] = [...stage][0] ?? [];
-    const make = makers.get(name);
+    const make = stageFactories.get(name);
     if (make === undefined)
       throw REAL_STAGES.has(name)
         ? notSimulated(`the stage ${name}`)
         : new MongoFailure(40_324, 'Location40324', `Unrecognized pipeline stage name: '${name}'`);
-    return make(operand, surroundings);
+    return make(operand, context);
   });
   return (documents) => steps.reduce((rest, step) => step(rest), documents);
 }
 
-const within = (variables: Variables, document: Document): Variables =>
+const bindDocument = (variables: Variables, document: Document): Variables =>
   new Map([...variables, ['ROOT', document], ['CURRENT', document]]);
 
-type Maker = (operand: Value, surroundings: Surroundings) => Stage;
+type StageFactory = (operand: Value, context: PipelineContext) => Stage;
 
-const replace: Maker = (operand, { variables }) => {
-  const expression = expressionOf(operand);
+const replace: StageFactory = (operand, { variables }) => {
+  const expression = compileExpression(operand);
   return (documents) =>
     documents.map((document) => {
-      const root = expression(within(variables, document));
+      const root = expression(bindDocument(variables, document));
       if (!isDocument(root)) throw badValue("'newRoot' expression must evaluate to an object");
       return root;
     });
 };
 
-const addFields: Maker = (operand, { variables }) => {
+const addFields: StageFactory = (operand, { variables }) => {
   const fields = [...(operand as Document)].map(
-    ([path, value]) => [path, expressionOf(value)] as const,
+    ([path, value]) => [path, compileExpression(value)] as const,
   );
   return (documents) =>
     documents.map((document) => {
-      const seen = within(variables, document);
+      const seen = bindDocument(variables, document);
       return fields.reduce(
-        (result, [path, expression]) => changed(result, path, () => expression(seen)),
+        (result, [path, expression]) => updatePath(result, path, () => expression(seen)),
         document,
       );
     });
 };
 
 /** Outputs one document for each item of an array. */
-const unwind: Maker = (operand) => {
-  const options: Document = isDocument(operand) ? operand : documentOf({ path: operand });
+const unwind: StageFactory = (operand) => {
+  const options: Document = isDocument(operand) ? operand : toDocument({ path: operand });
   const path = (options.get('path') as string).slice(1);
   const keepsEmpty = options.get('preserveNullAndEmptyArrays') === true;
   const index = options.get('includeArrayIndex') as string | undefined;
   return (documents) =>
     documents.flatMap((document) => {
-      const value = valueAt(document, partsOf(path));
+      const value = valueAt(document, splitPath(path));
       const isEmpty =
         value === undefined || value === null || (isList(value) && value.length === 0);
       if (isEmpty && !keepsEmpty) return [];
       const items = isEmpty ? [value === null ? null : undefined] : isList(value) ? value : [value];
       return items.map((item, at) => {
-        const one = changed(document, path, () => item);
+        const one = updatePath(document, path, () => item);
         return index === undefined
           ? one
-          : changed(one, index, () => (isList(value) && !isEmpty ? at : null));
+          : updatePath(one, index, () => (isList(value) && !isEmpty ? at : null));
       });
     });
 };
 
-const lookup: Maker = (operand, surroundings) => {
+const lookup: StageFactory = (operand, context) => {
   const options = operand as Document;
   const [name, local, foreign] = ['from', 'localField', 'foreignField'].map(
     (key) => options.get(key) as string | undefined,
   );
   const bound = [...((options.get('let') as Document | undefined) ?? new Map<string, Value>())].map(
-    ([variable, value]) => [variable, expressionOf(value)] as const,
+    ([variable, value]) => [variable, compileExpression(value)] as const,
   );
   const stages = (options.get('pipeline') as readonly Document[] | undefined) ?? [];
   const target = options.get('as') as string;
   return (documents) =>
     documents.map((document) => {
-      const seen = within(surroundings.variables, document);
-      let others = surroundings.from(name!);
+      const seen = bindDocument(context.variables, document);
+      let others = context.from(name!);
       if (local !== undefined) {
-        const value = valueAt(document, partsOf(local)) ?? null;
-        const query = documentOf({
-          [foreign!]: documentOf({ $in: isList(value) ? value : [value] }),
+        const value = valueAt(document, splitPath(local)) ?? null;
+        const query = toDocument({
+          [foreign!]: toDocument({ $in: isList(value) ? value : [value] }),
         });
-        others = others.filter(filterOf(query));
+        others = others.filter(compileFilter(query));
       }
       const variables = new Map([
-        ...surroundings.variables,
+        ...context.variables,
         ...bound.map(([variable, expression]) => [variable, expression(seen)] as const),
       ]);
-      const result = pipelineOf(stages, { ...surroundings, variables })(others);
-      return changed(document, target, () => [...result]);
+      const result = compilePipeline(stages, { ...context, variables })(others);
+      return updatePath(document, target, () => [...result]);
     });
 };
 
@@ -128,32 +128,32 @@ const accumulators = new Map<string, (values: readonly (Value | undefined)[]) =>
   ['$mergeObjects', (values) => new Map(values.filter(isDocument).flatMap((one) => [...one]))],
 ]);
 
-const group: Maker = (operand, { variables }) => {
+const group: StageFactory = (operand, { variables }) => {
   const { _id: id, ...fields } = Object.fromEntries(operand as Document);
-  const key = expressionOf(id ?? null);
-  const made = Object.entries(fields).map(([name, value]) => {
+  const key = compileExpression(id ?? null);
+  const computed = Object.entries(fields).map(([name, value]) => {
     const [kind = '', of = null] = isDocument(value) ? ([...value][0] ?? []) : [];
     const accumulate = accumulators.get(kind);
     if (accumulate === undefined)
       throw REAL_ACCUMULATORS.has(kind)
         ? notSimulated(`${kind} in $group`)
         : new MongoFailure(15_952, 'Location15952', `unknown group operator '${kind}'`);
-    return { name, accumulate, expression: expressionOf(of) };
+    return { name, accumulate, expression: compileExpression(of) };
   });
   return (documents) => {
     const groups = new Map<string, { readonly id: Value; readonly members: Variables[] }>();
     for (const document of documents) {
-      const seen = within(variables, document);
+      const seen = bindDocument(variables, document);
       const value = key(seen) ?? null;
-      const known = groups.get(keyOf(value)) ?? { id: value, members: [] };
-      groups.set(keyOf(value), known);
+      const known = groups.get(toKey(value)) ?? { id: value, members: [] };
+      groups.set(toKey(value), known);
       known.members.push(seen);
     }
     return [...groups.values()].map(
       ({ id: value, members }) =>
         new Map([
           ['_id', value],
-          ...made.map(
+          ...computed.map(
             ({ name, accumulate, expression }) =>
               [name, accumulate(members.map(expression))] as const,
           ),
@@ -162,21 +162,21 @@ const group: Maker = (operand, { variables }) => {
   };
 };
 
-const makers = new Map<string, Maker>([
+const stageFactories = new Map<string, StageFactory>([
   [
     '$match',
     (operand, { variables }) => {
-      const filter = filterOf(operand as Document, variables);
+      const filter = compileFilter(operand as Document, variables);
       return (documents) => documents.filter(filter);
     },
   ],
-  ['$sort', (operand) => (documents) => [...documents].sort(orderOf(operand as Document))],
+  ['$sort', (operand) => (documents) => [...documents].sort(compileSort(operand as Document))],
   ['$limit', (operand) => (documents) => documents.slice(0, Number(operand))],
   ['$skip', (operand) => (documents) => documents.slice(Number(operand))],
   [
     '$project',
     (operand, { variables }) => {
-      const project = projectionOf(operand as Document);
+      const project = compileProjection(operand as Document);
       return (documents) => documents.map((document) => project(document, variables));
     },
   ],
@@ -187,7 +187,7 @@ const makers = new Map<string, Maker>([
     (operand) => (documents) =>
       documents.map((document) =>
         (isList(operand) ? operand : [operand]).reduce<Document>(
-          (rest, path) => changed(rest, path as string, () => undefined),
+          (rest, path) => updatePath(rest, path as string, () => undefined),
           document,
         ),
       ),
@@ -195,46 +195,40 @@ const makers = new Map<string, Maker>([
   ['$group', group],
   ['$unwind', unwind],
   ['$lookup', lookup],
-  [
-    '$replaceRoot',
-    (operand, surroundings) => replace((operand as Document).get('newRoot')!, surroundings),
-  ],
+  ['$replaceRoot', (operand, context) => replace((operand as Document).get('newRoot')!, context)],
   ['$replaceWith', replace],
   [
     '$count',
     (operand) => (documents) =>
-      documents.length === 0 ? [] : [documentOf({ [operand as string]: documents.length })],
+      documents.length === 0 ? [] : [toDocument({ [operand as string]: documents.length })],
   ],
   [
     '$sortByCount',
-    (operand, surroundings) => (documents) => {
+    (operand, context) => (documents) => {
       const counted = group(
-        documentOf({ _id: operand, count: documentOf({ $sum: 1 }) }),
-        surroundings,
+        toDocument({ _id: operand, count: toDocument({ $sum: 1 }) }),
+        context,
       )(documents);
-      return [...counted].sort(orderOf(documentOf({ count: -1 })));
+      return [...counted].sort(compileSort(toDocument({ count: -1 })));
     },
   ],
   [
     '$facet',
-    (operand, surroundings) => {
+    (operand, context) => {
       const facets = [...(operand as Document)].map(
         ([name, stages]) =>
-          [name, pipelineOf(stages as readonly Document[], surroundings)] as const,
+          [name, compilePipeline(stages as readonly Document[], context)] as const,
       );
       return (documents) => [new Map(facets.map(([name, run]) => [name, [...run(documents)]]))];
     },
   ],
   [
     '$unionWith',
-    (operand, surroundings) => {
-      const options = isDocument(operand) ? operand : documentOf({ coll: operand });
+    (operand, context) => {
+      const options = isDocument(operand) ? operand : toDocument({ coll: operand });
       const stages = (options.get('pipeline') as readonly Document[] | undefined) ?? [];
-      const run = pipelineOf(stages, surroundings);
-      return (documents) => [
-        ...documents,
-        ...run(surroundings.from(options.get('coll') as string)),
-      ];
+      const run = compilePipeline(stages, context);
+      return (documents) => [...documents, ...run(context.from(options.get('coll') as string))];
     },
   ],
   [

@@ -1,6 +1,6 @@
-import { Collection, duplicate } from './collection.ts';
-import type { Place } from './collection.ts';
-import { documentOf, keyOf } from './values.ts';
+import { Collection, duplicateKeyError } from './collection.ts';
+import type { WriteKey } from './collection.ts';
+import { toDocument, toKey } from './values.ts';
 import type { Document } from './values.ts';
 
 /** One change, as stored in the journal. A namespace is `<database>.<collection>`. */
@@ -10,36 +10,36 @@ export type Effect =
   | { readonly op: 'remove'; readonly namespace: string; readonly id: string }
   | { readonly op: 'index'; readonly namespace: string; readonly spec: Document }
   | { readonly op: 'drop-index'; readonly namespace: string; readonly name: string }
-  | ({ readonly op: 'answered'; readonly session: string } & Answered);
+  | ({ readonly op: 'answered'; readonly session: string } & LastWrite);
 
 /**
  * The last retryable write of a session. A retry after a lost response gets the same response and
  * is not executed again.
  */
-export interface Answered {
+export interface LastWrite {
   readonly number: string;
   readonly answer: Document;
 }
 
 /** Called before a write, with the keys that it touches. */
-export type Guard = (namespace: string, places: readonly Place[]) => void;
+export type Guard = (namespace: string, keys: readonly WriteKey[]) => void;
 
-const ID_INDEX = documentOf({ v: 2, key: documentOf({ _id: 1 }), name: '_id_' });
+const ID_INDEX = toDocument({ v: 2, key: toDocument({ _id: 1 }), name: '_id_' });
 
 /** The collections of all databases. */
 export class Store {
   readonly #collections: Map<string, Collection>;
-  readonly #answered: Map<string, Answered>;
+  readonly #lastWrites: Map<string, LastWrite>;
   readonly #guard: Guard;
   #effects: Effect[] = [];
 
   constructor(
     collections: Iterable<readonly [string, Collection]> = [],
-    answered: Iterable<readonly [string, Answered]> = [],
+    lastWrites: Iterable<readonly [string, LastWrite]> = [],
     guard: Guard = () => undefined,
   ) {
     this.#collections = new Map(collections);
-    this.#answered = new Map(answered);
+    this.#lastWrites = new Map(lastWrites);
     this.#guard = guard;
   }
 
@@ -49,7 +49,7 @@ export class Store {
 
   copy(guard: Guard): Store {
     const collections = [...this.#collections].map(([name, one]) => [name, one.copy()] as const);
-    return new Store(collections, this.#answered, guard);
+    return new Store(collections, this.#lastWrites, guard);
   }
 
   /** Returns and clears the changes made since the previous call. */
@@ -71,33 +71,33 @@ export class Store {
     return [ID_INDEX, ...(this.#collections.get(namespace)?.indexes ?? [])];
   }
 
-  holder(namespace: string, place: Place): Document | string | undefined {
-    return this.#collections.get(namespace)?.holder(place);
+  holder(namespace: string, key: WriteKey): Document | string | undefined {
+    return this.#collections.get(namespace)?.holder(key);
   }
 
-  answered(session: string): Answered | undefined {
-    return this.#answered.get(session);
+  getLastWrite(session: string): LastWrite | undefined {
+    return this.#lastWrites.get(session);
   }
 
   insert(namespace: string, document: Document): void {
-    const there = this.#collections.get(namespace);
-    this.#guard(namespace, (there ?? new Collection()).placesOf(document));
-    if (there?.documents.has(keyOf(document.get('_id'))) === true)
-      throw duplicate(namespace, '_id_', ID_INDEX, document);
-    there?.check(document, namespace);
+    const existing = this.#collections.get(namespace);
+    this.#guard(namespace, (existing ?? new Collection()).getWriteKeys(document));
+    if (existing?.documents.has(toKey(document.get('_id'))) === true)
+      throw duplicateKeyError(namespace, '_id_', ID_INDEX, document);
+    existing?.check(document, namespace);
     this.run({ op: 'put', namespace, document });
   }
 
   replace(namespace: string, document: Document): void {
-    const there = this.#collections.get(namespace)!;
-    this.#guard(namespace, there.placesOf(document));
-    there.check(document, namespace);
+    const existing = this.#collections.get(namespace)!;
+    this.#guard(namespace, existing.getWriteKeys(document));
+    existing.check(document, namespace);
     this.run({ op: 'put', namespace, document });
   }
 
   remove(namespace: string, document: Document): void {
-    this.#guard(namespace, this.#collections.get(namespace)!.placesOf(document));
-    this.run({ op: 'remove', namespace, id: keyOf(document.get('_id')) });
+    this.#guard(namespace, this.#collections.get(namespace)!.getWriteKeys(document));
+    this.run({ op: 'remove', namespace, id: toKey(document.get('_id')) });
   }
 
   /** Applies a change and records it for the journal. */
@@ -108,18 +108,18 @@ export class Store {
 
   apply(effect: Effect): void {
     if (effect.op === 'answered') {
-      this.#answered.set(effect.session, effect);
+      this.#lastWrites.set(effect.session, effect);
       return;
     }
     if (effect.op === 'drop') {
       this.#collections.delete(effect.namespace);
       return;
     }
-    const there = this.#collections.get(effect.namespace) ?? new Collection();
-    this.#collections.set(effect.namespace, there);
-    if (effect.op === 'put') there.put(effect.document);
-    else if (effect.op === 'remove') there.remove(effect.id);
-    else if (effect.op === 'index') there.addIndex(effect.spec, effect.namespace);
-    else if (effect.op === 'drop-index') there.dropIndex(effect.name);
+    const existing = this.#collections.get(effect.namespace) ?? new Collection();
+    this.#collections.set(effect.namespace, existing);
+    if (effect.op === 'put') existing.put(effect.document);
+    else if (effect.op === 'remove') existing.remove(effect.id);
+    else if (effect.op === 'index') existing.addIndex(effect.spec, effect.namespace);
+    else if (effect.op === 'drop-index') existing.dropIndex(effect.name);
   }
 }

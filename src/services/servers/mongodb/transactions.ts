@@ -11,7 +11,7 @@ interface Transaction {
 }
 
 /** Thrown when a write must wait for a transaction to end. */
-export class Held extends Error {}
+export class WriteBlocked extends Error {}
 
 const noTransaction = (number: string): MongoFailure =>
   new MongoFailure(
@@ -35,13 +35,13 @@ export class Transactions {
 
   begin(session: string, number: string): Store {
     const held = new Set<string>();
-    const store: Store = this.#store.copy((namespace, places) => {
-      for (const place of places) {
-        const name = `${namespace} ${place.index} ${place.key}`;
+    const store: Store = this.#store.copy((namespace, writeKeys) => {
+      for (const writeKey of writeKeys) {
+        const name = `${namespace} ${writeKey.index} ${writeKey.key}`;
         if (held.has(name)) continue;
         const isTaken =
           this.#isHeld(name) ||
-          this.#store.holder(namespace, place) !== store.holder(namespace, place);
+          this.#store.holder(namespace, writeKey) !== store.holder(namespace, writeKey);
         if (isTaken)
           throw new MongoFailure(
             112,
@@ -57,8 +57,8 @@ export class Transactions {
   }
 
   /** Returns the snapshot of an open transaction. */
-  storeOf(session: string, number: string): Store {
-    return this.#of(session, number).store;
+  getSnapshot(session: string, number: string): Store {
+    return this.#getTransaction(session, number).store;
   }
 
   isOpen(session: string, number: string): boolean {
@@ -66,13 +66,13 @@ export class Transactions {
   }
 
   commit(session: string, number: string): void {
-    const { store } = this.#of(session, number);
+    const { store } = this.#getTransaction(session, number);
     this.#open.delete(session);
     for (const effect of store.takeEffects()) this.#store.run(effect);
   }
 
   abort(session: string, number: string): void {
-    this.#of(session, number);
+    this.#getTransaction(session, number);
     this.#open.delete(session);
   }
 
@@ -80,11 +80,11 @@ export class Transactions {
    * Executes a write outside any transaction. If it needs a key that a transaction holds, it
    * changes nothing and throws `WriteBlocked`. The caller retries when a transaction ends.
    */
-  outside<T>(write: (store: Store) => T): T {
+  writeOutsideTransaction<T>(write: (store: Store) => T): T {
     if ([...this.#open.values()].every(({ held }) => held.size === 0)) return write(this.#store);
-    const guard: Guard = (namespace, places) => {
-      for (const { index, key } of places)
-        if (this.#isHeld(`${namespace} ${index} ${key}`)) throw new Held();
+    const guard: Guard = (namespace, writeKeys) => {
+      for (const { index, key } of writeKeys)
+        if (this.#isHeld(`${namespace} ${index} ${key}`)) throw new WriteBlocked();
     };
     const trial = this.#store.copy(guard);
     const result = write(trial);
@@ -92,7 +92,7 @@ export class Transactions {
     return result;
   }
 
-  #of(session: string, number: string): Transaction {
+  #getTransaction(session: string, number: string): Transaction {
     const transaction = this.#open.get(session);
     if (transaction?.number !== number) throw noTransaction(number);
     return transaction;

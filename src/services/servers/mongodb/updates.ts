@@ -1,13 +1,13 @@
 import { badValue, MongoFailure, notSimulated, typeMismatch } from './errors.ts';
 import { add, multiply } from './expressions.ts';
 import type { Variables } from './expressions.ts';
-import { elementTest, filterOf } from './filters.ts';
-import { orderOf } from './sorting.ts';
-import { changed, found, partsOf, valueAt } from './paths.ts';
+import { compileElementTest, compileFilter } from './filters.ts';
+import { compileSort } from './sorting.ts';
+import { updatePath, findValues, splitPath, valueAt } from './paths.ts';
 import { REAL_UPDATE_OPERATORS } from './real-names.ts';
-import { pipelineOf } from './stages.ts';
-import type { Surroundings } from './stages.ts';
-import { compare, isDocument, isEqual, isList, isNumber, shown, typeOf } from './values.ts';
+import { compilePipeline } from './stages.ts';
+import type { PipelineContext } from './stages.ts';
+import { compare, isDocument, isEqual, isList, isNumber, formatValue, typeOf } from './values.ts';
 import type { Document, Value } from './values.ts';
 
 export interface Change {
@@ -15,7 +15,7 @@ export interface Change {
   /** Update operators, a replacement document, or a pipeline. */
   readonly update: Document | readonly Value[];
   readonly arrayFilters: readonly Document[];
-  readonly surroundings: Surroundings;
+  readonly surroundings: PipelineContext;
 }
 
 /** `isNew` is true if an upsert is creating the document. */
@@ -23,14 +23,19 @@ export type Update = (document: Document, isNew: boolean) => Document;
 
 type Old = Value | undefined;
 /** `location` identifies the field in error messages. */
-type Operator = (before: Old, operand: Value, variables: Variables, place: Place) => Old;
-interface Place {
+type Operator = (before: Old, operand: Value, variables: Variables, location: FieldLocation) => Old;
+interface FieldLocation {
   readonly id: Old;
   readonly path: string;
 }
 
-export function updateOf({ query, update, arrayFilters, surroundings }: Change): Update {
-  const keepsId = (before: Document, after: Document): Document => {
+export function compileUpdate({
+  query,
+  update,
+  arrayFilters,
+  surroundings: context,
+}: Change): Update {
+  const preserveId = (before: Document, after: Document): Document => {
     const id = before.get('_id');
     if (id === undefined) return after;
     if (after.has('_id') && !isEqual(after.get('_id'), id))
@@ -42,11 +47,11 @@ export function updateOf({ query, update, arrayFilters, surroundings }: Change):
     return new Map([['_id', id], ...after]);
   };
   if (!isDocument(update)) {
-    const run = pipelineOf(update as readonly Document[], surroundings);
-    return (document) => keepsId(document, run([document])[0]!);
+    const run = compilePipeline(update as readonly Document[], context);
+    return (document) => preserveId(document, run([document])[0]!);
   }
   if (![...update.keys()].some((name) => name.startsWith('$')))
-    return (document) => keepsId(document, update);
+    return (document) => preserveId(document, update);
   const steps = [...update].flatMap(([name, fields]) => {
     const operator = operators.get(name);
     if (operator === undefined && name !== '$rename' && name !== '$setOnInsert')
@@ -55,10 +60,10 @@ export function updateOf({ query, update, arrayFilters, surroundings }: Change):
         : new MongoFailure(9, 'FailedToParse', `Unknown modifier: ${name}`);
     return [...(fields as Document)].map(([path, operand]) => {
       const target = name === '$rename' ? (operand as string) : path;
-      return { name, operator, path, operand, target: partsOf(target) };
+      return { name, operator, path, operand, target: splitPath(target) };
     });
   });
-  refuseTwice(steps.map(({ path }) => path));
+  rejectConflictingPaths(steps.map(({ path }) => path));
   // MongoDB adds new fields in the order of their names, regardless of the operator.
   steps.sort((a, b) => comparePaths(a.target, b.target));
   return (before, isNew) => {
@@ -66,27 +71,27 @@ export function updateOf({ query, update, arrayFilters, surroundings }: Change):
     for (const { name, operator, path, operand } of steps) {
       if (name === '$setOnInsert' && !isNew) continue;
       if (name === '$rename') {
-        const value = valueAt(document, partsOf(path));
+        const value = valueAt(document, splitPath(path));
         if (value === undefined) continue;
-        document = changed(document, path, () => undefined);
-        document = changed(document, operand as string, () => value);
+        document = updatePath(document, path, () => undefined);
+        document = updatePath(document, operand as string, () => value);
         continue;
       }
-      for (const place of placesOf(document, path, query, arrayFilters))
-        document = changed(document, place, (old) =>
+      for (const location of expandPositionalPath(document, path, query, arrayFilters))
+        document = updatePath(document, location, (old) =>
           operator === undefined
             ? operand
-            : operator(old, operand, surroundings.variables, {
+            : operator(old, operand, context.variables, {
                 id: before.get('_id'),
-                path: place,
+                path: location,
               }),
         );
     }
-    return keepsId(before, document);
+    return preserveId(before, document);
   };
 }
 
-function refuseTwice(paths: readonly string[]): void {
+function rejectConflictingPaths(paths: readonly string[]): void {
   for (const [at, path] of paths.entries()) {
     const other = paths
       .slice(0, at)
@@ -116,28 +121,33 @@ function comparePaths(a: readonly string[], b: readonly string[]): number {
  * Expands the positional operators in `items.$.count`, `items.$[].count` and `items.$[one].count`
  * to concrete paths.
  */
-function placesOf(
+function expandPositionalPath(
   document: Document,
   path: string,
   query: Document,
   arrayFilters: readonly Document[],
 ): readonly string[] {
-  const parts = partsOf(path);
+  const parts = splitPath(path);
   const at = parts.findIndex((part) => part.startsWith('$'));
   if (at < 0) return [path];
   const before = parts.slice(0, at);
-  const items = valueAtPlace(document, before);
+  const items = getAtIndexedPath(document, before);
   if (!isList(items)) throw badValue(`The path '${before.join('.')}' must exist in the document`);
-  return chosen(items, parts[at]!, before.join('.'), query, arrayFilters).flatMap((index) =>
-    placesOf(document, [...before, index, ...parts.slice(at + 1)].join('.'), query, arrayFilters),
+  return selectIndexes(items, parts[at]!, before.join('.'), query, arrayFilters).flatMap((index) =>
+    expandPositionalPath(
+      document,
+      [...before, index, ...parts.slice(at + 1)].join('.'),
+      query,
+      arrayFilters,
+    ),
   );
 }
 
 /** Reads a path in which numbers are array indexes. */
-const valueAtPlace = (document: Document, parts: readonly string[]): Old =>
-  found(document, parts)[0];
+const getAtIndexedPath = (document: Document, parts: readonly string[]): Old =>
+  findValues(document, parts)[0];
 
-function chosen(
+function selectIndexes(
   items: readonly Value[],
   sign: string,
   path: string,
@@ -150,10 +160,10 @@ function chosen(
     const tests = conditions(query).flatMap(([name, value]) => {
       if (name === path) {
         const each = isDocument(value) ? value.get('$elemMatch') : undefined;
-        return [elementTest(each ?? value)];
+        return [compileElementTest(each ?? value)];
       }
       if (!name.startsWith(`${path}.`)) return [];
-      return [elementTest(new Map([[name.slice(path.length + 1), value]]))];
+      return [compileElementTest(new Map([[name.slice(path.length + 1), value]]))];
     });
     const first =
       tests.length === 0 ? -1 : items.findIndex((item) => tests.every((test) => test(item)));
@@ -162,11 +172,11 @@ function chosen(
     return [first];
   }
   const name = sign.slice(2, -1);
-  const filter = arrayFilters.find((one) => partsOf([...one.keys()][0] ?? '')[0] === name);
+  const filter = arrayFilters.find((one) => splitPath([...one.keys()][0] ?? '')[0] === name);
   if (filter === undefined)
     throw badValue(`No array filter found for identifier '${name}' in path '${path}'`);
-  const holds = filterOf(filter);
-  return all.filter((at) => holds(new Map([[name, items[at]!]])));
+  const matches = compileFilter(filter);
+  return all.filter((at) => matches(new Map([[name, items[at]!]])));
 }
 
 /** Returns the query's top-level conditions, including those nested in `$and`. */
@@ -183,7 +193,7 @@ export function fromQuery(query: Document): Document {
     if (name.startsWith('$')) continue;
     const isPlain = !isDocument(value) || ![...value.keys()].some((key) => key.startsWith('$'));
     const equal = isPlain ? value : value.get('$eq');
-    if (equal !== undefined) document = changed(document, name, () => equal);
+    if (equal !== undefined) document = updatePath(document, name, () => equal);
   }
   return document;
 }
@@ -192,10 +202,10 @@ const numeric =
   (work: (a: number | bigint, b: number | bigint) => number | bigint, name: string): Operator =>
   (before, operand, _, { id, path }) => {
     if (!isNumber(operand))
-      throw typeMismatch(`Cannot ${name} with non-numeric argument: ${shown(operand)}`);
+      throw typeMismatch(`Cannot ${name} with non-numeric argument: ${formatValue(operand)}`);
     if (before !== undefined && !isNumber(before))
       throw typeMismatch(
-        `Cannot apply $${name === 'increment' ? 'inc' : 'mul'} to a value of non-numeric type. {_id: ${shown(id)}} has the field '${path}' of non-numeric type ${typeOf(before)}`,
+        `Cannot apply $${name === 'increment' ? 'inc' : 'mul'} to a value of non-numeric type. {_id: ${formatValue(id)}} has the field '${path}' of non-numeric type ${typeOf(before)}`,
       );
     return work(before ?? 0, operand);
   };
@@ -207,7 +217,7 @@ const listAt = (before: Old, name: string): readonly Value[] => {
   return before;
 };
 
-const eachOf = (operand: Value): readonly Value[] =>
+const getEachValues = (operand: Value): readonly Value[] =>
   isDocument(operand) && operand.has('$each')
     ? (operand.get('$each') as readonly Value[])
     : [operand];
@@ -216,9 +226,9 @@ function push(before: Old, operand: Value): Value {
   const list = listAt(before, '$push');
   const how: Document = isDocument(operand) && operand.has('$each') ? operand : new Map();
   const at = how.has('$position') ? Number(how.get('$position')) : list.length;
-  let items = [...list.slice(0, at), ...eachOf(operand), ...list.slice(at)];
+  let items = [...list.slice(0, at), ...getEachValues(operand), ...list.slice(at)];
   const sort = how.get('$sort');
-  if (isDocument(sort)) items = items.sort(orderOf(sort));
+  if (isDocument(sort)) items = items.sort(compileSort(sort));
   else if (sort !== undefined) items = items.sort((a, b) => compare(a, b) * Number(sort));
   if (!how.has('$slice')) return items;
   const slice = Number(how.get('$slice'));
@@ -251,7 +261,7 @@ const operators = new Map<string, Operator>([
   [
     '$addToSet',
     (before, operand) =>
-      eachOf(operand).reduce<readonly Value[]>(
+      getEachValues(operand).reduce<readonly Value[]>(
         (list, value) => (list.some((one) => isEqual(one, value)) ? list : [...list, value]),
         listAt(before, '$addToSet'),
       ),
@@ -260,8 +270,8 @@ const operators = new Map<string, Operator>([
     '$pull',
     (before, operand) => {
       if (before === undefined) return undefined;
-      const holds = elementTest(operand);
-      return listAt(before, '$pull').filter((item) => !holds(item));
+      const matches = compileElementTest(operand);
+      return listAt(before, '$pull').filter((item) => !matches(item));
     },
   ],
   [

@@ -56,7 +56,7 @@ const NUMBERS = new Map<string | number, (value: Value) => boolean>([
   [19, (value) => isSpecial(value, 'decimal')],
 ]);
 
-export const documentOf = (fields: Readonly<Record<string, Value>>): Document =>
+export const toDocument = (fields: Readonly<Record<string, Value>>): Document =>
   new Map(Object.entries(fields));
 
 export function isInt32(value: Value): boolean {
@@ -79,7 +79,7 @@ export function isNumber(value: Value | undefined): value is number | bigint {
   return typeof value === 'number' || typeof value === 'bigint';
 }
 
-export const dateOf = (ms: number): Special => ({ kind: 'date', of: ms });
+export const toBsonDate = (ms: number): Special => ({ kind: 'date', of: ms });
 
 /** Returns the type for sorting purposes, for which a Decimal128 is a number. */
 export function typeOf(value: Value | undefined): TypeName {
@@ -109,7 +109,7 @@ export function compare(a: Value | undefined, b: Value | undefined): number {
   if (isList(a) && isList(b)) return compareAll(a, b);
   if (isDocument(a) && isDocument(b)) return compareFields([...a], [...b]);
   if (isSpecial(a, 'decimal') || isSpecial(b, 'decimal'))
-    return Number(keyOf(a) > keyOf(b)) - Number(keyOf(a) < keyOf(b));
+    return Number(toKey(a) > toKey(b)) - Number(toKey(a) < toKey(b));
   const [x, y] = [plain(a), plain(b)];
   return Number(x > y) - Number(x < y);
 }
@@ -142,28 +142,28 @@ function compareFields(a: Fields, b: Fields): number {
 }
 
 /** Returns a canonical string that is equal exactly for equal values. */
-export function keyOf(value: Value | undefined): string {
+export function toKey(value: Value | undefined): string {
   if (value === undefined || value === null) return 'null';
   if (isNumber(value)) return Object.is(value, -0) ? '0' : String(value);
   if (typeof value === 'string') return JSON.stringify(value);
   if (typeof value === 'boolean') return String(value);
-  if (isList(value)) return `[${value.map(keyOf).join()}]`;
+  if (isList(value)) return `[${value.map(toKey).join()}]`;
   if (isDocument(value))
-    return `{${[...value].map(([name, one]) => `${JSON.stringify(name)}:${keyOf(one)}`).join()}}`;
+    return `{${[...value].map(([name, one]) => `${JSON.stringify(name)}:${toKey(one)}`).join()}}`;
   return `${value.kind}(${value.of})`;
 }
 
 export const isEqual = (a: Value | undefined, b: Value | undefined): boolean =>
-  keyOf(a) === keyOf(b);
+  toKey(a) === toKey(b);
 
 /** Formats a value as in MongoDB's error messages. */
-export function shown(value: Value | undefined): string {
+export function formatValue(value: Value | undefined): string {
   if (isDocument(value))
-    return `{ ${[...value].map(([name, one]) => `${name}: ${shown(one)}`).join(', ')} }`;
-  if (isList(value)) return `[ ${value.map(shown).join(', ')} ]`;
+    return `{ ${[...value].map(([name, one]) => `${name}: ${formatValue(one)}`).join(', ')} }`;
+  if (isList(value)) return `[ ${value.map(formatValue).join(', ')} ]`;
   if (isSpecial(value, 'objectId')) return `ObjectId('${value.of}')`;
   if (isSpecial(value, 'date')) return `new Date(${value.of})`;
-  return keyOf(value);
+  return toKey(value);
 }
 
 export function isTrue(value: Value | undefined): boolean {

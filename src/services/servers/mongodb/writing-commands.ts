@@ -1,11 +1,11 @@
-import { namespaceOf } from './command.ts';
+import { getNamespace } from './command.ts';
 import type { Call, Command } from './command.ts';
-import { badValue, during, MongoFailure, notSimulated } from './errors.ts';
-import { projectionOf } from './projections.ts';
+import { badValue, withExecutorError, MongoFailure, notSimulated } from './errors.ts';
+import { compileProjection } from './projections.ts';
 import { select } from './reading-commands.ts';
-import { fromQuery, updateOf } from './updates.ts';
+import { fromQuery, compileUpdate } from './updates.ts';
 import type { Update } from './updates.ts';
-import { documentOf, isDocument, isEqual } from './values.ts';
+import { toDocument, isDocument, isEqual } from './values.ts';
 import type { Document, Value } from './values.ts';
 
 const WRITE_CONFLICT = 112;
@@ -14,38 +14,38 @@ const WRITE_CONFLICT = 112;
  * Executes the statements in order. A failure stops the remaining ones unless the command has
  * `ordered: false`.
  */
-function statements(
+function runStatements(
   { name, body }: Call,
   all: readonly Document[],
-  carryOut: (statement: Document, index: number) => void,
+  execute: (statement: Document, index: number) => void,
 ): Readonly<Record<string, Value>> {
   const writeErrors: Document[] = [];
   for (const [index, statement] of all.entries()) {
     try {
       if (statement.has('collation') && name !== 'insert')
         throw notSimulated(`the option collation of ${name}`);
-      carryOut(statement, index);
+      execute(statement, index);
     } catch (error) {
       if (!(error instanceof MongoFailure) || error.code === WRITE_CONFLICT) throw error;
       const { code, message: errmsg, duplicate } = error;
-      writeErrors.push(documentOf({ index, code, errmsg, ...duplicate }));
+      writeErrors.push(toDocument({ index, code, errmsg, ...duplicate }));
       if (body.get('ordered') !== false) break;
     }
   }
   return writeErrors.length === 0 ? {} : { writeErrors };
 }
 
-function updateFor({ surroundings }: Call, statement: Document, query: Document): Update {
+function updateFor({ context }: Call, statement: Document, query: Document): Update {
   const update = (statement.get('u') ?? statement.get('update')) as Document;
   const arrayFilters = (statement.get('arrayFilters') as readonly Document[] | undefined) ?? [];
-  return updateOf({ query, update, arrayFilters, surroundings });
+  return compileUpdate({ query, update, arrayFilters, surroundings: context });
 }
 
 /** Inserts the document for an upsert that matched nothing. */
 function upsert({ store, newId, ...call }: Call, query: Document, update: Update): Document {
   const made = update(fromQuery(query), true);
   const document = new Map([['_id', made.get('_id') ?? newId()], ...made]);
-  store.insert(namespaceOf({ store, newId, ...call }), document);
+  store.insert(getNamespace({ store, newId, ...call }), document);
   return document;
 }
 
@@ -54,28 +54,32 @@ export const writingCommands: Readonly<Record<string, Command>> = {
     options: ['documents', 'ordered'],
     run: (call) => {
       let n = 0;
-      const failed = statements(call, call.body.get('documents') as readonly Document[], (one) => {
-        const document = new Map([['_id', one.get('_id') ?? call.newId()], ...one]);
-        call.store.insert(namespaceOf(call), document);
-        n += 1;
-      });
-      return documentOf({ n, ...failed, ok: 1 });
+      const failed = runStatements(
+        call,
+        call.body.get('documents') as readonly Document[],
+        (one) => {
+          const document = new Map([['_id', one.get('_id') ?? call.newId()], ...one]);
+          call.store.insert(getNamespace(call), document);
+          n += 1;
+        },
+      );
+      return toDocument({ n, ...failed, ok: 1 });
     },
   },
   update: {
     options: ['updates', 'ordered', 'let'],
     run: (call) => {
-      const namespace = namespaceOf(call);
+      const namespace = getNamespace(call);
       let [n, nModified] = [0, 0];
       const upserted: Document[] = [];
       const all = call.body.get('updates') as readonly Document[];
-      const failed = statements(call, all, (statement, index) => {
+      const failed = runStatements(call, all, (statement, index) => {
         const query = statement.get('q') as Document;
         const update = updateFor(call, statement, query);
         const isMany = statement.get('multi') === true;
         const sort = statement.get('sort') ?? null;
         const found = select(call, { query, sort, limit: isMany ? 0 : 1 });
-        during('update', () => {
+        withExecutorError('update', () => {
           for (const document of found) {
             const after = update(document, false);
             n += 1;
@@ -85,11 +89,11 @@ export const writingCommands: Readonly<Record<string, Command>> = {
           }
         });
         if (found.length > 0 || statement.get('upsert') !== true) return;
-        const _id = during('update', () => upsert(call, query, update)).get('_id')!;
+        const _id = withExecutorError('update', () => upsert(call, query, update)).get('_id')!;
         n += 1;
-        upserted.push(documentOf({ index, _id }));
+        upserted.push(toDocument({ index, _id }));
       });
-      return documentOf({
+      return toDocument({
         n,
         nModified,
         ...(upserted.length === 0 ? {} : { upserted }),
@@ -103,14 +107,14 @@ export const writingCommands: Readonly<Record<string, Command>> = {
     run: (call) => {
       let n = 0;
       const all = call.body.get('deletes') as readonly Document[];
-      const failed = statements(call, all, (statement) => {
+      const failed = runStatements(call, all, (statement) => {
         const limit = statement.get('limit') ?? 0;
         for (const document of select(call, { query: statement.get('q')!, limit })) {
-          call.store.remove(namespaceOf(call), document);
+          call.store.remove(getNamespace(call), document);
           n += 1;
         }
       });
-      return documentOf({ n, ...failed, ok: 1 });
+      return toDocument({ n, ...failed, ok: 1 });
     },
   },
   findAndModify: {
@@ -126,38 +130,45 @@ export const writingCommands: Readonly<Record<string, Command>> = {
       'let',
     ],
     run: (call) => {
-      const { body, store, surroundings } = call;
+      const { body, store, context } = call;
       const query = (body.get('query') as Document | undefined) ?? new Map();
       const [before] = select(call, { query, sort: body.get('sort') ?? null, limit: 1 });
-      const answer = (value: Document | undefined, about: Readonly<Record<string, Value>>) => {
+      const buildResponse = (
+        value: Document | undefined,
+        about: Readonly<Record<string, Value>>,
+      ) => {
         const fields = body.get('fields');
         const shown =
           value !== undefined && isDocument(fields) && fields.size > 0
-            ? projectionOf(fields)(value, surroundings.variables)
+            ? compileProjection(fields)(value, context.variables)
             : value;
-        return documentOf({ lastErrorObject: documentOf(about), value: shown ?? null, ok: 1 });
+        return toDocument({ lastErrorObject: toDocument(about), value: shown ?? null, ok: 1 });
       };
       if (body.get('remove') === true) {
-        if (before !== undefined) store.remove(namespaceOf(call), before);
-        return answer(before, { n: before === undefined ? 0 : 1 });
+        if (before !== undefined) store.remove(getNamespace(call), before);
+        return buildResponse(before, { n: before === undefined ? 0 : 1 });
       }
       if (!body.has('update')) throw badValue('Either an update or remove=true must be specified');
       const update = updateFor(call, body, query);
       if (before === undefined) {
-        if (body.get('upsert') !== true) return answer(undefined, { n: 0, updatedExisting: false });
-        const made = during('findAndModify', () => upsert(call, query, update));
-        return answer(body.get('new') === true ? made : undefined, {
+        if (body.get('upsert') !== true)
+          return buildResponse(undefined, { n: 0, updatedExisting: false });
+        const made = withExecutorError('findAndModify', () => upsert(call, query, update));
+        return buildResponse(body.get('new') === true ? made : undefined, {
           n: 1,
           updatedExisting: false,
           upserted: made.get('_id')!,
         });
       }
-      const after = during('findAndModify', () => {
+      const after = withExecutorError('findAndModify', () => {
         const changed = update(before, false);
-        if (!isEqual(changed, before)) store.replace(namespaceOf(call), changed);
+        if (!isEqual(changed, before)) store.replace(getNamespace(call), changed);
         return changed;
       });
-      return answer(body.get('new') === true ? after : before, { n: 1, updatedExisting: true });
+      return buildResponse(body.get('new') === true ? after : before, {
+        n: 1,
+        updatedExisting: true,
+      });
     },
   },
 };

@@ -1,7 +1,7 @@
 import type { SimulatedTcp } from '../../../sim/tcp/simulated-tcp.ts';
 import type { Server } from '../server.ts';
-import { Engines } from '../steps/engines.ts';
-import { textOf } from '../steps/schema.ts';
+import { EnginePool } from '../steps/engine-pool.ts';
+import { readSchema } from '../steps/schema.ts';
 import { MysqlServer } from './mysql-server.ts';
 import { findPrograms, startServer } from './steps/start.ts';
 
@@ -18,7 +18,7 @@ export interface MysqlOptions {
   readonly port?: number;
 }
 
-const engines = new Engines<SimulatedTcp>();
+const engines = new EnginePool<SimulatedTcp>();
 
 /**
  * Connects the simulation to the locally installed MariaDB server, reachable at
@@ -26,8 +26,8 @@ const engines = new Engines<SimulatedTcp>();
  */
 export function mysql({ schema = '', database = 'test', port = 3306 }: MysqlOptions = {}): Server {
   const programs = findPrograms();
-  const sql = textOf(schema);
+  const sql = readSchema(schema);
   const start = () => startServer(programs, database, sql);
   return ({ tcp }, env) =>
-    new MysqlServer(tcp, env, port, engines.of(tcp, env, `${database}\n${sql}`, start));
+    new MysqlServer(tcp, env, port, engines.acquire(tcp, env, `${database}\n${sql}`, start));
 }

@@ -5,7 +5,7 @@ import {
   PLUGIN,
   TLS_CAPABILITY,
   uint32,
-  zeroEnded,
+  nulTerminated,
 } from './packets.ts';
 
 const AUTOCOMMIT = 2;
@@ -16,7 +16,7 @@ const SALT = Buffer.alloc(20, 'splitbrain');
  * Offset of the user name, after the header, capabilities, maximum packet size, character set and
  * 23 reserved bytes.
  */
-const USER_AT = 36;
+const USER_OFFSET = 36;
 
 /** The connection settings that a client requests. */
 export interface Login {
@@ -26,11 +26,11 @@ export interface Login {
 }
 
 /** Builds the initial handshake packet, which the server sends first. */
-export function greeting(version: string, connection: number): Buffer {
+export function buildHandshake(version: string, connection: number): Buffer {
   return packet(
     0,
     Buffer.from([10]),
-    zeroEnded(version),
+    nulTerminated(version),
     uint32(connection),
     SALT.subarray(0, 8),
     Buffer.from([
@@ -45,13 +45,13 @@ export function greeting(version: string, connection: number): Buffer {
     Buffer.alloc(10),
     SALT.subarray(8),
     Buffer.alloc(1),
-    zeroEnded(PLUGIN),
+    nulTerminated(PLUGIN),
   );
 }
 
 export function readLogin(one: Buffer): Login {
   const capabilities = one.readUInt32LE(4);
-  const passwordAt = one.indexOf(0, USER_AT) + 1;
+  const passwordAt = one.indexOf(0, USER_OFFSET) + 1;
   const databaseAt = passwordAt + 1 + one[passwordAt]!;
   const hasDatabase = (capabilities & CAPABILITIES.withDatabase) !== 0;
   const database = hasDatabase
@@ -61,21 +61,21 @@ export function readLogin(one: Buffer): Login {
 }
 
 /** Builds a login packet with the client's settings, but for the root user. */
-export function loginPacket({ capabilities, charset, database }: Login): Buffer {
+export function buildLoginPacket({ capabilities, charset, database }: Login): Buffer {
   const { protocol41, secureConnection, pluginAuth, withDatabase } = CAPABILITIES;
-  const wanted =
+  const requested =
     (capabilities & OFFERED & ~withDatabase) |
     (protocol41 | secureConnection | pluginAuth) |
     (database === null ? 0 : withDatabase);
   return packet(
     1,
-    uint32(wanted),
+    uint32(requested),
     uint32(0x100_0000),
     Buffer.from([charset]),
     Buffer.alloc(23),
-    zeroEnded('root'),
+    nulTerminated('root'),
     Buffer.alloc(1),
-    database === null ? Buffer.alloc(0) : zeroEnded(database),
-    zeroEnded(PLUGIN),
+    database === null ? Buffer.alloc(0) : nulTerminated(database),
+    nulTerminated(PLUGIN),
   );
 }

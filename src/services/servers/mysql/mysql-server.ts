@@ -4,14 +4,14 @@ import type { TcpEnd } from '../../../sim/tcp/tcp-end.ts';
 import { ANY_ADDRESS } from '../../../sim/tcp/tcp-machine.ts';
 import { Connection } from '../connection.ts';
 import type { DatabaseEngine } from '../steps/engine.ts';
-import { type Asker, Turns } from '../steps/turns.ts';
+import { type DatabaseClient, QueryScheduler } from '../steps/query-scheduler.ts';
 import { TLS_ADVICE } from '../unsupported.ts';
-import { greeting } from './login.ts';
-import { COMMANDS, errorPacket, kindOf, PacketReader, TLS_CAPABILITY } from './packets.ts';
+import { buildHandshake } from './login.ts';
+import { COMMANDS, errorPacket, getPacketType, PacketReader, TLS_CAPABILITY } from './packets.ts';
 
 const BACKLOG = 200;
 /** Commands that have no response. */
-const SILENT: readonly number[] = [COMMANDS.sendLongData, COMMANDS.closeStatement];
+const NO_RESPONSE_COMMANDS: readonly number[] = [COMMANDS.sendLongData, COMMANDS.closeStatement];
 const REPLICATION: readonly number[] = [
   COMMANDS.binlogDump,
   COMMANDS.binlogDumpGtid,
@@ -19,10 +19,10 @@ const REPLICATION: readonly number[] = [
 ];
 const LOAD_LOCAL = /^\s*load\s+(?:data|xml)\s+(?:\w+\s+)?local\s/i;
 
-interface Client extends Asker {
+interface Client extends DatabaseClient {
   readonly reader: PacketReader;
   /** True once the client has sent its login packet. */
-  isKnown: boolean;
+  isLoggedIn: boolean;
   /** Packets received since the last command that expects a response. */
   packets: Buffer[];
 }
@@ -37,28 +37,28 @@ export class MysqlServer implements NodeProgram {
   readonly #port: number;
   readonly #engine: DatabaseEngine;
   readonly #clients = new Map<number, Client>();
-  readonly #turns: Turns;
+  readonly #scheduler: QueryScheduler;
 
   constructor(tcp: SimulatedTcp, env: NodeEnv, port: number, engine: DatabaseEngine) {
     this.#tcp = tcp;
     this.#env = env;
     this.#port = port;
     this.#engine = engine;
-    this.#turns = new Turns(env, engine, this.#clients, 'HY000');
+    this.#scheduler = new QueryScheduler(env, engine, this.#clients, 'HY000');
   }
 
   onStart(): void {
     if (this.#env.incarnation === 1)
-      this.#engine.begin(this.#env.random('mysql').below(0x1_0000_0000), this.#turns.nowUs());
-    else this.#engine.crash(this.#turns.nowUs());
-    const place = { address: ANY_ADDRESS, port: this.#port };
-    this.#tcp.machineOf(this.#env.id).listen(place, BACKLOG, (end) => {
+      this.#engine.begin(this.#env.random('mysql').below(0x1_0000_0000), this.#scheduler.nowUs());
+    else this.#engine.crash(this.#scheduler.nowUs());
+    const endpoint = { address: ANY_ADDRESS, port: this.#port };
+    this.#tcp.machineOf(this.#env.id).listen(endpoint, BACKLOG, (end) => {
       this.#accept(end);
     });
   }
 
   onTimer(name: string): void {
-    this.#turns.onTimer(name);
+    this.#scheduler.onTimer(name);
   }
 
   onStop(): void {
@@ -67,40 +67,40 @@ export class MysqlServer implements NodeProgram {
 
   #accept(end: TcpEnd): void {
     const client: Client = {
-      id: this.#turns.nextNumber(),
+      id: this.#scheduler.nextNumber(),
       name: this.#env.nameOf(end.peer),
       reader: new PacketReader(),
       connection: null,
-      isKnown: false,
+      isLoggedIn: false,
       packets: [],
-      later: [],
-      answeredUs: 0,
+      queued: [],
+      lastResponseUs: 0,
     };
     this.#clients.set(client.id, client);
-    this.#engine.open(client.id, this.#turns.nowUs());
+    this.#engine.open(client.id, this.#scheduler.nowUs());
     client.connection = new Connection(end, {
       received: (bytes) => {
-        for (const one of client.reader.take(bytes)) this.#take(client, one);
+        for (const one of client.reader.take(bytes)) this.#handlePacket(client, one);
       },
       closed: () => {
         this.#clients.delete(client.id);
-        this.#turns.tell(this.#engine.close(client.id, this.#turns.nowUs()));
+        this.#scheduler.deliver(this.#engine.close(client.id, this.#scheduler.nowUs()));
       },
     });
-    client.connection.write(greeting(this.#engine.version, client.id));
+    client.connection.write(buildHandshake(this.#engine.version, client.id));
   }
 
-  #take(client: Client, one: Buffer): void {
-    if (client.isKnown && kindOf(one) === COMMANDS.quit) {
+  #handlePacket(client: Client, one: Buffer): void {
+    if (client.isLoggedIn && getPacketType(one) === COMMANDS.quit) {
       client.connection?.end();
       return;
     }
-    if (!client.isKnown && (one.readUInt16LE(4) & TLS_CAPABILITY) !== 0) {
+    if (!client.isLoggedIn && (one.readUInt16LE(4) & TLS_CAPABILITY) !== 0) {
       client.connection?.reject('TLS', TLS_ADVICE);
       client.connection?.end();
       return;
     }
-    const feature = client.isKnown ? findUnsupported(one) : null;
+    const feature = client.isLoggedIn ? findUnsupported(one) : null;
     if (feature !== null) {
       client.connection?.reject(`${feature} (MySQL)`);
       client.connection?.write(
@@ -109,16 +109,16 @@ export class MysqlServer implements NodeProgram {
       return;
     }
     client.packets.push(one);
-    if (client.isKnown && SILENT.includes(kindOf(one))) return;
-    client.isKnown = true;
+    if (client.isLoggedIn && NO_RESPONSE_COMMANDS.includes(getPacketType(one))) return;
+    client.isLoggedIn = true;
     const { packets } = client;
     client.packets = [];
-    this.#turns.ask(client, packets);
+    this.#scheduler.submit(client, packets);
   }
 }
 
 function findUnsupported(request: Buffer): string | null {
-  const command = kindOf(request);
+  const command = getPacketType(request);
   if (command === COMMANDS.changeUser) return 'changeUser';
   if (REPLICATION.includes(command)) return 'binlog replication';
   const isLocalLoad =

@@ -1,7 +1,7 @@
 /** The MySQL client/server protocol: https://mariadb.com/kb/en/clientserver-protocol/ */
 
 /** A packet of this length is continued in the next packet. */
-const FULL = 0xff_ffff;
+const MAX_PAYLOAD_BYTES = 0xff_ffff;
 const HEADER = 4;
 
 /**
@@ -47,7 +47,7 @@ export const COMMANDS = {
   binlogDumpGtid: 0x1e,
 } as const;
 
-export const zeroEnded = (text: string): Buffer => Buffer.from(`${text}\0`);
+export const nulTerminated = (text: string): Buffer => Buffer.from(`${text}\0`);
 
 export function uint32(value: number): Buffer {
   const bytes = Buffer.alloc(4);
@@ -71,43 +71,43 @@ export function errorPacket(sequence: number, code: number, state: string, text:
 }
 
 /** Returns the first payload byte, which is the command or the response type. */
-export const kindOf = (one: Buffer): number => one[HEADER] ?? 0;
+export const getPacketType = (one: Buffer): number => one[HEADER] ?? 0;
 
 /**
  * Reads a length-encoded integer and returns it with its end offset. The value is null for SQL
  * NULL.
  */
-export function lengthAt(
+export function readLengthEncoded(
   one: Buffer,
-  at: number,
+  offset: number,
 ): { readonly value: number | null; readonly end: number } {
-  const first = one[at]!;
-  if (first < 0xfb) return { value: first, end: at + 1 };
-  if (first === 0xfb) return { value: null, end: at + 1 };
+  const first = one[offset]!;
+  if (first < 0xfb) return { value: first, end: offset + 1 };
+  if (first === 0xfb) return { value: null, end: offset + 1 };
   const size = first === 0xfc ? 2 : first === 0xfd ? 3 : 6;
-  return { value: one.readUIntLE(at + 1, size), end: at + 1 + (first === 0xfe ? 8 : size) };
+  return { value: one.readUIntLE(offset + 1, size), end: offset + 1 + (first === 0xfe ? 8 : size) };
 }
 
 /** Splits a byte stream into packets. A packet and its continuations are returned together. */
 export class PacketReader {
-  #rest: Buffer = Buffer.alloc(0);
+  #buffer: Buffer = Buffer.alloc(0);
 
   take(bytes: Uint8Array): Buffer[] {
-    this.#rest = Buffer.concat([this.#rest, bytes]);
+    this.#buffer = Buffer.concat([this.#buffer, bytes]);
     const found: Buffer[] = [];
     for (let end = this.#end(); end !== null; end = this.#end()) {
-      found.push(this.#rest.subarray(0, end));
-      this.#rest = this.#rest.subarray(end);
+      found.push(this.#buffer.subarray(0, end));
+      this.#buffer = this.#buffer.subarray(end);
     }
     return found;
   }
 
   #end(): number | null {
-    for (let at = 0; at + HEADER <= this.#rest.length;) {
-      const length = this.#rest.readUIntLE(at, 3);
-      at += HEADER + length;
-      if (at > this.#rest.length) return null;
-      if (length < FULL) return at;
+    for (let offset = 0; offset + HEADER <= this.#buffer.length;) {
+      const length = this.#buffer.readUIntLE(offset, 3);
+      offset += HEADER + length;
+      if (offset > this.#buffer.length) return null;
+      if (length < MAX_PAYLOAD_BYTES) return offset;
     }
     return null;
   }

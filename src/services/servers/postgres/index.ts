@@ -1,15 +1,15 @@
 import type { SimulatedTcp } from '../../../sim/tcp/simulated-tcp.ts';
 import type { Server } from '../server.ts';
 import type { DatabaseEngine } from '../steps/engine.ts';
-import { Engines } from '../steps/engines.ts';
-import { textOf } from '../steps/schema.ts';
+import { EnginePool } from '../steps/engine-pool.ts';
+import { readSchema } from '../steps/schema.ts';
 import { PostgresServer, type PostgresOptions } from './postgres-server.ts';
 import { findPglite, startPglite } from './pglite/start.ts';
 import { findPrograms, startServer } from './steps/start.ts';
 
 export type { PostgresOptions } from './postgres-server.ts';
 
-const engines = new Engines<SimulatedTcp>();
+const engines = new EnginePool<SimulatedTcp>();
 
 /** Creates a PostgreSQL server for the simulation, reachable at `postgres://<node>:5432`. */
 export function postgres({
@@ -19,10 +19,10 @@ export function postgres({
   port = 5432,
 }: PostgresOptions = {}): Server {
   const settings = { password: password ?? null, port };
-  const sql = textOf(schema);
+  const sql = readSchema(schema);
   const { kind, start } = server === false ? pglite(sql) : real(server, sql);
   return ({ tcp }, env) =>
-    new PostgresServer(tcp, env, settings, engines.of(tcp, env, `${kind}\n${sql}`, start));
+    new PostgresServer(tcp, env, settings, engines.acquire(tcp, env, `${kind}\n${sql}`, start));
 }
 
 interface Startable {

@@ -4,7 +4,7 @@
 
 export function int32(...values: readonly number[]): Buffer {
   const bytes = Buffer.alloc(values.length * 4);
-  values.forEach((value, at) => bytes.writeInt32BE(value, at * 4));
+  values.forEach((value, offset) => bytes.writeInt32BE(value, offset * 4));
   return bytes;
 }
 
@@ -26,47 +26,48 @@ export function errorResponse(severity: 'ERROR' | 'FATAL', code: string, text: s
   return message('E', ...fields, Buffer.alloc(1));
 }
 
-export const typeOf = (one: Buffer): string => String.fromCharCode(one[0]!);
+export const getMessageType = (one: Buffer): string => String.fromCharCode(one[0]!);
 
 /** Reads the NUL-terminated string at `offset`. */
-export const textAt = (bytes: Buffer, at: number): string =>
-  bytes.toString('utf8', at, bytes.indexOf(0, at));
+export const readCString = (bytes: Buffer, offset: number): string =>
+  bytes.toString('utf8', offset, bytes.indexOf(0, offset));
 
 /** Returns the SQL of a Query or Parse message, and an empty string for any other message. */
-export function sqlOf(one: Buffer): string {
-  const type = typeOf(one);
-  if (type === 'Q') return textAt(one, 5);
-  return type === 'P' ? textAt(one, one.indexOf(0, 5) + 1) : '';
+export function getSql(one: Buffer): string {
+  const type = getMessageType(one);
+  if (type === 'Q') return readCString(one, 5);
+  return type === 'P' ? readCString(one, one.indexOf(0, 5) + 1) : '';
 }
 
 /** Splits bytes into complete messages, ignoring an incomplete one at the end. */
-export function messagesIn(bytes: Buffer): Buffer[] {
+export function splitMessages(bytes: Buffer): Buffer[] {
   const found: Buffer[] = [];
-  for (let at = 0; at + 5 <= bytes.length;) {
-    const end = at + 1 + bytes.readInt32BE(at + 1);
+  for (let offset = 0; offset + 5 <= bytes.length;) {
+    const end = offset + 1 + bytes.readInt32BE(offset + 1);
     if (end > bytes.length) break;
-    found.push(bytes.subarray(at, end));
-    at = end;
+    found.push(bytes.subarray(offset, end));
+    offset = end;
   }
   return found;
 }
 
 /** Splits a client's byte stream into messages. Startup messages have no type byte. */
 export class MessageReader {
-  #rest = Buffer.alloc(0);
+  #buffer = Buffer.alloc(0);
   isStarted = false;
 
   push(bytes: Buffer): void {
-    this.#rest = this.#rest.length === 0 ? Buffer.from(bytes) : Buffer.concat([this.#rest, bytes]);
+    this.#buffer =
+      this.#buffer.length === 0 ? Buffer.from(bytes) : Buffer.concat([this.#buffer, bytes]);
   }
 
   next(): Buffer | null {
     const head = this.isStarted ? 1 : 0;
-    if (this.#rest.length < head + 4) return null;
-    const end = head + this.#rest.readInt32BE(head);
-    if (this.#rest.length < end) return null;
-    const one = this.#rest.subarray(0, end);
-    this.#rest = this.#rest.subarray(end);
+    if (this.#buffer.length < head + 4) return null;
+    const end = head + this.#buffer.readInt32BE(head);
+    if (this.#buffer.length < end) return null;
+    const one = this.#buffer.subarray(0, end);
+    this.#buffer = this.#buffer.subarray(end);
     return one;
   }
 }

@@ -5,15 +5,15 @@ import type { TcpEnd } from '../../../sim/tcp/tcp-end.ts';
 import { ANY_ADDRESS } from '../../../sim/tcp/tcp-machine.ts';
 import { Connection } from '../connection.ts';
 import type { DatabaseEngine } from '../steps/engine.ts';
-import { type Asker, Turns } from '../steps/turns.ts';
+import { type DatabaseClient, QueryScheduler } from '../steps/query-scheduler.ts';
 import {
   errorResponse,
   int32,
   message,
   MessageReader,
   readyForQuery,
-  textAt,
-  typeOf,
+  readCString,
+  getMessageType,
 } from './messages.ts';
 import { PgliteEngine } from './pglite/engine.ts';
 import { PgliteLimits } from './pglite/limits.ts';
@@ -55,13 +55,13 @@ const CLEARTEXT_PASSWORD = 3;
  * Message types after which a client waits for a response: Query, Sync, Flush, FunctionCall,
  * CopyDone and CopyFail.
  */
-const ASKING = /[QSHFcf]/;
+const EXPECTS_RESPONSE = /[QSHFcf]/;
 
-interface Client extends Asker {
+interface Client extends DatabaseClient {
   readonly end: TcpEnd;
   readonly secret: number;
   readonly reader: MessageReader;
-  isWelcome: boolean;
+  isAuthenticated: boolean;
   /** Messages received since the last one that expects a response. */
   messages: Buffer[];
 }
@@ -76,7 +76,7 @@ export class PostgresServer implements NodeProgram {
   readonly #settings: PostgresSettings;
   readonly #engine: DatabaseEngine;
   readonly #clients = new Map<number, Client>();
-  readonly #turns: Turns;
+  readonly #scheduler: QueryScheduler;
   /** Clients that requested TLS and have not yet continued without it, by timer name. */
   readonly #declinedTls = new Map<string, SuspectPeriod>();
 
@@ -87,22 +87,25 @@ export class PostgresServer implements NodeProgram {
     this.#engine = engine;
     const { host } = tcp.machineOf(env.id);
     const observer = engine instanceof PgliteEngine ? new PgliteLimits(host, engine) : null;
-    this.#turns = new Turns(env, engine, this.#clients, '55P03', observer);
+    this.#scheduler = new QueryScheduler(env, engine, this.#clients, '55P03', observer);
   }
 
   onStart(): void {
     if (this.#env.incarnation === 1)
-      this.#engine.begin(this.#env.random('postgres').below(0x1_0000_0000), this.#turns.nowUs());
-    else this.#engine.crash(this.#turns.nowUs());
-    const place = { address: ANY_ADDRESS, port: this.#settings.port };
-    this.#tcp.machineOf(this.#env.id).listen(place, BACKLOG, (end) => {
+      this.#engine.begin(
+        this.#env.random('postgres').below(0x1_0000_0000),
+        this.#scheduler.nowUs(),
+      );
+    else this.#engine.crash(this.#scheduler.nowUs());
+    const endpoint = { address: ANY_ADDRESS, port: this.#settings.port };
+    this.#tcp.machineOf(this.#env.id).listen(endpoint, BACKLOG, (end) => {
       this.#accept(end);
     });
   }
 
   onTimer(name: string): void {
     const declined = this.#declinedTls.get(name);
-    if (declined === undefined) this.#turns.onTimer(name);
+    if (declined === undefined) this.#scheduler.onTimer(name);
     else this.#tcp.simulation.limits.tolerate({ ...declined, needsFault: true });
     this.#declinedTls.delete(name);
   }
@@ -118,52 +121,53 @@ export class PostgresServer implements NodeProgram {
 
   #accept(end: TcpEnd): void {
     const client: Client = {
-      id: this.#turns.nextNumber(),
+      id: this.#scheduler.nextNumber(),
       name: this.#env.nameOf(end.peer),
       end,
       secret: this.#env.random('postgres').below(0x7fff_ffff),
       reader: new MessageReader(),
       connection: null,
-      isWelcome: false,
+      isAuthenticated: false,
       messages: [],
-      later: [],
-      answeredUs: 0,
+      queued: [],
+      lastResponseUs: 0,
     };
     this.#clients.set(client.id, client);
     client.connection = new Connection(end, {
       received: (bytes) => {
         client.reader.push(bytes);
         for (let one = client.reader.next(); one !== null; one = client.reader.next())
-          this.#take(client, one);
+          this.#handleMessage(client, one);
       },
       closed: () => {
         this.#clients.delete(client.id);
-        if (client.isWelcome) this.#turns.tell(this.#engine.close(client.id, this.#turns.nowUs()));
+        if (client.isAuthenticated)
+          this.#scheduler.deliver(this.#engine.close(client.id, this.#scheduler.nowUs()));
       },
     });
   }
 
-  #take(client: Client, one: Buffer): void {
-    if (!client.reader.isStarted) this.#greet(client, one);
-    else if (!client.isWelcome) this.#checkPassword(client, one);
-    else if (typeOf(one) === 'X') client.connection?.end();
+  #handleMessage(client: Client, one: Buffer): void {
+    if (!client.reader.isStarted) this.#handleStartup(client, one);
+    else if (!client.isAuthenticated) this.#checkPassword(client, one);
+    else if (getMessageType(one) === 'X') client.connection?.end();
     else {
       client.messages.push(one);
-      if (!ASKING.test(typeOf(one))) return;
+      if (!EXPECTS_RESPONSE.test(getMessageType(one))) return;
       const { messages } = client;
       client.messages = [];
-      this.#turns.ask(client, messages);
+      this.#scheduler.submit(client, messages);
     }
   }
 
-  #greet(client: Client, one: Buffer): void {
+  #handleStartup(client: Client, one: Buffer): void {
     const code = one.readInt32BE(4);
     if (code === SSL_REQUEST) this.#declineTls(client);
     else if (code === GSS_REQUEST) client.connection?.write(Buffer.from('N'));
     else if (code === CANCEL_REQUEST) {
       const other = this.#clients.get(one.readInt32BE(8));
       if (other?.secret === one.readInt32BE(12))
-        this.#turns.tell(
+        this.#scheduler.deliver(
           this.#engine.cancel(other.id, '57014', 'canceling statement due to user request'),
         );
       client.connection?.end();
@@ -171,7 +175,7 @@ export class PostgresServer implements NodeProgram {
       client.reader.isStarted = true;
       this.#acceptFallback(client);
       checkStartupParameters(client.end, one);
-      if (this.#settings.password === null) this.#welcome(client);
+      if (this.#settings.password === null) this.#completeStartup(client);
       else client.connection?.write(message('R', int32(CLEARTEXT_PASSWORD)));
     }
   }
@@ -198,17 +202,17 @@ export class PostgresServer implements NodeProgram {
   }
 
   #checkPassword(client: Client, one: Buffer): void {
-    if (typeOf(one) === 'p' && textAt(one, 5) === this.#settings.password) {
-      this.#welcome(client);
+    if (getMessageType(one) === 'p' && readCString(one, 5) === this.#settings.password) {
+      this.#completeStartup(client);
       return;
     }
     client.connection?.write(errorResponse('FATAL', '28P01', 'password authentication failed'));
     client.connection?.end();
   }
 
-  #welcome(client: Client): void {
-    client.isWelcome = true;
-    this.#engine.open(client.id, this.#turns.nowUs());
+  #completeStartup(client: Client): void {
+    client.isAuthenticated = true;
+    this.#engine.open(client.id, this.#scheduler.nowUs());
     const parameters = Object.entries({
       server_version: this.#engine.version,
       server_encoding: 'UTF8',

@@ -21,9 +21,9 @@ export const TLS_FALLBACK_US = 1_000_000;
 /** Reports the parameters of a startup message that the server does not apply. */
 export function checkStartupParameters(link: ClientLink, startup: Buffer): void {
   const { limits } = link.host.simulation;
-  const words = startup.toString('utf8', 8).split('\0');
-  for (let at = 0; at + 1 < words.length && words[at] !== ''; at += 2) {
-    const [name, value] = [words[at]!, words[at + 1]!];
+  const fields = startup.toString('utf8', 8).split('\0');
+  for (let i = 0; i + 1 < fields.length && fields[i] !== ''; i += 2) {
+    const [name, value] = [fields[i]!, fields[i + 1]!];
     if (value === '' || HARMLESS.get(name.toLowerCase())?.test(value) === true) continue;
     if (name === 'replication') {
       rejectUse(link, 'PostgreSQL replication');

@@ -1,12 +1,12 @@
-import { deadLetterOf, goesRound } from './dead-letters.ts';
-import { refuseOther, refuseReserved } from './declarations.ts';
+import { toDeadLetter, isDeadLetterCycle } from './dead-letters.ts';
+import { assertEquivalent, rejectReservedName } from './declarations.ts';
 import { AmqpError } from './errors.ts';
 import type { Entry } from './journal.ts';
-import type { Held, Message } from './messages.ts';
-import { Queue, type DeathReason, type QueueDoors, type QueueSettings } from './queue.ts';
+import type { QueuedMessage, Message } from './messages.ts';
+import { Queue, type DeathReason, type QueueDeps, type QueueSettings } from './queue.ts';
 import { EXCHANGE_TYPES, isSame, route, type Binding, type Exchange } from './routing.ts';
 
-export interface BrokerDoors extends Pick<QueueDoors, 'nowMs' | 'wakeAt'> {
+export interface BrokerDeps extends Pick<QueueDeps, 'nowMs' | 'wakeAt'> {
   /** Appends an entry to the journal. */
   readonly write: (entry: Entry) => void;
 }
@@ -16,10 +16,10 @@ export class Broker {
   readonly queues = new Map<string, Queue>();
   readonly #exchanges = new Map<string, Exchange>();
   #bindings: Binding[] = [];
-  readonly #doors: BrokerDoors;
+  readonly #deps: BrokerDeps;
 
-  constructor(doors: BrokerDoors) {
-    this.#doors = doors;
+  constructor(deps: BrokerDeps) {
+    this.#deps = deps;
     for (const type of EXCHANGE_TYPES) {
       const name = `amq.${type}`;
       const common = { isDurable: true, isAutoDelete: false, isInternal: false };
@@ -29,22 +29,22 @@ export class Broker {
 
   /** Rebuilds the state from the journal. */
   restore(entries: readonly Entry[]): void {
-    const messages = new Map<string, Map<number, Held>>();
+    const messages = new Map<string, Map<number, QueuedMessage>>();
     for (const entry of entries) {
-      const [kind, what] = entry;
-      if (kind === 'exchange') this.#exchanges.set(what.name, what);
-      else if (kind === 'exchange gone') this.#exchanges.delete(what);
+      const [kind, subject] = entry;
+      if (kind === 'exchange') this.#exchanges.set(subject.name, subject);
+      else if (kind === 'exchange gone') this.#exchanges.delete(subject);
       else if (kind === 'queue') {
-        this.#add(what, null);
-        messages.set(what.name, new Map());
+        this.#add(subject, null);
+        messages.set(subject.name, new Map());
       } else if (kind === 'queue gone') {
-        this.queues.delete(what);
-        messages.delete(what);
-      } else if (kind === 'bind') this.#bindings.push(what);
+        this.queues.delete(subject);
+        messages.delete(subject);
+      } else if (kind === 'bind') this.#bindings.push(subject);
       else if (kind === 'unbind')
-        this.#bindings = this.#bindings.filter((one) => !isSame(one, what));
+        this.#bindings = this.#bindings.filter((one) => !isSame(one, subject));
       else {
-        const inQueue = messages.get(what);
+        const inQueue = messages.get(subject);
         const [, , number] = entry;
         const known = inQueue?.get(number);
         if (kind === 'message') {
@@ -65,8 +65,9 @@ export class Broker {
     for (const exchange of this.#exchanges.values())
       if (exchange.isDurable && !exchange.name.startsWith('amq.')) all.push(['exchange', exchange]);
     for (const queue of this.queues.values())
-      if (isKept(queue.settings)) all.push(['queue', queue.settings]);
-    for (const binding of this.#bindings) if (this.#isKept(binding)) all.push(['bind', binding]);
+      if (isDurableQueue(queue.settings)) all.push(['queue', queue.settings]);
+    for (const binding of this.#bindings)
+      if (this.#isDurableBinding(binding)) all.push(['bind', binding]);
     for (const queue of this.queues.values())
       for (const held of queue.messages) {
         if (!queue.keeps(held.message)) continue;
@@ -86,23 +87,23 @@ export class Broker {
     return exchange;
   }
 
-  declareExchange(wanted: Exchange): void {
-    const there = this.#exchanges.get(wanted.name);
-    if (there === undefined) {
-      refuseReserved('exchange', wanted.name);
-      this.#exchanges.set(wanted.name, wanted);
-      if (wanted.isDurable) this.#doors.write(['exchange', wanted]);
-    } else refuseOther('exchange', there, wanted);
+  declareExchange(requested: Exchange): void {
+    const existing = this.#exchanges.get(requested.name);
+    if (existing === undefined) {
+      rejectReservedName('exchange', requested.name);
+      this.#exchanges.set(requested.name, requested);
+      if (requested.isDurable) this.#deps.write(['exchange', requested]);
+    } else assertEquivalent('exchange', existing, requested);
   }
 
   deleteExchange(name: string, ifUnused: boolean): void {
     const exchange = this.#exchanges.get(name);
     if (exchange === undefined) return;
-    refuseReserved('exchange', name);
+    rejectReservedName('exchange', name);
     if (ifUnused && this.#bindings.some((binding) => binding.exchange === name))
       throw new AmqpError('PRECONDITION_FAILED', `exchange '${name}' in vhost '/' in use`);
     this.#exchanges.delete(name);
-    if (exchange.isDurable) this.#doors.write(['exchange gone', name]);
+    if (exchange.isDurable) this.#deps.write(['exchange gone', name]);
     this.#unbind((one) => one.exchange === name || (one.to === 'exchange' && one.name === name));
   }
 
@@ -111,7 +112,7 @@ export class Broker {
     if (binding.to === 'exchange') this.exchange(binding.name);
     if (this.#bindings.some((one) => isSame(one, binding))) return;
     this.#bindings.push(binding);
-    if (this.#isKept(binding)) this.#doors.write(['bind', binding]);
+    if (this.#isDurableBinding(binding)) this.#deps.write(['bind', binding]);
   }
 
   unbind(binding: Binding): void {
@@ -119,22 +120,22 @@ export class Broker {
   }
 
   /** An auto-delete exchange is deleted with its last binding. */
-  #unbind(isMeant: (binding: Binding) => boolean): void {
-    const gone = this.#bindings.filter(isMeant);
-    this.#bindings = this.#bindings.filter((one) => !isMeant(one));
-    for (const binding of gone) {
-      if (this.#isKept(binding)) this.#doors.write(['unbind', binding]);
+  #unbind(matches: (binding: Binding) => boolean): void {
+    const removed = this.#bindings.filter(matches);
+    this.#bindings = this.#bindings.filter((one) => !matches(one));
+    for (const binding of removed) {
+      if (this.#isDurableBinding(binding)) this.#deps.write(['unbind', binding]);
       const isLast = !this.#bindings.some(({ exchange }) => exchange === binding.exchange);
       if (isLast && this.#exchanges.get(binding.exchange)?.isAutoDelete === true)
         this.deleteExchange(binding.exchange, false);
     }
   }
 
-  #isKept({ exchange, to, name }: Binding): boolean {
+  #isDurableBinding({ exchange, to, name }: Binding): boolean {
     if (this.#exchanges.get(exchange)?.isDurable === false) return false;
     if (to === 'exchange') return this.#exchanges.get(name)?.isDurable !== false;
     const queue = this.queues.get(name);
-    return queue === undefined || isKept(queue.settings);
+    return queue === undefined || isDurableQueue(queue.settings);
   }
 
   // --- queues ---
@@ -151,15 +152,15 @@ export class Broker {
     return queue;
   }
 
-  declareQueue(wanted: QueueSettings, user: object, isOwnName: boolean): Queue {
-    if (this.queues.has(wanted.name)) {
-      const there = this.queue(wanted.name, user);
-      refuseOther('queue', there.settings, wanted);
-      return there;
+  declareQueue(requested: QueueSettings, user: object, isClientNamed: boolean): Queue {
+    if (this.queues.has(requested.name)) {
+      const existing = this.queue(requested.name, user);
+      assertEquivalent('queue', existing.settings, requested);
+      return existing;
     }
-    if (isOwnName) refuseReserved('queue', wanted.name);
-    if (isKept(wanted)) this.#doors.write(['queue', wanted]);
-    return this.#add(wanted, wanted.isExclusive ? user : null);
+    if (isClientNamed) rejectReservedName('queue', requested.name);
+    if (isDurableQueue(requested)) this.#deps.write(['queue', requested]);
+    return this.#add(requested, requested.isExclusive ? user : null);
   }
 
   deleteQueue(queue: Queue): number {
@@ -168,7 +169,7 @@ export class Broker {
     if (this.queues.get(name) !== queue) return 0;
     this.#unbind((one) => one.to === 'queue' && one.name === name);
     this.queues.delete(name);
-    if (isKept(queue.settings)) this.#doors.write(['queue gone', name]);
+    if (isDurableQueue(queue.settings)) this.#deps.write(['queue gone', name]);
     queue.deleted();
     return length;
   }
@@ -186,14 +187,14 @@ export class Broker {
 
   #add(settings: QueueSettings, owner: object | null): Queue {
     const queue = new Queue(settings, owner, {
-      nowMs: this.#doors.nowMs,
-      wakeAt: this.#doors.wakeAt,
+      nowMs: this.#deps.nowMs,
+      wakeAt: this.#deps.wakeAt,
       died: (from, held, reason) => {
-        this.#died(from.settings, held, reason);
+        this.#deadLetter(from.settings, held, reason);
       },
       keeps: (event, { settings: { name } }, { number, message, expiresMs }) => {
         if (!queue.keeps(message)) return;
-        this.#doors.write(
+        this.#deps.write(
           event === 'message' ? [event, name, number, message, expiresMs] : [event, name, number],
         );
       },
@@ -212,15 +213,15 @@ export class Broker {
     return queues;
   }
 
-  #died(settings: QueueSettings, held: Held, reason: DeathReason): void {
+  #deadLetter(settings: QueueSettings, held: QueuedMessage, reason: DeathReason): void {
     const { deadLetterExchange: exchange } = settings;
     if (exchange === null || (exchange !== '' && !this.#exchanges.has(exchange))) return;
-    const letter = deadLetterOf(held, settings, reason, this.#doors.nowMs());
+    const letter = toDeadLetter(held, settings, reason, this.#deps.nowMs());
     for (const name of route(this.#exchanges, this.#bindings, exchange, letter.key))
-      if (!goesRound(letter, name)) this.queues.get(name)?.publish(letter);
+      if (!isDeadLetterCycle(letter, name)) this.queues.get(name)?.publish(letter);
   }
 }
 
-function isKept({ isDurable, isExclusive }: QueueSettings): boolean {
+function isDurableQueue({ isDurable, isExclusive }: QueueSettings): boolean {
   return isDurable && !isExclusive;
 }

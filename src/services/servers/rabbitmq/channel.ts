@@ -1,17 +1,17 @@
 import type { BytesReader } from '../../wire/bytes.ts';
 import type { Broker } from './broker.ts';
-import { typeOf } from './declarations.ts';
-import { AmqpError, missing, notImplemented } from './errors.ts';
-import type { Held, Message } from './messages.ts';
+import { parseExchangeType } from './declarations.ts';
+import { AmqpError, unsupported, notImplemented } from './errors.ts';
+import type { QueuedMessage, Message } from './messages.ts';
 import * as methods from './methods.ts';
 import type { Method } from './methods.ts';
 import { readProperties } from './properties.ts';
 import type { Consumer, Queue } from './queue.ts';
-import { queueSettingsOf } from './queue-settings.ts';
+import { parseQueueSettings } from './queue-settings.ts';
 import { AmqpReader, type Table } from './tables.ts';
 
 /** The parts of its connection that a channel uses. */
-export interface ChannelDoors {
+export interface ChannelDeps {
   readonly broker: Broker;
   /** Identifies the connection, which owns exclusive queues. */
   readonly user: object;
@@ -24,7 +24,7 @@ export interface ChannelDoors {
 
 /** A delivered message that has not been acknowledged yet. */
 interface Delivered {
-  readonly held: Held;
+  readonly held: QueuedMessage;
   readonly queue: Queue;
   readonly consumer: ChannelConsumer | null;
 }
@@ -46,7 +46,7 @@ const NO_ROUTE = 312;
  * confirms.
  */
 export class Channel {
-  readonly #doors: ChannelDoors;
+  readonly #deps: ChannelDeps;
   readonly #broker: Broker;
   readonly #consumers = new Map<string, ChannelConsumer>();
   readonly #unacked = new Map<number, Delivered>();
@@ -54,18 +54,18 @@ export class Channel {
   /** Prefetch limit of each new consumer. 0 means no limit. */
   #prefetch = 0;
   /** Prefetch limit shared by all consumers of the channel. */
-  #prefetchOfAll = 0;
+  #globalPrefetch = 0;
   /** The most recently declared queue, to which an empty queue name refers. */
   #latestQueue = '';
   #publishing: Publishing | null = null;
   /** Number of messages published in confirm mode, or null if confirms are off. */
   #published: number | null = null;
-  #isOver = false;
+  #isClosed = false;
   readonly #handlers: ReadonlyMap<number, (reader: AmqpReader) => void>;
 
-  constructor(doors: ChannelDoors) {
-    this.#doors = doors;
-    this.#broker = doors.broker;
+  constructor(deps: ChannelDeps) {
+    this.#deps = deps;
+    this.#broker = deps.broker;
     this.#handlers = new Map([
       ...this.#exchangeMethods(),
       ...this.#queueMethods(),
@@ -75,14 +75,14 @@ export class Channel {
   }
 
   get hasRoom(): boolean {
-    return this.#prefetchOfAll === 0 || this.#unacked.size < this.#prefetchOfAll;
+    return this.#globalPrefetch === 0 || this.#unacked.size < this.#globalPrefetch;
   }
 
   method(id: number, reader: AmqpReader): void {
     if (this.#publishing !== null)
-      throw new AmqpError('UNEXPECTED_FRAME', `expected content, got ${methods.nameOfMethod(id)}`);
+      throw new AmqpError('UNEXPECTED_FRAME', `expected content, got ${methods.getMethodName(id)}`);
     const handler = this.#handlers.get(id);
-    if (handler === undefined) throw missing(methods.nameOfMethod(id));
+    if (handler === undefined) throw unsupported(methods.getMethodName(id));
     handler(reader);
   }
 
@@ -92,7 +92,7 @@ export class Channel {
     reader.uint32();
     this.#publishing.bytesLeft = reader.int64();
     this.#publishing.properties = reader.piece(reader.left).toString('latin1');
-    this.#publishWhole();
+    this.#publishIfComplete();
   }
 
   body(bytes: Buffer): void {
@@ -100,17 +100,17 @@ export class Channel {
       throw new AmqpError('UNEXPECTED_FRAME', 'a content body without basic.publish');
     this.#publishing.bytesLeft -= bytes.length;
     this.#publishing.body.push(bytes.toString('latin1'));
-    this.#publishWhole();
+    this.#publishIfComplete();
   }
 
   /** Closes the channel and requeues its unacknowledged messages. */
-  over(): void {
-    if (this.#isOver) return;
-    this.#isOver = true;
+  close(): void {
+    if (this.#isClosed) return;
+    this.#isClosed = true;
     const consumers = [...this.#consumers.values()];
     this.#consumers.clear();
     for (const consumer of consumers) consumer.queue.remove(consumer);
-    for (const queue of this.#takeBack()) queue.serve();
+    for (const queue of this.#requeueUnacked()) queue.serve();
     for (const { queue } of consumers) this.#broker.consumerLeft(queue);
   }
 
@@ -120,30 +120,30 @@ export class Channel {
     const { exchange } = methods;
     return [
       on(exchange.declare, ({ name, type, is, with: with_ }) => {
-        refuseArguments(with_);
+        rejectArguments(with_);
         if (is.passive) this.#broker.exchange(name);
         else
           this.#broker.declareExchange({
             name,
-            type: typeOf(type),
+            type: parseExchangeType(type),
             isDurable: is.durable,
             isAutoDelete: is.autoDelete,
             isInternal: is.internal,
           });
-        this.#answer(is, exchange.declareOk, {});
+        this.#reply(is, exchange.declareOk, {});
       }),
       on(exchange.delete, ({ name, is }) => {
         this.#broker.deleteExchange(name, is.ifUnused);
-        this.#answer(is, exchange.deleteOk, {});
+        this.#reply(is, exchange.deleteOk, {});
       }),
       on(exchange.bind, ({ source, destination: name, key, is, with: with_ }) => {
-        refuseArguments(with_);
+        rejectArguments(with_);
         this.#broker.bind({ exchange: source, key, to: 'exchange', name });
-        this.#answer(is, exchange.bindOk, {});
+        this.#reply(is, exchange.bindOk, {});
       }),
       on(exchange.unbind, ({ source, destination: name, key, is }) => {
         this.#broker.unbind({ exchange: source, key, to: 'exchange', name });
-        this.#answer(is, exchange.unbindOk, {});
+        this.#reply(is, exchange.unbindOk, {});
       }),
     ];
   }
@@ -153,37 +153,41 @@ export class Channel {
     return [
       on(queue.declare, ({ name, is, with: with_ }) => {
         const hasName = name !== '';
-        const own = hasName ? name : this.#doors.newName('amq.gen-');
+        const selected = hasName ? name : this.#deps.newName('amq.gen-');
         const declared = is.passive
           ? this.#queue(name)
-          : this.#broker.declareQueue(queueSettingsOf(own, is, with_), this.#doors.user, hasName);
+          : this.#broker.declareQueue(
+              parseQueueSettings(selected, is, with_),
+              this.#deps.user,
+              hasName,
+            );
         this.#latestQueue = declared.settings.name;
         const { length: messages, consumers } = declared;
-        this.#answer(is, queue.declareOk, { name: this.#latestQueue, messages, consumers });
+        this.#reply(is, queue.declareOk, { name: this.#latestQueue, messages, consumers });
       }),
       on(queue.bind, ({ name, exchange, key, is, with: with_ }) => {
-        refuseArguments(with_);
+        rejectArguments(with_);
         const { settings } = this.#queue(name);
         this.#broker.bind({ exchange, key, to: 'queue', name: settings.name });
-        this.#answer(is, queue.bindOk, {});
+        this.#reply(is, queue.bindOk, {});
       }),
       on(queue.unbind, ({ name, exchange, key }) => {
         const { settings } = this.#queue(name);
         this.#broker.unbind({ exchange, key, to: 'queue', name: settings.name });
-        this.#doors.send(queue.unbindOk, {});
+        this.#deps.send(queue.unbindOk, {});
       }),
       on(queue.purge, ({ name, is }) => {
-        this.#answer(is, queue.purgeOk, { messages: this.#queue(name).purge() });
+        this.#reply(is, queue.purgeOk, { messages: this.#queue(name).purge() });
       }),
       on(queue.delete, ({ name, is }) => {
         const known = this.#broker.queues.has(name || this.#latestQueue);
-        const meant = known ? this.#queue(name) : null;
-        if (meant !== null && is.ifUnused && meant.consumers > 0)
+        const target = known ? this.#queue(name) : null;
+        if (target !== null && is.ifUnused && target.consumers > 0)
           throw new AmqpError('PRECONDITION_FAILED', `queue '${name}' in vhost '/' in use`);
-        if (meant !== null && is.ifEmpty && meant.length > 0)
+        if (target !== null && is.ifEmpty && target.length > 0)
           throw new AmqpError('PRECONDITION_FAILED', `queue '${name}' in vhost '/' not empty`);
-        const messages = meant === null ? 0 : this.#broker.deleteQueue(meant);
-        this.#answer(is, queue.deleteOk, { messages });
+        const messages = target === null ? 0 : this.#broker.deleteQueue(target);
+        this.#reply(is, queue.deleteOk, { messages });
       }),
     ];
   }
@@ -195,52 +199,53 @@ export class Channel {
     return [
       on(basic.qos, ({ bytes, messages, is }) => {
         if (bytes !== 0) throw notImplemented(`prefetch_size!=0 (${bytes})`);
-        if (is.global) this.#prefetchOfAll = messages;
+        if (is.global) this.#globalPrefetch = messages;
         else this.#prefetch = messages;
-        this.#doors.send(basic.qosOk, {});
+        this.#deps.send(basic.qosOk, {});
         this.#serve();
       }),
-      on(basic.consume, ({ queue: name, tag: wanted, is, with: with_ }) => {
-        this.#consume(name, wanted, is, with_);
+      on(basic.consume, ({ queue: name, tag: requested, is, with: with_ }) => {
+        this.#consume(name, requested, is, with_);
       }),
       on(basic.cancel, ({ tag, is }) => {
         const consumer = this.#consumers.get(tag);
         this.#consumers.delete(tag);
         consumer?.queue.remove(consumer);
-        this.#answer(is, basic.cancelOk, { tag });
+        this.#reply(is, basic.cancelOk, { tag });
         if (consumer !== undefined) this.#broker.consumerLeft(consumer.queue);
       }),
       on(basic.get, ({ queue: name, is }) => {
         const queue = this.#queue(name);
         const held = queue.take();
         if (held === null) {
-          this.#doors.send(basic.getEmpty, { cluster: '' });
+          this.#deps.send(basic.getEmpty, { cluster: '' });
           return;
         }
         const { exchange, key } = held.message;
         const values = {
-          delivery: this.#gaveOut({ held, queue, consumer: null }, is.noAck),
+          delivery: this.#recordDelivery({ held, queue, consumer: null }, is.noAck),
           exchange,
           key,
           is: { redelivered: held.isRedelivered },
           messages: queue.length,
         };
-        this.#doors.sendMessage(basic.getOk, values, held.message);
+        this.#deps.sendMessage(basic.getOk, values, held.message);
       }),
       on(basic.ack, ({ delivery, is }) => {
-        for (const { held, queue } of this.#settled(delivery, is.multiple)) queue.settle(held);
+        for (const { held, queue } of this.#takeDeliveries(delivery, is.multiple))
+          queue.settle(held);
         this.#serve();
       }),
       on(basic.nack, ({ delivery, is }) => {
-        this.#refuse(this.#settled(delivery, is.multiple), is.requeue);
+        this.#nack(this.#takeDeliveries(delivery, is.multiple), is.requeue);
       }),
       on(basic.reject, ({ delivery, is }) => {
-        this.#refuse(this.#settled(delivery, false), is.requeue);
+        this.#nack(this.#takeDeliveries(delivery, false), is.requeue);
       }),
       on(basic.recover, ({ is }) => {
         if (!is.requeue) throw notImplemented('requeue=false');
-        const queues = this.#takeBack();
-        this.#doors.send(basic.recoverOk, {});
+        const queues = this.#requeueUnacked();
+        this.#deps.send(basic.recoverOk, {});
         for (const queue of queues) queue.serve();
       }),
     ];
@@ -248,37 +253,37 @@ export class Channel {
 
   #consume(
     name: string,
-    wanted: string,
+    requested: string,
     is: Readonly<Record<'noLocal' | 'noAck' | 'exclusive' | 'nowait', boolean>>,
     with_: Table,
   ): void {
-    if (name === 'amq.rabbitmq.reply-to') throw missing('direct reply-to');
-    if (is.exclusive) throw missing('exclusive consumers');
-    refuseArguments(with_);
+    if (name === 'amq.rabbitmq.reply-to') throw unsupported('direct reply-to');
+    if (is.exclusive) throw unsupported('exclusive consumers');
+    rejectArguments(with_);
     const queue = this.#queue(name);
-    const tag = wanted === '' ? this.#doors.newName('amq.ctag-') : wanted;
+    const tag = requested === '' ? this.#deps.newName('amq.ctag-') : requested;
     if (this.#consumers.has(tag))
       throw new AmqpError('NOT_ALLOWED', `attempt to reuse consumer tag '${tag}'`);
     const consumer = new ChannelConsumer(this, queue, tag, is.noAck, this.#prefetch);
     this.#consumers.set(tag, consumer);
-    this.#answer(is, methods.basic.consumeOk, { tag });
+    this.#reply(is, methods.basic.consumeOk, { tag });
     queue.add(consumer);
   }
 
-  deliver(consumer: ChannelConsumer, held: Held): void {
+  deliver(consumer: ChannelConsumer, held: QueuedMessage): void {
     const { queue, tag, noAck } = consumer;
-    const delivery = this.#gaveOut({ held, queue, consumer }, noAck);
+    const delivery = this.#recordDelivery({ held, queue, consumer }, noAck);
     const { exchange, key } = held.message;
     const values = { tag, delivery, is: { redelivered: held.isRedelivered }, exchange, key };
-    this.#doors.sendMessage(methods.basic.deliver, values, held.message);
+    this.#deps.sendMessage(methods.basic.deliver, values, held.message);
   }
 
   cancelled({ tag }: ChannelConsumer): void {
     this.#consumers.delete(tag);
-    this.#doors.send(methods.basic.cancel, { tag, is: { nowait: true } });
+    this.#deps.send(methods.basic.cancel, { tag, is: { nowait: true } });
   }
 
-  #gaveOut(delivered: Delivered, noAck: boolean): number {
+  #recordDelivery(delivered: Delivered, noAck: boolean): number {
     this.#lastDelivery += 1;
     if (noAck) delivered.queue.settle(delivered.held);
     else {
@@ -292,14 +297,14 @@ export class Channel {
    * Removes and returns the deliveries that an ack or nack refers to. With `isMultiple` these are
    * all up to the tag, and tag 0 means all.
    */
-  #settled(delivery: number, isMultiple: boolean): readonly Delivered[] {
+  #takeDeliveries(delivery: number, isMultiple: boolean): readonly Delivered[] {
     const all = [...this.#unacked];
-    const meant = isMultiple
+    const target = isMultiple
       ? all.filter(([number]) => delivery === 0 || number <= delivery)
       : all.filter(([number]) => number === delivery);
-    if (meant.length === 0 && !(isMultiple && delivery === 0))
+    if (target.length === 0 && !(isMultiple && delivery === 0))
       throw new AmqpError('PRECONDITION_FAILED', `unknown delivery tag ${delivery}`);
-    return meant.map(([number, delivered]) => this.#forget(number, delivered));
+    return target.map(([number, delivered]) => this.#forget(number, delivered));
   }
 
   #forget(number: number, delivered: Delivered): Delivered {
@@ -308,22 +313,22 @@ export class Channel {
     return delivered;
   }
 
-  #refuse(all: readonly Delivered[], isPutBack: boolean): void {
+  #nack(all: readonly Delivered[], shouldRequeue: boolean): void {
     const queues = new Set(all.map(({ queue }) => queue));
     for (const queue of queues) {
-      const own = all.filter((one) => one.queue === queue).map(({ held }) => held);
-      if (isPutBack) queue.putBack(own);
-      else for (const held of own) queue.reject(held);
+      const selected = all.filter((one) => one.queue === queue).map(({ held }) => held);
+      if (shouldRequeue) queue.requeue(selected);
+      else for (const held of selected) queue.reject(held);
     }
     for (const queue of queues) queue.serve();
     this.#serve();
   }
 
-  #takeBack(): ReadonlySet<Queue> {
+  #requeueUnacked(): ReadonlySet<Queue> {
     const all = [...this.#unacked].map(([number, delivered]) => this.#forget(number, delivered));
     const queues = new Set(all.map(({ queue }) => queue));
     for (const queue of queues)
-      queue.putBack(all.filter((one) => one.queue === queue).map(({ held }) => held));
+      queue.requeue(all.filter((one) => one.queue === queue).map(({ held }) => held));
     return queues;
   }
 
@@ -355,15 +360,15 @@ export class Channel {
       }),
       on(confirm.select, ({ is }) => {
         this.#published ??= 0;
-        this.#answer(is, confirm.selectOk, {});
+        this.#reply(is, confirm.selectOk, {});
       }),
       on(channel.flow, () => {
-        throw missing('channel.flow');
+        throw unsupported('channel.flow');
       }),
     ];
   }
 
-  #publishWhole(): void {
+  #publishIfComplete(): void {
     const { exchange, key, isMandatory, properties, bytesLeft, body } = this.#publishing!;
     if (bytesLeft > 0) return;
     this.#publishing = null;
@@ -382,24 +387,25 @@ export class Channel {
     const queues = this.#broker.publish(message);
     if (queues.length === 0 && isMandatory) {
       const values = { code: NO_ROUTE, text: 'NO_ROUTE', exchange, key };
-      this.#doors.sendMessage(methods.basic.return, values, message);
+      this.#deps.sendMessage(methods.basic.return, values, message);
     }
     if (this.#published === null) return;
     this.#published += 1;
     const delivery = this.#published;
-    const say = (): void => {
-      if (!this.#isOver) this.#doors.send(methods.basic.ack, { delivery, is: { multiple: false } });
+    const sendConfirm = (): void => {
+      if (!this.#isClosed)
+        this.#deps.send(methods.basic.ack, { delivery, is: { multiple: false } });
     };
-    if (queues.some((queue) => queue.keeps(message))) this.#doors.whenSafe(say);
-    else say();
+    if (queues.some((queue) => queue.keeps(message))) this.#deps.whenSafe(sendConfirm);
+    else sendConfirm();
   }
 
   #queue(name: string): Queue {
-    return this.#broker.queue(name === '' ? this.#latestQueue : name, this.#doors.user);
+    return this.#broker.queue(name === '' ? this.#latestQueue : name, this.#deps.user);
   }
 
-  #answer<V>({ nowait }: { readonly nowait: boolean }, method: Method<V>, values: V): void {
-    if (!nowait) this.#doors.send(method, values);
+  #reply<V>({ nowait }: { readonly nowait: boolean }, method: Method<V>, values: V): void {
+    if (!nowait) this.#deps.send(method, values);
   }
 }
 
@@ -424,7 +430,7 @@ class ChannelConsumer implements Consumer {
     return (this.#prefetch === 0 || this.unacked < this.#prefetch) && this.#channel.hasRoom;
   }
 
-  take(held: Held): void {
+  take(held: QueuedMessage): void {
     this.#channel.deliver(this, held);
   }
 
@@ -445,7 +451,7 @@ function on<V>(
   ];
 }
 
-function refuseArguments(table: Table): void {
+function rejectArguments(table: Table): void {
   const [name] = table.keys();
-  if (name !== undefined) throw missing(`argument ${name} here`);
+  if (name !== undefined) throw unsupported(`argument ${name} here`);
 }

@@ -2,12 +2,12 @@ import type { TcpEnd } from '../../../sim/tcp/tcp-end.ts';
 import { MalformedMessage } from '../../wire/bytes.ts';
 import { Connection } from '../connection.ts';
 import type { Broker } from './broker.ts';
-import { Channel, type ChannelDoors } from './channel.ts';
-import { AmqpError, missing, UnsupportedError } from './errors.ts';
+import { Channel, type ChannelDeps } from './channel.ts';
+import { AmqpError, unsupported, UnsupportedError } from './errors.ts';
 import type { Message } from './messages.ts';
 import * as methods from './methods.ts';
 import type { Method } from './methods.ts';
-import { AmqpReader, AmqpWriter, tableOf } from './tables.ts';
+import { AmqpReader, AmqpWriter, toTable } from './tables.ts';
 
 const VERSION = '3.13.7';
 const PROTOCOL = Buffer.from('AMQP\0\0\x09\x01', 'latin1');
@@ -20,7 +20,7 @@ const TUNED = { channels: 2_047, frameBytes: 131_072, heartbeatS: 60 };
 const SECOND_US = 1_000_000;
 
 /** The parts of the server that a connection uses. */
-export interface Doors extends Pick<ChannelDoors, 'broker' | 'whenSafe' | 'newName'> {
+export interface ConnectionDeps extends Pick<ChannelDeps, 'broker' | 'whenSafe' | 'newName'> {
   readonly broker: Broker;
   /** Null accepts any password. */
   readonly password: string | null;
@@ -33,7 +33,7 @@ export interface Doors extends Pick<ChannelDoors, 'broker' | 'whenSafe' | 'newNa
 /** An AMQP 0-9-1 client connection. */
 export class ClientConnection {
   readonly number: number;
-  readonly #doors: Doors;
+  readonly #deps: ConnectionDeps;
   readonly #socket: Connection;
   readonly #channels = new Map<number, Channel>();
   /**
@@ -41,27 +41,27 @@ export class ClientConnection {
    * close-ok.
    */
   readonly #closing = new Set<number>();
-  #rest: Buffer = Buffer.alloc(0);
+  #buffer: Buffer = Buffer.alloc(0);
   #hasBegun = false;
   #isOpen = false;
   #isClosing = false;
   #frameBytes = TUNED.frameBytes;
   #heartbeatUs = 0;
-  #heardUs: number;
+  #lastReceivedUs: number;
 
-  constructor(end: TcpEnd, number: number, doors: Doors) {
+  constructor(end: TcpEnd, number: number, deps: ConnectionDeps) {
     this.number = number;
-    this.#doors = doors;
-    this.#heardUs = doors.monotonicUs();
+    this.#deps = deps;
+    this.#lastReceivedUs = deps.monotonicUs();
     this.#socket = new Connection(end, {
       received: (bytes) => {
-        this.#heardUs = doors.monotonicUs();
-        this.#rest = Buffer.concat([this.#rest, bytes]);
+        this.#lastReceivedUs = deps.monotonicUs();
+        this.#buffer = Buffer.concat([this.#buffer, bytes]);
         this.#serve();
       },
       closed: () => {
-        this.#over();
-        doors.closed(this);
+        this.#release();
+        deps.closed(this);
       },
     });
   }
@@ -71,52 +71,52 @@ export class ClientConnection {
    * has been silent for two intervals.
    */
   beat(): void {
-    if (this.#doors.monotonicUs() - this.#heardUs > 2 * this.#heartbeatUs) {
+    if (this.#deps.monotonicUs() - this.#lastReceivedUs > 2 * this.#heartbeatUs) {
       this.#socket.reset();
       return;
     }
-    this.#write(frameOf(FRAME.heartbeat, 0, Buffer.alloc(0)));
-    this.#doors.beatAfter(this, this.#heartbeatUs / 2);
+    this.#write(encodeFrame(FRAME.heartbeat, 0, Buffer.alloc(0)));
+    this.#deps.beatAfter(this, this.#heartbeatUs / 2);
   }
 
   close(error: AmqpError, method = 0): void {
     if (this.#isClosing) return;
-    this.#send(0, methods.connection.close, closingOf(error, method));
+    this.#send(0, methods.connection.close, toCloseArguments(error, method));
     this.#isClosing = true;
-    this.#over();
+    this.#release();
   }
 
-  #over(): void {
-    this.#doors.beatAfter(this, null);
-    for (const channel of this.#channels.values()) channel.over();
+  #release(): void {
+    this.#deps.beatAfter(this, null);
+    for (const channel of this.#channels.values()) channel.close();
     this.#channels.clear();
-    this.#doors.broker.left(this);
+    this.#deps.broker.left(this);
   }
 
   // --- frames ---
 
   #serve(): void {
     if (!this.#hasBegun && !this.#begin()) return;
-    while (this.#rest.length >= FRAME_OVERHEAD) {
-      const end = FRAME_OVERHEAD + this.#rest.readUInt32BE(3);
-      if (this.#rest.length < end) return;
-      const frame = this.#rest.subarray(0, end);
-      this.#rest = this.#rest.subarray(end);
+    while (this.#buffer.length >= FRAME_OVERHEAD) {
+      const end = FRAME_OVERHEAD + this.#buffer.readUInt32BE(3);
+      if (this.#buffer.length < end) return;
+      const frame = this.#buffer.subarray(0, end);
+      this.#buffer = this.#buffer.subarray(end);
       this.#frame(frame);
     }
   }
 
   #begin(): boolean {
-    if (this.#rest.length < PROTOCOL.length) return false;
-    if (!this.#rest.subarray(0, PROTOCOL.length).equals(PROTOCOL)) {
-      if (AMQP_1.test(this.#rest.toString('latin1'))) this.#socket.reject('AMQP 1.0 (RabbitMQ)');
+    if (this.#buffer.length < PROTOCOL.length) return false;
+    if (!this.#buffer.subarray(0, PROTOCOL.length).equals(PROTOCOL)) {
+      if (AMQP_1.test(this.#buffer.toString('latin1'))) this.#socket.reject('AMQP 1.0 (RabbitMQ)');
       this.#socket.write(PROTOCOL);
       this.#socket.end();
       return false;
     }
     this.#hasBegun = true;
-    this.#rest = this.#rest.subarray(PROTOCOL.length);
-    const capabilities = tableOf({
+    this.#buffer = this.#buffer.subarray(PROTOCOL.length);
+    const capabilities = toTable({
       publisher_confirms: true,
       exchange_exchange_bindings: true,
       'basic.nack': true,
@@ -125,7 +125,7 @@ export class ClientConnection {
     this.#send(0, methods.connection.start, {
       major: 0,
       minor: 9,
-      properties: tableOf({ product: 'RabbitMQ', version: VERSION, capabilities }),
+      properties: toTable({ product: 'RabbitMQ', version: VERSION, capabilities }),
       mechanisms: 'PLAIN',
       locales: 'en_US',
     });
@@ -157,9 +157,9 @@ export class ClientConnection {
       this.close(error, method);
       return;
     }
-    this.#send(number, methods.channel.close, closingOf(error, method));
+    this.#send(number, methods.channel.close, toCloseArguments(error, method));
     this.#closing.add(number);
-    this.#leave(number);
+    this.#closeChannel(number);
   }
 
   #onChannel(number: number, type: number, method: number, reader: AmqpReader): void {
@@ -167,13 +167,13 @@ export class ClientConnection {
     if (method === closeOk.id) this.#closing.delete(number);
     else if (method === close.id) {
       this.#closing.delete(number);
-      this.#leave(number);
+      this.#closeChannel(number);
       this.#send(number, closeOk, {});
     } else if (this.#closing.has(number)) return;
     else if (method === open.id) {
       if (!this.#isOpen || this.#channels.has(number))
         throw new AmqpError('CHANNEL_ERROR', 'not the time to open a channel');
-      this.#channels.set(number, new Channel(this.#doorsOf(number)));
+      this.#channels.set(number, new Channel(this.#createChannelDeps(number)));
       this.#send(number, openOk, { id: '' });
     } else {
       const channel = this.#channels.get(number);
@@ -184,14 +184,14 @@ export class ClientConnection {
     }
   }
 
-  #leave(number: number): void {
+  #closeChannel(number: number): void {
     const channel = this.#channels.get(number);
     this.#channels.delete(number);
-    channel?.over();
+    channel?.close();
   }
 
-  #doorsOf(number: number): ChannelDoors {
-    const { broker, whenSafe, newName } = this.#doors;
+  #createChannelDeps(number: number): ChannelDeps {
+    const { broker, whenSafe, newName } = this.#deps;
     return {
       broker,
       whenSafe,
@@ -212,7 +212,7 @@ export class ClientConnection {
     const { startOk, tune, tuneOk, open, openOk, close, closeOk } = methods.connection;
     if (id === closeOk.id) this.#socket.end();
     else if (id === close.id) {
-      this.#over();
+      this.#release();
       this.#send(0, closeOk, {});
       this.#socket.end();
     } else if (this.#isClosing) return;
@@ -224,19 +224,19 @@ export class ClientConnection {
       const { frameBytes, heartbeatS } = tuneOk.read(reader);
       if (frameBytes !== 0) this.#frameBytes = Math.min(frameBytes, TUNED.frameBytes);
       this.#heartbeatUs = heartbeatS * SECOND_US;
-      if (heartbeatS > 0) this.#doors.beatAfter(this, this.#heartbeatUs / 2);
+      if (heartbeatS > 0) this.#deps.beatAfter(this, this.#heartbeatUs / 2);
     } else if (id === open.id) {
       const { vhost } = open.read(reader);
-      if (vhost !== '/') throw missing(`virtual host ${vhost}`);
+      if (vhost !== '/') throw unsupported(`virtual host ${vhost}`);
       this.#isOpen = true;
       this.#send(0, openOk, { knownHosts: '' });
-    } else throw missing(methods.nameOfMethod(id));
+    } else throw unsupported(methods.getMethodName(id));
   }
 
   #logIn(mechanism: string, response: string): void {
-    const { password } = this.#doors;
-    const given = Buffer.from(response, 'latin1').toString('utf8').split('\0').at(-1);
-    if (mechanism === 'PLAIN' && (password === null || given === password)) return;
+    const { password } = this.#deps;
+    const sentPassword = Buffer.from(response, 'latin1').toString('utf8').split('\0').at(-1);
+    if (mechanism === 'PLAIN' && (password === null || sentPassword === password)) return;
     throw new AmqpError(
       'ACCESS_REFUSED',
       `Login was refused using authentication mechanism ${mechanism}. For details see the broker logfile.`,
@@ -248,7 +248,7 @@ export class ClientConnection {
   #send<V>(channel: number, { id, write }: Method<V>, values: V): void {
     const writer = new AmqpWriter().uint32(id);
     write(writer, values);
-    this.#write(frameOf(FRAME.method, channel, writer.take()));
+    this.#write(encodeFrame(FRAME.method, channel, writer.take()));
   }
 
   #sendMessage<V>(channel: number, method: Method<V>, values: V, message: Message): void {
@@ -256,10 +256,10 @@ export class ClientConnection {
     const body = Buffer.from(message.body, 'latin1');
     const header = new AmqpWriter().uint16(60).uint16(0).int64(body.length);
     header.piece(Buffer.from(message.properties, 'latin1'));
-    this.#write(frameOf(FRAME.header, channel, header.take()));
-    const most = this.#frameBytes - FRAME_OVERHEAD;
-    for (let at = 0; at < body.length; at += most)
-      this.#write(frameOf(FRAME.body, channel, body.subarray(at, at + most)));
+    this.#write(encodeFrame(FRAME.header, channel, header.take()));
+    const maxBodyBytes = this.#frameBytes - FRAME_OVERHEAD;
+    for (let at = 0; at < body.length; at += maxBodyBytes)
+      this.#write(encodeFrame(FRAME.body, channel, body.subarray(at, at + maxBodyBytes)));
   }
 
   #write(bytes: Buffer): void {
@@ -267,11 +267,11 @@ export class ClientConnection {
   }
 }
 
-function frameOf(type: number, channel: number, payload: Buffer): Buffer {
+function encodeFrame(type: number, channel: number, payload: Buffer): Buffer {
   const writer = new AmqpWriter().uint8(type).uint16(channel).uint32(payload.length);
   return writer.piece(payload).uint8(FRAME_END).take();
 }
 
-function closingOf({ code, message: text }: AmqpError, method: number) {
+function toCloseArguments({ code, message: text }: AmqpError, method: number) {
   return { code, text, inClass: method >>> 16, method: method & 0xffff };
 }

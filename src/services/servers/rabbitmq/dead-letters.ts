@@ -1,36 +1,36 @@
-import type { Held, Message } from './messages.ts';
+import type { QueuedMessage, Message } from './messages.ts';
 import { readProperties, writeProperties } from './properties.ts';
 import type { DeathReason, QueueSettings } from './queue.ts';
-import { plainIn, tableOf, type Table, type Value } from './tables.ts';
+import { getScalar, toTable, type Table, type Value } from './tables.ts';
 
 /**
  * Builds the message for the dead-letter exchange. Its `x-death` header lists the most recent event
  * first.
  */
-export function deadLetterOf(
-  { message }: Held,
+export function toDeadLetter(
+  { message }: QueuedMessage,
   { name, deadLetterExchange, deadLetterKey }: QueueSettings,
   reason: DeathReason,
   nowMs: number,
 ): Message {
   const { expiration, ...properties } = readProperties(message.properties);
   const headers = new Map(properties.headers);
-  const earlier = deathsIn(headers);
+  const earlier = readDeaths(headers);
   const isThis = (death: Table): boolean =>
-    plainIn(death, 'queue') === name && plainIn(death, 'reason') === reason;
-  const count = Number(plainIn(earlier.find(isThis) ?? new Map(), 'count') ?? 0) + 1;
+    getScalar(death, 'queue') === name && getScalar(death, 'reason') === reason;
+  const count = Number(getScalar(earlier.find(isThis) ?? new Map(), 'count') ?? 0) + 1;
   const death = new Map<string, Value>([
     ['count', ['l', count]],
-    ...tableOf({ reason, queue: name }),
+    ...toTable({ reason, queue: name }),
     ['time', ['T', Math.floor(nowMs / 1_000)]],
-    ...tableOf({ exchange: message.exchange }),
+    ...toTable({ exchange: message.exchange }),
     ['routing-keys', ['A', [['S', Buffer.from(message.key).toString('latin1')]]]],
-    ...(expiration === undefined ? [] : tableOf({ 'original-expiration': expiration })),
+    ...(expiration === undefined ? [] : toTable({ 'original-expiration': expiration })),
   ]);
   const deaths = [death, ...earlier.filter((one) => !isThis(one))];
   headers.set('x-death', ['A', deaths.map((one): Value => ['F', one])]);
   if (earlier.length === 0)
-    for (const [field, value] of tableOf({
+    for (const [field, value] of toTable({
       'x-first-death-exchange': message.exchange,
       'x-first-death-queue': name,
       'x-first-death-reason': reason,
@@ -49,14 +49,14 @@ export function deadLetterOf(
  * Detects a dead-letter cycle: the message returns to a queue that dead-lettered it, with no
  * rejection in between.
  */
-export function goesRound(message: Message, queue: string): boolean {
-  const deaths = deathsIn(readProperties(message.properties).headers ?? new Map());
-  const at = deaths.findIndex((death) => plainIn(death, 'queue') === queue);
+export function isDeadLetterCycle(message: Message, queue: string): boolean {
+  const deaths = readDeaths(readProperties(message.properties).headers ?? new Map());
+  const at = deaths.findIndex((death) => getScalar(death, 'queue') === queue);
   const since = deaths.slice(0, at + 1);
-  return at !== -1 && since.every((death) => plainIn(death, 'reason') !== 'rejected');
+  return at !== -1 && since.every((death) => getScalar(death, 'reason') !== 'rejected');
 }
 
-function deathsIn(headers: Table): readonly Table[] {
+function readDeaths(headers: Table): readonly Table[] {
   const [type, deaths] = headers.get('x-death') ?? ['A', []];
   if (type !== 'A') return [];
   return (deaths as readonly Value[]).flatMap(([kind, death]) =>

@@ -1,7 +1,7 @@
-import { AmqpError, missing } from './errors.ts';
+import { AmqpError, unsupported } from './errors.ts';
 import { EXCHANGE_TYPES, type Exchange } from './routing.ts';
 
-export function refuseReserved(kind: string, name: string): void {
+export function rejectReservedName(kind: string, name: string): void {
   if (name === '' || name.startsWith('amq.'))
     throw new AmqpError(
       'ACCESS_REFUSED',
@@ -30,27 +30,27 @@ const ARGUMENTS: Readonly<Record<string, string>> = {
 };
 
 /** Throws if a redeclaration differs from the existing exchange or queue. */
-export function refuseOther<T extends { readonly name: string }>(
+export function assertEquivalent<T extends { readonly name: string }>(
   kind: string,
-  there: T,
-  wanted: T,
+  existing: T,
+  requested: T,
 ): void {
-  const field = (Object.keys(there) as (keyof T & string)[]).find(
-    (one) => there[one] !== wanted[one],
+  const field = (Object.keys(existing) as (keyof T & string)[]).find(
+    (one) => existing[one] !== requested[one],
   );
   if (field === undefined) return;
-  const tell = field in FLAGS ? (value: Setting) => `'${String(value)}'` : argumentOf;
+  const format = field in FLAGS ? (value: Setting) => `'${String(value)}'` : formatArgument;
   const name = FLAGS[field] ?? ARGUMENTS[field];
   throw new AmqpError(
     'PRECONDITION_FAILED',
-    `inequivalent arg '${name}' for ${kind} '${there.name}' in vhost '/': received ${tell(wanted[field] as Setting)} but current is ${tell(there[field] as Setting)}`,
+    `inequivalent arg '${name}' for ${kind} '${existing.name}' in vhost '/': received ${format(requested[field] as Setting)} but current is ${format(existing[field] as Setting)}`,
   );
 }
 
 /** Formats an argument for an error message, with the type that most clients send it as. */
-function argumentOf(value: Setting): string {
+function formatArgument(value: Setting): string {
   if (value === null) return 'none';
-  if (typeof value === 'boolean') return argumentOf(value ? 'quorum' : 'classic');
+  if (typeof value === 'boolean') return formatArgument(value ? 'quorum' : 'classic');
   const types = { byte: 0x80, short: 0x8000, signedint: 0x8000_0000, long: Infinity };
   const type =
     typeof value === 'number'
@@ -60,11 +60,11 @@ function argumentOf(value: Setting): string {
 }
 
 /** Parses an exchange type such as `direct`. */
-export function typeOf(name: string): Exchange['type'] {
+export function parseExchangeType(name: string): Exchange['type'] {
   const type = EXCHANGE_TYPES.find((known) => known === name);
   if (type !== undefined) return type;
-  if (name === 'headers') throw missing('exchanges by headers');
+  if (name === 'headers') throw unsupported('exchanges by headers');
   // Plugins add these types.
-  if (name.startsWith('x-')) throw missing(`exchanges of type ${name}`);
+  if (name.startsWith('x-')) throw unsupported(`exchanges of type ${name}`);
   throw new AmqpError('COMMAND_INVALID', `unknown exchange type '${name}'`);
 }

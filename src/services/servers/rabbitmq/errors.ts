@@ -25,10 +25,10 @@ export class AmqpError extends Error {
   readonly code: number;
   readonly endsConnection: boolean;
 
-  constructor(word: keyof typeof CODES, text: string) {
-    super(`${word} - ${text}`);
-    this.code = CODES[word];
-    this.endsConnection = word in CONNECTION_CODES;
+  constructor(codeName: keyof typeof CODES, text: string) {
+    super(`${codeName} - ${text}`);
+    this.code = CODES[codeName];
+    this.endsConnection = codeName in CONNECTION_CODES;
   }
 }
 
@@ -42,11 +42,11 @@ export class UnsupportedError extends AmqpError {
   }
 }
 
-export function missing(what: string): AmqpError {
-  return new UnsupportedError(what);
+export function unsupported(feature: string): AmqpError {
+  return new UnsupportedError(feature);
 }
 
 /** A part of AMQP that a real RabbitMQ does not implement either. */
-export function notImplemented(what: string): AmqpError {
-  return new AmqpError('NOT_IMPLEMENTED', what);
+export function notImplemented(feature: string): AmqpError {
+  return new AmqpError('NOT_IMPLEMENTED', feature);
 }

@@ -23,7 +23,7 @@ const FLUSH = 'journal-flush';
  * confirmed.
  */
 const FLUSH_AFTER_US = 5_000;
-const LEAST_TO_COMPACT = 2_000;
+const MIN_ENTRIES_TO_COMPACT = 2_000;
 
 /** The server's on-disk journal. Publisher confirms wait until their messages are durable. */
 export class Journal {
@@ -35,7 +35,7 @@ export class Journal {
   readonly #syncing = new Map<number, readonly (() => void)[]>();
   #lastToken = 0;
   #written = 0;
-  #compactAt = LEAST_TO_COMPACT;
+  #compactAt = MIN_ENTRIES_TO_COMPACT;
 
   constructor(env: NodeEnv, snapshot: () => readonly Entry[]) {
     this.#env = env;
@@ -73,7 +73,7 @@ export class Journal {
       const all = this.#snapshot();
       disk.put(FILE, all);
       this.#written = all.length;
-      this.#compactAt = Math.max(LEAST_TO_COMPACT, 2 * all.length);
+      this.#compactAt = Math.max(MIN_ENTRIES_TO_COMPACT, 2 * all.length);
     }
     this.#lastToken += 1;
     this.#syncing.set(this.#lastToken, this.#waiting);

@@ -10,7 +10,7 @@ export interface Message {
 }
 
 /** A message that is in a queue, or delivered but not yet acknowledged. */
-export interface Held {
+export interface QueuedMessage {
   /**
    * The sequence number in the queue, which restores the message's position when it is requeued.
    */

@@ -212,10 +212,10 @@ const CLASSES: Readonly<Record<number, readonly [string, object]>> = {
 };
 
 /** Returns a name such as `queue.declare`. */
-export function nameOfMethod(id: number): string {
+export function getMethodName(id: number): string {
   const [name, methods] = CLASSES[id >>> 16] ?? [`class ${id >>> 16}`, {}];
   const known = Object.entries(methods).find(
-    ([, { id: own }]: [string, Method<never>]) => own === id,
+    ([, { id: candidateId }]: [string, Method<never>]) => candidateId === id,
   );
   return `${name}.${known?.[0] ?? id & 0xffff}`;
 }

@@ -20,13 +20,13 @@ const TYPES = {
 const NAMES = Object.keys(TYPES) as readonly (keyof typeof TYPES)[];
 const FIRST_FLAG = 15;
 
-interface Held {
+interface PropertyTypes {
   readonly text: string;
   readonly table: Table;
   readonly octet: number;
   readonly long: number;
 }
-export type Properties = { readonly [K in keyof typeof TYPES]?: Held[(typeof TYPES)[K]] };
+export type Properties = { readonly [K in keyof typeof TYPES]?: PropertyTypes[(typeof TYPES)[K]] };
 
 export function readProperties(text: string): Properties {
   const reader = new AmqpReader(Buffer.from(text, 'latin1'));

@@ -1,6 +1,6 @@
-import { AmqpError, missing } from './errors.ts';
+import { AmqpError, unsupported } from './errors.ts';
 import type { QueueSettings } from './queue.ts';
-import { plainIn, type Table } from './tables.ts';
+import { getScalar, type Table } from './tables.ts';
 
 const TYPES = new Set([null, 'classic', 'quorum']);
 const KNOWN = new Set([
@@ -12,14 +12,15 @@ const KNOWN = new Set([
 ]);
 
 /** Parses and validates the settings of a queue.declare. */
-export function queueSettingsOf(
+export function parseQueueSettings(
   name: string,
   is: Readonly<Record<'durable' | 'exclusive' | 'autoDelete', boolean>>,
   table: Table,
 ): QueueSettings {
-  for (const field of table.keys()) if (!KNOWN.has(field)) throw missing(`queues with ${field}`);
-  const type = textIn(table, 'x-queue-type');
-  if (type === 'stream') throw missing('stream queues');
+  for (const field of table.keys())
+    if (!KNOWN.has(field)) throw unsupported(`queues with ${field}`);
+  const type = readText(table, 'x-queue-type');
+  if (type === 'stream') throw unsupported('stream queues');
   if (!TYPES.has(type))
     throw new AmqpError(
       'PRECONDITION_FAILED',
@@ -36,21 +37,21 @@ export function queueSettingsOf(
     isDurable: is.durable,
     isExclusive: is.exclusive,
     isAutoDelete: is.autoDelete,
-    ttlMs: countIn(table, 'x-message-ttl', name),
-    maxLength: countIn(table, 'x-max-length', name),
-    deadLetterExchange: textIn(table, 'x-dead-letter-exchange'),
-    deadLetterKey: textIn(table, 'x-dead-letter-routing-key'),
+    ttlMs: readCount(table, 'x-message-ttl', name),
+    maxLength: readCount(table, 'x-max-length', name),
+    deadLetterExchange: readText(table, 'x-dead-letter-exchange'),
+    deadLetterKey: readText(table, 'x-dead-letter-routing-key'),
     isQuorum,
   };
 }
 
-function textIn(table: Table, field: string): string | null {
-  const value = plainIn(table, field);
+function readText(table: Table, field: string): string | null {
+  const value = getScalar(table, field);
   return value === null ? null : Buffer.from(String(value), 'latin1').toString('utf8');
 }
 
-function countIn(table: Table, field: string, queue: string): number | null {
-  const value = plainIn(table, field);
+function readCount(table: Table, field: string, queue: string): number | null {
+  const value = getScalar(table, field);
   if (value === null || (Number.isInteger(value) && Number(value) >= 0))
     return value as number | null;
   throw new AmqpError(

@@ -1,4 +1,4 @@
-import type { Held, Message } from './messages.ts';
+import type { QueuedMessage, Message } from './messages.ts';
 
 export interface QueueSettings {
   readonly name: string;
@@ -17,7 +17,7 @@ export interface QueueSettings {
 export interface Consumer {
   readonly tag: string;
   readonly hasRoom: boolean;
-  take(held: Held): void;
+  take(held: QueuedMessage): void;
   /** Called when the queue is deleted. */
   cancelled(): void;
 }
@@ -26,31 +26,35 @@ export interface Consumer {
 export type DeathReason = 'rejected' | 'expired' | 'maxlen';
 
 /** The parts of the server that a queue uses. */
-export interface QueueDoors {
+export interface QueueDeps {
   readonly nowMs: () => number;
   /** Schedules a call of the queue's `onTimer` at this time. */
   readonly wakeAt: (queue: Queue, timeMs: number) => void;
-  readonly died: (queue: Queue, held: Held, reason: DeathReason) => void;
-  readonly keeps: (event: 'message' | 'delivered' | 'gone', queue: Queue, held: Held) => void;
+  readonly died: (queue: Queue, held: QueuedMessage, reason: DeathReason) => void;
+  readonly keeps: (
+    event: 'message' | 'delivered' | 'gone',
+    queue: Queue,
+    held: QueuedMessage,
+  ) => void;
 }
 
 export class Queue {
   readonly settings: QueueSettings;
   /** The connection that has exclusive use of the queue, or null. */
   readonly owner: object | null;
-  readonly #doors: QueueDoors;
-  #ready: Held[] = [];
-  readonly #unacked = new Set<Held>();
+  readonly #deps: QueueDeps;
+  #ready: QueuedMessage[] = [];
+  readonly #unacked = new Set<QueuedMessage>();
   /** In round-robin order, with the next consumer first. */
   #consumers: Consumer[] = [];
   #lastNumber = 0;
   #wakesAtMs: number | null = null;
-  #isGone = false;
+  #isDeleted = false;
 
-  constructor(settings: QueueSettings, owner: object | null, doors: QueueDoors) {
+  constructor(settings: QueueSettings, owner: object | null, deps: QueueDeps) {
     this.settings = settings;
     this.owner = owner;
-    this.#doors = doors;
+    this.#deps = deps;
   }
 
   get length(): number {
@@ -62,7 +66,7 @@ export class Queue {
   }
 
   /** All ready and unacknowledged messages, in order. */
-  get messages(): readonly Held[] {
+  get messages(): readonly QueuedMessage[] {
     return [...this.#unacked, ...this.#ready].sort((one, other) => one.number - other.number);
   }
 
@@ -72,20 +76,25 @@ export class Queue {
   }
 
   publish(message: Message): void {
-    const lives = [this.settings.ttlMs, message.ttlMs].filter((ttlMs) => ttlMs !== null);
-    const expiresMs = lives.length === 0 ? null : this.#doors.nowMs() + Math.min(...lives);
+    const ttls = [this.settings.ttlMs, message.ttlMs].filter((ttlMs) => ttlMs !== null);
+    const expiresMs = ttls.length === 0 ? null : this.#deps.nowMs() + Math.min(...ttls);
     this.#lastNumber += 1;
-    const held: Held = { number: this.#lastNumber, message, expiresMs, isRedelivered: false };
-    this.#doors.keeps('message', this, held);
+    const held: QueuedMessage = {
+      number: this.#lastNumber,
+      message,
+      expiresMs,
+      isRedelivered: false,
+    };
+    this.#deps.keeps('message', this, held);
     this.#ready.push(held);
     const { maxLength } = this.settings;
     if (maxLength !== null && this.#ready.length > maxLength)
-      this.#die(this.#ready.shift()!, 'maxlen');
+      this.#deadLetter(this.#ready.shift()!, 'maxlen');
     this.serve();
   }
 
   /** Adds a message that was recovered from disk. */
-  restore(held: Held): void {
+  restore(held: QueuedMessage): void {
     this.#lastNumber = Math.max(this.#lastNumber, held.number);
     this.#ready.push(held);
   }
@@ -103,26 +112,26 @@ export class Queue {
   }
 
   /** Takes the next message, which stays unacknowledged until it is settled or requeued. */
-  take(): Held | null {
+  take(): QueuedMessage | null {
     this.#expire();
     const held = this.#ready.shift();
     if (held === undefined) return null;
     this.#unacked.add(held);
-    this.#doors.keeps('delivered', this, held);
+    this.#deps.keeps('delivered', this, held);
     return held;
   }
 
-  settle(held: Held): void {
-    if (this.#unacked.delete(held)) this.#doors.keeps('gone', this, held);
+  settle(held: QueuedMessage): void {
+    if (this.#unacked.delete(held)) this.#deps.keeps('gone', this, held);
   }
 
-  reject(held: Held): void {
-    if (this.#unacked.delete(held)) this.#die(held, 'rejected');
+  reject(held: QueuedMessage): void {
+    if (this.#unacked.delete(held)) this.#deadLetter(held, 'rejected');
   }
 
   /** Requeues messages at their original positions. The caller must then dispatch them. */
-  putBack(all: readonly Held[]): void {
-    if (this.#isGone) return;
+  requeue(all: readonly QueuedMessage[]): void {
+    if (this.#isDeleted) return;
     for (const held of all) {
       this.#unacked.delete(held);
       held.isRedelivered = true;
@@ -133,7 +142,7 @@ export class Queue {
   purge(): number {
     const purged = this.#ready;
     this.#ready = [];
-    for (const held of purged) this.#doors.keeps('gone', this, held);
+    for (const held of purged) this.#deps.keeps('gone', this, held);
     return purged.length;
   }
 
@@ -147,7 +156,7 @@ export class Queue {
   }
 
   deleted(): void {
-    this.#isGone = true;
+    this.#isDeleted = true;
     this.#ready = [];
     this.#unacked.clear();
     for (const consumer of this.#consumers.splice(0)) consumer.cancelled();
@@ -163,17 +172,17 @@ export class Queue {
     for (;;) {
       const expiresMs = this.#ready[0]?.expiresMs ?? null;
       if (expiresMs === null) return;
-      if (expiresMs > this.#doors.nowMs()) {
-        if (this.#wakesAtMs !== expiresMs) this.#doors.wakeAt(this, expiresMs);
+      if (expiresMs > this.#deps.nowMs()) {
+        if (this.#wakesAtMs !== expiresMs) this.#deps.wakeAt(this, expiresMs);
         this.#wakesAtMs = expiresMs;
         return;
       }
-      this.#die(this.#ready.shift()!, 'expired');
+      this.#deadLetter(this.#ready.shift()!, 'expired');
     }
   }
 
-  #die(held: Held, reason: DeathReason): void {
-    this.#doors.died(this, held, reason);
-    this.#doors.keeps('gone', this, held);
+  #deadLetter(held: QueuedMessage, reason: DeathReason): void {
+    this.#deps.died(this, held, reason);
+    this.#deps.keeps('gone', this, held);
   }
 }

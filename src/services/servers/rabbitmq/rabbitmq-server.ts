@@ -4,7 +4,7 @@ import type { SimulatedTcp } from '../../../sim/tcp/simulated-tcp.ts';
 import { ANY_ADDRESS } from '../../../sim/tcp/tcp-machine.ts';
 import { rejectPort, TLS_ADVICE } from '../unsupported.ts';
 import { Broker } from './broker.ts';
-import { ClientConnection, type Doors } from './client-connection.ts';
+import { ClientConnection, type ConnectionDeps } from './client-connection.ts';
 import { AmqpError } from './errors.ts';
 import { Journal } from './journal.ts';
 
@@ -20,7 +20,7 @@ export class RabbitmqServer implements NodeProgram {
   readonly #port: number;
   readonly #journal: Journal;
   readonly #broker: Broker;
-  readonly #doors: Doors;
+  readonly #deps: ConnectionDeps;
   readonly #connections = new Map<number, ClientConnection>();
   #lastConnection = 0;
 
@@ -39,16 +39,16 @@ export class RabbitmqServer implements NodeProgram {
         this.#journal.write(entry);
       },
     });
-    this.#doors = this.#doorsWith(password);
+    this.#deps = this.#createConnectionDeps(password);
   }
 
   onStart(): void {
     this.#broker.restore(this.#journal.load());
     rejectPort(this.#tcp.machineOf(this.#env.id), TLS_PORT, 'TLS', TLS_ADVICE);
-    const place = { address: ANY_ADDRESS, port: this.#port };
-    this.#tcp.machineOf(this.#env.id).listen(place, BACKLOG, (end) => {
+    const endpoint = { address: ANY_ADDRESS, port: this.#port };
+    this.#tcp.machineOf(this.#env.id).listen(endpoint, BACKLOG, (end) => {
       this.#lastConnection += 1;
-      const connection = new ClientConnection(end, this.#lastConnection, this.#doors);
+      const connection = new ClientConnection(end, this.#lastConnection, this.#deps);
       this.#connections.set(this.#lastConnection, connection);
     });
   }
@@ -78,7 +78,7 @@ export class RabbitmqServer implements NodeProgram {
     return `connections=${this.#connections.size} queues=${queues.length} ready=${messages}`;
   }
 
-  #doorsWith(password: string | null): Doors {
+  #createConnectionDeps(password: string | null): ConnectionDeps {
     const env = this.#env;
     const random = env.random('rabbitmq');
     return {

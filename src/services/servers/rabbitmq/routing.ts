@@ -55,12 +55,17 @@ function matches(type: Exchange['type'] | undefined, pattern: string, key: strin
 }
 
 /** `*` matches exactly one word of the routing key, and `#` matches zero or more. */
-function matchesTopic(pattern: readonly string[], words: readonly string[]): boolean {
+function matchesTopic(pattern: readonly string[], segments: readonly string[]): boolean {
   const [first, ...rest] = pattern;
-  if (first === undefined) return words.length === 0;
+  if (first === undefined) return segments.length === 0;
   if (first === '#')
-    return matchesTopic(rest, words) || (words.length > 0 && matchesTopic(pattern, words.slice(1)));
+    return (
+      matchesTopic(rest, segments) ||
+      (segments.length > 0 && matchesTopic(pattern, segments.slice(1)))
+    );
   return (
-    words.length > 0 && (first === '*' || first === words[0]) && matchesTopic(rest, words.slice(1))
+    segments.length > 0 &&
+    (first === '*' || first === segments[0]) &&
+    matchesTopic(rest, segments.slice(1))
   );
 }

@@ -146,7 +146,7 @@ export class AmqpWriter extends BytesWriter {
 }
 
 /** Builds a table from strings, booleans and nested tables. */
-export function tableOf(fields: Readonly<Record<string, string | boolean | Table>>): Table {
+export function toTable(fields: Readonly<Record<string, string | boolean | Table>>): Table {
   return new Map(
     Object.entries(fields).map(([name, value]): [string, Value] => {
       if (typeof value === 'string') return [name, ['S', Buffer.from(value).toString('latin1')]];
@@ -156,7 +156,7 @@ export function tableOf(fields: Readonly<Record<string, string | boolean | Table
 }
 
 /** Returns a field's value if it is a scalar, and null otherwise. */
-export function plainIn(table: Table, name: string): Plain {
+export function getScalar(table: Table, name: string): Plain {
   const value = table.get(name)?.[1] ?? null;
   return typeof value === 'object' ? null : value;
 }

@@ -1,4 +1,4 @@
-import { NOT_INTEGER, OK, error, integerOf, notModelled } from '../../../redis/index.ts';
+import { NOT_INTEGER, OK, error, parseInteger, notModelled } from '../../../redis/index.ts';
 import { rejectUse } from '../unsupported.ts';
 import type { RedisServer } from './redis-server.ts';
 import type { TypedReply } from './resp-writer.ts';
@@ -15,7 +15,7 @@ export const connectionCommands: Readonly<Record<string, ServerCommand>> = {
   SELECT: {
     arity: [1, 1],
     run: (_, session, [text]) => {
-      const index = integerOf(text!);
+      const index = parseInteger(text!);
       if (index === null) return NOT_INTEGER;
       if (index < 0n || index >= DATABASES) return error('ERR DB index is out of range');
       session.database = Number(index);
@@ -40,8 +40,8 @@ export const connectionCommands: Readonly<Record<string, ServerCommand>> = {
   RESET: {
     arity: [0, 0],
     run: (server, session) => {
-      server.channels.forget(session);
-      session.forgetWatched();
+      server.channels.removeAll(session);
+      session.unwatchAll();
       session.transaction = null;
       session.database = 0;
       session.name = '';
@@ -59,14 +59,14 @@ function auth(server: RedisServer, session: Session, args: readonly string[]): T
     return error(
       'ERR AUTH <password> called without any password configured for the default user. Are you sure your configuration is correct?',
     );
-  const [name, given] = args.length === 1 ? ['default', args[0]] : args;
+  const [name, sentPassword] = args.length === 1 ? ['default', args[0]] : args;
   if (name !== 'default')
     rejectUse(
       session.link,
       'Redis ACL users',
       'Leave the user name out of the connection settings.',
     );
-  if (name !== 'default' || (password !== null && given !== password)) return WRONG_PASSWORD;
+  if (name !== 'default' || (password !== null && sentPassword !== password)) return WRONG_PASSWORD;
   session.isAuthenticated = true;
   return OK;
 }
@@ -78,16 +78,16 @@ function hello(
 ): TypedReply {
   const protocol = version === undefined ? session.protocol : Number(version);
   if (protocol !== 2 && protocol !== 3)
-    return integerOf(version!) === null
+    return parseInteger(version!) === null
       ? error('ERR Protocol version is not an integer or out of range')
       : error('NOPROTO unsupported protocol version');
   for (let at = 0; at < options.length; at += 1) {
-    const word = options[at]!.toUpperCase();
-    if (word === 'AUTH' && at + 2 < options.length) {
+    const keyword = options[at]!.toUpperCase();
+    if (keyword === 'AUTH' && at + 2 < options.length) {
       const reply = auth(server, session, options.slice(at + 1, at + 3));
       if (reply !== OK) return reply;
       at += 2;
-    } else if (word === 'SETNAME' && at + 1 < options.length) {
+    } else if (keyword === 'SETNAME' && at + 1 < options.length) {
       at += 1;
       session.name = options[at]!;
     } else return error(`ERR Syntax error in HELLO option '${options[at]!}'`);
@@ -111,7 +111,7 @@ function hello(
 }
 
 /** CLIENT subcommands of Redis 7.0 that are not simulated. */
-const OTHER_CLIENT_WORDS = [
+const UNSUPPORTED_CLIENT_SUBCOMMANDS = [
   'CACHING',
   'GETREDIR',
   'KILL',
@@ -129,8 +129,8 @@ function client(
   session: Session,
   [sub, ...args]: readonly string[],
 ): TypedReply {
-  const word = sub!.toUpperCase();
-  switch (word) {
+  const keyword = sub!.toUpperCase();
+  switch (keyword) {
     case 'ID':
       return session.id;
     case 'GETNAME':
@@ -141,31 +141,31 @@ function client(
       session.name = args[0] ?? '';
       return OK;
     case 'INFO':
-      return { text: lineOf(session) };
+      return { text: formatClientInfo(session) };
     case 'LIST':
-      return { text: [...server.sessions.values()].map(lineOf).join('') };
+      return { text: [...server.sessions.values()].map(formatClientInfo).join('') };
     case 'UNBLOCK':
       return unblock(server, args);
     default:
-      return OTHER_CLIENT_WORDS.includes(word)
-        ? notModelled(`CLIENT ${word}`)
+      return UNSUPPORTED_CLIENT_SUBCOMMANDS.includes(keyword)
+        ? notModelled(`CLIENT ${keyword}`)
         : error(`ERR unknown subcommand '${sub!.slice(0, 128)}'. Try CLIENT HELP.`);
   }
 }
 
 function unblock(server: RedisServer, [id = '', how = 'TIMEOUT']: readonly string[]): TypedReply {
-  if (integerOf(id) === null) return NOT_INTEGER;
+  if (parseInteger(id) === null) return NOT_INTEGER;
   const other = server.sessions.get(Number(id));
   if (other?.waiting === null || other === undefined) return 0;
   if (how.toUpperCase() === 'ERROR')
     other.waiting = {
       ...other.waiting,
-      missed: error('UNBLOCKED client unblocked via CLIENT UNBLOCK'),
+      timeoutReply: error('UNBLOCKED client unblocked via CLIENT UNBLOCK'),
     };
-  server.waiting.miss(other);
+  server.waiting.timeOut(other);
   return 1;
 }
 
-function lineOf({ id, address, name, database, protocol }: Session): string {
+function formatClientInfo({ id, address, name, database, protocol }: Session): string {
   return `id=${id} addr=${address} name=${name} db=${database} resp=${protocol}\n`;
 }

@@ -1,4 +1,4 @@
-import { OK, error, globs, notModelled } from '../../../redis/index.ts';
+import { OK, error, matchesGlob, notModelled } from '../../../redis/index.ts';
 import type { RedisServer } from './redis-server.ts';
 import type { TypedReply } from './resp-writer.ts';
 import { VERSION, type ServerCommand } from './server-command.ts';
@@ -25,14 +25,14 @@ export const informationCommands: Readonly<Record<string, ServerCommand>> = {
 };
 
 function config(server: RedisServer, [sub, ...args]: readonly string[]): TypedReply {
-  const word = sub!.toUpperCase();
-  if (word === 'RESETSTAT') return OK;
-  if (word !== 'GET')
-    return ['SET', 'REWRITE', 'HELP'].includes(word)
-      ? notModelled(`CONFIG ${word}`)
+  const subcommand = sub!.toUpperCase();
+  if (subcommand === 'RESETSTAT') return OK;
+  if (subcommand !== 'GET')
+    return ['SET', 'REWRITE', 'HELP'].includes(subcommand)
+      ? notModelled(`CONFIG ${subcommand}`)
       : error(`ERR unknown subcommand '${sub!.slice(0, 128)}'. Try CONFIG HELP.`);
   const map = Object.entries(parameters(server)).filter(([name]) =>
-    args.some((pattern) => globs(pattern.toLowerCase(), name)),
+    args.some((pattern) => matchesGlob(pattern.toLowerCase(), name)),
   );
   return { map };
 }
@@ -57,7 +57,7 @@ function parameters({ settings }: RedisServer): Readonly<Record<string, string>>
   };
 }
 
-function info(server: RedisServer, asked: readonly string[]): string {
+function info(server: RedisServer, requested: readonly string[]): string {
   const upS = Math.floor((server.env.monotonicUs() - server.startedUs) / 1_000_000);
   const config = parameters(server);
   const counts = Array.from({ length: 16 }, (_, database) => {
@@ -87,17 +87,17 @@ function info(server: RedisServer, asked: readonly string[]): string {
     Memory: { maxmemory: 0, maxmemory_policy: 'noeviction' },
     Persistence: {
       loading: 0,
-      rdb_changes_since_last_save: server.persisted.changes,
+      rdb_changes_since_last_save: server.persistence.changes,
       rdb_last_bgsave_status: 'ok',
       aof_enabled: config['appendonly'] === 'yes' ? 1 : 0,
-      aof_last_write_status: server.persisted.refusal === null ? 'ok' : 'err',
+      aof_last_write_status: server.persistence.writeError === null ? 'ok' : 'err',
     },
     Stats: { total_commands_processed: server.processed },
     Replication: { role: 'master', connected_slaves: 0 },
     Cluster: { cluster_enabled: 0 },
     Keyspace: Object.fromEntries(counts.filter(([, text]) => !text.startsWith('keys=0,'))),
   };
-  const names = asked.map((name) => name.toLowerCase());
+  const names = requested.map((name) => name.toLowerCase());
   const isAll =
     names.length === 0 || names.some((name) => ['all', 'default', 'everything'].includes(name));
   return Object.entries(sections)

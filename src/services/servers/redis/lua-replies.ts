@@ -27,8 +27,8 @@ export function toReply(value: LuaValue): Reply {
   const status = value.get('ok');
   if (typeof status === 'string') return { simple: status.replace(/[\r\n]/g, ' ') };
   const items: Reply[] = [];
-  for (let place = 1; value.get(place) !== undefined; place += 1)
-    items.push(toReply(value.get(place)));
+  for (let index = 1; value.get(index) !== undefined; index += 1)
+    items.push(toReply(value.get(index)));
   return items;
 }
 

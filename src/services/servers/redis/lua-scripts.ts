@@ -4,17 +4,17 @@ import {
   NO_SCRIPT,
   OK,
   error,
-  evaluation,
+  parseEvalArgs,
   isError,
   notModelled,
   wrongArity,
   type Call,
   type ErrorReply,
-  type Evaluation,
+  type EvalRequest,
   type Reply,
   type ScriptCommands,
 } from '../../../redis/index.ts';
-import { library } from '../lua/arguments.ts';
+import { createLibrary } from '../lua/arguments.ts';
 import { compile } from '../lua/compile.ts';
 import { LuaState } from '../lua/state.ts';
 import { LuaTable } from '../lua/table.ts';
@@ -29,7 +29,7 @@ const compiled = new Map<string, ReturnType<typeof compile>>();
 export interface ScriptEvents {
   readonly log: (text: string) => void;
   /** A command that a script called has failed. The script may hide that with `pcall`. */
-  readonly onCommandError: (words: readonly string[], reply: ErrorReply) => void;
+  readonly onCommandError: (argv: readonly string[], reply: ErrorReply) => void;
   readonly onUnsupported: (feature: string) => void;
 }
 
@@ -46,17 +46,17 @@ export class LuaScripts implements ScriptCommands {
     this.#lua.define('redis', this.#redis());
   }
 
-  evaluate(verb: string, words: readonly string[], call: Call): Reply {
-    const asked = evaluation(verb, words);
-    if ('error' in asked) return asked;
-    if (verb === 'EVALSHA') {
-      const hash = asked.script.toLowerCase();
+  evaluate(commandName: string, argv: readonly string[], call: Call): Reply {
+    const request = parseEvalArgs(commandName, argv);
+    if ('error' in request) return request;
+    if (commandName === 'EVALSHA') {
+      const hash = request.script.toLowerCase();
       const script = this.#loaded.get(hash);
-      return script === undefined ? NO_SCRIPT : this.#run(hash, script, asked, call);
+      return script === undefined ? NO_SCRIPT : this.#run(hash, script, request, call);
     }
-    const hash = sha1(asked.script);
-    const script = this.#load(hash, asked.script);
-    return typeof script === 'function' ? this.#run(hash, script, asked, call) : script;
+    const hash = sha1(request.script);
+    const script = this.#load(hash, request.script);
+    return typeof script === 'function' ? this.#run(hash, script, request, call) : script;
   }
 
   manage([sub, ...args]: readonly string[]): Reply {
@@ -103,7 +103,7 @@ export class LuaScripts implements ScriptCommands {
     }
   }
 
-  #run(hash: string, script: LuaFunction, { keys, args }: Evaluation, call: Call): Reply {
+  #run(hash: string, script: LuaFunction, { keys, args }: EvalRequest, call: Call): Reply {
     const outer = this.#call;
     this.#call = call;
     try {
@@ -121,36 +121,38 @@ export class LuaScripts implements ScriptCommands {
   }
 
   #failure(value: LuaValue, hash: string): Reply {
-    const told = value instanceof LuaTable ? value.get('err') : undefined;
-    const text = typeof told === 'string' ? told : `ERR ${this.#lua.textOf(value)}`;
+    const errorText = value instanceof LuaTable ? value.get('err') : undefined;
+    const text = typeof errorText === 'string' ? errorText : `ERR ${this.#lua.textOf(value)}`;
     return error(`${text} script: ${hash}, on @user_script:${this.#lua.line}.`);
   }
 
   /** Creates the `redis` table that scripts use. */
   #redis(): LuaTable {
-    const call = (words: readonly LuaValue[]): LuaValue => {
-      if (words.length === 0)
-        return failed('ERR Please specify at least one argument for this redis.call() call');
-      const command = words.map((word) =>
-        typeof word === 'string' || typeof word === 'number' ? this.#lua.wordOf(word) : null,
+    const call = (argv: readonly LuaValue[]): LuaValue => {
+      if (argv.length === 0)
+        return errorTable('ERR Please specify at least one argument for this redis.call() call');
+      const command = argv.map((arg) =>
+        typeof arg === 'string' || typeof arg === 'number'
+          ? this.#lua.toCommandArgument(arg)
+          : null,
       );
       if (command.includes(null))
-        return failed('ERR Lua redis lib command arguments must be strings or integers');
-      return toLua(this.#called(command as readonly string[]));
+        return errorTable('ERR Lua redis lib command arguments must be strings or integers');
+      return toLua(this.#callCommand(command as readonly string[]));
     };
-    const table = library(this.#lua.operators, {
+    const table = createLibrary(this.#lua.operators, {
       call: ({ all }) => {
         const reply = call(all);
         if (reply instanceof LuaTable && reply.get('err') !== undefined) throw new LuaError(reply);
         return reply;
       },
       pcall: ({ all }) => call(all),
-      error_reply: (given) => {
-        const text = given.text(1).replace(/^-/, '');
-        return failed(text.includes(' ') ? text : `ERR ${text}`);
+      error_reply: (callArgs) => {
+        const text = callArgs.text(1).replace(/^-/, '');
+        return errorTable(text.includes(' ') ? text : `ERR ${text}`);
       },
-      status_reply: (given) => new LuaTable().with('ok', given.text(1)),
-      sha1hex: (given) => sha1(given.text(1)),
+      status_reply: (callArgs) => new LuaTable().with('ok', callArgs.text(1)),
+      sha1hex: (callArgs) => sha1(callArgs.text(1)),
       log: ({ all }) => {
         this.#events.log(
           all
@@ -162,8 +164,8 @@ export class LuaScripts implements ScriptCommands {
       },
       replicate_commands: () => true,
       set_repl: () => [],
-      setresp: (given) => {
-        if (given.integer(1) !== 2) this.#lua.operators.reject('redis.setresp(3)');
+      setresp: (callArgs) => {
+        if (callArgs.integer(1) !== 2) this.#lua.operators.reject('redis.setresp(3)');
         return [];
       },
       breakpoint: () => false,
@@ -186,7 +188,7 @@ export class LuaScripts implements ScriptCommands {
     return table;
   }
 
-  #called(command: readonly string[]): Reply {
+  #callCommand(command: readonly string[]): Reply {
     if (NOT_IN_SCRIPTS.has(command[0]!.toUpperCase()))
       return error('ERR This Redis command is not allowed from script');
     const reply = this.#call(...command);
@@ -227,7 +229,7 @@ const NOT_IN_SCRIPTS = new Set([
   'WAIT',
 ]);
 
-function failed(text: string): LuaTable {
+function errorTable(text: string): LuaTable {
   return new LuaTable().with('err', text);
 }
 

@@ -1,4 +1,4 @@
-import { error, globs, notModelled } from '../../../redis/index.ts';
+import { error, matchesGlob, notModelled } from '../../../redis/index.ts';
 import type { RedisServer } from './redis-server.ts';
 import type { ServerCommand } from './server-command.ts';
 import type { Session } from './session.ts';
@@ -6,18 +6,18 @@ import type { Session } from './session.ts';
 type Kind = 'channels' | 'patterns';
 
 export const publishingCommands: Readonly<Record<string, ServerCommand>> = {
-  SUBSCRIBE: subscribes('subscribe', 'channels'),
-  PSUBSCRIBE: subscribes('psubscribe', 'patterns'),
-  UNSUBSCRIBE: unsubscribes('unsubscribe', 'channels'),
-  PUNSUBSCRIBE: unsubscribes('punsubscribe', 'patterns'),
+  SUBSCRIBE: createSubscribeCommand('subscribe', 'channels'),
+  PSUBSCRIBE: createSubscribeCommand('psubscribe', 'patterns'),
+  UNSUBSCRIBE: createUnsubscribeCommand('unsubscribe', 'channels'),
+  PUNSUBSCRIBE: createUnsubscribeCommand('punsubscribe', 'patterns'),
   PUBSUB: {
     arity: [1, Infinity],
     run: ({ channels }, _, [sub, ...args]) => {
       switch (sub!.toUpperCase()) {
         case 'CHANNELS':
-          return channels.names().filter((name) => globs(args[0] ?? '*', name));
+          return channels.names().filter((name) => matchesGlob(args[0] ?? '*', name));
         case 'NUMSUB':
-          return args.flatMap((name) => [name, channels.listenersOf(name)]);
+          return args.flatMap((name) => [name, channels.countSubscribers(name)]);
         case 'NUMPAT':
           return channels.patterns;
         case 'SHARDCHANNELS':
@@ -31,13 +31,13 @@ export const publishingCommands: Readonly<Record<string, ServerCommand>> = {
   },
 };
 
-function subscribes(word: string, kind: Kind): ServerCommand {
+function createSubscribeCommand(replyType: string, kind: Kind): ServerCommand {
   return {
     arity: [1, Infinity],
     run: (server, session, names) => {
       for (const name of names) {
         server.channels.add(kind, name, session);
-        tell(session, word, name);
+        sendConfirmation(session, replyType, name);
       }
       return undefined;
     },
@@ -48,21 +48,21 @@ function subscribes(word: string, kind: Kind): ServerCommand {
  * Without arguments, unsubscribes from everything. A client without subscriptions still gets one
  * reply.
  */
-function unsubscribes(word: string, kind: Kind): ServerCommand {
+function createUnsubscribeCommand(replyType: string, kind: Kind): ServerCommand {
   return {
     arity: [0, Infinity],
     run: (server: RedisServer, session, names) => {
       const left = names.length > 0 ? names : [...session[kind]];
       for (const name of left) {
         server.channels.remove(kind, name, session);
-        tell(session, word, name);
+        sendConfirmation(session, replyType, name);
       }
-      if (left.length === 0) tell(session, word, null);
+      if (left.length === 0) sendConfirmation(session, replyType, null);
       return undefined;
     },
   };
 }
 
-function tell(session: Session, word: string, name: string | null): void {
-  session.say({ push: [word, name, session.channels.size + session.patterns.size] });
+function sendConfirmation(session: Session, replyType: string, name: string | null): void {
+  session.queueReply({ push: [replyType, name, session.channels.size + session.patterns.size] });
 }

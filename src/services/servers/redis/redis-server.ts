@@ -19,17 +19,17 @@ import { connectionCommands } from './connection-commands.ts';
 import { informationCommands } from './information-commands.ts';
 import { LuaScripts } from './lua-scripts.ts';
 import type { RedisSettings } from './options.ts';
-import { Persisted } from './persisted.ts';
+import { PersistenceManager } from './persistence-manager.ts';
 import { publishingCommands } from './publishing-commands.ts';
 import { ProtocolError } from './resp-reader.ts';
 import type { TypedReply } from './resp-writer.ts';
 import type { ServerCommand } from './server-command.ts';
 import { Session } from './session.ts';
 import { transactionCommands } from './transaction-commands.ts';
-import { typed } from './typed-replies.ts';
+import { toTypedReply } from './typed-replies.ts';
 import { reportIfUnsupported, SINGLE_SERVER_ADVICE } from './unsupported.ts';
-import { WaitingClients } from './waiting-clients.ts';
-import { waitingCommands } from './waiting-commands.ts';
+import { BlockedClients } from './blocked-clients.ts';
+import { blockingCommands } from './blocking-commands.ts';
 
 const DATABASES = 16;
 const EXPIRY_TIMER = 'active-expiry';
@@ -47,14 +47,14 @@ const commands: ReadonlyMap<string, ServerCommand> = new Map(
     ...informationCommands,
     ...publishingCommands,
     ...transactionCommands,
-    ...waitingCommands,
+    ...blockingCommands,
   }),
 );
 /** Upper-case names of all commands that the server supports. */
 export const REDIS_COMMANDS: readonly string[] = [
   ...new Set([...commands.keys(), ...STORE_COMMANDS]),
 ].sort((a, b) => (a < b ? -1 : 1));
-const EVEN_IN_TRANSACTIONS = new Set(['MULTI', 'EXEC', 'DISCARD', 'WATCH', 'QUIT', 'RESET']);
+const NOT_QUEUED_IN_MULTI = new Set(['MULTI', 'EXEC', 'DISCARD', 'WATCH', 'QUIT', 'RESET']);
 const WITHOUT_PASSWORD = new Set(['AUTH', 'HELLO', 'QUIT', 'RESET']);
 const WHILE_SUBSCRIBED = new Set([
   'SUBSCRIBE',
@@ -70,9 +70,9 @@ const WHILE_SUBSCRIBED = new Set([
 export class RedisServer implements NodeProgram {
   readonly env: NodeEnv;
   readonly settings: RedisSettings;
-  readonly persisted: Persisted;
+  readonly persistence: PersistenceManager;
   readonly channels = new Channels();
-  readonly waiting: WaitingClients;
+  readonly waiting: BlockedClients;
   readonly sessions = new Map<number, Session>();
   readonly startedUs: number;
   /** Start time on the server's wall clock. */
@@ -93,8 +93,8 @@ export class RedisServer implements NodeProgram {
     this.settings = settings;
     this.startedUs = env.monotonicUs();
     this.startedMs = this.nowMs();
-    this.waiting = new WaitingClients(env);
-    this.persisted = new Persisted(env, settings.persistence, () =>
+    this.waiting = new BlockedClients(env);
+    this.persistence = new PersistenceManager(env, settings.persistence, () =>
       this.#stores.flatMap((store, database) =>
         store.entries().map(([key, stored]) => [key, stored, database] as const),
       ),
@@ -103,8 +103,8 @@ export class RedisServer implements NodeProgram {
       log: (text) => {
         env.log(() => text);
       },
-      onCommandError: (words, reply) => {
-        reportIfUnsupported(this.#caller!, words, reply);
+      onCommandError: (argv, reply) => {
+        reportIfUnsupported(this.#caller!, argv, reply);
       },
       onUnsupported: (feature) => {
         rejectUse(this.#caller!, `${feature} in a Redis Lua script`);
@@ -114,14 +114,14 @@ export class RedisServer implements NodeProgram {
     this.#stores = Array.from({ length: DATABASES }, (_, database) => {
       return new RedisStore(
         (effect, before) => {
-          const there = database === 0 ? effect : { ...effect, database };
-          this.persisted.changed(there, before);
-          this.#effects.push(there);
+          const scoped = database === 0 ? effect : { ...effect, database };
+          this.persistence.changed(scoped, before);
+          this.#effects.push(scoped);
           this.#touched(`${database} ${effect.key}`);
         },
         (channel, text) => this.publish(channel, text),
         {
-          refusal: () => this.persisted.refusal,
+          writeError: () => this.persistence.writeError,
           makeRoom: () => true,
           used: () => undefined,
         },
@@ -131,9 +131,9 @@ export class RedisServer implements NodeProgram {
   }
 
   onStart(): void {
-    for (const effect of this.persisted.load()) this.store(effect.database ?? 0).apply(effect);
-    const place = { address: ANY_ADDRESS, port: this.settings.port };
-    this.#tcp.machineOf(this.env.id).listen(place, BACKLOG, (end) => {
+    for (const effect of this.persistence.load()) this.store(effect.database ?? 0).apply(effect);
+    const endpoint = { address: ANY_ADDRESS, port: this.settings.port };
+    this.#tcp.machineOf(this.env.id).listen(endpoint, BACKLOG, (end) => {
       this.#accept(end);
     });
     rejectPort(
@@ -148,21 +148,21 @@ export class RedisServer implements NodeProgram {
   onTimer(name: string): void {
     if (name === EXPIRY_TIMER) {
       for (const store of this.#stores) store.expire(this.nowMs());
-      this.persisted.onRound();
+      this.persistence.onRound();
       this.env.setTimer(EXPIRY_TIMER, EXPIRY_EVERY_US);
-    } else if (!this.persisted.onTimer(name)) this.waiting.onTimer(name);
+    } else if (!this.persistence.onTimer(name)) this.waiting.onTimer(name);
     this.#settle();
   }
 
   onSynced(token: number, failure: DiskError | null): void {
-    this.persisted.onSynced(token, failure);
+    this.persistence.onSynced(token, failure);
   }
 
   /** Handles SHUTDOWN or SIGTERM: closes the connections, persists the data and exits. */
   onStop(): void {
     for (const session of this.sessions.values()) session.isClosing = true;
     this.#settle();
-    this.persisted.close(() => this.env.exit('asked to end'));
+    this.persistence.close(() => this.env.exit('asked to end'));
   }
 
   store(database: number): RedisStore {
@@ -174,37 +174,37 @@ export class RedisServer implements NodeProgram {
   }
 
   /** Executes a data command on the client's selected database. */
-  execute(session: Session, words: readonly string[]): Reply {
-    return this.store(session.database).execute(words, this.nowMs());
+  execute(session: Session, argv: readonly string[]): Reply {
+    return this.store(session.database).execute(argv, this.nowMs());
   }
 
   /**
    * Executes any command. Returns undefined if the reply has already been sent or will be sent
    * later.
    */
-  run(session: Session, words: readonly string[]): TypedReply | undefined {
-    const [verb = '', ...args] = words;
-    const name = verb.toUpperCase();
+  run(session: Session, argv: readonly string[]): TypedReply | undefined {
+    const [commandName = '', ...args] = argv;
+    const name = commandName.toUpperCase();
     const command = commands.get(name);
     this.processed += 1;
     this.#caller = session.link;
     const reply =
       command === undefined
-        ? typed(words, this.execute(session, words))
-        : (complaintOf(name, command, args) ?? command.run(this, session, args));
-    checkReply(session, words, reply);
+        ? toTypedReply(argv, this.execute(session, argv))
+        : (checkArity(name, command, args) ?? command.run(this, session, args));
+    checkReply(session, argv, reply);
     return reply;
   }
 
   /**
    * Returns the error for an unknown command or a wrong number of arguments, and null otherwise.
    */
-  complaintOf(words: readonly string[]): TypedReply | null {
-    const [verb = '', ...args] = words;
-    const command = commands.get(verb.toUpperCase());
+  validateCommand(argv: readonly string[]): TypedReply | null {
+    const [commandName = '', ...args] = argv;
+    const command = commands.get(commandName.toUpperCase());
     return command === undefined
-      ? RedisStore.complaintOf(words)
-      : complaintOf(verb.toUpperCase(), command, args);
+      ? RedisStore.validateCommand(argv)
+      : checkArity(commandName.toUpperCase(), command, args);
   }
 
   publish(channel: string, text: string): number {
@@ -225,8 +225,8 @@ export class RedisServer implements NodeProgram {
       },
       closed: () => {
         this.sessions.delete(id);
-        this.waiting.forget(session);
-        this.channels.forget(session);
+        this.waiting.remove(session);
+        this.channels.removeAll(session);
       },
     });
   }
@@ -235,37 +235,38 @@ export class RedisServer implements NodeProgram {
   #serve(session: Session): void {
     try {
       while (session.waiting === null && !session.isClosing) {
-        const words = session.reader.next();
-        if (words === null) return;
-        if (words.length === 0) continue;
-        const reply = this.#answer(session, words);
-        if (reply !== undefined) session.say(reply);
-        this.#keep();
+        const argv = session.reader.next();
+        if (argv === null) return;
+        if (argv.length === 0) continue;
+        const reply = this.#handleCommand(session, argv);
+        if (reply !== undefined) session.queueReply(reply);
+        this.#persistEffects();
       }
     } catch (thrown) {
       if (!(thrown instanceof ProtocolError)) throw thrown;
-      session.say(error(`ERR ${thrown.message}`));
+      session.queueReply(error(`ERR ${thrown.message}`));
       session.isClosing = true;
     }
   }
 
-  #answer(session: Session, words: readonly string[]): TypedReply | undefined {
-    const verb = words[0]!.toUpperCase();
-    if (!session.isAuthenticated && !WITHOUT_PASSWORD.has(verb))
+  #handleCommand(session: Session, argv: readonly string[]): TypedReply | undefined {
+    const commandName = argv[0]!.toUpperCase();
+    if (!session.isAuthenticated && !WITHOUT_PASSWORD.has(commandName))
       return error('NOAUTH Authentication required.');
-    if (session.isSubscribed && session.protocol === 2 && !WHILE_SUBSCRIBED.has(verb))
+    if (session.isSubscribed && session.protocol === 2 && !WHILE_SUBSCRIBED.has(commandName))
       return error(
-        `ERR Can't execute '${words[0]!.toLowerCase()}': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in this context`,
+        `ERR Can't execute '${argv[0]!.toLowerCase()}': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in this context`,
       );
     const { transaction } = session;
-    if (transaction === null || EVEN_IN_TRANSACTIONS.has(verb)) return this.run(session, words);
-    const complaint = this.complaintOf(words);
-    if (complaint !== null) {
+    if (transaction === null || NOT_QUEUED_IN_MULTI.has(commandName))
+      return this.run(session, argv);
+    const validationError = this.validateCommand(argv);
+    if (validationError !== null) {
       transaction.isBroken = true;
-      checkReply(session, words, complaint);
-      return complaint;
+      checkReply(session, argv, validationError);
+      return validationError;
     }
-    transaction.commands.push(words);
+    transaction.commands.push(argv);
     return { simple: 'QUEUED' };
   }
 
@@ -273,11 +274,11 @@ export class RedisServer implements NodeProgram {
    * Writes a command's changes as one AOF record, and then serves the clients that were blocked on
    * those keys.
    */
-  #keep(): void {
+  #persistEffects(): void {
     while (this.#effects.length > 0) {
       const effects = this.#effects;
       this.#effects = [];
-      this.persisted.write(effects);
+      this.persistence.write(effects);
       this.waiting.serve();
     }
   }
@@ -290,29 +291,29 @@ export class RedisServer implements NodeProgram {
 
   /** Resumes unblocked clients, and sends pending replies once the fsync policy allows it. */
   #settle(): void {
-    this.#keep();
+    this.#persistEffects();
     for (let next = this.waiting.next(); next !== undefined; next = this.waiting.next())
       this.#serve(next);
     for (const session of this.sessions.values()) {
       const send = session.take();
-      if (send !== null) this.persisted.whenSafe(send);
+      if (send !== null) this.persistence.whenSafe(send);
     }
   }
 }
 
 function checkReply(
   session: Session,
-  words: readonly string[],
+  argv: readonly string[],
   reply: TypedReply | undefined,
 ): void {
   if (typeof reply === 'object' && reply !== null && 'error' in reply)
-    reportIfUnsupported(session.link, words, reply);
+    reportIfUnsupported(session.link, argv, reply);
 }
 
-function complaintOf(
+function checkArity(
   name: string,
-  { arity: [least, greatest] }: ServerCommand,
+  { arity: [minArgs, maxArgs] }: ServerCommand,
   { length }: readonly string[],
 ): ErrorReply | null {
-  return length < least || length > greatest ? wrongArity(name.toLowerCase()) : null;
+  return length < minArgs || length > maxArgs ? wrongArity(name.toLowerCase()) : null;
 }

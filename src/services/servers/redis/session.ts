@@ -1,8 +1,8 @@
 import type { Connection } from '../connection.ts';
 import type { ClientLink } from '../unsupported.ts';
 import { RespReader } from './resp-reader.ts';
-import { respText, type Protocol, type TypedReply } from './resp-writer.ts';
-import type { Waiting } from './waiting-clients.ts';
+import { encodeReply, type Protocol, type TypedReply } from './resp-writer.ts';
+import type { Waiting } from './blocked-clients.ts';
 
 /** The server's state for one client connection. */
 export class Session {
@@ -45,8 +45,8 @@ export class Session {
     return this.channels.size + this.patterns.size > 0;
   }
 
-  say(reply: TypedReply): void {
-    this.#unsent.push(respText(reply, this.protocol));
+  queueReply(reply: TypedReply): void {
+    this.#unsent.push(encodeReply(reply, this.protocol));
   }
 
   /**
@@ -64,7 +64,7 @@ export class Session {
     };
   }
 
-  forgetWatched(): void {
+  unwatchAll(): void {
     this.watched.clear();
     this.isStale = false;
   }

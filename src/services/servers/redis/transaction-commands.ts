@@ -19,7 +19,7 @@ export const transactionCommands: Readonly<Record<string, ServerCommand>> = {
     run: (_, session) => {
       if (session.transaction === null) return error('ERR DISCARD without MULTI');
       session.transaction = null;
-      session.forgetWatched();
+      session.unwatchAll();
       return OK;
     },
   },
@@ -38,7 +38,7 @@ export const transactionCommands: Readonly<Record<string, ServerCommand>> = {
   UNWATCH: {
     arity: [0, 0],
     run: (_, session) => {
-      session.forgetWatched();
+      session.unwatchAll();
       return OK;
     },
   },
@@ -54,12 +54,12 @@ function exec(server: RedisServer, session: Session): TypedReply {
     server.store(Number(database)).live(key.join(' '), server.nowMs());
   }
   const { isStale } = session;
-  session.forgetWatched();
+  session.unwatchAll();
   if (transaction.isBroken)
     return error('EXECABORT Transaction discarded because of previous errors.');
   if (isStale) return { nilList: true };
   session.isExecuting = true;
-  const replies = transaction.commands.map((words) => server.run(session, words) ?? null);
+  const replies = transaction.commands.map((argv) => server.run(session, argv) ?? null);
   session.isExecuting = false;
   return replies;
 }

@@ -7,8 +7,11 @@ type Shape = (reply: Reply, args: readonly string[]) => TypedReply;
  * Adds RESP3 types to a reply from the store, which uses the flat RESP2 format: maps, sets, doubles
  * and member-score pairs.
  */
-export function typed([verb = '', ...args]: readonly string[], reply: Reply): TypedReply {
-  const shape = shapes.get(verb.toUpperCase());
+export function toTypedReply(
+  [commandName = '', ...args]: readonly string[],
+  reply: Reply,
+): TypedReply {
+  const shape = shapes.get(commandName.toUpperCase());
   return shape === undefined || (typeof reply === 'object' && reply !== null && 'error' in reply)
     ? reply
     : shape(reply, args);
@@ -17,17 +20,17 @@ export function typed([verb = '', ...args]: readonly string[], reply: Reply): Ty
 const asDouble: Shape = (reply) => (typeof reply === 'string' ? { double: reply } : reply);
 const asSet: Shape = (reply) => (isList(reply) ? { set: reply } : reply);
 const asMap: Shape = (reply) =>
-  isList(reply) ? { map: pairsOf(reply) as readonly (readonly [TypedReply, TypedReply])[] } : reply;
+  isList(reply) ? { map: toPairs(reply) as readonly (readonly [TypedReply, TypedReply])[] } : reply;
 /** Encodes nil as a null array. */
 const orNilList: Shape = (reply) => reply ?? { nilList: true };
 
 function withDoubles(reply: Reply): TypedReply {
   if (!isList(reply)) return reply;
-  return { pairs: pairsOf(reply).map(([member, score]) => [member!, asDouble(score!, [])]) };
+  return { pairs: toPairs(reply).map(([member, score]) => [member!, asDouble(score!, [])]) };
 }
 
 function has(args: readonly string[], option: string): boolean {
-  return args.some((word) => word.toUpperCase() === option);
+  return args.some((arg) => arg.toUpperCase() === option);
 }
 
 /** Pairs members with their scores if WITHSCORES was given. */
@@ -49,7 +52,7 @@ const shapes: ReadonlyMap<string, Shape> = new Map(
   Object.entries({
     HGETALL: asMap,
     HRANDFIELD: (reply, args) =>
-      has(args.slice(2), 'WITHVALUES') && isList(reply) ? { pairs: pairsOf(reply) } : reply,
+      has(args.slice(2), 'WITHVALUES') && isList(reply) ? { pairs: toPairs(reply) } : reply,
     LMPOP: orNilList,
     LPOP: (reply, args) => (args.length > 1 ? orNilList(reply, args) : reply),
     RPOP: (reply, args) => (args.length > 1 ? orNilList(reply, args) : reply),
@@ -94,7 +97,7 @@ function streams(reply: Reply): TypedReply {
   return { streams: reply as readonly (readonly [string, Reply])[] };
 }
 
-function pairsOf(list: readonly Reply[]): readonly (readonly Reply[])[] {
+function toPairs(list: readonly Reply[]): readonly (readonly Reply[])[] {
   return Array.from({ length: list.length / 2 }, (_, at) => list.slice(2 * at, 2 * at + 2));
 }
 

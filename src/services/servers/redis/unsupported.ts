@@ -36,10 +36,10 @@ const NOT_UNDERSTOOD = /^ERR (?:unknown |syntax error|wrong number of arguments|
  */
 export function reportIfUnsupported(
   link: ClientLink,
-  [verb = '', ...args]: readonly string[],
+  [commandName = '', ...args]: readonly string[],
   reply: ErrorReply,
 ): void {
-  const name = verb.toUpperCase();
+  const name = commandName.toUpperCase();
   const feature = findNotModelled(reply) ?? findNewerFeature(name, args, reply);
   if (name === 'SENTINEL') rejectUse(link, 'Redis Sentinel', SINGLE_SERVER_ADVICE);
   else if (feature === null) return;
@@ -54,8 +54,8 @@ export function reportIfUnsupported(
 function findNewerFeature(name: string, args: readonly string[], reply: ErrorReply): string | null {
   if (!NOT_UNDERSTOOD.test(reply.error)) return null;
   if (NEWER_COMMANDS.has(name) || MODULE_COMMAND.test(name)) return name;
-  const option = NEWER_OPTIONS.get(name)?.find((word) =>
-    args.some((arg) => arg.toUpperCase() === word),
+  const option = NEWER_OPTIONS.get(name)?.find((candidate) =>
+    args.some((arg) => arg.toUpperCase() === candidate),
   );
   return option === undefined ? null : `${name} ${option}`;
 }

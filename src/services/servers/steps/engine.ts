@@ -1,10 +1,10 @@
 // Overview: runs real database engines deterministically. The engine lives in a worker thread and
-// executes one request at a time, while simulated time stands still. `turns.ts` orders client
-// requests and schedules responses in simulated time, `serve-steps.ts` is the worker's side, and
-// `engines.ts` reuses engines across runs.
+// executes one request at a time, while simulated time stands still. `query-scheduler.ts` orders
+// client requests and schedules responses in simulated time, `serve-steps.ts` is the worker's side,
+// and `engine-pool.ts` reuses engines across runs.
 
 /** A response for one connection. */
-export interface Told {
+export interface EngineResponse {
   readonly connection: number;
   readonly bytes: Buffer;
   /** Simulated time that the request took, in addition to the base latency. */
@@ -24,20 +24,20 @@ export interface DatabaseEngine {
    * for other connections that this unblocked. It has none for `connection` if the request is
    * waiting.
    */
-  run(connection: number, messages: readonly Buffer[], nowUs: number): readonly Told[];
-  close(connection: number, nowUs: number): readonly Told[];
+  run(connection: number, messages: readonly Buffer[], nowUs: number): readonly EngineResponse[];
+  close(connection: number, nowUs: number): readonly EngineResponse[];
   /** Returns the connection that blocks this one, or null if it is not waiting. */
   holderFor(connection: number): number | null;
   /**
    * Fails the connection's waiting request. `code` and `reason` are used if the engine has no error
    * of its own.
    */
-  cancel(connection: number, code: string, reason: string): readonly Told[];
+  cancel(connection: number, code: string, reason: string): readonly EngineResponse[];
   /** The reason for a wait, worded to complete the sentence "n1 waits for n2, ...". */
-  readonly whyWaiting: string;
+  readonly waitReason: string;
   /**
    * A waiting request fails after this time, since it might never be unblocked. Null if the server
    * enforces its own limit.
    */
-  readonly longestWaitUs: number | null;
+  readonly maxWaitUs: number | null;
 }

@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { recordInput } from '../../../sim/guard/host-inputs.ts';
 
 /** Returns the SQL text, reading it from a file if `schema` is a path or URL. */
-export function textOf(schema: string | URL): string {
+export function readSchema(schema: string | URL): string {
   const isFile = schema instanceof URL || /^\S[^\n;]*\.sql$/i.test(schema);
   if (!isFile) return schema;
   recordInput('content', schema instanceof URL ? fileURLToPath(schema) : resolve(schema));

@@ -1,12 +1,12 @@
 import { serveThread } from '../../threads/serve-thread.ts';
 
-export interface StepAnswer {
+export interface StepResponse {
   readonly connection: number;
   readonly bytes: Uint8Array;
 }
 /** The responses that a step produced, and the lock waits that remain after it. */
 export interface Step {
-  readonly answers: readonly StepAnswer[];
+  readonly responses: readonly StepResponse[];
   readonly waits: readonly (readonly [connection: number, holder: number])[];
 }
 

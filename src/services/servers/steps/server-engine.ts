@@ -1,18 +1,18 @@
 import type { HostThread } from '../../threads/host-thread.ts';
-import type { DatabaseEngine, Told } from './engine.ts';
+import type { DatabaseEngine, EngineResponse } from './engine.ts';
 import type { ServerCall, Step } from './serve-steps.ts';
 
 /** A `DatabaseEngine` that forwards each call to a real server in a worker thread. */
 export class ServerEngine implements DatabaseEngine {
   readonly version: string;
-  readonly whyWaiting = 'which holds a lock';
-  readonly longestWaitUs: number | null;
+  readonly waitReason = 'which holds a lock';
+  readonly maxWaitUs: number | null;
   readonly #thread: HostThread;
   #waits: ReadonlyMap<number, number> = new Map();
 
-  constructor(thread: HostThread, version: string, longestWaitUs: number | null = null) {
+  constructor(thread: HostThread, version: string, maxWaitUs: number | null = null) {
     this.#thread = thread;
-    this.longestWaitUs = longestWaitUs;
+    this.maxWaitUs = maxWaitUs;
     this.version = version;
   }
 
@@ -30,11 +30,11 @@ export class ServerEngine implements DatabaseEngine {
     this.#call({ call: 'open', connection, nowUs });
   }
 
-  run(connection: number, messages: readonly Buffer[], nowUs: number): readonly Told[] {
+  run(connection: number, messages: readonly Buffer[], nowUs: number): readonly EngineResponse[] {
     return this.#step({ call: 'run', connection, bytes: Buffer.concat(messages), nowUs });
   }
 
-  close(connection: number, nowUs: number): readonly Told[] {
+  close(connection: number, nowUs: number): readonly EngineResponse[] {
     return this.#step({ call: 'close', connection, nowUs });
   }
 
@@ -42,12 +42,12 @@ export class ServerEngine implements DatabaseEngine {
     return this.#waits.get(connection) ?? null;
   }
 
-  cancel(connection: number): readonly Told[] {
+  cancel(connection: number): readonly EngineResponse[] {
     return this.#step({ call: 'cancel', connection });
   }
 
-  #step(request: ServerCall): Told[] {
-    const { answers, waits } = this.#call<Step>(request);
+  #step(request: ServerCall): EngineResponse[] {
+    const { responses: answers, waits } = this.#call<Step>(request);
     this.#waits = new Map(waits);
     return answers.map(({ connection, bytes }) => ({
       connection,

@@ -4,14 +4,14 @@ import { FramedConnection } from '../framed-connection.ts';
 import { JuteReader, JuteWriter } from './jute.ts';
 import {
   ERROR,
-  lengthOf,
-  missing,
-  multiIn,
-  nameOfOp,
+  getDataLength,
+  unsupported,
+  readMulti,
+  getOpName,
   OP,
-  operationIn,
-  pathIn,
-  Refusal,
+  readOperation,
+  readPath,
+  RequestError,
   writeMulti,
 } from './operations.ts';
 
@@ -26,15 +26,15 @@ export type Request = ZkMessage extends infer M
   : never;
 
 /** The server that handles the connections' requests. */
-export interface Behind {
+export interface Backend {
   /** ID of the last applied transaction. */
   readonly zxid: number;
   /** Calls `respond` exactly once, now or later, unless the connection is closed first. */
-  ask(connection: ClientConnection, request: Request, answer: (reply: ZkReply) => void): void;
+  submit(connection: ClientConnection, request: Request, respond: (reply: ZkReply) => void): void;
   /** Returns the current data length of a znode. */
   lengthAt(path: string): number;
-  readonly leastTimeoutUs: number;
-  readonly greatestTimeoutUs: number;
+  readonly minTimeoutUs: number;
+  readonly maxTimeoutUs: number;
   log(text: string): void;
   /** Makes this the session's current connection. */
   opened(connection: ClientConnection): void;
@@ -42,7 +42,7 @@ export interface Behind {
 }
 
 /** ZooKeeper's `jute.maxbuffer`. */
-const LONGEST_REQUEST = 0xf_ffff;
+const MAX_REQUEST_BYTES = 0xf_ffff;
 const NOTIFICATION_XID = -1;
 const AUTH_XID = -4;
 const CONNECTED = 3;
@@ -57,34 +57,34 @@ export class ClientConnection {
   readonly number: number;
   /** The session ID, or 0 before the handshake. */
   session = 0;
-  readonly #behind: Behind;
+  readonly #backend: Backend;
   readonly #requests: FramedConnection;
 
-  constructor(end: TcpEnd, number: number, behind: Behind) {
+  constructor(end: TcpEnd, number: number, backend: Backend) {
     this.number = number;
-    this.#behind = behind;
-    this.#requests = new FramedConnection(end, LONGEST_REQUEST, {
+    this.#backend = backend;
+    this.#requests = new FramedConnection(end, MAX_REQUEST_BYTES, {
       request: (bytes) => {
         const reader = new JuteReader(bytes);
         if (this.session === 0) this.#connect(reader);
         else this.#request(reader);
       },
       tooLong: (bytes) => {
-        const word = Buffer.alloc(4);
-        word.writeInt32BE(bytes);
-        if (/^[a-z]{4}$/.test(word.toString('latin1')))
-          this.#requests.reject(`the four-letter command ${word.toString('latin1')} (ZooKeeper)`);
-        behind.log(
+        const prefix = Buffer.alloc(4);
+        prefix.writeInt32BE(bytes);
+        if (/^[a-z]{4}$/.test(prefix.toString('latin1')))
+          this.#requests.reject(`the four-letter command ${prefix.toString('latin1')} (ZooKeeper)`);
+        backend.log(
           `closed the connection: invalid request length of ${bytes} bytes, or an unsupported four-letter command`,
         );
         this.close();
       },
-      unreadable: (why) => {
-        behind.log(`closed the connection: malformed request: ${why}`);
+      unreadable: (reason) => {
+        backend.log(`closed the connection: malformed request: ${reason}`);
         this.close();
       },
       closed: () => {
-        behind.closed(this);
+        backend.closed(this);
       },
     });
   }
@@ -93,17 +93,17 @@ export class ClientConnection {
     this.#requests.close();
   }
 
-  tell({ event, path }: WatchEvent): void {
-    this.#say(NOTIFICATION_XID, -1, ERROR.ok, (writer) => {
+  sendWatchEvent({ event, path }: WatchEvent): void {
+    this.#send(NOTIFICATION_XID, -1, ERROR.ok, (writer) => {
       writer.int32(EVENTS[event]).int32(CONNECTED).text(path);
     });
   }
 
-  #ask(request: Request, answer: (reply: ZkReply) => void): void {
+  #submit(request: Request, respond: (reply: ZkReply) => void): void {
     this.#requests.wait();
-    this.#behind.ask(this, request, (reply) => {
-      this.#requests.goOn(() => {
-        answer(reply);
+    this.#backend.submit(this, request, (reply) => {
+      this.#requests.resume(() => {
+        respond(reply);
       });
     });
   }
@@ -111,28 +111,28 @@ export class ClientConnection {
   #connect(reader: JuteReader): void {
     reader.int32();
     const lastZxid = reader.int64();
-    const { leastTimeoutUs, greatestTimeoutUs } = this.#behind;
+    const { minTimeoutUs: leastTimeoutUs, maxTimeoutUs: greatestTimeoutUs } = this.#backend;
     const timeoutUs = Math.min(Math.max(1_000 * reader.int32(), leastTimeoutUs), greatestTimeoutUs);
     const session = reader.int64();
     const password = reader.data();
     const knowsReadOnly = reader.left > 0;
-    const say = (opened: number): void => {
+    const sendConnectResponse = (opened: number): void => {
       const writer = new JuteWriter().int32(0).int32(opened === 0 ? 0 : timeoutUs / 1_000);
-      writer.int64(opened).data(passwordOf(opened));
+      writer.int64(opened).data(getSessionPassword(opened));
       if (knowsReadOnly) writer.bool(false);
       this.#requests.write(writer.frame());
       if (opened === 0) this.close();
     };
-    if (session !== 0 && password !== passwordOf(session)) {
-      say(0);
+    if (session !== 0 && password !== getSessionPassword(session)) {
+      sendConnectResponse(0);
       return;
     }
     this.session = session;
     const { number: connection } = this;
-    this.#ask({ type: 'Connect', timeoutUs, lastZxid, connection }, ({ status, value }) => {
+    this.#submit({ type: 'Connect', timeoutUs, lastZxid, connection }, ({ status, value }) => {
       this.session = status === 'ok' ? (value as number) : 0;
-      if (this.session !== 0) this.#behind.opened(this);
-      say(this.session);
+      if (this.session !== 0) this.#backend.opened(this);
+      sendConnectResponse(this.session);
     });
   }
 
@@ -142,52 +142,55 @@ export class ClientConnection {
     try {
       this.#dispatch(xid, type, reader);
     } catch (thrown) {
-      if (!(thrown instanceof Refusal)) throw thrown;
-      this.#behind.log(thrown.message);
+      if (!(thrown instanceof RequestError)) throw thrown;
+      this.#backend.log(thrown.message);
       if (thrown.feature !== null) this.#requests.reject(`${thrown.feature} (ZooKeeper)`);
-      this.#say(xid, this.#behind.zxid, thrown.code);
+      this.#send(xid, this.#backend.zxid, thrown.code);
       if (thrown.code === ERROR.AuthFailed) this.close();
     }
   }
 
   #dispatch(xid: number, type: number, reader: JuteReader): void {
     const { session } = this;
-    const ask = (request: Request, body: (reply: ZkReply) => Body | undefined): void => {
-      this.#ask(request, (reply) => {
+    const submit = (request: Request, body: (reply: ZkReply) => Body | undefined): void => {
+      this.#submit(request, (reply) => {
         const { status, zxid } = reply;
         const isMulti = type === OP.multi && status !== 'SessionExpired';
         const code = status === 'refused' || isMulti ? ERROR.ok : ERROR[status];
-        this.#say(xid, zxid, code, code === ERROR.ok ? body(reply) : undefined);
+        this.#send(xid, zxid, code, code === ERROR.ok ? body(reply) : undefined);
         if (status === 'SessionExpired') this.close();
       });
     };
-    const operation = type === OP.check ? null : operationIn(type, reader);
+    const operation = type === OP.check ? null : readOperation(type, reader);
     if (operation !== null) {
-      ask({ type: 'Write', txn: { ...operation, session } }, ({ value, stat }) => (writer) => {
+      submit({ type: 'Write', txn: { ...operation, session } }, ({ value, stat }) => (writer) => {
         if (operation.op === 'create') writer.text(value as string);
-        if (stat !== null && type !== OP.create) writer.stat(stat, lengthOf(operation));
+        if (stat !== null && type !== OP.create) writer.stat(stat, getDataLength(operation));
       });
       return;
     }
     switch (type) {
       case OP.ping:
-        ask({ type: 'Ping' }, () => undefined);
+        submit({ type: 'Ping' }, () => undefined);
         break;
       case OP.exists:
       case OP.getData:
       case OP.getChildren:
       case OP.getChildren2:
-        this.#read(type, reader, ask);
+        this.#read(type, reader, submit);
         break;
       case OP.sync: {
-        const path = pathIn(reader);
-        ask({ type: 'Write', txn: { op: 'sync', session } }, () => (writer) => writer.text(path));
+        const path = readPath(reader);
+        submit(
+          { type: 'Write', txn: { op: 'sync', session } },
+          () => (writer) => writer.text(path),
+        );
         break;
       }
       case OP.multi: {
-        const all = multiIn(reader);
+        const all = readMulti(reader);
         const ops = all.map(({ operation: one }) => one);
-        ask({ type: 'Write', txn: { op: 'multi', session, ops } }, ({ value }) => (writer) => {
+        submit({ type: 'Write', txn: { op: 'multi', session, ops } }, ({ value }) => (writer) => {
           writeMulti(writer, all, value as Parameters<typeof writeMulti>[2]);
         });
         break;
@@ -195,7 +198,7 @@ export class ClientConnection {
       case OP.setWatches: {
         const relativeZxid = reader.int64();
         const [data, exist, children] = [0, 1, 2].map(() => reader.vector(() => reader.text()));
-        ask(
+        submit(
           { type: 'SetWatches', relativeZxid, data: data!, exist: exist!, children: children! },
           () => undefined,
         );
@@ -205,42 +208,42 @@ export class ClientConnection {
         reader.int32();
         const scheme = reader.text();
         if (!SCHEMES.has(scheme))
-          throw new Refusal(
+          throw new RequestError(
             'AuthFailed',
             `the simulated ZooKeeper does not support ${scheme} authentication`,
             REAL_SCHEMES.has(scheme) ? `${scheme} authentication` : null,
           );
-        this.#say(AUTH_XID, this.#behind.zxid, ERROR.ok);
+        this.#send(AUTH_XID, this.#backend.zxid, ERROR.ok);
         break;
       }
       case OP.closeSession:
-        ask({ type: 'Write', txn: { op: 'closeSession', session } }, () => undefined);
+        submit({ type: 'Write', txn: { op: 'closeSession', session } }, () => undefined);
         break;
       default:
-        throw missing(nameOfOp(type));
+        throw unsupported(getOpName(type));
     }
   }
 
   #read(
     type: number,
     reader: JuteReader,
-    ask: (request: Request, body: (reply: ZkReply) => Body) => void,
+    submit: (request: Request, body: (reply: ZkReply) => Body) => void,
   ): void {
-    const path = pathIn(reader);
+    const path = readPath(reader);
     const watch = reader.bool();
     const kind = type === OP.exists ? 'Exists' : type === OP.getData ? 'GetData' : 'GetChildren';
-    ask({ type: kind, path, watch }, ({ value, stat }) => (writer) => {
+    submit({ type: kind, path, watch }, ({ value, stat }) => (writer) => {
       if (kind === 'GetData') writer.data(value as string | null);
       if (kind === 'GetChildren') {
         const names = value as readonly string[];
         writer.int32(names.length);
         for (const name of names) writer.text(name);
       }
-      if (type !== OP.getChildren) writer.stat(stat!, this.#behind.lengthAt(path));
+      if (type !== OP.getChildren) writer.stat(stat!, this.#backend.lengthAt(path));
     });
   }
 
-  #say(xid: number, zxid: number, code: number, body?: Body): void {
+  #send(xid: number, zxid: number, code: number, body?: Body): void {
     const writer = new JuteWriter().int32(xid).int64(zxid).int32(code);
     body?.(writer);
     this.#requests.write(writer.frame());
@@ -248,7 +251,7 @@ export class ClientConnection {
 }
 
 /** Derives the password that a client must present to resume a session. */
-function passwordOf(session: number): string {
+function getSessionPassword(session: number): string {
   const bytes = Buffer.alloc(16);
   if (session !== 0) bytes.writeBigInt64BE(BigInt(session) * 0x9e37n, 8);
   return bytes.toString('latin1');

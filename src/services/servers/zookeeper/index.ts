@@ -1,4 +1,4 @@
-import { membersOf, type Server } from '../server.ts';
+import { getClusterMembers, type Server } from '../server.ts';
 import { ZookeeperMember } from './zookeeper-member.ts';
 
 /** The options of `zookeeper()`. */
@@ -13,5 +13,5 @@ export interface ZookeeperServerOptions {
 
 /** Creates a simulated ZooKeeper server, reachable at `<node>:2181`. */
 export function zookeeper({ members = 1, port = 2181 }: ZookeeperServerOptions = {}): Server {
-  return ({ tcp }, env) => new ZookeeperMember(tcp, env, membersOf(env, members), port);
+  return ({ tcp }, env) => new ZookeeperMember(tcp, env, getClusterMembers(env, members), port);
 }

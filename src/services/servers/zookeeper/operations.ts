@@ -50,76 +50,80 @@ export const ERROR = {
 } as const;
 
 /** An error for a request that is rejected before it reaches the store. */
-export class Refusal extends Error {
+export class RequestError extends Error {
   readonly code: number;
   /** Set if a real ZooKeeper would have served the request. */
   readonly feature: string | null;
 
-  constructor(code: keyof typeof ERROR, says: string, feature: string | null = null) {
-    super(says);
+  constructor(code: keyof typeof ERROR, message: string, feature: string | null = null) {
+    super(message);
     this.code = ERROR[code];
     this.feature = feature;
   }
 }
 
-export function missing(what: string): Refusal {
-  return new Refusal('Unimplemented', `the simulated ZooKeeper does not support ${what}`, what);
+export function unsupported(feature: string): RequestError {
+  return new RequestError(
+    'Unimplemented',
+    `the simulated ZooKeeper does not support ${feature}`,
+    feature,
+  );
 }
 
-export function nameOfOp(type: number): string {
+export function getOpName(type: number): string {
   const known = Object.entries(OP).find(([, number]) => number === type);
   return known?.[0] ?? `request ${type}`;
 }
 
 const ALL_PERMISSIONS = 31;
 
-export function pathIn(reader: JuteReader): string {
-  return checked(reader.text(), false);
+export function readPath(reader: JuteReader): string {
+  return validatePath(reader.text(), false);
 }
 
 /** A sequential path may end in a slash, because a number is appended to it. */
-function checked(path: string, isSequential: boolean): string {
+function validatePath(path: string, isSequential: boolean): string {
   const [start, ...names] = (isSequential ? `${path}1` : path).split('/');
-  const isGood = start === '' && names.every((name) => !['', '.', '..'].includes(name));
-  if (path !== '/' && (!isGood || path.includes('\0')))
-    throw new Refusal('BadArguments', `invalid path '${path}'`);
+  const isValid = start === '' && names.every((name) => !['', '.', '..'].includes(name));
+  if (path !== '/' && (!isValid || path.includes('\0')))
+    throw new RequestError('BadArguments', `invalid path '${path}'`);
   return path;
 }
 
 /** Reads a write operation, standalone or within a multi. Returns null if `type` is not a write. */
-export function operationIn(type: number, reader: JuteReader): Operation | null {
+export function readOperation(type: number, reader: JuteReader): Operation | null {
   switch (type) {
     case OP.create:
     case OP.create2:
-      return creationIn(reader);
+      return readCreate(reader);
     case OP.delete:
-      return { op: 'delete', path: pathIn(reader), version: reader.int32() };
+      return { op: 'delete', path: readPath(reader), version: reader.int32() };
     case OP.setData:
       return {
         op: 'setData',
-        path: pathIn(reader),
+        path: readPath(reader),
         data: reader.data(),
         version: reader.int32(),
       };
     case OP.check:
-      return { op: 'check', path: pathIn(reader), version: reader.int32() };
+      return { op: 'check', path: readPath(reader), version: reader.int32() };
     default:
       return null;
   }
 }
 
-function creationIn(reader: JuteReader): Operation {
+function readCreate(reader: JuteReader): Operation {
   const path = reader.text();
   const data = reader.data();
   const isOpen = reader
     .vector(() => [reader.int32(), reader.text(), reader.text()] as const)
     .some(([permissions, scheme]) => permissions === ALL_PERMISSIONS && scheme === 'world');
   const flags = reader.int32();
-  if (!isOpen) throw missing('ACLs other than the open ACL');
-  if (flags > 3) throw missing('container and TTL nodes');
+  if (!isOpen) throw unsupported('ACLs other than the open ACL');
+  if (flags > 3) throw unsupported('container and TTL nodes');
   const sequential = (flags & 2) !== 0;
   const ephemeral = (flags & 1) !== 0;
-  return { op: 'create', path: checked(path, sequential), ephemeral, sequential, data };
+  return { op: 'create', path: validatePath(path, sequential), ephemeral, sequential, data };
 }
 
 interface Typed {
@@ -127,15 +131,15 @@ interface Typed {
   readonly operation: Operation;
 }
 
-export function multiIn(reader: JuteReader): readonly Typed[] {
+export function readMulti(reader: JuteReader): readonly Typed[] {
   const all: Typed[] = [];
   for (;;) {
     const type = reader.int32();
     const isDone = reader.bool();
     reader.int32();
     if (isDone) return all;
-    const operation = operationIn(type, reader);
-    if (operation === null) throw missing(`${nameOfOp(type)} within a multi`);
+    const operation = readOperation(type, reader);
+    if (operation === null) throw unsupported(`${getOpName(type)} within a multi`);
     all.push({ type, operation });
   }
 }
@@ -154,12 +158,12 @@ export function writeMulti(
     }
     writer.int32(type).bool(false).int32(0);
     if (path !== null) writer.text(path);
-    if (stat !== null && type !== OP.create) writer.stat(stat, lengthOf(operation));
+    if (stat !== null && type !== OP.create) writer.stat(stat, getDataLength(operation));
   }
   writer.int32(-1).bool(true).int32(-1);
 }
 
 /** Returns the length of the operation's data. */
-export function lengthOf(operation: Operation): number {
+export function getDataLength(operation: Operation): number {
   return 'data' in operation ? (operation.data?.length ?? 0) : 0;
 }

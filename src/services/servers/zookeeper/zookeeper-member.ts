@@ -9,47 +9,47 @@ import type {
 import type { DiskError, Message, NodeEnv, NodeId } from '../../../sim/engine/env.ts';
 import type { SimulatedTcp } from '../../../sim/tcp/simulated-tcp.ts';
 import { ANY_ADDRESS } from '../../../sim/tcp/tcp-machine.ts';
-import { ClientConnection, type Behind, type Request } from './client-connection.ts';
+import { ClientConnection, type Backend, type Request } from './client-connection.ts';
 
 const BACKLOG = 50;
 /**
  * ZooKeeper's default `syncLimit`: the number of ticks without contact after which a server
  * abandons its leader.
  */
-const GIVE_UP_TICKS = 5;
-const GIVE_UP = 'give up on connection ';
+const SYNC_LIMIT_TICKS = 5;
+const TIMEOUT_TIMER_PREFIX = 'give up on connection ';
 
-interface Asked {
+interface PendingRequest {
   readonly connection: ClientConnection;
-  readonly answer: (reply: ZkReply) => void;
+  readonly respond: (reply: ZkReply) => void;
 }
 
 /** A ZooKeeper ensemble member that serves clients over TCP. */
-export class ZookeeperMember extends ZookeeperServer implements Behind {
-  readonly leastTimeoutUs: number;
-  readonly greatestTimeoutUs: number;
+export class ZookeeperMember extends ZookeeperServer implements Backend {
+  readonly minTimeoutUs: number;
+  readonly maxTimeoutUs: number;
   readonly #tcp: SimulatedTcp;
   readonly #port: number;
   /** Open connections, by number. */
   readonly #clients = new Map<number, ClientConnection>();
-  readonly #asked = new Map<number, Asked>();
+  readonly #pending = new Map<number, PendingRequest>();
   #lastNumber = 0;
   /** The term of the current leader, or 0 if there is none. */
-  #ledIn = 0;
+  #leaderTerm = 0;
 
   constructor(tcp: SimulatedTcp, env: NodeEnv, members: readonly NodeId[], port: number) {
-    const config = configOf(members.length);
-    super(env, config, [...members, NOBODY], null);
-    this.leastTimeoutUs = 2 * config.tickUs;
-    this.greatestTimeoutUs = 20 * config.tickUs;
+    const config = createConfig(members.length);
+    super(env, config, [...members, NO_NODE], null);
+    this.minTimeoutUs = 2 * config.tickUs;
+    this.maxTimeoutUs = 20 * config.tickUs;
     this.#tcp = tcp;
     this.#port = port;
   }
 
   override onStart(): void {
     super.onStart();
-    const place = { address: ANY_ADDRESS, port: this.#port };
-    this.#tcp.machineOf(this.env.id).listen(place, BACKLOG, (end) => {
+    const endpoint = { address: ANY_ADDRESS, port: this.#port };
+    this.#tcp.machineOf(this.env.id).listen(endpoint, BACKLOG, (end) => {
       this.#lastNumber += 1;
       this.#clients.set(this.#lastNumber, new ClientConnection(end, this.#lastNumber, this));
     });
@@ -61,7 +61,8 @@ export class ZookeeperMember extends ZookeeperServer implements Behind {
   }
 
   override onTimer(name: string): void {
-    if (name.startsWith(GIVE_UP)) this.#clients.get(Number(name.slice(GIVE_UP.length)))?.close();
+    if (name.startsWith(TIMEOUT_TIMER_PREFIX))
+      this.#clients.get(Number(name.slice(TIMEOUT_TIMER_PREFIX.length)))?.close();
     else super.onTimer(name);
     this.#followLeader();
   }
@@ -84,15 +85,18 @@ export class ZookeeperMember extends ZookeeperServer implements Behind {
 
   // --- Calls from the connections ---
 
-  ask(connection: ClientConnection, request: Request, answer: (reply: ZkReply) => void): void {
+  submit(connection: ClientConnection, request: Request, answer: (reply: ZkReply) => void): void {
     this.#lastNumber += 1;
     const number = this.#lastNumber;
-    this.#asked.set(number, { connection, answer });
+    this.#pending.set(number, { connection, respond: answer });
     const { session } = connection;
     const message = { ...request, session, received: Infinity } as ZkMessage;
     super.onMessage(this.env.id, message, number);
-    if (this.#asked.has(number))
-      this.env.setTimer(`${GIVE_UP}${connection.number}`, GIVE_UP_TICKS * this.config.tickUs);
+    if (this.#pending.has(number))
+      this.env.setTimer(
+        `${TIMEOUT_TIMER_PREFIX}${connection.number}`,
+        SYNC_LIMIT_TICKS * this.config.tickUs,
+      );
   }
 
   lengthAt(path: string): number {
@@ -111,19 +115,19 @@ export class ZookeeperMember extends ZookeeperServer implements Behind {
 
   closed(connection: ClientConnection): void {
     this.#clients.delete(connection.number);
-    this.env.cancelTimer(`${GIVE_UP}${connection.number}`);
-    for (const [number, asked] of this.#asked)
-      if (asked.connection === connection) this.#asked.delete(number);
+    this.env.cancelTimer(`${TIMEOUT_TIMER_PREFIX}${connection.number}`);
+    for (const [number, pending] of this.#pending)
+      if (pending.connection === connection) this.#pending.delete(number);
   }
 
   // --- Calls from the protocol server ---
 
-  protected override answer(_client: NodeId, replyTo: number, reply: ZkReply): void {
-    const asked = this.#asked.get(replyTo);
-    if (asked === undefined) return;
-    const { connection, answer } = asked;
-    this.#asked.delete(replyTo);
-    this.env.cancelTimer(`${GIVE_UP}${connection.number}`);
+  protected override sendReply(_client: NodeId, replyTo: number, reply: ZkReply): void {
+    const pending = this.#pending.get(replyTo);
+    if (pending === undefined) return;
+    const { connection, respond: answer } = pending;
+    this.#pending.delete(replyTo);
+    this.env.cancelTimer(`${TIMEOUT_TIMER_PREFIX}${connection.number}`);
     if (reply.status === 'refused') {
       connection.close();
       return;
@@ -131,18 +135,18 @@ export class ZookeeperMember extends ZookeeperServer implements Behind {
     answer(reply);
   }
 
-  protected override tell(_client: NodeId, told: WatchEvent | Closed): void {
-    const connection = this.#clients.get(told.connection);
-    if (told.type === 'WatchEvent') connection?.tell(told);
+  protected override sendNotification(_client: NodeId, event: WatchEvent | Closed): void {
+    const connection = this.#clients.get(event.connection);
+    if (event.type === 'WatchEvent') connection?.sendWatchEvent(event);
     else connection?.close();
   }
 
   /** Closes all client connections when the leader is lost or changes. */
   #followLeader(): void {
     const { leaderId, currentTerm } = this.replica;
-    const ledIn = leaderId === null ? 0 : currentTerm;
-    if (ledIn === this.#ledIn) return;
-    this.#ledIn = ledIn;
+    const leaderTerm = leaderId === null ? 0 : currentTerm;
+    if (leaderTerm === this.#leaderTerm) return;
+    this.#leaderTerm = leaderTerm;
     this.#closeAll();
   }
 
@@ -155,8 +159,8 @@ export class ZookeeperMember extends ZookeeperServer implements Behind {
  * The ZooKeeper protocol expects the lock-protected resource as its last server. There is none
  * here.
  */
-const NOBODY = -1;
+const NO_NODE = -1;
 
-function configOf(members: number): ZookeeperConfig {
+function createConfig(members: number): ZookeeperConfig {
   return zookeeper.parseConfig({ weakEnsemble: true }, members + 1);
 }

@@ -1,4 +1,4 @@
-import { FLAG, FRAME, FrameReader, unpadded, type Frame } from '../http2/frames.ts';
+import { FLAG, FRAME, FrameReader, stripPadding, type Frame } from '../http2/frames.ts';
 import { CompressionError, HeaderDecoder } from '../http2/header-codec.ts';
 import type { Exchange, ExchangeReader } from './exchange.ts';
 
@@ -92,7 +92,8 @@ class HeaderStream {
 function extractFragment(frame: Frame): Buffer | null {
   const { type, flags, payload } = frame;
   if (type === FRAME.continuation) return payload;
-  if (type === FRAME.pushPromise) return unpadded(frame)?.subarray(PROMISED_STREAM_BYTES) ?? null;
+  if (type === FRAME.pushPromise)
+    return stripPadding(frame)?.subarray(PROMISED_STREAM_BYTES) ?? null;
   if (type !== FRAME.headers) return null;
-  return unpadded(frame)?.subarray((flags & FLAG.priority) === 0 ? 0 : PRIORITY_BYTES) ?? null;
+  return stripPadding(frame)?.subarray((flags & FLAG.priority) === 0 ? 0 : PRIORITY_BYTES) ?? null;
 }

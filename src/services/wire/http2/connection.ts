@@ -10,10 +10,10 @@ import {
   PREFACE,
   SETTING,
   frame,
-  settingsBytes,
-  settingsOf,
-  unpadded,
-  words,
+  encodeSettings,
+  decodeSettings,
+  stripPadding,
+  encodeUint32s,
   type Frame,
   type Settings,
 } from './frames.ts';
@@ -27,7 +27,7 @@ export interface ConnectionEvents {
    * `isFirst` marks the stream's first header block. For a push promise, `pushedBy` is the
    * associated stream.
    */
-  headers(stream: number, block: DecodedHeaders & HeadersFacts): void;
+  headers(stream: number, block: DecodedHeaders & HeadersInfo): void;
   data(stream: number, bytes: Buffer): void;
   /** The peer ended the stream with a DATA frame. */
   ended(stream: number): void;
@@ -44,27 +44,27 @@ export interface ConnectionEvents {
   foreign(): void;
 }
 
-export interface HeadersFacts {
+export interface HeadersInfo {
   readonly isFirst: boolean;
   readonly isEnd: boolean;
   readonly flags: number;
   readonly pushedBy?: number;
 }
 
-const LARGEST = 0xffff_ffff;
-const LARGEST_WINDOW = 0x7fff_ffff;
+const MAX_UINT32 = 0xffff_ffff;
+const MAX_WINDOW = 0x7fff_ffff;
 const WINDOW = 65_535;
 const FRAME_BYTES = 16_384;
 /** Stream limit that a client assumes until the server's SETTINGS arrive. */
-const FIRST_STREAMS = 100;
+const INITIAL_MAX_STREAMS = 100;
 
 const DEFAULT_SETTINGS: Settings = [
   [SETTING.headerTableSize, 4_096],
   [SETTING.enablePush, 1],
-  [SETTING.maxConcurrentStreams, LARGEST],
+  [SETTING.maxConcurrentStreams, MAX_UINT32],
   [SETTING.initialWindowSize, WINDOW],
   [SETTING.maxFrameSize, FRAME_BYTES],
-  [SETTING.maxHeaderListSize, LARGEST],
+  [SETTING.maxHeaderListSize, MAX_UINT32],
   [SETTING.enableConnectProtocol, 0],
 ];
 
@@ -78,7 +78,7 @@ class ConnectionError extends Error {
 }
 
 /** A header block that continues in CONTINUATION frames. */
-interface Unfinished {
+interface PartialHeaderBlock {
   readonly frame: Frame;
   readonly parts: Buffer[];
 }
@@ -97,30 +97,30 @@ export class Http2Connection {
   readonly #out: Outgoing;
   readonly #decoder = new HeaderDecoder();
   /** Settings that the peer has not acknowledged yet. */
-  readonly #offered: Settings[] = [];
-  #isGreeted: boolean;
+  readonly #unackedSettings: Settings[] = [];
+  #hasPreface: boolean;
   #hasSettings = false;
-  #unfinished: Unfinished | null = null;
+  #unfinished: PartialHeaderBlock | null = null;
   #unread = 0;
   #goaway: 'none' | 'said' | 'last' = 'none';
   constructor(isServer: boolean, events: ConnectionEvents) {
     this.#isServer = isServer;
     this.#events = events;
-    this.#isGreeted = !isServer;
+    this.#hasPreface = !isServer;
     this.nextStream = isServer ? 2 : 1;
     this.#out = new Outgoing(WINDOW, {
       streams: this.streams,
       remote: this.remote,
-      mostStreams: () =>
-        this.#hasSettings ? this.remote.get(SETTING.maxConcurrentStreams)! : FIRST_STREAMS,
+      maxStreams: () =>
+        this.#hasSettings ? this.remote.get(SETTING.maxConcurrentStreams)! : INITIAL_MAX_STREAMS,
       trailersDue: (stream) => {
         events.trailersDue(stream);
       },
-      localOver: (stream) => {
-        this.#localOver(stream);
+      onLocalEnd: (stream) => {
+        this.#endLocal(stream);
       },
     });
-    if (!isServer) this.#out.atOnce(PREFACE);
+    if (!isServer) this.#out.sendUrgent(PREFACE);
   }
 
   /** The connection-level flow control window for sending. */
@@ -158,27 +158,27 @@ export class Http2Connection {
   // --- sending ---
 
   settings(settings: Settings): void {
-    this.#offered.push(settings);
-    this.#out.atOnce(frame(FRAME.settings, 0, 0, settingsBytes(settings)));
+    this.#unackedSettings.push(settings);
+    this.#out.sendUrgent(frame(FRAME.settings, 0, 0, encodeSettings(settings)));
   }
 
   ping(payload: Uint8Array): void {
-    this.#out.atOnce(frame(FRAME.ping, 0, 0, payload));
+    this.#out.sendUrgent(frame(FRAME.ping, 0, 0, payload));
   }
 
   /** With `isLast`, no more frames are read afterwards. */
   goaway(code: number, lastStream: number, data: Uint8Array, isLast = false): void {
     const last = lastStream > 0 ? lastStream : this.lastRemoteStream;
-    const say = (): Buffer => {
+    const buildFrame = (): Buffer => {
       this.#goaway = isLast ? 'last' : 'said';
-      return frame(FRAME.goaway, 0, 0, Buffer.concat([words(last, code), data]));
+      return frame(FRAME.goaway, 0, 0, Buffer.concat([encodeUint32s(last, code), data]));
     };
-    this.#out.goaway(say, isLast);
+    this.#out.goaway(buildFrame, isLast);
   }
 
   /** Sends a frame that this class does not interpret. */
   send(type: number, stream: number, payload: Uint8Array): void {
-    this.#out.inTurn(() => frame(type, 0, stream, payload));
+    this.#out.enqueue(() => frame(type, 0, stream, payload));
   }
 
   /** Opens a stream for a client's request. */
@@ -199,8 +199,8 @@ export class Http2Connection {
     isEnd: boolean,
     { isFinal = true, secret }: { isFinal?: boolean; secret?: ReadonlySet<string> } = {},
   ): void {
-    this.#out.inTurn(() => {
-      if (!this.#stands(stream)) return null;
+    this.#out.enqueue(() => {
+      if (!this.#isActive(stream)) return null;
       if (isFinal) stream.isOpen = true;
       return this.#out.headers(stream, headers, isEnd, secret);
     });
@@ -210,24 +210,27 @@ export class Http2Connection {
   push(parent: Stream, headers: readonly Header[], secret?: ReadonlySet<string>): Stream {
     const stream = this.#open(this.nextStream);
     this.nextStream += 2;
-    stream.isRemoteOver = true;
-    this.#out.inTurn(() => {
-      const block = Buffer.concat([words(stream.id), this.#out.encoder.encode(headers, secret)]);
+    stream.isRemoteEnded = true;
+    this.#out.enqueue(() => {
+      const block = Buffer.concat([
+        encodeUint32s(stream.id),
+        this.#out.encoder.encode(headers, secret),
+      ]);
       return this.#out.block(FRAME.pushPromise, 0, parent.id, block);
     });
     return stream;
   }
 
   reset(stream: Stream, code: number): void {
-    if (!this.#stands(stream)) return;
+    if (!this.#isActive(stream)) return;
     if (this.#out.withdraw(stream)) {
       this.#close(stream, code);
       return;
     }
-    this.#out.inTurn(() => {
-      if (!this.#stands(stream)) return null;
+    this.#out.enqueue(() => {
+      if (!this.#isActive(stream)) return null;
       this.#close(stream, code);
-      return frame(FRAME.reset, 0, stream.id, words(code));
+      return frame(FRAME.reset, 0, stream.id, encodeUint32s(code));
     });
   }
 
@@ -237,12 +240,14 @@ export class Http2Connection {
    */
   consume(stream: Stream, bytes: number): void {
     stream.unread += bytes;
-    if (stream.isRemoteOver || !this.#stands(stream)) return;
+    if (stream.isRemoteEnded || !this.#isActive(stream)) return;
     if (stream.unread < this.local.get(SETTING.initialWindowSize)! / 2) return;
     const { unread } = stream;
     stream.unread = 0;
-    this.#out.inTurn(() =>
-      this.#stands(stream) ? frame(FRAME.windowUpdate, 0, stream.id, words(unread)) : null,
+    this.#out.enqueue(() =>
+      this.#isActive(stream)
+        ? frame(FRAME.windowUpdate, 0, stream.id, encodeUint32s(unread))
+        : null,
     );
   }
 
@@ -250,7 +255,7 @@ export class Http2Connection {
   setWindow(bytes: number): void {
     const more = bytes - this.receiveWindow;
     this.receiveWindow = bytes;
-    if (more > 0) this.#out.inTurn(() => frame(FRAME.windowUpdate, 0, 0, words(more)));
+    if (more > 0) this.#out.enqueue(() => frame(FRAME.windowUpdate, 0, 0, encodeUint32s(more)));
   }
 
   // --- receiving ---
@@ -259,19 +264,19 @@ export class Http2Connection {
    * `shouldContinue` is checked after each frame, because an event handler may have closed the
    * connection.
    */
-  receive(bytes: Uint8Array, goesOn: () => boolean = () => true): void {
+  receive(bytes: Uint8Array, shouldContinue: () => boolean = () => true): void {
     this.#reader.push(bytes);
     try {
-      if (!this.#isGreeted) {
-        const greeted = this.#reader.preface();
-        if (greeted === null) return;
-        if (!greeted) {
+      if (!this.#hasPreface) {
+        const hasPreface = this.#reader.preface();
+        if (hasPreface === null) return;
+        if (!hasPreface) {
           this.#events.foreign();
           return;
         }
-        this.#isGreeted = true;
+        this.#hasPreface = true;
       }
-      while (goesOn() && this.#goaway !== 'last') {
+      while (shouldContinue() && this.#goaway !== 'last') {
         const length = this.#reader.nextLength;
         if (length === null) return;
         if (length > this.local.get(SETTING.maxFrameSize)!) {
@@ -310,7 +315,7 @@ export class Http2Connection {
         break;
       case FRAME.headers:
       case FRAME.pushPromise:
-        this.#onBlock({ frame: next, parts: [blockOf(next)] }, flags);
+        this.#onBlock({ frame: next, parts: [getHeaderBlock(next)] }, flags);
         break;
       case FRAME.continuation:
         this.#unfinished!.parts.push(payload);
@@ -325,14 +330,14 @@ export class Http2Connection {
         this.#onSettings(next);
         break;
       case FRAME.ping:
-        if ((flags & FLAG.ack) === 0) this.#out.atOnce(frame(FRAME.ping, FLAG.ack, 0, payload));
+        if ((flags & FLAG.ack) === 0) this.#out.sendUrgent(frame(FRAME.ping, FLAG.ack, 0, payload));
         this.#events.ping(payload, (flags & FLAG.ack) !== 0);
         break;
       case FRAME.goaway:
         this.#onGoaway(payload);
         break;
       case FRAME.windowUpdate:
-        this.#onWindowUpdate(stream, payload.readUInt32BE(0) & LARGEST_WINDOW);
+        this.#onWindowUpdate(stream, payload.readUInt32BE(0) & MAX_WINDOW);
         break;
       default:
         this.#events.other(next);
@@ -340,34 +345,34 @@ export class Http2Connection {
   }
 
   #onData(next: Frame): void {
-    const data = unpadded(next);
+    const data = stripPadding(next);
     if (data === null || next.stream === 0) throw new ConnectionError(ERROR.protocol);
     this.#unread += next.payload.length;
     if (this.#unread >= this.receiveWindow / 2) {
       const bytes = this.#unread;
-      this.#out.inTurn(() => frame(FRAME.windowUpdate, 0, 0, words(bytes)));
+      this.#out.enqueue(() => frame(FRAME.windowUpdate, 0, 0, encodeUint32s(bytes)));
       this.#unread = 0;
     }
     const stream = this.streams.get(next.stream);
-    if (stream === undefined || stream.isRemoteOver) {
+    if (stream === undefined || stream.isRemoteEnded) {
       if (!this.#wasOpen(next.stream)) throw new ConnectionError(ERROR.protocol);
       return;
     }
     stream.unread += next.payload.length - data.length;
     if (data.length > 0) this.#events.data(stream.id, data);
-    if ((next.flags & FLAG.endStream) === 0 || !this.#stands(stream)) return;
+    if ((next.flags & FLAG.endStream) === 0 || !this.#isActive(stream)) return;
     this.#events.ended(stream.id);
-    this.#remoteOver(stream);
+    this.#endRemote(stream);
   }
 
-  #onBlock(unfinished: Unfinished, flags: number): void {
+  #onBlock(unfinished: PartialHeaderBlock, flags: number): void {
     this.#unfinished = (flags & FLAG.endHeaders) === 0 ? unfinished : null;
     if (this.#unfinished !== null) return;
     const { frame: first, parts } = unfinished;
     const isPush = first.type === FRAME.pushPromise;
     const whole = Buffer.concat(parts);
     const block = this.#decoder.decode(isPush ? whole.subarray(4) : whole);
-    const id = isPush ? whole.readUInt32BE(0) & LARGEST_WINDOW : first.stream;
+    const id = isPush ? whole.readUInt32BE(0) & MAX_WINDOW : first.stream;
     const known = this.streams.get(id);
     // The peer may not know yet that the stream has been closed.
     if (known === undefined && this.#wasOpen(id)) return;
@@ -379,34 +384,34 @@ export class Http2Connection {
         this.streams.size >= this.local.get(SETTING.maxConcurrentStreams)! ||
         this.#goaway !== 'none';
       if (isRefused) {
-        this.#out.inTurn(() => frame(FRAME.reset, 0, id, words(ERROR.refused)));
+        this.#out.enqueue(() => frame(FRAME.reset, 0, id, encodeUint32s(ERROR.refused)));
         return;
       }
     }
     const stream = known ?? this.#open(id);
-    if (isPush) stream.isLocalOver = true;
+    if (isPush) stream.isLocalEnded = true;
     const isFirst = !stream.hasHeaders;
     stream.hasHeaders ||= !isPush;
     const isEnd = !isPush && (first.flags & FLAG.endStream) !== 0;
-    const facts = { isFirst, isEnd, flags: first.flags };
+    const info = { isFirst, isEnd, flags: first.flags };
     this.#events.headers(
       id,
-      isPush ? { ...block, ...facts, pushedBy: first.stream } : { ...block, ...facts },
+      isPush ? { ...block, ...info, pushedBy: first.stream } : { ...block, ...info },
     );
-    if (isEnd && this.#stands(stream)) this.#remoteOver(stream);
+    if (isEnd && this.#isActive(stream)) this.#endRemote(stream);
   }
 
   #onSettings({ flags, payload }: Frame): void {
     const isAck = (flags & FLAG.ack) !== 0;
     if (payload.length % 6 !== 0) throw new ConnectionError(ERROR.frameSize);
-    const settings = isAck ? this.#offered.shift() : settingsOf(payload);
+    const settings = isAck ? this.#unackedSettings.shift() : decodeSettings(payload);
     if (settings === undefined) throw new ConnectionError(ERROR.protocol);
     for (const [setting, value] of settings)
       if (isAck) this.#putLocal(setting, value);
       else this.#putRemote(setting, value);
     if (!isAck) {
       this.#hasSettings = true;
-      this.#out.atOnce(frame(FRAME.settings, FLAG.ack, 0, Buffer.alloc(0)));
+      this.#out.sendUrgent(frame(FRAME.settings, FLAG.ack, 0, Buffer.alloc(0)));
     }
     this.#events.settings(isAck);
   }
@@ -418,7 +423,7 @@ export class Http2Connection {
 
   #putRemote(setting: number, value: number): void {
     if (setting === SETTING.initialWindowSize) {
-      if (value > LARGEST_WINDOW) throw new ConnectionError(ERROR.flowControl);
+      if (value > MAX_WINDOW) throw new ConnectionError(ERROR.flowControl);
       const more = value - this.remote.get(setting)!;
       for (const stream of this.streams.values()) stream.sendWindow += more;
     }
@@ -427,26 +432,27 @@ export class Http2Connection {
   }
 
   #onGoaway(payload: Buffer): void {
-    const last = payload.readUInt32BE(0) & LARGEST_WINDOW;
+    const last = payload.readUInt32BE(0) & MAX_WINDOW;
     this.#events.goaway(payload.readUInt32BE(4), last, payload.subarray(8));
     if (this.#goaway === 'none') this.#goaway = 'said';
     // The peer has not processed these streams and never will.
     for (const stream of this.streams.values())
-      if (stream.id > last && this.#isOwn(stream.id)) this.#close(stream, ERROR.refused);
+      if (stream.id > last && this.#isLocallyInitiated(stream.id))
+        this.#close(stream, ERROR.refused);
   }
 
   #onWindowUpdate(id: number, more: number): void {
     if (id === 0) {
       this.#out.window += more;
       if (more === 0) throw new ConnectionError(ERROR.protocol);
-      if (this.sendWindow > LARGEST_WINDOW) throw new ConnectionError(ERROR.flowControl);
+      if (this.sendWindow > MAX_WINDOW) throw new ConnectionError(ERROR.flowControl);
       return;
     }
     const stream = this.streams.get(id);
     if (stream === undefined) return;
     stream.sendWindow += more;
     if (more === 0) this.reset(stream, ERROR.protocol);
-    else if (stream.sendWindow > LARGEST_WINDOW) this.reset(stream, ERROR.flowControl);
+    else if (stream.sendWindow > MAX_WINDOW) this.reset(stream, ERROR.flowControl);
   }
 
   // --- streams ---
@@ -457,26 +463,26 @@ export class Http2Connection {
     return stream;
   }
 
-  #isOwn(id: number): boolean {
+  #isLocallyInitiated(id: number): boolean {
     return (id % 2 === 0) === this.#isServer;
   }
 
   #wasOpen(id: number): boolean {
-    return this.#isOwn(id) ? id < this.nextStream : id <= this.lastRemoteStream;
+    return this.#isLocallyInitiated(id) ? id < this.nextStream : id <= this.lastRemoteStream;
   }
 
-  #stands(stream: Stream): boolean {
+  #isActive(stream: Stream): boolean {
     return this.streams.get(stream.id) === stream;
   }
 
-  #localOver(stream: Stream): void {
-    stream.isLocalOver = true;
-    if (stream.isRemoteOver) this.#close(stream, ERROR.none);
+  #endLocal(stream: Stream): void {
+    stream.isLocalEnded = true;
+    if (stream.isRemoteEnded) this.#close(stream, ERROR.none);
   }
 
-  #remoteOver(stream: Stream): void {
-    stream.isRemoteOver = true;
-    if (stream.isLocalOver) this.#close(stream, ERROR.none);
+  #endRemote(stream: Stream): void {
+    stream.isRemoteEnded = true;
+    if (stream.isLocalEnded) this.#close(stream, ERROR.none);
   }
 
   #close(stream: Stream, code: number): void {
@@ -487,8 +493,8 @@ export class Http2Connection {
 }
 
 /** Returns the header block fragment without padding and priority fields. */
-function blockOf(next: Frame): Buffer {
-  const block = unpadded(next);
+function getHeaderBlock(next: Frame): Buffer {
+  const block = stripPadding(next);
   const hasPriority = next.type === FRAME.headers && (next.flags & FLAG.priority) !== 0;
   if (block === null || next.stream === 0 || (hasPriority && block.length < 5))
     throw new ConnectionError(ERROR.protocol);

@@ -68,7 +68,7 @@ export function frame(type: number, flags: number, stream: number, payload: Uint
 }
 
 /** Encodes 32-bit big-endian integers. */
-export function words(...numbers: readonly number[]): Buffer {
+export function encodeUint32s(...numbers: readonly number[]): Buffer {
   const bytes = Buffer.alloc(4 * numbers.length);
   for (const [at, number] of numbers.entries()) bytes.writeUInt32BE(number >>> 0, 4 * at);
   return bytes;
@@ -76,7 +76,7 @@ export function words(...numbers: readonly number[]): Buffer {
 
 export type Settings = readonly (readonly [setting: number, value: number])[];
 
-export function settingsBytes(settings: Settings): Buffer {
+export function encodeSettings(settings: Settings): Buffer {
   const bytes = Buffer.alloc(6 * settings.length);
   for (const [at, [setting, value]] of settings.entries()) {
     bytes.writeUInt16BE(setting, 6 * at);
@@ -85,7 +85,7 @@ export function settingsBytes(settings: Settings): Buffer {
   return bytes;
 }
 
-export function settingsOf(payload: Buffer): Settings {
+export function decodeSettings(payload: Buffer): Settings {
   return Array.from({ length: payload.length / 6 }, (_, at) => [
     payload.readUInt16BE(6 * at),
     payload.readUInt32BE(6 * at + 2),
@@ -94,11 +94,11 @@ export function settingsOf(payload: Buffer): Settings {
 
 /** Splits a byte stream into frames. */
 export class FrameReader {
-  #rest: Buffer = Buffer.alloc(0);
+  #buffer: Buffer = Buffer.alloc(0);
 
   push(bytes: Uint8Array): void {
-    const given = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
-    this.#rest = this.#rest.length === 0 ? given : Buffer.concat([this.#rest, given]);
+    const chunk = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
+    this.#buffer = this.#buffer.length === 0 ? chunk : Buffer.concat([this.#buffer, chunk]);
   }
 
   /**
@@ -106,24 +106,24 @@ export class FrameReader {
    * bytes do not match.
    */
   preface(): boolean | null {
-    const length = Math.min(this.#rest.length, PREFACE.length);
-    if (!this.#rest.subarray(0, length).equals(PREFACE.subarray(0, length))) return false;
+    const length = Math.min(this.#buffer.length, PREFACE.length);
+    if (!this.#buffer.subarray(0, length).equals(PREFACE.subarray(0, length))) return false;
     if (length < PREFACE.length) return null;
-    this.#rest = this.#rest.subarray(length);
+    this.#buffer = this.#buffer.subarray(length);
     return true;
   }
 
   /** The payload length of the next frame, or null if its header has not arrived. */
   get nextLength(): number | null {
-    return this.#rest.length < FRAME_HEADER_BYTES ? null : this.#rest.readUIntBE(0, 3);
+    return this.#buffer.length < FRAME_HEADER_BYTES ? null : this.#buffer.readUIntBE(0, 3);
   }
 
   next(): Frame | null {
     const length = this.nextLength;
-    if (length === null || this.#rest.length < FRAME_HEADER_BYTES + length) return null;
-    const bytes = this.#rest;
+    if (length === null || this.#buffer.length < FRAME_HEADER_BYTES + length) return null;
+    const bytes = this.#buffer;
     const end = FRAME_HEADER_BYTES + length;
-    this.#rest = bytes.subarray(end);
+    this.#buffer = bytes.subarray(end);
     return {
       type: bytes.readUInt8(3),
       flags: bytes.readUInt8(4),
@@ -134,7 +134,7 @@ export class FrameReader {
 }
 
 /** Returns the payload without padding, or null if the padding length exceeds the payload. */
-export function unpadded({ flags, payload }: Frame): Buffer | null {
+export function stripPadding({ flags, payload }: Frame): Buffer | null {
   if ((flags & FLAG.padded) === 0) return payload;
   const padding = payload[0] ?? 0;
   return payload.length < 1 + padding ? null : payload.subarray(1, payload.length - padding);

@@ -11,15 +11,15 @@ const TABLE_BYTES = 4_096;
  * prefix.
  */
 const INDEXED = { first: 0x80, bits: 7 };
-const REMEMBERED = { first: 0x40, bits: 6 };
+const INCREMENTAL_INDEXING = { first: 0x40, bits: 6 };
 const RESIZE = { first: 0x20, bits: 5 };
-const NEVER_REMEMBERED = { first: 0x10, bits: 4 };
-const NOT_REMEMBERED = { first: 0, bits: 4 };
+const NEVER_INDEXED = { first: 0x10, bits: 4 };
+const WITHOUT_INDEXING = { first: 0, bits: 4 };
 const HUFFMAN = 0x80;
-const LARGEST_SHIFT = 28;
+const MAX_SHIFT = 28;
 
 /** These headers change with each message, so indexing them is pointless. */
-const CHANGING = new Set([
+const VOLATILE_HEADERS = new Set([
   ':path',
   'age',
   'content-length',
@@ -33,13 +33,13 @@ const CHANGING = new Set([
 export class CompressionError extends Error {}
 
 function putNumber(bytes: number[], { first, bits }: typeof INDEXED, number: number): void {
-  const most = (1 << bits) - 1;
-  if (number < most) {
+  const prefixMax = (1 << bits) - 1;
+  if (number < prefixMax) {
     bytes.push(first | number);
     return;
   }
-  bytes.push(first | most);
-  let rest = number - most;
+  bytes.push(first | prefixMax);
+  let rest = number - prefixMax;
   for (; rest >= 0x80; rest = Math.floor(rest / 0x80)) bytes.push((rest % 0x80) | 0x80);
   bytes.push(rest);
 }
@@ -75,18 +75,18 @@ export class HeaderEncoder {
     this.#isResized = false;
     for (const header of headers) {
       const [name, value] = header;
-      const { index, isWhole } = this.#table.find(header);
+      const { index, isExact: isWhole } = this.#table.find(header);
       const isSecret = secret.has(name);
       if (isWhole && !isSecret) {
         putNumber(bytes, INDEXED, index);
         continue;
       }
-      const isRemembered = !isSecret && !CHANGING.has(name);
-      const kind = isSecret ? NEVER_REMEMBERED : isRemembered ? REMEMBERED : NOT_REMEMBERED;
+      const isIndexed = !isSecret && !VOLATILE_HEADERS.has(name);
+      const kind = isSecret ? NEVER_INDEXED : isIndexed ? INCREMENTAL_INDEXING : WITHOUT_INDEXING;
       putNumber(bytes, kind, index);
       if (index === 0) putText(bytes, name);
       putText(bytes, value);
-      if (isRemembered) this.#table.add(header);
+      if (isIndexed) this.#table.add(header);
     }
     return Buffer.from(bytes);
   }
@@ -124,12 +124,12 @@ export class HeaderDecoder {
         this.#table.limit = limit;
         continue;
       }
-      const isRemembered = (first & REMEMBERED.first) !== 0;
-      const index = block.number(isRemembered ? REMEMBERED.bits : NOT_REMEMBERED.bits);
+      const isIndexed = (first & INCREMENTAL_INDEXING.first) !== 0;
+      const index = block.number(isIndexed ? INCREMENTAL_INDEXING.bits : WITHOUT_INDEXING.bits);
       const name = index === 0 ? block.text() : this.#at(index)[0];
       const header: Header = [name, block.text()];
-      if (isRemembered) this.#table.add(header);
-      else if ((first & NEVER_REMEMBERED.first) !== 0) secret.push(name);
+      if (isIndexed) this.#table.add(header);
+      else if ((first & NEVER_INDEXED.first) !== 0) secret.push(name);
       headers.push(header);
     }
     return { headers, secret };
@@ -162,14 +162,14 @@ class Block {
   }
 
   number(bits: number): number {
-    const most = (1 << bits) - 1;
-    let number = this.peek() & most;
+    const prefixMax = (1 << bits) - 1;
+    let number = this.peek() & prefixMax;
     this.#at += 1;
-    if (number < most) return number;
+    if (number < prefixMax) return number;
     for (let shift = 0; ; shift += 7) {
       const byte = this.peek();
       this.#at += 1;
-      if (shift > LARGEST_SHIFT) throw new CompressionError('integer is too large');
+      if (shift > MAX_SHIFT) throw new CompressionError('integer is too large');
       number += (byte & 0x7f) * 2 ** shift;
       if (byte < 0x80) return number;
     }

@@ -39,28 +39,28 @@ export class HeaderTable {
 
   add(header: Header): void {
     this.#entries.unshift(header);
-    this.#bytes += sizeOf(header);
+    this.#bytes += getEntrySize(header);
     this.#evict();
   }
 
   /** Returns the index of an exact match, or else of a header with the same name, or else 0. */
-  find([name, value]: Header): { readonly index: number; readonly isWhole: boolean } {
+  find([name, value]: Header): { readonly index: number; readonly isExact: boolean } {
     let named = 0;
-    for (const [place, table] of [STATIC_TABLE, this.#entries].entries())
+    for (const [tableIndex, table] of [STATIC_TABLE, this.#entries].entries())
       for (const [at, [otherName, otherValue]] of table.entries()) {
         if (otherName !== name) continue;
-        const index = at + 1 + place * STATIC_TABLE.length;
-        if (otherValue === value) return { index, isWhole: true };
+        const index = at + 1 + tableIndex * STATIC_TABLE.length;
+        if (otherValue === value) return { index, isExact: true };
         if (named === 0) named = index;
       }
-    return { index: named, isWhole: false };
+    return { index: named, isExact: false };
   }
 
   #evict(): void {
-    while (this.#bytes > this.#limit) this.#bytes -= sizeOf(this.#entries.pop()!);
+    while (this.#bytes > this.#limit) this.#bytes -= getEntrySize(this.#entries.pop()!);
   }
 }
 
-function sizeOf([name, value]: Header): number {
+function getEntrySize([name, value]: Header): number {
   return name.length + value.length + ENTRY_BYTES;
 }

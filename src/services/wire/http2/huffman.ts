@@ -17,7 +17,7 @@ const codes = new Uint32Array(BYTES + 1);
 /** The decoding tree. Each node has two slots, which hold a child's index or `~byte` for a leaf. */
 const tree: number[] = [0, 0];
 
-function assign(): void {
+function assignCodes(): void {
   const ordered = lengths
     .map((length, symbol) => ({ length, symbol }))
     .sort((a, b) => a.length - b.length || a.symbol - b.symbol);
@@ -27,25 +27,25 @@ function assign(): void {
     code <<= length - before;
     before = length;
     codes[symbol] = code;
-    plant(code, length, symbol);
+    insertCode(code, length, symbol);
     code += 1;
   }
 }
 
-function plant(code: number, length: number, symbol: number): void {
+function insertCode(code: number, length: number, symbol: number): void {
   let node = ROOT;
   for (let bit = length - 1; bit > 0; bit -= 1) {
-    const place = node + ((code >> bit) & 1);
-    if (tree[place] === 0) {
-      tree[place] = tree.length;
+    const slot = node + ((code >> bit) & 1);
+    if (tree[slot] === 0) {
+      tree[slot] = tree.length;
       tree.push(0, 0);
     }
-    node = tree[place]!;
+    node = tree[slot]!;
   }
   tree[node + (code & 1)] = ~symbol;
 }
 
-assign();
+assignCodes();
 
 /** Returns the encoded length in bytes. */
 export function huffmanLength(text: Uint8Array): number {

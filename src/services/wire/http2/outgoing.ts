@@ -7,18 +7,18 @@ import type { Header } from './header-table.ts';
 import type { Stream } from './stream.ts';
 
 /** Builds a frame just before it is sent. Returns null if the frame is no longer needed. */
-type Say = () => Buffer | null;
+type FrameBuilder = () => Buffer | null;
 
-export interface OutgoingNeeds {
+export interface OutgoingDeps {
   readonly streams: ReadonlyMap<number, Stream>;
   /** The peer's settings. */
   readonly remote: ReadonlyMap<Settings[number][0], number>;
   /** Returns the peer's limit on concurrent streams. */
-  mostStreams(): number;
+  maxStreams(): number;
   /** All data has been sent, and the owner must now send the trailers. */
   trailersDue(stream: number): void;
   /** This endpoint has sent END_STREAM. */
-  localOver(stream: Stream): void;
+  onLocalEnd(stream: Stream): void;
 }
 
 /**
@@ -29,10 +29,10 @@ export class Outgoing {
   readonly encoder = new HeaderEncoder();
   /** The connection-level flow control window for sending. */
   window: number;
-  readonly #needs: OutgoingNeeds;
+  readonly #deps: OutgoingDeps;
   readonly #urgent: Buffer[] = [];
-  #regular: Say[] = [];
-  readonly #goaways = new Set<Say>();
+  #regular: FrameBuilder[] = [];
+  readonly #goaways = new Set<FrameBuilder>();
   readonly #requests: { readonly stream: Stream; readonly headers: () => Buffer }[] = [];
   /**
    * True once a final GOAWAY is queued. Only other GOAWAY frames and urgent frames are sent before
@@ -40,33 +40,33 @@ export class Outgoing {
    */
   #isEnding = false;
   /** ID of the stream that sent data last, for round-robin scheduling. */
-  #turn = 0;
+  #lastStreamId = 0;
 
-  constructor(window: number, needs: OutgoingNeeds) {
+  constructor(window: number, deps: OutgoingDeps) {
     this.window = window;
-    this.#needs = needs;
+    this.#deps = deps;
   }
 
   /** True if `take` would return bytes. */
   get isWaiting(): boolean {
     if (this.#urgent.length > 0 || this.#regular.length > 0) return true;
     if (this.#isEnding) return false;
-    return (this.#requests.length > 0 && this.#takesStreams()) || this.#nextWithData() !== null;
+    return (this.#requests.length > 0 && this.#canOpenStream()) || this.#nextWithData() !== null;
   }
 
-  atOnce(bytes: Buffer): void {
+  sendUrgent(bytes: Buffer): void {
     this.#urgent.push(bytes);
   }
 
-  inTurn(say: Say): void {
-    this.#regular.push(say);
+  enqueue(build: FrameBuilder): void {
+    this.#regular.push(build);
   }
 
   /** With `isLast`, all queued frames other than GOAWAY and urgent ones are dropped. */
-  goaway(say: Say, isLast: boolean): void {
+  goaway(build: FrameBuilder, isLast: boolean): void {
     if (this.#isEnding) return;
-    this.#goaways.add(say);
-    this.#regular.push(say);
+    this.#goaways.add(build);
+    this.#regular.push(build);
     if (!isLast) return;
     this.#isEnding = true;
     this.#regular = this.#regular.filter((one) => this.#goaways.has(one));
@@ -103,36 +103,37 @@ export class Outgoing {
       if (bytes !== null) return bytes;
     }
     if (this.#isEnding) return null;
-    if (this.#requests.length > 0 && this.#takesStreams()) return this.#requests.shift()!.headers();
+    if (this.#requests.length > 0 && this.#canOpenStream())
+      return this.#requests.shift()!.headers();
     const stream = this.#nextWithData();
     if (stream === null) return null;
-    this.#turn = stream.id;
+    this.#lastStreamId = stream.id;
     return this.#data(stream, written);
   }
 
-  #takesStreams(): boolean {
-    return this.#needs.streams.size - this.#requests.length < this.#needs.mostStreams();
+  #canOpenStream(): boolean {
+    return this.#deps.streams.size - this.#requests.length < this.#deps.maxStreams();
   }
 
   #nextWithData(): Stream | null {
     let first: Stream | null = null;
-    for (const stream of this.#needs.streams.values()) {
-      if (!stream.isOpen || stream.isLocalOver) continue;
+    for (const stream of this.#deps.streams.values()) {
+      if (!stream.isOpen || stream.isLocalEnded) continue;
       const mayData = stream.hasData && this.window > 0 && stream.sendWindow > 0;
       if (!mayData && !(stream.isEnding && !stream.hasData)) continue;
-      if (stream.id > this.#turn) return stream;
+      if (stream.id > this.#lastStreamId) return stream;
       first ??= stream;
     }
     return first;
   }
 
-  get #mostBytes(): number {
-    return this.#needs.remote.get(SETTING.maxFrameSize)!;
+  get #maxFrameBytes(): number {
+    return this.#deps.remote.get(SETTING.maxFrameSize)!;
   }
 
   #data(stream: Stream, written: (() => void)[]): Buffer {
-    const most = Math.min(this.window, stream.sendWindow, this.#mostBytes);
-    const bytes = stream.take(Math.max(0, most), written);
+    const maxBytes = Math.min(this.window, stream.sendWindow, this.#maxFrameBytes);
+    const bytes = stream.take(Math.max(0, maxBytes), written);
     this.window -= bytes.length;
     stream.sendWindow -= bytes.length;
     const isEnd = stream.isEnding && !stream.hasData;
@@ -140,11 +141,11 @@ export class Outgoing {
       stream.hasTrailers = false;
       // The stream has nothing to send until its trailers are provided.
       stream.isEnding = false;
-      this.#needs.trailersDue(stream.id);
+      this.#deps.trailersDue(stream.id);
       return bytes.length === 0 ? Buffer.alloc(0) : frame(FRAME.data, 0, stream.id, bytes);
     }
     const sent = frame(FRAME.data, isEnd ? FLAG.endStream : 0, stream.id, bytes);
-    if (isEnd) this.#needs.localOver(stream);
+    if (isEnd) this.#deps.onLocalEnd(stream);
     return sent;
   }
 
@@ -156,23 +157,23 @@ export class Outgoing {
   ): Buffer {
     const block = this.encoder.encode(headers, secret);
     const sent = this.block(FRAME.headers, isEnd ? FLAG.endStream : 0, stream.id, block);
-    if (isEnd) this.#needs.localOver(stream);
+    if (isEnd) this.#deps.onLocalEnd(stream);
     return sent;
   }
 
   /** Splits a header block into frames that fit the peer's maximum frame size. */
   block(type: number, flags: number, stream: number, block: Buffer): Buffer {
-    const most = this.#mostBytes;
+    const maxBytes = this.#maxFrameBytes;
     const frames: Buffer[] = [];
-    for (let at = 0; at === 0 || at < block.length; at += most) {
-      const isLast = at + most >= block.length;
+    for (let at = 0; at === 0 || at < block.length; at += maxBytes) {
+      const isLast = at + maxBytes >= block.length;
       const isFirst = at === 0;
       frames.push(
         frame(
           isFirst ? type : FRAME.continuation,
           (isFirst ? flags : 0) | (isLast ? FLAG.endHeaders : 0),
           stream,
-          block.subarray(at, at + most),
+          block.subarray(at, at + maxBytes),
         ),
       );
     }

@@ -15,8 +15,8 @@ export class Stream {
   /** Bytes consumed since the last WINDOW_UPDATE for this stream. */
   unread = 0;
   /** True once this endpoint has ended the stream. `isRemoteEnded` is the same for the peer. */
-  isLocalOver = false;
-  isRemoteOver = false;
+  isLocalEnded = false;
+  isRemoteEnded = false;
   /** True once the peer's headers have arrived. Any later block contains trailers. */
   hasHeaders = false;
   /** True once the initial headers have been sent. */
@@ -43,14 +43,14 @@ export class Stream {
   /**
    * Takes at most `maxBytes` of data, and appends the callbacks of completed chunks to `written`.
    */
-  take(most: number, written: (() => void)[]): Buffer {
+  take(maxBytes: number, written: (() => void)[]): Buffer {
     const parts: Uint8Array[] = [];
-    let room = most;
+    let remaining = maxBytes;
     while (this.#waiting.length > 0) {
       const next = this.#waiting[0]!;
-      const part = next.bytes.subarray(0, room);
+      const part = next.bytes.subarray(0, remaining);
       parts.push(part);
-      room -= part.length;
+      remaining -= part.length;
       if (part.length < next.bytes.length) {
         next.bytes = next.bytes.subarray(part.length);
         break;

@@ -1,10 +1,10 @@
 import type { RandomStream } from '../../engine/random.ts';
 import type { TargetSelector } from '../fault.ts';
-import { defineFault, ONE, ONE_CLIENT } from '../fault-definition.ts';
-import { needed } from '../fault-keys.ts';
-import { NOTHING, onEach, type HitNode } from '../node-endings.ts';
+import { defineFault, RANDOM_SERVER, RANDOM_CLIENT } from '../fault-definition.ts';
+import { requiredKey } from '../fault-keys.ts';
+import { NO_OP, applyToTargets, type TargetNode } from '../node-faults.ts';
 
-const TARGET = needed('target', 'target', 'the nodes whose clocks are affected');
+const TARGET = requiredKey('target', 'target', 'the nodes whose clocks are affected');
 
 /** Clock faults, which change the time that a node reads and the rate of its timers. */
 export const CLOCKS = {
@@ -13,24 +13,24 @@ export const CLOCKS = {
     on: 'clock',
     keys: {
       target: TARGET,
-      ppm: needed(
+      ppm: requiredKey(
         'ppm',
         'ppm',
         'the drift in parts per million; a negative value slows the clocks',
       ),
     },
-    begin: ({ target, ppm }, site) =>
-      onEach(target, site, (hit) => {
+    begin: ({ target, ppm }, context) =>
+      applyToTargets(target, context, (hit) => {
         const { node, host, holds, effect } = hit;
         effect.count += 1;
-        const takeOff = holds.drifts.add(node, ppm);
+        const removeDrift = holds.drifts.add(node, ppm);
         const drift = (): void => {
-          host.clock.setDrift(holds.drifts.of(node), site.world.simulation.nowUs);
+          host.clock.setDrift(holds.drifts.of(node), context.world.simulation.nowUs);
           host.clockChanged();
         };
         drift();
         return () => {
-          takeOff();
+          removeDrift();
           drift();
         };
       }),
@@ -39,12 +39,12 @@ export const CLOCKS = {
       `made the clocks of ${target} run ${Number((Math.abs(ppm) / 10_000).toPrecision(2))}% ${ppm < 0 ? 'slow' : 'fast'}`,
     nemesisEntries: {
       'clock-drift': {
-        says: 'the clocks of one server run up to 10% fast or slow',
-        draw: drift(ONE),
+        description: 'the clocks of one server run up to 10% fast or slow',
+        draw: drift(RANDOM_SERVER),
       },
       'clock-drift-client': {
-        says: 'the clocks of one client run up to 10% fast or slow',
-        draw: drift(ONE_CLIENT),
+        description: 'the clocks of one client run up to 10% fast or slow',
+        draw: drift(RANDOM_CLIENT),
       },
     },
   }),
@@ -53,31 +53,36 @@ export const CLOCKS = {
     on: 'clock',
     keys: {
       target: TARGET,
-      by: needed('change', 'byUs', 'the size of the jump; a negative value sets the clock back'),
+      by: requiredKey(
+        'change',
+        'byUs',
+        'the size of the jump; a negative value sets the clock back',
+      ),
     },
     atOnce: true,
-    begin: ({ target, byUs }, site) =>
-      onEach(target, site, ({ node, host, effect }) => {
+    begin: ({ target, byUs }, context) =>
+      applyToTargets(target, context, ({ node, host, effect }) => {
         effect.count += 1;
         host.clock.step(byUs);
         host.clockChanged();
-        site.world.simulation.observer?.onNodeChange?.(node, 'clock-step');
-        return NOTHING;
+        context.world.simulation.observer?.onNodeChange?.(node, 'clock-step');
+        return NO_OP;
       }),
     words: ({ target, by }) => `step the wall clock of ${target} by ${by}`,
     describePast: ({ target, by }) => `stepped the wall clock of ${target} by ${by}`,
     nemesisEntries: {
       'clock-step': {
-        says: 'the wall clock of one server jumps forward or back by up to 2 s',
-        draw: step(ONE, 2_000_000),
+        description: 'the wall clock of one server jumps forward or back by up to 2 s',
+        draw: generateStep(RANDOM_SERVER, 2_000_000),
       },
       'clock-jump': {
-        says: 'the wall clock of one server jumps by up to an hour, as after a VM suspend or a wrong time zone',
-        draw: step(ONE, 3_600_000_000),
+        description:
+          'the wall clock of one server jumps by up to an hour, as after a VM suspend or a wrong time zone',
+        draw: generateStep(RANDOM_SERVER, 3_600_000_000),
       },
       'clock-step-client': {
-        says: 'the wall clock of one client jumps forward or back by up to 2 s',
-        draw: step(ONE_CLIENT, 2_000_000),
+        description: 'the wall clock of one client jumps forward or back by up to 2 s',
+        draw: generateStep(RANDOM_CLIENT, 2_000_000),
       },
     },
   }),
@@ -85,8 +90,8 @@ export const CLOCKS = {
     says: 'the clocks stop, and resume when the last freeze ends',
     on: 'clock',
     keys: { target: TARGET },
-    begin: ({ target }, site) =>
-      onEach(target, site, (hit) => {
+    begin: ({ target }, context) =>
+      applyToTargets(target, context, (hit) => {
         hit.effect.count += 1;
         hit.holds.frozen.add(hit.node);
         setFrozen(hit, true);
@@ -98,24 +103,29 @@ export const CLOCKS = {
     describePast: ({ target }) => `froze the clocks of ${target}`,
     nemesisEntries: {
       'clock-freeze': {
-        says: 'the clocks of one server stop',
-        draw: () => ({ target: ONE }),
+        description: 'the clocks of one server stop',
+        draw: () => ({ target: RANDOM_SERVER }),
       },
     },
   }),
 };
 
-function setFrozen({ world, host }: HitNode, frozen: boolean): void {
+function setFrozen({ world, host }: TargetNode, frozen: boolean): void {
   host.clock.setFrozen(frozen, world.simulation.nowUs);
   host.clockChanged();
 }
 
-type Drawn<Fields> = (stream: RandomStream) => { readonly target: TargetSelector } & Fields;
+type FieldGenerator<Fields> = (
+  stream: RandomStream,
+) => { readonly target: TargetSelector } & Fields;
 
-function drift(target: TargetSelector): Drawn<{ readonly ppm: number }> {
+function drift(target: TargetSelector): FieldGenerator<{ readonly ppm: number }> {
   return (stream) => ({ target, ppm: stream.between(-100_000, 100_000) });
 }
 
-function step(target: TargetSelector, mostUs: number): Drawn<{ readonly byUs: number }> {
-  return (stream) => ({ target, byUs: stream.between(-mostUs, mostUs) });
+function generateStep(
+  target: TargetSelector,
+  maxUs: number,
+): FieldGenerator<{ readonly byUs: number }> {
+  return (stream) => ({ target, byUs: stream.between(-maxUs, maxUs) });
 }

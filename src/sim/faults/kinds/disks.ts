@@ -1,9 +1,9 @@
-import type { DiskTrouble } from '../../storage/disk-array.ts';
-import { defineFault, ONE } from '../fault-definition.ts';
-import { needed, optional } from '../fault-keys.ts';
-import { keepDown, NOTHING, onEach, takeDown, type HitNode } from '../node-endings.ts';
+import type { DiskFault } from '../../storage/disk-array.ts';
+import { defineFault, RANDOM_SERVER } from '../fault-definition.ts';
+import { requiredKey, optionalKey } from '../fault-keys.ts';
+import { keepDown, NO_OP, applyToTargets, takeDown, type TargetNode } from '../node-faults.ts';
 
-const TARGET = needed('target', 'target', 'the nodes whose disks are affected');
+const TARGET = requiredKey('target', 'target', 'the nodes whose disks are affected');
 
 export const DISKS = {
   'disk-loss': defineFault({
@@ -13,10 +13,10 @@ export const DISKS = {
     atOnce: true,
     takesDown: true,
     seenInLane: true,
-    begin: ({ target }, site) =>
-      onEach(target, site, (hit) =>
+    begin: ({ target }, context) =>
+      applyToTargets(target, context, (hit) =>
         takeDown(hit, () => {
-          site.world.disks.loseDisk(hit.node);
+          context.world.disks.loseDisk(hit.node);
         }),
       ),
     words: ({ target }) => `wipe the disk of ${target}`,
@@ -28,7 +28,11 @@ export const DISKS = {
     on: 'disk',
     keys: {
       target: TARGET,
-      to: needed('earlier time', 'copiedAtUs', 'the time at which the backup is taken, such as 2s'),
+      to: requiredKey(
+        'earlier time',
+        'copiedAtUs',
+        'the time at which the backup is taken, such as 2s',
+      ),
     },
     atOnce: true,
     takesDown: true,
@@ -40,10 +44,10 @@ export const DISKS = {
         disks.copyDisks(copiedAtUs);
       },
     }),
-    begin: ({ target, copiedAtUs }, site) =>
-      onEach(target, site, (hit) => {
+    begin: ({ target, copiedAtUs }, context) =>
+      applyToTargets(target, context, (hit) => {
         // The server stays up if the backup does not exist yet or is identical to the disk.
-        if (!site.world.disks.restoreDisk(hit.node, copiedAtUs)) return NOTHING;
+        if (!context.world.disks.restoreDisk(hit.node, copiedAtUs)) return NO_OP;
         hit.effect.count += 1;
         return keepDown(hit);
       }),
@@ -53,16 +57,16 @@ export const DISKS = {
   'slow-disk': defineFault({
     says: 'fsync takes longer',
     on: 'disk',
-    keys: { target: TARGET, factor: needed('factor', 'factor', 'the slowdown factor') },
-    begin: ({ target, factor }, site) =>
-      onEach(target, site, (hit) => trouble(hit, { slowdown: factor })),
+    keys: { target: TARGET, factor: requiredKey('factor', 'factor', 'the slowdown factor') },
+    begin: ({ target, factor }, context) =>
+      applyToTargets(target, context, (hit) => addDiskFault(hit, { slowdown: factor })),
     words: ({ target, factor }) => `slow down the disk of ${target} ${factor}x`,
     describePast: ({ target, factor }) => `slowed down the disk of ${target} ${factor}x`,
     effectUnit: () => ['fsync', 'delayed'],
     nemesisEntries: {
       'slow-disk': {
-        says: 'the disk of one server is 5 to 50 times slower',
-        draw: (stream) => ({ target: ONE, factor: stream.between(5, 50) }),
+        description: 'the disk of one server is 5 to 50 times slower',
+        draw: (stream) => ({ target: RANDOM_SERVER, factor: stream.between(5, 50) }),
       },
     },
   }),
@@ -70,14 +74,15 @@ export const DISKS = {
     says: 'no fsync completes until the fault ends',
     on: 'disk',
     keys: { target: TARGET },
-    begin: ({ target }, site) => onEach(target, site, (hit) => trouble(hit, { stalled: true })),
+    begin: ({ target }, context) =>
+      applyToTargets(target, context, (hit) => addDiskFault(hit, { stalled: true })),
     words: ({ target }) => `stall the disk of ${target}`,
     describePast: ({ target }) => `stalled the disk of ${target}`,
     effectUnit: () => ['fsync', 'blocked'],
     nemesisEntries: {
       'stalled-disk': {
-        says: 'no fsync completes on one server',
-        draw: () => ({ target: ONE }),
+        description: 'no fsync completes on one server',
+        draw: () => ({ target: RANDOM_SERVER }),
       },
     },
   }),
@@ -86,16 +91,16 @@ export const DISKS = {
     on: 'disk',
     keys: {
       target: TARGET,
-      share: optional('chance', 'failPpm', 'the fraction of fsync calls that fail', 1_000_000),
+      share: optionalKey('chance', 'failPpm', 'the fraction of fsync calls that fail', 1_000_000),
     },
     takesDown: true,
-    begin: ({ target, failPpm }, site) =>
-      onEach(target, site, (hit) => {
-        const end = trouble(hit, { failSyncPpm: failPpm });
+    begin: ({ target, failPpm }, context) =>
+      applyToTargets(target, context, (hit) => {
+        const end = addDiskFault(hit, { failSyncPpm: failPpm });
         return () => {
           end();
           if (hit.host.status === 'down' && !hit.holds.down.isHeld(hit.node))
-            site.world.simulation.start(hit.node);
+            context.world.simulation.start(hit.node);
         };
       }),
     words: ({ target }) => `fail fsync calls on ${target}`,
@@ -104,8 +109,11 @@ export const DISKS = {
   }),
 };
 
-function trouble({ world, node, effect }: HitNode, what: Partial<DiskTrouble>): () => void {
-  const added = { slowdown: 1, failSyncPpm: 0, stalled: false, ...what, effect };
+function addDiskFault(
+  { world, node, effect }: TargetNode,
+  settings: Partial<DiskFault>,
+): () => void {
+  const added = { slowdown: 1, failSyncPpm: 0, stalled: false, ...settings, effect };
   world.disks.addTrouble(node, added);
   return () => {
     world.disks.removeTrouble(node, added);

@@ -1,42 +1,48 @@
 import type { RandomStream } from '../../engine/random.ts';
-import { latencySampler } from '../../network/latency.ts';
+import { createLatencySampler } from '../../network/latency.ts';
 import {
   CLIENTS,
   defineFault,
-  eitherWay,
-  leaderOrOne,
-  ONE_CLIENT,
+  pickDirection,
+  pickLeaderOrRandomServer,
+  RANDOM_CLIENT,
   SERVERS,
-  type DrawnFault,
+  type NemesisEntry,
 } from '../fault-definition.ts';
-import { needed, optional, type FieldsOf } from '../fault-keys.ts';
-import { nodeNamed, resolveEnd, resolveTarget } from '../fault-world.ts';
-import { endingOf, forEachLink, isAmong, linksBetween, sendersOf } from '../link-endings.ts';
+import { requiredKey, optionalKey, type FieldsOf } from '../fault-keys.ts';
+import { findNode, resolveLinkEnd, resolveTarget } from '../fault-world.ts';
+import {
+  createLinkUndo,
+  forEachLink,
+  isAmong,
+  listLinksBetween,
+  listSenders,
+} from '../link-faults.ts';
 
 const MESSAGES_KEYS = {
-  from: optional('target', 'from', 'the senders; defaults to all servers', SERVERS),
-  to: optional('target', 'to', 'the receivers; defaults to all servers', SERVERS),
-  types: optional(
+  from: optionalKey('target', 'from', 'the senders; defaults to all servers', SERVERS),
+  to: optionalKey('target', 'to', 'the receivers; defaults to all servers', SERVERS),
+  types: optionalKey(
     'message types',
     'types',
     'the message types to affect; defaults to all types',
     null,
   ),
-  drop: optional('chance', 'dropPpm', 'the fraction of messages that are dropped', 0),
-  duplicate: optional(
+  drop: optionalKey('chance', 'dropPpm', 'the fraction of messages that are dropped', 0),
+  duplicate: optionalKey(
     'chance',
     'duplicatePpm',
     'the fraction of messages that are delivered twice',
     0,
   ),
-  reorder: optional('chance', 'reorderPpm', 'the fraction of messages that are reordered', 0),
-  corrupt: optional(
+  reorder: optionalKey('chance', 'reorderPpm', 'the fraction of messages that are reordered', 0),
+  corrupt: optionalKey(
     'chance',
     'corruptPpm',
     'the fraction of messages that are corrupted, and discarded on arrival',
     0,
   ),
-  delay: optional('latency', 'delay', 'the latency added to each message', null),
+  delay: optionalKey('latency', 'delay', 'the latency added to each message', null),
 } as const;
 
 /** Faults that affect individual messages without cutting the link. */
@@ -50,24 +56,25 @@ export const MESSAGES = {
       (types === null || types.includes(type)) && (reason === 'corrupt' ? corruptPpm : dropPpm) > 0,
     begin: (action, { world, effect, stream }) => {
       // Requests and responses of clients arrive once and in order, as they would over TCP.
-      const asTold = action.duplicatePpm > 0 || action.reorderPpm > 0 ? resolveTarget : resolveEnd;
-      const links = linksBetween(world, action.from, action.to, stream, asTold);
+      const resolveNodes =
+        action.duplicatePpm > 0 || action.reorderPpm > 0 ? resolveTarget : resolveLinkEnd;
+      const links = listLinksBetween(world, action.from, action.to, stream, resolveNodes);
       const rule = {
         types: action.types === null ? null : new Set(action.types),
         dropPpm: action.dropPpm,
         duplicatePpm: action.duplicatePpm,
         corruptPpm: action.corruptPpm,
         reorderPpm: action.reorderPpm,
-        delay: action.delay === null ? null : latencySampler(action.delay),
+        delay: action.delay === null ? null : createLatencySampler(action.delay),
         effect,
       };
       forEachLink(links, (from, to) => {
         world.network.addRule(from, to, rule);
       });
       return {
-        targets: sendersOf(links),
+        targets: listSenders(links),
         links,
-        ...endingOf(links, (from, to) => {
+        ...createLinkUndo(links, (from, to) => {
           world.network.removeRule(from, to, rule);
         }),
       };
@@ -79,29 +86,32 @@ export const MESSAGES = {
       return ['message', only === undefined || others.length > 0 ? 'affected' : only.past];
     },
     nemesisEntries: {
-      drop: among('drop', '5% to 50% of the messages between servers are dropped'),
-      delay: among(
+      drop: defineServerEntry('drop', '5% to 50% of the messages between servers are dropped'),
+      delay: defineServerEntry(
         'delay',
         'messages between servers are delayed, by a maximum of 10 ms to 200 ms',
       ),
-      duplicate: among(
+      duplicate: defineServerEntry(
         'duplicate',
         '5% to 50% of the messages between servers are delivered twice',
       ),
-      reorder: among('reorder', '5% to 50% of the messages between servers are reordered'),
-      'drop-clients': ofClients(
+      reorder: defineServerEntry(
+        'reorder',
+        '5% to 50% of the messages between servers are reordered',
+      ),
+      'drop-clients': defineClientEntry(
         'drop',
         '5% to 50% of either the requests or the responses are dropped',
       ),
-      'delay-clients': ofClients(
+      'delay-clients': defineClientEntry(
         'delay',
         'either the requests or the responses are delayed, by a maximum of 10 ms to 200 ms',
       ),
-      'duplicate-clients': ofClients(
+      'duplicate-clients': defineClientEntry(
         'duplicate',
         '5% to 50% of either the requests or the responses are delivered twice',
       ),
-      'reorder-clients': ofClients(
+      'reorder-clients': defineClientEntry(
         'reorder',
         '5% to 50% of either the requests or the responses are reordered',
       ),
@@ -111,18 +121,18 @@ export const MESSAGES = {
     says: 'messages are held back and delivered all at once when the fault ends',
     on: 'messages',
     keys: {
-      from: needed('target', 'from', 'the senders'),
-      to: needed('target', 'to', 'the receivers'),
+      from: requiredKey('target', 'from', 'the senders'),
+      to: requiredKey('target', 'to', 'the receivers'),
     },
     begin: (action, { world, effect, stream }) => {
-      const links = linksBetween(world, action.from, action.to, stream);
+      const links = listLinksBetween(world, action.from, action.to, stream);
       forEachLink(links, (from, to) => {
         world.network.clog(from, to, effect);
       });
       return {
-        targets: sendersOf(links),
+        targets: listSenders(links),
         links,
-        ...endingOf(links, (from, to) => {
+        ...createLinkUndo(links, (from, to) => {
           world.network.unclog(from, to, effect);
         }),
       };
@@ -132,12 +142,13 @@ export const MESSAGES = {
     effectUnit: () => ['message', 'delayed'],
     nemesisEntries: {
       clog: {
-        says: 'messages from the leader or one server to the servers are held back, then delivered at once',
-        draw: (stream) => ({ from: leaderOrOne(stream), to: SERVERS }),
+        description:
+          'messages from the leader or one server to the servers are held back, then delivered at once',
+        draw: (stream) => ({ from: pickLeaderOrRandomServer(stream), to: SERVERS }),
       },
       'clog-client': {
-        says: 'messages to or from one client are held back, then delivered at once',
-        draw: (stream) => eitherWay(ONE_CLIENT, SERVERS, stream),
+        description: 'messages to or from one client are held back, then delivered at once',
+        draw: (stream) => pickDirection(RANDOM_CLIENT, SERVERS, stream),
       },
     },
   }),
@@ -145,16 +156,16 @@ export const MESSAGES = {
     says: 'one specific message is delivered at the given times, or dropped',
     on: 'messages',
     keys: {
-      type: needed('message type', 'type', 'the type of the message'),
-      from: needed('node', 'from', 'the sender'),
-      to: needed('node', 'to', 'the receiver'),
-      nth: optional(
+      type: requiredKey('message type', 'type', 'the type of the message'),
+      from: requiredKey('node', 'from', 'the sender'),
+      to: requiredKey('node', 'to', 'the receiver'),
+      nth: optionalKey(
         'count',
         'nth',
         'selects the nth message of this type on the link since the fault started, counting from 1',
         1,
       ),
-      arrives: needed(
+      arrives: requiredKey(
         'times',
         'arrivesUs',
         'the delivery time of each copy (a time in the past means immediately); an empty list drops the message',
@@ -163,7 +174,7 @@ export const MESSAGES = {
     mayLose: ({ type, arrivesUs }, lost, reason) =>
       reason === 'rule' && type === lost && arrivesUs.length === 0,
     begin: ({ type, from, to, nth, arrivesUs }, { world, effect }) => {
-      const link = [nodeNamed(world, from), nodeNamed(world, to)] as const;
+      const link = [findNode(world, from), findNode(world, to)] as const;
       const journey = { type, left: nth, arrivesUs, effect };
       world.network.addJourney(...link, journey);
       return {
@@ -190,7 +201,7 @@ export const MESSAGES = {
 };
 
 type MessagesFields = FieldsOf<typeof MESSAGES_KEYS>;
-type Harm = 'drop' | 'delay' | 'duplicate' | 'reorder';
+type MessageFaultKind = 'drop' | 'delay' | 'duplicate' | 'reorder';
 
 const OPERATIONS = [
   { verb: 'drop', past: 'dropped', field: 'dropPpm' },
@@ -219,22 +230,31 @@ function describeRule(
   return `${parts.join(' and ')}${preposition} ${messages} from ${text.from} to ${text.to}`;
 }
 
-function among(harm: Harm, says: string): DrawnFault<MessagesFields> {
-  return { says, draw: (stream) => ({ ...unharmed(), ...drawHarm(harm, stream) }) };
+function defineServerEntry(
+  kind: MessageFaultKind,
+  description: string,
+): NemesisEntry<MessagesFields> {
+  return {
+    description,
+    draw: (stream) => ({ ...createDefaultFields(), ...generateFields(kind, stream) }),
+  };
 }
 
-function ofClients(harm: Harm, says: string): DrawnFault<MessagesFields> {
+function defineClientEntry(
+  kind: MessageFaultKind,
+  description: string,
+): NemesisEntry<MessagesFields> {
   return {
-    says,
+    description,
     draw: (stream) => ({
-      ...unharmed(),
-      ...eitherWay(CLIENTS, SERVERS, stream),
-      ...drawHarm(harm, stream),
+      ...createDefaultFields(),
+      ...pickDirection(CLIENTS, SERVERS, stream),
+      ...generateFields(kind, stream),
     }),
   };
 }
 
-function unharmed(): MessagesFields {
+function createDefaultFields(): MessagesFields {
   return {
     from: SERVERS,
     to: SERVERS,
@@ -248,11 +268,11 @@ function unharmed(): MessagesFields {
 }
 
 /** Generates a random probability or delay for one kind of message fault. */
-function drawHarm(harm: Harm, stream: RandomStream): Partial<MessagesFields> {
-  if (harm === 'delay')
+function generateFields(kind: MessageFaultKind, stream: RandomStream): Partial<MessagesFields> {
+  if (kind === 'delay')
     return { delay: { kind: 'uniform', minUs: 0, maxUs: stream.between(10_000, 200_000) } };
   const ppm = stream.between(50_000, 500_000);
-  switch (harm) {
+  switch (kind) {
     case 'drop':
       return { dropPpm: ppm };
     case 'duplicate':

@@ -10,21 +10,27 @@ import {
 import {
   CLIENTS,
   defineFault,
-  eitherWay,
+  pickDirection,
   LEADER,
-  leaderOrOne,
-  ONE,
-  ONE_CLIENT,
+  pickLeaderOrRandomServer,
+  RANDOM_SERVER,
+  RANDOM_CLIENT,
   SERVERS,
-  type BegunFault,
-  type Ending,
-  type FaultSite,
+  type ActiveFault,
+  type FaultUndo,
+  type FaultContext,
 } from '../fault-definition.ts';
-import { needed } from '../fault-keys.ts';
-import { linkedIn, nodeNamed, resolveEnd, resolveTarget, type FaultWorld } from '../fault-world.ts';
-import { endingOf, forEachLink, isAmong } from '../link-endings.ts';
+import { requiredKey } from '../fault-keys.ts';
+import {
+  getLinkedNodes,
+  findNode,
+  resolveLinkEnd,
+  resolveTarget,
+  type FaultWorld,
+} from '../fault-world.ts';
+import { createLinkUndo, forEachLink, isAmong } from '../link-faults.ts';
 
-const TARGET = needed('target', 'target', 'the nodes to cut off from the other servers');
+const TARGET = requiredKey('target', 'target', 'the nodes to cut off from the other servers');
 const DROPPED = ['message', 'dropped'] as const;
 
 /**
@@ -35,15 +41,15 @@ export const PARTITIONS = {
     says: 'nodes in different groups cannot communicate',
     on: 'links',
     keys: {
-      groups: needed(
+      groups: requiredKey(
         'groups',
         'groups',
         'two or more groups of nodes; a node that is in no group can reach every node',
       ),
     },
-    begin: ({ groups }, site) => {
-      const ids = groups.map((group) => group.map((name) => nodeNamed(site.world, name)));
-      return cut(site, splitGroups(ids), ids.flat());
+    begin: ({ groups }, context) => {
+      const ids = groups.map((group) => group.map((name) => findNode(context.world, name)));
+      return cut(context, splitGroups(ids), ids.flat());
     },
     words: ({ groups }) => `partition ${groups}`,
     describePast: ({ groups }) => `partitioned ${groups}`,
@@ -53,25 +59,25 @@ export const PARTITIONS = {
     says: 'the target is cut off from the other servers in both directions; clients reach both sides',
     on: 'links',
     keys: { target: TARGET },
-    begin: ({ target }, site) => {
-      const targets = resolveTarget(site.world, target, site.stream);
-      return cut(site, isolateFromAll(site.world, targets), targets);
+    begin: ({ target }, context) => {
+      const targets = resolveTarget(context.world, target, context.stream);
+      return cut(context, isolateFromAll(context.world, targets), targets);
     },
     words: ({ target }) => `isolate ${target}`,
     describePast: ({ target }) => `isolated ${target}`,
     effectUnit: () => DROPPED,
     nemesisEntries: {
       'isolate-leader': {
-        says: 'the leader is cut off from the other servers; clients still reach it',
+        description: 'the leader is cut off from the other servers; clients still reach it',
         draw: () => ({ target: LEADER }),
       },
       'isolate-one': {
-        says: 'one server is cut off from the others; clients still reach it',
-        draw: () => ({ target: ONE }),
+        description: 'one server is cut off from the others; clients still reach it',
+        draw: () => ({ target: RANDOM_SERVER }),
       },
       'isolate-client': {
-        says: 'one client is cut off from all servers',
-        draw: () => ({ target: ONE_CLIENT }),
+        description: 'one client is cut off from all servers',
+        draw: () => ({ target: RANDOM_CLIENT }),
       },
     },
   }),
@@ -80,18 +86,18 @@ export const PARTITIONS = {
     on: 'links',
     keys: {},
     leastServers: 2,
-    begin: (_, site) => {
-      const order = site.stream.shuffle(linkedIn(site.world));
+    begin: (_, context) => {
+      const order = context.stream.shuffle(getLinkedNodes(context.world));
       const half = Math.floor(order.length / 2);
       const groups = [order.slice(0, half), order.slice(half)];
-      return cut(site, splitGroups(groups), groups[0]!);
+      return cut(context, splitGroups(groups), groups[0]!);
     },
     words: () => 'partition the network into two random halves',
     describePast: (_text, _action, { targets }) =>
       `partitioned ${targets.join(', ')} from the other half`,
     effectUnit: () => DROPPED,
     nemesisEntries: {
-      halves: { says: 'the servers are partitioned into two halves', draw: () => ({}) },
+      halves: { description: 'the servers are partitioned into two halves', draw: () => ({}) },
     },
   }),
   bridge: defineFault({
@@ -99,16 +105,17 @@ export const PARTITIONS = {
     on: 'links',
     keys: {},
     leastServers: 3,
-    begin: (_, site) => {
-      const order = site.stream.shuffle(linkedIn(site.world));
-      return cut(site, bridge(order), order);
+    begin: (_, context) => {
+      const order = context.stream.shuffle(getLinkedNodes(context.world));
+      return cut(context, bridge(order), order);
     },
     words: () => 'partition the network into two halves with one bridge node',
     describePast: (_text, _action, { targets }) => describeBridge(targets),
     effectUnit: () => DROPPED,
     nemesisEntries: {
       bridge: {
-        says: 'the servers are partitioned into two halves, with one bridge server that reaches both',
+        description:
+          'the servers are partitioned into two halves, with one bridge server that reaches both',
         draw: () => ({}),
       },
     },
@@ -118,42 +125,42 @@ export const PARTITIONS = {
     on: 'links',
     keys: {},
     leastServers: 4,
-    begin: (_, site) => {
-      const order = site.stream.shuffle(linkedIn(site.world));
-      return cut(site, majorityRing(order), order);
+    begin: (_, context) => {
+      const order = context.stream.shuffle(getLinkedNodes(context.world));
+      return cut(context, majorityRing(order), order);
     },
     words: () => 'partition the network into a ring of majorities',
     describePast: (_text, _action, { targets }) =>
       `partitioned the network into a ring of majorities (${targets.join(', ')})`,
     effectUnit: () => DROPPED,
     nemesisEntries: {
-      ring: { says: 'every server reaches a different majority', draw: () => ({}) },
+      ring: { description: 'every server reaches a different majority', draw: () => ({}) },
     },
   }),
   'one-way': defineFault({
     says: 'an asymmetric partition: messages are dropped in one direction only',
     on: 'links',
     keys: {
-      from: needed('target', 'from', 'the senders whose messages are dropped'),
-      to: needed('target', 'to', 'the receivers that the messages do not reach'),
+      from: requiredKey('target', 'from', 'the senders whose messages are dropped'),
+      to: requiredKey('target', 'to', 'the receivers that the messages do not reach'),
     },
-    begin: (action, site) => {
-      const from = resolveEnd(site.world, action.from, site.stream);
-      const to = resolveEnd(site.world, action.to, site.stream);
+    begin: (action, context) => {
+      const from = resolveLinkEnd(context.world, action.from, context.stream);
+      const to = resolveLinkEnd(context.world, action.to, context.stream);
       const others = to.filter((node) => !from.includes(node));
-      return cut(site, oneWay(from, others), from);
+      return cut(context, oneWay(from, others), from);
     },
     words: ({ from, to }) => `block messages from ${from} to ${to} (one way)`,
     describePast: ({ from, to }) => `blocked messages from ${from} to ${to} (one way)`,
     effectUnit: () => DROPPED,
     nemesisEntries: {
       'one-way': {
-        says: 'messages from the leader or one server to the other servers are dropped',
-        draw: (stream) => ({ from: leaderOrOne(stream), to: SERVERS }),
+        description: 'messages from the leader or one server to the other servers are dropped',
+        draw: (stream) => ({ from: pickLeaderOrRandomServer(stream), to: SERVERS }),
       },
       'one-way-clients': {
-        says: 'messages between one server and all clients are dropped in one direction',
-        draw: (stream) => eitherWay(ONE, CLIENTS, stream),
+        description: 'messages between one server and all clients are dropped in one direction',
+        draw: (stream) => pickDirection(RANDOM_SERVER, CLIENTS, stream),
       },
     },
   }),
@@ -161,16 +168,16 @@ export const PARTITIONS = {
     says: 'all links between servers are cut except the listed ones',
     on: 'links',
     keys: {
-      links: needed(
+      links: requiredKey(
         'links',
         'kept',
         'the pairs of nodes that can still communicate, in both directions',
       ),
     },
-    begin: ({ kept }, site) => {
-      const { world } = site;
-      const pairs = kept.map(([a, b]) => [nodeNamed(world, a), nodeNamed(world, b)] as const);
-      return cut(site, onlyLinks(linkedIn(world), pairs), linkedIn(world));
+    begin: ({ kept }, context) => {
+      const { world } = context;
+      const pairs = kept.map(([a, b]) => [findNode(world, a), findNode(world, b)] as const);
+      return cut(context, onlyLinks(getLinkedNodes(world), pairs), getLinkedNodes(world));
     },
     words: ({ links }) => `cut all links except ${links}`,
     describePast: ({ links }) => `cut all links except ${links}`,
@@ -181,8 +188,8 @@ export const PARTITIONS = {
     on: 'links',
     keys: {
       target: TARGET,
-      cut: needed('duration', 'cutUs', 'the duration of each disconnection'),
-      healed: needed('duration', 'healedUs', 'the time between disconnections'),
+      cut: requiredKey('duration', 'cutUs', 'the duration of each disconnection'),
+      healed: requiredKey('duration', 'healedUs', 'the time between disconnections'),
     },
     begin: flap,
     words: ({ target, cut, healed }) => `repeatedly isolate ${target} (${cut} off, ${healed} on)`,
@@ -191,9 +198,9 @@ export const PARTITIONS = {
     effectUnit: () => DROPPED,
     nemesisEntries: {
       flapping: {
-        says: 'the leader or one server is repeatedly cut off and reconnected',
+        description: 'the leader or one server is repeatedly cut off and reconnected',
         draw: (stream) => ({
-          target: leaderOrOne(stream),
+          target: pickLeaderOrRandomServer(stream),
           cutUs: stream.between(20_000, 200_000),
           healedUs: stream.between(20_000, 200_000),
         }),
@@ -205,21 +212,21 @@ export const PARTITIONS = {
 /** `order` is the shuffled node list that was passed to `bridge()`. */
 function describeBridge(order: readonly string[]): string {
   const middle = Math.floor(order.length / 2);
-  const [left, right] = [order.slice(0, middle), order.slice(middle + 1)];
-  return `partitioned {${left.join(' ')}} | {${right.join(' ')}} with ${order[middle]!} as a bridge`;
+  const [remaining, right] = [order.slice(0, middle), order.slice(middle + 1)];
+  return `partitioned {${remaining.join(' ')}} | {${right.join(' ')}} with ${order[middle]!} as a bridge`;
 }
 
 /** Cuts the links until the fault ends. */
-function cut(site: FaultSite, links: Cuts, targets: readonly NodeId[]): BegunFault {
-  const { end, endAmong } = cutAll(site, links);
+function cut(context: FaultContext, links: Cuts, targets: readonly NodeId[]): ActiveFault {
+  const { end, endAmong } = cutAll(context, links);
   return { targets, links, end, endAmong };
 }
 
-function cutAll({ world, effect }: FaultSite, links: Cuts): Ending {
+function cutAll({ world, effect }: FaultContext, links: Cuts): FaultUndo {
   forEachLink(links, (from, to) => {
     world.network.cut(from, to, effect);
   });
-  return endingOf(links, (from, to) => {
+  return createLinkUndo(links, (from, to) => {
     world.network.uncut(from, to, effect);
   });
 }
@@ -231,7 +238,7 @@ function cutAll({ world, effect }: FaultSite, links: Cuts): Ending {
 function isolateFromAll(world: FaultWorld, targets: readonly NodeId[]): Cuts {
   const all = targets.some((node) => world.clients.includes(node))
     ? [...world.servers, ...world.clients]
-    : linkedIn(world);
+    : getLinkedNodes(world);
   return splitGroups([targets, all.filter((node) => !targets.includes(node))]);
 }
 
@@ -241,36 +248,36 @@ function flap(
     readonly cutUs: number;
     readonly healedUs: number;
   },
-  site: FaultSite,
-): BegunFault {
-  const { simulation } = site.world;
-  const targets = resolveTarget(site.world, action.target, site.stream);
-  const links = isolateFromAll(site.world, targets);
-  let left = links;
-  let cut: Ending | null = cutAll(site, left);
-  let over = false;
-  const turn = (): void => {
-    if (over) return;
+  context: FaultContext,
+): ActiveFault {
+  const { simulation } = context.world;
+  const targets = resolveTarget(context.world, action.target, context.stream);
+  const links = isolateFromAll(context.world, targets);
+  let remaining = links;
+  let cut: FaultUndo | null = cutAll(context, remaining);
+  let hasEnded = false;
+  const toggle = (): void => {
+    if (hasEnded) return;
     if (cut === null) {
-      cut = cutAll(site, left);
+      cut = cutAll(context, remaining);
     } else {
       cut.end();
       cut = null;
     }
     const holdUs = cut === null ? action.healedUs : action.cutUs;
-    simulation.control(simulation.nowUs + holdUs, 'flap', turn);
+    simulation.control(simulation.nowUs + holdUs, 'flap', toggle);
   };
-  simulation.control(simulation.nowUs + action.cutUs, 'flap', turn);
+  simulation.control(simulation.nowUs + action.cutUs, 'flap', toggle);
   return {
     targets,
     links,
     end: () => {
-      over = true;
+      hasEnded = true;
       cut?.end();
     },
     endAmong: (nodes) => {
       const inside = isAmong(nodes);
-      left = left.filter((link) => !inside(link));
+      remaining = remaining.filter((link) => !inside(link));
       cut?.endAmong(nodes);
     },
   };

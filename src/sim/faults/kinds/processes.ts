@@ -1,13 +1,13 @@
-import { defineFault, LEADER, ONE, ONE_CLIENT } from '../fault-definition.ts';
-import { needed, optional } from '../fault-keys.ts';
-import { NOTHING, onEach, takeDown, takeDownAtChange } from '../node-endings.ts';
+import { defineFault, LEADER, RANDOM_SERVER, RANDOM_CLIENT } from '../fault-definition.ts';
+import { requiredKey, optionalKey } from '../fault-keys.ts';
+import { NO_OP, applyToTargets, takeDown, takeDownAtChange } from '../node-faults.ts';
 
-const TARGET = needed('target', 'target', 'the nodes whose processes are affected');
+const TARGET = requiredKey('target', 'target', 'the nodes whose processes are affected');
 
 /** The nemesis picks one of the first 16 file operations, about as many as one request causes. */
-const MOST_CHANGES = 16;
+const MAX_FILE_CHANGES = 16;
 
-const NTH_CHANGE = optional(
+const NTH_CHANGE = optionalKey(
   'count',
   'nth',
   'the fault strikes just before the nth file change, counted from the start of the fault',
@@ -22,8 +22,8 @@ export const PROCESSES = {
     atOnce: true,
     takesDown: true,
     seenInLane: true,
-    begin: ({ target }, site) =>
-      onEach(target, site, (hit) =>
+    begin: ({ target }, context) =>
+      applyToTargets(target, context, (hit) =>
         takeDown(hit, () => {
           hit.host.crash('process-kill');
         }),
@@ -34,15 +34,18 @@ export const PROCESSES = {
     holdsTargets: true,
     nemesisEntries: {
       'kill-leader': {
-        says: 'the leader is killed and restarts when the fault ends',
+        description: 'the leader is killed and restarts when the fault ends',
         draw: () => ({ target: LEADER }),
       },
-      'kill-one': { says: 'one server is killed', draw: () => ({ target: ONE }) },
+      'kill-one': { description: 'one server is killed', draw: () => ({ target: RANDOM_SERVER }) },
       'kill-minority': {
-        says: 'the largest minority of the servers is killed',
+        description: 'the largest minority of the servers is killed',
         draw: () => ({ target: { kind: 'minority' } }),
       },
-      'kill-client': { says: 'one client is killed', draw: () => ({ target: ONE_CLIENT }) },
+      'kill-client': {
+        description: 'one client is killed',
+        draw: () => ({ target: RANDOM_CLIENT }),
+      },
     },
   }),
   stop: defineFault({
@@ -51,8 +54,8 @@ export const PROCESSES = {
     keys: { target: TARGET },
     takesDown: true,
     seenInLane: true,
-    begin: ({ target }, site) =>
-      onEach(target, site, (hit) =>
+    begin: ({ target }, context) =>
+      applyToTargets(target, context, (hit) =>
         takeDown(
           hit,
           () => {
@@ -70,23 +73,23 @@ export const PROCESSES = {
     holdsTargets: true,
     nemesisEntries: {
       'stop-one': {
-        says: 'one server receives SIGTERM and restarts, as in a rolling deploy',
-        draw: () => ({ target: ONE }),
+        description: 'one server receives SIGTERM and restarts, as in a rolling deploy',
+        draw: () => ({ target: RANDOM_SERVER }),
       },
     },
   }),
   'power-loss': defineFault({
     says: 'the machine loses power, and writes that were not fsynced may be lost',
     on: 'process',
-    keys: { target: needed('target', 'target', 'the nodes whose machines lose power') },
+    keys: { target: requiredKey('target', 'target', 'the nodes whose machines lose power') },
     atOnce: true,
     takesDown: true,
     seenInLane: true,
-    begin: ({ target }, site) =>
-      onEach(target, site, (hit) =>
+    begin: ({ target }, context) =>
+      applyToTargets(target, context, (hit) =>
         takeDown(hit, () => {
           const wasDown = hit.host.status === 'down';
-          const lost = site.world.disks.powerLoss(hit.node);
+          const lost = context.world.disks.powerLoss(hit.node);
           // The writes of a killed process were still in the page cache, so losing them is an
           // effect.
           if (wasDown && lost > 0) hit.effect.count += 1;
@@ -98,11 +101,11 @@ export const PROCESSES = {
     holdsTargets: true,
     nemesisEntries: {
       'power-loss-one': {
-        says: 'one server loses power, and writes that were not fsynced may be lost',
-        draw: () => ({ target: ONE }),
+        description: 'one server loses power, and writes that were not fsynced may be lost',
+        draw: () => ({ target: RANDOM_SERVER }),
       },
       'power-loss-majority': {
-        says: 'the smallest majority of the servers loses power at the same time',
+        description: 'the smallest majority of the servers loses power at the same time',
         draw: () => ({ target: { kind: 'majority' } }),
       },
     },
@@ -116,8 +119,8 @@ export const PROCESSES = {
     },
     takesDown: true,
     seenInLane: true,
-    begin: ({ target, nth }, site) =>
-      onEach(target, site, (hit) =>
+    begin: ({ target, nth }, context) =>
+      applyToTargets(target, context, (hit) =>
         takeDownAtChange(hit, nth, (reason) => {
           hit.host.crash('process-kill', `killed ${reason}`);
         }),
@@ -127,8 +130,8 @@ export const PROCESSES = {
       `killed ${target} ${words ?? 'during a file change'}`,
     nemesisEntries: {
       'kill-at-write': {
-        says: 'one server is killed between two file changes',
-        draw: (stream) => ({ target: ONE, nth: stream.between(1, MOST_CHANGES) }),
+        description: 'one server is killed between two file changes',
+        draw: (stream) => ({ target: RANDOM_SERVER, nth: stream.between(1, MAX_FILE_CHANGES) }),
       },
     },
   }),
@@ -136,15 +139,15 @@ export const PROCESSES = {
     says: 'the machine loses power between two file changes, and writes that were not fsynced may be lost',
     on: 'process',
     keys: {
-      target: needed('target', 'target', 'the nodes whose machines lose power'),
+      target: requiredKey('target', 'target', 'the nodes whose machines lose power'),
       nth: NTH_CHANGE,
     },
     takesDown: true,
     seenInLane: true,
-    begin: ({ target, nth }, site) =>
-      onEach(target, site, (hit) =>
+    begin: ({ target, nth }, context) =>
+      applyToTargets(target, context, (hit) =>
         takeDownAtChange(hit, nth, (reason) => {
-          site.world.disks.powerLoss(hit.node, `power loss ${reason}`);
+          context.world.disks.powerLoss(hit.node, `power loss ${reason}`);
         }),
       ),
     words: ({ target, nth }) => `cut power to ${target} before file change ${nth}`,
@@ -152,8 +155,8 @@ export const PROCESSES = {
       `cut power to ${target} ${words ?? 'during a file change'}`,
     nemesisEntries: {
       'power-loss-at-write': {
-        says: 'one server loses power between two file changes',
-        draw: (stream) => ({ target: ONE, nth: stream.between(1, MOST_CHANGES) }),
+        description: 'one server loses power between two file changes',
+        draw: (stream) => ({ target: RANDOM_SERVER, nth: stream.between(1, MAX_FILE_CHANGES) }),
       },
     },
   }),
@@ -162,8 +165,8 @@ export const PROCESSES = {
     on: 'process',
     keys: { target: TARGET },
     seenInLane: true,
-    begin: ({ target }, site) =>
-      onEach(target, site, ({ node, host, holds, effect }) => {
+    begin: ({ target }, context) =>
+      applyToTargets(target, context, ({ node, host, holds, effect }) => {
         if (host.status === 'up') effect.count += 1;
         host.pause();
         holds.paused.add(node);
@@ -177,24 +180,30 @@ export const PROCESSES = {
     holdsTargets: true,
     nemesisEntries: {
       'pause-leader': {
-        says: 'the leader is suspended while its clocks keep running',
+        description: 'the leader is suspended while its clocks keep running',
         draw: () => ({ target: LEADER }),
       },
-      'pause-one': { says: 'one server is suspended', draw: () => ({ target: ONE }) },
-      'pause-client': { says: 'one client is suspended', draw: () => ({ target: ONE_CLIENT }) },
+      'pause-one': {
+        description: 'one server is suspended',
+        draw: () => ({ target: RANDOM_SERVER }),
+      },
+      'pause-client': {
+        description: 'one client is suspended',
+        draw: () => ({ target: RANDOM_CLIENT }),
+      },
     },
   }),
   'fire-timer': defineFault({
     says: 'a timer fires immediately, regardless of its deadline',
     on: 'process',
-    keys: { target: TARGET, timer: needed('text', 'timer', 'the name of the timer') },
+    keys: { target: TARGET, timer: requiredKey('text', 'timer', 'the name of the timer') },
     atOnce: true,
     harmless: true,
-    begin: ({ target, timer }, site) =>
-      onEach(target, site, ({ host, effect }) => {
+    begin: ({ target, timer }, context) =>
+      applyToTargets(target, context, ({ host, effect }) => {
         // A crashed process keeps its timers until it restarts, and they must not fire.
         if (host.status !== 'down' && host.timers.fireNow(timer)) effect.count += 1;
-        return NOTHING;
+        return NO_OP;
       }),
     words: ({ target, timer }) => `fire timer ${timer} on ${target}`,
     describePast: ({ target, timer }) => `fired timer ${timer} on ${target}`,
@@ -205,10 +214,10 @@ export const PROCESSES = {
     keys: { target: TARGET },
     atOnce: true,
     harmless: true,
-    begin: ({ target }, site) =>
-      onEach(target, site, ({ host, effect }) => {
+    begin: ({ target }, context) =>
+      applyToTargets(target, context, ({ host, effect }) => {
         if (host.status !== 'down' && host.tasks.wakeFirst()) effect.count += 1;
-        return NOTHING;
+        return NO_OP;
       }),
     words: ({ target }) => `end the next sleep or timeout on ${target}`,
     describePast: ({ target }) => `ended a sleep or timeout on ${target}`,

@@ -1,45 +1,45 @@
-import { defineFault, ONE } from '../fault-definition.ts';
-import { needed } from '../fault-keys.ts';
-import { NOTHING, onEach } from '../node-endings.ts';
+import { defineFault, RANDOM_SERVER } from '../fault-definition.ts';
+import { requiredKey } from '../fault-keys.ts';
+import { NO_OP, applyToTargets } from '../node-faults.ts';
 
 /** Connection and DNS faults, for programs that use TCP. */
 export const SOCKETS = {
   'reset-connections': defineFault({
     says: 'all TCP connections of a node are reset on both sides, as by a firewall, even in the middle of a response',
     on: 'sockets',
-    keys: { target: needed('target', 'target', 'the nodes whose connections are reset') },
+    keys: { target: requiredKey('target', 'target', 'the nodes whose connections are reset') },
     atOnce: true,
-    begin: ({ target }, site) =>
-      onEach(target, site, ({ host, effect }) => {
+    begin: ({ target }, context) =>
+      applyToTargets(target, context, ({ host, effect }) => {
         effect.count += host.sockets?.resetConnections() ?? 0;
-        return NOTHING;
+        return NO_OP;
       }),
     words: ({ target }) => `reset all connections of ${target}`,
     describePast: ({ target }) => `reset all connections of ${target}`,
     effectUnit: () => ['connection', 'reset'],
     nemesisEntries: {
       'reset-connections': {
-        says: 'all connections of one server are reset, even in the middle of a response',
-        draw: () => ({ target: ONE }),
+        description: 'all connections of one server are reset, even in the middle of a response',
+        draw: () => ({ target: RANDOM_SERVER }),
       },
     },
   }),
   'failing-names': defineFault({
     says: 'DNS lookups from this node fail',
     on: 'sockets',
-    keys: { target: needed('target', 'target', 'the nodes whose DNS lookups fail') },
-    begin: ({ target }, site) =>
-      onEach(target, site, ({ host, effect }) => {
-        host.sockets?.failNames(effect, true);
-        return () => host.sockets?.failNames(effect, false);
+    keys: { target: requiredKey('target', 'target', 'the nodes whose DNS lookups fail') },
+    begin: ({ target }, context) =>
+      applyToTargets(target, context, ({ host, effect }) => {
+        host.sockets?.setDnsFailure(effect, true);
+        return () => host.sockets?.setDnsFailure(effect, false);
       }),
     words: ({ target }) => `fail DNS lookups on ${target}`,
     describePast: ({ target }) => `broke DNS on ${target}`,
     effectUnit: () => ['lookup', 'failed'],
     nemesisEntries: {
       'failing-names': {
-        says: 'DNS lookups from one server fail',
-        draw: () => ({ target: ONE }),
+        description: 'DNS lookups from one server fail',
+        draw: () => ({ target: RANDOM_SERVER }),
       },
     },
   }),

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import {
-  judgeMemory,
+  checkMemoryModels,
   type MemoryModel,
-} from '../../../../src/checker/consistency/lattice/memory-judge.ts';
+} from '../../../../src/checker/consistency/lattice/check-memory-models.ts';
 import { RandomStream } from '../../../../src/sim/engine/random.ts';
 import { oracle } from './memory-oracle.ts';
 import { describe as words, randomMemory } from './random-memory.ts';
@@ -35,7 +35,7 @@ function agree(
         cas: 80,
         optional: 150,
       });
-      const outcomes = judgeMemory(memory, models, Infinity);
+      const outcomes = checkMemoryModels(memory, models, Infinity);
       for (const model of models) {
         const expected = oracle(memory, model) ? 'holds' : 'violated';
         const { verdict } = outcomes.get(model)!;

@@ -31,12 +31,12 @@ export function oracle(memory: Memory, model: OracleModel): boolean {
     if (memory.optional[step] === 1) optional.push(step);
   for (let subset = 0; subset < 1 << optional.length; subset += 1) {
     const absent = new Set(optional.filter((_, bit) => ((subset >> bit) & 1) === 0));
-    if (judge(opsOf(memory, absent), memory.initial, model)) return true;
+    if (satisfiesModel(listOps(memory, absent), memory.initial, model)) return true;
   }
   return false;
 }
 
-function opsOf(memory: Memory, absent: ReadonlySet<number>): Op[] {
+function listOps(memory: Memory, absent: ReadonlySet<number>): Op[] {
   const ops: Op[] = [];
   for (let step = 0; step < memory.steps; step += 1) {
     if (absent.has(step)) continue;
@@ -57,7 +57,7 @@ function opsOf(memory: Memory, absent: ReadonlySet<number>): Op[] {
   return ops;
 }
 
-function judge(ops: readonly Op[], initial: number, model: OracleModel): boolean {
+function satisfiesModel(ops: readonly Op[], initial: number, model: OracleModel): boolean {
   switch (model) {
     case 'sequential':
       return serialization(

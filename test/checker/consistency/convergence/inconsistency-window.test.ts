@@ -1,22 +1,22 @@
 import { describe, expect, test } from 'vitest';
-import { memoryOf } from '../../../../src/checker/consistency/causal/memory-of-history.ts';
-import { inconsistencyWindow } from '../../../../src/checker/consistency/convergence/inconsistency-window.ts';
+import { toMemory } from '../../../../src/checker/consistency/causal/memory-of-history.ts';
+import { measureInconsistencyWindow } from '../../../../src/checker/consistency/convergence/inconsistency-window.ts';
 import type { History } from '../../../../src/history/history.ts';
 import { RandomStream } from '../../../../src/sim/engine/random.ts';
 import { causalStoreHistory } from '../causal/causal-store.ts';
-import { story } from '../lattice/story.ts';
+import { scriptHistory } from '../lattice/scripted-history.ts';
 
-function windowOf(history: History): ReturnType<typeof inconsistencyWindow> {
-  const reading = memoryOf(history);
+function measureWindow(history: History): ReturnType<typeof measureInconsistencyWindow> {
+  const reading = toMemory(history);
   if (reading.kind !== 'memory') throw new Error(reading.reason);
-  return inconsistencyWindow(history, reading.memory);
+  return measureInconsistencyWindow(history, reading.memory);
 }
 
 describe('the inconsistency window', () => {
   test('measures from the acknowledgement of the first newer write to the stale read', () => {
     // Line k of a script is invoked at 10k µs and completes at 10k + 5 µs.
-    const window = windowOf(
-      story(
+    const window = measureWindow(
+      scriptHistory(
         'c0 write x 1',
         'c0 write x 2',
         'c0 write x 3',
@@ -36,7 +36,7 @@ describe('the inconsistency window', () => {
 
   test('is zero when every read returned a possibly current value', () => {
     expect(
-      windowOf(story('c0 begins write x 1', 'c1 write x 2', 'c2 read x 1', 'c0 ends')),
+      measureWindow(scriptHistory('c0 begins write x 1', 'c1 write x 2', 'c2 read x 1', 'c0 ends')),
     ).toMatchObject({
       reads: 1,
       staleReads: 0,
@@ -47,30 +47,34 @@ describe('the inconsistency window', () => {
   });
 
   test('counts the initial value as stale after an acknowledged write, and ignores unknown writes', () => {
-    expect(windowOf(story('c0 write x 1', 'c1 read x null'))).toMatchObject({
+    expect(measureWindow(scriptHistory('c0 write x 1', 'c1 read x null'))).toMatchObject({
       staleReads: 1,
       mostVersionsBehind: 1,
     });
     expect(
-      windowOf(story('c0 write x 1', 'c2 write x 2 info', 'c1 read x 2', 'c1 read x 1')),
+      measureWindow(
+        scriptHistory('c0 write x 1', 'c2 write x 2 info', 'c1 read x 2', 'c1 read x 1'),
+      ),
     ).toMatchObject({ staleReads: 0 });
   });
 
   test('counts only newer writes that had been acknowledged', () => {
-    const history = story(
+    const history = scriptHistory(
       'c0 write x 1',
       'c0 write x 2',
       'c1 begins write x 3',
       'c2 read x 1',
       'c1 ends',
     );
-    expect(windowOf(history)).toMatchObject({ staleReads: 1, mostVersionsBehind: 1 });
+    expect(measureWindow(history)).toMatchObject({ staleReads: 1, mostVersionsBehind: 1 });
   });
 
   test('attributes a value that was written twice to the newer write', () => {
     const [first, second, again] = ['c0 write x 1', 'c1 write x 2', 'c0 write x 1'];
-    expect(windowOf(story(first, second, again, 'c2 read x 1'))).toMatchObject({ staleReads: 0 });
-    expect(windowOf(story(first, again, second, 'c2 read x 1'))).toMatchObject({
+    expect(measureWindow(scriptHistory(first, second, again, 'c2 read x 1'))).toMatchObject({
+      staleReads: 0,
+    });
+    expect(measureWindow(scriptHistory(first, again, second, 'c2 read x 1'))).toMatchObject({
       staleReads: 1,
       mostVersionsBehind: 1,
     });
@@ -78,7 +82,7 @@ describe('the inconsistency window', () => {
 
   test('does not attribute a read to a write that started after the read completed', () => {
     expect(
-      windowOf(story('c0 write x 1', 'c0 write x 2', 'c1 read x 1', 'c0 write x 1')),
+      measureWindow(scriptHistory('c0 write x 1', 'c0 write x 2', 'c1 read x 1', 'c0 write x 1')),
     ).toMatchObject({ reads: 1, staleReads: 1 });
   });
 
@@ -106,7 +110,11 @@ describe('the inconsistency window', () => {
         mostVersionsBehind = Math.max(mostVersionsBehind, newer.length);
         longestEvents = Math.max(longestEvents, ...newer.map((op) => read.invoke - op.complete));
       }
-      expect(windowOf(history)).toMatchObject({ staleReads, longestEvents, mostVersionsBehind });
+      expect(measureWindow(history)).toMatchObject({
+        staleReads,
+        longestEvents,
+        mostVersionsBehind,
+      });
     }
   });
 });

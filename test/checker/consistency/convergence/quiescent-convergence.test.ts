@@ -1,32 +1,32 @@
 import { expect, test } from 'vitest';
-import { memoryOf } from '../../../../src/checker/consistency/causal/memory-of-history.ts';
+import { toMemory } from '../../../../src/checker/consistency/causal/memory-of-history.ts';
 import {
-  quiescentConvergence,
+  checkQuiescentConvergence,
   type ConvergenceOutcome,
 } from '../../../../src/checker/consistency/convergence/quiescent-convergence.ts';
 import type { History } from '../../../../src/history/history.ts';
-import { story } from '../lattice/story.ts';
+import { scriptHistory } from '../lattice/scripted-history.ts';
 
-function judge(history: History, quietFrom?: number): ConvergenceOutcome {
-  const reading = memoryOf(history);
+function checkConvergence(history: History, quietFrom?: number): ConvergenceOutcome {
+  const reading = toMemory(history);
   if (reading.kind !== 'memory') throw new Error(reading.reason);
-  return quiescentConvergence(history, reading.memory, quietFrom);
+  return checkQuiescentConvergence(history, reading.memory, quietFrom);
 }
 
 test('passes when the reads after the last write return its value', () => {
-  const history = story(
+  const history = scriptHistory(
     'c0 write x 1',
     'c1 read x null',
     'c0 write x 2',
     'c1 read x 2',
     'c2 read x 2',
   );
-  expect(judge(history)).toEqual({ verdict: 'holds', keys: 1, reads: 2 });
+  expect(checkConvergence(history)).toEqual({ verdict: 'holds', keys: 1, reads: 2 });
 });
 
 test('checks a quiescent key while another key is still being written', () => {
-  const history = story('c0 write x 1', 'c1 read x 1', 'c0 write y 1', 'c1 read x null');
-  expect(judge(history)).toMatchObject({
+  const history = scriptHistory('c0 write x 1', 'c1 read x 1', 'c0 write y 1', 'c1 read x null');
+  expect(checkConvergence(history)).toMatchObject({
     verdict: 'violated',
     operations: [1, 3],
     why: 'disagreement',
@@ -34,16 +34,18 @@ test('checks a quiescent key while another key is still being written', () => {
 });
 
 test('fails when all reads agree on an overwritten, initial or unwritten value', () => {
-  expect(judge(story('c0 write x 1', 'c0 write x 2', 'c1 read x 1', 'c2 read x 1'))).toMatchObject({
+  expect(
+    checkConvergence(scriptHistory('c0 write x 1', 'c0 write x 2', 'c1 read x 1', 'c2 read x 1')),
+  ).toMatchObject({
     verdict: 'violated',
     operations: [0, 1, 2],
     why: 'overwritten',
   });
-  expect(judge(story('c0 write x 1', 'c1 read x null'))).toMatchObject({
+  expect(checkConvergence(scriptHistory('c0 write x 1', 'c1 read x null'))).toMatchObject({
     operations: [0, 1],
     why: 'initial value',
   });
-  expect(judge(story('c0 write x 1', 'c1 read x 7'))).toMatchObject({
+  expect(checkConvergence(scriptHistory('c0 write x 1', 'c1 read x 7'))).toMatchObject({
     operations: [1],
     why: 'never written',
   });
@@ -51,29 +53,36 @@ test('fails when all reads agree on an overwritten, initial or unwritten value',
 
 test('accepts either of two concurrent writes as the final value', () => {
   for (const winner of [1, 2]) {
-    const history = story(
+    const history = scriptHistory(
       'c0 begins write x 1',
       'c1 begins write x 2',
       'c0 ends',
       'c1 ends',
       `c2 read x ${String(winner)}`,
     );
-    expect(judge(history).verdict).toBe('holds');
+    expect(checkConvergence(history).verdict).toBe('holds');
   }
 });
 
 test('is not checked without a read after the last write', () => {
   expect(
-    judge(story('c0 write x 1', 'c1 begins read x 1', 'c0 write x 2', 'c1 ends', 'c2 read y null'))
-      .verdict,
+    checkConvergence(
+      scriptHistory(
+        'c0 write x 1',
+        'c1 begins read x 1',
+        'c0 write x 2',
+        'c1 ends',
+        'c2 read y null',
+      ),
+    ).verdict,
   ).toBe('not judged');
 });
 
 test('is not checked after a write with an unknown outcome, unless quietFrom is set', () => {
-  const history = story('c0 write x 1', 'c1 write x 2 info', 'c2 read x 1', 'c2 read x 2');
-  expect(judge(history).verdict).toBe('not judged');
-  expect(judge(history, 4)).toMatchObject({ verdict: 'holds', reads: 1 });
-  expect(judge(history, 2)).toMatchObject({
+  const history = scriptHistory('c0 write x 1', 'c1 write x 2 info', 'c2 read x 1', 'c2 read x 2');
+  expect(checkConvergence(history).verdict).toBe('not judged');
+  expect(checkConvergence(history, 4)).toMatchObject({ verdict: 'holds', reads: 1 });
+  expect(checkConvergence(history, 2)).toMatchObject({
     verdict: 'violated',
     operations: [2, 3],
     why: 'disagreement',

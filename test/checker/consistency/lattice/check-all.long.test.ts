@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { checkAll } from '../../../../src/checker/consistency/lattice/check-all.ts';
 import {
   CONSISTENCIES,
-  consistencyNamed,
+  findConsistency,
   IMPLICATIONS,
 } from '../../../../src/checker/consistency/lattice/consistency.ts';
 import {
@@ -10,16 +10,16 @@ import {
   LatticeContradiction,
 } from '../../../../src/checker/consistency/lattice/implications.ts';
 import {
-  noOrder,
-  VerdictWords,
-} from '../../../../src/checker/consistency/lattice/verdict-words.ts';
+  createNoOrderAnomaly,
+  VerdictFactory,
+} from '../../../../src/checker/consistency/lattice/verdict-factory.ts';
 import { fact } from '../../../../src/checker/verdict/fact.ts';
 import { HistoryBuilder } from '../../../../src/history/history-builder.ts';
 import type { History } from '../../../../src/history/history.ts';
 import { RandomStream } from '../../../../src/sim/engine/random.ts';
 import { matchMessage } from '../../../message.ts';
 import { randomTransactions } from '../../transactions/random-transactions.ts';
-import { story, transactionStory } from './story.ts';
+import { scriptHistory, transactionHistory } from './scripted-history.ts';
 
 const HISTORIES = Number(process.env['SPLITBRAIN_ORACLE_HISTORIES'] ?? 1_500);
 
@@ -127,34 +127,34 @@ describe('the hierarchy of consistency models', () => {
   );
 
   test('reports a contradiction as an internal error that names both models', () => {
-    const words = new VerdictWords(story('c0 write x 1'), 'kv');
-    const strong = words.holds('linearizable', 'a mistake');
-    const weak = words.violated(
+    const factory = new VerdictFactory(scriptHistory('c0 write x 1'), 'kv');
+    const strong = factory.holds('linearizable', 'a mistake');
+    const weak = factory.violated(
       'sequential',
       'search',
       { operations: [0], minimal: true },
-      noOrder(fact`one write`),
+      createNoOrderAnomaly(fact`one write`),
       [],
     );
     const verdicts = new Map(
       [strong, weak].map((verdict) => [verdict.consistency, verdict] as const),
     );
-    expect(() => applyImplications(verdicts, words)).toThrow(LatticeContradiction);
-    expect(() => applyImplications(verdicts, words)).toThrow(
+    expect(() => applyImplications(verdicts, factory)).toThrow(LatticeContradiction);
+    expect(() => applyImplications(verdicts, factory)).toThrow(
       matchMessage('linearizable', 'sequential', 'by a mistake'),
     );
   });
 
   test('replaces an inconclusive verdict with one that another model implies', () => {
-    const words = new VerdictWords(story('c0 write x 1'), 'kv');
+    const factory = new VerdictFactory(scriptHistory('c0 write x 1'), 'kv');
     const holds = applyImplications(
       new Map(
         [
-          words.holds('linearizable', 'zones'),
-          words.inconclusive('sequential', 'search', 'budget'),
+          factory.holds('linearizable', 'zones'),
+          factory.inconclusive('sequential', 'search', 'budget'),
         ].map((v) => [v.consistency, v] as const),
       ),
-      words,
+      factory,
     );
     expect(holds.get('sequential')).toMatchObject({
       verdict: 'holds',
@@ -163,17 +163,17 @@ describe('the hierarchy of consistency models', () => {
     const violated = applyImplications(
       new Map(
         [
-          words.inconclusive('sequential', 'search', 'budget'),
-          words.violated(
+          factory.inconclusive('sequential', 'search', 'budget'),
+          factory.violated(
             'causal-memory',
             'saturation',
             { operations: [0], minimal: true },
-            noOrder(fact`one write`),
+            createNoOrderAnomaly(fact`one write`),
             [],
           ),
         ].map((v) => [v.consistency, v] as const),
       ),
-      words,
+      factory,
     );
     expect(violated.get('sequential')).toMatchObject({
       verdict: 'violated',
@@ -191,7 +191,7 @@ describe('the hierarchy of consistency models', () => {
 });
 
 describe('a model that cannot be checked gives the reason', () => {
-  const verdictsOf = (history: History, options = {}) =>
+  const listVerdicts = (history: History, options = {}) =>
     Object.fromEntries(
       checkAll(history, options).verdicts.map(({ consistency, verdict, reason }) => [
         consistency,
@@ -200,9 +200,11 @@ describe('a model that cannot be checked gives the reason', () => {
     );
 
   test('isolation levels on single operations, and operation-level models on transactions', () => {
-    expect(verdictsOf(story('c0 write x 1'))['serializable']).toEqual(matchMessage('transactions'));
-    const transactions = transactionStory({ steps: [['append', 'x', 1]] });
-    expect(verdictsOf(transactions)['sequential']).toEqual(matchMessage('transactions'));
+    expect(listVerdicts(scriptHistory('c0 write x 1'))['serializable']).toEqual(
+      matchMessage('transactions'),
+    );
+    const transactions = transactionHistory({ steps: [['append', 'x', 1]] });
+    expect(listVerdicts(transactions)['sequential']).toEqual(matchMessage('transactions'));
   });
 
   test('causal models on a queue, although sequential consistency is checked', () => {
@@ -216,17 +218,17 @@ describe('a model that cannot be checked gives the reason', () => {
       queue.invoke(process, f, undefined, f === 'enqueue' ? value : null);
       queue.complete(process, 'ok', value);
     }
-    const verdicts = verdictsOf(queue.build(), { model: 'queue' });
+    const verdicts = listVerdicts(queue.build(), { model: 'queue' });
     expect(verdicts['sequential']).toBe('violated: ');
     expect(verdicts['pram']).toEqual(matchMessage('queue'));
   });
 
   test('operations that match no model or several', () => {
-    expect(verdictsOf(story('c0 frobnicate x 1'))['linearizable']).toEqual(
+    expect(listVerdicts(scriptHistory('c0 frobnicate x 1'))['linearizable']).toEqual(
       matchMessage('frobnicate'),
     );
-    expect(verdictsOf(story('c0 add x 1'))['sequential']).toEqual(matchMessage('add'));
-    expect(() => checkAll(story('c0 write x 1'), { model: 'nothing' })).toThrow(
+    expect(listVerdicts(scriptHistory('c0 add x 1'))['sequential']).toEqual(matchMessage('add'));
+    expect(() => checkAll(scriptHistory('c0 write x 1'), { model: 'nothing' })).toThrow(
       matchMessage('"nothing"'),
     );
   });
@@ -235,38 +237,38 @@ describe('a model that cannot be checked gives the reason', () => {
     const builder = new HistoryBuilder();
     builder.invoke(0, 'cas', 'x', [5, 6]);
     builder.complete(0, 'fail', [5, 6], NaN, 'compare');
-    const verdicts = verdictsOf(builder.build());
+    const verdicts = listVerdicts(builder.build());
     expect(verdicts['sequential']).toBe('holds: ');
     expect(verdicts['weak-causal']).toEqual(matchMessage(1, '#0'));
   });
 
   test('transactions whose reads have an ambiguous writer', () => {
     const twice = [{ steps: [['append', 'x', 1]] }, { steps: [['append', 'x', 1]] }] as const;
-    expect(verdictsOf(transactionStory(...twice))['serializable']).toEqual(
+    expect(listVerdicts(transactionHistory(...twice))['serializable']).toEqual(
       matchMessage(1, 'x', '#0, #1'),
     );
     const registers = [{ steps: [['w', 'x', 1]] }, { steps: [['w', 'x', 1]] }] as const;
-    expect(verdictsOf(transactionStory(...registers))['serializable']).toEqual(
+    expect(listVerdicts(transactionHistory(...registers))['serializable']).toEqual(
       matchMessage(1, 'x', '#0, #1'),
     );
     const initial = [{ steps: [['w', 'x', null]] }] as const;
-    expect(verdictsOf(transactionStory(...initial))['serializable']).toEqual(
+    expect(listVerdicts(transactionHistory(...initial))['serializable']).toEqual(
       matchMessage('null', 'x', '#0'),
     );
     const mixed = [{ steps: [['w', 'x', 1]] }, { steps: [['append', 'y', 1]] }] as const;
-    expect(verdictsOf(transactionStory(...mixed))['serializable']).toEqual(
+    expect(listVerdicts(transactionHistory(...mixed))['serializable']).toEqual(
       matchMessage('#1', '#0'),
     );
   });
 
   test('repeated values, when the budget for reads-from relations runs out', () => {
     const { verdicts } = checkAll(
-      story('c0 write x 1', 'c1 write x 1', 'c0 read x 1', 'c1 read x null'),
+      scriptHistory('c0 write x 1', 'c1 write x 1', 'c0 read x 1', 'c1 read x null'),
       { only: ['weak-causal', 'sequential'] },
     );
     expect(verdicts.map(({ verdict }) => verdict)).toEqual(['violated', 'violated']);
     const repeated = checkAll(
-      story('c0 write x 1', 'c0 write x 2', 'c0 write x 1', 'c1 read x 2', 'c1 read x 1'),
+      scriptHistory('c0 write x 1', 'c0 write x 2', 'c0 write x 1', 'c1 read x 2', 'c1 read x 1'),
       { only: ['weak-causal', 'sequential'] },
     );
     expect(repeated.verdicts.map(({ verdict }) => verdict)).toEqual(['holds', 'holds']);
@@ -274,28 +276,28 @@ describe('a model that cannot be checked gives the reason', () => {
     const budget = { memoryBudget: { pairingWork: 1 } };
     // If c0 had read x from c1, it would also have to see y.
     const own = ['c0 write x 1', 'c1 write y 5', 'c1 write x 1', 'c0 read x 1', 'c0 read y null'];
-    const undecided = checkAll(story(...own), { ...budget, only: ['weak-causal'] });
+    const undecided = checkAll(scriptHistory(...own), { ...budget, only: ['weak-causal'] });
     expect(undecided.verdicts[0]).toMatchObject({ verdict: 'inconclusive' });
     expect(undecided.verdicts[0]!.reason).toEqual(matchMessage('#3', 1));
   });
 });
 
 test('a malformed value is an error that names the operation', () => {
-  expect(() => checkAll(story('c0 cas x 1'), { only: ['sequential'] })).toThrow(
+  expect(() => checkAll(scriptHistory('c0 cas x 1'), { only: ['sequential'] })).toThrow(
     matchMessage('#0', 'cas', 0, '[from, to]'),
   );
-  expect(() => checkAll(transactionStory({ steps: [['frob', 'x', 1]] }))).toThrow(
+  expect(() => checkAll(transactionHistory({ steps: [['frob', 'x', 1]] }))).toThrow(
     /transaction #0 has the invalid micro-operation \["frob","x",1\]/,
   );
   expect(() =>
-    checkAll(transactionStory({ steps: [['append', 'x', 1]] }, { steps: [['r', 'x', 1]] })),
+    checkAll(transactionHistory({ steps: [['append', 'x', 1]] }, { steps: [['r', 'x', 1]] })),
   ).toThrow(matchMessage('#1', '"x"', 1));
 });
 
 test('consistency models are found by their common names', () => {
-  expect(consistencyNamed('Causal')).toBe('weak-causal');
-  expect(consistencyNamed('CCv')).toBe('causal-convergence');
-  expect(consistencyNamed('read your writes')).toBe('read-your-writes');
-  expect(consistencyNamed('snapshot_isolation')).toBe('snapshot-isolation');
-  expect(consistencyNamed('perfect')).toBeUndefined();
+  expect(findConsistency('Causal')).toBe('weak-causal');
+  expect(findConsistency('CCv')).toBe('causal-convergence');
+  expect(findConsistency('read your writes')).toBe('read-your-writes');
+  expect(findConsistency('snapshot_isolation')).toBe('snapshot-isolation');
+  expect(findConsistency('perfect')).toBeUndefined();
 });

@@ -4,10 +4,10 @@ import {
   IMPLICATIONS,
   type Consistency,
 } from '../../../../src/checker/consistency/lattice/consistency.ts';
-import { subHistory } from './story.ts';
-import { memoryStories, transactionStories } from './golden-stories.ts';
+import { subHistory } from './scripted-history.ts';
+import { REGISTER_CASES, TRANSACTION_CASES } from './golden-cases.ts';
 
-const stories = [...memoryStories, ...transactionStories];
+const cases = [...REGISTER_CASES, ...TRANSACTION_CASES];
 
 /** Lists the models that this one implies. */
 function weakerThan(consistency: Consistency): Consistency[] {
@@ -18,7 +18,7 @@ function weakerThan(consistency: Consistency): Consistency[] {
 }
 
 describe('a known violation is explained by the expected counterexample', () => {
-  test.each(stories)('$name', async ({ name, history, consistency, core, details }) => {
+  test.each(cases)('$name', async ({ name, history, consistency, core, details }) => {
     const { verdicts } = checkAll(history);
     const verdict = verdicts.find((candidate) => candidate.consistency === consistency)!;
     expect(verdict).toMatchObject({ verdict: 'violated', core, coreIsMinimal: true });
@@ -31,20 +31,20 @@ describe('a known violation is explained by the expected counterexample', () => 
 
   // Counterexamples to linearizability and convergence omit the writes that they depend on, so they
   // are not self-contained.
-  const closed = stories.filter(
+  const closed = cases.filter(
     ({ consistency, core }) =>
       consistency !== 'linearizable' && consistency !== 'quiescent-convergence' && core.length > 1,
   );
   test.each(closed)(
     '$name: the counterexample alone is a violation, and needs each of its reads',
     ({ history, consistency, core }) => {
-      const judge = (operations: readonly number[]): string =>
+      const checkSubset = (operations: readonly number[]): string =>
         checkAll(subHistory(history, operations), { only: [consistency] }).verdicts[0]!.verdict;
-      expect(judge(core)).toBe('violated');
+      expect(checkSubset(core)).toBe('violated');
       for (const index of core)
         if (history.operation(index).f === 'read')
           expect(
-            judge(core.filter((other) => other !== index)),
+            checkSubset(core.filter((other) => other !== index)),
             `without #${String(index)}`,
           ).not.toBe('violated');
     },
@@ -52,7 +52,7 @@ describe('a known violation is explained by the expected counterexample', () => 
 });
 
 test('independent checks of the known violations respect the implications', () => {
-  for (const { history, consistency } of stories) {
+  for (const { history, consistency } of cases) {
     const violated = new Set(
       checkAll(history, { independently: true })
         .verdicts.filter(({ verdict }) => verdict === 'violated')

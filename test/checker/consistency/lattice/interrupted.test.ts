@@ -2,13 +2,13 @@ import { expect, it } from 'vitest';
 
 import { checkAll } from '../../../../src/checker/consistency/lattice/check-all.ts';
 import type { Consistency } from '../../../../src/checker/consistency/lattice/consistency.ts';
-import { story } from './story.ts';
+import { scriptHistory } from './scripted-history.ts';
 
 it('onVerdict reports the verdicts that were reached before an interruption', () => {
-  const history = story('c0 write x 1', 'c0 read x null');
+  const history = scriptHistory('c0 write x 1', 'c0 read x null');
   const only = ['linearizable', 'sequential', 'read-your-writes'] as const;
   const known: [Consistency, string][] = [];
-  const judge = (): unknown =>
+  const runCheck = (): unknown =>
     checkAll(history, {
       only,
       onVerdict: ({ consistency, verdict }) => {
@@ -16,7 +16,7 @@ it('onVerdict reports the verdicts that were reached before an interruption', ()
         if (known.length === 2) throw new Error('interrupted');
       },
     });
-  expect(judge).toThrow('interrupted');
+  expect(runCheck).toThrow('interrupted');
   expect(known).toEqual([
     ['linearizable', 'violated'],
     ['sequential', 'violated'],

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { checkAll } from '../../../../src/checker/consistency/lattice/check-all.ts';
 import {
-  consistencyNamed,
+  findConsistency,
   type Consistency,
 } from '../../../../src/checker/consistency/lattice/consistency.ts';
 import { readHistory } from '../../../../src/history/formats/read-history.ts';
@@ -17,11 +17,11 @@ import {
  * Lists the consistency models of a row of VERDICTS.tsv. Linearizability is omitted, because it has
  * its own test.
  */
-function modelsOf(row: KnownVerdict): Consistency[] {
-  const said = /^elle [a-z-]+: (.*)$/.exec(row.model)?.[1] ?? /^(CCv?|CM) \(/.exec(row.model)?.[1];
-  if (said === undefined) return [];
-  return said.split(' / ').map((name) => {
-    const model = consistencyNamed(name);
+function listModels(row: KnownVerdict): Consistency[] {
+  const names = /^elle [a-z-]+: (.*)$/.exec(row.model)?.[1] ?? /^(CCv?|CM) \(/.exec(row.model)?.[1];
+  if (names === undefined) return [];
+  return names.split(' / ').map((name) => {
+    const model = findConsistency(name);
     if (model === undefined) throw new Error(`unknown model in VERDICTS.tsv: ${row.model}`);
     return model;
   });
@@ -29,7 +29,7 @@ function modelsOf(row: KnownVerdict): Consistency[] {
 
 const rows = (EXTERNAL_HISTORIES === undefined ? [] : knownVerdicts(EXTERNAL_HISTORIES)).flatMap(
   (row) => {
-    const models = modelsOf(row);
+    const models = listModels(row);
     return models.length === 0 ? [] : [{ ...row, models }];
   },
 );
@@ -59,7 +59,7 @@ test(
   'register histories from other projects pass all models exactly when they are linearizable',
   NEEDS_EXTERNAL_HISTORIES,
   async () => {
-    let judged = 0;
+    let checked = 0;
     for (const { file, model, expected } of knownVerdicts(EXTERNAL_HISTORIES!)) {
       if (!model.startsWith('linearizable: read/write register')) continue;
       const { history } = await readHistory(join(EXTERNAL_HISTORIES!, file));
@@ -70,8 +70,8 @@ test(
         verdicts.some(({ verdict }) => verdict === 'inconclusive'),
         file,
       ).toBe(false);
-      judged += 1;
+      checked += 1;
     }
-    expect(judged).toBe(16);
+    expect(checked).toBe(16);
   },
 );

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { sequentialConsistency } from '../../../../src/checker/consistency/sequential/sequential-consistency.ts';
-import { memoryOf } from '../../../../src/checker/consistency/causal/memory-of-history.ts';
+import { checkSequentialMemory } from '../../../../src/checker/consistency/sequential/sequential-consistency.ts';
+import { toMemory } from '../../../../src/checker/consistency/causal/memory-of-history.ts';
 import { matchMessage } from '../../../message.ts';
-import { story } from '../lattice/story.ts';
+import { scriptHistory } from '../lattice/scripted-history.ts';
 import { NO_VALUE, type Memory } from '../../../../src/checker/consistency/causal/memory.ts';
 import { RandomStream } from '../../../../src/sim/engine/random.ts';
 import { oracle } from '../causal/memory-oracle.ts';
@@ -63,7 +63,7 @@ test.each([
         cas: 100,
         optional: 100,
       });
-      const outcome = sequentialConsistency(memory, { saturationWork, searchStates: Infinity });
+      const outcome = checkSequentialMemory(memory, { saturationWork, searchStates: Infinity });
       const expected = oracle(memory, 'sequential') ? 'holds' : 'violated';
       if (outcome.verdict !== expected)
         expect.fail(
@@ -85,25 +85,27 @@ test.each([
 test.each([
   {
     rule: 'a write before a read comes before the write that it returned',
-    history: story('c0 write x 1', 'c1 write x 2', 'c0 read x 2', 'c1 read x 1'),
+    history: scriptHistory('c0 write x 1', 'c1 write x 2', 'c0 read x 2', 'c1 read x 1'),
   },
   {
     rule: 'a read comes before the write that overwrites what it returned',
-    history: story('c0 write x 1', 'c0 read y null', 'c1 write y 1', 'c1 read x null'),
+    history: scriptHistory('c0 write x 1', 'c0 read y null', 'c1 write y 1', 'c1 read x null'),
   },
 ])('saturation alone finds a violation with the rule: $rule', ({ history }) => {
-  const reading = memoryOf(history);
+  const reading = toMemory(history);
   if (reading.kind !== 'memory') throw new Error(reading.reason);
-  expect(sequentialConsistency(reading.memory)).toMatchObject({
+  expect(checkSequentialMemory(reading.memory)).toMatchObject({
     verdict: 'violated',
     procedure: 'saturation',
   });
 });
 
 test('the greedy search does not overwrite a value that still has to be read', () => {
-  const reading = memoryOf(story('c0 write x 1', 'c1 write x 2', 'c2 write y 1', 'c2 read x 1'));
+  const reading = toMemory(
+    scriptHistory('c0 write x 1', 'c1 write x 2', 'c2 write y 1', 'c2 read x 1'),
+  );
   if (reading.kind !== 'memory') throw new Error(reading.reason);
-  expect(sequentialConsistency(reading.memory).procedure).toBe('a greedy search');
+  expect(checkSequentialMemory(reading.memory).procedure).toBe('a greedy search');
 });
 
 test('the search caches dead ends, so it does not retry interleavings of independent writes', () => {
@@ -112,16 +114,16 @@ test('the search caches dead ends, so it does not retry interleavings of indepen
     (_, i) => `c${String(i % 4)} write k${String(i)} 1`,
   );
   const contradiction = ['c0 write x 1', 'c1 write y 1', 'c0 read y null', 'c1 read x null'];
-  const reading = memoryOf(story(...independent, ...contradiction));
+  const reading = toMemory(scriptHistory(...independent, ...contradiction));
   if (reading.kind !== 'memory') throw new Error(reading.reason);
   expect(
-    sequentialConsistency(reading.memory, { saturationWork: 0, searchStates: 10_000 }),
+    checkSequentialMemory(reading.memory, { saturationWork: 0, searchStates: 10_000 }),
   ).toMatchObject({
     verdict: 'violated',
     procedure: matchMessage('exhaustive'),
   });
   expect(
-    sequentialConsistency(reading.memory, { saturationWork: 0, searchStates: 100 }),
+    checkSequentialMemory(reading.memory, { saturationWork: 0, searchStates: 100 }),
   ).toMatchObject({
     verdict: 'inconclusive',
     reason: matchMessage(100),

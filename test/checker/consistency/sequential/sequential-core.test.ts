@@ -16,7 +16,7 @@ function recorded(steps: readonly Step[]): History {
   }
   return builder.build();
 }
-const judged = (steps: readonly Step[], model: string) =>
+const checkSteps = (steps: readonly Step[], model: string) =>
   checkAll(recorded(steps), { model, only: ['sequential'] }).verdicts[0]!;
 
 /** Generates unrelated puts and takes by two other clients. */
@@ -56,12 +56,12 @@ describe('a violation of sequential consistency has a small counterexample', () 
       2,
       matchMessage('Lost element'),
     ],
-  ] as const)('%s', (model, steps, most, said) => {
-    const { verdict, core, reasons, summary } = judged(steps as readonly Step[], model);
+  ] as const)('%s', (model, steps, maxSize, expected) => {
+    const { verdict, core, reasons, summary } = checkSteps(steps as readonly Step[], model);
     expect(verdict).toBe('violated');
     expect(core.length).toBeGreaterThan(0);
-    expect(core.length).toBeLessThanOrEqual(most);
-    expect(summary).toEqual(said);
+    expect(core.length).toBeLessThanOrEqual(maxSize);
+    expect(summary).toEqual(expected);
     expect(reasons.map(({ kind }) => kind)).not.toContain('ended first');
   });
 
@@ -69,18 +69,18 @@ describe('a violation of sequential consistency has a small counterexample', () 
     const step = fc.tuple(fc.nat(2), fc.boolean(), fc.nat(5));
     let violated = 0;
     fc.assert(
-      fc.property(fc.array(step, { minLength: 4, maxLength: 9 }), (drawn) => {
-        const steps = drawn.map(([client, puts, value], at): Step =>
+      fc.property(fc.array(step, { minLength: 4, maxLength: 9 }), (generated) => {
+        const steps = generated.map(([client, puts, value], at): Step =>
           puts ? [client, 'enqueue', at] : [client, 'dequeue', null, value],
         );
-        const { verdict, core } = judged(steps, 'queue');
+        const { verdict, core } = checkSteps(steps, 'queue');
         if (verdict !== 'violated') return;
         violated += 1;
         const found = new Set(core.map((index) => steps[index]![3]));
         const part = steps.filter(
           ([, f, input], index) => core.includes(index) || (f === 'enqueue' && found.has(input)),
         );
-        expect(judged(part, 'queue').verdict).toBe('violated');
+        expect(checkSteps(part, 'queue').verdict).toBe('violated');
       }),
       { seed: 3, numRuns: 400 },
     );

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { checkAll } from '../../../../src/checker/consistency/lattice/check-all.ts';
 import type { History } from '../../../../src/history/history.ts';
-import { story } from '../lattice/story.ts';
+import { scriptHistory } from '../lattice/scripted-history.ts';
 
 const GUARANTEES = [
   'read-your-writes',
@@ -11,7 +11,7 @@ const GUARANTEES = [
 ] as const;
 
 /** Lists the session guarantees that the history violates, checking each independently. */
-function broken(history: History): string[] {
+function listViolated(history: History): string[] {
   const { verdicts } = checkAll(history, { only: GUARANTEES, independently: true });
   return verdicts
     .filter(({ verdict }) => verdict === 'violated')
@@ -19,15 +19,19 @@ function broken(history: History): string[] {
 }
 
 test('each guarantee can be violated on its own', () => {
-  expect(broken(story('c0 write x 1', 'c0 read x null'))).toEqual(['read-your-writes']);
-  expect(broken(story('c0 write x 1', 'c1 read x 1', 'c1 read x null'))).toEqual([
+  expect(listViolated(scriptHistory('c0 write x 1', 'c0 read x null'))).toEqual([
+    'read-your-writes',
+  ]);
+  expect(listViolated(scriptHistory('c0 write x 1', 'c1 read x 1', 'c1 read x null'))).toEqual([
     'monotonic-reads',
   ]);
-  expect(broken(story('c0 write x 1', 'c0 write y 2', 'c1 read y 2', 'c1 read x null'))).toEqual([
-    'monotonic-writes',
-  ]);
   expect(
-    broken(story('c0 write x 1', 'c1 read x 1', 'c1 write y 2', 'c2 read y 2', 'c2 read x null')),
+    listViolated(scriptHistory('c0 write x 1', 'c0 write y 2', 'c1 read y 2', 'c1 read x null')),
+  ).toEqual(['monotonic-writes']);
+  expect(
+    listViolated(
+      scriptHistory('c0 write x 1', 'c1 read x 1', 'c1 write y 2', 'c2 read y 2', 'c2 read x null'),
+    ),
   ).toEqual(['writes-follow-reads']);
 });
 
@@ -41,11 +45,11 @@ test('writes-follow-reads is transitive across clients', () => {
     'c3 read z 3',
     'c3 read x null',
   ];
-  expect(broken(story(...chain))).toEqual(['writes-follow-reads']);
+  expect(listViolated(scriptHistory(...chain))).toEqual(['writes-follow-reads']);
 });
 
 test('different sessions may see different write orders', () => {
-  const history = story(
+  const history = scriptHistory(
     'c0 begins write x 1',
     'c1 begins write x 2',
     'c0 ends',
@@ -55,17 +59,17 @@ test('different sessions may see different write orders', () => {
     'c3 read x 2',
     'c3 read x 1',
   );
-  expect(broken(history)).toEqual([]);
+  expect(listViolated(history)).toEqual([]);
 });
 
 test('an unread write with an unknown outcome is not a violation', () => {
-  expect(broken(story('c0 write x 1', 'c0 write x 2 info', 'c1 read x 1', 'c1 read x 1'))).toEqual(
-    [],
-  );
+  expect(
+    listViolated(scriptHistory('c0 write x 1', 'c0 write x 2 info', 'c1 read x 1', 'c1 read x 1')),
+  ).toEqual([]);
 });
 
 test('PRAM and causal memory derive constraints over several rounds', () => {
-  const rounds = story(
+  const rounds = scriptHistory(
     'c0 write v 1',
     'c0 write z 1',
     'c0 write x 1',

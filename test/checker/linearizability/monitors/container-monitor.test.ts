@@ -14,14 +14,14 @@ describe.each(['queue', 'stack'] as const)('the %s monitor', (kind) => {
     { values: 'repeated values', crashOneIn: 0, share: 0.4 },
   ])('decides most small histories of $values with one unknown outcome in $crashOneIn', (sort) => {
     const count = 300;
-    let judged = 0;
+    let decided = 0;
     for (let seed = 1; seed <= count; seed++) {
       const want = { operations: 7, clients: 3, wrongOneIn: 6, crashOneIn: sort.crashOneIn };
       const history = liveHistory(drawFrom(seed + 55_000), live(sort.values), want);
       const { procedure } = check(history, { model: kind });
-      if (procedure.startsWith(`${kind} monitor`)) judged++;
+      if (procedure.startsWith(`${kind} monitor`)) decided++;
     }
-    expect(judged).toBeGreaterThanOrEqual(count * sort.share);
+    expect(decided).toBeGreaterThanOrEqual(count * sort.share);
   });
 
   it('decides a long history with unknown outcomes, and finds a wrong result', () => {

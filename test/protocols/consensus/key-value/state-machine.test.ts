@@ -9,7 +9,7 @@ function entry(f: string, value: unknown = null, session = 0, sequence = 0, time
   return { index, term: 1, prevTerm: 1, command, membership: null, timeUs };
 }
 
-function opened(machine: KeyValueMachine, timeUs = 0): number {
+function openSession(machine: KeyValueMachine, timeUs = 0): number {
   return machine.apply(entry('register', null, 0, 0, timeUs)).value as number;
 }
 
@@ -49,7 +49,7 @@ describe('the key-value state machine', () => {
 describe('sessions (dissertation §6.3)', () => {
   it('applies a retried command once and returns the cached result', () => {
     const machine = new KeyValueMachine(0);
-    const session = opened(machine);
+    const session = openSession(machine);
     expect(machine.apply(entry('cas', [null, 1], session, 1)).status).toBe('ok');
     expect(machine.apply(entry('cas', [null, 1], session, 1)).status).toBe('ok');
     expect(machine.apply(entry('write', 5, session, 2)).status).toBe('ok');
@@ -65,8 +65,8 @@ describe('sessions (dissertation §6.3)', () => {
 
   it('expires an idle session by log time and keeps an active one', () => {
     const machine = new KeyValueMachine(100);
-    const idle = opened(machine, 0);
-    const busy = opened(machine, 0);
+    const idle = openSession(machine, 0);
+    const busy = openSession(machine, 0);
     machine.apply(entry('write', 1, busy, 1, 90));
     machine.apply(entry('write', 2, busy, 2, 180));
     expect(machine.sessionCount).toBe(1);
@@ -75,14 +75,14 @@ describe('sessions (dissertation §6.3)', () => {
 
   it('never moves its clock backward when a new leader has an earlier clock', () => {
     const machine = new KeyValueMachine(100);
-    const session = opened(machine, 1_000);
+    const session = openSession(machine, 1_000);
     expect(machine.apply(entry('write', 1, session, 1, 0)).status).toBe('ok');
     expect(machine.sessionCount).toBe(1);
   });
 
   it('restores values, sessions, clock and hash from a snapshot', () => {
     const machine = new KeyValueMachine(100);
-    const session = opened(machine, 50);
+    const session = openSession(machine, 50);
     machine.apply(entry('write', { a: [1] }, session, 1, 60));
     const copy = new KeyValueMachine(100);
     copy.restore(machine.save());

@@ -10,7 +10,7 @@ import { runScenario } from '../../../../src/scenario/run/run.ts';
 import { runText, violatedOf } from '../../run-text.ts';
 
 /** Formats a message as one short line. */
-function told(message: PaxosMessage): string {
+function formatMessage(message: PaxosMessage): string {
   switch (message.type) {
     case 'Prepare':
       return `Prepare ${message.ballot} from slot ${message.fromSlot}`;
@@ -55,7 +55,9 @@ describe('the messages of a bundled scenario', () => {
               if (message.type.startsWith('Heartbeat')) return;
               const atMs = (simulation.nowUs / 1_000).toFixed(1).padStart(7);
               const [sender, receiver] = [from, to].map((id) => 'abcde'[id]);
-              lines.push(`${atMs} ms  ${sender} > ${receiver}  ${told(message as PaxosMessage)}`);
+              lines.push(
+                `${atMs} ms  ${sender} > ${receiver}  ${formatMessage(message as PaxosMessage)}`,
+              );
             },
           };
         },
@@ -66,7 +68,7 @@ describe('the messages of a bundled scenario', () => {
   );
 });
 
-const answered = ({ operations }: RunResult): number =>
+const countSuccesses = ({ operations }: RunResult): number =>
   [...operations.values()].reduce((sum, { ok }) => sum + ok, 0);
 
 describe('a Multi-Paxos cluster', () => {
@@ -80,7 +82,7 @@ ${more}`;
   it.each([1, 2, 3, 4, 7])('serves clients with %i servers', (servers) => {
     const result = runText(cluster(servers, ''));
     expect(violatedOf(result)).toEqual([]);
-    expect(answered(result)).toBeGreaterThan(50);
+    expect(countSuccesses(result)).toBeGreaterThan(50);
   });
 
   it.each([
@@ -103,6 +105,6 @@ ${more}`;
   ])('with $servers servers and $down down, is available: $serves', ({ servers, down, serves }) => {
     const faults = `liveness: none
 faults: [{ id: down, at: 0ms, kind: kill, target: random ${down}, for: 2s }]`;
-    expect(answered(runText(cluster(servers, faults))) > 0).toBe(serves);
+    expect(countSuccesses(runText(cluster(servers, faults))) > 0).toBe(serves);
   });
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { campaignRun } from './campaign.ts';
+import { runCampaign } from './campaign.ts';
 import type { CampaignOptions } from './campaign.ts';
 
 /** Set RAFT_SEEDS=200 for a longer, overnight run. */
@@ -61,7 +61,7 @@ const matrix: Readonly<Record<string, CampaignOptions>> = {
 describe('correct Raft passes the invariants, the history checker and liveness under faults', () => {
   it.each(Object.keys(matrix))('%s', (name) => {
     for (let seed = 0; seed < SEEDS; seed += 1) {
-      const { world, found } = campaignRun(`${name}/${seed}`, matrix[name]!);
+      const { world, found } = runCampaign(`${name}/${seed}`, matrix[name]!);
       expect(
         { found, violations: world.violations, crashes: world.simulation.failures },
         `seed ${name}/${seed}`,
@@ -73,7 +73,7 @@ describe('correct Raft passes the invariants, the history checker and liveness u
   it('stale local reads fail the history checker but violate no invariant', () => {
     const verdicts = new Set<string | null>();
     for (let seed = 0; seed < 40 && !verdicts.has('linearizable'); seed += 1)
-      verdicts.add(campaignRun(`local/${seed}`, { config: { reads: 'leaderLocal' } }).found);
+      verdicts.add(runCampaign(`local/${seed}`, { config: { reads: 'leaderLocal' } }).found);
     expect(verdicts).toContain('linearizable');
     verdicts.delete('linearizable');
     verdicts.delete(null);
@@ -82,16 +82,16 @@ describe('correct Raft passes the invariants, the history checker and liveness u
 
   it('the same seed produces the same run', () => {
     const run = (): unknown[] => {
-      const { world } = campaignRun('twice', { config: { ...churn, snapshotEvery: 20 } });
+      const { world } = runCampaign('twice', { config: { ...churn, snapshotEvery: 20 } });
       return [world.simulation.trace.events, world.done, world.marks];
     };
     const first = run();
-    campaignRun('between', {});
+    runCampaign('between', {});
     expect(run()).toEqual(first);
   });
 
   it('no message is mutated after it is sent', () => {
-    const { found } = campaignRun('frozen', {
+    const { found } = runCampaign('frozen', {
       freeze: true,
       config: { ...churn, snapshotEvery: 20, snapshotChunk: 2 },
     });

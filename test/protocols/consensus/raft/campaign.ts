@@ -25,7 +25,7 @@ const BOUND_US = 4_000_000;
  * Returns true if there is a leader outside joint consensus and every voter has committed its whole
  * log.
  */
-function settled(world: World): boolean {
+function hasConverged(world: World): boolean {
   const leader = world.leader();
   return (
     leader !== null &&
@@ -41,7 +41,7 @@ function settled(world: World): boolean {
  * Runs a fault phase under client load, heals the faults, and then requires the cluster to serve
  * and converge.
  */
-export function campaignRun(seed: string, options: CampaignOptions): CampaignRun {
+export function runCampaign(seed: string, options: CampaignOptions): CampaignRun {
   const world = new World({ seed, servers: 5, clients: 4, ...options });
   const { faults = 'default' } = options;
   const schedule =
@@ -58,10 +58,10 @@ export function campaignRun(seed: string, options: CampaignOptions): CampaignRun
   advance(CLIENTS_UNTIL_US, () => false);
   let live = false;
   advance(CLIENTS_UNTIL_US + BOUND_US, () => {
-    live = settled(world) && servedAfterHeal(world);
+    live = hasConverged(world) && servedAfterHeal(world);
     return live;
   });
-  return { world, found: verdict(world, live) };
+  return { world, found: findFailure(world, live) };
 }
 
 function servedAfterHeal(world: World): boolean {
@@ -71,7 +71,7 @@ function servedAfterHeal(world: World): boolean {
   );
 }
 
-function verdict(world: World, live: boolean): string | null {
+function findFailure(world: World, live: boolean): string | null {
   const [violation] = world.violations;
   if (violation !== undefined) return violation.invariant;
   if (world.simulation.failures.length > 0) return 'crash';

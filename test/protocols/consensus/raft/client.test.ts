@@ -3,7 +3,7 @@ import type { Fault } from '../../../../src/sim/faults/fault.ts';
 import { matchMessage } from '../../../message.ts';
 import { World } from './world.ts';
 
-function serving(options: Omit<ConstructorParameters<typeof World>[0], 'seed'> = {}): World {
+function startCluster(options: Omit<ConstructorParameters<typeof World>[0], 'seed'> = {}): World {
   const world = new World({ seed: 'client', ...options });
   world.runUntil('a leader', () => world.leader() !== null);
   return world;
@@ -20,7 +20,7 @@ const everythingLost: Fault = {
 
 describe('a client', () => {
   it('finds the leader and performs every operation', () => {
-    const world = serving();
+    const world = startCluster();
     expect(world.do(CLIENT, 'read', 'x')).toEqual({ type: 'ok', value: null });
     expect(world.do(CLIENT, 'write', 'x', 1)).toEqual({ type: 'ok', value: null });
     expect(world.do(CLIENT, 'cas', 'x', [1, 'a'])).toEqual({ type: 'ok', value: null });
@@ -31,7 +31,7 @@ describe('a client', () => {
   });
 
   it('reports a compare-and-set mismatch as a failure', () => {
-    const world = serving();
+    const world = startCluster();
     expect(world.do(CLIENT, 'cas', 'x', [1, 2])).toEqual({ type: 'fail', error: 'compare' });
   });
 
@@ -47,7 +47,7 @@ describe('a client', () => {
   );
 
   it('reports a timed-out write as unknown and a timed-out read as failed', () => {
-    const world = serving();
+    const world = startCluster();
     world.do(CLIENT, 'write', 'x', 1);
     world.faults([{ ...everythingLost, start: { atUs: world.simulation.nowUs } }]);
     world.runFor(5_000);
@@ -66,7 +66,7 @@ describe('a client', () => {
   });
 
   it('retries a write after a lost response, and the session applies it once', () => {
-    const world = serving({ config: { attemptTimeout: '60ms' } });
+    const world = startCluster({ config: { attemptTimeout: '60ms' } });
     world.do(CLIENT, 'write', 'x', 'a');
     world.faults([
       {
@@ -86,17 +86,17 @@ describe('a client', () => {
   });
 
   it('does not retry a possibly applied write without sessions', () => {
-    const world = serving({ config: { sessions: false, attemptTimeout: '60ms' } });
+    const world = startCluster({ config: { sessions: false, attemptTimeout: '60ms' } });
     world.do(CLIENT, 'write', 'x', 'a');
     world.faults([{ ...everythingLost, start: { atUs: world.simulation.nowUs } }]);
     world.runFor(5_000);
-    const askedUs = world.simulation.nowUs;
+    const sentUs = world.simulation.nowUs;
     expect(world.do(CLIENT, 'append', 'x', 'b')).toMatchObject({ type: 'info' });
-    expect(world.simulation.nowUs - askedUs).toBeLessThan(100_000);
+    expect(world.simulation.nowUs - sentUs).toBeLessThan(100_000);
   });
 
   it('opens a new session after its session expires', () => {
-    const world = serving({ config: { sessionExpiry: '100ms' }, clients: 2 });
+    const world = startCluster({ config: { sessionExpiry: '100ms' }, clients: 2 });
     expect(world.do(CLIENT, 'write', 'x', 1).type).toBe('ok');
     world.runFor(300_000);
     expect(world.do(CLIENT + 1, 'write', 'y', 1).type).toBe('ok');

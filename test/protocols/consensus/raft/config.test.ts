@@ -3,7 +3,7 @@ import { ConfigError } from '../../../../src/protocols/kit/protocol.ts';
 import { raft } from '../../../../src/protocols/consensus/raft/index.ts';
 import { matchMessage } from '../../../message.ts';
 
-function refusal(input: Readonly<Record<string, unknown>>, servers = 5): ConfigError {
+function getConfigError(input: Readonly<Record<string, unknown>>, servers = 5): ConfigError {
   try {
     raft.parseConfig(input, servers);
   } catch (error) {
@@ -68,7 +68,7 @@ describe('the Raft configuration', () => {
     { input: { attemptTimeout: '5s' }, key: 'attemptTimeout', fix: 'operationTimeout' },
     { input: { clockDriftPpm: 1_000_000 }, key: 'clockDriftPpm', fix: '1000' },
   ])('rejects $input and names the key $key', ({ input, key, fix }) => {
-    const error = refusal(input);
+    const error = getConfigError(input);
     expect(error.key).toBe(key);
     expect(error.fix).toContain(fix);
     expect(error).toEqual(matchMessage());
@@ -78,9 +78,10 @@ describe('the Raft configuration', () => {
     const described = Object.keys(raft.configKeys);
     expect(described).toEqual(expect.arrayContaining(['electionTimeout', 'heartbeat', 'voters']));
     // No key accepts this value, so the message shows whether the key itself is known.
-    const complaint = (key: string): string => refusal({ [key]: () => 0 }).message;
-    const unknown = complaint('noSuchKey');
-    for (const key of described) expect(complaint(key)).not.toBe(unknown.replace('noSuchKey', key));
+    const errorMessage = (key: string): string => getConfigError({ [key]: () => 0 }).message;
+    const unknown = errorMessage('noSuchKey');
+    for (const key of described)
+      expect(errorMessage(key)).not.toBe(unknown.replace('noSuchKey', key));
     const descriptions = Object.values(raft.configKeys);
     expect(descriptions).not.toContain('');
     expect(new Set(descriptions).size).toBe(described.length);

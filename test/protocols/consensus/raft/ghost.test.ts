@@ -11,16 +11,16 @@ import type { RaftConfig } from '../../../../src/protocols/consensus/raft/config
 import { setups } from '../../../../src/protocols/consensus/raft/bugs/setups.ts';
 import { Cluster } from '../../../../src/protocols/consensus/raft/ghost/cluster.ts';
 import { Convergence } from '../../../../src/protocols/consensus/raft/ghost/convergence.ts';
-import { Judge } from '../../../../src/protocols/consensus/raft/ghost/judge.ts';
+import { ViolationReporter } from '../../../../src/protocols/consensus/raft/ghost/violation-reporter.ts';
 import { Resources } from '../../../../src/protocols/consensus/raft/ghost/resources.ts';
 import { ShadowDisk } from '../../../../src/protocols/consensus/raft/ghost/shadow-disk.ts';
 import { RaftLog } from '../../../../src/protocols/consensus/raft/log.ts';
 import type { RaftView } from '../../../../src/protocols/consensus/raft/observer.ts';
 import { Progress } from '../../../../src/protocols/consensus/raft/progress.ts';
-import { HandCluster, entriesOf } from './hand.ts';
+import { ManualCluster, createEntries } from './manual-cluster.ts';
 
-function judgeInto(broken: string[]): Judge {
-  return new Judge(
+function createReporter(broken: string[]): ViolationReporter {
+  return new ViolationReporter(
     ({ invariant }) => broken.push(invariant),
     (id) => `n${id + 1}`,
   );
@@ -29,7 +29,7 @@ function judgeInto(broken: string[]): Judge {
 describe('the entries that a restart must recover', () => {
   function diskWith(terms: readonly number[]): ShadowDisk {
     const disk = new ShadowDisk();
-    for (const entry of entriesOf(terms)) disk.wroteEntry(entry);
+    for (const entry of createEntries(terms)) disk.wroteEntry(entry);
     disk.syncIssued();
     disk.syncDone();
     return disk;
@@ -61,13 +61,13 @@ describe('the snapshot frequency check', () => {
 
   it('reports a server that is long overdue for a snapshot', () => {
     const broken: string[] = [];
-    new Resources(judgeInto(broken), config).advanced(node(7));
+    new Resources(createReporter(broken), config).advanced(node(7));
     expect(broken).toEqual(['resources-are-bounded']);
   });
 
   it('does not blame a server whose disk is slow to sync a snapshot', () => {
     const broken: string[] = [];
-    const resources = new Resources(judgeInto(broken), config);
+    const resources = new Resources(createReporter(broken), config);
     for (let index = 3; index <= 30; index += 3) {
       resources.snapshotTaken(node(index), index);
       resources.advanced(node(index + 2));
@@ -77,7 +77,7 @@ describe('the snapshot frequency check', () => {
 
   it('does not count a snapshot that was lost in a crash', () => {
     const broken: string[] = [];
-    const resources = new Resources(judgeInto(broken), config);
+    const resources = new Resources(createReporter(broken), config);
     resources.snapshotTaken(node(9), 9);
     resources.started(node(0));
     resources.advanced(node(7));
@@ -88,19 +88,19 @@ describe('the snapshot frequency check', () => {
 describe('the log convergence check', () => {
   /** Counts the violations for an empty follower whose replication session began `agoUs` ago. */
   function unfinished(config: RaftConfig, agoUs: number): number {
-    const cluster = new Cluster(judgeInto([]));
+    const cluster = new Cluster(createReporter([]));
     let nowUs = 0;
-    const convergence = new Convergence(judgeInto([]), config, cluster, () => nowUs);
+    const convergence = new Convergence(createReporter([]), config, cluster, () => nowUs);
     const membership = { voters: [0, 1, 2], outgoing: null, learners: [] };
     const [full, empty] = [new RaftLog(), new RaftLog()];
-    for (const entry of entriesOf([1, 1])) full.append(entry);
+    for (const entry of createEntries([1, 1])) full.append(entry);
     const shared = { currentTerm: 1, membership, inert: false, transferTarget: null };
     const done = { ...shared, log: full, commitIndex: 2, lastApplied: 2 };
     const behind = { ...shared, log: empty, commitIndex: 0, lastApplied: 0 };
     cluster.started({ ...done, id: 0, role: 'leader' } as unknown as RaftView);
     cluster.started({ ...behind, id: 1, role: 'follower' } as unknown as RaftView);
     cluster.started({ ...done, id: 2, role: 'follower' } as unknown as RaftView);
-    convergence.answered(1, 0);
+    convergence.replied(1, 0);
     convergence.addressed(1, { term: 1, session: 1 });
     nowUs = 60_000_000;
     convergence.addressed(1, { term: 1, session: 2 });
@@ -129,21 +129,21 @@ describe('a successful AppendEntries reply', () => {
 });
 
 describe('a server that its latest membership excludes (dissertation §4.2.2)', () => {
-  function leftOut(): HandCluster {
-    const cluster = new HandCluster(3);
+  function startSelfRemoval(): ManualCluster {
+    const cluster = new ManualCluster(3);
     cluster.campaign(0);
     cluster.heartbeat(0);
     cluster.stabilize();
-    expect(cluster.hands[0]!.raft.changeMembership([1, 2], [])).toBeNull();
-    cluster.hands[0]!.settle();
+    expect(cluster.servers[0]!.raft.changeMembership([1, 2], [])).toBeNull();
+    cluster.servers[0]!.settle();
     return cluster;
   }
 
   it('campaigns while that membership is uncommitted, because it may be the only electable server', () => {
-    const cluster = leftOut();
+    const cluster = startSelfRemoval();
     cluster.drop();
-    cluster.hands[0]!.start();
-    const [left, stays] = [cluster.hands[0]!, cluster.hands[1]!];
+    cluster.servers[0]!.start();
+    const [left, stays] = [cluster.servers[0]!, cluster.servers[1]!];
     left.marks.length = 0;
     cluster.campaign(0);
     cluster.stabilize();
@@ -155,11 +155,11 @@ describe('a server that its latest membership excludes (dissertation §4.2.2)', 
   });
 
   it('stops campaigning once that membership is committed', () => {
-    const cluster = leftOut();
+    const cluster = startSelfRemoval();
     cluster.stabilize();
     cluster.heartbeat(0);
-    expect(cluster.hands[0]!.raft.promotable()).toBe(false);
-    expect(cluster.hands[0]!.raft.role).toBe('follower');
+    expect(cluster.servers[0]!.raft.promotable()).toBe(false);
+    expect(cluster.servers[0]!.raft.role).toBe('follower');
   });
 });
 

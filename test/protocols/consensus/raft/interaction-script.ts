@@ -1,100 +1,100 @@
 import { describeMembership } from '../../../../src/protocols/consensus/raft/membership.ts';
-import { HandCluster, entriesOf } from './hand.ts';
-import { append } from './letters.ts';
+import { ManualCluster, createEntries } from './manual-cluster.ts';
+import { append } from './message-builders.ts';
 
 /** Parses `n2` or `2` into a server id. */
-const idOf = (word: string): number => Number(word.replace('n', '')) - 1;
+const parseId = (arg: string): number => Number(arg.replace('n', '')) - 1;
 const nameOf = (id: number): string => `n${id + 1}`;
 
 /** Parses an argument such as `voters=1,2` into a list of ids. */
-function idsOf(words: readonly string[], key: string): number[] {
-  const found = words.find((word) => word.startsWith(`${key}=`))?.slice(key.length + 1) ?? '';
-  return found === '' ? [] : found.split(',').map(idOf);
+function parseIds(args: readonly string[], key: string): number[] {
+  const found = args.find((arg) => arg.startsWith(`${key}=`))?.slice(key.length + 1) ?? '';
+  return found === '' ? [] : found.split(',').map(parseId);
 }
 
 /** Result of a script: its lines, with the output of each command inserted after it. */
-export interface Played {
-  readonly said: string;
+export interface ScriptResult {
+  readonly transcript: string;
   readonly violations: readonly unknown[];
 }
 
 /** Runs a command script against a manually driven cluster. */
 export class InteractionScript {
-  #cluster = new HandCluster(3);
-  readonly #said: string[] = [];
+  #cluster = new ManualCluster(3);
+  readonly #transcript: string[] = [];
 
-  play(text: string): Played {
+  play(text: string): ScriptResult {
     for (const line of text.trimEnd().split('\n')) {
       if (line.startsWith('> ')) continue;
-      this.#said.push(line);
+      this.#transcript.push(line);
       if (line === '' || line.startsWith('#')) continue;
-      const [command = '', ...words] = line.split(' ');
-      this.#run(command, words);
+      const [command = '', ...args] = line.split(' ');
+      this.#run(command, args);
     }
-    return { said: `${this.#said.join('\n')}\n`, violations: this.#cluster.violations };
+    return { transcript: `${this.#transcript.join('\n')}\n`, violations: this.#cluster.violations };
   }
 
-  #run(command: string, words: readonly string[]): void {
+  #run(command: string, args: readonly string[]): void {
     const cluster = this.#cluster;
-    const among = words.filter((word) => /^n?\d+$/.test(word)).map(idOf);
-    const hand = cluster.hands[among[0] ?? 0]!;
+    const among = args.filter((arg) => /^n?\d+$/.test(arg)).map(parseId);
+    const server = cluster.servers[among[0] ?? 0]!;
     switch (command) {
       case 'cluster':
-        this.#begin(words);
+        this.#begin(args);
         return;
       case 'has':
         // `has n2 term=6 1 1 1 4` gives the server this log, as if sent by a leader of that term.
-        this.#fill(words);
+        this.#fill(args);
         return;
       case 'campaign':
-        hand.timeout('election');
+        server.timeout('election');
         return;
       case 'heartbeat':
       case 'check-quorum':
-        hand.timeout(command === 'heartbeat' ? 'heartbeat' : 'checkQuorum');
+        server.timeout(command === 'heartbeat' ? 'heartbeat' : 'checkQuorum');
         return;
       case 'propose':
-        cluster.propose(idOf(words[0]!), words[1]);
+        cluster.propose(parseId(args[0]!), args[1]);
         return;
       case 'time':
-        for (const one of cluster.hands) one.nowUs += Number(words[0]!.replace('ms', '')) * 1_000;
+        for (const one of cluster.servers) one.nowUs += Number(args[0]!.replace('ms', '')) * 1_000;
         return;
       case 'transfer':
-        this.#answer(hand.raft.requestTransfer(among[1]!) ? 'begun' : 'refused');
-        hand.settle();
+        this.#print(server.raft.requestTransfer(among[1]!) ? 'begun' : 'refused');
+        server.settle();
         return;
       case 'members': {
-        const refused = hand.raft.requestMembership(
-          idsOf(words, 'voters'),
-          idsOf(words, 'learners'),
+        const rejection = server.raft.requestMembership(
+          parseIds(args, 'voters'),
+          parseIds(args, 'learners'),
         );
-        this.#answer(refused ?? 'proposed');
-        hand.settle();
+        this.#print(rejection ?? 'proposed');
+        server.settle();
         return;
       }
       case 'leave-joint':
-        hand.step(99, { type: 'LeaveJoint' }, 5);
+        server.step(99, { type: 'LeaveJoint' }, 5);
         return;
       case 'hold-disk':
-        for (const id of among) cluster.hands[id]!.autoSync = false;
+        for (const id of among) cluster.servers[id]!.autoSync = false;
         return;
       case 'sync':
-        for (const id of among) cluster.hands[id]!.sync();
+        for (const id of among) cluster.servers[id]!.sync();
         return;
       case 'sync-one':
         // Completes only the oldest fsync.
-        hand.disk.tokens.shift();
-        hand.disk.settle();
-        hand.raft.synced(null);
+        server.disk.tokens.shift();
+        server.disk.settle();
+        server.raft.synced(null);
         return;
       case 'free-disk':
         for (const id of among) {
-          cluster.hands[id]!.autoSync = true;
-          cluster.hands[id]!.settle();
+          cluster.servers[id]!.autoSync = true;
+          cluster.servers[id]!.settle();
         }
         return;
       case 'deliver':
-        this.#deliver(among, words);
+        this.#deliver(among, args);
         return;
       case 'stabilize':
         cluster.stabilize(cluster.between(among.length === 0 ? undefined : among));
@@ -103,10 +103,10 @@ export class InteractionScript {
         cluster.drop();
         return;
       case 'restart':
-        hand.start();
+        server.start();
         return;
       case 'power-loss':
-        hand.powerLoss();
+        server.powerLoss();
         return;
       case 'mail':
         this.#mail();
@@ -115,8 +115,8 @@ export class InteractionScript {
         this.#log();
         return;
       case 'membership':
-        for (const [id, one] of cluster.hands.entries())
-          this.#answer(`${nameOf(id)} ${describeMembership(one.raft.membership, nameOf)}`);
+        for (const [id, one] of cluster.servers.entries())
+          this.#print(`${nameOf(id)} ${describeMembership(one.raft.membership, nameOf)}`);
         return;
       case 'progress':
         this.#progress(among[0]!);
@@ -126,8 +126,8 @@ export class InteractionScript {
     }
   }
 
-  #answer(text: string): void {
-    this.#said.push(`> ${text}`);
+  #print(text: string): void {
+    this.#transcript.push(`> ${text}`);
   }
 
   #begin([size, ...switches]: readonly string[]): void {
@@ -135,38 +135,38 @@ export class InteractionScript {
       const [key, value] = entry.split('=');
       return [key!, JSON.parse(value!)];
     });
-    this.#cluster = new HandCluster(Number(size), Object.fromEntries(config));
-    for (const hand of this.#cluster.hands) hand.nowUs = 1_000_000;
+    this.#cluster = new ManualCluster(Number(size), Object.fromEntries(config));
+    for (const server of this.#cluster.servers) server.nowUs = 1_000_000;
   }
 
   #fill([name, term, ...terms]: readonly string[]): void {
-    const hand = this.#cluster.hands[idOf(name!)]!;
-    const entries = entriesOf(terms.map(Number));
+    const server = this.#cluster.servers[parseId(name!)]!;
+    const entries = createEntries(terms.map(Number));
     const leaderTerm = Number(term!.replace('term=', ''));
-    const leaderId = (idOf(name!) + 1) % this.#cluster.hands.length;
-    hand.step(leaderId, append({ term: leaderTerm, leaderId, entries }));
-    hand.take();
-    hand.nowUs += 1_000_000;
+    const leaderId = (parseId(name!) + 1) % this.#cluster.servers.length;
+    server.step(leaderId, append({ term: leaderTerm, leaderId, entries }));
+    server.take();
+    server.nowUs += 1_000_000;
   }
 
   /**
    * Delivers the messages in flight once, optionally filtered by recipient and `type=`, and drops
    * the rest.
    */
-  #deliver(among: readonly number[], words: readonly string[]): void {
+  #deliver(among: readonly number[], args: readonly string[]): void {
     const cluster = this.#cluster;
-    const type = words.find((word) => word.startsWith('type='))?.slice(5);
+    const type = args.find((arg) => arg.startsWith('type='))?.slice(5);
     cluster.collect();
-    for (const letter of cluster.mail.splice(0)) {
-      if (among.length > 0 && !among.includes(letter.to)) continue;
-      if (type === undefined || letter.message.type === type) cluster.deliver(letter);
+    for (const envelope of cluster.mail.splice(0)) {
+      if (among.length > 0 && !among.includes(envelope.to)) continue;
+      if (type === undefined || envelope.message.type === type) cluster.deliver(envelope);
     }
   }
 
   #mail(): void {
     const cluster = this.#cluster;
     cluster.collect();
-    if (cluster.mail.length === 0) this.#answer('nothing is under way');
+    if (cluster.mail.length === 0) this.#print('nothing is under way');
     for (const { from, to, message } of cluster.mail) {
       const parts: string[] = [];
       if (message.type === 'AppendEntries')
@@ -182,25 +182,25 @@ export class InteractionScript {
       if ('voteGranted' in message) parts.push(message.voteGranted ? 'granted' : 'refused');
       if (message.type === 'InstallSnapshot') parts.push(`to ${message.lastIncludedIndex}`);
       const term = 'term' in message ? ` t${message.term}` : '';
-      this.#answer(
+      this.#print(
         `${nameOf(from)} to ${nameOf(to)} ${message.type}${term} ${parts.join(', ')}`.trimEnd(),
       );
     }
   }
 
   #log(): void {
-    for (const [id, hand] of this.#cluster.hands.entries()) {
-      const { role, currentTerm, commitIndex } = hand.raft;
-      this.#answer(
-        `${nameOf(id)} ${role} t${currentTerm} [${hand.terms().join(' ')}] commit ${commitIndex}`,
+    for (const [id, server] of this.#cluster.servers.entries()) {
+      const { role, currentTerm, commitIndex } = server.raft;
+      this.#print(
+        `${nameOf(id)} ${role} t${currentTerm} [${server.terms().join(' ')}] commit ${commitIndex}`,
       );
     }
   }
 
   #progress(id: number): void {
-    const { progress } = this.#cluster.hands[id]!.raft;
+    const { progress } = this.#cluster.servers[id]!.raft;
     for (const [peer, one] of progress.entries())
       if (one !== undefined && peer !== id)
-        this.#answer(`${nameOf(peer)} ${one.mode} match ${one.matchIndex} next ${one.nextIndex}`);
+        this.#print(`${nameOf(peer)} ${one.mode} match ${one.matchIndex} next ${one.nextIndex}`);
   }
 }

@@ -9,7 +9,7 @@ describe('interaction scripts produce the expected output', () => {
   it.each(readdirSync(FOLDER))('%s', async (file) => {
     const url = new URL(file, FOLDER);
     const text = readFileSync(url, 'utf8');
-    const { said, violations } = new InteractionScript().play(text);
+    const { transcript: said, violations } = new InteractionScript().play(text);
     expect(violations).toEqual([]);
     await expect(said).toMatchFileSnapshot(fileURLToPath(url));
   });

@@ -5,20 +5,20 @@ import {
   readSubject,
   withDocument,
 } from '../../../../src/search/documents/document.ts';
-import { violationsOf } from '../../../../src/search/campaign/signature.ts';
+import { listViolations } from '../../../../src/search/campaign/signature.ts';
 import { directedDocument } from '../../../../src/search/strategies/directed.ts';
 import { runScenario } from '../../../../src/scenario/run/run.ts';
 import { bugs } from '../../../../src/protocols/consensus/raft/bugs.ts';
 import { invariants } from '../../../../src/protocols/consensus/raft/invariants.ts';
-import { campaignRun } from './campaign.ts';
-import { HandCluster } from './hand.ts';
+import { runCampaign } from './campaign.ts';
+import { ManualCluster } from './manual-cluster.ts';
 import { World } from './world.ts';
-import { zooOptions } from './zoo-options.ts';
+import { getMutantOptions } from './mutant-options.ts';
 
 const SEEDS = 80;
 
 /** For each invariant, a bug that it detects first in some run with random faults. */
-const firstToSee: Readonly<Record<string, string>> = {
+const firstToDetect: Readonly<Record<string, string>> = {
   'election-safety': 'leader-keeps-office',
   'election-quorum': 'pre-votes-counted',
   'one-vote-a-term': 'double-vote',
@@ -50,34 +50,34 @@ const firstToSee: Readonly<Record<string, string>> = {
 };
 
 /** Scripts for two invariants that random faults rarely trigger. */
-const byScript: Readonly<Record<string, () => HandCluster>> = {
+const byScript: Readonly<Record<string, () => ManualCluster>> = {
   'own-term-commit': () => {
-    const cluster = new HandCluster(3, { entriesPerAppend: 1, pipeline: false }, 'figure-8');
+    const cluster = new ManualCluster(3, { entriesPerAppend: 1, pipeline: false }, 'figure-8');
     cluster.campaign(0);
     cluster.propose(0, 'old');
-    cluster.hands[0]!.timeout('heartbeat');
+    cluster.servers[0]!.timeout('heartbeat');
     cluster.drop();
-    cluster.hands[0]!.start();
+    cluster.servers[0]!.start();
     // Only the old entry reaches the other servers, and the leader of the next term commits it by
     // counting.
-    cluster.hands[0]!.timeout('election');
+    cluster.servers[0]!.timeout('election');
     cluster.stabilize(({ to, message }) => {
       if (message.type !== 'AppendEntries') return true;
-      const { lastIndex } = cluster.hands[to]!.raft.log;
+      const { lastIndex } = cluster.servers[to]!.raft.log;
       return lastIndex < 2 || message.entries.every(({ index }) => index <= 2);
     });
     return cluster;
   },
   'lease-is-exclusive': () => {
     const config = { reads: 'lease', checkQuorum: true, stickyLeader: true };
-    const cluster = new HandCluster(3, config, 'lease-without-stickiness');
-    for (const hand of cluster.hands) hand.nowUs = 1_000_000;
+    const cluster = new ManualCluster(3, config, 'lease-without-stickiness');
+    for (const server of cluster.servers) server.nowUs = 1_000_000;
     cluster.campaign(0);
     cluster.heartbeat(0);
     cluster.heartbeat(0);
     cluster.campaign(1, [1, 2]);
     const read = { session: 0, sequence: 0, f: 'read', key: 'x', value: null };
-    cluster.hands[0]!.step(99, { type: 'ClientRequest', ...read }, 3);
+    cluster.servers[0]!.step(99, { type: 'ClientRequest', ...read }, 3);
     return cluster;
   },
 };
@@ -97,31 +97,34 @@ const firstInScenarios: Readonly<Record<string, readonly [bug: string, fromSeed:
   'handovers-succeed': ['stickiness-blocks-transfer', 25],
 };
 
-const CALM = new URL('../../../../scenarios/raft/calm-after-faults.yaml', import.meta.url);
+const RECOVERY_SCENARIO = new URL(
+  '../../../../scenarios/raft/calm-after-faults.yaml',
+  import.meta.url,
+);
 
 /** Returns the first property that a directed run violates. */
 function firstViolated(id: string, seed: string): string | undefined {
-  const subject = readSubject(readFileSync(CALM, 'utf8'), 'calm-after-faults.yaml');
+  const subject = readSubject(readFileSync(RECOVERY_SCENARIO, 'utf8'), 'calm-after-faults.yaml');
   const { setup = {} } = bugs.find((bug) => bug.id === id)!;
   const document = { ...directedDocument(subject, setup, seed), bug: id };
   const scenario = compileDocument(withDocument(subject, document));
-  return violationsOf(runScenario(scenario, { seed }))[0]?.property;
+  return listViolations(runScenario(scenario, { seed }))[0]?.property;
 }
 
 describe('no invariant is redundant', () => {
   it('each has a bug that it detects first', () => {
     const covered = new Set([
-      ...Object.keys(firstToSee),
+      ...Object.keys(firstToDetect),
       ...Object.keys(byScript),
       ...Object.keys(firstInScenarios),
     ]);
     expect(covered).toEqual(new Set(invariants.map(({ name }) => name)));
   });
 
-  it.each(Object.entries(firstToSee))('%s is the first to detect %s', (invariant, id) => {
-    const options = zooOptions(bugs.find((bug) => bug.id === id)!);
+  it.each(Object.entries(firstToDetect))('%s is the first to detect %s', (invariant, id) => {
+    const options = getMutantOptions(bugs.find((bug) => bug.id === id)!);
     let seed = 0;
-    while (seed < SEEDS && campaignRun(`zoo/${id}/${seed}`, options).found !== invariant) seed += 1;
+    while (seed < SEEDS && runCampaign(`zoo/${id}/${seed}`, options).found !== invariant) seed += 1;
     expect(seed).toBeLessThan(SEEDS);
   });
 
@@ -143,7 +146,7 @@ describe('the invariants and the history checker are consistent', () => {
   /** Returns both results for one run, which continues after a violation. */
   function verdicts(seed: string, bug: string | null): { inside: boolean; outside: boolean } {
     const definition = bugs.find(({ id }) => id === bug);
-    const options = definition === undefined ? {} : zooOptions(definition);
+    const options = definition === undefined ? {} : getMutantOptions(definition);
     const world = new World({ seed, servers: 5, clients: 4, ...options });
     const { faults = 'default' } = options;
     const schedule =

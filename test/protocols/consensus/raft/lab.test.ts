@@ -40,7 +40,7 @@ describe('elections (Lab 3A)', () => {
     const cluster = lab('many', 7);
     cluster.leader();
     for (let round = 0; round < 10; round += 1) {
-      const away = [0, 1, 2].map(() => cluster.draw(7));
+      const away = [0, 1, 2].map(() => cluster.randomBelow(7));
       cluster.disconnect(...away);
       cluster.leader();
       cluster.connect(...away);
@@ -138,7 +138,7 @@ describe('agreement (Lab 3B)', () => {
     cluster.agree('a', 3);
     const first = cluster.leader();
     cluster.disconnect(first);
-    for (const vain of ['v', 'w', 'x']) expect(cluster.start(first, vain)).not.toBeNull();
+    for (const command of ['v', 'w', 'x']) expect(cluster.start(first, command)).not.toBeNull();
     cluster.agree('b', 2);
     const second = cluster.leader();
     cluster.disconnect(second);
@@ -269,13 +269,15 @@ describe('persistence (Lab 3C)', () => {
       let leader: number | null = null;
       for (const id of cluster.servers)
         if (!away.has(id) && cluster.start(id, round) !== null) leader = id;
-      cluster.sleep(cluster.draw(10) === 0 ? cluster.draw(500_000) : cluster.draw(13_000));
-      if (leader !== null && (!unreliable || cluster.draw(2) === 0)) {
+      cluster.sleep(
+        cluster.randomBelow(10) === 0 ? cluster.randomBelow(500_000) : cluster.randomBelow(13_000),
+      );
+      if (leader !== null && (!unreliable || cluster.randomBelow(2) === 0)) {
         away.add(leader);
         if (unreliable) cluster.disconnect(leader);
         else cluster.crash(leader);
       }
-      while (away.size > 2) bring([...away][cluster.draw(away.size)]!);
+      while (away.size > 2) bring([...away][cluster.randomBelow(away.size)]!);
     }
     for (const id of [...away]) bring(id);
     cluster.unreliable(0, 0);
@@ -307,13 +309,13 @@ describe('persistence (Lab 3C)', () => {
       if (lossy) cluster.unreliable(100_000, 27_000);
       cluster.world.keepBusy(9_000_000);
       for (let round = 0; round < 20; round += 1) {
-        if (cluster.draw(1_000) < 200) cluster.disconnect(cluster.draw(5));
-        if (cluster.draw(1_000) < 500) {
-          const id = cluster.draw(5);
+        if (cluster.randomBelow(1_000) < 200) cluster.disconnect(cluster.randomBelow(5));
+        if (cluster.randomBelow(1_000) < 500) {
+          const id = cluster.randomBelow(5);
           cluster.restart(id);
           cluster.connect(id);
         }
-        if (cluster.draw(1_000) < 200) cluster.crash(cluster.draw(5));
+        if (cluster.randomBelow(1_000) < 200) cluster.crash(cluster.randomBelow(5));
         cluster.sleep(350_000);
       }
       cluster.unreliable(0, 0);
@@ -334,7 +336,7 @@ describe('snapshots (Lab 3D)', () => {
   const small = { snapshotEvery: EVERY, snapshotChunk: 3 };
 
   /** Returns the largest number of uncompacted entries on any running server. */
-  function kept(cluster: Lab): number {
+  function maxLogSize(cluster: Lab): number {
     return Math.max(
       ...cluster.servers
         .filter((id) => cluster.world.up(id))
@@ -368,10 +370,10 @@ describe('snapshots (Lab 3D)', () => {
       if (away === 'crash') cluster.crash(victim);
       if (away !== null) cluster.agree(`first ${round}`, 2);
       const sender = cluster.leader();
-      for (let count = 0; count < EVERY + cluster.draw(EVERY); count += 1)
+      for (let count = 0; count < EVERY + cluster.randomBelow(EVERY); count += 1)
         cluster.start(sender, `${round}/${count}`);
       cluster.agree(`last ${round}`, away === null ? 3 : 2);
-      expect(kept(cluster)).toBeLessThan(4 * EVERY);
+      expect(maxLogSize(cluster)).toBeLessThan(4 * EVERY);
       if (away === 'cut') cluster.connect(victim);
       if (away === 'crash') cluster.restart(victim);
       cluster.agree(`all ${round}`, away === null ? 3 : 2);

@@ -2,15 +2,15 @@ import { expect } from 'vitest';
 import type { Entry } from '../../../../src/protocols/consensus/raft/entry.ts';
 import type { Message } from '../../../../src/sim/engine/env.ts';
 import type { LinkRule } from '../../../../src/sim/network/link.ts';
-import { latencySampler } from '../../../../src/sim/network/latency.ts';
-import { valueIn } from './hand.ts';
+import { createLatencySampler } from '../../../../src/sim/network/latency.ts';
+import { getWrittenValue } from './manual-cluster.ts';
 import { World } from './world.ts';
 import type { WorldOptions } from './world.ts';
 
 const ELECTION_US = 500_000;
 const AGREEMENT_US = 20_000_000;
 /** Call id for commands that no client is waiting for. */
-const NOBODYS_CALL = 1_000_000;
+const UNUSED_CALL_ID = 1_000_000;
 
 export interface Started {
   readonly index: number;
@@ -34,10 +34,10 @@ export class Lab {
     this.world = new World({ unsynced: 'none', ...options });
     this.applied = this.world.servers.map(() => new Map<number, Entry>());
     const monitor = this.world.monitor!;
-    const judge = monitor.applied.bind(monitor);
+    const checkApplied = monitor.applied.bind(monitor);
     monitor.applied = (node, entry, result, stateHash) => {
       this.applied[node.id]!.set(entry.index, entry);
-      judge(node, entry, result, stateHash);
+      checkApplied(node, entry, result, stateHash);
     };
   }
 
@@ -45,7 +45,7 @@ export class Lab {
     return this.world.servers;
   }
 
-  draw(below: number): number {
+  randomBelow(below: number): number {
     return this.world.simulation.streams.get('test/lab').below(below);
   }
 
@@ -142,7 +142,7 @@ export class Lab {
             duplicatePpm: 0,
             corruptPpm: 0,
             reorderPpm: 0,
-            delay: latencySampler({ kind: 'uniform', minUs: 0, maxUs: delayUs }),
+            delay: createLatencySampler({ kind: 'uniform', minUs: 0, maxUs: delayUs }),
             effect: this.#effect,
           };
     for (const from of servers)
@@ -173,7 +173,7 @@ export class Lab {
       if (server.role !== 'leader') return;
       const { lastIndex } = server.log;
       const request = { session: 0, sequence: 0, f: 'write', key: 'x', value } as const;
-      server.step(this.world.clients[0]!, { type: 'ClientRequest', ...request }, NOBODYS_CALL);
+      server.step(this.world.clients[0]!, { type: 'ClientRequest', ...request }, UNUSED_CALL_ID);
       if (server.log.lastIndex > lastIndex)
         started = { index: lastIndex + 1, term: server.currentTerm };
     });
@@ -186,7 +186,7 @@ export class Lab {
    */
   leader(): number {
     let found: number[] = [];
-    for (let look = 0; look < 100 && found.length !== 1; look += 1) {
+    for (let attempt = 0; attempt < 100 && found.length !== 1; attempt += 1) {
       this.sleep(100_000);
       const leaders = this.servers.filter(
         (id) =>
@@ -214,7 +214,7 @@ export class Lab {
   appliedAt(index: number): { readonly count: number; readonly value: unknown } {
     const entries = this.applied.flatMap((map) => map.get(index) ?? []);
     for (const { term } of entries) expect(term).toBe(entries[0]!.term);
-    return { count: entries.length, value: valueIn(entries[0]) };
+    return { count: entries.length, value: getWrittenValue(entries[0]) };
   }
 
   /**
@@ -232,7 +232,7 @@ export class Lab {
         this.sleep(50_000);
         continue;
       }
-      for (let look = 0; look < 100; look += 1) {
+      for (let attempt = 0; attempt < 100; attempt += 1) {
         const { count, value: found } = this.appliedAt(index);
         if (count >= expected && found === value) return index;
         this.sleep(20_000);
@@ -249,7 +249,7 @@ export class Lab {
       entries
         .sort((a, b) => a.index - b.index)
         .filter(({ command }) => command !== null)
-        .map(valueIn),
+        .map(getWrittenValue),
     );
   }
 

@@ -7,11 +7,11 @@ const DOWN_US = 400_000;
  * Number of events after the response at which to crash too, while the followers still learn of the
  * commit.
  */
-const AFTERWARDS = 30;
+const EXTRA_EVENTS = 30;
 
 type Crash = 'kill' | 'power loss';
 
-interface Told {
+interface UpdateResult {
   /** Number of events from the request to its response. */
   readonly events: number;
   readonly outcome: string;
@@ -23,7 +23,7 @@ interface Told {
  * Runs one update and crashes the leader `at` events after the request, or never if `at` is null.
  * The leader then restarts and the client reads. Safety is checked in every run.
  */
-function story(crash: Crash, sessions: boolean, at: number | null): Told {
+function runUpdate(crash: Crash, sessions: boolean, at: number | null): UpdateResult {
   const world = new World({
     seed: 'every-event',
     servers: 5,
@@ -68,13 +68,13 @@ describe('a leader crash after every event of one update', () => {
   ])(
     '%s, sessions %s: all servers agree, and the update takes effect at most once',
     (crash, sessions) => {
-      const { events, outcome } = story(crash, sessions, null);
+      const { events, outcome } = runUpdate(crash, sessions, null);
       expect(outcome).toBe('ok');
       const states = new Map<string, number>();
-      const last = events + AFTERWARDS;
+      const last = events + EXTRA_EVENTS;
       for (let at = 0; at <= last; at += 1) {
-        const told = story(crash, sessions, at);
-        const seen = `${told.outcome}: ${String(told.state)}`;
+        const result = runUpdate(crash, sessions, at);
+        const seen = `${result.outcome}: ${String(result.state)}`;
         states.set(seen, (states.get(seen) ?? 0) + 1);
       }
       // With a session, the client retries until it succeeds. Without one, the outcome may be

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 
 import type { Membership } from '../../../../src/protocols/consensus/raft/membership.ts';
 import {
-  nextTowards,
+  planNextChange,
   parseMembershipSteps,
 } from '../../../../src/protocols/consensus/raft/membership-steps.ts';
 import { matchMessage } from '../../../message.ts';
@@ -14,11 +14,11 @@ const NAMES = ['n0', 'n1', 'n2', 'n3'];
 const idOf = (name: string) => NAMES.indexOf(name);
 
 /** Returns the memberships that a leader passes through to complete the steps. */
-function way(steps: unknown, before: Voting, atOnce = false) {
+function listMemberships(steps: unknown, before: Voting, atOnce = false) {
   const seen: Voting[] = [];
   let now: Membership = { outgoing: null, ...before };
   for (;;) {
-    const next = nextTowards(parseMembershipSteps(steps), now, idOf, atOnce);
+    const next = planNextChange(parseMembershipSteps(steps), now, idOf, atOnce);
     if (next === null) return seen;
     seen.push(next);
     now = { outgoing: null, ...next };
@@ -27,23 +27,25 @@ function way(steps: unknown, before: Voting, atOnce = false) {
 
 describe('a scheduled membership change', () => {
   it('removes the named server', () => {
-    expect(way([{ at: '1s', remove: 'n0' }], { voters: [0, 1, 2], learners: [] })).toEqual([
-      { voters: [1, 2], learners: [] },
-    ]);
+    expect(
+      listMemberships([{ at: '1s', remove: 'n0' }], { voters: [0, 1, 2], learners: [] }),
+    ).toEqual([{ voters: [1, 2], learners: [] }]);
   });
 
   it('adds a server as a learner first', () => {
-    expect(way([{ at: '1s', add: 'n3' }], { voters: [0, 1, 2], learners: [] })).toEqual([
-      { voters: [0, 1, 2], learners: [3] },
-      { voters: [0, 1, 2, 3], learners: [] },
-    ]);
+    expect(listMemberships([{ at: '1s', add: 'n3' }], { voters: [0, 1, 2], learners: [] })).toEqual(
+      [
+        { voters: [0, 1, 2], learners: [3] },
+        { voters: [0, 1, 2, 3], learners: [] },
+      ],
+    );
   });
 
   it('changes one voter at a time, or all at once with joint consensus', () => {
     const steps = [{ at: '1s', remove: ['n0', 'n1'] }];
     const before = { voters: [0, 1, 2, 3], learners: [] };
-    expect(way(steps, before)).toHaveLength(2);
-    expect(way(steps, before, true)).toEqual([{ voters: [2, 3], learners: [] }]);
+    expect(listMemberships(steps, before)).toHaveLength(2);
+    expect(listMemberships(steps, before, true)).toEqual([{ voters: [2, 3], learners: [] }]);
   });
 
   it('uses the later of two steps for the same server', () => {
@@ -51,7 +53,7 @@ describe('a scheduled membership change', () => {
       { at: '5s', add: 'n0' },
       { at: '1s', remove: 'n0' },
     ];
-    expect(way(steps, { voters: [0, 1, 2], learners: [] })).toEqual([]);
+    expect(listMemberships(steps, { voters: [0, 1, 2], learners: [] })).toEqual([]);
   });
 
   /**

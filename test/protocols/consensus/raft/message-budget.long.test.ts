@@ -5,7 +5,7 @@ const SERVERS = 3;
 const CLIENT = SERVERS;
 
 /** Starts an idle cluster whose servers and client know the leader. */
-function settled(config: Readonly<Record<string, unknown>> = {}): World {
+function startCluster(config: Readonly<Record<string, unknown>> = {}): World {
   const world = new World({ seed: 'budget', config });
   world.runUntil('a leader', () => world.leader() !== null, 200_000_000);
   expect(world.do(CLIENT, 'write', 'x', 0).type).toBe('ok');
@@ -14,7 +14,7 @@ function settled(config: Readonly<Record<string, unknown>> = {}): World {
 }
 
 /** Counts the messages sent while `act` runs, including client messages. */
-function sent(world: World, act: () => void): number {
+function countMessages(world: World, act: () => void): number {
   const before = world.network.sent;
   act();
   return world.network.sent - before;
@@ -23,7 +23,7 @@ function sent(world: World, act: () => void): number {
 describe('message budgets, in the style of MIT 6.5840 Lab 3', () => {
   it('the first election takes at most 30 messages', () => {
     const world = new World({ seed: 'election', clients: 0 });
-    const count = sent(world, () => {
+    const count = countMessages(world, () => {
       world.runUntil('a leader', () => world.leader() !== null);
     });
     expect(count).toBeGreaterThanOrEqual(SERVERS - 1);
@@ -31,8 +31,8 @@ describe('message budgets, in the style of MIT 6.5840 Lab 3', () => {
   });
 
   it('an idle second with ten heartbeats takes at most 60 messages', () => {
-    const world = settled({ heartbeat: '100ms', electionTimeout: ['400ms', '800ms'] });
-    const count = sent(world, () => {
+    const world = startCluster({ heartbeat: '100ms', electionTimeout: ['400ms', '800ms'] });
+    const count = countMessages(world, () => {
       world.runFor(1_000_000);
     });
     expect(count).toBeGreaterThanOrEqual(30);
@@ -40,8 +40,8 @@ describe('message budgets, in the style of MIT 6.5840 Lab 3', () => {
   });
 
   it('ten sequential writes take at most (10 + 1 + 3) x 3 messages between servers', () => {
-    const world = settled({ heartbeat: '10s', electionTimeout: ['60s', '61s'] });
-    const count = sent(world, () => {
+    const world = startCluster({ heartbeat: '10s', electionTimeout: ['60s', '61s'] });
+    const count = countMessages(world, () => {
       for (let value = 1; value <= 10; value += 1) world.do(CLIENT, 'write', 'x', value);
     });
     // Subtract the client's request and response for each write.
@@ -57,8 +57,13 @@ describe('message budgets, in the style of MIT 6.5840 Lab 3', () => {
   ])(
     'a read with %s %j takes %i messages besides the request and response',
     (reads, more, servers) => {
-      const world = settled({ reads, ...more, heartbeat: '2s', electionTimeout: ['60s', '61s'] });
-      const count = sent(world, () => {
+      const world = startCluster({
+        reads,
+        ...more,
+        heartbeat: '2s',
+        electionTimeout: ['60s', '61s'],
+      });
+      const count = countMessages(world, () => {
         world.do(CLIENT, 'read', 'x');
       });
       expect(count - 2).toBe(servers);
@@ -66,7 +71,7 @@ describe('message budgets, in the style of MIT 6.5840 Lab 3', () => {
   );
 
   it('a command is sent to each follower once', () => {
-    const world = settled({ heartbeat: '10s', electionTimeout: ['60s', '61s'] });
+    const world = startCluster({ heartbeat: '10s', electionTimeout: ['60s', '61s'] });
     const carried = new Map<number, number>();
     const { observer } = world.simulation;
     world.simulation.observer = {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { ConfigError } from '../../../../src/protocols/kit/protocol.ts';
 import { raft } from '../../../../src/protocols/consensus/raft/index.ts';
-import { campaignRun } from './campaign.ts';
+import { runCampaign } from './campaign.ts';
 
 type Row = Readonly<Record<string, unknown>>;
 
@@ -48,14 +48,14 @@ function pairwise(): number[][] {
     const row: (number | undefined)[] = names.map(() => undefined);
     row[first![0]!] = first![1];
     row[second![0]!] = second![1];
-    const meets = (at: number, value: number): number =>
+    const countNewPairs = (at: number, value: number): number =>
       row.filter((other, b) => {
         if (other === undefined || b === at) return false;
         return open.has(at < b ? pair(at, value, b, other) : pair(b, other, at, value));
       }).length;
     for (let at = 0; at < names.length; at += 1)
       row[at] ??= values[at]!.reduce((best, value) =>
-        meets(at, value) > meets(at, best) ? value : best,
+        countNewPairs(at, value) > countNewPairs(at, best) ? value : best,
       );
     const full = row.map((value) => value ?? 0);
     for (let a = 0; a < names.length; a += 1)
@@ -65,7 +65,7 @@ function pairwise(): number[][] {
   return rows;
 }
 
-const configOf = (row: readonly number[]): Row =>
+const toConfig = (row: readonly number[]): Row =>
   row.reduce<Row>((config, value, at) => ({ ...config, ...switches[names[at]!]![value] }), {});
 
 describe('pairwise option coverage of correct Raft under the default faults', () => {
@@ -75,16 +75,16 @@ describe('pairwise option coverage of correct Raft under the default faults', ()
     expect(rows.length).toBeGreaterThanOrEqual(16);
     expect(rows.length).toBeLessThan(40);
     for (const row of rows)
-      expect(() => raft.parseConfig(configOf(row), 5)).not.toThrow(ConfigError);
+      expect(() => raft.parseConfig(toConfig(row), 5)).not.toThrow(ConfigError);
   });
 
   it.each(rows.map((row) => [row.join(''), row] as const))('%s passes all checks', (name, row) => {
     for (let seed = 0; seed < 3; seed += 1) {
-      const { world, found } = campaignRun(`pair/${name}/${seed}`, { config: configOf(row) });
-      expect({ found, violations: world.violations, config: configOf(row) }).toEqual({
+      const { world, found } = runCampaign(`pair/${name}/${seed}`, { config: toConfig(row) });
+      expect({ found, violations: world.violations, config: toConfig(row) }).toEqual({
         found: null,
         violations: [],
-        config: configOf(row),
+        config: toConfig(row),
       });
     }
   });

@@ -1,40 +1,40 @@
 import type { ClientReply } from '../../../../src/protocols/consensus/key-value/index.ts';
 import { describe, expect, it } from 'vitest';
-import { HandCluster } from './hand.ts';
+import { ManualCluster } from './manual-cluster.ts';
 
 const [S1, S2, S3] = [0, 1, 2] as const;
 const lease = { reads: 'lease', checkQuorum: true, stickyLeader: true };
 
-function led(config: Readonly<Record<string, unknown>> = {}, size = 3): HandCluster {
-  const cluster = new HandCluster(size, config);
-  for (const hand of cluster.hands) hand.nowUs = 1_000_000;
+function startCluster(config: Readonly<Record<string, unknown>> = {}, size = 3): ManualCluster {
+  const cluster = new ManualCluster(size, config);
+  for (const server of cluster.servers) server.nowUs = 1_000_000;
   cluster.campaign(S1);
   cluster.heartbeat(S1);
   cluster.heartbeat(S1);
   cluster.propose(S1, 7);
   cluster.stabilize();
-  cluster.hands[S1]!.replies.length = 0;
+  cluster.servers[S1]!.replies.length = 0;
   return cluster;
 }
 
-function read(cluster: HandCluster, id: number, call = 3): void {
-  cluster.hands[id]!.step(
+function read(cluster: ManualCluster, id: number, call = 3): void {
+  cluster.servers[id]!.step(
     99,
     { type: 'ClientRequest', session: 0, sequence: 0, f: 'read', key: 'x', value: null },
     call,
   );
 }
 
-function answers(cluster: HandCluster, id: number): Pick<ClientReply, 'status' | 'value'>[] {
-  return cluster.hands[id]!.replies.map(({ reply: { status, value } }) => ({ status, value }));
+function getResponses(cluster: ManualCluster, id: number): Pick<ClientReply, 'status' | 'value'>[] {
+  return cluster.servers[id]!.replies.map(({ reply: { status, value } }) => ({ status, value }));
 }
 
 const SEVEN = { status: 'ok', value: 7 };
 
 describe('ReadIndex (dissertation §6.4)', () => {
   it('a follower requests a read index only after its term is durable (Raft Figure 2)', () => {
-    const cluster = led({ followerReads: true });
-    const follower = cluster.hands[S2]!;
+    const cluster = startCluster({ followerReads: true });
+    const follower = cluster.servers[S2]!;
     follower.autoSync = false;
     cluster.campaign(S3, [S3, S1]);
     cluster.heartbeat(S3);
@@ -46,30 +46,30 @@ describe('ReadIndex (dissertation §6.4)', () => {
   });
 
   it('confirms leadership with a quorum and responds without appending to the log', () => {
-    const cluster = led();
-    const last = cluster.hands[S1]!.raft.log.lastIndex;
+    const cluster = startCluster();
+    const last = cluster.servers[S1]!.raft.log.lastIndex;
     read(cluster, S1);
-    expect(answers(cluster, S1)).toEqual([]);
+    expect(getResponses(cluster, S1)).toEqual([]);
     cluster.stabilize();
-    expect(answers(cluster, S1)).toEqual([SEVEN]);
-    expect(cluster.hands[S1]!.raft.log.lastIndex).toBe(last);
+    expect(getResponses(cluster, S1)).toEqual([SEVEN]);
+    expect(cluster.servers[S1]!.raft.log.lastIndex).toBe(last);
   });
 
   it('replies to heartbeats sent before the read do not confirm it', () => {
-    const cluster = led();
-    cluster.hands[S1]!.timeout('heartbeat');
+    const cluster = startCluster();
+    cluster.servers[S1]!.timeout('heartbeat');
     cluster.collect();
-    for (const letter of cluster.mail.splice(0)) cluster.deliver(letter);
+    for (const envelope of cluster.mail.splice(0)) cluster.deliver(envelope);
     cluster.collect();
     const early = cluster.mail.splice(0);
     read(cluster, S1);
     cluster.drop();
-    for (const letter of early) cluster.deliver(letter);
-    expect(answers(cluster, S1)).toEqual([]);
+    for (const envelope of early) cluster.deliver(envelope);
+    expect(getResponses(cluster, S1)).toEqual([]);
   });
 
   it('one round serves all earlier reads, and later reads share the next round', () => {
-    const cluster = led();
+    const cluster = startCluster();
     read(cluster, S1, 1);
     cluster.collect();
     const firstRound = cluster.mail.splice(0);
@@ -78,76 +78,76 @@ describe('ReadIndex (dissertation §6.4)', () => {
     read(cluster, S1, 3);
     cluster.collect();
     expect(cluster.mail).toEqual([]);
-    for (const letter of firstRound) cluster.deliver(letter);
+    for (const envelope of firstRound) cluster.deliver(envelope);
     cluster.stabilize();
-    expect(cluster.hands[S1]!.replies.map(({ call }) => call)).toEqual([1, 2, 3]);
+    expect(cluster.servers[S1]!.replies.map(({ call }) => call)).toEqual([1, 2, 3]);
   });
 
   it('the next heartbeat confirms a read whose round was lost', () => {
-    const cluster = led();
+    const cluster = startCluster();
     read(cluster, S1);
     cluster.drop();
     cluster.heartbeat(S1);
-    expect(answers(cluster, S1)).toEqual([SEVEN]);
+    expect(getResponses(cluster, S1)).toEqual([SEVEN]);
   });
 
   it('a new leader waits until it has committed an entry in its term', () => {
-    const cluster = led();
-    cluster.hands[S2]!.timeout('election');
+    const cluster = startCluster();
+    cluster.servers[S2]!.timeout('election');
     cluster.stabilize(({ message }) => message.type.startsWith('RequestVote'));
-    expect(cluster.hands[S2]!.raft.role).toBe('leader');
+    expect(cluster.servers[S2]!.raft.role).toBe('leader');
     cluster.drop();
     read(cluster, S2);
-    expect(answers(cluster, S2)).toEqual([]);
+    expect(getResponses(cluster, S2)).toEqual([]);
     cluster.heartbeat(S2);
     cluster.heartbeat(S2);
-    expect(answers(cluster, S2)).toEqual([SEVEN]);
+    expect(getResponses(cluster, S2)).toEqual([SEVEN]);
   });
 
   it('a deposed leader rejects its pending reads', () => {
-    const cluster = led();
+    const cluster = startCluster();
     read(cluster, S1);
     cluster.drop();
     cluster.campaign(S2);
-    expect(answers(cluster, S1)).toEqual([{ status: 'notLeader', value: null }]);
+    expect(getResponses(cluster, S1)).toEqual([{ status: 'notLeader', value: null }]);
   });
 
   it('a single-server cluster responds immediately', () => {
-    const cluster = new HandCluster(1);
-    cluster.hands[S1]!.timeout('election');
+    const cluster = new ManualCluster(1);
+    cluster.servers[S1]!.timeout('election');
     read(cluster, S1);
-    expect(answers(cluster, S1)).toEqual([{ status: 'ok', value: null }]);
+    expect(getResponses(cluster, S1)).toEqual([{ status: 'ok', value: null }]);
   });
 });
 
 describe('follower reads', () => {
   it('get the read index from the leader and wait until it is applied locally', () => {
-    const cluster = led({ followerReads: true });
+    const cluster = startCluster({ followerReads: true });
     cluster.propose(S1, 8);
     cluster.stabilize(cluster.between([S1, S3]));
     read(cluster, S2);
     cluster.stabilize(cluster.between([S1, S3]));
-    expect(answers(cluster, S2)).toEqual([]);
+    expect(getResponses(cluster, S2)).toEqual([]);
     read(cluster, S2);
     cluster.stabilize(
       ({ message }) => message.type !== 'AppendEntries' || message.entries.length === 0,
     );
-    expect(answers(cluster, S2)).toEqual([]);
+    expect(getResponses(cluster, S2)).toEqual([]);
     cluster.heartbeat(S1);
     cluster.heartbeat(S1);
-    expect(answers(cluster, S2)).toContainEqual({ status: 'ok', value: 8 });
+    expect(getResponses(cluster, S2)).toContainEqual({ status: 'ok', value: 8 });
   });
 
   it('use new tickets after a restart, so a late reply cannot release a newer read', () => {
-    const cluster = led({ followerReads: true });
+    const cluster = startCluster({ followerReads: true });
     read(cluster, S2);
     cluster.stabilize(({ message }) => message.type !== 'ReadIndexReply');
     const tickets = new Set<number>();
     for (let boot = 0; boot < 3; boot += 1) {
-      cluster.hands[S2]!.start();
+      cluster.servers[S2]!.start();
       cluster.heartbeat(S1);
       read(cluster, S2);
-      for (const request of cluster.hands[S2]!.takeOf('ReadIndexRequest')) {
+      for (const request of cluster.servers[S2]!.takeOf('ReadIndexRequest')) {
         expect(tickets).not.toContain(request.ticket);
         tickets.add(request.ticket);
       }
@@ -158,48 +158,48 @@ describe('follower reads', () => {
 
 describe('lease reads (dissertation §6.4.1)', () => {
   it('are served immediately while the lease is valid', () => {
-    const cluster = led(lease);
+    const cluster = startCluster(lease);
     cluster.heartbeat(S1);
     read(cluster, S1);
-    expect(answers(cluster, S1)).toEqual([SEVEN]);
+    expect(getResponses(cluster, S1)).toEqual([SEVEN]);
   });
 
   it('expire relative to the send time of the confirmed round, minus the drift of both clocks', () => {
-    const cluster = led({ ...lease, clockDriftPpm: 100_000 });
+    const cluster = startCluster({ ...lease, clockDriftPpm: 100_000 });
     cluster.heartbeat(S1);
-    const sentUs = cluster.hands[S1]!.nowUs;
+    const sentUs = cluster.servers[S1]!.nowUs;
     // 150 ms * 0.9 / 1.1
-    cluster.hands[S1]!.nowUs = sentUs + 122_726;
+    cluster.servers[S1]!.nowUs = sentUs + 122_726;
     read(cluster, S1);
-    expect(answers(cluster, S1)).toHaveLength(1);
-    cluster.hands[S1]!.nowUs = sentUs + 122_727;
+    expect(getResponses(cluster, S1)).toHaveLength(1);
+    cluster.servers[S1]!.nowUs = sentUs + 122_727;
     read(cluster, S1);
-    expect(answers(cluster, S1)).toHaveLength(1);
+    expect(getResponses(cluster, S1)).toHaveLength(1);
   });
 
   it('fall back to ReadIndex when the lease has expired', () => {
-    const cluster = led(lease);
-    cluster.hands[S1]!.nowUs += 200_000;
+    const cluster = startCluster(lease);
+    cluster.servers[S1]!.nowUs += 200_000;
     read(cluster, S1);
-    expect(answers(cluster, S1)).toEqual([]);
+    expect(getResponses(cluster, S1)).toEqual([]);
     cluster.stabilize();
-    expect(answers(cluster, S1)).toEqual([SEVEN]);
+    expect(getResponses(cluster, S1)).toEqual([SEVEN]);
   });
 
   it('are disabled for the rest of the term after TimeoutNow is sent', () => {
-    const cluster = led(lease);
-    cluster.hands[S1]!.raft.requestTransfer(S2);
+    const cluster = startCluster(lease);
+    cluster.servers[S1]!.raft.requestTransfer(S2);
     cluster.drop();
-    cluster.hands[S1]!.timeout('transfer');
+    cluster.servers[S1]!.timeout('transfer');
     cluster.heartbeat(S1);
     read(cluster, S1);
-    expect(answers(cluster, S1)).toEqual([]);
+    expect(getResponses(cluster, S1)).toEqual([]);
   });
 });
 
 describe('the message cost of a read with five servers', () => {
   function cost(config: Readonly<Record<string, unknown>>): number {
-    const cluster = led(config, 5);
+    const cluster = startCluster(config, 5);
     cluster.heartbeat(S1);
     let messages = 0;
     read(cluster, S1);

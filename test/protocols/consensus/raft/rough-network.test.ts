@@ -9,7 +9,7 @@ import type { WorldOptions } from './world.ts';
 const PROTECTED = { preVote: true, checkQuorum: true, stickyLeader: true };
 const END_US = 8_000_000;
 
-interface Story {
+interface TestCase {
   readonly name: string;
   readonly servers?: number;
   readonly config?: Readonly<Record<string, unknown>>;
@@ -17,7 +17,7 @@ interface Story {
    * Injects faults while clients write. Returns the final members, or undefined if they are all
    * servers.
    */
-  readonly tell: (cluster: Lab) => readonly number[] | undefined;
+  readonly run: (cluster: Lab) => readonly number[] | undefined;
 }
 
 function slowVotes(type: string, of: readonly string[], direction: 'from' | 'to'): Fault {
@@ -56,11 +56,11 @@ function reconfigure(
   for (let time = 0; time < 200; time += 1) {
     const leader = cluster.leader();
     const server = cluster.world.server(leader);
-    const asked: { refused?: string | null } = {};
+    const result: { refused?: string | null } = {};
     cluster.act(leader, () => {
-      asked.refused = server.requestMembership(voters(server.membership.voters, leader), learners);
+      result.refused = server.requestMembership(voters(server.membership.voters, leader), learners);
     });
-    if (asked.refused === null) return;
+    if (result.refused === null) return;
     cluster.sleep(50_000);
   }
   throw new Error('no leader changes the membership');
@@ -86,15 +86,15 @@ function remove(
 
 function transfer(cluster: Lab): void {
   const leader = cluster.leader();
-  const target = cluster.others(leader)[cluster.draw(4)]!;
+  const target = cluster.others(leader)[cluster.randomBelow(4)]!;
   cluster.act(leader, () => cluster.world.server(leader).requestTransfer(target));
 }
 
-const stories: readonly Story[] = [
-  { name: 'nothing happens', tell: () => undefined },
+const cases: readonly TestCase[] = [
+  { name: 'nothing happens', run: () => undefined },
   {
     name: 'vote requests reach two servers late',
-    tell: (cluster) => {
+    run: (cluster) => {
       cluster.world.faults([slowVotes('RequestVote', ['n1', 'n2'], 'to')]);
       for (let round = 0; round < 3; round += 1) crashLeader(cluster);
       return undefined;
@@ -102,7 +102,7 @@ const stories: readonly Story[] = [
   },
   {
     name: 'the votes of three servers arrive late',
-    tell: (cluster) => {
+    run: (cluster) => {
       cluster.world.faults([slowVotes('RequestVoteReply', ['n2', 'n4', 'n5'], 'from')]);
       cluster.sleep(2_000_000);
       return undefined;
@@ -110,11 +110,11 @@ const stories: readonly Story[] = [
   },
   {
     name: 'the leader, and up to three more, are cut off together, and some cuts stay',
-    tell: (cluster) => {
+    run: (cluster) => {
       for (let round = 0; round < 10; round += 1) {
-        cluster.splitOff(leaderPlus(cluster, cluster.draw(4)));
+        cluster.splitOff(leaderPlus(cluster, cluster.randomBelow(4)));
         cluster.sleep(1_000_000);
-        if (cluster.draw(10) > 0) cluster.splitOff([]);
+        if (cluster.randomBelow(10) > 0) cluster.splitOff([]);
         cluster.sleep(1_000_000);
       }
       cluster.splitOff([]);
@@ -124,7 +124,7 @@ const stories: readonly Story[] = [
   {
     name: 'three servers become five',
     config: { voters: 3 },
-    tell: (cluster) => {
+    run: (cluster) => {
       add(cluster, 3);
       add(cluster, 4);
       return undefined;
@@ -133,7 +133,7 @@ const stories: readonly Story[] = [
   {
     name: 'three servers become five, and two that do not lead are removed',
     config: { voters: 3 },
-    tell: (cluster) => {
+    run: (cluster) => {
       add(cluster, 3);
       add(cluster, 4);
       const [a, b] = [0, 1].map(() =>
@@ -144,12 +144,12 @@ const stories: readonly Story[] = [
   },
   {
     name: 'the leader is removed',
-    tell: (cluster) => cluster.others(remove(cluster, (leader) => leader)),
+    run: (cluster) => cluster.others(remove(cluster, (leader) => leader)),
   },
   {
     name: 'a server that is cut off is removed, and comes back without knowing',
     config: PROTECTED,
-    tell: (cluster) => {
+    run: (cluster) => {
       const victim = cluster.others(cluster.leader())[3]!;
       cluster.disconnect(victim);
       cluster.sleep(1_000_000);
@@ -163,7 +163,7 @@ const stories: readonly Story[] = [
   },
   {
     name: 'leadership is handed over again and again while clients write',
-    tell: (cluster) => {
+    run: (cluster) => {
       for (let round = 0; round < 20; round += 1) {
         transfer(cluster);
         cluster.sleep(200_000);
@@ -174,7 +174,7 @@ const stories: readonly Story[] = [
   {
     name: 'servers restart one after the other',
     config: { snapshotEvery: 25 },
-    tell: (cluster) => {
+    run: (cluster) => {
       cluster.leader();
       for (const id of cluster.servers) {
         cluster.crash(id);
@@ -195,7 +195,7 @@ function crashLeader(cluster: Lab): void {
 }
 
 describe('unreliable networks and operator actions', () => {
-  it.each(stories)('$name', ({ name, servers = 5, config = {}, tell }) => {
+  it.each(cases)('$name', ({ name, servers = 5, config = {}, run: tell }) => {
     const options: WorldOptions = { seed: name, servers, clients: 3, config };
     const cluster = new Lab(options);
     cluster.world.keepBusy(END_US);

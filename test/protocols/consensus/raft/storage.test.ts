@@ -7,7 +7,7 @@ import type { Entry } from '../../../../src/protocols/consensus/raft/entry.ts';
 import { LogReplay } from '../../../../src/protocols/consensus/raft/log-replay.ts';
 import { RaftStore } from '../../../../src/protocols/consensus/raft/storage.ts';
 import type { Snapshot } from '../../../../src/protocols/consensus/raft/storage.ts';
-import { entriesOf } from './hand.ts';
+import { createEntries } from './manual-cluster.ts';
 
 function snapshotAt(index: number, term: number): Snapshot {
   return {
@@ -23,8 +23,8 @@ describe('log replay', () => {
 
   it('an entry with an existing index replaces that entry and all later ones', () => {
     const replay = new LogReplay(null);
-    const [, second] = entriesOf([1, 2]);
-    replay.segment([header, ...entriesOf([1, 1, 1]), second!]);
+    const [, second] = createEntries([1, 2]);
+    replay.segment([header, ...createEntries([1, 1, 1]), second!]);
     expect(replay.entries().map((entry) => entry.term)).toEqual([1, 2]);
   });
 
@@ -32,21 +32,21 @@ describe('log replay', () => {
     const replay = new LogReplay(null);
     // The write of the third entry, from term 2, was lost. The fourth must not follow the old third
     // entry.
-    const lost = entriesOf([1, 1, 2, 2]);
-    replay.segment([header, ...entriesOf([1, 1, 1]), lost[3]!]);
+    const lost = createEntries([1, 1, 2, 2]);
+    replay.segment([header, ...createEntries([1, 1, 1]), lost[3]!]);
     expect(replay.entries().map((entry) => entry.term)).toEqual([1, 1, 1]);
   });
 
   it('skips a segment that does not continue the log', () => {
     const replay = new LogReplay(null);
-    replay.segment([header, ...entriesOf([1, 1])]);
-    replay.segment([{ baseIndex: 5, baseTerm: 1 }, ...entriesOf([1, 1, 1, 1, 1, 1]).slice(5)]);
+    replay.segment([header, ...createEntries([1, 1])]);
+    replay.segment([{ baseIndex: 5, baseTerm: 1 }, ...createEntries([1, 1, 1, 1, 1, 1]).slice(5)]);
     expect(replay.entries()).toHaveLength(2);
   });
 
   it('recovers an entry that overwrote the base of the first segment', () => {
     const replay = new LogReplay(snapshotAt(1, 1));
-    replay.segment([{ baseIndex: 2, baseTerm: 1 }, ...entriesOf([1, 2, 2]).slice(1)]);
+    replay.segment([{ baseIndex: 2, baseTerm: 1 }, ...createEntries([1, 2, 2]).slice(1)]);
     expect(replay.entries().map(({ index, term }) => [index, term])).toEqual([
       [2, 2],
       [3, 2],
@@ -55,7 +55,7 @@ describe('log replay', () => {
 
   it('discards a log that does not reach its snapshot', () => {
     const replay = new LogReplay(snapshotAt(9, 3));
-    replay.segment([header, ...entriesOf([1, 1])]);
+    replay.segment([header, ...createEntries([1, 1])]);
     expect(replay.entries()).toEqual([]);
   });
 });
@@ -92,7 +92,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 );
 
 /** A store on a simulated disk, with a reference model of the entries that must survive a crash. */
-class Bench {
+class Harness {
   readonly disk = new NodeDisk();
   readonly stream = new RandomStream('storage', 'survival');
   store!: RaftStore;
@@ -102,7 +102,7 @@ class Bench {
   /** The log as of the last fsync. All of it must survive, unless it was truncated since. */
   durable: Entry[] = [];
   durableBase = 0;
-  leastSinceSync = Number.POSITIVE_INFINITY;
+  minIndexSinceSync = Number.POSITIVE_INFINITY;
 
   constructor() {
     this.open();
@@ -162,7 +162,7 @@ class Bench {
     if (count === 0) return;
     const from = this.last.index - count + 1;
     this.log.length -= count;
-    this.leastSinceSync = Math.min(this.leastSinceSync, from - 1);
+    this.minIndexSinceSync = Math.min(this.minIndexSinceSync, from - 1);
     this.term += 1;
     this.store.truncateFrom(from);
     this.append(1);
@@ -191,12 +191,12 @@ class Bench {
     this.store.synced();
     this.durable = [...this.log];
     this.durableBase = this.base.index;
-    this.leastSinceSync = Number.POSITIVE_INFINITY;
+    this.minIndexSinceSync = Number.POSITIVE_INFINITY;
   }
 
   /** Restarts and asserts that every durable entry is recovered in a contiguous log. */
   restart(): void {
-    const expected = this.durable.filter(({ index }) => index <= this.leastSinceSync);
+    const expected = this.durable.filter(({ index }) => index <= this.minIndexSinceSync);
     this.open();
     expect(this.base.index).toBeGreaterThanOrEqual(this.durableBase);
     let before: { index: number; term: number } = this.base;
@@ -219,55 +219,55 @@ describe('the Raft store', () => {
   })(
     'recovers everything that was synced after any crash, and never leaves a gap in the log',
     (steps, survival) => {
-      const bench = new Bench();
+      const harness = new Harness();
       for (const one of steps)
         switch (one.kind) {
           case 'append':
-            bench.append(one.count);
+            harness.append(one.count);
             break;
           case 'truncate':
-            bench.truncate(one.back);
+            harness.truncate(one.back);
             break;
           case 'snapshot':
-            bench.snapshot(one.back);
+            harness.snapshot(one.back);
             break;
           case 'install':
-            bench.install(one.ahead);
+            harness.install(one.ahead);
             break;
           case 'sync':
-            bench.sync();
+            harness.sync();
             break;
           case 'power-loss':
-            bench.disk.losePower(survival, 500_000, bench.stream);
-            bench.restart();
+            harness.disk.losePower(survival, 500_000, harness.stream);
+            harness.restart();
             break;
           case 'kill':
-            bench.restart();
+            harness.restart();
             break;
         }
     },
   );
 
   it('deletes segments that it no longer needs', () => {
-    const bench = new Bench();
+    const harness = new Harness();
     for (let round = 0; round < 20; round += 1) {
-      bench.append(3);
-      bench.snapshot(0);
-      bench.sync();
-      bench.sync();
+      harness.append(3);
+      harness.snapshot(0);
+      harness.sync();
+      harness.sync();
     }
-    const files = Array.from({ length: 40 }, (_, at) => bench.disk.read(`log-${at}`).length);
+    const files = Array.from({ length: 40 }, (_, at) => harness.disk.read(`log-${at}`).length);
     expect(files.filter((length) => length > 0).length).toBeLessThanOrEqual(2);
   });
 
   it('rewrites recovered entries after a failed fsync, so that a later power loss keeps them', () => {
-    const bench = new Bench();
-    bench.append(3);
-    bench.disk.fail(bench.disk.written());
-    bench.restart();
-    expect(bench.log).toHaveLength(3);
-    bench.disk.losePower('none', 0, bench.stream);
-    bench.restart();
-    expect(bench.log).toHaveLength(3);
+    const harness = new Harness();
+    harness.append(3);
+    harness.disk.fail(harness.disk.written());
+    harness.restart();
+    expect(harness.log).toHaveLength(3);
+    harness.disk.losePower('none', 0, harness.stream);
+    harness.restart();
+    expect(harness.log).toHaveLength(3);
   });
 });

@@ -15,7 +15,7 @@ import {
   NEMESIS_PROFILES,
   type NemesisProfile,
 } from '../../../../src/sim/faults/nemesis-profile.ts';
-import { drawSchedule } from '../../../../src/sim/faults/nemesis.ts';
+import { generateSchedule } from '../../../../src/sim/faults/nemesis.ts';
 import { TriggerHub } from '../../../../src/sim/faults/trigger-hub.ts';
 import { check } from '../../../../src/checker/check.ts';
 import { HistoryBuilder } from '../../../../src/history/history-builder.ts';
@@ -70,8 +70,8 @@ export class World {
   constructor(options: WorldOptions) {
     const serverCount = options.servers ?? 3;
     const clientCount = options.clients ?? 1;
-    this.servers = Array.from({ length: serverCount }, (_, at) => at);
-    this.clients = Array.from({ length: clientCount }, (_, at) => serverCount + at);
+    this.servers = Array.from({ length: serverCount }, (_, i) => i);
+    this.clients = Array.from({ length: clientCount }, (_, i) => serverCount + i);
     this.config = raft.parseConfig(options.config ?? {}, serverCount);
     const simulation = new Simulation({ seed: options.seed });
     this.simulation = simulation;
@@ -190,10 +190,10 @@ export class World {
   /** Makes each client issue random operations, one at a time, until `untilUs`. */
   keepBusy(untilUs: number): void {
     this.busyUntilUs = untilUs;
-    for (const client of this.clients) this.#drawOperation(client);
+    for (const client of this.clients) this.#performRandom(client);
   }
 
-  #drawOperation(client: number): void {
+  #performRandom(client: number): void {
     const stream = this.simulation.streams.get(`test/workload/${client}`);
     const key = `k${stream.below(3)}`;
     const kind = stream.below(10);
@@ -210,7 +210,7 @@ export class World {
     this.#history.complete(process, type, value, this.simulation.nowUs, error);
     if (type === 'info') this.#processes.set(pending.client, process + 1_000);
     this.done.push({ ...pending, outcome, completedUs: this.simulation.nowUs });
-    if (this.simulation.nowUs < this.busyUntilUs) this.#drawOperation(pending.client);
+    if (this.simulation.nowUs < this.busyUntilUs) this.#performRandom(pending.client);
   }
 
   /** Returns the history checker's verdict on all operations so far. */
@@ -239,7 +239,7 @@ export class World {
   }
 
   nemesis(profile: NemesisProfile | string, fromUs: number, untilUs: number): Fault[] {
-    return drawSchedule(
+    return generateSchedule(
       typeof profile === 'string' ? NEMESIS_PROFILES[profile]! : profile,
       fromUs,
       untilUs,

@@ -4,9 +4,9 @@ import type { EtcdConfig } from '../../../../src/protocols/locks/etcd/config.ts'
 import { compileScenario } from '../../../../src/scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../../../src/scenario/registry.ts';
 import { runScenario } from '../../../../src/scenario/run/run.ts';
-import { complaintsOf, documentOf, runOf } from './runs.ts';
+import { listUnexpected, loadScenario, runDocument } from './runs.ts';
 
-const happy = documentOf('etcd-happy');
+const happy = loadScenario('etcd-happy');
 
 it('a contender with an acquire timeout of 0 still tries once, and can retry immediately after failing', () => {
   const scenario = compileScenario(JSON.stringify(happy), 'impatient.yaml', PROTOCOLS);
@@ -17,5 +17,7 @@ it('a contender with an acquire timeout of 0 still tries once, and can retry imm
 });
 
 it('an acquire timeout of 1 µs violates no property', () => {
-  expect(complaintsOf(runOf({ ...happy, config: { acquireTimeout: '1us' } }, '1'))).toEqual([]);
+  expect(listUnexpected(runDocument({ ...happy, config: { acquireTimeout: '1us' } }, '1'))).toEqual(
+    [],
+  );
 });

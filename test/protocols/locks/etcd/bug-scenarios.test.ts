@@ -2,9 +2,9 @@ import { expect, it } from 'vitest';
 
 import { etcd } from '../../../../src/protocols/locks/etcd/index.ts';
 import { toCurrentName } from '../../../../src/util/aliases.ts';
-import { BUNDLED, textOf } from '../../../bundled/bundled.ts';
+import { BUNDLED, readScenarioText } from '../../../bundled/bundled.ts';
 
-const texts = BUNDLED.filter((name) => name.startsWith('etcd/')).map(textOf);
+const texts = BUNDLED.filter((name) => name.startsWith('etcd/')).map(readScenarioText);
 
 it.each(etcd.bugs.map(({ id, caughtBy }) => ({ id, caughtBy })))(
   '$id has a scenario that expects a violation of one of its caughtBy properties',

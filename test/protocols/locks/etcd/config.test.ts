@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { etcd } from '../../../../src/protocols/locks/etcd/index.ts';
 import { ConfigError } from '../../../../src/protocols/kit/protocol.ts';
 import { matchMessage } from '../../../message.ts';
-import { complaintOf } from '../../complaint.ts';
+import { getConfigError } from '../../config-error.ts';
 
 it.each([
   ['weakEnsemble', {}, 3],
@@ -40,27 +40,29 @@ it('has no lock-delay by default, and accepts one of up to a minute', () => {
 });
 
 it('explains the maximum lock-delay', () => {
-  expect(complaintOf(() => etcd.parseConfig({ lockDelay: '90s' }, 4))).toEqual(
+  expect(getConfigError(() => etcd.parseConfig({ lockDelay: '90s' }, 4))).toEqual(
     matchMessage('lockDelay', 'lock-delay', 90, '60s'),
   );
 });
 
 it('explains why a period is too short and names the minimum', () => {
-  expect(complaintOf(() => etcd.parseConfig({ expiryCheck: '1us' }, 4))).toEqual(
+  expect(getConfigError(() => etcd.parseConfig({ expiryCheck: '1us' }, 4))).toEqual(
     matchMessage('expiryCheck:', '0.001', '500ms', '1ms'),
   );
 });
 
 it('names both values if the request timeout exceeds the acquire timeout', () => {
-  expect(complaintOf(() => etcd.parseConfig({ requestTimeout: '61s' }, 4))).toEqual(
+  expect(getConfigError(() => etcd.parseConfig({ requestTimeout: '61s' }, 4))).toEqual(
     matchMessage('requestTimeout:', 61000, 60000, '60000ms', 'acquireTimeout'),
   );
 });
 
 it('accepts the minimum values, and an acquire timeout below the default request timeout', () => {
-  const least = { expiryCheck: '1ms', heartbeat: '1ms', resourceTimeout: '1ms' };
-  expect(complaintOf(() => etcd.parseConfig({ ...least, requestTimeout: '1ms' }, 4))).toBe('none');
-  expect(complaintOf(() => etcd.parseConfig({ acquireTimeout: '100ms' }, 4))).toBe('none');
+  const minimums = { expiryCheck: '1ms', heartbeat: '1ms', resourceTimeout: '1ms' };
+  expect(getConfigError(() => etcd.parseConfig({ ...minimums, requestTimeout: '1ms' }, 4))).toBe(
+    'none',
+  );
+  expect(getConfigError(() => etcd.parseConfig({ acquireTimeout: '100ms' }, 4))).toBe('none');
 });
 
 it('defaults to measuring leases from the request, with a 500 ms request timeout', () => {

@@ -5,22 +5,22 @@ import type { KeyValue } from '../../../../src/protocols/locks/etcd/store.ts';
 import { matchMessage } from '../../../message.ts';
 
 const LOCK_DELAY_US = 1_000_000;
-let complaints: string[];
+let violations: string[];
 let handovers: Handovers;
 /** The true time. Server 0 follows it, and server 1 is ahead by `gainedUs`. */
 let nowUs: number;
 let gainedUs: number;
 
 beforeEach(() => {
-  complaints = [];
+  violations = [];
   [nowUs, gainedUs] = [5_000_000, 0];
   handovers = new Handovers(
     LOCK_DELAY_US,
     (id) => `c${id}`,
-    ({ invariant, sentence }) => complaints.push(`${invariant}: ${sentence}`),
+    ({ invariant, sentence }) => violations.push(`${invariant}: ${sentence}`),
   );
-  handovers.showClock(0, () => nowUs);
-  handovers.showClock(1, () => nowUs + gainedUs);
+  handovers.registerClock(0, () => nowUs);
+  handovers.registerClock(1, () => nowUs + gainedUs);
 });
 
 /** Ends the hold of `lock/x/1` at revision 10. */
@@ -50,7 +50,7 @@ function grantAfter(us: number, path = 'lock/x/2', revision = 3): void {
 it('reports an expired lock that is acquired within the lock-delay', () => {
   end(false);
   grantAfter(999_900);
-  expect(complaints).toEqual([
+  expect(violations).toEqual([
     matchMessage('lock-delay', 'c2', 'x', 'lock/x/2', '999.9', 'lock/x/1'),
   ]);
 });
@@ -60,21 +60,21 @@ it('accepts a grant after the lock-delay or after a release', () => {
   grantAfter(LOCK_DELAY_US);
   end(true);
   grantAfter(1);
-  expect(complaints).toEqual([]);
+  expect(violations).toEqual([]);
 });
 
 it('ignores other locks and the expired key itself', () => {
   end(false);
   grantAfter(1, 'lock/y/2');
   grantAfter(1, 'lock/x/1');
-  expect(complaints).toEqual([]);
+  expect(violations).toEqual([]);
 });
 
 it("accepts a grant once the lock-delay has passed on any server's clock", () => {
   end(false);
   gainedUs = 200_000;
   grantAfter(800_000);
-  expect(complaints).toEqual([]);
+  expect(violations).toEqual([]);
 });
 
 it('measures the wait only for clients that were queued when the hold ended', () => {

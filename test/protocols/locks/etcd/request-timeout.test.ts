@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 
 import { etcd } from '../../../../src/protocols/locks/etcd/index.ts';
-import { complaintsOf, documentOf, runOf, type Document } from './runs.ts';
+import { listUnexpected, loadScenario, runDocument, type Document } from './runs.ts';
 
-const wide = documentOf('etcd-wide-area');
+const wide = loadScenario('etcd-wide-area');
 
 function grantsWithin(requestTimeout: string, seed: string): number {
   const config = { ...(wide['config'] as Document), requestTimeout };
-  const { figures } = runOf({ ...wide, config, require: undefined, liveness: 'none' }, seed);
+  const { figures } = runDocument({ ...wide, config, require: undefined, liveness: 'none' }, seed);
   return figures.find(({ name }) => name === 'grants')!.value;
 }
 
@@ -15,7 +15,7 @@ describe('with a message latency of 125 to 130 ms', () => {
   it.each(['1', '2', '3', '4', '5', '6', '7', '8'])(
     'a client with a 3 s timeout gets its lock: seed %s',
     (seed) => {
-      expect(complaintsOf(runOf(wide, seed))).toEqual([]);
+      expect(listUnexpected(runDocument(wide, seed))).toEqual([]);
     },
   );
 

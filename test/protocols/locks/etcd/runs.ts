@@ -9,17 +9,17 @@ import { runScenario } from '../../../../src/scenario/run/run.ts';
 export type Document = Readonly<Record<string, unknown>>;
 
 /** Parses a bundled scenario so that a test can modify it. */
-export function documentOf(name: string): Document {
+export function loadScenario(name: string): Document {
   const file = new URL(`../../../../scenarios/etcd/${name}.yaml`, import.meta.url);
   return parse(readFileSync(file, 'utf8')) as Document;
 }
 
-export function runOf(document: Document, seed: string): RunResult {
+export function runDocument(document: Document, seed: string): RunResult {
   return runScenario(compileScenario(JSON.stringify(document), 'varied.yaml', PROTOCOLS), { seed });
 }
 
 /** Lists the properties whose verdict differs from the one that the scenario expects. */
-export function complaintsOf({ properties }: RunResult): readonly string[] {
+export function listUnexpected({ properties }: RunResult): readonly string[] {
   return properties
     .filter(({ verdict, declared }) => verdict !== declared)
     .map(({ name, verdict, sentence }) => `${name} ${verdict}: ${sentence}`);

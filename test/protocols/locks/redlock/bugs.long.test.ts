@@ -33,7 +33,7 @@ function caught(bug: string, file: string, changes: readonly [string, string][],
   return [];
 }
 
-const JUDGED: [string, string] = ['checkBelief: false', 'checkBelief: true'];
+const CHECK_BELIEF: [string, string] = ['checkBelief: false', 'checkBelief: true'];
 const NO_PAUSES: [string, string] = ['pause-one: 2', 'pause-one: 0'];
 
 /**
@@ -63,7 +63,7 @@ const WHERE: Readonly<Record<string, readonly [string, readonly [string, string]
   'noscript-ignored': ['redlock-faults', [], 100],
   'late-set-forgotten': ['late-set-forgotten', [], 1],
   'extend-recreates': ['redlock-extend-faults', [], 100],
-  'extend-by-minority': ['redlock-extend-faults', [JUDGED, NO_PAUSES], 100],
+  'extend-by-minority': ['redlock-extend-faults', [CHECK_BELIEF, NO_PAUSES], 100],
   'extend-ignores-elapsed': ['extend-ignores-elapsed', [], 1],
   'extend-drops-ttl': ['redlock-extend-faults', [], 20],
   'watchdog-outlives-unlock': ['watchdog-leak', [], 1],

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 
 import { ConfigError } from '../../../../src/protocols/kit/protocol.ts';
-import { driftOf, quorumOf } from '../../../../src/protocols/locks/redlock/config.ts';
+import { getDriftMarginUs, getQuorum } from '../../../../src/protocols/locks/redlock/config.ts';
 import { redlock } from '../../../../src/protocols/locks/redlock/index.ts';
 import { matchMessage } from '../../../message.ts';
 
-function refusal(input: Record<string, unknown>, servers = 6): ConfigError {
+function getError(input: Record<string, unknown>, servers = 6): ConfigError {
   try {
     redlock.parseConfig(input, servers);
   } catch (error) {
@@ -19,24 +19,24 @@ describe('the RedLock configuration', () => {
   it('has the documented defaults', () => {
     const config = redlock.parseConfig({}, 6);
     expect(config).toMatchObject({ nodes: 5, ttlUs: 10_000_000, nodeTimeoutUs: 50_000 });
-    expect(driftOf(config)).toBe(102_000);
+    expect(getDriftMarginUs(config)).toBe(102_000);
   });
 
   it('requires a majority of all nodes', () => {
-    expect([3, 4, 5].map(quorumOf)).toEqual([2, 3, 3]);
+    expect([3, 4, 5].map(getQuorum)).toEqual([2, 3, 3]);
   });
 
   it('rejects fewer than three nodes or an even number unless allowEven is set', () => {
-    expect(refusal({}, 3).message).toEqual(matchMessage());
-    expect(refusal({}, 5).message).toEqual(matchMessage());
-    expect(refusal({}, 3).fix).toEqual(matchMessage('servers: 4', 3));
-    expect(refusal({}, 5).fix).toEqual(matchMessage('servers: 6', 5, 'allowEven: true'));
+    expect(getError({}, 3).message).toEqual(matchMessage());
+    expect(getError({}, 5).message).toEqual(matchMessage());
+    expect(getError({}, 3).fix).toEqual(matchMessage('servers: 4', 3));
+    expect(getError({}, 5).fix).toEqual(matchMessage('servers: 6', 5, 'allowEven: true'));
     expect(redlock.parseConfig({ allowEven: true }, 5).nodes).toBe(4);
   });
 
   it("requires fairWait to be longer than a waiter's retry interval", () => {
     const fair = { fair: true, allowEven: true };
-    expect(refusal({ ...fair, fairWait: '350ms' }, 2).key).toBe('fairWait');
+    expect(getError({ ...fair, fairWait: '350ms' }, 2).key).toBe('fairWait');
     expect(redlock.parseConfig({ ...fair, fairWait: '351ms' }, 2).fair).toBe(true);
   });
 
@@ -44,12 +44,12 @@ describe('the RedLock configuration', () => {
     expect(redlock.parseConfig({ alsoLocks: { x: ['y', 'z'] } }, 6).alsoLocks).toEqual({
       x: ['y', 'z'],
     });
-    expect(refusal({ alsoLocks: { x: ['x'] } }).message).toContain('duplicate');
-    expect(refusal({ alsoLocks: { x: ['y', 'y'] } }).fix).toContain('once');
-    expect(refusal({ alsoLocks: { x: 'y' } }).fix).toBe('write { x: [y, z] }');
-    expect(refusal({ alsoLocks: { x: ['y'] }, wait: 'notify' }).message).toContain('one lock');
+    expect(getError({ alsoLocks: { x: ['x'] } }).message).toContain('duplicate');
+    expect(getError({ alsoLocks: { x: ['y', 'y'] } }).fix).toContain('once');
+    expect(getError({ alsoLocks: { x: 'y' } }).fix).toBe('write { x: [y, z] }');
+    expect(getError({ alsoLocks: { x: ['y'] }, wait: 'notify' }).message).toContain('one lock');
     const fair = { fair: true, allowEven: true };
-    expect(refusal({ ...fair, alsoLocks: { x: ['y'] } }, 2).message).toContain('queue');
+    expect(getError({ ...fair, alsoLocks: { x: ['y'] } }, 2).message).toContain('queue');
   });
 
   it('uses the Redis defaults for the servers', () => {
@@ -64,7 +64,7 @@ describe('the RedLock configuration', () => {
     expect(points('900 1')).toEqual([{ afterS: 900, changes: 1 }]);
     expect([points(''), points('none')]).toEqual([[], []]);
     for (const save of ['900', '900 x', 900, [900, 1]])
-      expect(refusal({ save }).fix).toContain('save: 900 1 300 10');
+      expect(getError({ save }).fix).toContain('save: 900 1 300 10');
     const bytes = (maxmemory: unknown) =>
       redlock.parseConfig({ maxmemory }, 6).redis.memory.maxBytes;
     expect(['1000', 1000, '1k', '1kb', '2MB'].map(bytes)).toEqual([
@@ -74,26 +74,26 @@ describe('the RedLock configuration', () => {
       1024,
       2 ** 21,
     ]);
-    expect(refusal({ maxmemory: '100 apples' }).fix).toContain('100mb');
+    expect(getError({ maxmemory: '100 apples' }).fix).toContain('100mb');
   });
 
   it('rejects server settings that have no effect', () => {
-    expect(refusal({ aof: 'always', save: '900 1' }).message).toEqual(matchMessage('aof: off'));
-    expect(refusal({ maxmemoryPolicy: 'allkeys-lru' }).message).toContain('without maxmemory');
-    expect(refusal({ neighbourTtl: '1s' }).message).toContain('without neighbourWrites');
+    expect(getError({ aof: 'always', save: '900 1' }).message).toEqual(matchMessage('aof: off'));
+    expect(getError({ maxmemoryPolicy: 'allkeys-lru' }).message).toContain('without maxmemory');
+    expect(getError({ neighbourTtl: '1s' }).message).toContain('without neighbourWrites');
   });
 
   it('rejects lockAtLeast above the ttl or with notifications', () => {
-    expect(refusal({ ttl: '1s', lockAtLeast: '2s' }).fix).toEqual(matchMessage('ttl'));
-    expect(refusal({ lockAtLeast: '2s', wait: 'notify' }).fix).toContain('wait: poll');
+    expect(getError({ ttl: '1s', lockAtLeast: '2s' }).fix).toEqual(matchMessage('ttl'));
+    expect(getError({ lockAtLeast: '2s', wait: 'notify' }).fix).toContain('wait: poll');
   });
 
   it('explains an empty range and a period that is too short', () => {
-    expect(refusal({ hold: [] })).toMatchObject({
+    expect(getError({ hold: [] })).toMatchObject({
       message: 'hold is []',
       fix: 'write [shortest, longest]',
     });
-    expect(refusal({ replication: 'async', failoverAfter: '2ms' }, 3).message).toEqual(
+    expect(getError({ replication: 'async', failoverAfter: '2ms' }, 3).message).toEqual(
       matchMessage('failoverAfter', '"2ms"', '3ms'),
     );
   });
@@ -136,7 +136,7 @@ describe('the RedLock configuration', () => {
     ['fair', { fair: true }],
     ['ttll', { ttll: '1s' }],
   ])('rejects an invalid %s with a reason and a fix', (key, input) => {
-    const error = refusal(input);
+    const error = getError(input);
     expect(error.key).toBe(key);
     expect(error.fix).not.toBe('');
   });

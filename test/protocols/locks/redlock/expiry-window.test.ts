@@ -5,7 +5,7 @@ import { redlock } from '../../../../src/protocols/locks/redlock/index.ts';
 import { matchMessage } from '../../../message.ts';
 
 /** Creates the check for a server that started at time 0, with a manual clock. */
-function judged(config: Record<string, unknown> = {}, servers = 4) {
+function createWindow(config: Record<string, unknown> = {}, servers = 4) {
   const found: string[] = [];
   let nowUs = 0;
   const window = new ExpiryWindow(
@@ -23,7 +23,7 @@ function judged(config: Record<string, unknown> = {}, servers = 4) {
 
 describe('an expired key', () => {
   it('may remain until the next active expiry cycle, but no longer', () => {
-    const { window, found, at } = judged();
+    const { window, found, at } = createWindow();
     at(5_000_000);
     window.expired(1, 'x', 101);
     expect(found).toEqual([]);
@@ -33,7 +33,7 @@ describe('an expired key', () => {
   });
 
   it('may remain while its server is paused or down', () => {
-    const { window, found, at } = judged();
+    const { window, found, at } = createWindow();
     at(5_000_000);
     window.awake(1);
     at(5_060_000);
@@ -42,7 +42,7 @@ describe('an expired key', () => {
   });
 
   it('may remain on a replica, which does not expire keys', () => {
-    const { window, found, at } = judged({ replication: 'async' }, 3);
+    const { window, found, at } = createWindow({ replication: 'async' }, 3);
     at(5_000_000);
     window.expired(1, 'x', 3_000);
     expect(found).toEqual([]);

@@ -6,7 +6,7 @@ import { redlock } from '../../../../src/protocols/locks/redlock/index.ts';
 import { matchMessage } from '../../../message.ts';
 
 const config = redlock.parseConfig({ fair: true, allowEven: true, fairWait: '1s' }, 2);
-const question = (value: string): readonly string[] => [
+const createRequest = (value: string): readonly string[] => [
   'EVALSHA',
   'fair-acquire',
   '3',
@@ -35,24 +35,24 @@ describe('the fair order check', () => {
   });
 
   /** Simulates a request that immediately receives its queue position. */
-  function asks(value: string, client: number, place: number): void {
-    const command = question(value);
-    order.asked(command, client);
-    order.answered(command, place);
+  function enqueue(value: string, client: number, position: number): void {
+    const command = createRequest(value);
+    order.requestReceived(command, client);
+    order.replySent(command, position);
   }
 
   it('reports a waiter that is overtaken while it keeps retrying', () => {
-    asks('first', 1, 1);
-    asks('second', 2, 2);
+    enqueue('first', 1, 1);
+    enqueue('second', 2, 2);
     order.granted('x', 'second');
     expect(order.overtakes).toBe(1);
     expect(reported).toEqual([matchMessage('x', 'c2', 'c1')]);
   });
 
   it('ignores a waiter that has not retried in time', () => {
-    asks('first', 1, 1);
+    enqueue('first', 1, 1);
     nowUs = 1_500_000;
-    asks('second', 2, 2);
+    enqueue('second', 2, 2);
     order.granted('x', 'second');
     expect(reported).toEqual([]);
   });
@@ -71,9 +71,9 @@ describe('the fair order check', () => {
         monitor.attemptBegan(value, client, ['x'], () => 0);
         if (value === 'late' && how === 'ended') monitor.attemptEnded(value);
         if (value === 'late' && how === 'died') monitor.crashed(client);
-        const command = question(value);
-        monitor.asked(0, command, client);
-        monitor.answered(0, command, 1 + client);
+        const command = createRequest(value);
+        monitor.onCommand(0, command, client);
+        monitor.onReply(0, command, 1 + client);
       }
       monitor.stored(0, 'x', { value: 'other', remainingMs: 1_000 }, 1);
       expect(monitor.fairOrder.overtakes).toBe(0);

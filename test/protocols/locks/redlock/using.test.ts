@@ -7,7 +7,7 @@ import { RedLock } from '../../../../src/protocols/locks/redlock/client/redlock.
 import { using, type UsingResult } from '../../../../src/protocols/locks/redlock/client/using.ts';
 import type { Lock } from '../../../../src/protocols/locks/redlock/client/lock.ts';
 import type { LossSignal } from '../../../../src/protocols/locks/redlock/client/loss-signal.ts';
-import { buildWorld, handingOut, type BuiltWorld } from '../../../sim/support/build-world.ts';
+import { buildWorld, exposeEnv, type BuiltWorld } from '../../../sim/support/build-world.ts';
 
 type Routine = (lock: Lock, signal: LossSignal, env: NodeEnv) => Task<string>;
 
@@ -28,7 +28,7 @@ function run(
       r1: redis,
       r2: redis,
       r3: redis,
-      client: handingOut((env) => {
+      client: exposeEnv((env) => {
         client = env;
       }),
     },

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 
 import { lockBounds } from './bounds.ts';
-import { marksOf, textOf } from './marks.ts';
+import { runWithMarks, readScenario } from './marks.ts';
 
-const TEXT = textOf('zk-holder-crash');
+const TEXT = readScenario('zk-holder-crash');
 const DELAY_US = 2_000;
 const SYNC_US = 3_000;
 
@@ -16,7 +16,7 @@ function measured(timeoutMs: number, tickMs: number, seed: string): number {
     /sessionTimeout: \S+ tick: \S+/,
     `sessionTimeout: ${timeoutMs}ms, tick: ${tickMs}ms,`,
   );
-  const { marks } = marksOf(text, seed);
+  const { marks } = runWithMarks(text, seed);
   const acquiredUs = (client: string): number =>
     marks.find(({ name, node }) => name === 'acquired' && node === client)?.atUs ?? 0;
   const crashedUs = acquiredUs('c1') + 100_000;

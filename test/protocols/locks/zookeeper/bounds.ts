@@ -1,8 +1,8 @@
-import { LOOK_UP_US } from '../../../../src/protocols/locks/common/index.ts';
+import { DEFAULT_POLL_US } from '../../../../src/protocols/locks/common/index.ts';
 import {
   connectTimeoutUs,
   readTimeoutUs,
-  repeatUs,
+  retransmitIntervalUs,
   RETRY_US,
 } from '../../../../src/protocols/locks/zookeeper/client/client-loop.ts';
 import type { ZookeeperConfig } from '../../../../src/protocols/locks/zookeeper/config.ts';
@@ -51,7 +51,7 @@ export function lockBounds(
 }
 
 /** The effects of a partition between an idle holder and all servers, by its length in µs. */
-export interface CutBounds {
+export interface PartitionBounds {
   /** A shorter partition goes unnoticed. The connection and the lock survive under every policy. */
   readonly unnoticedUs: number;
   /** A partition of this length always closes the connection. */
@@ -67,15 +67,15 @@ export interface CutBounds {
  * timeout old, just before the next ping. When it ends, the ping is soon retransmitted, or, if the
  * connection was lost, the pending connect must time out first.
  */
-export function cutBounds(
+export function partitionBounds(
   { sessionTimeoutUs, tickUs }: Pick<ZookeeperConfig, 'sessionTimeoutUs' | 'tickUs'>,
   members: number,
   delayUs: number,
-): CutBounds {
+): PartitionBounds {
   const readUs = readTimeoutUs(sessionTimeoutUs);
   const roundTripUs = 2 * delayUs;
   const silentUs = readUs / 2;
-  const repeatedUs = repeatUs(sessionTimeoutUs);
+  const repeatedUs = retransmitIntervalUs(sessionTimeoutUs);
   const reconnectedUs = connectTimeoutUs(sessionTimeoutUs, members) + RETRY_US;
   // Contact passes through a follower to the leader, both before and after the partition.
   const forwardedUs = FORWARD_HOPS * roundTripUs;
@@ -96,7 +96,7 @@ export function cutBounds(
 export function handOverUs(revokeAfterUs: number, delayUs: number, syncUs: number): number {
   const writeUs = (FORWARD_HOPS + COMMIT_HOPS) * delayUs + 2 * syncUs;
   const madeUs = writeUs + delayUs;
-  const askedUs = revokeAfterUs + 2 * delayUs + writeUs;
-  const heardUs = TAKE_HOPS * delayUs + LOOK_UP_US;
-  return madeUs + askedUs + heardUs + writeUs + TAKE_HOPS * delayUs;
+  const revokedUs = revokeAfterUs + 2 * delayUs + writeUs;
+  const heardUs = TAKE_HOPS * delayUs + DEFAULT_POLL_US;
+  return madeUs + revokedUs + heardUs + writeUs + TAKE_HOPS * delayUs;
 }

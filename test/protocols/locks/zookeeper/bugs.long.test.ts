@@ -14,8 +14,9 @@ const texts = readdirSync(FOLDER).map((file) => readFileSync(new URL(file, FOLDE
  * failures.
  */
 function planted(bug: string, file: string | undefined): string {
-  const own = texts.find((text) => text.includes(`\nbug: ${bug}\n`));
-  const text = file === undefined ? own! : readFileSync(new URL(`${file}.yaml`, FOLDER), 'utf8');
+  const dedicated = texts.find((text) => text.includes(`\nbug: ${bug}\n`));
+  const text =
+    file === undefined ? dedicated! : readFileSync(new URL(`${file}.yaml`, FOLDER), 'utf8');
   return text
     .replace(/^properties:[\s\S]*/m, '')
     .replace(/^protocol: zookeeper$(\nbug: .*$)?/m, `protocol: zookeeper\nbug: ${bug}`);
@@ -56,8 +57,8 @@ it.each(zookeeper.bugs.map(({ id }) => id))(
 );
 
 it('correct code passes the scenario of every bug', () => {
-  const own = texts.filter((text) => /^bug: /m.test(text));
-  for (const text of own) {
+  const dedicated = texts.filter((text) => /^bug: /m.test(text));
+  for (const text of dedicated) {
     const correct = text.replace(/^bug: .*\n/m, '').replace(/^properties:[\s\S]*/m, '');
     const scenario = compileScenario(correct, 'correct.yaml', PROTOCOLS);
     const { properties } = runScenario(scenario, { seed: '1' });

@@ -14,22 +14,22 @@ function connected(sessionTimeoutUs: number) {
 }
 
 /** Returns the ping times in µs of an idle client whose pings get a response after `responseUs`. */
-function pingsUs(sessionTimeoutUs: number, answerUs: number, untilUs: number): readonly number[] {
+function pingsUs(sessionTimeoutUs: number, responseUs: number, untilUs: number): readonly number[] {
   const { clock, loop } = connected(sessionTimeoutUs);
   const pings: number[] = [];
-  let answeredUs = Infinity;
+  let respondedUs = Infinity;
   while (clock.nowUs < untilUs) {
     if (loop.isLost()) throw new Error(`lost at ${clock.nowUs}`);
     if (loop.isPingDue()) {
       pings.push(clock.nowUs);
       loop.sent();
-      answeredUs = Math.min(answeredUs, clock.nowUs + answerUs);
+      respondedUs = Math.min(respondedUs, clock.nowUs + responseUs);
     }
     const wakesUs = clock.nowUs + loop.sleepUs();
-    clock.nowUs = Math.min(wakesUs, answeredUs);
-    if (clock.nowUs !== answeredUs) continue;
+    clock.nowUs = Math.min(wakesUs, respondedUs);
+    if (clock.nowUs !== respondedUs) continue;
     loop.heard();
-    answeredUs = Infinity;
+    respondedUs = Infinity;
   }
   return pings;
 }

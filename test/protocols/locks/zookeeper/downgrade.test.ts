@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 
 import { violatedOf } from '../../run-text.ts';
-import { marksOf, textOf } from './marks.ts';
+import { runWithMarks, readScenario } from './marks.ts';
 
 const SEEDS = ['1', '2', '3', '4', '5', '6'];
 
 it('no other client writes between a write and the end of the downgraded read', () => {
   for (const seed of SEEDS) {
-    const { result, marks } = marksOf(textOf('zk-downgrade'), seed);
+    const { result, marks } = runWithMarks(readScenario('zk-downgrade'), seed);
     expect(violatedOf(result)).toEqual([]);
     const writes = marks.filter(({ name }) => name === 'writing');
     const rereads = marks.filter(({ name }) => name === 'reread');
@@ -20,14 +20,14 @@ it('no other client writes between a write and the end of the downgraded read', 
 });
 
 it('if the reader queues at the end, the next writer acquires the lock during the read', () => {
-  const { result } = marksOf(textOf('zk-downgrade-at-the-end'), '1');
+  const { result } = runWithMarks(readScenario('zk-downgrade-at-the-end'), '1');
   expect(violatedOf(result)).toEqual(
     expect.arrayContaining(['read-write-exclusion', 'downgrade-keeps-the-write']),
   );
 });
 
 it('a writer that is partitioned during its downgrade gets no read lock and leaves no znode', () => {
-  const text = textOf('zk-downgrade')
+  const text = readScenario('zk-downgrade')
     .replace(/^require:[\s\S]*/m, '')
     .concat(
       'faults:\n  - { id: cut, when: { mark: writing, node: c1 }, after: 4ms, kind: partition, ' +
@@ -35,7 +35,7 @@ it('a writer that is partitioned during its downgrade gets no read lock and leav
     )
     .replace('duration: 6s', 'duration: 40s');
   for (const seed of SEEDS) {
-    const { result, marks } = marksOf(text, seed);
+    const { result, marks } = runWithMarks(text, seed);
     expect(violatedOf(result)).toEqual([]);
     expect(marks.filter(({ name, node }) => name === 'downgraded' && node === 'c1')).toEqual([]);
     expect(marks.some(({ name, node }) => name === 'writing' && node === 'c2')).toBe(true);
@@ -43,6 +43,6 @@ it('a writer that is partitioned during its downgrade gets no read lock and leav
 });
 
 it('a writer does not reread without the downgrade option', () => {
-  const { marks } = marksOf(textOf('zk-rw-mixed'), '1');
+  const { marks } = runWithMarks(readScenario('zk-rw-mixed'), '1');
   expect(marks.filter(({ name }) => name === 'downgraded' || name === 'reread')).toEqual([]);
 });

@@ -4,13 +4,13 @@ import { compileScenario } from '../../../../src/scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../../../src/scenario/registry.ts';
 import { runScenario } from '../../../../src/scenario/run/run.ts';
 import { violatedOf } from '../../run-text.ts';
-import { textOf } from './marks.ts';
+import { readScenario } from './marks.ts';
 
 const SEEDS = 40;
 
 /** Shortens a scenario's liveness bound so that the run ends with operations in progress. */
 function endsEarly(name: string, liveness: string): string {
-  return textOf(name)
+  return readScenario(name)
     .replace(/^liveness: .*$/m, `liveness: ${liveness}`)
     .replace(/^(properties|require):[\s\S]*/m, '');
 }
@@ -52,7 +52,7 @@ describe('a waiter that is never notified', () => {
   });
 
   function run(name: string) {
-    const scenario = compileScenario(textOf(name), `${name}.yaml`, PROTOCOLS);
+    const scenario = compileScenario(readScenario(name), `${name}.yaml`, PROTOCOLS);
     return { result: violatedOf(runScenario(scenario, { seed: '1' })) };
   }
 });

@@ -13,7 +13,7 @@ export interface SeenMark {
 }
 
 /** Returns the text of a bundled scenario. */
-export function textOf(name: string): string {
+export function readScenario(name: string): string {
   return readFileSync(
     new URL(`../../../../scenarios/zookeeper/${name}.yaml`, import.meta.url),
     'utf8',
@@ -21,7 +21,7 @@ export function textOf(name: string): string {
 }
 
 /** Runs a scenario and collects all marks. */
-export function marksOf(
+export function runWithMarks(
   text: string,
   seed: string,
 ): { readonly result: RunResult; readonly marks: readonly SeenMark[] } {

@@ -3,10 +3,10 @@ import { describe, expect, it } from 'vitest';
 
 import { QueueOrder } from '../../../../src/protocols/locks/zookeeper/queue-order.ts';
 import {
-  areOne,
-  blockerOf,
-  inOrder,
-  sequenceOf,
+  isSameHolder,
+  findBlocker,
+  sortQueue,
+  parseSequence,
 } from '../../../../src/protocols/locks/zookeeper/queue-rules.ts';
 import type { Txn } from '../../../../src/protocols/locks/zookeeper/server/txn.ts';
 import { sequenceSuffix } from '../../../../src/protocols/locks/zookeeper/paths.ts';
@@ -20,13 +20,13 @@ const QUEUE = [WRITER, OWN_READER, NEXT_WRITER, NEXT_READER];
 
 /** Returns the znode that each contender waits for. */
 const blockers = (queue: readonly string[]): readonly (string | null)[] =>
-  queue.map((_, place) => blockerOf(queue, place));
+  queue.map((_, position) => findBlocker(queue, position));
 
 describe('the queue of a read-write lock', () => {
   it("puts a reader with a writer's sequence number directly behind that writer", () => {
-    expect(inOrder([NEXT_READER, OWN_READER, NEXT_WRITER, WRITER])).toEqual(QUEUE);
-    expect(areOne(WRITER, OWN_READER)).toBe(true);
-    expect(areOne(OWN_READER, NEXT_WRITER)).toBe(false);
+    expect(sortQueue([NEXT_READER, OWN_READER, NEXT_WRITER, WRITER])).toEqual(QUEUE);
+    expect(isSameHolder(WRITER, OWN_READER)).toBe(true);
+    expect(isSameHolder(OWN_READER, NEXT_WRITER)).toBe(false);
   });
 
   it('lets a reader hold the lock together with its own writer, but not behind another', () => {
@@ -43,8 +43,8 @@ describe('the sequence number of a znode', () => {
   it('is parsed from the end of its name for either sign', () => {
     const kind = fc.constantFrom('lock', 'read', 'writ', 'leas');
     fc.assert(
-      fc.property(fc.maxSafeNat(), kind, fc.integer(), (random, word, sequence) => {
-        expect(sequenceOf(`${random}-${word}-${sequenceSuffix(sequence)}`)).toBe(sequence);
+      fc.property(fc.maxSafeNat(), kind, fc.integer(), (random, kindName, sequence) => {
+        expect(parseSequence(`${random}-${kindName}-${sequenceSuffix(sequence)}`)).toBe(sequence);
       }),
       {
         examples: [-0x8000_0000, -999_999_999, -1_000_000_000, -1, 0, 0x7fff_ffff].map((at) => [
@@ -84,7 +84,7 @@ describe("the checker's queue order", () => {
     commit({ op: 'createSession', timeoutUs: 1_000_000 });
     node(1, '/lock', false);
     node(1, folder, false);
-    return { node, commit, queue: () => order.of(tree, folder) };
+    return { node, commit, queue: () => order.list(tree, folder) };
   }
 
   it("keeps a downgraded reader at its writer's position, even after the writer is deleted", () => {

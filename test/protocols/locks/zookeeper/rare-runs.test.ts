@@ -32,7 +32,7 @@ const RARE = {
   ],
 } as const;
 
-it.each(Object.entries(RARE))('%s', (_sentence, [name, seed]) => {
+it.each(Object.entries(RARE))('%s', (_title, [name, seed]) => {
   const file = new URL(`../../../../scenarios/zookeeper/${name}.yaml`, import.meta.url);
   const scenario = compileScenario(readFileSync(file, 'utf8'), `${name}.yaml`, PROTOCOLS);
   const { properties } = runScenario(scenario, { seed });

@@ -2,14 +2,14 @@ import { expect, it } from 'vitest';
 
 import { handOverUs } from './bounds.ts';
 import { violatedOf } from '../../run-text.ts';
-import { marksOf, textOf } from './marks.ts';
+import { runWithMarks, readScenario } from './marks.ts';
 import type { SeenMark } from './marks.ts';
 
 const SEEDS = ['1', '2', '3', '4', '5', '6'];
 const DELAY_US = 2_000;
 const SYNC_US = 3_000;
 /** The time at which the second contender of `zk-revoke` requests the lock. */
-const WISH_US = 2_030_000;
+const REQUEST_US = 2_030_000;
 
 const timeOf = (marks: readonly SeenMark[], name: string, node: string): number =>
   marks.find((mark) => mark.name === name && mark.node === node && mark.atUs > 1_900_000)!.atUs;
@@ -17,11 +17,14 @@ const timeOf = (marks: readonly SeenMark[], name: string, node: string): number 
 it.each([100, 500, 1_500])(
   'a stuck holder that handles revocation hands over within the bound: revokeAfter %d ms',
   (afterMs) => {
-    const text = textOf('zk-revoke').replace('revokeAfter: 500ms', `revokeAfter: ${afterMs}ms`);
+    const text = readScenario('zk-revoke').replace(
+      'revokeAfter: 500ms',
+      `revokeAfter: ${afterMs}ms`,
+    );
     for (const seed of SEEDS) {
-      const { result, marks } = marksOf(text, seed);
+      const { result, marks } = runWithMarks(text, seed);
       expect(violatedOf(result)).toEqual([]);
-      const took = timeOf(marks, 'acquired', 'c2') - WISH_US;
+      const took = timeOf(marks, 'acquired', 'c2') - REQUEST_US;
       expect(took).toBeGreaterThan(afterMs * 1_000);
       expect(took).toBeLessThanOrEqual(handOverUs(afterMs * 1_000, DELAY_US, SYNC_US));
     }
@@ -30,13 +33,13 @@ it.each([100, 500, 1_500])(
 
 it('a holder that is revoked before its write never writes', () => {
   for (const seed of SEEDS) {
-    const { marks } = marksOf(textOf('zk-revoke'), seed);
+    const { marks } = runWithMarks(readScenario('zk-revoke'), seed);
     expect(marks.filter(({ name, node }) => name === 'writing' && node === 'c1')).toEqual([]);
   }
 });
 
 it('a revoked reader ends its hold and returns the value that it read', () => {
-  const text = textOf('zk-revoke')
+  const text = readScenario('zk-revoke')
     .replace('config: {', 'config: { lock: read-write,')
     .replace(
       'id: s1, at: 2000ms, client: c1, do: increment',
@@ -45,13 +48,13 @@ it('a revoked reader ends its hold and returns the value that it read', () => {
     .replace('s1: fail, s2', 's1: { ok: 0 }, s2')
     .replace('holds: { c1: 60s }', 'holds: { c1: 5s }');
   for (const seed of SEEDS) {
-    const { result } = marksOf(text, seed);
+    const { result } = runWithMarks(text, seed);
     expect(result.properties.filter(({ verdict }) => verdict !== 'holds')).toEqual([]);
   }
 });
 
 it('a writer requests revocation from all readers that hold the lock', () => {
-  const text = textOf('zk-revoke')
+  const text = readScenario('zk-revoke')
     .replace('config: {', 'config: { lock: read-write,')
     .replace('holds: { c1: 60s }', 'holds: { c1: 5s, c2: 5s }')
     .replace(/^script:[\s\S]*/m, '')
@@ -63,14 +66,14 @@ it('a writer requests revocation from all readers that hold the lock', () => {
       '  - { id: w3, at: 2030ms, client: c3, do: increment, key: x }\n',
       'require: { outcomes: { r1: { ok: 0 }, r2: { ok: 0 }, w3: { ok: 1 } } }\n',
     );
-  const { result, marks } = marksOf(text, '1');
+  const { result, marks } = runWithMarks(text, '1');
   expect(result.properties.filter(({ verdict }) => verdict !== 'holds')).toEqual([]);
-  const asked = marks.filter(({ name }) => name === 'askedBack').map(({ node }) => node);
-  expect(new Set(asked)).toEqual(new Set(['c1', 'c2']));
+  const revoked = marks.filter(({ name }) => name === 'askedBack').map(({ node }) => node);
+  expect(new Set(revoked)).toEqual(new Set(['c1', 'c2']));
 });
 
 it('a holder that is partitioned during a revocation request finds it after reconnecting', () => {
-  const text = textOf('zk-revoke')
+  const text = readScenario('zk-revoke')
     .replace('acquireTimeout: 2s', 'acquireTimeout: 60s, onSuspended: keep')
     .replace('s3, at: 4000ms', 's3, at: 15s')
     .replace('duration: 6s', 'duration: 18s')
@@ -79,27 +82,27 @@ it('a holder that is partitioned during a revocation request finds it after reco
       'faults:\n  - { id: cut, at: 2400ms, kind: partition, groups: [[c1], [z1, z2, z3]], for: 8s }\n',
     );
   for (const seed of SEEDS) {
-    const { result, marks } = marksOf(text, seed);
+    const { result, marks } = runWithMarks(text, seed);
     expect(result.properties.filter(({ verdict }) => verdict !== 'holds')).toEqual([]);
     expect(timeOf(marks, 'askedBack', 'c1')).toBeGreaterThan(10_400_000);
   }
 });
 
 it('no revocation is requested without revokeAfter', () => {
-  const text = textOf('zk-revoke')
+  const text = readScenario('zk-revoke')
     .replace('revokeAfter: 500ms, ', '')
     .replace(/^require:[\s\S]*/m, '');
-  const { marks } = marksOf(text, '1');
+  const { marks } = runWithMarks(text, '1');
   expect(marks.filter(({ name }) => name === 'asks' || name === 'askedBack')).toEqual([]);
 });
 
 it.each(['21', '105', '152'])(
   'a connection that lost its SetWatches request delivers no newer state: seed %s',
   (seed) => {
-    const text = textOf('zk-faults-revoke').replace(
+    const text = readScenario('zk-faults-revoke').replace(
       /^network:.*$/m,
       'network: { latency: [1ms, 5ms], fifo: true, loss: 5% }',
     );
-    expect(violatedOf(marksOf(text, seed).result)).toEqual([]);
+    expect(violatedOf(runWithMarks(text, seed).result)).toEqual([]);
   },
 );

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
 import { violatedOf } from '../../run-text.ts';
-import { marksOf } from './marks.ts';
+import { runWithMarks } from './marks.ts';
 
 interface Network {
   readonly timeoutMs: number;
@@ -10,7 +10,7 @@ interface Network {
 
 /** Runs two clients that take one lock in turn, without faults. */
 function healthy({ timeoutMs, latencyMs: [shortest, longest] }: Network) {
-  return marksOf(
+  return runWithMarks(
     `name: healthy
 title: A slow network
 claim: Nothing is lost.
@@ -59,7 +59,7 @@ describe('a client whose outgoing messages are dropped', () => {
    * The messages of the waiter c1 are dropped from 2.5 s. The holder releases at 4.3 s, and c1
    * receives that event.
    */
-  const { marks } = marksOf(
+  const { marks } = runWithMarks(
     `name: one-way
 title: A client whose outgoing messages are dropped
 claim: Incoming events keep it connected until its session expires.

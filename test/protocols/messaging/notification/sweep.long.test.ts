@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
 import { notification } from '../../../../src/protocols/messaging/notification/index.ts';
-import { crashSweep } from '../../watch.ts';
+import { crashSweep } from '../../monitored-run.ts';
 
 /**
  * Returns a scenario with one change, in which the first receiver is down for `awayMs` (0 for
@@ -9,10 +9,10 @@ import { crashSweep } from '../../watch.ts';
  */
 function text(config: object, servers: readonly string[], awayMs: number, faults: string): string {
   const [away] = servers.filter((name) => name.startsWith('b'));
-  const own =
+  const outage =
     awayMs === 0 ? [] : [`{ id: away, at: 50ms, kind: kill, target: ${away!}, for: ${awayMs}ms }`];
   const crash = /faults: \[(.*)\]/.exec(faults)?.[1];
-  const all = [...own, ...(crash === undefined ? [] : [crash])];
+  const all = [...outage, ...(crash === undefined ? [] : [crash])];
   return `
 name: sweep
 title: sweep
@@ -28,8 +28,8 @@ script:
 faults: [${all.join(', ')}]`;
 }
 
-const OWN = { schedule: ['0s', '100ms', '200ms'], callTimeout: '100ms', pollEvery: '50ms' };
-const SHARED = { ...OWN, storage: 'shared', notifiers: 2, claimLease: '200ms' };
+const LOCAL_TABLE = { schedule: ['0s', '100ms', '200ms'], callTimeout: '100ms', pollEvery: '50ms' };
+const SHARED = { ...LOCAL_TABLE, storage: 'shared', notifiers: 2, claimLease: '200ms' };
 
 describe('a crash at any event', () => {
   it.each(['a', 'notifier', 'b'])(
@@ -38,7 +38,7 @@ describe('a crash at any event', () => {
       for (const awayMs of [0, 1_300]) {
         const sweep = crashSweep(
           notification,
-          (faults) => text(OWN, ['a', 'notifier', 'b'], awayMs, faults),
+          (faults) => text(LOCAL_TABLE, ['a', 'notifier', 'b'], awayMs, faults),
           node,
           300,
         );

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 
 import { notification } from '../../../../src/protocols/messaging/notification/index.ts';
 import { convergenceWindowUs } from '../../../../src/protocols/messaging/notification/schedule.ts';
-import { figureOf, watchRun, withVerdict } from '../../watch.ts';
+import { getMetric, runWithMonitor, withVerdict } from '../../monitored-run.ts';
 
 const SHARED = { storage: 'shared', notifiers: 2 };
 const LATENCY_US = 5_000;
@@ -41,9 +41,9 @@ function windowsUs({ config, servers, driftPpm, awayMs }: Case): {
   });
   let seenUs = 0;
   for (let seed = 1; seed <= 10; seed += 1) {
-    const { result } = watchRun(notification, text, String(seed));
+    const { result } = runWithMonitor(notification, text, String(seed));
     expect(withVerdict(result, 'violated')).toEqual([]);
-    seenUs = Math.max(seenUs, figureOf(result, 'window-max'));
+    seenUs = Math.max(seenUs, getMetric(result, 'window-max'));
   }
   const parsed = notification.parseConfig(config, servers.length);
   const boundUs = convergenceWindowUs(parsed, (awayMs - 50) * 1_000, LATENCY_US, SYNC_US);

@@ -79,9 +79,9 @@ describe('the broker state', () => {
         [0, 1, 2, 3, 4].map((n) => ({ kind: 'message', content: content(`k${n}`), half: null })),
         1,
       );
-      const most = Math.min(readable, 5);
-      const found = deliveriesFor(state, 0, [{ queue: 0, next, done: 0 }], room, [most]);
-      const expected = [0, 1, 2, 3, 4].filter((n) => n >= next && n < most).slice(0, room);
+      const limit = Math.min(readable, 5);
+      const found = deliveriesFor(state, 0, [{ queue: 0, next, done: 0 }], room, [limit]);
+      const expected = [0, 1, 2, 3, 4].filter((n) => n >= next && n < limit).slice(0, room);
       expect(found.map(({ offset }) => offset)).toEqual(expected);
     },
   );

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
 import { messaging } from '../../../../src/protocols/messaging/queue/index.ts';
-import { crashSweep } from '../../watch.ts';
+import { crashSweep } from '../../monitored-run.ts';
 
 /** Returns a scenario with one transfer on these servers. */
 function oneTransfer(servers: string, config: string, faults: string): string {

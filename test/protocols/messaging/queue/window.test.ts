@@ -12,7 +12,7 @@ import { matchMessage } from '../../../message.ts';
  */
 function windowUs(lostMs: number): number {
   let monitor: MessagingMonitor | null = null;
-  const watched = {
+  const instrumented = {
     ...messaging,
     createMonitor: (...parameters: Parameters<typeof messaging.createMonitor>): MessagingMonitor =>
       (monitor = messaging.createMonitor(...parameters)),
@@ -30,7 +30,7 @@ liveness: 40s
 workload: { mix: { transfer: 1 }, keys: 2, operations: 5 }
 faults:
   - { id: lost, at: 0ms, for: ${lostMs}ms, kind: messages, types: [EndTx], drop: 100% }`;
-  const scenario = compileScenario(text, 'window.yaml', { messaging: watched });
+  const scenario = compileScenario(text, 'window.yaml', { messaging: instrumented });
   runScenario(scenario, { seed: '1' });
   return monitor!.windowMaxUs;
 }

@@ -3,7 +3,10 @@ import { describe, expect, it } from 'vitest';
 import { RowAges } from '../../../../src/protocols/transactions/common/row-ages.ts';
 
 /** Returns the remaining keys after each cleanup. */
-function leftOf(writes: readonly (readonly [string, number])[], cleanings: readonly number[]) {
+function listRemaining(
+  writes: readonly (readonly [string, number])[],
+  cleanings: readonly number[],
+) {
   const ages = new RowAges();
   const table = new Map(writes);
   for (const [key, atUs] of writes) ages.written(key, atUs);
@@ -16,7 +19,7 @@ function leftOf(writes: readonly (readonly [string, number])[], cleanings: reado
 describe('cleaning up rows by age', () => {
   it('deletes rows written before the limit, but not at it', () => {
     expect(
-      leftOf(
+      listRemaining(
         [
           ['a', 1],
           ['b', 2],
@@ -28,7 +31,7 @@ describe('cleaning up rows by age', () => {
 
   it('uses the last write of each row', () => {
     expect(
-      leftOf(
+      listRemaining(
         [
           ['a', 1],
           ['b', 2],

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 
 import { paxosCommit } from '../../../../src/protocols/transactions/paxos-commit/index.ts';
 import { matchMessage } from '../../../message.ts';
-import { complaintOf } from '../../complaint.ts';
+import { getConfigError } from '../../config-error.ts';
 
 describe('the Paxos Commit configuration', () => {
   it.each([
@@ -13,6 +13,6 @@ describe('the Paxos Commit configuration', () => {
     [{ presume: 'commit' }, 6, matchMessage('presume:', 'paxos-commit')],
     [{ lockTimeout: '5s' }, 6, matchMessage('lockTimeout:')],
   ])('rejects %j with %i servers', (input, servers, message) => {
-    expect(complaintOf(() => paxosCommit.parseConfig(input, servers))).toEqual(message);
+    expect(getConfigError(() => paxosCommit.parseConfig(input, servers))).toEqual(message);
   });
 });

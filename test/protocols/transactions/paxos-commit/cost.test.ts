@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 
 import { commit } from '../../../../src/protocols/transactions/two-phase/index.ts';
 import { oneOrder as twoPhaseOrder } from '../two-phase/harness.ts';
-import { watchRun } from '../../watch.ts';
-import { oneOrder, watch } from './one-order.ts';
+import { runWithMonitor as watchRun } from '../../monitored-run.ts';
+import { oneOrder, runWithMonitor } from './one-order.ts';
 
 const MANAGERS = 3;
 const SYNC_AND_LATENCY = { latencyUs: 5_000, syncUs: 1_000 };
@@ -26,7 +26,7 @@ describe('the fault-free cost of Paxos Commit with three updating resource manag
   it.each([0, 1, 2])(
     'F = %i: NF + F + 3N messages and N + F + 1 forced writes before the decision',
     (f) => {
-      const { monitor } = watch(oneOrder(f));
+      const { monitor } = runWithMonitor(oneOrder(f));
       const { messages } = monitor.metrics;
       expect(count(messages)).toBe(MANAGERS * f + f + 3 * MANAGERS);
       expect(messages.get('Vote')).toBe(MANAGERS * (f + 1));
@@ -40,26 +40,28 @@ describe('the fault-free cost of Paxos Commit with three updating resource manag
   );
 
   it('with F = 0, commits with the same messages as two-phase commit with presumed abort', () => {
-    const paxos = watch(oneOrder(0)).monitor.metrics.messages;
+    const paxos = runWithMonitor(oneOrder(0)).monitor.metrics.messages;
     const twoPhase = watchRun(commit, twoPhaseOrder('')).monitor.metrics.messages;
     expect(Object.fromEntries(paxos)).toEqual(Object.fromEntries(twoPhase));
   });
 
   it('with F = 0, aborts with the same messages as two-phase commit', () => {
     const overdraft = (text: string) => text.replace('price: 7', 'price: 700');
-    const paxos = watch(overdraft(oneOrder(0))).monitor.metrics.messages;
+    const paxos = runWithMonitor(overdraft(oneOrder(0))).monitor.metrics.messages;
     const twoPhase = watchRun(commit, overdraft(twoPhaseOrder(''))).monitor.metrics.messages;
     expect(Object.fromEntries(paxos)).toEqual(Object.fromEntries(twoPhase));
   });
 
   it('with F > 0, adds one message delay and no sequential disk write to two-phase commit', () => {
-    const latencyUs = (result: ReturnType<typeof watch>['result']): number => {
+    const latencyUs = (result: ReturnType<typeof runWithMonitor>['result']): number => {
       const [order] = result.history.operations();
       return order!.completeTimeUs - order!.invokeTimeUs;
     };
     const twoPhaseUs = latencyUs(watchRun(commit, twoPhaseOrder('')).result);
-    expect(latencyUs(watch(oneOrder(0)).result)).toBe(twoPhaseUs);
+    expect(latencyUs(runWithMonitor(oneOrder(0)).result)).toBe(twoPhaseUs);
     for (const f of [1, 2])
-      expect(latencyUs(watch(oneOrder(f)).result)).toBe(twoPhaseUs + SYNC_AND_LATENCY.latencyUs);
+      expect(latencyUs(runWithMonitor(oneOrder(f)).result)).toBe(
+        twoPhaseUs + SYNC_AND_LATENCY.latencyUs,
+      );
   });
 });

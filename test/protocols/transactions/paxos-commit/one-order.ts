@@ -1,6 +1,6 @@
 import { paxosCommit } from '../../../../src/protocols/transactions/paxos-commit/index.ts';
 import type { PaxosMonitor } from '../../../../src/protocols/transactions/paxos-commit/monitor.ts';
-import { watchRun, type Watched } from '../../watch.ts';
+import { runWithMonitor as watchRun, type MonitoredRun } from '../../monitored-run.ts';
 
 /**
  * Returns a scenario with one order across rm1 to rm3 and a commit group of 2F+1 members tm1, tm2,
@@ -23,6 +23,6 @@ script:
 ${extra}`;
 }
 
-export function watch(text: string): Watched<PaxosMonitor> {
+export function runWithMonitor(text: string): MonitoredRun<PaxosMonitor> {
   return watchRun(paxosCommit, text);
 }

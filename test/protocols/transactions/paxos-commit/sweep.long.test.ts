@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 
 import { paxosCommit } from '../../../../src/protocols/transactions/paxos-commit/index.ts';
-import { crashSweep, figureOf, withVerdict } from '../../watch.ts';
-import { oneOrder, watch } from './one-order.ts';
+import { crashSweep, getMetric, withVerdict } from '../../monitored-run.ts';
+import { oneOrder, runWithMonitor } from './one-order.ts';
 
 /**
  * Covers an inquiry after 200 ms, the takeover delay of the next members, two round trips and their
@@ -26,19 +26,19 @@ describe('Paxos Commit with a server crash at every event of one transaction', (
 describe('in-doubt time while the leader is down', () => {
   const doubtUs = (f: number, awayMs: number, event: number): number => {
     const fault = `faults: [{ id: crash, when: { event: ${event} }, kind: power-loss, target: tm1, for: ${awayMs}ms, mayMiss: true }]`;
-    const { result } = watch(oneOrder(f, fault));
+    const { result } = runWithMonitor(oneOrder(f, fault));
     expect(withVerdict(result, 'violated')).toEqual([]);
-    return figureOf(result, 'in-doubt-max');
+    return getMetric(result, 'in-doubt-max');
   };
 
   it.each([1, 2])('is bounded with F = %i, regardless of when the leader crashes', (f) => {
-    const { events } = watch(oneOrder(f)).result;
+    const { events } = runWithMonitor(oneOrder(f)).result;
     for (let event = 1; event <= events; event += 1)
       expect(doubtUs(f, 1_800, event)).toBeLessThanOrEqual(BOUND_US);
   });
 
   it('lasts as long as the downtime with F = 0, as in two-phase commit', () => {
-    const { events } = watch(oneOrder(0)).result;
+    const { events } = runWithMonitor(oneOrder(0)).result;
     const longest = (awayMs: number): number =>
       Math.max(...Array.from({ length: events }, (_, index) => doubtUs(0, awayMs, index + 1)));
     for (const awayMs of [600, 1_800]) expect(longest(awayMs)).toBeGreaterThan(awayMs * 1_000);

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 
 import { percolator } from '../../../../src/protocols/transactions/percolator/index.ts';
 import { matchMessage } from '../../../message.ts';
-import { complaintOf } from '../../complaint.ts';
+import { getConfigError } from '../../config-error.ts';
 
 describe('the Percolator configuration', () => {
   it.each([
@@ -12,6 +12,6 @@ describe('the Percolator configuration', () => {
     [{ presume: 'abort' }, 3, matchMessage('presume:')],
     [{}, 1, matchMessage('topology:')],
   ])('rejects %j with %i servers', (input, servers, message) => {
-    expect(complaintOf(() => percolator.parseConfig(input, servers))).toEqual(message);
+    expect(getConfigError(() => percolator.parseConfig(input, servers))).toEqual(message);
   });
 });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
 import { percolator } from '../../../../src/protocols/transactions/percolator/index.ts';
-import { crashSweep } from '../../watch.ts';
+import { crashSweep } from '../../monitored-run.ts';
 
 /**
  * Returns a scenario with one order across four rows, followed by an audit that encounters any

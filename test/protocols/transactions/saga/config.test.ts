@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 
 import { saga } from '../../../../src/protocols/transactions/saga/index.ts';
 import { matchMessage } from '../../../message.ts';
-import { complaintOf } from '../../complaint.ts';
+import { getConfigError } from '../../config-error.ts';
 
 describe('the saga configuration', () => {
   it.each([
@@ -14,6 +14,6 @@ describe('the saga configuration', () => {
     [{ undo: 'image', lockRetry: '0s' }, 3, matchMessage('lockRetry:')],
     [{}, 1, matchMessage('topology:')],
   ])('rejects %j with %i servers', (input, servers, message) => {
-    expect(complaintOf(() => saga.parseConfig(input, servers))).toEqual(message);
+    expect(getConfigError(() => saga.parseConfig(input, servers))).toEqual(message);
   });
 });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
 import { saga } from '../../../../src/protocols/transactions/saga/index.ts';
-import { crashSweep } from '../../watch.ts';
+import { crashSweep } from '../../monitored-run.ts';
 
 /**
  * Returns a scenario with one order across three services. `stock` decides whether it commits or is

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 
-import { ReservationBook } from '../../../../src/protocols/transactions/tcc/reservation-book.ts';
+import { ReservationStore } from '../../../../src/protocols/transactions/tcc/reservation-store.ts';
 
 /** One delivered message: the branch and the call. */
 type Delivery = `${'debit' | 'credit'} ${'try' | 'confirm' | 'cancel'}`;
@@ -12,8 +12,8 @@ const CHANGE = {
 
 /** Two services that receive the calls of one transaction in any order. */
 class TwoBranches {
-  readonly debit = new ReservationBook(100, 0);
-  readonly credit = new ReservationBook(100, 0);
+  readonly debit = new ReservationStore(100, 0);
+  readonly credit = new ReservationStore(100, 0);
   readonly reserved = new Set<string>();
 
   deliver(delivery: Delivery): void {
@@ -21,11 +21,11 @@ class TwoBranches {
       'debit' | 'credit',
       'try' | 'confirm' | 'cancel',
     ];
-    const book = this[branch];
+    const store = this[branch];
     if (call === 'try') {
-      if (book.tryIt('g', CHANGE[branch]).ok) this.reserved.add(branch);
-    } else if (call === 'confirm') book.confirm('g', CHANGE[branch]);
-    else book.cancel('g');
+      if (store.tryReserve('g', CHANGE[branch]).ok) this.reserved.add(branch);
+    } else if (call === 'confirm') store.confirm('g', CHANGE[branch]);
+    else store.cancel('g');
   }
 
   /** Returns the final amounts of x and y and the number of remaining reservations. */
@@ -89,10 +89,10 @@ describe('two branches under every combination of loss, duplication and reorderi
   });
 
   it('a debit without funds reserves nothing, and its Cancel is an empty rollback', () => {
-    const book = new ReservationBook(10, 0);
-    expect(book.tryIt('g', CHANGE.debit)).toEqual({ ok: false, write: null });
-    expect(book.cancel('g')).toEqual({ ok: true, write: 'suspended' });
-    expect(book.tryIt('g', [{ account: 'x', delta: -1 }]).ok).toBe(false);
-    expect(book.amount('x')).toBe(10);
+    const store = new ReservationStore(10, 0);
+    expect(store.tryReserve('g', CHANGE.debit)).toEqual({ ok: false, write: null });
+    expect(store.cancel('g')).toEqual({ ok: true, write: 'suspended' });
+    expect(store.tryReserve('g', [{ account: 'x', delta: -1 }]).ok).toBe(false);
+    expect(store.amount('x')).toBe(10);
   });
 });

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 
 import { threePhase } from '../../../../src/protocols/transactions/three-phase/index.ts';
 import { matchMessage } from '../../../message.ts';
-import { complaintOf } from '../../complaint.ts';
+import { getConfigError } from '../../config-error.ts';
 
 describe('the three-phase commit configuration', () => {
   it.each([
@@ -11,6 +11,6 @@ describe('the three-phase commit configuration', () => {
     [{ presume: 'abort' }, 4, matchMessage('presume:', 'three-phase')],
     [{}, 1, matchMessage('topology:')],
   ])('rejects %j with %i servers', (input, servers, message) => {
-    expect(complaintOf(() => threePhase.parseConfig(input, servers))).toEqual(message);
+    expect(getConfigError(() => threePhase.parseConfig(input, servers))).toEqual(message);
   });
 });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
 import { threePhase } from '../../../../src/protocols/transactions/three-phase/index.ts';
-import { crashSweep, figureOf, watchRun, withVerdict } from '../../watch.ts';
+import { crashSweep, getMetric, runWithMonitor, withVerdict } from '../../monitored-run.ts';
 
 /** Returns a scenario with one order, the coordinator n1 and the resource managers n2 to n4. */
 function oneOrder(faults: string): string {
@@ -31,11 +31,11 @@ describe('three-phase commit with a fault at every event of one transaction', ()
   });
 
   it('participants wait only for the termination protocol, not for a crashed coordinator', () => {
-    const { events } = watchRun(threePhase, oneOrder('')).result;
+    const { events } = runWithMonitor(threePhase, oneOrder('')).result;
     for (let event = 1; event <= events; event += 1) {
       const fault = `faults: [{ id: crash, when: { event: ${event} }, kind: power-loss, target: n1, for: 3s, mayMiss: true }]`;
-      const { result } = watchRun(threePhase, oneOrder(fault));
-      expect(figureOf(result, 'in-doubt-max')).toBeLessThan(1_000_000);
+      const { result } = runWithMonitor(threePhase, oneOrder(fault));
+      expect(getMetric(result, 'in-doubt-max')).toBeLessThan(1_000_000);
     }
   });
 
@@ -43,7 +43,9 @@ describe('three-phase commit with a fault at every event of one transaction', ()
     const verdicts = Array.from({ length: 90 }, (_, index) => {
       const fault = `faults: [{ id: cut, when: { event: ${index + 1} }, kind: partition, groups: [[n1, n2, c1], [n3, n4]], for: 3s, mayMiss: true }]
 properties: { agreement: violated, conservation: violated }`;
-      return withVerdict(watchRun(threePhase, oneOrder(fault)).result, 'violated')[0] ?? 'holds';
+      return (
+        withVerdict(runWithMonitor(threePhase, oneOrder(fault)).result, 'violated')[0] ?? 'holds'
+      );
     });
     expect(verdicts).toContain('agreement');
     expect(verdicts).toContain('holds');

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 
 import { commit } from '../../../../src/protocols/transactions/two-phase/index.ts';
 import { matchMessage } from '../../../message.ts';
-import { complaintOf } from '../../complaint.ts';
+import { getConfigError } from '../../config-error.ts';
 
 describe('the two-phase commit configuration', () => {
   it('fills in every default', () => {
@@ -21,10 +21,10 @@ describe('the two-phase commit configuration', () => {
     [{ balance: -1 }, matchMessage('balance:')],
     [{ readOnlyVote: 1 }, matchMessage('readOnlyVote:')],
   ])('rejects %j', (input, message) => {
-    expect(complaintOf(() => commit.parseConfig(input, 3))).toEqual(message);
+    expect(getConfigError(() => commit.parseConfig(input, 3))).toEqual(message);
   });
 
   it('rejects a topology without a resource manager', () => {
-    expect(complaintOf(() => commit.parseConfig({}, 1))).toEqual(matchMessage());
+    expect(getConfigError(() => commit.parseConfig({}, 1))).toEqual(matchMessage());
   });
 });

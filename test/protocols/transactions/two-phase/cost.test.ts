@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 
 import type { CommitMonitor } from '../../../../src/protocols/transactions/two-phase/monitor.ts';
-import type { Watched } from '../../watch.ts';
-import { oneOrder, watch } from './harness.ts';
+import type { MonitoredRun } from '../../monitored-run.ts';
+import { oneOrder, runWithMonitor } from './harness.ts';
 
 const KILLED_BEFORE_VOTE = `
 faults:
@@ -12,7 +12,7 @@ faults:
  * Returns a transaction's cost: log records and forced writes of the coordinator and of one
  * yes-voter, and messages.
  */
-function cost({ monitor }: Watched<CommitMonitor>): Record<string, unknown> {
+function cost({ monitor }: MonitoredRun<CommitMonitor>): Record<string, unknown> {
   const log = (node: number) => [monitor.logs.get(node)!.records, monitor.logs.get(node)!.forces];
   const { messages } = monitor.metrics;
   const count = (type: string) => messages.get(type) ?? 0;
@@ -33,7 +33,7 @@ describe('the fault-free cost of a commit with three updating resource managers'
   ])(
     'presumed %s: coordinator %j, manager %j (records, forced)',
     (presume, coordinator, voter, messages) => {
-      expect(cost(watch(oneOrder(`presume: ${presume}`)))).toEqual({
+      expect(cost(runWithMonitor(oneOrder(`presume: ${presume}`)))).toEqual({
         coordinator,
         voter,
         messages,
@@ -50,7 +50,7 @@ describe('the cost of an abort for a yes-voter when another participant votes no
   ])(
     'presumed %s: coordinator %j, manager %j (records, forced)',
     (presume, coordinator, voter, messages) => {
-      expect(cost(watch(oneOrder(`presume: ${presume}`, KILLED_BEFORE_VOTE)))).toEqual({
+      expect(cost(runWithMonitor(oneOrder(`presume: ${presume}`, KILLED_BEFORE_VOTE)))).toEqual({
         coordinator,
         voter,
         messages,
@@ -65,7 +65,7 @@ describe('optimizations', () => {
       'do: order, key: x, value: { price: 7 }',
       'do: audit, key: x, value: [x, y, z]',
     );
-    const { monitor, result } = watch(text);
+    const { monitor, result } = runWithMonitor(text);
     expect(result.operations.get('audit')?.ok).toBe(1);
     expect([0, 1, 2, 3].map((node) => monitor.logs.get(node)!.forces)).toEqual([0, 0, 0, 0]);
     expect(monitor.metrics.messages.get('Decision')).toBeUndefined();
@@ -76,7 +76,7 @@ describe('optimizations', () => {
       'do: order, key: x, value: { price: 7 }',
       'do: transfer, key: x, value: { to: u, amount: 1 }',
     );
-    const { monitor } = watch(text);
+    const { monitor } = runWithMonitor(text);
     expect(monitor.metrics.messages.get('Prepare')).toBeUndefined();
     expect([0, 1, 2, 3].map((node) => monitor.logs.get(node)!.forces)).toEqual([0, 1, 0, 0]);
   });

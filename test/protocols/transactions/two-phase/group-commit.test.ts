@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 
 import { commit } from '../../../../src/protocols/transactions/two-phase/index.ts';
-import { crashSweep, withVerdict } from '../../watch.ts';
-import { oneOrder, watch } from './harness.ts';
+import { crashSweep, withVerdict } from '../../monitored-run.ts';
+import { oneOrder, runWithMonitor } from './harness.ts';
 
 /** Returns a scenario in which eight clients continuously transfer between twenty accounts. */
 const busy = (groupCommit: string) => `
@@ -19,7 +19,7 @@ workload: { mix: { transfer: 1 }, keys: 20 }`;
 describe('group commit', () => {
   it('reduces the forced writes per commit at the coordinator', () => {
     const forcesPerCommit = (groupCommit: string): number => {
-      const { result, monitor } = watch(busy(groupCommit));
+      const { result, monitor } = runWithMonitor(busy(groupCommit));
       expect(withVerdict(result, 'violated')).toEqual([]);
       expect(monitor.metrics.committed).toBeGreaterThan(100);
       return monitor.logs.get(0)!.forces / monitor.metrics.committed;

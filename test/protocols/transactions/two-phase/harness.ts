@@ -1,9 +1,9 @@
 import { commit } from '../../../../src/protocols/transactions/two-phase/index.ts';
 import type { CommitMonitor } from '../../../../src/protocols/transactions/two-phase/monitor.ts';
-import { watchRun, type Watched } from '../../watch.ts';
+import { runWithMonitor as watchRun, type MonitoredRun } from '../../monitored-run.ts';
 
 /** Runs a two-phase commit scenario once and returns its result and monitor. */
-export function watch(text: string, seed = '1'): Watched<CommitMonitor> {
+export function runWithMonitor(text: string, seed = '1'): MonitoredRun<CommitMonitor> {
   return watchRun(commit, text, seed);
 }
 

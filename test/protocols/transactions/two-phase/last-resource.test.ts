@@ -2,17 +2,17 @@ import { describe, expect, it } from 'vitest';
 
 import { commit } from '../../../../src/protocols/transactions/two-phase/index.ts';
 import { matchMessage } from '../../../message.ts';
-import { complaintOf } from '../../complaint.ts';
-import { crashSweep, figureOf, withVerdict } from '../../watch.ts';
-import { oneOrder, watch } from './harness.ts';
+import { getConfigError } from '../../config-error.ts';
+import { crashSweep, getMetric, withVerdict } from '../../monitored-run.ts';
+import { oneOrder, runWithMonitor } from './harness.ts';
 
 const LAST = 'lastResource: true';
 
 describe('last resource commit', () => {
   it('commits the last resource after the other two have voted, which decides the transaction', () => {
-    const { result, monitor } = watch(oneOrder(LAST));
+    const { result, monitor } = runWithMonitor(oneOrder(LAST));
     expect(withVerdict(result, 'violated')).toEqual([]);
-    expect(figureOf(result, 'committed')).toBe(1);
+    expect(getMetric(result, 'committed')).toBe(1);
     const sent = (type: string) => monitor.metrics.messages.get(type) ?? 0;
     expect([sent('Prepare'), sent('Vote'), sent('OnePhase'), sent('Decision')]).toEqual([
       2, 2, 1, 2,
@@ -20,14 +20,14 @@ describe('last resource commit', () => {
   });
 
   it('aborts the whole transaction if the last resource has lost its work', () => {
-    const { result } = watch(
+    const { result } = runWithMonitor(
       oneOrder(
         LAST,
         'faults: [{ id: k, when: { message: OnePhase, on: sent }, kind: kill, target: n4, for: 1ms }]',
       ),
     );
     expect(withVerdict(result, 'violated')).toEqual([]);
-    expect(figureOf(result, 'committed')).toBe(0);
+    expect(getMetric(result, 'committed')).toBe(0);
   });
 
   it.each(['abort', 'nothing', 'commit'])(
@@ -44,6 +44,8 @@ describe('last resource commit', () => {
 
   it('is rejected if one-phase commit is off', () => {
     const input = { lastResource: true, onePhase: false };
-    expect(complaintOf(() => commit.parseConfig(input, 3))).toEqual(matchMessage('lastResource:'));
+    expect(getConfigError(() => commit.parseConfig(input, 3))).toEqual(
+      matchMessage('lastResource:'),
+    );
   });
 });

@@ -6,7 +6,7 @@ import { XA } from '../../../../src/protocols/transactions/two-phase/xa.ts';
 const manager = (): ResourceManager => new ResourceManager(100, 10, () => undefined);
 
 /** Creates a resource manager with an ended branch `g` that debits `amount` from x. */
-function worked(amount: number): ResourceManager {
+function createEnded(amount: number): ResourceManager {
   const rm = manager();
   rm.start('g', 'r1');
   rm.execute('g', [{ account: 'x', delta: -amount }]);
@@ -16,7 +16,7 @@ function worked(amount: number): ResourceManager {
 
 describe('the XA functions of a resource manager', () => {
   it('start, execute, end, prepare and commit move the money and remove the branch', () => {
-    const rm = worked(30);
+    const rm = createEnded(30);
     expect(rm.amount('x')).toBe(100);
     expect(rm.prepare('g', true)).toBe(XA.OK);
     expect(rm.recover()).toEqual(['g']);
@@ -55,13 +55,13 @@ describe('the XA functions of a resource manager', () => {
       rm.commit('g', true),
       rm.rollback('g'),
       rm.forget('g'),
-      rm.decideAlone('g', 'commit'),
+      rm.decideHeuristically('g', 'commit'),
     ];
     expect(codes).toEqual(codes.map(() => XA.NOTA));
   });
 
   it('reject a duplicate or invalid xid', () => {
-    const rm = worked(1);
+    const rm = createEnded(1);
     expect(rm.start('g', 'r1')).toBe(XA.DUPID);
     rm.commit('g', true);
     expect(rm.start('g', 'r2')).toBe(XA.DUPID);
@@ -95,9 +95,9 @@ describe('the XA functions of a resource manager', () => {
       ['commit', XA.HEURCOM, 70],
       ['abort', XA.HEURRB, 100],
     ] as const) {
-      const rm = worked(30);
+      const rm = createEnded(30);
       rm.prepare('g', true);
-      expect(rm.decideAlone('g', outcome)).toBe(XA.OK);
+      expect(rm.decideHeuristically('g', outcome)).toBe(XA.OK);
       expect(rm.amount('x')).toBe(amount);
       expect([rm.commit('g', false), rm.rollback('g')]).toEqual([code, code]);
       expect(rm.recover()).toEqual(['g']);

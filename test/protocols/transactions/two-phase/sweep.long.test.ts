@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 
 import { commit } from '../../../../src/protocols/transactions/two-phase/index.ts';
-import { crashSweep, figureOf, withVerdict } from '../../watch.ts';
-import { oneOrder, watch } from './harness.ts';
+import { crashSweep, getMetric, withVerdict } from '../../monitored-run.ts';
+import { oneOrder, runWithMonitor } from './harness.ts';
 
 /** Crashes one node at every event of one transaction. */
 function sweep(config: string, node: string): ReturnType<typeof crashSweep> {
@@ -35,7 +35,7 @@ describe('a crash at every event of one transaction with three resource managers
 
 describe('in-doubt time', () => {
   const away = (downMs: number, trigger: string) =>
-    watch(
+    runWithMonitor(
       oneOrder(
         '',
         `faults: [{ id: crash, when: ${trigger}, kind: power-loss, target: n1, for: ${downMs}ms }]`,
@@ -59,16 +59,16 @@ describe('in-doubt time', () => {
       oneOrder('', fault)
         .replace('clients: 1', 'clients: 2')
         .replace('script:', 'script:\n  - { at: 300ms, client: c2, do: read, key: merchant }');
-    const { events } = watch(text('')).result;
+    const { events } = runWithMonitor(text('')).result;
     const longest = { doubtUs: 0, blockedUs: 0 };
     let blockedRuns = 0;
     for (let event = 1; event <= events; event += 1) {
       const fault = `faults: [{ id: crash, when: { event: ${event} }, kind: power-loss, target: n1, for: ${AWAY_MS}ms, mayMiss: true }]`;
-      const { result } = watch(text(fault));
+      const { result } = runWithMonitor(text(fault));
       expect(withVerdict(result, 'violated')).toEqual([]);
-      longest.doubtUs = Math.max(longest.doubtUs, figureOf(result, 'in-doubt-max'));
-      longest.blockedUs = Math.max(longest.blockedUs, figureOf(result, 'blocked-max'));
-      if (figureOf(result, 'blocked-requests') > 0) blockedRuns += 1;
+      longest.doubtUs = Math.max(longest.doubtUs, getMetric(result, 'in-doubt-max'));
+      longest.blockedUs = Math.max(longest.blockedUs, getMetric(result, 'blocked-max'));
+      if (getMetric(result, 'blocked-requests') > 0) blockedRuns += 1;
     }
     expect(longest.doubtUs).toBeGreaterThanOrEqual(AWAY_MS * 1_000);
     expect(longest.doubtUs).toBeLessThanOrEqual(AWAY_MS * 1_000 + 200_000 + 15_000);
@@ -86,8 +86,8 @@ describe('in-doubt time', () => {
   - { id: cut, at: 1ms, kind: messages, types: [Decision], from: n1, to: [n3, n4], drop: 100% }
   - { id: crash, when: { message: Decision, on: sent, nth: 1 }, kind: kill, target: n1, after: 6ms, for: 1500ms }`,
       );
-    expect(watch(text('wait')).monitor.metrics.doubt.maxUs).toBeGreaterThan(1_500_000);
-    expect(watch(text('cooperative')).monitor.metrics.doubt.maxUs).toBeLessThan(
+    expect(runWithMonitor(text('wait')).monitor.metrics.doubt.maxUs).toBeGreaterThan(1_500_000);
+    expect(runWithMonitor(text('cooperative')).monitor.metrics.doubt.maxUs).toBeLessThan(
       2 * 200_000 + 20_000,
     );
   });

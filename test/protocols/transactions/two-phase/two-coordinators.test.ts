@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 
 import { commit } from '../../../../src/protocols/transactions/two-phase/index.ts';
 import { matchMessage } from '../../../message.ts';
-import { complaintOf } from '../../complaint.ts';
-import { figureOf, withVerdict } from '../../watch.ts';
-import { watch } from './harness.ts';
+import { getConfigError } from '../../config-error.ts';
+import { getMetric, withVerdict } from '../../monitored-run.ts';
+import { runWithMonitor } from './harness.ts';
 
 const shared = (faults: string) => `
 name: shared
@@ -21,9 +21,9 @@ ${faults}`;
 
 describe('two coordinators that share resource managers', () => {
   it('both commit, and neither recovery scan touches the branches of the other', () => {
-    const { result, monitor } = watch(shared(''));
+    const { result, monitor } = runWithMonitor(shared(''));
     expect(withVerdict(result, 'violated')).toEqual([]);
-    expect(figureOf(result, 'committed')).toBeGreaterThan(20);
+    expect(getMetric(result, 'committed')).toBeGreaterThan(20);
     for (const node of [0, 1]) expect(monitor.logs.get(node)!.records).toBeGreaterThan(5);
   });
 
@@ -31,11 +31,11 @@ describe('two coordinators that share resource managers', () => {
     const fault =
       'faults: [{ id: away, at: 300ms, kind: power-loss, target: n2, for: 1s }, { id: late, at: 1500ms, kind: kill, target: n1, for: 100ms }]';
     for (const seed of ['1', '2', '3', '4', '5'])
-      expect(withVerdict(watch(shared(fault), seed).result, 'violated')).toEqual([]);
+      expect(withVerdict(runWithMonitor(shared(fault), seed).result, 'violated')).toEqual([]);
   });
 
   it('require at least one resource manager', () => {
-    expect(complaintOf(() => commit.parseConfig({ coordinators: 3 }, 3))).toEqual(
+    expect(getConfigError(() => commit.parseConfig({ coordinators: 3 }, 3))).toEqual(
       matchMessage('coordinators:', 3),
     );
   });

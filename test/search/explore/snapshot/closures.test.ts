@@ -2,13 +2,13 @@
 import { afterAll, expect, it } from 'vitest';
 
 import type { Subject } from '../../../../src/search/documents/document.ts';
-import { kindOf, type Action } from '../../../../src/search/explore/action.ts';
+import { getActionKind, type Action } from '../../../../src/search/explore/action.ts';
 import { parseBounds } from '../../../../src/search/explore/bounds.ts';
 import type { Exploration } from '../../../../src/search/explore/exploration.ts';
 import { ExploredCluster } from '../../../../src/search/explore/explored-cluster.ts';
-import { smallWorld } from '../../../../src/search/explore/small-world.ts';
+import { createSmallWorld } from '../../../../src/search/explore/small-world.ts';
 import { Region } from '../../../../src/search/explore/snapshot/region.ts';
-import { Trail } from '../../../../src/search/explore/trail.ts';
+import { TransitionCache } from '../../../../src/search/explore/transition-cache.ts';
 import { RandomStream } from '../../../../src/sim/engine/random.ts';
 import { shippedProtocols } from '../../../protocols/shipped.ts';
 import { readDefaultScenario } from './subjects.ts';
@@ -25,40 +25,40 @@ afterAll(() => {
 
 function createExploration(subject: Subject): Exploration {
   const size = { servers: null, clients: 2, seed: '1' };
-  return smallWorld(subject, parseBounds(BOUNDS), size).exploration;
+  return createSmallWorld(subject, parseBounds(BOUNDS), size).exploration;
 }
 
 /** Prefers deliveries and requests, so that the protocol makes progress. */
-function drawPath(exploration: Exploration): Action[] {
+function generatePath(exploration: Exploration): Action[] {
   const random = new RandomStream('1', 'path');
-  const trail = new Trail(exploration, true);
+  const cache = new TransitionCache(exploration, true);
   const path: Action[] = [];
   while (path.length < MAX_STEPS) {
-    const { state, violation } = trail.after(path);
+    const { state, violation } = cache.after(path);
     const enabled = violation === null ? state.enabled() : [];
     if (enabled.length === 0) break;
-    const useful = enabled.filter((step) => ['deliver', 'request'].includes(kindOf(step)));
+    const useful = enabled.filter((step) => ['deliver', 'request'].includes(getActionKind(step)));
     path.push(random.pick(useful.length > 0 && random.chance(900_000) ? useful : enabled));
   }
-  trail.rest();
+  cache.suspend();
   return path;
 }
 
 /** Runs a path, then restores each snapshot on it and compares the heap with what it was. */
 function expectFullRestores(subject: Subject): void {
   const exploration = createExploration(subject);
-  const path = drawPath(exploration);
+  const path = generatePath(exploration);
   const cluster = new ExploredCluster(exploration, [], true);
   const skipped = [cluster, exploration, exploration.scenario];
   const states = path.map((step, steps) => {
-    cluster.rest();
+    cluster.suspend();
     const snapshot = cluster.save();
     expect(snapshot, 'a class is outside the folders of snapshot-fields.mjs').not.toBeNull();
     const heap = inspector.copy(cluster.world, skipped);
     cluster.apply(step);
     return { steps, snapshot: snapshot!, heap };
   });
-  cluster.rest();
+  cluster.suspend();
   let restored = 0;
   for (const { steps, snapshot, heap } of states.reverse()) {
     if (!cluster.restore(snapshot, steps)) continue;
@@ -92,6 +92,6 @@ it.each(
 
 it('redlock, whose clients keep state in closures, has no snapshots', () => {
   const cluster = new ExploredCluster(createExploration(readDefaultScenario('redlock')), [], true);
-  cluster.rest();
+  cluster.suspend();
   expect(cluster.save()).toBeNull();
 });

@@ -4,23 +4,23 @@ import type { BugDefinition } from '../../../../src/protocols/kit/protocol.ts';
 import { PROTOCOLS } from '../../../../src/scenario/registry.ts';
 import type { Subject } from '../../../../src/search/documents/document.ts';
 import { parseBounds } from '../../../../src/search/explore/bounds.ts';
-import { explore, type Exploring } from '../../../../src/search/explore/explore.ts';
-import { withSetup } from '../../../../src/search/explore/ladder.ts';
-import { smallWorld } from '../../../../src/search/explore/small-world.ts';
+import { explore, type ExploreProgress } from '../../../../src/search/explore/explore.ts';
+import { withSetup } from '../../../../src/search/explore/bounds-schedule.ts';
+import { createSmallWorld } from '../../../../src/search/explore/small-world.ts';
 import { shippedProtocols } from '../../../protocols/shipped.ts';
 import { readDefaultScenario } from './subjects.ts';
 
 const BOUNDS = 'requests=2,timeouts=4,clientTimeouts=2,crashes=1,duplicates=1';
 const OPTIONS = { order: 'depth-first', stopAtFirst: false, maxStates: 150, prune: true } as const;
 
-function run(subject: Subject): Exploring {
+function run(subject: Subject): ExploreProgress {
   const size = { servers: null, clients: 2, seed: '1' };
-  const { exploration } = smallWorld(subject, parseBounds(BOUNDS), size);
+  const { exploration } = createSmallWorld(subject, parseBounds(BOUNDS), size);
   return { ...[...explore(exploration, OPTIONS)].at(-1)!, replayed: 0 };
 }
 
 /** Explores twice, expects equal results, and returns one. */
-function compare(protocol: string, bug: BugDefinition | null): Exploring {
+function compare(protocol: string, bug: BugDefinition | null): ExploreProgress {
   const base = readDefaultScenario(protocol);
   const subject =
     bug === null ? base : withSetup({ ...base, document: { ...base.document, bug: bug.id } }, bug);

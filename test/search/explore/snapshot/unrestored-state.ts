@@ -18,10 +18,10 @@ Reflect.set(globalThis, Symbol.for('unrestored-state'), bridge);
 
 /** Sends an inspector command. A session in the same thread responds synchronously. */
 function post<T>(session: Session, method: string, params: object): T {
-  let answer: { error: Error | null; result: unknown } | undefined;
-  session.post(method, params, (error, result) => (answer = { error, result }));
-  if (answer!.error !== null) throw answer!.error;
-  return answer!.result as T;
+  let response: { error: Error | null; result: unknown } | undefined;
+  session.post(method, params, (error, result) => (response = { error, result }));
+  if (response!.error !== null) throw response!.error;
+  return response!.result as T;
 }
 
 /** Returns the local variables that a function captures, without those of its module. */

@@ -32,7 +32,9 @@ function runReal(file: string): Promise<ProgramResult> {
   });
 }
 
-/** Runs a file as a service. Unsupported features and uncaught errors are returned for diagnosis. */
+/**
+ * Runs a file as a service. Unsupported features and uncaught errors are returned for diagnosis.
+ */
 export async function runSimulated(
   file: string,
   project: string,
@@ -53,7 +55,10 @@ export async function runSimulated(
   };
 }
 
-/** On a busy machine, short real timers race with I/O: it may take several runs to see the usual order. */
+/**
+ * On a busy machine, short real timers race with I/O: it may take several runs to see the usual
+ * order.
+ */
 export async function runRealUntilEqual(
   file: string,
   expected: ProgramResult,

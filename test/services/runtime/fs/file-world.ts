@@ -2,7 +2,7 @@ import type { NodeEnv } from '../../../../src/sim/engine/env.ts';
 import type { FileSystemOptions } from '../../../../src/sim/files/file-system.ts';
 import type { MachineFiles } from '../../../../src/sim/files/machine-files.ts';
 import { SimulatedFiles } from '../../../../src/sim/files/simulated-files.ts';
-import { fsOf, type FsOptions, type NodeFs } from '../../../../src/node-internals/fs/fs.ts';
+import { createFs, type FsOptions, type NodeFs } from '../../../../src/node-internals/fs/fs.ts';
 import {
   buildWorld,
   starting,
@@ -23,11 +23,11 @@ export interface FileWorld extends BuiltWorld {
 
 /** Creates a world with one machine whose process uses the simulated `fs`. */
 export function fileWorld({ service, files, fs, ...options }: FileWorldOptions): FileWorld {
-  const made: { files?: SimulatedFiles } = {};
+  const captured: { files?: SimulatedFiles } = {};
   const node = starting((env) => {
-    service(fsOf({ files: made.files!.machineOf(env.id), env }, fs), env);
+    service(createFs({ files: captured.files!.machineOf(env.id), env }, fs), env);
   });
   const world = buildWorld({ ...options, nodes: { n1: node } });
-  made.files = new SimulatedFiles(world.simulation, world.disks, files);
-  return { ...world, files: made.files.machineOf(0) };
+  captured.files = new SimulatedFiles(world.simulation, world.disks, files);
+  return { ...world, files: captured.files.machineOf(0) };
 }

@@ -1,12 +1,12 @@
 import type { BigIntStats, Dirent, Stats } from 'node:fs';
 
-type Told = Readonly<Record<string, unknown>>;
+type Fields = Readonly<Record<string, unknown>>;
 
 /**
  * Returns a call's result or error as plain data, for comparing the real `fs` with the simulated
  * one.
  */
-export function outcomeOf(call: () => unknown): unknown {
+export function captureOutcome(call: () => unknown): unknown {
   try {
     return { value: plain(call()) };
   } catch (error) {
@@ -20,7 +20,7 @@ export function outcomeOf(call: () => unknown): unknown {
 export function plain(value: unknown): unknown {
   if (value instanceof Error) {
     const { name, message } = value;
-    return { name, message, ...(value as unknown as Told) };
+    return { name, message, ...(value as unknown as Fields) };
   }
   if (isDirent(value)) return `${value.name} in ${value.parentPath}: ${typeOf(value)}`;
   if (isStats(value)) {

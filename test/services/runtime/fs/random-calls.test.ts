@@ -7,7 +7,7 @@ import { afterAll, expect, test } from 'vitest';
 
 import type { NodeFs } from '../../../../src/node-internals/fs/fs.ts';
 import { fileWorld } from './file-world.ts';
-import { outcomeOf, plain } from './outcome.ts';
+import { captureOutcome, plain } from './outcome.ts';
 
 const root = realFs.mkdtempSync(join(realFs.realpathSync(tmpdir()), 'splitbrain-fs-'));
 afterAll(() => {
@@ -59,10 +59,10 @@ function treeOf(fs: NodeFs, folder: string): unknown[] {
 }
 
 test('any sequence of calls has the same results as on the real file system', async () => {
-  const made: { fs?: NodeFs } = {};
+  const captured: { fs?: NodeFs } = {};
   const { simulation } = fileWorld({
     service: (fs) => {
-      made.fs = fs;
+      captured.fs = fs;
       fs.mkdirSync(root, { recursive: true });
     },
   });
@@ -70,14 +70,14 @@ test('any sequence of calls has the same results as on the real file system', as
   const play = (fs: NodeFs, calls: readonly Call[]): unknown[] => {
     for (const entry of fs.readdirSync(root))
       fs.rmSync(`${root}/${entry}`, { recursive: true, force: true });
-    const outcomes = calls.map(([method, ...given]) =>
-      outcomeOf(() => (fs[method as 'statSync'] as (...all: unknown[]) => unknown)(...given)),
+    const outcomes = calls.map(([method, ...args]) =>
+      captureOutcome(() => (fs[method as 'statSync'] as (...all: unknown[]) => unknown)(...args)),
     );
     return [...outcomes, treeOf(fs, root)];
   };
   fc.assert(
     fc.property(fc.array(call, { minLength: 1, maxLength: 12 }), (calls) => {
-      expect(play(made.fs!, calls)).toEqual(play(realFs, calls));
+      expect(play(captured.fs!, calls)).toEqual(play(realFs, calls));
     }),
     { numRuns: 500, seed: 1 },
   );

@@ -5,19 +5,19 @@ import { join } from 'node:path';
 
 import { beforeAll, expect, test } from 'vitest';
 
-import { endsOf, observeOnHost } from '../on-host.ts';
+import { groupByEnd, observeOnHost } from '../on-host.ts';
 import { serviceWorld } from '../service-world.ts';
-import { stories } from './stories.ts';
+import { cases } from './cases.ts';
 
 const UNTIL_MS = 700;
 
 // Run these before any simulation, whose computation would delay the real timers.
 let onHost: Awaited<ReturnType<typeof observeOnHost>>;
 beforeAll(async () => {
-  onHost = await observeOnHost(stories, { http2, https, net }, UNTIL_MS);
+  onHost = await observeOnHost(cases, { http2, https, net }, UNTIL_MS);
 });
 
-async function playSimulated(name: string): Promise<{ log: string[]; hash: string }> {
+async function runSimulated(name: string): Promise<{ log: string[]; hash: string }> {
   const project = import.meta.dirname;
   const { simulation, log } = serviceWorld({
     project,
@@ -29,10 +29,10 @@ async function playSimulated(name: string): Promise<{ log: string[]; hash: strin
   return { log: log.map((line) => line.replace(/^\S+ one /, '')), hash: simulation.trace.hash() };
 }
 
-test.each(Object.keys(stories))('behaves as on real sockets: %s', async (name) => {
-  const played = await playSimulated(name);
-  const real = await onHost(name, endsOf(played.log));
+test.each(Object.keys(cases))('behaves as on real sockets: %s', async (name) => {
+  const simulated = await runSimulated(name);
+  const real = await onHost(name, groupByEnd(simulated.log));
   expect(Object.keys(real)).not.toEqual([]);
-  expect(endsOf(played.log)).toEqual(real);
-  expect((await playSimulated(name)).hash).toBe(played.hash);
+  expect(groupByEnd(simulated.log)).toEqual(real);
+  expect((await runSimulated(name)).hash).toBe(simulated.hash);
 });

@@ -3,9 +3,9 @@ import * as http2 from 'node:http2';
 import * as https from 'node:https';
 import * as net from 'node:net';
 
-import { stories } from './stories.ts';
+import { cases } from './cases.ts';
 
-stories[process.argv[2]!]!({
+cases[process.argv[2]!]!({
   http2,
   https,
   net,

@@ -54,19 +54,22 @@ const OPERATIONS: Readonly<Record<string, string>> = {
     print(data.equals(Buffer.from(await subtle.decrypt('RSA-OAEP', keys.privateKey, secret))), secret);`,
 };
 
-test.each(Object.entries(OPERATIONS))('%s: results are valid and determined by the seed', async (_, body) => {
-  const app = `
+test.each(Object.entries(OPERATIONS))(
+  '%s: results are valid and determined by the seed',
+  async (_, body) => {
+    const app = `
     const crypto = require('crypto');
     const data = Buffer.from('data');
     const print = (isValid, bytes) => console.log(isValid, Buffer.from(bytes).toString('hex'));
     (async () => { ${body} })();`;
-  const { lines, crashes, notes } = await runProject({ app });
-  expect({ crashes, notes }).toEqual({ crashes: [], notes: [] });
-  expect(new Set(lines.map((line) => line.split(' ')[1]))).toEqual(new Set(['true']));
-  expect((await runProject({ app })).lines).toEqual(lines);
-  const other = await runProject({ app }, { seed: '2' });
-  expect(other.lines.filter((line) => lines.includes(line))).toEqual([]);
-});
+    const { lines, crashes, notes } = await runProject({ app });
+    expect({ crashes, notes }).toEqual({ crashes: [], notes: [] });
+    expect(new Set(lines.map((line) => line.split(' ')[1]))).toEqual(new Set(['true']));
+    expect((await runProject({ app })).lines).toEqual(lines);
+    const other = await runProject({ app }, { seed: '2' });
+    expect(other.lines.filter((line) => lines.includes(line))).toEqual([]);
+  },
+);
 
 test('randomness that cannot be seeded is reported', async () => {
   const { notes } = await runProject({ app: `require('crypto').generateKeyPairSync('ed448');` });

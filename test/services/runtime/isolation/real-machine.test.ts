@@ -29,35 +29,38 @@ const IN_NEW_CONTEXT = {
     'vm.compileFunction(`return ${code}`, [], { parsingContext: vm.createContext() })()',
 };
 
-const evaluating = (way: string, ...codes: string[]): string =>
-  `const vm = require('vm'); for (const code of ${JSON.stringify(codes)}) console.log(${way});`;
+const evaluating = (expression: string, ...codes: string[]): string =>
+  `const vm = require('vm'); for (const code of ${JSON.stringify(codes)}) console.log(${expression});`;
 
 describe('evaluated code', () => {
-  test.each(Object.entries(IN_THIS_CONTEXT))('sees its own process through %s', async (_, way) => {
-    vi.stubEnv('HOST_SECRET', 'leaked');
-    const { lines } = await runProject({
-      app: evaluating(
-        way,
-        '`${process.env.HOST_SECRET} ${process.env.NAME} ${globalThis.process.env.NAME}`',
-        'typeof process.mainModule?.require("fs").openSync.original',
-        'process.getBuiltinModule("os").hostname()',
-        'console.log("printed")',
-      ),
-    });
-    expect(lines).toEqual([
-      'app undefined app app',
-      'app undefined',
-      'app app',
-      'app printed',
-      'app undefined',
-    ]);
-  });
+  test.each(Object.entries(IN_THIS_CONTEXT))(
+    'sees its own process through %s',
+    async (_, expression) => {
+      vi.stubEnv('HOST_SECRET', 'leaked');
+      const { lines } = await runProject({
+        app: evaluating(
+          expression,
+          '`${process.env.HOST_SECRET} ${process.env.NAME} ${globalThis.process.env.NAME}`',
+          'typeof process.mainModule?.require("fs").openSync.original',
+          'process.getBuiltinModule("os").hostname()',
+          'console.log("printed")',
+        ),
+      });
+      expect(lines).toEqual([
+        'app undefined app app',
+        'app undefined',
+        'app app',
+        'app printed',
+        'app undefined',
+      ]);
+    },
+  );
 
   test.each(Object.entries({ ...IN_THIS_CONTEXT, ...IN_NEW_CONTEXT }))(
     'follows the simulated clock and the seed through %s',
-    async (_, way) => {
+    async (_, expression) => {
       const app = evaluating(
-        way,
+        expression,
         'new Date().toISOString()',
         'new (new Date(0).constructor)().getTime() === Date.now()',
         'Date().slice(0, 15)',

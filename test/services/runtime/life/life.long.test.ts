@@ -15,13 +15,13 @@ import { runRealUntilEqual, runSimulated } from '../differential/run-program.ts'
 import { endings } from './endings.ts';
 
 const folder = realpathSync(mkdtempSync(join(tmpdir(), 'splitbrain-life-')));
-const stories = readdirSync(import.meta.dirname).filter((name) => /\.[cm]js$/.test(name));
-const names = [...stories, ...Object.keys(endings)];
+const programs = readdirSync(import.meta.dirname).filter((name) => /\.[cm]js$/.test(name));
+const names = [...programs, ...Object.keys(endings)];
 const fileOf = (name: string): string =>
   join(folder, /\.[cm]js$/.test(name) ? name : `${name}.cjs`);
 
 beforeAll(() => {
-  for (const name of stories)
+  for (const name of programs)
     writeFileSync(fileOf(name), readFileSync(join(import.meta.dirname, name)));
   for (const [name, source] of Object.entries(endings)) writeFileSync(fileOf(name), source);
 });
@@ -33,9 +33,9 @@ afterAll(() => {
  * In a real process, short timers race with promise jobs and file I/O. A busy machine may need
  * several attempts to show the usual order.
  */
-const MOST_TRIES = 20;
+const MAX_ATTEMPTS = 20;
 
 test.each(names)('behaves as in a real process: %s', async (name) => {
   const { result } = await runSimulated(fileOf(name), folder, false);
-  expect(result).toEqual(await runRealUntilEqual(fileOf(name), result, MOST_TRIES));
+  expect(result).toEqual(await runRealUntilEqual(fileOf(name), result, MAX_ATTEMPTS));
 });

@@ -12,23 +12,23 @@ import { ModuleGraph } from '../../../../src/services/runtime/modules/module-gra
  * The files of a test case, which report what they do with the global `log(…)`. The first file is
  * the entry.
  */
-export type Story = Readonly<Record<string, string>>;
+export type ModuleCase = Readonly<Record<string, string>>;
 
 /** Formatting helpers that are shared by real Node.js and the module graph. */
-const WORDS = `
+const HELPERS = `
   const word = (value) => typeof value === 'string' ? value : typeof value === 'function' ? 'function ' + value.name
     : typeof value === 'symbol' ? String(value) : JSON.stringify(value) ?? 'undefined';
   const told = (error) => 'failed: ' + (error instanceof Error ? error.name + ' ' + (error.code ?? error.message.split('\\n')[0]) : word(error));
   const settled = (ms) => new Promise((done) => ms === 0 ? done() : setTimeout(done, ms));
 `;
-const { word, told, settled } = runInThisContext(`${WORDS}; ({ word, told, settled })`) as {
+const { word, told, settled } = runInThisContext(`${HELPERS}; ({ word, told, settled })`) as {
   readonly word: (value: unknown) => string;
   readonly told: (error: unknown) => string;
   readonly settled: (ms: number) => Promise<void>;
 };
 
 const RUNNER = `
-  ${WORDS}
+  ${HELPERS}
   const { pathToFileURL } = require('node:url');
   const answers = [];
   (async () => {
@@ -47,16 +47,16 @@ const RUNNER = `
  * Runs all cases in one real Node.js process and each in its own module graph, and returns their
  * logs. `settleMs` is the time to wait for work that a case started without awaiting it.
  */
-export async function playBoth(
-  stories: readonly Story[],
+export async function runBoth(
+  cases: readonly ModuleCase[],
   settleMs = 15,
 ): Promise<{ readonly node: string[][]; readonly graph: string[][] }> {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'modules-')));
   try {
-    const entries = stories.map((story, index) => {
-      for (const [name, text] of Object.entries(story))
+    const entries = cases.map((files, index) => {
+      for (const [name, text] of Object.entries(files))
         write(join(folder, String(index), name), text);
-      return join(folder, String(index), Object.keys(story)[0]!);
+      return join(folder, String(index), Object.keys(files)[0]!);
     });
     write(join(folder, 'runner.cjs'), RUNNER);
     const { stdout } = await promisify(execFile)(
@@ -65,14 +65,14 @@ export async function playBoth(
       { maxBuffer: 1 << 26 },
     );
     const graph: string[][] = [];
-    for (const entry of entries) graph.push(await playInGraph(entry, settleMs));
+    for (const entry of entries) graph.push(await runInGraph(entry, settleMs));
     return { node: JSON.parse(stdout) as string[][], graph };
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
 }
 
-async function playInGraph(entry: string, settleMs: number): Promise<string[]> {
+async function runInGraph(entry: string, settleMs: number): Promise<string[]> {
   const lines: string[] = [];
   const log = (...values: unknown[]): void => {
     lines.push(values.map(word).join(' '));

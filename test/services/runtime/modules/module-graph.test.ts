@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 
-import { type Story, playBoth } from './compare.ts';
+import { type ModuleCase, runBoth } from './compare.ts';
 
 /** Each case must log the same lines in real Node.js and in the module graph. */
-const STORIES: Readonly<Record<string, Story>> = {
+const CASES: Readonly<Record<string, ModuleCase>> = {
   'live bindings, also through re-exports and `export *`': {
     'main.mjs': `
       import { count, up } from './counter.mjs';
@@ -217,9 +217,9 @@ const STORIES: Readonly<Record<string, Story>> = {
 };
 
 it('loads modules as Node.js does', { timeout: 60_000 }, async () => {
-  const { node, graph } = await playBoth(Object.values(STORIES));
-  const named = (said: string[][]): object =>
-    Object.fromEntries(Object.keys(STORIES).map((name, index) => [name, said[index]]));
+  const { node, graph } = await runBoth(Object.values(CASES));
+  const named = (lines: string[][]): object =>
+    Object.fromEntries(Object.keys(CASES).map((name, index) => [name, lines[index]]));
   expect(named(graph)).toEqual(named(node));
-  for (const said of node) expect(said.length).toBeGreaterThan(0);
+  for (const lines of node) expect(lines.length).toBeGreaterThan(0);
 });

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 
-import { type Story, playBoth } from './compare.ts';
+import { type ModuleCase, runBoth } from './compare.ts';
 
 const GRAPHS = 80;
 
@@ -8,7 +8,7 @@ const GRAPHS = 80;
  * Generates small modules that randomly import, re-export and await each other, including in
  * cycles.
  */
-function randomGraph(seed: number): Story {
+function randomGraph(seed: number): ModuleCase {
   let state = seed * 2654435761;
   const below = (limit: number): number => {
     state = (Math.imul(state ^ (state >>> 15), 0x2c1b3c6d) + 0x9e3779b9) | 0;
@@ -22,30 +22,30 @@ function randomGraph(seed: number): Story {
   );
   const others = (): number[] => names.map((_, index) => index).filter(() => below(3) === 0);
   const files: Record<string, string> = {};
-  names.forEach((name, own) => {
+  names.forEach((name, self) => {
     const read = (what: string): string =>
-      `try { log(${own}, '${what}', typeof ${what} === 'function' ? ${what}() : ${what}); } catch (error) { log(${own}, '${what}', error.message); }`;
-    const lines = [`log('start ${own}');`];
+      `try { log(${self}, '${what}', typeof ${what} === 'function' ? ${what}() : ${what}); } catch (error) { log(${self}, '${what}', error.message); }`;
+    const lines = [`log('start ${self}');`];
     if (name.endsWith('.cjs')) {
-      lines.push(`exports.v${own} = 0; exports.f${own} = () => 'f${own}';`);
+      lines.push(`exports.v${self} = 0; exports.f${self} = () => 'f${self}';`);
       for (const other of others())
         if (names[other]!.endsWith('.cjs'))
-          lines.push(`log(${own}, Object.keys(require('./${names[other]!}')));`);
-      lines.push(`exports.v${own} += 1; exports.late${own} = true;`);
+          lines.push(`log(${self}, Object.keys(require('./${names[other]!}')));`);
+      lines.push(`exports.v${self} += 1; exports.late${self} = true;`);
     } else {
       lines.push(
-        `export let v${own} = 'v${own}'; export function f${own}() { return typeof v${own}; }`,
+        `export let v${self} = 'v${self}'; export function f${self}() { return typeof v${self}; }`,
       );
       for (const other of others()) {
         const from = `from './${names[other]!}';`;
         const kind = below(5);
         if (kind === 0) lines.push(`export * ${from}`);
-        else if (kind === 1) lines.push(`export { v${other} as r${own}_${other} } ${from}`);
+        else if (kind === 1) lines.push(`export { v${other} as r${self}_${other} } ${from}`);
         else if (kind === 2)
-          lines.push(`import * as n ${from} log(${own}, Reflect.ownKeys(n).map(String));`);
+          lines.push(`import * as n ${from} log(${self}, Reflect.ownKeys(n).map(String));`);
         // Duplicate declarations fail to link, and Node.js mishandles the state that a failed link
         // leaves behind.
-        else if (other !== own)
+        else if (other !== self)
           lines.push(
             `import { v${other}, f${other} } ${from}`,
             read(`f${other}`),
@@ -54,11 +54,11 @@ function randomGraph(seed: number): Story {
         if (kind === 2) break;
       }
       if (waits && below(3) === 0) lines.push('await null;');
-      lines.push(`v${own} += '!';`);
-      if (!waits && below(8) === 0) lines.push(`throw new Error('thrown ${own}');`);
-      if (below(3) === 0) lines.push(`export { v${own} as default };`);
+      lines.push(`v${self} += '!';`);
+      if (!waits && below(8) === 0) lines.push(`throw new Error('thrown ${self}');`);
+      if (below(3) === 0) lines.push(`export { v${self} as default };`);
     }
-    files[name] = [...new Set(lines), `log('end ${own}');`].join('\n');
+    files[name] = [...new Set(lines), `log('end ${self}');`].join('\n');
   });
   const visits = names.map(
     (name) =>
@@ -68,12 +68,12 @@ function randomGraph(seed: number): Story {
 }
 
 it('evaluates random module graphs in the same order as Node.js', { timeout: 60_000 }, async () => {
-  const stories = Array.from({ length: GRAPHS }, (_, seed) => randomGraph(seed + 1));
-  const { node, graph } = await playBoth(stories, 0);
-  const differing = stories.flatMap((story, index) =>
+  const cases = Array.from({ length: GRAPHS }, (_, seed) => randomGraph(seed + 1));
+  const { node, graph } = await runBoth(cases, 0);
+  const differing = cases.flatMap((files, index) =>
     JSON.stringify(node[index]) === JSON.stringify(graph[index])
       ? []
-      : [{ story, node: node[index], graph: graph[index] }],
+      : [{ story: files, node: node[index], graph: graph[index] }],
   );
   expect(differing.slice(0, 1)).toEqual([]);
   expect(differing).toHaveLength(0);

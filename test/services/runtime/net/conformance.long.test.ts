@@ -3,13 +3,13 @@ import { join } from 'node:path';
 
 import { beforeAll, expect, test } from 'vitest';
 
-import { endsOf, observeOnHost } from '../on-host.ts';
+import { groupByEnd, observeOnHost } from '../on-host.ts';
 import { serviceWorld, type ServiceWorldOptions } from '../service-world.ts';
-import { stories } from './stories.ts';
+import { cases } from './cases.ts';
 
 const UNTIL_MS = 700;
 
-async function playSimulated(
+async function runSimulated(
   name: string,
   options: Partial<ServiceWorldOptions>,
 ): Promise<string[]> {
@@ -28,13 +28,13 @@ async function playSimulated(
 // Run these before any simulation, whose computation would delay the real timers.
 let onHost: Awaited<ReturnType<typeof observeOnHost>>;
 beforeAll(async () => {
-  onHost = await observeOnHost(stories, { net }, UNTIL_MS);
+  onHost = await observeOnHost(cases, { net }, UNTIL_MS);
 });
 
-test.each(Object.keys(stories))('behaves as on real sockets: %s', async (name) => {
-  const simulated = endsOf(await playSimulated(name, {}));
+test.each(Object.keys(cases))('behaves as on real sockets: %s', async (name) => {
+  const simulated = groupByEnd(await runSimulated(name, {}));
   const real = await onHost(name, simulated);
   expect(Object.keys(real)).not.toEqual([]);
   expect(simulated).toEqual(real);
-  expect(endsOf(await playSimulated(name, { ties: 'shuffled' }))).toEqual(real);
+  expect(groupByEnd(await runSimulated(name, { ties: 'shuffled' }))).toEqual(real);
 });

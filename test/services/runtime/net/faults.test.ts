@@ -10,7 +10,7 @@ const EFFECT = { count: 0 };
 const SECOND_US = 1_000_000;
 
 /** Logs a socket's events as `<ms> <event>`. */
-function noting(log: string[], simulation: () => Simulation) {
+function createSocketLogger(log: string[], simulation: () => Simulation) {
   return (socket: Socket): Socket => {
     const note = (what: string): void => {
       log.push(`${simulation().nowUs / 1000} ${what}`);
@@ -49,7 +49,7 @@ function pair(
         net.createServer(serve).listen(80);
       },
       client: (net, later) => {
-        use(noting(log, () => world.simulation)(net.connect(80, 'web')), later);
+        use(createSocketLogger(log, () => world.simulation)(net.connect(80, 'web')), later);
       },
     },
   });

@@ -20,8 +20,8 @@ function shop(options: nodeHttp.RequestOptions, log: string[]): BuiltWorld {
       client: (_net, later, require) => {
         const { Agent, request: ask } = require<typeof nodeHttp>('node:http');
         const agent = new Agent({ keepAlive: true });
-        const note = (what: string): void => {
-          log.push(`${world.simulation.nowUs / 1000} ${what}`);
+        const note = (line: string): void => {
+          log.push(`${world.simulation.nowUs / 1000} ${line}`);
         };
         const visit = (path: string): void => {
           const request = ask({ agent, host: 'web', path, ...options }, (response) => {

@@ -1,9 +1,9 @@
 // Runs one `net` test case as a standalone program, and logs its events to stdout.
 import * as net from 'node:net';
 
-import { stories } from './stories.ts';
+import { cases } from './cases.ts';
 
-stories[process.argv[2]!]!({
+cases[process.argv[2]!]!({
   net,
   log: (line) => {
     console.log(line);

@@ -22,7 +22,7 @@ xkn06SyLuKxV6TJeGa7bqF8xRhhbAiBeqnt8hLB/mhfXvoBBAdwSjQFdhCimkvHu
 bhANtCR17w==
 -----END CERTIFICATE-----`;
 
-async function ask(options: nodeHttps.RequestOptions): Promise<string[]> {
+async function sendRequest(options: nodeHttps.RequestOptions): Promise<string[]> {
   const log: string[] = [];
   const { simulation } = netWorld({
     services: {
@@ -43,13 +43,13 @@ async function ask(options: nodeHttps.RequestOptions): Promise<string[]> {
 }
 
 test('https takes one more round trip than http', async () => {
-  expect(await ask({ ca: CERTIFICATE })).toEqual(['6 hello']);
+  expect(await sendRequest({ ca: CERTIFICATE })).toEqual(['6 hello']);
 });
 
 test("certificate verification fails with Node's error codes", async () => {
-  expect(await ask({})).toEqual(['DEPTH_ZERO_SELF_SIGNED_CERT']);
-  expect(await ask({ rejectUnauthorized: false })).toEqual(['6 hello']);
-  expect(await ask({ ca: CERTIFICATE, servername: 'other' })).toEqual([
+  expect(await sendRequest({})).toEqual(['DEPTH_ZERO_SELF_SIGNED_CERT']);
+  expect(await sendRequest({ rejectUnauthorized: false })).toEqual(['6 hello']);
+  expect(await sendRequest({ ca: CERTIFICATE, servername: 'other' })).toEqual([
     'ERR_TLS_CERT_ALTNAME_INVALID',
   ]);
 });

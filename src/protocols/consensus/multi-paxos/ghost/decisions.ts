@@ -1,8 +1,8 @@
 import type { NodeId } from '../../../../sim/engine/env.ts';
 import { fact, type Fact } from '../../../../checker/verdict/fact.ts';
-import type { Judge } from '../../../kit/judge.ts';
+import type { ViolationReporter } from '../../../kit/violations.ts';
 import type { PaxosView } from '../observer.ts';
-import { sameValue, valueText, type Proposal, type Value } from '../value.ts';
+import { sameValue, formatValue, type Proposal, type Value } from '../value.ts';
 
 /**
  * The key `slot * BALLOTS + ballot` is unique while ballots are below 2^21, and stays below 2^53.
@@ -22,21 +22,21 @@ interface Vote {
  * once a majority has accepted it in one ballot (Lamport 2001, §2.2).
  */
 export class Decisions {
-  readonly #judge: Judge;
+  readonly #reporter: ViolationReporter;
   readonly #majority: number;
   readonly #votes = new Map<number, Vote>();
   /** The chosen proposal of each slot. */
   readonly #chosen: (Proposal | undefined)[] = [];
   /** For each slot, the values that were created from client requests. */
-  readonly #asked: (Value[] | undefined)[] = [];
+  readonly #requested: (Value[] | undefined)[] = [];
 
-  constructor(judge: Judge, servers: number) {
-    this.#judge = judge;
+  constructor(reporter: ViolationReporter, servers: number) {
+    this.#reporter = reporter;
     this.#majority = (servers >> 1) + 1;
   }
 
   requested(slot: number, value: Value): void {
-    (this.#asked[slot] ??= []).push(value);
+    (this.#requested[slot] ??= []).push(value);
   }
 
   chosenAt(slot: number): Value | null {
@@ -49,20 +49,20 @@ export class Decisions {
     const vote = this.#votes.get(key);
     if (vote === undefined) this.#votes.set(key, { proposer: id, value, acceptors: new Set() });
     else if (vote.proposer !== id || !sameValue(vote.value, value))
-      this.#judge.violated(
+      this.#reporter.violated(
         'one-value-a-ballot',
         [vote.proposer, id],
-        fact`${this.#judge.name(id)} proposed "${valueText(value)}" for slot ${slot} in ballot ${ballot}, but ${this.#judge.name(vote.proposer)} proposed "${valueText(vote.value)}" in the same ballot.`,
+        fact`${this.#reporter.name(id)} proposed "${formatValue(value)}" for slot ${slot} in ballot ${ballot}, but ${this.#reporter.name(vote.proposer)} proposed "${formatValue(vote.value)}" in the same ballot.`,
         [fact`acceptors cannot distinguish the two proposals, so both could be counted as chosen`],
       );
     const chosen = this.#chosen[slot];
     if (chosen === undefined || chosen.ballot >= ballot || sameValue(chosen.value, value)) return;
-    this.#judge.violated(
+    this.#reporter.violated(
       'chosen-survives',
       [id],
-      fact`${this.#judge.name(id)} proposed "${valueText(value)}" for slot ${slot} in ballot ${ballot}, although a different value is already chosen.`,
+      fact`${this.#reporter.name(id)} proposed "${formatValue(value)}" for slot ${slot} in ballot ${ballot}, although a different value is already chosen.`,
       [
-        this.#told(chosen),
+        this.#describeChosen(chosen),
         fact`every majority of promises reports the chosen value, and the leader must propose the value with the highest ballot`,
       ],
     );
@@ -81,21 +81,21 @@ export class Decisions {
     const known = this.#chosen[slot];
     if (known !== undefined) {
       if (sameValue(known.value, value)) return;
-      this.#judge.violated(
+      this.#reporter.violated(
         'agreement',
         [],
-        fact`"${valueText(value)}" was chosen for slot ${slot} in ballot ${ballot}, but "${valueText(known.value)}" was already chosen for that slot.`,
-        [this.#told(known)],
+        fact`"${formatValue(value)}" was chosen for slot ${slot} in ballot ${ballot}, but "${formatValue(known.value)}" was already chosen for that slot.`,
+        [this.#describeChosen(known)],
       );
       return;
     }
     this.#chosen[slot] = proposal;
-    const asked = this.#asked[slot] ?? [];
-    if (value.command !== null && !asked.some((one) => saysTheSame(one, value)))
-      this.#judge.violated(
+    const requested = this.#requested[slot] ?? [];
+    if (value.command !== null && !requested.some((one) => isSameCommand(one, value)))
+      this.#reporter.violated(
         'validity',
         [],
-        fact`"${valueText(value)}" was chosen for slot ${slot}, but no client requested it.`,
+        fact`"${formatValue(value)}" was chosen for slot ${slot}, but no client requested it.`,
       );
   }
 
@@ -103,36 +103,36 @@ export class Decisions {
   learned({ id }: PaxosView, slot: number, value: Value): void {
     const chosen = this.#chosen[slot];
     if (chosen !== undefined && sameValue(chosen.value, value)) return;
-    this.#judge.violated(
+    this.#reporter.violated(
       'learned-is-chosen',
       [id],
-      fact`${this.#judge.name(id)} learned "${valueText(value)}" for slot ${slot}, but that value is not chosen.`,
-      [chosen === undefined ? this.#mostAccepted(slot) : this.#told(chosen)],
+      fact`${this.#reporter.name(id)} learned "${formatValue(value)}" for slot ${slot}, but that value is not chosen.`,
+      [chosen === undefined ? this.#describeBestVote(slot) : this.#describeChosen(chosen)],
     );
   }
 
-  #told({ slot, ballot, value }: Proposal): Fact {
+  #describeChosen({ slot, ballot, value }: Proposal): Fact {
     const acceptors = this.#votes.get(slot * BALLOTS + ballot)?.acceptors ?? new Set();
-    return fact`"${valueText(value)}" was chosen for slot ${slot} in ballot ${ballot}: accepted by ${this.#names(acceptors)}`;
+    return fact`"${formatValue(value)}" was chosen for slot ${slot} in ballot ${ballot}: accepted by ${this.#names(acceptors)}`;
   }
 
-  #mostAccepted(slot: number): Fact {
-    let most: Vote | null = null;
+  #describeBestVote(slot: number): Fact {
+    let best: Vote | null = null;
     for (const [key, vote] of this.#votes)
-      if (Math.floor(key / BALLOTS) === slot && vote.acceptors.size >= (most?.acceptors.size ?? 0))
-        most = vote;
-    return most === null || most.acceptors.size === 0
+      if (Math.floor(key / BALLOTS) === slot && vote.acceptors.size >= (best?.acceptors.size ?? 0))
+        best = vote;
+    return best === null || best.acceptors.size === 0
       ? fact`no acceptor has accepted a value for that slot`
-      : fact`the most widely accepted value is "${valueText(most.value)}", persisted by ${this.#names(most.acceptors)}; a majority is ${this.#majority}`;
+      : fact`the most widely accepted value is "${formatValue(best.value)}", persisted by ${this.#names(best.acceptors)}; a majority is ${this.#majority}`;
   }
 
   #names(ids: ReadonlySet<NodeId>): string {
-    return [...ids].map((id) => this.#judge.name(id)).join(' ');
+    return [...ids].map((id) => this.#reporter.name(id)).join(' ');
   }
 }
 
 /** Compares by ballot and command, which suffices because a ballot creates one value per slot. */
-function saysTheSame(a: Value, b: Value): boolean {
+function isSameCommand(a: Value, b: Value): boolean {
   return (
     a === b || (a.madeIn === b.madeIn && JSON.stringify(a.command) === JSON.stringify(b.command))
   );

@@ -1,9 +1,9 @@
 import type { NodeId } from '../../../../sim/engine/env.ts';
 import { fact } from '../../../../checker/verdict/fact.ts';
-import type { Judge } from '../../../kit/judge.ts';
+import type { ViolationReporter } from '../../../kit/violations.ts';
 import type { ApplyResult, KeyValueMachine, Witness } from '../../key-value/index.ts';
 import type { PaxosView } from '../observer.ts';
-import { sameValue, valueText, type Value } from '../value.ts';
+import { sameValue, formatValue, type Value } from '../value.ts';
 
 /** State of the reference state machine after a slot. */
 interface Expected {
@@ -19,7 +19,7 @@ interface Expected {
  * it.
  */
 export class Executions {
-  readonly #judge: Judge;
+  readonly #reporter: ViolationReporter;
   readonly #reference: KeyValueMachine;
   readonly #witness: Witness;
   /** Indexed by slot, starting at 1. */
@@ -29,8 +29,8 @@ export class Executions {
   /** Last executed slot of each server. */
   readonly #executed: number[] = [];
 
-  constructor(judge: Judge, reference: KeyValueMachine, witness: Witness) {
-    this.#judge = judge;
+  constructor(reporter: ViolationReporter, reference: KeyValueMachine, witness: Witness) {
+    this.#reporter = reporter;
     this.#reference = reference;
     this.#witness = witness;
   }
@@ -43,10 +43,10 @@ export class Executions {
     const before = this.#executed[id] ?? 0;
     this.#executed[id] = slot;
     if (slot !== before + 1)
-      this.#judge.violated(
+      this.#reporter.violated(
         'executed-in-order',
         [id],
-        fact`${this.#judge.name(id)} executed slot ${slot} right after slot ${before}.`,
+        fact`${this.#reporter.name(id)} executed slot ${slot} right after slot ${before}.`,
         [fact`another server may execute a command in one of the skipped slots`],
       );
     if (slot === this.#expected.length) this.#expected.push(this.#execute(slot, value));
@@ -56,7 +56,7 @@ export class Executions {
     // too.
     if (!sameValue(expected.value, value)) return;
     if (expected.stateHash !== hash || !sameResult(expected.result, result))
-      this.#otherState(id, slot, value, result, expected);
+      this.#reportDivergence(id, slot, value, result, expected);
   }
 
   #execute(slot: number, value: Value): Expected {
@@ -74,30 +74,30 @@ export class Executions {
     return { value, result, stateHash: this.#reference.stateHash, repeats };
   }
 
-  #otherState(
+  #reportDivergence(
     id: NodeId,
     slot: number,
     value: Value,
     result: ApplyResult,
     expected: Expected,
   ): void {
-    const name = this.#judge.name(id);
-    const because = [
+    const name = this.#reporter.name(id);
+    const reasons = [
       fact`${name} returned ${JSON.stringify(result)}; the reference returned ${JSON.stringify(expected.result)}`,
     ];
     if (expected.repeats)
-      this.#judge.violated(
+      this.#reporter.violated(
         'exactly-once',
         [id],
-        fact`${name} executed "${valueText(value)}" a second time, in slot ${slot}.`,
-        [...because, fact`the client retried a command that had already taken effect`],
+        fact`${name} executed "${formatValue(value)}" a second time, in slot ${slot}.`,
+        [...reasons, fact`the client retried a command that had already taken effect`],
       );
     else
-      this.#judge.violated(
+      this.#reporter.violated(
         'state-machines-agree',
         [id],
-        fact`${name} diverged from the reference state machine when it executed "${valueText(value)}" in slot ${slot}.`,
-        because,
+        fact`${name} diverged from the reference state machine when it executed "${formatValue(value)}" in slot ${slot}.`,
+        reasons,
       );
   }
 }

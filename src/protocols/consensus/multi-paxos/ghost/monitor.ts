@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../../sim/engine/env.ts';
 import { fact } from '../../../../checker/verdict/fact.ts';
-import { Judge } from '../../../kit/judge.ts';
+import { ViolationReporter } from '../../../kit/violations.ts';
 import {
   type ApplyResult,
   type ClientRequest,
@@ -13,7 +13,7 @@ import type { PaxosRecord } from '../acceptor.ts';
 import type { PaxosConfig } from '../config.ts';
 import type { PaxosMessage } from '../messages.ts';
 import type { PaxosObserver, PaxosView } from '../observer.ts';
-import { sameValue, valueText, type Value } from '../value.ts';
+import { sameValue, formatValue, type Value } from '../value.ts';
 import { Decisions } from './decisions.ts';
 import { Executions } from './executions.ts';
 import { Promises } from './promises.ts';
@@ -23,7 +23,7 @@ import { Recovery } from './recovery.ts';
 export class PaxosMonitor implements PaxosObserver {
   /** Receives the clients' requests and outcomes. */
   readonly witness: Witness;
-  readonly #judge: Judge;
+  readonly #reporter: ViolationReporter;
   readonly #freshReads: boolean;
   readonly #decisions: Decisions;
   readonly #promises: Promises;
@@ -38,16 +38,16 @@ export class PaxosMonitor implements PaxosObserver {
     report: ReportViolation,
     nowUs: () => number,
   ) {
-    this.#judge = new Judge(report, nameOf);
+    this.#reporter = new ViolationReporter(report, nameOf);
     this.#freshReads = config.reads !== 'leaderLocal';
-    this.witness = new Witness(this.#judge, this.#freshReads);
-    this.#decisions = new Decisions(this.#judge, servers.length);
-    this.#promises = new Promises(this.#judge, (acceptor, proposal) => {
+    this.witness = new Witness(this.#reporter, this.#freshReads);
+    this.#decisions = new Decisions(this.#reporter, servers.length);
+    this.#promises = new Promises(this.#reporter, (acceptor, proposal) => {
       this.#decisions.accepted(acceptor, proposal);
     });
     const reference = new KeyValueMachine(config.sessionExpiryUs);
-    this.#executions = new Executions(this.#judge, reference, this.witness);
-    this.#recovery = new Recovery(this.#judge, config, servers.length, nowUs);
+    this.#executions = new Executions(this.#reporter, reference, this.witness);
+    this.#recovery = new Recovery(this.#reporter, config, servers.length, nowUs);
   }
 
   phase(phase: RunPhase): void {
@@ -101,20 +101,20 @@ export class PaxosMonitor implements PaxosObserver {
     if (value === null) return;
     const chosen = this.#decisions.chosenAt(slot);
     if (chosen !== null && sameValue(chosen, value)) return;
-    this.#judge.violated(
+    this.#reporter.violated(
       'answered-when-chosen',
       [id],
-      fact`${this.#judge.name(id)} acknowledged "${valueText(value)}" to a client, but that command is not chosen for slot ${slot}.`,
+      fact`${this.#reporter.name(id)} acknowledged "${formatValue(value)}" to a client, but that command is not chosen for slot ${slot}.`,
       [fact`the next leader may assign the slot to another command`],
     );
   }
 
   readServed({ id, ballot }: PaxosView, key: string, slot: number, floor: number): void {
     if (!this.#freshReads || slot >= floor) return;
-    this.#judge.violated(
+    this.#reporter.violated(
       'reads-are-fresh',
       [id],
-      fact`${this.#judge.name(id)}, leader of ballot ${ballot}, served a stale read of ${key} from slot ${slot}; slot ${floor} was acknowledged to a client before the read arrived.`,
+      fact`${this.#reporter.name(id)}, leader of ballot ${ballot}, served a stale read of ${key} from slot ${slot}; slot ${floor} was acknowledged to a client before the read arrived.`,
     );
   }
 }

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../../sim/engine/env.ts';
 import { fact } from '../../../../checker/verdict/fact.ts';
-import type { Judge } from '../../../kit/judge.ts';
+import type { ViolationReporter } from '../../../kit/violations.ts';
 import { type RecordName, ShadowLog } from '../../../kit/shadow-log.ts';
 import type { PaxosRecord } from '../acceptor.ts';
 import type { PaxosMessage } from '../messages.ts';
@@ -11,20 +11,23 @@ import type { Proposal } from '../value.ts';
  * Checks that acceptors persist their promises and acceptances before sending them, and honor them.
  */
 export class Promises {
-  readonly #judge: Judge;
+  readonly #reporter: ViolationReporter;
   readonly #accepted: (acceptor: NodeId, proposal: Proposal) => void;
   readonly #logs: (ShadowLog<PaxosRecord> | undefined)[] = [];
   /** Highest ballot for which each server has sent a promise. */
-  readonly #told: number[] = [];
+  readonly #promised: number[] = [];
 
   /** `accepted` is called for each acceptance once it is durable. */
-  constructor(judge: Judge, accepted: (acceptor: NodeId, proposal: Proposal) => void) {
-    this.#judge = judge;
+  constructor(
+    reporter: ViolationReporter,
+    accepted: (acceptor: NodeId, proposal: Proposal) => void,
+  ) {
+    this.#reporter = reporter;
     this.#accepted = accepted;
   }
 
   logOf(node: NodeId): ShadowLog<PaxosRecord> {
-    return (this.#logs[node] ??= new ShadowLog<PaxosRecord>(nameOfRecord, {
+    return (this.#logs[node] ??= new ShadowLog<PaxosRecord>(identifyRecord, {
       onDurable: (record) => {
         if (record.kind === 'accepted') this.#accepted(node, record);
       },
@@ -33,42 +36,47 @@ export class Promises {
 
   sending({ id }: PaxosView, message: PaxosMessage): void {
     if (message.type === 'Promise') {
-      this.#keeps(id, message.ballot, true);
-      this.#told[id] = message.ballot;
-      this.#isDurable(id, 'promised', message.ballot, null);
+      this.#checkPromiseHonored(id, message.ballot, true);
+      this.#promised[id] = message.ballot;
+      this.#checkDurable(id, 'promised', message.ballot, null);
     } else if (message.type === 'Accepted') {
-      this.#keeps(id, message.ballot, false);
-      for (const slot of message.slots) this.#isDurable(id, 'accepted', message.ballot, slot);
+      this.#checkPromiseHonored(id, message.ballot, false);
+      for (const slot of message.slots) this.#checkDurable(id, 'accepted', message.ballot, slot);
     }
   }
 
-  #keeps(id: NodeId, ballot: number, promises: boolean): void {
-    const told = this.#told[id] ?? 0;
-    if (promises ? ballot > told : ballot >= told) return;
-    this.#judge.violated(
+  #checkPromiseHonored(id: NodeId, ballot: number, isPromise: boolean): void {
+    const promised = this.#promised[id] ?? 0;
+    if (isPromise ? ballot > promised : ballot >= promised) return;
+    this.#reporter.violated(
       'promise-kept',
       [id],
-      fact`${this.#judge.name(id)} ${promises ? 'promised' : 'accepted a proposal in'} ballot ${ballot} after it had promised ballot ${told}.`,
+      fact`${this.#reporter.name(id)} ${isPromise ? 'promised' : 'accepted a proposal in'} ballot ${ballot} after it had promised ballot ${promised}.`,
       [
-        fact`the proposer of ballot ${told} relies on no lower ballot being accepted after that promise`,
+        fact`the proposer of ballot ${promised} relies on no lower ballot being accepted after that promise`,
       ],
     );
   }
 
-  #isDurable(id: NodeId, kind: 'promised' | 'accepted', ballot: number, slot: number | null): void {
+  #checkDurable(
+    id: NodeId,
+    kind: 'promised' | 'accepted',
+    ballot: number,
+    slot: number | null,
+  ): void {
     if (this.logOf(id).isDurable(ballot, slot ?? kind)) return;
     const what = slot === null ? '' : `slot ${slot} in `;
-    this.#judge.violated(
+    this.#reporter.violated(
       'durable-before-talk',
       [id],
-      fact`${this.#judge.name(id)} reported that it ${kind} ${what}ballot ${ballot} before syncing that to disk.`,
+      fact`${this.#reporter.name(id)} reported that it ${kind} ${what}ballot ${ballot} before syncing that to disk.`,
       [fact`a power loss would now undo a response that other servers rely on`],
     );
   }
 }
 
 /** Identifies an acceptance by ballot and slot, and a promise by ballot. */
-function nameOfRecord(record: PaxosRecord): RecordName {
+function identifyRecord(record: PaxosRecord): RecordName {
   if (record.kind === 'learned') return [record.kind, record.slot];
   return [record.ballot, record.kind === 'accepted' ? record.slot : record.kind];
 }

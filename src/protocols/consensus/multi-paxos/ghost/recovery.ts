@@ -1,18 +1,18 @@
 import type { NodeId } from '../../../../sim/engine/env.ts';
 import { fact, type Fact } from '../../../../checker/verdict/fact.ts';
 import { electionBoundUs } from '../../../kit/election-timeout.ts';
-import { broken, type Judge } from '../../../kit/judge.ts';
+import { createViolation, type ViolationReporter } from '../../../kit/violations.ts';
 import type { InvariantViolation } from '../../../kit/protocol.ts';
 import type { PaxosConfig } from '../config.ts';
 import type { PaxosView } from '../observer.ts';
-import { leaderOf } from '../view.ts';
+import { findLeader } from '../view.ts';
 
 /**
  * Liveness checks after all faults are healed: a leader is elected and every server learns all
  * chosen values.
  */
 export class Recovery {
-  readonly #judge: Judge;
+  readonly #reporter: ViolationReporter;
   readonly #config: PaxosConfig;
   readonly #servers: number;
   readonly #nowUs: () => number;
@@ -20,8 +20,13 @@ export class Recovery {
   readonly #running: (PaxosView | undefined)[] = [];
   #healedUs: number | null = null;
 
-  constructor(judge: Judge, config: PaxosConfig, servers: number, nowUs: () => number) {
-    this.#judge = judge;
+  constructor(
+    reporter: ViolationReporter,
+    config: PaxosConfig,
+    servers: number,
+    nowUs: () => number,
+  ) {
+    this.#reporter = reporter;
     this.#config = config;
     this.#servers = servers;
     this.#nowUs = nowUs;
@@ -41,33 +46,40 @@ export class Recovery {
 
   unfinished(): readonly InvariantViolation[] {
     if (this.#healedUs === null) return [];
-    const able = this.#running.filter((node) => node !== undefined).filter(({ inert }) => !inert);
+    const active = this.#running.filter((node) => node !== undefined).filter(({ inert }) => !inert);
     // Progress is not required unless a majority of the servers can participate.
-    if (able.length <= this.#servers >> 1) return [];
-    const leader = leaderOf(able);
+    if (active.length <= this.#servers >> 1) return [];
+    const leader = findLeader(active);
     const states = this.#states();
     if (leader === null) {
       const overdue = this.#nowUs() - this.#healedUs > electionBoundUs(this.#config);
       const name = overdue ? 'leader-within-bound' : 'servers-catch-up';
-      return [broken(name, [], fact`No leader was elected after the faults were healed.`, states)];
+      return [
+        createViolation(
+          name,
+          [],
+          fact`No leader was elected after the faults were healed.`,
+          states,
+        ),
+      ];
     }
-    const name = this.#judge.name(leader.id);
+    const name = this.#reporter.name(leader.id);
     if (leader.openSlots > 0)
       return [
-        broken(
+        createViolation(
           'servers-catch-up',
           [leader.id],
           fact`After the faults were healed, ${name} still has ${leader.openSlots} slots that are proposed but not executed.`,
           states,
         ),
       ];
-    return able
+    return active
       .filter(({ chosenUpTo }) => chosenUpTo < leader.chosenUpTo)
       .map(({ id, chosenUpTo }) =>
-        broken(
+        createViolation(
           'servers-catch-up',
           [id],
-          fact`After the faults were healed, ${this.#judge.name(id)} has learned only up to slot ${chosenUpTo}, while the leader ${name} has reached slot ${leader.chosenUpTo}.`,
+          fact`After the faults were healed, ${this.#reporter.name(id)} has learned only up to slot ${chosenUpTo}, while the leader ${name} has reached slot ${leader.chosenUpTo}.`,
           states,
         ),
       );
@@ -79,7 +91,7 @@ export class Recovery {
       node === undefined
         ? []
         : [
-            fact`${this.#judge.name(node.id)}: ${node.inert ? 'inert' : node.role}, ballot ${node.currentBallot}, decided up to slot ${node.chosenUpTo}`,
+            fact`${this.#reporter.name(node.id)}: ${node.inert ? 'inert' : node.role}, ballot ${node.currentBallot}, decided up to slot ${node.chosenUpTo}`,
           ],
     );
   }

@@ -13,8 +13,8 @@ class DedupInLeaderMachine extends KeyValueMachine {
     this.#leads = leads;
   }
 
-  protected override tookEffect(command: Command, lastSequence: number): boolean {
-    return this.#leads() && super.tookEffect(command, lastSequence);
+  protected override isDuplicate(command: Command, lastSequence: number): boolean {
+    return this.#leads() && super.isDuplicate(command, lastSequence);
   }
 }
 
@@ -48,7 +48,7 @@ class ReplyByIndexOnly extends KeyValueReplica {
     // Bug: the clients keep waiting for any entry to be applied at their index.
   }
 
-  protected override answersEntry(): boolean {
+  protected override isProposedEntry(): boolean {
     return true;
   }
 }
@@ -88,13 +88,13 @@ class TimeoutIsFailure extends StoreClient {
  * Simulates a bug in history recording, not in Raft: every seventh returned value is recorded
  * incorrectly.
  */
-class HistoryTellsOtherwise extends StoreClient {
-  #answers = 0;
+class CorruptsHistory extends StoreClient {
+  #responses = 0;
 
   protected override report(token: number, outcome: Outcome): void {
     const hasValue = outcome.type === 'ok' && outcome.value !== null && outcome.value !== undefined;
-    if (hasValue) this.#answers += 1;
-    const wrong = hasValue && this.#answers % 7 === 0;
+    if (hasValue) this.#responses += 1;
+    const wrong = hasValue && this.#responses % 7 === 0;
     super.report(token, wrong ? { ...outcome, value: 'never written' } : outcome);
   }
 }
@@ -181,6 +181,6 @@ export const clientBugs: readonly PlantedBug<RaftClasses>[] = [
     caughtBy: ['checkers-agree', 'linearizable'],
     needs: [],
     rarity: 'easy',
-    classes: { client: HistoryTellsOtherwise },
+    classes: { client: CorruptsHistory },
   },
 ];

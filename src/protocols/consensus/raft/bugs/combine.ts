@@ -4,7 +4,7 @@ import type { PlantedBug } from '../../../kit/protocol.ts';
 type RaftBug = PlantedBug<RaftClasses>;
 
 /** Returns the names of the methods that a bug's subclass overrides. */
-function rulesOf({ classes }: RaftBug): string[] {
+function listOverrides({ classes }: RaftBug): string[] {
   const core = classes?.core;
   if (core === undefined) return [];
   return Object.getOwnPropertyNames(core.prototype).filter((name) => name !== 'constructor');
@@ -14,7 +14,7 @@ function rulesOf({ classes }: RaftBug): string[] {
  * Detects private fields from the class source. Only the class's constructor can create them, so
  * such a class must be the base of a combination.
  */
-function keepsState({ classes }: RaftBug): boolean {
+function hasPrivateState({ classes }: RaftBug): boolean {
   const core = classes?.core;
   return core !== undefined && /#\w/.test(Function.prototype.toString.call(core));
 }
@@ -24,14 +24,14 @@ export function findConflict(bugs: readonly RaftBug[]): string | null {
   const ids = new Map<string, string>();
   for (const bug of bugs) {
     const { id } = bug;
-    for (const rule of bug.classes?.client === undefined ? rulesOf(bug) : ['the client']) {
+    for (const rule of bug.classes?.client === undefined ? listOverrides(bug) : ['the client']) {
       const other = ids.get(rule);
       if (other !== undefined)
         return `the bugs "${other}" and "${id}" both override ${rule}, so only one of them would take effect`;
       ids.set(rule, id);
     }
   }
-  const [first, second] = bugs.filter(keepsState);
+  const [first, second] = bugs.filter(hasPrivateState);
   if (first === undefined || second === undefined) return null;
   return `the bugs "${first.id}" and "${second.id}" cannot be combined because both have private state`;
 }
@@ -44,7 +44,7 @@ export function combine(bugs: readonly RaftBug[], correct: RaftClasses): RaftCla
 
 function combineCores(bugs: readonly RaftBug[], correct: RaftClass): RaftClass {
   const cores = [...bugs]
-    .sort((a, b) => Number(keepsState(b)) - Number(keepsState(a)))
+    .sort((a, b) => Number(hasPrivateState(b)) - Number(hasPrivateState(a)))
     .flatMap(({ classes }) => classes?.core ?? []);
   const [base = correct, ...others] = cores;
   if (others.length === 0) return base;

@@ -74,11 +74,11 @@ class StaleQuorumCache extends KeyValueReplica {
     const { voters } = this.membership;
     const match = (id: NodeId): number => this.progress[id]?.matchIndex ?? 0;
     if (this.#order.length !== voters.length) this.#order.splice(0, this.#order.length, ...voters);
-    for (let at = 1; at < this.#order.length; at += 1)
-      if (match(this.#order[at]!) > match(this.#order[at - 1]!)) {
-        const moved = this.#order[at]!;
-        this.#order[at] = this.#order[at - 1]!;
-        this.#order[at - 1] = moved;
+    for (let i = 1; i < this.#order.length; i += 1)
+      if (match(this.#order[i]!) > match(this.#order[i - 1]!)) {
+        const moved = this.#order[i]!;
+        this.#order[i] = this.#order[i - 1]!;
+        this.#order[i - 1] = moved;
         break;
       }
     return match(this.#order[this.majority(voters.length) - 1]!);
@@ -110,7 +110,7 @@ class ReplyAtAppend extends KeyValueReplica {
         membership: null,
       });
       this.observer?.acknowledged(this, entry.index, entry);
-      this.answer(caller, 'ok', null);
+      this.reply(caller, 'ok', null);
     } else super.proposeCommand(caller, request);
   }
 }

@@ -8,9 +8,9 @@ import type { RaftClasses } from '../node.ts';
 import type { PlantedBug } from '../../../kit/protocol.ts';
 
 class AckBeforeSync extends KeyValueReplica {
-  override sendPromise(to: NodeId, message: RaftMessage): void {
+  override sendWhenDurable(to: NodeId, message: RaftMessage): void {
     if (message.type === 'AppendEntriesReply') this.transmit(to, message);
-    else super.sendPromise(to, message);
+    else super.sendWhenDurable(to, message);
   }
 }
 
@@ -51,7 +51,7 @@ class AppliesTwiceAfterRestart extends KeyValueReplica {
 }
 
 class NoDedupMachine extends KeyValueMachine {
-  protected override tookEffect(): boolean {
+  protected override isDuplicate(): boolean {
     return false;
   }
 }

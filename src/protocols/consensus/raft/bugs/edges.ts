@@ -12,7 +12,7 @@ import type { Entry } from '../entry.ts';
 import type { RaftClasses } from '../node.ts';
 import type { PlantedBug } from '../../../kit/protocol.ts';
 
-class LeaderKeepsOffice extends KeyValueReplica {
+class LeaderNeverStepsDown extends KeyValueReplica {
   protected override observeTerm(term: number): void {
     if (this.role === 'leader' && term > this.currentTerm) this.enterTerm(term, null);
     else super.observeTerm(term);
@@ -48,13 +48,13 @@ class AppliesOnlyTheLast extends KeyValueReplica {
 }
 
 class ForgetfulMachine extends KeyValueMachine {
-  protected override tookEffect(): boolean {
+  protected override isDuplicate(): boolean {
     return false;
   }
 }
 
 class DedupAtPropose extends KeyValueReplica {
-  readonly #answers = new Map<
+  readonly #results = new Map<
     number,
     { readonly sequence: number; readonly result: ApplyResult }
   >();
@@ -66,14 +66,14 @@ class DedupAtPropose extends KeyValueReplica {
   protected override entryApplied(entry: Entry, result: ApplyResult): void {
     const command = entry.command as Command | null;
     if (command !== null && command.session > 0)
-      this.#answers.set(command.session, { sequence: command.sequence, result });
+      this.#results.set(command.session, { sequence: command.sequence, result });
     super.entryApplied(entry, result);
   }
 
   protected override proposeCommand(caller: Caller, request: ClientRequest): void {
-    const known = this.#answers.get(request.session);
+    const known = this.#results.get(request.session);
     if (known?.sequence === request.sequence)
-      this.answer(caller, known.result.status, known.result.value);
+      this.reply(caller, known.result.status, known.result.value);
     else super.proposeCommand(caller, request);
   }
 }
@@ -87,7 +87,7 @@ export const edgeBugs: readonly PlantedBug<RaftClasses>[] = [
     caughtBy: ['election-safety', 'log-matching'],
     needs: ['partition'],
     rarity: 'easy',
-    classes: { core: LeaderKeepsOffice },
+    classes: { core: LeaderNeverStepsDown },
   },
   {
     id: 'request-term-ahead',

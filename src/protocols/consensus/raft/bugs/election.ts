@@ -27,9 +27,9 @@ class SelfVoteNotSaved extends KeyValueReplica {
 }
 
 class VoteBeforeSync extends KeyValueReplica {
-  override sendPromise(to: NodeId, message: RaftMessage): void {
+  override sendWhenDurable(to: NodeId, message: RaftMessage): void {
     if (message.type === 'RequestVoteReply') this.transmit(to, message);
-    else super.sendPromise(to, message);
+    else super.sendWhenDurable(to, message);
   }
 }
 

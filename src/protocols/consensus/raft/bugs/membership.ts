@@ -103,7 +103,7 @@ class RemovedLeaderStays extends KeyValueReplica {
   }
 }
 
-class StrangersGetNoVote extends KeyValueReplica {
+class NonVoterNeverVotes extends KeyValueReplica {
   protected override mayGrantVote(request: RequestVote): boolean {
     return this.promotable() && super.mayGrantVote(request);
   }
@@ -220,7 +220,7 @@ export const membershipBugs: readonly PlantedBug<RaftClasses>[] = [
     caughtBy: ['leader-within-bound', 'liveness'],
     needs: ['membership change', 'crash'],
     rarity: 'hard',
-    classes: { core: StrangersGetNoVote },
+    classes: { core: NonVoterNeverVotes },
   },
   {
     id: 'learner-campaigns',

@@ -75,7 +75,7 @@ class ReadCacheWithoutKey extends KeyValueReplica {
     this.observer?.acknowledged(this, this.lastApplied, null);
     this.#reads += 1;
     if (this.#reads % 4 !== 0 || this.#cached === null) this.#cached = this.machine.read(key);
-    this.answer(caller, 'ok', this.#cached);
+    this.reply(caller, 'ok', this.#cached);
   }
 }
 
@@ -91,7 +91,7 @@ class ReadCacheKept extends KeyValueReplica {
     }
     cached.left -= 1;
     this.observer?.acknowledged(this, this.lastApplied, null);
-    this.answer(caller, 'ok', cached.value);
+    this.reply(caller, 'ok', cached.value);
   }
 }
 

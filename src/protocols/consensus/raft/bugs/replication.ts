@@ -7,13 +7,13 @@ import type { RaftClasses } from '../node.ts';
 import type { PlantedBug } from '../../../kit/protocol.ts';
 
 class NoConsistencyCheck extends KeyValueReplica {
-  protected override consistent(): boolean {
+  protected override isConsistent(): boolean {
     return true;
   }
 }
 
 class PreviousTermIgnored extends KeyValueReplica {
-  protected override consistent(request: AppendEntries): boolean {
+  protected override isConsistent(request: AppendEntries): boolean {
     return request.prevLogIndex <= this.log.lastIndex;
   }
 }
@@ -70,7 +70,7 @@ class MatchSetAtSend extends KeyValueReplica {
 }
 
 class NextMayFallBelowMatch extends KeyValueReplica {
-  protected override rejectionIsNews(): boolean {
+  protected override isCurrentRejection(): boolean {
     return true;
   }
 
@@ -80,17 +80,17 @@ class NextMayFallBelowMatch extends KeyValueReplica {
 }
 
 class AckOfEarlierTermCounted extends KeyValueReplica {
-  protected override answersThisTerm(): boolean {
+  protected override isFromCurrentTerm(): boolean {
     return true;
   }
 
-  protected override answersThisSession(): boolean {
+  protected override isFromCurrentSession(): boolean {
     return true;
   }
 }
 
 class AckOfEarlierSessionCounted extends KeyValueReplica {
-  protected override answersThisSession(): boolean {
+  protected override isFromCurrentSession(): boolean {
     return true;
   }
 }
@@ -111,11 +111,11 @@ class StepDownTruncates extends KeyValueReplica {
 }
 
 class HoleAfterRejection extends KeyValueReplica {
-  protected override rejectionIsNews(progress: Progress, reply: AppendEntriesReply): boolean {
-    return progress.mode !== 'replicate' && super.rejectionIsNews(progress, reply);
+  protected override isCurrentRejection(progress: Progress, reply: AppendEntriesReply): boolean {
+    return progress.mode !== 'replicate' && super.isCurrentRejection(progress, reply);
   }
 
-  protected override noticeLoss(): void {
+  protected override detectLoss(): void {
     // Bug: the leader assumes that everything it sent has arrived.
   }
 }

@@ -34,7 +34,7 @@ class SessionsNotSaved extends KeyValueReplica {
 }
 
 class OldSnapshotAccepted extends KeyValueReplica {
-  protected override snapshotIsNews(request: InstallSnapshot): boolean {
+  protected override isNewerSnapshot(request: InstallSnapshot): boolean {
     return request.lastIncludedIndex > this.log.compactedIndex;
   }
 

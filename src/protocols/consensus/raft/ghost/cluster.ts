@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../../sim/engine/env.ts';
 import { isMember } from '../membership.ts';
 import type { RaftView } from '../observer.ts';
-import type { Judge } from './judge.ts';
+import type { ViolationReporter } from './violation-reporter.ts';
 
 /**
  * Counts a server's fsyncs in flight. `early` of them started before the faults were healed and may
@@ -16,11 +16,11 @@ interface Syncs {
 export class Cluster {
   /** Indexed by node id. */
   readonly running: (RaftView | undefined)[] = [];
-  readonly #judge: Judge;
+  readonly #reporter: ViolationReporter;
   readonly #syncs: (Syncs | undefined)[] = [];
 
-  constructor(judge: Judge) {
-    this.#judge = judge;
+  constructor(reporter: ViolationReporter) {
+    this.#reporter = reporter;
   }
 
   started(node: RaftView): void {
@@ -77,13 +77,13 @@ export class Cluster {
 
   /** Returns the participating server with the highest commit index. */
   mostCommitted(): RaftView | null {
-    let most: RaftView | null = null;
+    let best: RaftView | null = null;
     for (let id = 0; id < this.running.length; id += 1) {
       const node = this.running[id];
-      if (node !== undefined && !node.inert && node.commitIndex >= (most?.commitIndex ?? 0))
-        most = node;
+      if (node !== undefined && !node.inert && node.commitIndex >= (best?.commitIndex ?? 0))
+        best = node;
     }
-    return most;
+    return best;
   }
 
   /** Describes the state of each running server. */
@@ -92,7 +92,7 @@ export class Cluster {
       node === undefined
         ? []
         : [
-            `${this.#judge.name(node.id)}: ${node.inert ? 'inert' : node.role} t${node.currentTerm}, log ends at ${node.log.lastIndex} (t${node.log.lastTerm}), commit ${node.commitIndex}`,
+            `${this.#reporter.name(node.id)}: ${node.inert ? 'inert' : node.role} t${node.currentTerm}, log ends at ${node.log.lastIndex} (t${node.log.lastTerm}), commit ${node.commitIndex}`,
           ],
     );
   }

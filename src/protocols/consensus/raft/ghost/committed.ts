@@ -5,12 +5,12 @@ import type { Entry } from '../entry.ts';
 import type { RaftView } from '../observer.ts';
 import { quorum } from './elections.ts';
 import type { Elections } from './elections.ts';
-import type { Judge } from './judge.ts';
+import type { ViolationReporter } from './violation-reporter.ts';
 import type { ShadowDisk } from './shadow-disk.ts';
 
 /** Tracks the committed entries and checks that they are never lost or changed (Raft Figure 3). */
 export class Committed {
-  readonly #judge: Judge;
+  readonly #reporter: ViolationReporter;
   readonly #disks: readonly ShadowDisk[];
   readonly #elections: Elections;
   /** Committed entries, indexed by log index. */
@@ -29,8 +29,8 @@ export class Committed {
     return [this.#entries, this.#by, this.#inTerm, this.#highest, this.#commitSeen];
   }
 
-  constructor(judge: Judge, disks: readonly ShadowDisk[], elections: Elections) {
-    this.#judge = judge;
+  constructor(reporter: ViolationReporter, disks: readonly ShadowDisk[], elections: Elections) {
+    this.#reporter = reporter;
     this.#disks = disks;
     this.#elections = elections;
   }
@@ -50,7 +50,7 @@ export class Committed {
   describe(index: number): string {
     const entry = this.#entries[index];
     if (entry === undefined) return `no server is known to have committed index ${index}`;
-    return `index ${index} ("${this.#judge.text(entry)}", term ${entry.term}) was committed by ${this.#judge.name(this.#by[index]!)} in term ${this.#inTerm[index]}`;
+    return `index ${index} ("${this.#reporter.text(entry)}", term ${entry.term}) was committed by ${this.#reporter.name(this.#by[index]!)} in term ${this.#inTerm[index]}`;
   }
 
   restarted(node: RaftView): void {
@@ -62,10 +62,10 @@ export class Committed {
     const seen = this.#commitSeen[node.id] ?? 0;
     if (node.commitIndex >= seen) return;
     this.#commitSeen[node.id] = node.commitIndex;
-    this.#judge.violated(
+    this.#reporter.violated(
       'commit-monotonic',
       [node.id],
-      fact`${this.#judge.name(node.id)} lowered its commit index from ${seen} to ${node.commitIndex}.`,
+      fact`${this.#reporter.name(node.id)} lowered its commit index from ${seen} to ${node.commitIndex}.`,
       [fact`a committed entry must stay committed`],
     );
   }
@@ -76,12 +76,12 @@ export class Committed {
     for (let index = from + 1; index <= node.commitIndex; index += 1) {
       const entry = node.log.at(index);
       if (entry === undefined) {
-        this.#beyondLog(node, index);
+        this.#reportBeyondLog(node, index);
         return;
       }
       this.#commit(node, entry);
     }
-    if (counted) this.#remember(node.currentTerm, node.commitIndex);
+    if (counted) this.#recordHighest(node.currentTerm, node.commitIndex);
   }
 
   #commit(node: RaftView, entry: Entry): void {
@@ -94,19 +94,19 @@ export class Committed {
       return;
     }
     if (sameEntry(known, entry)) return;
-    this.#judge.violated(
+    this.#reporter.violated(
       'state-machine-safety',
       [this.#by[index]!, node.id],
-      fact`${this.#judge.name(node.id)} committed "${this.#judge.text(entry)}" (term ${entry.term}) at index ${index}, but a different entry is already committed there.`,
+      fact`${this.#reporter.name(node.id)} committed "${this.#reporter.text(entry)}" (term ${entry.term}) at index ${index}, but a different entry is already committed there.`,
       [this.describe(index), fact`two servers would apply different commands at the same index`],
     );
   }
 
-  #beyondLog(node: RaftView, index: number): void {
-    this.#judge.violated(
+  #reportBeyondLog(node: RaftView, index: number): void {
+    this.#reporter.violated(
       'state-ordering',
       [node.id],
-      fact`${this.#judge.name(node.id)} set its commit index to ${node.commitIndex}, but its log ends at ${node.log.lastIndex}.`,
+      fact`${this.#reporter.name(node.id)} set its commit index to ${node.commitIndex}, but its log ends at ${node.log.lastIndex}.`,
       [fact`index ${index} is not in the log`],
     );
   }
@@ -120,10 +120,10 @@ export class Committed {
     const entry = node.log.at(index);
     if (entry === undefined) return;
     if (entry.term !== node.currentTerm) {
-      this.#judge.violated(
+      this.#reporter.violated(
         'own-term-commit',
         [node.id],
-        fact`${this.#judge.name(node.id)}, leader of term ${node.currentTerm}, committed index ${index} of term ${entry.term} by counting replicas.`,
+        fact`${this.#reporter.name(node.id)}, leader of term ${node.currentTerm}, committed index ${index} of term ${entry.term} by counting replicas.`,
         [
           fact`an entry from an earlier term can be overwritten even if a majority has it (Raft §5.4.2, Figure 8)`,
         ],
@@ -140,11 +140,11 @@ export class Committed {
       const where =
         holders.length === 0
           ? 'durable on no server'
-          : `durable on ${this.#judge.names(holders)} only`;
-      this.#judge.violated(
+          : `durable on ${this.#reporter.names(holders)} only`;
+      this.#reporter.violated(
         'committed-on-durable-quorum',
         [node.id],
-        fact`${this.#judge.name(node.id)} committed index ${index} (term ${entry.term}), which is ${where}, not on a majority of ${this.#judge.names(voters)}.`,
+        fact`${this.#reporter.name(node.id)} committed index ${index} (term ${entry.term}), which is ${where}, not on a majority of ${this.#reporter.names(voters)}.`,
         [fact`the other servers could elect a leader that lacks the entry`],
       );
     }
@@ -159,10 +159,10 @@ export class Committed {
     if (this.#elections.highestLeaderTerm <= node.currentTerm) return;
     for (const leader of this.#elections.leaders)
       if (leader.term > node.currentTerm && !leader.log.holds(entry.index, entry.term))
-        this.#judge.violated(
+        this.#reporter.violated(
           'leader-completeness',
           [node.id, leader.id],
-          fact`${this.#judge.name(node.id)} committed index ${entry.index} in term ${node.currentTerm}, but ${this.#judge.name(leader.id)} was elected in term ${leader.term} without it.`,
+          fact`${this.#reporter.name(node.id)} committed index ${entry.index} in term ${node.currentTerm}, but ${this.#reporter.name(leader.id)} was elected in term ${leader.term} without it.`,
           [fact`its log ended at ${leader.log.lastIndex} when it was elected`],
         );
   }
@@ -171,20 +171,20 @@ export class Committed {
   acknowledged(node: RaftView, entry: Entry): void {
     const committed = this.entryAt(entry.index);
     if (committed !== undefined && sameEntry(committed, entry)) return;
-    this.#judge.violated(
+    this.#reporter.violated(
       'answers-are-committed',
       [node.id],
-      fact`${this.#judge.name(node.id)} acknowledged "${this.#judge.text(entry)}" (index ${entry.index}, term ${entry.term}) to a client, but that entry is not committed.`,
+      fact`${this.#reporter.name(node.id)} acknowledged "${this.#reporter.text(entry)}" (index ${entry.index}, term ${entry.term}) to a client, but that entry is not committed.`,
       [this.describe(entry.index), fact`the command may never take effect`],
     );
   }
 
-  #remember(term: number, index: number): void {
-    let at = this.#highest.length;
-    while (at > 0 && this.#highest[at - 1]!.term > term) at -= 1;
-    const known = at > 0 ? this.#highest[at - 1] : undefined;
+  #recordHighest(term: number, index: number): void {
+    let i = this.#highest.length;
+    while (i > 0 && this.#highest[i - 1]!.term > term) i -= 1;
+    const known = i > 0 ? this.#highest[i - 1] : undefined;
     if (known?.term === term) known.index = Math.max(known.index, index);
-    else this.#highest.splice(at, 0, { term, index });
+    else this.#highest.splice(i, 0, { term, index });
   }
 
   /** Leader Completeness (Raft §5.4): a leader has every entry committed in earlier terms. */
@@ -195,17 +195,17 @@ export class Committed {
     if (index === 0 || index <= node.log.compactedIndex) return;
     const committed = this.#entries[index];
     if (committed === undefined || node.log.termAt(index) === committed.term) return;
-    const name = this.#judge.name(node.id);
-    const own = node.log.termAt(index);
-    this.#judge.violated(
+    const name = this.#reporter.name(node.id);
+    const localTerm = node.log.termAt(index);
+    this.#reporter.violated(
       'leader-completeness',
       [node.id, this.#by[index]!],
       fact`${name} became leader of term ${node.currentTerm} without the committed entry at index ${index}.`,
       [
         this.describe(index),
-        own === undefined
+        localTerm === undefined
           ? fact`the log of ${name} ends at ${node.log.lastIndex}`
-          : fact`${name} has an entry of term ${own} there`,
+          : fact`${name} has an entry of term ${localTerm} there`,
       ],
     );
   }

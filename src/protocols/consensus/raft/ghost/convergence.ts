@@ -1,11 +1,11 @@
-import { broken } from '../../../kit/judge.ts';
+import { createViolation } from '../../../kit/violations.ts';
 import type { InvariantViolation } from '../../../kit/protocol.ts';
 import type { RaftConfig } from '../config.ts';
 import { isMember } from '../membership.ts';
 import type { RaftView } from '../observer.ts';
 import type { Cluster } from './cluster.ts';
 import { quorum } from './elections.ts';
-import type { Judge } from './judge.ts';
+import type { ViolationReporter } from './violation-reporter.ts';
 
 /**
  * With an operator that keeps changing the cluster, all conditions may never be true at once. Each
@@ -15,14 +15,14 @@ const WINDOW_TIMEOUTS = 4;
 /**
  * Extra time, in maximum election timeouts, for a leader that backtracks one entry per round trip.
  */
-const SLOW_OFFICE_TIMEOUTS = 10;
+const SLOW_BACKTRACKING_TIMEOUTS = 10;
 
 /**
  * Checks that after the faults are healed, all members converge on one leader, log, commit index
  * and state.
  */
 export class Convergence {
-  readonly #judge: Judge;
+  readonly #reporter: ViolationReporter;
   readonly #config: RaftConfig;
   readonly #cluster: Cluster;
   readonly #nowUs: () => number;
@@ -30,24 +30,29 @@ export class Convergence {
    * Records which server has replied to which leader since the faults were healed. A server that
    * never replied is treated as permanently partitioned from that leader.
    */
-  readonly #answered: (true | undefined)[][] = [];
+  readonly #replied: (true | undefined)[][] = [];
   /** Time at which each condition was last true. */
   readonly #trueUs = new Map<string, number>();
   /** Violation message of each condition that was false at the last check. */
   readonly #wrong = new Map<string, string>();
   #handedOverUs = Number.NEGATIVE_INFINITY;
   /** For each follower, its current term and replication session, and when they began. */
-  readonly #stretches: { term: number; session: number; sinceUs: number }[] = [];
+  readonly #sessions: { term: number; session: number; sinceUs: number }[] = [];
 
-  constructor(judge: Judge, config: RaftConfig, cluster: Cluster, nowUs: () => number) {
-    this.#judge = judge;
+  constructor(
+    reporter: ViolationReporter,
+    config: RaftConfig,
+    cluster: Cluster,
+    nowUs: () => number,
+  ) {
+    this.#reporter = reporter;
     this.#config = config;
     this.#cluster = cluster;
     this.#nowUs = nowUs;
   }
 
-  answered(from: number, to: number): void {
-    (this.#answered[from] ??= [])[to] = true;
+  replied(from: number, to: number): void {
+    (this.#replied[from] ??= [])[to] = true;
   }
 
   /** Called when a leader sends AppendEntries to a follower. */
@@ -55,13 +60,13 @@ export class Convergence {
     to: number,
     { term, session }: { readonly term: number; readonly session: number },
   ): void {
-    const stretch = this.#stretches[to];
+    const current = this.#sessions[to];
     if (
-      stretch !== undefined &&
-      (stretch.term > term || (stretch.term === term && stretch.session === session))
+      current !== undefined &&
+      (current.term > term || (current.term === term && current.session === session))
     )
       return;
-    this.#stretches[to] = { term, session, sinceUs: this.#nowUs() };
+    this.#sessions[to] = { term, session, sinceUs: this.#nowUs() };
   }
 
   handedOver(): void {
@@ -72,23 +77,25 @@ export class Convergence {
   unfinished(): readonly InvariantViolation[] {
     const nowUs = this.#nowUs();
     const timeoutUs = this.#config.electionTimeoutMaxUs;
-    if (this.#isHasty(nowUs, this.#handedOverUs)) return [];
-    this.#look();
+    if (this.#mayStillBacktrack(nowUs, this.#handedOverUs)) return [];
+    this.#evaluate();
     const violations: InvariantViolation[] = [];
-    for (const [condition, sentence] of this.#wrong)
+    for (const [condition, message] of this.#wrong)
       if (nowUs - this.#lastTrue(condition) > WINDOW_TIMEOUTS * timeoutUs)
-        violations.push(broken('logs-converge', [], sentence, this.#cluster.states()));
+        violations.push(createViolation('logs-converge', [], message, this.#cluster.states()));
     return violations;
   }
 
   /** Returns true if slow backtracking may not have had time to finish since `sinceUs`. */
-  #isHasty(nowUs: number, sinceUs: number): boolean {
+  #mayStillBacktrack(nowUs: number, sinceUs: number): boolean {
     const { backtracking, electionTimeoutMaxUs } = this.#config;
-    return backtracking === 'slow' && nowUs - sinceUs < SLOW_OFFICE_TIMEOUTS * electionTimeoutMaxUs;
+    return (
+      backtracking === 'slow' && nowUs - sinceUs < SLOW_BACKTRACKING_TIMEOUTS * electionTimeoutMaxUs
+    );
   }
 
   /** Evaluates the conditions. While there is no leader, the others keep their last result. */
-  #look(): void {
+  #evaluate(): void {
     const leader = this.#cluster.leader();
     if (leader !== null) this.#wrong.clear();
     const members = leader?.membership ?? this.#cluster.mostCommitted()?.membership;
@@ -100,7 +107,7 @@ export class Convergence {
     }
     this.#note('leader', null);
     this.#note('joint phase', this.#stillJoint(leader));
-    this.#note('handover', this.#stillHandsOver(leader));
+    this.#note('handover', this.#stillTransferring(leader));
     this.#note('commit', this.#stillUncommitted(leader));
     const { running } = this.#cluster;
     for (let id = 0; id < running.length; id += 1) {
@@ -127,26 +134,26 @@ export class Convergence {
     return (
       node !== leader &&
       this.#cluster.ready(node.id) &&
-      this.#answered[node.id]?.[leader.id] === true &&
+      this.#replied[node.id]?.[leader.id] === true &&
       // A member that was removed and re-added restarts backtracking from the end of the leader's
       // log.
-      !this.#isHasty(this.#nowUs(), this.#stretches[node.id]?.sinceUs ?? this.#nowUs())
+      !this.#mayStillBacktrack(this.#nowUs(), this.#sessions[node.id]?.sinceUs ?? this.#nowUs())
     );
   }
 
   #stillJoint({ id, membership }: RaftView): string | null {
     if (membership.outgoing === null || !this.#config.autoLeave) return null;
-    return `After the faults were healed, ${this.#judge.name(id)} has not left joint consensus.`;
+    return `After the faults were healed, ${this.#reporter.name(id)} has not left joint consensus.`;
   }
 
-  #stillHandsOver({ id, transferTarget }: RaftView): string | null {
+  #stillTransferring({ id, transferTarget }: RaftView): string | null {
     if (transferTarget === null) return null;
-    return `After the faults were healed, ${this.#judge.name(id)} is still transferring leadership to ${this.#judge.name(transferTarget)} and rejects commands.`;
+    return `After the faults were healed, ${this.#reporter.name(id)} is still transferring leadership to ${this.#reporter.name(transferTarget)} and rejects commands.`;
   }
 
   #stillUncommitted({ id, currentTerm, commitIndex, log }: RaftView): string | null {
     if (commitIndex === log.lastIndex) return null;
-    return `After the faults were healed, ${this.#judge.name(id)}, leader of term ${currentTerm}, has committed only ${commitIndex} of ${log.lastIndex} entries.`;
+    return `After the faults were healed, ${this.#reporter.name(id)}, leader of term ${currentTerm}, has committed only ${commitIndex} of ${log.lastIndex} entries.`;
   }
 
   #stillBehind(node: RaftView, leader: RaftView): string | null {
@@ -157,6 +164,6 @@ export class Convergence {
       node.commitIndex === commitIndex &&
       node.lastApplied === commitIndex;
     if (equal) return null;
-    return `After the faults were healed, ${this.#judge.name(node.id)} has not caught up with the log of ${this.#judge.name(leader.id)}, leader of term ${leader.currentTerm}.`;
+    return `After the faults were healed, ${this.#reporter.name(node.id)} has not caught up with the log of ${this.#reporter.name(leader.id)}, leader of term ${leader.currentTerm}.`;
   }
 }

@@ -4,7 +4,7 @@ import { isVoter } from '../membership.ts';
 import type { RaftMessage } from '../messages.ts';
 import type { RaftView } from '../observer.ts';
 import type { Cluster } from './cluster.ts';
-import type { Judge } from './judge.ts';
+import type { ViolationReporter } from './violation-reporter.ts';
 
 /**
  * A server that keeps campaigning does so at least once within this many maximum election timeouts.
@@ -22,14 +22,19 @@ export function protectsLeaders({ preVote, stickyLeader, checkQuorum }: RaftConf
  * even a correct cluster may then never stabilize.
  */
 export class Disturbance {
-  readonly #judge: Judge;
+  readonly #reporter: ViolationReporter;
   readonly #config: RaftConfig;
   readonly #cluster: Cluster;
   readonly #nowUs: () => number;
   #last: { readonly by: NodeId; readonly atUs: number } | null = null;
 
-  constructor(judge: Judge, config: RaftConfig, cluster: Cluster, nowUs: () => number) {
-    this.#judge = judge;
+  constructor(
+    reporter: ViolationReporter,
+    config: RaftConfig,
+    cluster: Cluster,
+    nowUs: () => number,
+  ) {
+    this.#reporter = reporter;
     this.#config = config;
     this.#cluster = cluster;
     this.#nowUs = nowUs;
@@ -55,6 +60,6 @@ export class Disturbance {
     if (this.#last === null) return null;
     const { by, atUs } = this.#last;
     if (this.#nowUs() - atUs > QUIET_TIMEOUTS * this.#config.electionTimeoutMaxUs) return null;
-    return `${this.#judge.name(by)} does not know that it was removed and keeps starting elections; without preVote, or stickyLeader with checkQuorum, it deposes every leader (Ongaro's dissertation, §4.2.3)`;
+    return `${this.#reporter.name(by)} does not know that it was removed and keeps starting elections; without preVote, or stickyLeader with checkQuorum, it deposes every leader (Ongaro's dissertation, §4.2.3)`;
   }
 }

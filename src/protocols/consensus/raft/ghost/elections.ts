@@ -5,7 +5,7 @@ import { isVoter } from '../membership.ts';
 import type { Membership } from '../membership.ts';
 import type { RaftMessage, RequestVote, RequestVoteReply } from '../messages.ts';
 import type { RaftView } from '../observer.ts';
-import type { Judge } from './judge.ts';
+import type { ViolationReporter } from './violation-reporter.ts';
 import type { ShadowDisk } from './shadow-disk.ts';
 import { TermRuns } from './term-runs.ts';
 
@@ -21,7 +21,7 @@ export interface LeaderRecord {
  */
 function majority(voters: readonly NodeId[], test: (id: NodeId) => boolean): boolean {
   let count = 0;
-  for (let at = 0; at < voters.length; at += 1) if (test(voters[at]!)) count += 1;
+  for (let i = 0; i < voters.length; i += 1) if (test(voters[i]!)) count += 1;
   return count * 2 > voters.length;
 }
 
@@ -50,38 +50,38 @@ export class Elections {
   /** All leaders, in order of election. */
   readonly leaders: LeaderRecord[] = [];
   highestLeaderTerm = 0;
-  readonly #judge: Judge;
+  readonly #reporter: ViolationReporter;
   readonly #disks: readonly ShadowDisk[];
   /** The leader of each term. */
-  readonly #leaderOf: (NodeId | undefined)[] = [];
+  readonly #leaderByTerm: (NodeId | undefined)[] = [];
   /** For each server, the candidate that it voted for in each term. */
   readonly #votes: Map<number, NodeId>[] = [];
 
   [INNER_STATE](): unknown {
-    return [this.#leaderOf, this.#votes];
+    return [this.#leaderByTerm, this.#votes];
   }
 
-  constructor(judge: Judge, disks: readonly ShadowDisk[]) {
-    this.#judge = judge;
+  constructor(reporter: ViolationReporter, disks: readonly ShadowDisk[]) {
+    this.#reporter = reporter;
     this.#disks = disks;
   }
 
   /** Election Safety (Raft Figure 3): there is at most one leader per term. */
   becameLeader(node: RaftView): void {
     const term = node.currentTerm;
-    const other = this.#leaderOf[term];
+    const other = this.#leaderByTerm[term];
     if (other !== undefined && other !== node.id)
-      this.#judge.violated(
+      this.#reporter.violated(
         'election-safety',
         [other, node.id],
-        fact`${this.#judge.name(other)} and ${this.#judge.name(node.id)} both became leader of term ${term}.`,
+        fact`${this.#reporter.name(other)} and ${this.#reporter.name(node.id)} both became leader of term ${term}.`,
         [
           this.#describeVotes(other, term, node.membership),
           this.#describeVotes(node.id, term, node.membership),
         ],
       );
     this.#checkQuorum(node);
-    this.#leaderOf[term] = node.id;
+    this.#leaderByTerm[term] = node.id;
     this.leaders.push({ term, id: node.id, log: new TermRuns(node.log) });
     this.highestLeaderTerm = Math.max(this.highestLeaderTerm, term);
   }
@@ -89,10 +89,10 @@ export class Elections {
   #checkQuorum(node: RaftView): void {
     const term = node.currentTerm;
     if (quorum(node.membership, (id) => this.#votedFor(id, term, node.id))) return;
-    this.#judge.violated(
+    this.#reporter.violated(
       'election-quorum',
       [node.id],
-      fact`${this.#judge.name(node.id)} became leader of term ${term} without the votes of a majority.`,
+      fact`${this.#reporter.name(node.id)} became leader of term ${term} without the votes of a majority.`,
       [this.#describeVotes(node.id, term, node.membership)],
     );
   }
@@ -106,7 +106,7 @@ export class Elections {
   #describeVotes(candidate: NodeId, term: number, membership: Membership): string {
     const all = [...membership.voters, ...(membership.outgoing ?? [])];
     const voters = [...new Set(all)].filter((id) => this.#votedFor(id, term, candidate));
-    return `votes for ${this.#judge.name(candidate)} in term ${term}: ${this.#judge.names(voters)} of ${this.#judge.names(membership.voters)}`;
+    return `votes for ${this.#reporter.name(candidate)} in term ${term}: ${this.#reporter.names(voters)} of ${this.#reporter.names(membership.voters)}`;
   }
 
   /**
@@ -118,12 +118,12 @@ export class Elections {
     this.#recordVote(node.id, reply.term, to);
     const disk = this.#disks[node.id]!;
     if (disk.term > reply.term || (disk.term === reply.term && disk.votedFor === to)) return;
-    this.#judge.violated(
+    this.#reporter.violated(
       'promise-after-durable',
       [node.id, to],
-      fact`${this.#judge.name(node.id)} sent its vote for term ${reply.term} to ${this.#judge.name(to)} before syncing it to disk.`,
+      fact`${this.#reporter.name(node.id)} sent its vote for term ${reply.term} to ${this.#reporter.name(to)} before syncing it to disk.`,
       [
-        fact`on disk: term ${disk.term}, vote for ${this.#judge.name(disk.votedFor)}`,
+        fact`on disk: term ${disk.term}, vote for ${this.#reporter.name(disk.votedFor)}`,
         fact`after a power loss it could vote again in this term`,
       ],
     );
@@ -133,10 +133,10 @@ export class Elections {
     const votes = (this.#votes[voter] ??= new Map<number, NodeId>());
     const before = votes.get(term);
     if (before !== undefined && before !== candidate)
-      this.#judge.violated(
+      this.#reporter.violated(
         'one-vote-a-term',
         [voter, before, candidate],
-        fact`${this.#judge.name(voter)} voted twice in term ${term}: for ${this.#judge.name(before)}, then for ${this.#judge.name(candidate)}.`,
+        fact`${this.#reporter.name(voter)} voted twice in term ${term}: for ${this.#reporter.name(before)}, then for ${this.#reporter.name(candidate)}.`,
         [fact`two candidates could now both win this term`],
       );
     votes.set(term, candidate);
@@ -148,34 +148,34 @@ export class Elections {
     if (votes.get(request.term) !== node.id) this.#recordVote(node.id, request.term, node.id);
     const disk = this.#disks[node.id]!;
     if (disk.term < request.term || (disk.term === request.term && disk.votedFor !== node.id))
-      this.#judge.violated(
+      this.#reporter.violated(
         'promise-after-durable',
         [node.id],
-        fact`${this.#judge.name(node.id)} requested votes in term ${request.term} before syncing its own vote to disk.`,
-        [fact`on disk: term ${disk.term}, vote for ${this.#judge.name(disk.votedFor)}`],
+        fact`${this.#reporter.name(node.id)} requested votes in term ${request.term} before syncing its own vote to disk.`,
+        [fact`on disk: term ${disk.term}, vote for ${this.#reporter.name(disk.votedFor)}`],
       );
     if (
       node.currentTerm === request.term &&
       !isVoter(node.membership, node.id) &&
       !awaitsMembership(node)
     )
-      this.#judge.violated(
+      this.#reporter.violated(
         'roles-follow-membership',
         [node.id],
-        fact`${this.#judge.name(node.id)} campaigned in term ${request.term} without being a voter.`,
-        [fact`voters in its membership: ${this.#judge.names(node.membership.voters)}`],
+        fact`${this.#reporter.name(node.id)} campaigned in term ${request.term} without being a voter.`,
+        [fact`voters in its membership: ${this.#reporter.names(node.membership.voters)}`],
       );
   }
 
   /** Checks that only the leader of a term sends leader messages for it. */
-  leaderSpoke(node: RaftView, message: Extract<RaftMessage, { leaderId: NodeId }>): void {
-    if (this.#leaderOf[message.term] === node.id) return;
-    this.#judge.violated(
+  leaderSent(node: RaftView, message: Extract<RaftMessage, { leaderId: NodeId }>): void {
+    if (this.#leaderByTerm[message.term] === node.id) return;
+    this.#reporter.violated(
       'election-safety',
       [node.id],
-      fact`${this.#judge.name(node.id)} sent ${message.type} for term ${message.term}, but it is not the leader of that term.`,
+      fact`${this.#reporter.name(node.id)} sent ${message.type} for term ${message.term}, but it is not the leader of that term.`,
       [
-        fact`leader of term ${message.term}: ${this.#judge.name(this.#leaderOf[message.term] ?? null)}`,
+        fact`leader of term ${message.term}: ${this.#reporter.name(this.#leaderByTerm[message.term] ?? null)}`,
       ],
     );
   }

@@ -4,7 +4,7 @@ import { sameEntry } from '../entry.ts';
 import type { Entry } from '../entry.ts';
 import type { RaftView } from '../observer.ts';
 import type { Committed } from './committed.ts';
-import type { Judge } from './judge.ts';
+import type { ViolationReporter } from './violation-reporter.ts';
 
 interface Seen {
   readonly entry: Entry;
@@ -19,7 +19,7 @@ interface Seen {
 
 /** Checks Log Matching and the rules for appending and truncating entries (Raft Figure 3, §5.3). */
 export class Logs {
-  readonly #judge: Judge;
+  readonly #reporter: ViolationReporter;
   readonly #committed: Committed;
   /**
    * Entries by log index. Each list is sorted by descending term, so that equal states hash
@@ -31,8 +31,8 @@ export class Logs {
     return [this.#seen];
   }
 
-  constructor(judge: Judge, committed: Committed) {
-    this.#judge = judge;
+  constructor(reporter: ViolationReporter, committed: Committed) {
+    this.#reporter = reporter;
     this.#committed = committed;
   }
 
@@ -42,9 +42,9 @@ export class Logs {
     while (seen !== undefined && seen.entry.term > term) seen = seen.earlier;
     if (seen?.entry.term !== term) this.#add(entry, prevTerm);
     else if (seen.prevTerm !== prevTerm || !sameEntry(seen.entry, entry))
-      this.#logsDiffer(node, entry, prevTerm, seen);
+      this.#reportMismatch(node, entry, prevTerm, seen);
     if (index !== node.log.lastIndex || term < prevTerm || term > node.currentTerm)
-      this.#badShape(node, entry, prevTerm);
+      this.#reportBadShape(node, entry, prevTerm);
   }
 
   #add(entry: Entry, prevTerm: number): void {
@@ -60,17 +60,17 @@ export class Logs {
     else later.earlier = seen;
   }
 
-  #logsDiffer(node: RaftView, entry: Entry, prevTerm: number, seen: Seen): void {
+  #reportMismatch(node: RaftView, entry: Entry, prevTerm: number, seen: Seen): void {
     const { index, term } = entry;
-    const name = this.#judge.name(node.id);
+    const name = this.#reporter.name(node.id);
     const same = sameEntry(seen.entry, entry);
-    this.#judge.violated(
+    this.#reporter.violated(
       'log-matching',
       [node.id],
       fact`${name} stored an entry of term ${term} at index ${index} whose content or predecessor differs from another server's entry with the same index and term.`,
       [
-        fact`${name} has "${this.#judge.text(entry)}" after an entry of term ${prevTerm}`,
-        fact`first seen as "${this.#judge.text(seen.entry)}" after an entry of term ${seen.prevTerm}`,
+        fact`${name} has "${this.#reporter.text(entry)}" after an entry of term ${prevTerm}`,
+        fact`first seen as "${this.#reporter.text(seen.entry)}" after an entry of term ${seen.prevTerm}`,
         same
           ? fact`the consistency check accepted an entry whose predecessor does not match`
           : fact`a leader created two entries with the same index and term`,
@@ -78,11 +78,11 @@ export class Logs {
     );
   }
 
-  #badShape(node: RaftView, entry: Entry, prevTerm: number): void {
-    this.#judge.violated(
+  #reportBadShape(node: RaftView, entry: Entry, prevTerm: number): void {
+    this.#reporter.violated(
       'log-shape',
       [node.id],
-      fact`${this.#judge.name(node.id)} stored an entry with index ${entry.index} and term ${entry.term} at an invalid position in its log.`,
+      fact`${this.#reporter.name(node.id)} stored an entry with index ${entry.index} and term ${entry.term} at an invalid position in its log.`,
       [
         fact`its log ends at ${node.log.lastIndex}, the previous entry has term ${prevTerm}, and the current term is ${node.currentTerm}`,
       ],
@@ -91,9 +91,9 @@ export class Logs {
 
   /** Called before the entries from `fromIndex` onward are removed. */
   truncating(node: RaftView, fromIndex: number): void {
-    const name = this.#judge.name(node.id);
+    const name = this.#reporter.name(node.id);
     if (node.role === 'leader')
-      this.#judge.violated(
+      this.#reporter.violated(
         'leader-append-only',
         [node.id],
         fact`${name} truncated its log from index ${fromIndex} while it was leader of term ${node.currentTerm}.`,
@@ -110,7 +110,7 @@ export class Logs {
         // may drop the entry.
         node.currentTerm >= this.#committed.committedInTerm(fromIndex));
     if (!removesCommitted) return;
-    this.#judge.violated(
+    this.#reporter.violated(
       'committed-never-removed',
       [node.id],
       fact`${name} removed the committed entry at index ${fromIndex} (term ${entry?.term ?? 0}).`,

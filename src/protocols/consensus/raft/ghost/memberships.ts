@@ -4,9 +4,9 @@ import type { Entry } from '../entry.ts';
 import { describeMembership, isVoter, sameMembership, voterDistance } from '../membership.ts';
 import type { Membership } from '../membership.ts';
 import type { RaftView } from '../observer.ts';
-import type { Judge } from './judge.ts';
+import type { ViolationReporter } from './violation-reporter.ts';
 
-interface At {
+interface MembershipEntry {
   readonly index: number;
   readonly membership: Membership;
 }
@@ -16,23 +16,25 @@ interface At {
  * dissertation §4).
  */
 export class Memberships {
-  readonly #judge: Judge;
+  readonly #reporter: ViolationReporter;
   readonly #initial: Membership;
   /** For each server, the memberships in its log, oldest first. */
-  readonly #logs: At[][] = [];
+  readonly #logs: MembershipEntry[][] = [];
 
   [INNER_STATE](): unknown {
     return [this.#logs];
   }
 
-  constructor(judge: Judge, initial: Membership) {
-    this.#judge = judge;
+  constructor(reporter: ViolationReporter, initial: Membership) {
+    this.#reporter = reporter;
     this.#initial = initial;
   }
 
   /** Rebuilds the list after a server has recovered from disk or installed a snapshot. */
   reset(node: RaftView, base: Membership | null): void {
-    const log: At[] = [{ index: node.log.compactedIndex, membership: base ?? this.#initial }];
+    const log: MembershipEntry[] = [
+      { index: node.log.compactedIndex, membership: base ?? this.#initial },
+    ];
     for (let index = node.log.compactedIndex + 1; index <= node.log.lastIndex; index += 1) {
       const membership = node.log.at(index)?.membership ?? null;
       if (membership !== null) log.push({ index, membership });
@@ -63,31 +65,31 @@ export class Memberships {
     const log = this.#logs[node.id];
     const latest = log?.[log.length - 1];
     if (latest === undefined || sameMembership(latest.membership, node.membership)) return;
-    this.#judge.violated(
+    this.#reporter.violated(
       'latest-membership-in-force',
       [node.id],
-      fact`${this.#judge.name(node.id)} uses the membership ${this.#words(node.membership)}, but the latest one in its log, at index ${latest.index}, is ${this.#words(latest.membership)}.`,
+      fact`${this.#reporter.name(node.id)} uses the membership ${this.#format(node.membership)}, but the latest one in its log, at index ${latest.index}, is ${this.#format(latest.membership)}.`,
       [fact`a membership takes effect as soon as it is in the log, even before it is committed`],
     );
   }
 
   /** Checks that a leader has stepped down if the committed membership excludes it (Raft §6). */
-  leaderSpoke(node: RaftView): void {
+  leaderSent(node: RaftView): void {
     if (isVoter(node.membership, node.id)) return;
     const log = this.#logs[node.id];
     const latest = log?.[log.length - 1];
     if (latest === undefined || latest.index > node.lastApplied) return;
-    this.#judge.violated(
+    this.#reporter.violated(
       'removed-leader-resigns',
       [node.id],
-      fact`${this.#judge.name(node.id)} is still leader of term ${node.currentTerm}, although the committed membership ${this.#words(latest.membership)} excludes it.`,
+      fact`${this.#reporter.name(node.id)} is still leader of term ${node.currentTerm}, although the committed membership ${this.#format(latest.membership)} excludes it.`,
       [
         fact`that membership is at index ${latest.index}, and the leader has applied up to index ${node.lastApplied}`,
       ],
     );
   }
 
-  #checkProposal(node: RaftView, before: At, entry: Entry): void {
+  #checkProposal(node: RaftView, before: MembershipEntry, entry: Entry): void {
     const after = entry.membership!;
     const reasons: string[] = [];
     if (before.index > node.commitIndex)
@@ -99,13 +101,13 @@ export class Memberships {
     for (const id of after.voters)
       if (!isVoter(before.membership, id) && this.#lags(node, id))
         reasons.push(
-          `${this.#judge.name(id)} becomes a voter before it has caught up (dissertation §4.2.1)`,
+          `${this.#reporter.name(id)} becomes a voter before it has caught up (dissertation §4.2.1)`,
         );
     if (reasons.length === 0) return;
-    this.#judge.violated(
+    this.#reporter.violated(
       'membership-change-rules',
       [node.id],
-      fact`${this.#judge.name(node.id)}, leader of term ${node.currentTerm}, made an unsafe membership change from ${this.#words(before.membership)} to ${this.#words(after)} at index ${entry.index}.`,
+      fact`${this.#reporter.name(node.id)}, leader of term ${node.currentTerm}, made an unsafe membership change from ${this.#format(before.membership)} to ${this.#format(after)} at index ${entry.index}.`,
       reasons,
     );
   }
@@ -122,7 +124,7 @@ export class Memberships {
     return voterDistance(before.voters, after.voters) <= 1;
   }
 
-  #words(membership: Membership): string {
-    return describeMembership(membership, (id) => this.#judge.name(id));
+  #format(membership: Membership): string {
+    return describeMembership(membership, (id) => this.#reporter.name(id));
   }
 }

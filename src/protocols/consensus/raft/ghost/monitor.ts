@@ -15,13 +15,13 @@ import type { Membership } from '../membership.ts';
 import type { RaftMessage } from '../messages.ts';
 import type { RaftObserver, RaftView } from '../observer.ts';
 import type { Snapshot } from '../storage.ts';
-import { Answers } from './answers.ts';
+import { ReadFreshness } from './read-freshness.ts';
 import { Committed } from './committed.ts';
 import { Elections } from './elections.ts';
-import { Judge } from './judge.ts';
+import { ViolationReporter } from './violation-reporter.ts';
 import { Logs } from './logs.ts';
 import { Memberships } from './memberships.ts';
-import { Promises } from './promises.ts';
+import { Acknowledgements } from './acknowledgements.ts';
 import { Recovery } from './recovery.ts';
 import { Replicas } from './replicas.ts';
 import { Resources } from './resources.ts';
@@ -33,16 +33,16 @@ import { ShadowDisk } from './shadow-disk.ts';
  * log.
  */
 export class RaftMonitor implements RaftObserver {
-  readonly #judge: Judge;
+  readonly #reporter: ViolationReporter;
   /** Indexed by node id. */
   readonly #disks: ShadowDisk[] = [];
   readonly #elections: Elections;
   readonly #committed: Committed;
   readonly #logs: Logs;
-  readonly #promises: Promises;
+  readonly #acknowledgements: Acknowledgements;
   readonly #replicas: Replicas;
   readonly #memberships: Memberships;
-  readonly #answers: Answers;
+  readonly #readFreshness: ReadFreshness;
   readonly #resources: Resources;
   readonly #recovery: Recovery;
   /** Receives the clients' requests and outcomes. */
@@ -55,10 +55,10 @@ export class RaftMonitor implements RaftObserver {
       this.#elections,
       this.#committed,
       this.#logs,
-      this.#promises,
+      this.#acknowledgements,
       this.#replicas,
       this.#memberships,
-      this.#answers,
+      this.#readFreshness,
       this.#resources,
       this.witness,
     ];
@@ -75,18 +75,20 @@ export class RaftMonitor implements RaftObserver {
     reference: StateMachine = new KeyValueMachine(config.sessionExpiryUs),
   ) {
     for (const id of servers) this.#disks[id] = new ShadowDisk();
-    this.#judge = new Judge(report, nameOf, (command) => reference.describe(command));
-    this.#elections = new Elections(this.#judge, this.#disks);
-    this.#committed = new Committed(this.#judge, this.#disks, this.#elections);
-    this.#logs = new Logs(this.#judge, this.#committed);
-    this.#promises = new Promises(this.#judge, this.#disks);
+    this.#reporter = new ViolationReporter(report, nameOf, (command) =>
+      reference.describe(command),
+    );
+    this.#elections = new Elections(this.#reporter, this.#disks);
+    this.#committed = new Committed(this.#reporter, this.#disks, this.#elections);
+    this.#logs = new Logs(this.#reporter, this.#committed);
+    this.#acknowledgements = new Acknowledgements(this.#reporter, this.#disks);
     const freshReads = config.reads !== 'leaderLocal' && config.reads !== 'anyLocal';
-    this.witness = new Witness(this.#judge, freshReads);
-    this.#replicas = new Replicas(this.#judge, reference, initial, this.witness);
-    this.#memberships = new Memberships(this.#judge, initial);
-    this.#answers = new Answers(this.#judge, this.#elections, freshReads);
-    this.#resources = new Resources(this.#judge, config);
-    this.#recovery = new Recovery(this.#judge, config, nowUs);
+    this.witness = new Witness(this.#reporter, freshReads);
+    this.#replicas = new Replicas(this.#reporter, reference, initial, this.witness);
+    this.#memberships = new Memberships(this.#reporter, initial);
+    this.#readFreshness = new ReadFreshness(this.#reporter, this.#elections, freshReads);
+    this.#resources = new Resources(this.#reporter, config);
+    this.#recovery = new Recovery(this.#reporter, config, nowUs);
   }
 
   /** Returns the conditions that have not converged since the faults were healed. */
@@ -95,8 +97,8 @@ export class RaftMonitor implements RaftObserver {
   }
 
   /** Returns the reason why correct code may violate this property in this run, or null. */
-  excuse(property: string): string | null {
-    return this.#recovery.excuse(property);
+  findExemption(property: string): string | null {
+    return this.#recovery.findExemption(property);
   }
 
   phase(phase: RunPhase): void {
@@ -110,7 +112,7 @@ export class RaftMonitor implements RaftObserver {
   started(node: RaftView, snapshot: Snapshot | null, stateHash: number, usedDisk: boolean): void {
     const disk = this.#disks[node.id]!;
     if (!usedDisk && disk.term + disk.lastIndex > 0) disk.wipe();
-    this.#promises.restarted(node);
+    this.#acknowledgements.restarted(node);
     disk.restarted(node.log);
     this.#committed.restarted(node);
     this.#memberships.reset(node, snapshot?.membership ?? null);
@@ -126,37 +128,37 @@ export class RaftMonitor implements RaftObserver {
     const { type } = message;
     switch (type) {
       case 'AppendEntries':
-        this.#promises.checkTerm(node, type, message.term);
-        this.#elections.leaderSpoke(node, message);
-        this.#memberships.leaderSpoke(node);
+        this.#acknowledgements.checkTerm(node, type, message.term);
+        this.#elections.leaderSent(node, message);
+        this.#memberships.leaderSent(node);
         this.#resources.appendSent(node, to, message);
         break;
       case 'AppendEntriesReply':
-        this.#promises.checkTerm(node, type, message.term);
-        this.#promises.appendAcknowledged(node, to, message);
+        this.#acknowledgements.checkTerm(node, type, message.term);
+        this.#acknowledgements.appendAcknowledged(node, to, message);
         break;
       case 'RequestVote':
-        this.#promises.checkTerm(node, type, message.term);
+        this.#acknowledgements.checkTerm(node, type, message.term);
         this.#elections.voteRequested(node, message);
         break;
       case 'RequestVoteReply':
-        this.#promises.checkTerm(node, type, message.term);
+        this.#acknowledgements.checkTerm(node, type, message.term);
         this.#elections.voteSent(node, to, message);
         break;
       case 'InstallSnapshot':
-        this.#promises.checkTerm(node, type, message.term);
-        this.#elections.leaderSpoke(node, message);
+        this.#acknowledgements.checkTerm(node, type, message.term);
+        this.#elections.leaderSent(node, message);
         break;
       case 'InstallSnapshotReply':
-        this.#promises.checkTerm(node, type, message.term);
-        this.#promises.snapshotAcknowledged(node, to, message);
+        this.#acknowledgements.checkTerm(node, type, message.term);
+        this.#acknowledgements.snapshotAcknowledged(node, to, message);
         break;
       case 'RequestPreVote':
       case 'RequestPreVoteReply':
       case 'TimeoutNow':
       case 'ReadIndexRequest':
       case 'ReadIndexReply':
-        this.#promises.checkTerm(node, type, message.term);
+        this.#acknowledgements.checkTerm(node, type, message.term);
         break;
       case 'ForwardRequest':
       case 'ForwardReply':
@@ -178,10 +180,10 @@ export class RaftMonitor implements RaftObserver {
       commitIndex <= log.lastIndex
     )
       return;
-    this.#judge.violated(
+    this.#reporter.violated(
       'state-ordering',
       [node.id],
-      fact`${this.#judge.name(node.id)} has inconsistent indexes: applied ${lastApplied}, committed ${commitIndex}, log ${log.compactedIndex + 1}..${log.lastIndex}.`,
+      fact`${this.#reporter.name(node.id)} has inconsistent indexes: applied ${lastApplied}, committed ${commitIndex}, log ${log.compactedIndex + 1}..${log.lastIndex}.`,
       [fact`the required order is compacted <= applied <= committed <= last index`],
     );
   }
@@ -215,11 +217,11 @@ export class RaftMonitor implements RaftObserver {
   }
 
   matchAdvanced(node: RaftView, peer: NodeId, matchIndex: number, session: number): void {
-    this.#promises.matchAdvanced(node, peer, matchIndex, session);
+    this.#acknowledgements.matchAdvanced(node, peer, matchIndex, session);
   }
 
   backtracked(node: RaftView, peer: NodeId, nextIndex: number, matchIndex: number): void {
-    this.#promises.backtracked(node, peer, nextIndex, matchIndex);
+    this.#acknowledgements.backtracked(node, peer, nextIndex, matchIndex);
   }
 
   snapshotTaken(node: RaftView, snapshot: Snapshot): void {
@@ -246,16 +248,16 @@ export class RaftMonitor implements RaftObserver {
   }
 
   acknowledgedIndex(): number {
-    return this.#answers.highest;
+    return this.#readFreshness.highest;
   }
 
   acknowledged(node: RaftView, index: number, entry: Entry | null): void {
     if (entry !== null) this.#committed.acknowledged(node, entry);
-    this.#answers.acknowledged(node, index);
+    this.#readFreshness.acknowledged(node, index);
   }
 
   readServed(node: RaftView, key: string, index: number, floor: number, leased: boolean): void {
-    this.#answers.readServed(node, key, index, floor, leased);
+    this.#readFreshness.readServed(node, key, index, floor, leased);
   }
 
   wroteHardState(id: NodeId, term: number, votedFor: NodeId | null): void {

@@ -5,20 +5,20 @@ import type { InvariantViolation, RunPhase } from '../../../kit/protocol.ts';
 import type { RaftConfig } from '../config.ts';
 import type { AppendEntriesReply, InstallSnapshotReply, RaftMessage } from '../messages.ts';
 import type { RaftView } from '../observer.ts';
-import { Calm } from './calm.ts';
+import { LeaderStability } from './leader-stability.ts';
 import { Cluster } from './cluster.ts';
 import { Convergence } from './convergence.ts';
 import { Disturbance } from './disturbance.ts';
 import { quorum } from './elections.ts';
-import type { Judge } from './judge.ts';
+import type { ViolationReporter } from './violation-reporter.ts';
 
 /**
  * Maximum number of times in a row that a follower may reject the same index or chunk on a healed
  * network.
  */
-const REPEATS = 40;
+const MAX_REPEATS = 40;
 
-const MEANT_TO_REST = ['leader-within-bound', 'logs-converge', 'terms-settle', 'liveness'];
+const STABILITY_PROPERTIES = ['leader-within-bound', 'logs-converge', 'terms-settle', 'liveness'];
 
 interface Repetition {
   what: string;
@@ -31,28 +31,28 @@ interface Repetition {
  */
 export class Recovery {
   readonly cluster: Cluster;
-  readonly #judge: Judge;
+  readonly #reporter: ViolationReporter;
   readonly #config: RaftConfig;
   readonly #nowUs: () => number;
   readonly #convergence: Convergence;
-  readonly #calm: Calm;
+  readonly #stability: LeaderStability;
   readonly #disturbance: Disturbance;
   #healedUs: number | null = null;
   #leaderSeen = false;
   readonly #repeated: Repetition[][] = [];
 
-  constructor(judge: Judge, config: RaftConfig, nowUs: () => number) {
-    this.#judge = judge;
+  constructor(reporter: ViolationReporter, config: RaftConfig, nowUs: () => number) {
+    this.#reporter = reporter;
     this.#config = config;
     this.#nowUs = nowUs;
-    this.cluster = new Cluster(judge);
-    this.#convergence = new Convergence(judge, config, this.cluster, nowUs);
-    this.#calm = new Calm(judge, config, this.cluster);
-    this.#disturbance = new Disturbance(judge, config, this.cluster, nowUs);
+    this.cluster = new Cluster(reporter);
+    this.#convergence = new Convergence(reporter, config, this.cluster, nowUs);
+    this.#stability = new LeaderStability(reporter, config, this.cluster);
+    this.#disturbance = new Disturbance(reporter, config, this.cluster, nowUs);
   }
 
   phase(phase: RunPhase): void {
-    if (phase === 'idle') this.#calm.idle();
+    if (phase === 'idle') this.#stability.idle();
     else {
       this.#healedUs = this.#nowUs();
       this.cluster.healed();
@@ -65,31 +65,31 @@ export class Recovery {
   }
 
   /** Exempts the stability properties while a removed server disrupts an unprotected cluster. */
-  excuse(property: string): string | null {
-    return MEANT_TO_REST.includes(property) ? this.#disturbance.reason() : null;
+  findExemption(property: string): string | null {
+    return STABILITY_PROPERTIES.includes(property) ? this.#disturbance.reason() : null;
   }
 
   sending(node: RaftView, to: NodeId, message: RaftMessage): void {
     if (this.#healedUs === null) return;
     this.#disturbance.sending(node, message);
     if (!this.#leaderSeen) this.#awaitLeader(this.#healedUs);
-    this.#calm.sending(node, message);
+    this.#stability.sending(node, message);
     const { type } = message;
     if (type === 'AppendEntries') this.#convergence.addressed(to, message);
     else if (type === 'AppendEntriesReply') {
-      this.#convergence.answered(node.id, to);
-      this.#checkRefusal(node, to, message);
+      this.#convergence.replied(node.id, to);
+      this.#checkRejection(node, to, message);
     } else if (type === 'InstallSnapshotReply') {
-      this.#convergence.answered(node.id, to);
+      this.#convergence.replied(node.id, to);
       this.#checkChunk(node, to, message);
     } else if (type === 'TimeoutNow') {
       this.#convergence.handedOver();
-      this.#calm.transferBegun(node, to);
+      this.#stability.transferBegun(node, to);
     }
   }
 
   becameLeader(node: RaftView): void {
-    if (this.#healedUs !== null) this.#calm.becameLeader(node);
+    if (this.#healedUs !== null) this.#stability.becameLeader(node);
   }
 
   #awaitLeader(healedUs: number): void {
@@ -103,7 +103,7 @@ export class Recovery {
     // A leader cannot be elected unless a quorum can participate.
     if (membership === undefined || !quorum(membership, (id) => this.cluster.ready(id))) return;
     this.#leaderSeen = true;
-    this.#judge.violated(
+    this.#reporter.violated(
       'leader-within-bound',
       membership.voters,
       fact`No leader was elected within ${boundUs / 1_000} ms after all faults were healed.`,
@@ -119,21 +119,21 @@ export class Recovery {
     const repetition = this.#repetition(node, to);
     repetition.count = repetition.what === what ? repetition.count + 1 : 1;
     repetition.what = what;
-    return repetition.count > REPEATS;
+    return repetition.count > MAX_REPEATS;
   }
 
   /** A leader must backtrack after a rejection, so no index is rejected forever (Raft §5.3). */
-  #checkRefusal(node: RaftView, to: NodeId, reply: AppendEntriesReply): void {
+  #checkRejection(node: RaftView, to: NodeId, reply: AppendEntriesReply): void {
     const { success, term, rejectedIndex } = reply;
     if (success || !this.#leads(to, term)) {
       this.#repetition(node.id, to).count = 0;
       return;
     }
     if (!this.#isRepeated(node.id, to, `${term}/${rejectedIndex}`)) return;
-    this.#judge.violated(
+    this.#reporter.violated(
       'replication-progresses',
       [to, node.id],
-      fact`${this.#judge.name(node.id)} rejected index ${rejectedIndex} from ${this.#judge.name(to)}, leader of term ${term}, ${REPEATS} times: the leader does not backtrack.`,
+      fact`${this.#reporter.name(node.id)} rejected index ${rejectedIndex} from ${this.#reporter.name(to)}, leader of term ${term}, ${MAX_REPEATS} times: the leader does not backtrack.`,
       this.cluster.states(),
     );
   }
@@ -152,10 +152,10 @@ export class Recovery {
     if (!this.#leads(to, term)) return;
     if (!this.#isRepeated(node.id, to, `${term}/${lastIncludedIndex}/${received}/${installed}`))
       return;
-    this.#judge.violated(
+    this.#reporter.violated(
       'replication-progresses',
       [to, node.id],
-      fact`${this.#judge.name(node.id)} replied to ${this.#judge.name(to)} ${REPEATS} times that it has ${installed ? 'all' : received} records of the snapshot at index ${lastIncludedIndex}: the transfer makes no progress.`,
+      fact`${this.#reporter.name(node.id)} replied to ${this.#reporter.name(to)} ${MAX_REPEATS} times that it has ${installed ? 'all' : received} records of the snapshot at index ${lastIncludedIndex}: the transfer makes no progress.`,
       this.cluster.states(),
     );
   }

@@ -12,14 +12,14 @@ import type { Entry } from '../entry.ts';
 import type { Membership } from '../membership.ts';
 import type { RaftView } from '../observer.ts';
 import type { Snapshot } from '../storage.ts';
-import type { Judge } from './judge.ts';
+import type { ViolationReporter } from './violation-reporter.ts';
 
 /**
  * Applies each entry once, in order, to a reference state machine and compares every replica with
  * it.
  */
 export class Replicas {
-  readonly #judge: Judge;
+  readonly #reporter: ViolationReporter;
   readonly #reference: StateMachine;
   readonly #witness: Witness;
   /** Applied entries, indexed by log index starting at 1. */
@@ -38,8 +38,13 @@ export class Replicas {
     return [this.#entries, this.#repeats, this.#sequences, this.#memberships, this.#lastApplied];
   }
 
-  constructor(judge: Judge, reference: StateMachine, initial: Membership, witness: Witness) {
-    this.#judge = judge;
+  constructor(
+    reporter: ViolationReporter,
+    reference: StateMachine,
+    initial: Membership,
+    witness: Witness,
+  ) {
+    this.#reporter = reporter;
     this.#witness = witness;
     this.#reference = reference;
     this.#hashes = [reference.stateHash];
@@ -56,26 +61,26 @@ export class Replicas {
     if (index === this.#hashes.length) this.#applyReference(entry);
     const known = this.#entries[index];
     if (known === undefined) return;
-    if (!sameEntry(known, entry)) this.#otherEntry(node, entry, known);
+    if (!sameEntry(known, entry)) this.#reportDifferentEntry(node, entry, known);
     else if (this.#hashes[index] !== stateHash || !sameResult(this.#results[index]!, result))
-      this.#otherState(node, entry, result);
+      this.#reportDivergence(node, entry, result);
   }
 
   #checkOrder(node: RaftView, entry: Entry): void {
     const before = this.#lastApplied[node.id] ?? 0;
     this.#lastApplied[node.id] = entry.index;
     if (entry.index !== before + 1)
-      this.#judge.violated(
+      this.#reporter.violated(
         'apply-in-order',
         [node.id],
-        fact`${this.#judge.name(node.id)} applied index ${entry.index} right after index ${before}.`,
+        fact`${this.#reporter.name(node.id)} applied index ${entry.index} right after index ${before}.`,
         [fact`each index must be applied once, in order`],
       );
     if (entry.index > node.commitIndex)
-      this.#judge.violated(
+      this.#reporter.violated(
         'state-ordering',
         [node.id],
-        fact`${this.#judge.name(node.id)} applied index ${entry.index}, but its commit index is only ${node.commitIndex}.`,
+        fact`${this.#reporter.name(node.id)} applied index ${entry.index}, but its commit index is only ${node.commitIndex}.`,
         [fact`an uncommitted entry can still be overwritten`],
       );
   }
@@ -100,33 +105,33 @@ export class Replicas {
     else this.#sequences.set(session, sequence);
   }
 
-  #otherEntry(node: RaftView, entry: Entry, known: Entry): void {
-    this.#judge.violated(
+  #reportDifferentEntry(node: RaftView, entry: Entry, known: Entry): void {
+    this.#reporter.violated(
       'state-machine-safety',
       [node.id],
-      fact`${this.#judge.name(node.id)} applied "${this.#judge.text(entry)}" (term ${entry.term}) at index ${entry.index}, where "${this.#judge.text(known)}" (term ${known.term}) was applied before.`,
+      fact`${this.#reporter.name(node.id)} applied "${this.#reporter.text(entry)}" (term ${entry.term}) at index ${entry.index}, where "${this.#reporter.text(known)}" (term ${known.term}) was applied before.`,
       [fact`two servers applied different commands at the same index`],
     );
   }
 
-  #otherState(node: RaftView, entry: Entry, result: ApplyResult): void {
-    const name = this.#judge.name(node.id);
-    const answers = [
+  #reportDivergence(node: RaftView, entry: Entry, result: ApplyResult): void {
+    const name = this.#reporter.name(node.id);
+    const reasons = [
       `${name} returned ${JSON.stringify(result)}; the reference returned ${JSON.stringify(this.#results[entry.index])}`,
     ];
     if (this.#repeats.has(entry.index))
-      this.#judge.violated(
+      this.#reporter.violated(
         'exactly-once',
         [node.id],
-        fact`${name} applied "${this.#judge.text(entry)}" of session ${(entry.command as Command).session} a second time, at index ${entry.index}.`,
-        [...answers, fact`the command is a retry of one that had already taken effect`],
+        fact`${name} applied "${this.#reporter.text(entry)}" of session ${(entry.command as Command).session} a second time, at index ${entry.index}.`,
+        [...reasons, fact`the command is a retry of one that had already taken effect`],
       );
     else
-      this.#judge.violated(
+      this.#reporter.violated(
         'deterministic-apply',
         [node.id],
-        fact`${name} diverged from the reference state machine when it applied "${this.#judge.text(entry)}" at index ${entry.index}.`,
-        answers,
+        fact`${name} diverged from the reference state machine when it applied "${this.#reporter.text(entry)}" at index ${entry.index}.`,
+        reasons,
       );
   }
 
@@ -138,10 +143,10 @@ export class Replicas {
     this.#lastApplied[node.id] = node.lastApplied;
     const expected = this.#hashes[node.lastApplied];
     if (expected === undefined || expected === stateHash) return;
-    this.#judge.violated(
+    this.#reporter.violated(
       'snapshot-is-prefix',
       [node.id],
-      fact`${this.#judge.name(node.id)} ${how} at index ${node.lastApplied}, but its state differs from the reference state at that index.`,
+      fact`${this.#reporter.name(node.id)} ${how} at index ${node.lastApplied}, but its state differs from the reference state at that index.`,
       [fact`a snapshot must contain the result of all entries up to its index, including sessions`],
     );
   }
@@ -149,10 +154,10 @@ export class Replicas {
   snapshotTaken(node: RaftView, snapshot: Snapshot): void {
     const index = snapshot.lastIncludedIndex;
     const wrong = (what: string): void => {
-      this.#judge.violated(
+      this.#reporter.violated(
         'snapshot-is-prefix',
         [node.id],
-        fact`${this.#judge.name(node.id)} took a snapshot for index ${index} with ${what}.`,
+        fact`${this.#reporter.name(node.id)} took a snapshot for index ${index} with ${what}.`,
         [fact`last applied index: ${node.lastApplied}`],
       );
     };
@@ -164,7 +169,7 @@ export class Replicas {
 
   #sameMembership(index: number, membership: Membership): boolean {
     let known = this.#memberships[0]!.membership;
-    for (const at of this.#memberships) if (at.index <= index) known = at.membership;
+    for (const entry of this.#memberships) if (entry.index <= index) known = entry.membership;
     return known === membership || JSON.stringify(known) === JSON.stringify(membership);
   }
 
@@ -180,17 +185,17 @@ export class Replicas {
   ): void {
     const index = snapshot.lastIncludedIndex;
     if (index <= commitBefore)
-      this.#judge.violated(
+      this.#reporter.violated(
         'snapshot-moves-forward',
         [node.id],
-        fact`${this.#judge.name(node.id)} installed a snapshot for index ${index} although it had committed index ${commitBefore}.`,
+        fact`${this.#reporter.name(node.id)} installed a snapshot for index ${index} although it had committed index ${commitBefore}.`,
         [fact`its state machine was rolled back`],
       );
     else if (suffixUpTo > 0)
-      this.#judge.violated(
+      this.#reporter.violated(
         'snapshot-moves-forward',
         [node.id],
-        fact`${this.#judge.name(node.id)} discarded entries ${index + 1}..${suffixUpTo} when it installed a snapshot for index ${index}, although its log matched the snapshot.`,
+        fact`${this.#reporter.name(node.id)} discarded entries ${index + 1}..${suffixUpTo} when it installed a snapshot for index ${index}, although its log matched the snapshot.`,
         [fact`it may have acknowledged those entries, and a leader may have counted them`],
       );
   }

@@ -5,7 +5,7 @@ import type { RaftConfig } from '../config.ts';
 import type { Entry } from '../entry.ts';
 import type { AppendEntries } from '../messages.ts';
 import type { RaftView } from '../observer.ts';
-import type { Judge } from './judge.ts';
+import type { ViolationReporter } from './violation-reporter.ts';
 
 /** Allowance above the configured limit for entries that bypass it (no-ops and memberships). */
 const SLACK_ENTRIES = 8;
@@ -15,7 +15,7 @@ const SLACK_ENTRIES = 8;
  * MaxUncommittedEntriesSize, MaxInflightMsgs).
  */
 export class Resources {
-  readonly #judge: Judge;
+  readonly #reporter: ViolationReporter;
   readonly #config: RaftConfig;
   /** Index of each server's last snapshot. */
   readonly #snapshots: number[] = [];
@@ -24,8 +24,8 @@ export class Resources {
     return [this.#snapshots];
   }
 
-  constructor(judge: Judge, config: RaftConfig) {
-    this.#judge = judge;
+  constructor(reporter: ViolationReporter, config: RaftConfig) {
+    this.#reporter = reporter;
     this.#config = config;
   }
 
@@ -34,7 +34,7 @@ export class Resources {
     if (entry.command === null || node.role !== 'leader') return;
     const uncommitted = entry.index - node.commitIndex;
     if (uncommitted <= this.#config.uncommittedEntries + SLACK_ENTRIES) return;
-    this.#exceeded(
+    this.#reportExceeded(
       node,
       `accepted a command and now has ${uncommitted} uncommitted entries; the limit is ${this.#config.uncommittedEntries}`,
     );
@@ -46,9 +46,9 @@ export class Resources {
     if (entries.length === 0 || progress?.mode !== 'replicate') return;
     const inflight = prevLogIndex + entries.length - progress.matchIndex;
     if (inflight <= this.#config.inflightEntries) return;
-    this.#exceeded(
+    this.#reportExceeded(
       node,
-      `has ${inflight} entries in flight to ${this.#judge.name(to)}; the limit is ${this.#config.inflightEntries}`,
+      `has ${inflight} entries in flight to ${this.#reporter.name(to)}; the limit is ${this.#config.inflightEntries}`,
     );
   }
 
@@ -72,17 +72,17 @@ export class Resources {
     const since =
       node.lastApplied - Math.max(node.log.compactedIndex, this.#snapshots[node.id] ?? 0);
     if (since <= 2 * snapshotEvery) return;
-    this.#exceeded(
+    this.#reportExceeded(
       node,
       `has applied ${since} entries since its last snapshot; one is due every ${snapshotEvery}`,
     );
   }
 
-  #exceeded(node: RaftView, what: string): void {
-    this.#judge.violated(
+  #reportExceeded(node: RaftView, what: string): void {
+    this.#reporter.violated(
       'resources-are-bounded',
       [node.id],
-      fact`${this.#judge.name(node.id)}, ${node.role} of term ${node.currentTerm}, ${what}.`,
+      fact`${this.#reporter.name(node.id)}, ${node.role} of term ${node.currentTerm}, ${what}.`,
       [fact`unbounded growth eventually crashes the process`],
     );
   }

@@ -63,13 +63,13 @@ export class ShadowDisk {
 
   syncDone(): void {
     const pending = this.#pending;
-    let at = 0;
-    for (; at < pending.length; at += 1) {
-      const write = pending[at];
+    let i = 0;
+    for (; i < pending.length; i += 1) {
+      const write = pending[i];
       if (write === null || write === undefined) break;
       this.#perform(write);
     }
-    if (at + 1 < pending.length) this.#pending = pending.slice(at + 1);
+    if (i + 1 < pending.length) this.#pending = pending.slice(i + 1);
     // Pop one at a time, because setting the length to 0 frees memory that the next write would
     // reallocate.
     else while (pending.length > 0) pending.pop();
@@ -101,12 +101,12 @@ export class ShadowDisk {
    * replaced by a snapshot at the crash, and those unsynced writes may have reached the disk.
    */
   mustRecover(): number {
-    let least = this.lastIndex;
+    let minIndex = this.lastIndex;
     for (const write of this.#pending)
-      if (typeof write === 'number') least = Math.min(least, write - 1);
+      if (typeof write === 'number') minIndex = Math.min(minIndex, write - 1);
       else if (write !== null && 'kind' in write && write.kind === 'snapshot' && !write.keepsSuffix)
-        least = Math.min(least, write.index);
-    return least;
+        minIndex = Math.min(minIndex, write.index);
+    return minIndex;
   }
 
   /**

@@ -19,7 +19,7 @@ class TimeoutsStayBehind extends FairLock {
 
 /** The first waiter sleeps until its own timeout unless a release notification wakes it. */
 class SleepsItsTimeout extends FairLock {
-  protected override patienceUs(freeUs: number): number {
+  protected override maxWaitUs(freeUs: number): number {
     return freeUs + this.config.fairWaitUs;
   }
 }

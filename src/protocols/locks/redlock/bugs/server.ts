@@ -9,10 +9,10 @@ class RestartForgets extends RedisNode {
 }
 
 /** Replies without waiting for the fsync, despite `aof: always`. */
-class AnswersBeforeFsync extends RedisNode {
-  protected override whenSafe(answer: () => void): void {
+class RepliesBeforeFsync extends RedisNode {
+  protected override whenSafe(reply: () => void): void {
     super.whenSafe(() => undefined);
-    answer();
+    reply();
   }
 }
 
@@ -23,7 +23,7 @@ class OpensTooEarly extends RedisNode {
   }
 }
 
-class ExpiresWhenAsked extends RedisNode {
+class ExpiresOnlyOnAccess extends RedisNode {
   protected override expireOverdue(): void {
     // There is no active expiry: a key expires only when a command accesses it.
   }
@@ -60,7 +60,7 @@ export const serverBugs: readonly PlantedBug<RedlockClasses>[] = [
     ],
     needs: ['power loss'],
     rarity: 'medium',
-    classes: { redis: AnswersBeforeFsync },
+    classes: { redis: RepliesBeforeFsync },
   },
   {
     id: 'opens-too-early',
@@ -78,6 +78,6 @@ export const serverBugs: readonly PlantedBug<RedlockClasses>[] = [
     caughtBy: ['expires-in-time'],
     needs: ['a lock that is never released'],
     rarity: 'easy',
-    classes: { redis: ExpiresWhenAsked },
+    classes: { redis: ExpiresOnlyOnAccess },
   },
 ];

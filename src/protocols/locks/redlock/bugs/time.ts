@@ -61,7 +61,7 @@ class LeaseShorterThanAcquisition extends RedLock {
 
   protected override decide(...[attempt, ballot, then]: Parameters<RedLock['decide']>): void {
     const { key, value } = attempt;
-    this.askAll({
+    this.callAll({
       request: () => this.extendRequest({ key, grant: value }),
       isYes: () => true,
       then: () => {

@@ -1,10 +1,10 @@
 import type { Ballot } from '../client/quorum-call.ts';
 import { RedLock } from '../client/redlock.ts';
-import { heard } from '../client/rules.ts';
+import { countResponses } from '../client/rules.ts';
 import type { RedlockClasses } from '../classes.ts';
 import type { PlantedBug } from '../../../kit/protocol.ts';
 
-class AsksForOneMore extends RedLock {
+class RequiresOneMoreVote extends RedLock {
   protected override quorum(): number {
     return super.quorum() + 1;
   }
@@ -21,8 +21,8 @@ class LeavesAGap extends RedLock {
     return this.#votes > this.quorum();
   }
 
-  protected override isSettled(ballot: Ballot, asked: number): boolean {
-    return heard(ballot) === asked;
+  protected override isSettled(ballot: Ballot, contacted: number): boolean {
+    return countResponses(ballot) === contacted;
   }
 
   protected override releasesOnFailure(): boolean {
@@ -41,8 +41,8 @@ class QuorumOfReachable extends RedLock {
     return yes.length > 0 && yes.length > Math.floor((yes.length + no.length) / 2);
   }
 
-  protected override isSettled(ballot: Ballot, asked: number): boolean {
-    return heard(ballot) === asked;
+  protected override isSettled(ballot: Ballot, contacted: number): boolean {
+    return countResponses(ballot) === contacted;
   }
 }
 
@@ -57,7 +57,7 @@ class NeverSettles extends RedLock {
  * Contacts the nodes sequentially and stops at a majority, so losing one node's key loses the lock.
  */
 class StopsAtQuorum extends RedLock {
-  protected override asksOn(): boolean {
+  protected override shouldContactNext(): boolean {
     return false;
   }
 }
@@ -70,7 +70,7 @@ export const voteBugs: readonly PlantedBug<RedlockClasses>[] = [
     caughtBy: ['majority-suffices', 'liveness', 'coverage'],
     needs: ['a minority of nodes down'],
     rarity: 'easy',
-    classes: { lock: AsksForOneMore },
+    classes: { lock: RequiresOneMoreVote },
   },
   {
     id: 'seed-gap',

@@ -2,14 +2,14 @@ import { RedLock } from '../client/redlock.ts';
 import type { RedlockClasses } from '../classes.ts';
 import type { PlantedBug } from '../../../kit/protocol.ts';
 
-class WaitsForNewsAlone extends RedLock {
-  protected override patienceUs(): number {
+class WaitsWithoutTimeout extends RedLock {
+  protected override maxWaitUs(): number {
     return Infinity;
   }
 }
 
 class SubscribesTooLate extends RedLock {
-  protected override asksAfterSubscribing(): boolean {
+  protected override retriesAfterSubscribing(): boolean {
     return false;
   }
 }
@@ -23,7 +23,7 @@ export const waitingBugs: readonly PlantedBug<RedlockClasses>[] = [
     caughtBy: ['liveness', 'as-told'],
     needs: ['wait: notify', 'a server that restarts and loses its subscriptions', 'contention'],
     rarity: 'easy',
-    classes: { lock: WaitsForNewsAlone },
+    classes: { lock: WaitsWithoutTimeout },
     setup: {
       serverNames: ['redis', 'store'],
       config: {

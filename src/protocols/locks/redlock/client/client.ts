@@ -46,20 +46,20 @@ export class RedlockClient implements ClientProgram {
   #performUsing(operation: OperationRequest, complete: (outcome: Outcome) => void): void {
     const { env } = this.#context;
     const key = operation.key ?? '';
-    this.worker.wish = { key, lock: null };
+    this.worker.current = { key, lock: null };
     using(
       env,
       this.#service,
       key,
       (lock, signal) => {
-        this.worker.wish = { key, lock };
+        this.worker.current = { key, lock };
         return this.worker.section(operation, lock, () => {
-          if (signal.aborted) this.#service.noticed(lock);
+          if (signal.aborted) this.#service.acknowledgeEnd(lock);
           return signal.aborted;
         });
       },
       (result) => {
-        this.worker.wish = null;
+        this.worker.current = null;
         complete(result.ok ? result.value : { type: 'fail', error: result.reason });
       },
     );

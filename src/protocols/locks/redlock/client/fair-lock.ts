@@ -1,7 +1,7 @@
 import { turnChannel } from '../../../../redis/index.ts';
 import type { RedisRequest, Reply } from '../../../../redis/index.ts';
 import type { Attempt, Lock } from './lock.ts';
-import { placeIn } from '../fair-order.ts';
+import { getQueuePosition } from '../fair-order.ts';
 import type { Ballot } from './quorum-call.ts';
 import { RedLock, type ThenLock } from './redlock.ts';
 
@@ -15,24 +15,24 @@ export class FairLock extends RedLock {
   /**
    * Retries until it has the lock or runs out of retries. A client that gives up leaves the queue.
    */
-  override acquire(key: string, then: ThenLock, asksLeft = this.config.retryCount): void {
-    this.#askAgain(this.begin(key), then, asksLeft);
+  override acquire(key: string, then: ThenLock, retriesLeft = this.config.retryCount): void {
+    this.#retry(this.begin(key), then, retriesLeft);
   }
 
-  #askAgain(attempt: Attempt, then: ThenLock, asksLeft: number): void {
+  #retry(attempt: Attempt, then: ThenLock, retriesLeft: number): void {
     attempt.startUs = this.clockUs();
     const end: ThenLock = (lock) => {
       if (lock === null) super.fail(attempt, then);
       else then(lock);
     };
-    this.askOrWait(turnChannel(attempt.value), attempt, asksLeft, end, () => {
-      this.#askAgain(attempt, then, asksLeft - 1);
+    this.tryOrWait(turnChannel(attempt.value), attempt, retriesLeft, end, () => {
+      this.#retry(attempt, then, retriesLeft - 1);
     });
   }
 
   /** Even without a notification, a waiter must retry often enough to keep its position. */
-  protected override patienceUs(freeUs: number): number {
-    return Math.min(super.patienceUs(freeUs), Math.floor(this.config.fairWaitUs / 2));
+  protected override maxWaitUs(freeUs: number): number {
+    return Math.min(super.maxWaitUs(freeUs), Math.floor(this.config.fairWaitUs / 2));
   }
 
   /**
@@ -79,11 +79,11 @@ export class FairLock extends RedLock {
 
   /** The script's reply starts with the queue position, where 0 means that the lock is granted. */
   protected override isGranted(reply: Reply): boolean {
-    return placeIn(reply) === 0;
+    return getQueuePosition(reply) === 0;
   }
 
   /** A late request leaves a queue entry even if it did not get the lock. */
-  protected override leavesTrace(): boolean {
+  protected override leavesState(): boolean {
     return true;
   }
 

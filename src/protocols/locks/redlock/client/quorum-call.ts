@@ -1,6 +1,6 @@
 import type { NodeEnv, NodeId, Task } from '../../../../sim/engine/env.ts';
 import type { RedisRequest, Reply } from '../../../../redis/index.ts';
-import type { Errand, RedisCaller } from './redis-caller.ts';
+import type { RequestSource, RedisCaller } from './redis-caller.ts';
 
 /** The responses of the nodes so far. */
 export interface Ballot {
@@ -15,7 +15,7 @@ export interface Ballot {
  * A request to several nodes and the handlers for their responses. Nodes that are contacted in
  * parallel get the same message.
  */
-export interface Question extends Errand {
+export interface QuorumRequest extends RequestSource {
   /** The nodes to contact. Defaults to all nodes. */
   readonly nodes?: readonly NodeId[];
   readonly isYes: (reply: Reply) => boolean;
@@ -23,7 +23,7 @@ export interface Question extends Errand {
    * In sequential mode, whether to contact the next node once the outcome is known. Defaults to
    * true.
    */
-  readonly asksOn?: (ballot: Ballot) => boolean;
+  readonly shouldContactNext?: (ballot: Ballot) => boolean;
   readonly then: (ballot: Ballot) => void;
   /** Called for a response that arrives after its node's timeout or after `then` was called. */
   readonly late?: (node: NodeId, yes: boolean) => void;
@@ -38,7 +38,7 @@ export interface CallPorts {
   /**
    * Returns whether the outcome is known, which may be before all `nodeCount` nodes have responded.
    */
-  readonly isSettled: (ballot: Ballot, asked: number) => boolean;
+  readonly isSettled: (ballot: Ballot, nodeCount: number) => boolean;
 }
 
 /** A node that has been contacted. */
@@ -52,31 +52,31 @@ interface Contact {
  * Contacts nodes in parallel or sequentially, each with its own timeout, and reports the outcome
  * once.
  */
-export class QuorumCall implements Errand {
+export class QuorumCall implements RequestSource {
   readonly #ports: CallPorts;
   readonly #nodes: readonly NodeId[];
   /**
    * The members are copied because `QuorumRequest` objects have many shapes, which slows V8 down.
    */
-  readonly request: Question['request'];
-  readonly sending: Question['sending'];
-  readonly #isYes: Question['isYes'];
-  readonly #asksOn: Question['asksOn'];
-  readonly #then: Question['then'];
-  readonly #late: Question['late'];
+  readonly request: QuorumRequest['request'];
+  readonly sending: QuorumRequest['sending'];
+  readonly #isYes: QuorumRequest['isYes'];
+  readonly #shouldContactNext: QuorumRequest['shouldContactNext'];
+  readonly #then: QuorumRequest['then'];
+  readonly #late: QuorumRequest['late'];
   readonly #ballot: Ballot = { yes: [], no: [], silent: [], replies: [] };
   #contacted = 0;
-  #over = false;
+  #settled = false;
 
-  constructor(ports: CallPorts, nodes: readonly NodeId[], question: Question) {
+  constructor(ports: CallPorts, nodes: readonly NodeId[], options: QuorumRequest) {
     this.#ports = ports;
     this.#nodes = nodes;
-    this.request = question.request;
-    this.sending = question.sending;
-    this.#isYes = question.isYes;
-    this.#asksOn = question.asksOn;
-    this.#then = question.then;
-    this.#late = question.late;
+    this.request = options.request;
+    this.sending = options.sending;
+    this.#isYes = options.isYes;
+    this.#shouldContactNext = options.shouldContactNext;
+    this.#then = options.then;
+    this.#late = options.late;
   }
 
   start(): void {
@@ -94,17 +94,17 @@ export class QuorumCall implements Errand {
     const contact: Contact = { node: this.#nodes[this.#contacted]!, counted: false };
     this.#contacted += 1;
     env.spawn(
-      caller.ask(contact.node, request, this, (reply) => {
-        this.#answered(contact, reply);
+      caller.send(contact.node, request, this, (reply) => {
+        this.#onResponse(contact, reply);
       }),
     );
-    env.spawn(this.#giveUp(contact));
+    env.spawn(this.#timeOut(contact));
   }
 
-  #answered(contact: Contact, reply: Reply): void {
+  #onResponse(contact: Contact, reply: Reply): void {
     const { node, counted } = contact;
     const yes = this.#isYes(reply);
-    const late = counted || this.#over;
+    const late = counted || this.#settled;
     if (!counted) {
       contact.counted = true;
       this.#ballot.replies[node] = reply;
@@ -114,7 +114,7 @@ export class QuorumCall implements Errand {
     if (late) this.#late?.(node, yes);
   }
 
-  *#giveUp(contact: Contact): Task {
+  *#timeOut(contact: Contact): Task {
     yield* this.#ports.env.sleep(this.#ports.nodeTimeoutUs);
     if (contact.counted) return;
     contact.counted = true;
@@ -124,11 +124,12 @@ export class QuorumCall implements Errand {
 
   #settle(): void {
     const ballot = this.#ballot;
-    if (!this.#over && this.#ports.isSettled(ballot, this.#nodes.length)) {
-      this.#over = true;
+    if (!this.#settled && this.#ports.isSettled(ballot, this.#nodes.length)) {
+      this.#settled = true;
       this.#then(ballot);
     }
     if (this.#contacted === this.#nodes.length) return;
-    if (!this.#over || (this.#asksOn?.(ballot) ?? true)) this.#contactNext(this.request());
+    if (!this.#settled || (this.#shouldContactNext?.(ballot) ?? true))
+      this.#contactNext(this.request());
   }
 }

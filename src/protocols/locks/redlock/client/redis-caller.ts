@@ -4,7 +4,7 @@ import type { RedisReply, RedisRequest, Reply } from '../../../../redis/index.ts
 import type { RedlockConfig } from '../config.ts';
 
 /** Creates the request to send to the nodes. */
-export interface Errand {
+export interface RequestSource {
   /** Builds the request for the current time. */
   readonly request: () => RedisRequest;
   /** Called each time the request is sent to a node. */
@@ -38,23 +38,28 @@ export class RedisCaller {
    * Sends `request`, which `source` has just built. `then` receives the reply if it arrives within
    * the TTL.
    */
-  *ask(node: NodeId, request: RedisRequest, errand: Errand, then: (reply: Reply) => void): Task {
-    errand.sending?.(node);
+  *send(
+    node: NodeId,
+    request: RedisRequest,
+    source: RequestSource,
+    then: (reply: Reply) => void,
+  ): Task {
+    source.sending?.(node);
     const { failover, ttlUs } = this.#config;
     let reply = failover
-      ? yield* this.#insist(node, request)
-      : replyIn(yield* this.#env.call<RedisReply>(node, request, ttlUs));
+      ? yield* this.#callWithFailover(node, request)
+      : getReply(yield* this.#env.call<RedisReply>(node, request, ttlUs));
     if (reply !== undefined && isNoScript(reply)) {
       this.#onNoScript(node, request);
-      if (this.#retriesNoScript()) reply = yield* this.#sendScript(node, request, errand);
+      if (this.#retriesNoScript()) reply = yield* this.#sendScript(node, request, source);
     }
     if (reply !== undefined) then(reply);
   }
 
-  #sendScript(node: NodeId, first: RedisRequest, errand: Errand): Task<Reply | undefined> {
-    errand.sending?.(node);
+  #sendScript(node: NodeId, first: RedisRequest, source: RequestSource): Task<Reply | undefined> {
+    source.sending?.(node);
     const command = ['EVAL', ...first.command.slice(1)];
-    return this.#call(node, { type: errand.request().type, command });
+    return this.#call(node, { type: source.request().type, command });
   }
 
   /**
@@ -62,7 +67,7 @@ export class RedisCaller {
    * the other one for as long as the lock can live. (Redisson retries a command several times over
    * a few seconds.)
    */
-  *#insist(node: NodeId, request: RedisRequest): Task<Reply | undefined> {
+  *#callWithFailover(node: NodeId, request: RedisRequest): Task<Reply | undefined> {
     const { nodeTimeoutUs, ttlUs } = this.#config;
     const untilUs = this.#env.monotonicUs() + ttlUs;
     let reply = yield* this.#call(node, request);
@@ -75,7 +80,7 @@ export class RedisCaller {
   }
 
   /** Sends a command with an integer reply to the primary. `then` receives null on a timeout. */
-  *integer(request: RedisRequest, then: (answer: number | null) => void): Task {
+  *requestInteger(request: RedisRequest, then: (value: number | null) => void): Task {
     const { nodeTimeoutUs } = this.#config;
     const result = yield* this.#env.call<RedisReply>(this.#primary, request, nodeTimeoutUs);
     const reply = result.ok ? result.message.reply : null;
@@ -87,16 +92,16 @@ export class RedisCaller {
     const address = failover ? this.#primary : node;
     const timeoutUs = failover ? nodeTimeoutUs : ttlUs;
     const result = yield* this.#env.call<RedisReply>(address, request, timeoutUs);
-    const refused = result.ok && isReadOnly(result.message.reply);
+    const readOnly = result.ok && isReadOnly(result.message.reply);
     // The other server of the pair may have been promoted.
-    if (failover && (!result.ok || refused) && address === this.#primary)
+    if (failover && (!result.ok || readOnly) && address === this.#primary)
       this.#primary = 1 - address;
-    return replyIn(result);
+    return getReply(result);
   }
 }
 
 /** Returns the reply, or undefined on a timeout. (Null is the Redis nil reply.) */
-function replyIn(result: CallResult<RedisReply>): Reply | undefined {
+function getReply(result: CallResult<RedisReply>): Reply | undefined {
   return result.ok ? result.message.reply : undefined;
 }
 

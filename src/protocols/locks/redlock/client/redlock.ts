@@ -6,11 +6,11 @@ import { isOk, releaseChannel } from '../../../../redis/index.ts';
 import type { Published, RedisRequest } from '../../../../redis/index.ts';
 import type { Attempt, Lock } from './lock.ts';
 import type { RedlockConfig } from '../config.ts';
-import { Keeper } from './keeper.ts';
+import { LockRenewer } from './lock-renewer.ts';
 import { LossSignal, type LossReason } from './loss-signal.ts';
 import type { RedlockMonitor } from '../monitor.ts';
-import { QuorumCall, type Ballot, type CallPorts, type Question } from './quorum-call.ts';
-import { RedisCaller, type Errand } from './redis-caller.ts';
+import { QuorumCall, type Ballot, type CallPorts, type QuorumRequest } from './quorum-call.ts';
+import { RedisCaller, type RequestSource } from './redis-caller.ts';
 import { RedLockRules } from './rules.ts';
 import { quorumToken, singleNodeToken, type TokenPorts } from './tokens.ts';
 import { Notified, Polling, type Waiting } from './waiting.ts';
@@ -29,7 +29,7 @@ export class RedLock extends RedLockRules implements LockService<Lock> {
   readonly #attempts = new Map<string, Attempt>();
   readonly #caller: RedisCaller;
   readonly #calls: CallPorts;
-  readonly #keeper: Keeper;
+  readonly #renewer: LockRenewer;
   readonly #tokens: TokenPorts;
   protected readonly waiting: Waiting;
 
@@ -40,7 +40,7 @@ export class RedLock extends RedLockRules implements LockService<Lock> {
       config,
       () => this.retriesNoScript(),
       (node, { type, command }) => {
-        if (type === 'Release') monitor?.releaseRefused(firstArgument(command), node);
+        if (type === 'Release') monitor?.releaseRejected(firstArgument(command), node);
       },
     );
     this.#calls = {
@@ -48,9 +48,9 @@ export class RedLock extends RedLockRules implements LockService<Lock> {
       caller: this.#caller,
       sequential: config.contact === 'sequential',
       nodeTimeoutUs: config.nodeTimeoutUs,
-      isSettled: (ballot, asked) => this.isSettled(ballot, asked),
+      isSettled: (ballot, nodeCount) => this.isSettled(ballot, nodeCount),
     };
-    this.#keeper = new Keeper(env, config, {
+    this.#renewer = new LockRenewer(env, config, {
       clockUs: () => this.clockUs(),
       ttlUs: () => this.ttlUs(),
       isHeld: (lock) => this.isHeld(lock),
@@ -65,18 +65,18 @@ export class RedLock extends RedLockRules implements LockService<Lock> {
       },
     });
     this.#tokens = {
-      askAll: (question) => {
-        this.askAll(question);
+      callAll: (options) => {
+        this.callAll(options);
       },
       isWon: (ballot) => this.isWon(ballot),
-      askInteger: (request, then) => {
-        env.spawn(this.#caller.integer(request, then));
+      requestInteger: (request, then) => {
+        env.spawn(this.#caller.requestInteger(request, then));
       },
       writesBack: () => this.writesTokenBack(),
     };
     this.waiting = new (config.wait === 'notify' ? Notified : Polling)({
-      askAll: (question) => {
-        this.askAll(question);
+      callAll: (options) => {
+        this.callAll(options);
       },
       isWon: (ballot) => this.isWon(ballot),
       after: (delayUs, act) => {
@@ -84,22 +84,22 @@ export class RedLock extends RedLockRules implements LockService<Lock> {
       },
       retryDelayUs: () => this.retryDelayUs(),
       wakeDelayUs: () => this.wakeDelayUs(),
-      asksAfterSubscribing: () => this.asksAfterSubscribing(),
+      retriesAfterSubscribing: () => this.retriesAfterSubscribing(),
       freeUs: (ballot) => this.freeUs(ballot),
-      patienceUs: (freeUs) => this.patienceUs(freeUs),
-      subscribing: (channel) => monitor?.newsOrder?.subscribing(channel, env.id),
-      waits: (channel) => monitor?.newsOrder?.waits(channel, env.id),
+      maxWaitUs: (freeUs) => this.maxWaitUs(freeUs),
+      subscribing: (channel) => monitor?.subscriptionOrder?.subscribing(channel, env.id),
+      waits: (channel) => monitor?.subscriptionOrder?.waits(channel, env.id),
     });
   }
 
   /** Handles a Pub/Sub message on a channel that this client subscribes to. */
   onPublished(message: Published): void {
-    this.waiting.heard(message);
+    this.waiting.onPublished(message);
   }
 
   /** Retries until it has the lock or runs out of retries. `then` receives the lock or null. */
   acquire(key: string, then: ThenLock, retriesLeft = this.config.retryCount): void {
-    this.askOrWait(releaseChannel(key), this.begin(key), retriesLeft, then, () => {
+    this.tryOrWait(releaseChannel(key), this.begin(key), retriesLeft, then, () => {
       this.acquire(key, then, retriesLeft - 1);
     });
   }
@@ -107,14 +107,14 @@ export class RedLock extends RedLockRules implements LockService<Lock> {
   /** Ends the lock locally, then releases it on all nodes. */
   release(lock: Lock, then: () => void): void {
     this.endLock(lock);
-    this.noticed(lock);
+    this.acknowledgeEnd(lock);
     const attempt = this.#attempts.get(lock.grant)!;
     attempt.released = true;
     this.#releaseAll(attempt, then);
   }
 
   /** Records that the holder has noticed the end of its lock. */
-  noticed(lock: Lock): void {
+  acknowledgeEnd(lock: Lock): void {
     this.monitor?.beliefEnded(lock.grant);
   }
 
@@ -128,7 +128,7 @@ export class RedLock extends RedLockRules implements LockService<Lock> {
     }
     const startUs = this.clockUs();
     this.monitor?.extending(lock.grant);
-    this.askAll({
+    this.callAll({
       request: () => this.extendRequest(lock),
       isYes: (reply) => reply === 1 || isOk(reply),
       then: (ballot) => {
@@ -146,15 +146,15 @@ export class RedLock extends RedLockRules implements LockService<Lock> {
    * Tries once. Calls `then` on success or if no tries are left, and otherwise calls `again` when
    * it is time to retry.
    */
-  protected askOrWait(
+  protected tryOrWait(
     channel: string,
     attempt: Attempt,
     triesLeft: number,
     then: ThenLock,
     again: () => void,
   ): void {
-    this.waiting.asks(channel);
-    this.ask(attempt, (lock) => {
+    this.waiting.attemptBegins(channel);
+    this.tryAcquire(attempt, (lock) => {
       if (lock === null && triesLeft > 0) {
         this.waiting.pause(channel, attempt.ballot, again);
         return;
@@ -181,17 +181,17 @@ export class RedLock extends RedLockRules implements LockService<Lock> {
     return attempt;
   }
 
-  protected ask(attempt: Attempt, then: ThenLock): void {
-    this.askAll({
+  protected tryAcquire(attempt: Attempt, then: ThenLock): void {
+    this.callAll({
       request: () => this.setRequest(attempt.key, attempt.value),
       isYes: (reply) => this.isGranted(reply),
-      asksOn: (ballot) => this.asksOn(ballot),
+      shouldContactNext: (ballot) => this.shouldContactNext(ballot),
       then: (ballot) => {
         attempt.acked.push(...ballot.yes);
         this.decide(attempt, ballot, then);
       },
       late: (node, yes) => {
-        if (!attempt.ended || !this.leavesTrace(yes)) return;
+        if (!attempt.ended || !this.leavesState(yes)) return;
         this.monitor?.lateVote(attempt.value, node);
         if (this.releasesLate()) this.#releaseOne(attempt, node);
       },
@@ -229,7 +229,7 @@ export class RedLock extends RedLockRules implements LockService<Lock> {
     const grant = { id: value, key, client: this.env.id, token };
     this.monitor?.granted(grant, ballot.yes.length, validityUs);
     this.env.mark('acquired', { key, token });
-    this.#keeper.keep(lock);
+    this.#renewer.track(lock);
     then(lock);
   }
 
@@ -260,30 +260,38 @@ export class RedLock extends RedLockRules implements LockService<Lock> {
   #releaseAll(attempt: Attempt, then: () => void): void {
     attempt.ended = true;
     this.monitor?.attemptEnded(attempt.value);
-    const { request, sending } = this.#releasing(attempt);
-    this.askAll({ nodes: this.releaseTargets(attempt), request, sending, isYes: () => true, then });
+    const { request, sending } = this.#createReleaseSource(attempt);
+    this.callAll({
+      nodes: this.releaseTargets(attempt),
+      request,
+      sending,
+      isYes: () => true,
+      then,
+    });
   }
 
   #releaseOne(attempt: Attempt, node: NodeId): void {
-    const errand = this.#releasing(attempt);
-    this.env.spawn(this.#caller.ask(node, errand.request(), errand, () => undefined));
+    const source = this.#createReleaseSource(attempt);
+    this.env.spawn(this.#caller.send(node, source.request(), source, () => undefined));
   }
 
-  #releasing(attempt: Attempt): Errand {
+  #createReleaseSource(attempt: Attempt): RequestSource {
     return {
-      request: () => this.#releaseOf(attempt),
+      request: () => this.#createReleaseRequest(attempt),
       sending: (node) => this.monitor?.releaseSent(attempt.value, node),
     };
   }
 
-  #releaseOf(attempt: Attempt): RedisRequest {
+  #createReleaseRequest(attempt: Attempt): RedisRequest {
     const { key, value, released } = attempt;
-    const keptUs = released ? this.keptUs(attempt) : 0;
-    return keptUs > 0 ? this.keepRequest(key, value, keptUs) : this.releaseRequest(key, value);
+    const remainingUs = released ? this.minHoldRemainingUs(attempt) : 0;
+    return remainingUs > 0
+      ? this.shortenTtlRequest(key, value, remainingUs)
+      : this.releaseRequest(key, value);
   }
 
-  protected askAll(question: Question): void {
-    new QuorumCall(this.#calls, question.nodes ?? this.nodes, question).start();
+  protected callAll(options: QuorumRequest): void {
+    new QuorumCall(this.#calls, options.nodes ?? this.nodes, options).start();
   }
 
   protected after(delayUs: number, act: () => void): void {

@@ -1,9 +1,9 @@
 import type { NodeEnv, NodeId } from '../../../../sim/engine/env.ts';
-import { hexOf } from '../../../../util/hex.ts';
+import { toHex32 } from '../../../../util/hex.ts';
 import { isOk, releaseChannel } from '../../../../redis/index.ts';
 import type { RedisRequest, Reply } from '../../../../redis/index.ts';
 import type { Attempt, Lock } from './lock.ts';
-import { driftOf, quorumOf, type RedlockConfig } from '../config.ts';
+import { getDriftMarginUs, getQuorum, type RedlockConfig } from '../config.ts';
 import type { RedlockMonitor } from '../monitor.ts';
 import type { Ballot } from './quorum-call.ts';
 
@@ -41,7 +41,7 @@ export class RedLockRules {
   }
 
   protected driftUs(): number {
-    return driftOf(this.config);
+    return getDriftMarginUs(this.config);
   }
 
   /** RD step 3. Returns the remaining TTL, assuming that it began when the attempt started. */
@@ -79,7 +79,7 @@ export class RedLockRules {
   }
 
   /** A notification may be lost and an expiry sends none, so wait at most for the remaining TTL. */
-  protected patienceUs(freeUs: number): number {
+  protected maxWaitUs(freeUs: number): number {
     return Math.min(freeUs + MS_US, this.config.newsWithinUs);
   }
 
@@ -96,7 +96,7 @@ export class RedLockRules {
    * The lock may have been released between the attempt and the subscription, without a
    * notification.
    */
-  protected asksAfterSubscribing(): boolean {
+  protected retriesAfterSubscribing(): boolean {
     return true;
   }
 
@@ -104,7 +104,7 @@ export class RedLockRules {
 
   /** The quorum is a majority of all configured nodes, never of the reachable ones. */
   protected quorum(): number {
-    return quorumOf(this.nodes.length);
+    return getQuorum(this.nodes.length);
   }
 
   protected isWon(ballot: Ballot): boolean {
@@ -120,14 +120,14 @@ export class RedLockRules {
    * An attempt is settled when it is won or lost, or when all nodes have responded or timed out. An
    * even number of nodes may split evenly.
    */
-  protected isSettled(ballot: Ballot, asked: number): boolean {
-    return this.isWon(ballot) || this.isLost(ballot) || heard(ballot) === asked;
+  protected isSettled(ballot: Ballot, nodeCount: number): boolean {
+    return this.isWon(ballot) || this.isLost(ballot) || countResponses(ballot) === nodeCount;
   }
 
   /**
    * In sequential mode, continue past a majority so that the lock survives the loss of one node.
    */
-  protected asksOn(ballot: Ballot): boolean {
+  protected shouldContactNext(ballot: Ballot): boolean {
     return !this.isLost(ballot);
   }
 
@@ -144,7 +144,7 @@ export class RedLockRules {
   protected newValue(): string {
     const stream = this.env.random('lock-value');
     let value = '';
-    for (let words = 0; words < 4; words += 1) value += hexOf(stream.below(0x1_0000_0000));
+    for (let i = 0; i < 4; i += 1) value += toHex32(stream.below(0x1_0000_0000));
     return value;
   }
 
@@ -156,7 +156,8 @@ export class RedLockRules {
 
   protected setRequest(key: string, value: string): RedisRequest {
     const keys = this.keysOf(key);
-    if (keys.length > 1) return setOf('Set', 'acquire-all', keys, [value, this.ttlText()]);
+    if (keys.length > 1)
+      return createScriptRequest('Set', 'acquire-all', keys, [value, this.ttlText()]);
     const command =
       this.config.wait === 'notify'
         ? ['EVALSHA', 'try-acquire', '1', key, value, this.ttlText()]
@@ -166,7 +167,7 @@ export class RedLockRules {
 
   protected releaseRequest(key: string, value: string): RedisRequest {
     const keys = this.keysOf(key);
-    if (keys.length > 1) return setOf('Release', 'release-all', keys, [value]);
+    if (keys.length > 1) return createScriptRequest('Release', 'release-all', keys, [value]);
     const command =
       this.config.wait === 'notify'
         ? ['EVALSHA', 'release-and-tell', '1', key, value, releaseChannel(key)]
@@ -176,7 +177,8 @@ export class RedLockRules {
 
   protected extendRequest({ key, grant }: Pick<Lock, 'key' | 'grant'>): RedisRequest {
     const keys = this.keysOf(key);
-    if (keys.length > 1) return setOf('Extend', 'extend-all', keys, [grant, this.ttlText()]);
+    if (keys.length > 1)
+      return createScriptRequest('Extend', 'extend-all', keys, [grant, this.ttlText()]);
     return { type: 'Extend', command: ['EVALSHA', 'extend', '1', key, grant, this.ttlText()] };
   }
 
@@ -201,15 +203,18 @@ export class RedLockRules {
    * Returns how long a released lock must remain set, in µs. This is ShedLock's `lockAtLeastFor`,
    * measured from the start of the attempt.
    */
-  protected keptUs({ startUs }: Attempt): number {
+  protected minHoldRemainingUs({ startUs }: Attempt): number {
     return startUs + this.config.lockAtLeastUs - this.clockUs();
   }
 
   /** Shortens the TTL to `remainingUs` instead of deleting the lock, if the lock still exists. */
-  protected keepRequest(key: string, value: string, keptUs: number): RedisRequest {
+  protected shortenTtlRequest(key: string, value: string, remainingUs: number): RedisRequest {
     const keys = this.keysOf(key);
     const script = keys.length > 1 ? 'extend-all' : 'extend';
-    return setOf('Release', script, keys, [value, String(Math.ceil(keptUs / MS_US))]);
+    return createScriptRequest('Release', script, keys, [
+      value,
+      String(Math.ceil(remainingUs / MS_US)),
+    ]);
   }
 
   /**
@@ -226,7 +231,7 @@ export class RedLockRules {
   }
 
   /** Returns whether a node that responded late holds state for the attempt. */
-  protected leavesTrace(granted: boolean): boolean {
+  protected leavesState(granted: boolean): boolean {
     return granted;
   }
 
@@ -278,12 +283,12 @@ export class RedLockRules {
   }
 }
 
-export function heard({ yes, no, silent }: Ballot): number {
+export function countResponses({ yes, no, silent }: Ballot): number {
   return yes.length + no.length + silent.length;
 }
 
 /** Builds a script call on several keys. */
-function setOf(
+function createScriptRequest(
   type: RedisRequest['type'],
   script: string,
   keys: readonly string[],

@@ -1,12 +1,12 @@
 import type { RedisRequest } from '../../../../redis/index.ts';
-import type { Ballot, Question } from './quorum-call.ts';
+import type { Ballot, QuorumRequest } from './quorum-call.ts';
 
 /** The operations of the lock client that a token source uses. */
 export interface TokenPorts {
-  readonly askAll: (question: Question) => void;
+  readonly callAll: (options: QuorumRequest) => void;
   readonly isWon: (ballot: Ballot) => boolean;
   /** Sends a command with an integer reply to node 0. `then` receives null on a timeout. */
-  readonly askInteger: (request: RedisRequest, then: (answer: number | null) => void) => void;
+  readonly requestInteger: (request: RedisRequest, then: (value: number | null) => void) => void;
   readonly writesBack: () => boolean;
 }
 
@@ -17,7 +17,7 @@ type Then = (token: number | null) => void;
  * as that node keeps its data, and no lock can be acquired while it is down.
  */
 export function singleNodeToken(ports: TokenPorts, key: string, then: Then): void {
-  ports.askInteger({ type: 'Incr', command: ['INCR', fenceKey(key)] }, then);
+  ports.requestInteger({ type: 'Incr', command: ['INCR', fenceKey(key)] }, then);
 }
 
 /**
@@ -25,13 +25,13 @@ export function singleNodeToken(ports: TokenPorts, key: string, then: Then): voi
  * it. The next holder's majority overlaps with that one. The counters must survive restarts.
  */
 export function quorumToken(ports: TokenPorts, key: string, then: Then): void {
-  ports.askAll({
+  ports.callAll({
     request: () => ({ type: 'Get', command: ['GET', fenceKey(key)] }),
     isYes: () => true,
     then: (ballot) => {
       const token =
         1 +
-        ballot.yes.reduce((most, node) => Math.max(most, Number(ballot.replies[node])), -Infinity);
+        ballot.yes.reduce((max, node) => Math.max(max, Number(ballot.replies[node])), -Infinity);
       if (!ports.isWon(ballot)) then(null);
       else if (!ports.writesBack()) then(token);
       else writeBack(ports, key, token, then);
@@ -41,7 +41,7 @@ export function quorumToken(ports: TokenPorts, key: string, then: Then): void {
 
 function writeBack(ports: TokenPorts, key: string, token: number, then: Then): void {
   const command = ['EVALSHA', 'fence', '1', fenceKey(key), String(token)];
-  ports.askAll({
+  ports.callAll({
     request: () => ({ type: 'Fence', command }),
     isYes: (reply) => reply === token,
     then: (written) => {

@@ -1,16 +1,16 @@
 import type { Published } from '../../../../redis/index.ts';
-import type { Ballot, Question } from './quorum-call.ts';
+import type { Ballot, QuorumRequest } from './quorum-call.ts';
 
 /** The operations of the lock client that a waiting strategy uses. Times are µs on its clock. */
 export interface WaitingPorts {
-  readonly askAll: (question: Question) => void;
+  readonly callAll: (options: QuorumRequest) => void;
   readonly isWon: (ballot: Ballot) => boolean;
   readonly after: (delayUs: number, act: () => void) => void;
   readonly retryDelayUs: () => number;
   /** Returns the delay between a notification and the retry. */
   readonly wakeDelayUs: () => number;
   /** Returns whether a client retries once after subscribing, before it waits. */
-  readonly asksAfterSubscribing: () => boolean;
+  readonly retriesAfterSubscribing: () => boolean;
   /**
    * Returns the time until the lock expires on a majority according to these replies, or 0 if
    * unknown.
@@ -19,7 +19,7 @@ export interface WaitingPorts {
   /**
    * Returns the maximum wait for a notification, given that the lock expires after `freeUs` (> 0).
    */
-  readonly patienceUs: (freeUs: number) => number;
+  readonly maxWaitUs: (freeUs: number) => number;
   /** Hooks for the monitor: called before subscribing, and before waiting on the channel. */
   readonly subscribing: (channel: string) => void;
   readonly waits: (channel: string) => void;
@@ -28,12 +28,12 @@ export interface WaitingPorts {
 /** A strategy for waiting between a failed attempt and the next one. */
 export interface Waiting {
   /** Called when an attempt begins. Earlier notifications no longer count. */
-  asks(channel: string): void;
+  attemptBegins(channel: string): void;
   /** Calls `again` when it is time to retry, based on the replies to the failed attempt. */
   pause(channel: string, ballot: Ballot | null, again: () => void): void;
   /** Called when the client has acquired the lock or given up. */
   done(channel: string): void;
-  heard(message: Published): void;
+  onPublished(message: Published): void;
 }
 
 /** Retries after a random delay, as in the published algorithm. */
@@ -44,7 +44,7 @@ export class Polling implements Waiting {
     this.#ports = ports;
   }
 
-  asks(): void {}
+  attemptBegins(): void {}
 
   pause(_channel: string, _ballot: Ballot | null, again: () => void): void {
     this.#ports.after(this.#ports.retryDelayUs(), again);
@@ -52,14 +52,14 @@ export class Polling implements Waiting {
 
   done(): void {}
 
-  heard(): void {}
+  onPublished(): void {}
 }
 
 interface Subscription {
   /** True if a majority accepted the subscription and no wait has timed out since. */
   confirmed: boolean;
   /** True if a notification has arrived since the last attempt began. */
-  news: boolean;
+  notified: boolean;
   /** Ends the current wait. Null if the client is not waiting. */
   wake: (() => void) | null;
 }
@@ -78,9 +78,9 @@ export class Notified implements Waiting {
     this.#ports = ports;
   }
 
-  asks(channel: string): void {
+  attemptBegins(channel: string): void {
     const subscription = this.#subscriptions.get(channel);
-    if (subscription !== undefined) subscription.news = false;
+    if (subscription !== undefined) subscription.notified = false;
   }
 
   pause(channel: string, ballot: Ballot | null, again: () => void): void {
@@ -89,37 +89,37 @@ export class Notified implements Waiting {
     // The replies do not show that a majority is locked, so there may be no release to wait for.
     if (freeUs === 0) this.#ports.after(this.#ports.retryDelayUs(), again);
     else if (subscription?.confirmed !== true) this.#subscribe(channel, freeUs, again);
-    else if (subscription.news) this.#ports.after(this.#ports.wakeDelayUs(), again);
+    else if (subscription.notified) this.#ports.after(this.#ports.wakeDelayUs(), again);
     else this.#wait(channel, subscription, freeUs, again);
   }
 
   done(channel: string): void {
     if (!this.#subscriptions.delete(channel)) return;
-    this.#ports.askAll({
+    this.#ports.callAll({
       request: () => ({ type: 'Subscribe', command: ['UNSUBSCRIBE', channel] }),
       isYes: () => true,
       then: () => undefined,
     });
   }
 
-  heard({ channel }: Published): void {
+  onPublished({ channel }: Published): void {
     const subscription = this.#subscriptions.get(channel);
     if (subscription === undefined) return;
-    subscription.news = true;
+    subscription.notified = true;
     subscription.wake?.();
   }
 
   #subscribe(channel: string, freeUs: number, again: () => void): void {
-    const subscription: Subscription = { confirmed: false, news: false, wake: null };
+    const subscription: Subscription = { confirmed: false, notified: false, wake: null };
     this.#subscriptions.set(channel, subscription);
     this.#ports.subscribing(channel);
-    this.#ports.askAll({
+    this.#ports.callAll({
       request: () => ({ type: 'Subscribe', command: ['SUBSCRIBE', channel] }),
       isYes: Array.isArray,
       then: (ballot) => {
         subscription.confirmed = this.#ports.isWon(ballot);
         if (!subscription.confirmed) this.#ports.after(this.#ports.retryDelayUs(), again);
-        else if (this.#ports.asksAfterSubscribing()) again();
+        else if (this.#ports.retriesAfterSubscribing()) again();
         else this.#wait(channel, subscription, freeUs, again);
       },
     });
@@ -136,9 +136,9 @@ export class Notified implements Waiting {
       if (end()) this.#ports.after(this.#ports.wakeDelayUs(), again);
     };
     subscription.wake = wake;
-    const patienceUs = this.#ports.patienceUs(freeUs);
-    if (patienceUs === Infinity) return;
-    this.#ports.after(patienceUs, () => {
+    const maxWaitUs = this.#ports.maxWaitUs(freeUs);
+    if (maxWaitUs === Infinity) return;
+    this.#ports.after(maxWaitUs, () => {
       if (!end()) return;
       subscription.confirmed = false;
       again();

@@ -3,13 +3,13 @@ import type { ConnectionState } from '../client/connection-states.ts';
 import { ConnectionStates } from '../client/connection-states.ts';
 import { LockRecipe } from '../client/lock-recipe.ts';
 import { nameOf } from '../paths.ts';
-import { sequenceOf } from '../queue-rules.ts';
+import { parseSequence } from '../queue-rules.ts';
 import { Reentrant } from '../client/reentrant.ts';
 import { ZkSession } from '../client/session.ts';
 import type { ZookeeperClasses } from '../classes.ts';
 import type { PlantedBug } from '../../../kit/protocol.ts';
 
-class ExpiredHolderGoesOn extends LockRecipe {
+class ExpiredHolderContinues extends LockRecipe {
   protected override endsBelief(): boolean {
     return false;
   }
@@ -46,8 +46,8 @@ class CountWithoutNode extends Reentrant {
 }
 
 class TokenIsSequence extends LockRecipe {
-  protected override tokenOf(path: string): number {
-    return sequenceOf(nameOf(path));
+  protected override getToken(path: string): number {
+    return parseSequence(nameOf(path));
   }
 }
 
@@ -62,7 +62,7 @@ class HeartbeatStarved extends ZkSession {
     return yield* super.write(...args);
   }
 
-  protected override beats(): boolean {
+  protected override canHeartbeat(): boolean {
     return !this.#busy;
   }
 }
@@ -79,7 +79,7 @@ export const beliefBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     caughtBy: ['belief-within-grant', 'mutual-exclusion-belief'],
     needs: ['partition longer than the session timeout'],
     rarity: 'easy',
-    classes: { recipe: ExpiredHolderGoesOn },
+    classes: { recipe: ExpiredHolderContinues },
     setup: { config: { judgeBelief: true }, breaks: BELIEFS },
   },
   {

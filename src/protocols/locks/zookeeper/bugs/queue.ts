@@ -12,13 +12,13 @@ class WatchEverybody extends LockRecipe {
 }
 
 class WatchTheLowest extends LockRecipe {
-  protected override blocker(queue: readonly string[], place: number): string | null {
-    return place === 0 ? null : queue[0]!;
+  protected override blocker(queue: readonly string[], position: number): string | null {
+    return position === 0 ? null : queue[0]!;
   }
 }
 
-class NoLookWhenGone extends LockRecipe {
-  protected override looksAgainWhenGone(): boolean {
+class NoRecheckWhenGone extends LockRecipe {
+  protected override rechecksWhenGone(): boolean {
     return false;
   }
 }
@@ -48,8 +48,8 @@ class SortByFullName extends LockRecipe {
 }
 
 class WrongPredecessor extends LockRecipe {
-  protected override blocker(queue: readonly string[], place: number): string | null {
-    return place === 0 ? null : queue[Math.max(0, place - 2)]!;
+  protected override blocker(queue: readonly string[], position: number): string | null {
+    return position === 0 ? null : queue[Math.max(0, position - 2)]!;
   }
 }
 
@@ -77,7 +77,7 @@ class ResetOnEvent extends LockRecipe {
   *#reset(contender: Contender): Task {
     contender.phase = 'over';
     yield* this.leave(contender, () => undefined);
-    this.retry(contender.wish);
+    this.retry(contender.request);
   }
 }
 
@@ -110,7 +110,7 @@ export const queueBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     caughtBy: ['no-lost-wakeup', 'liveness'],
     needs: ['a release between the list and the watch'],
     rarity: 'medium',
-    classes: { recipe: NoLookWhenGone },
+    classes: { recipe: NoRecheckWhenGone },
   },
   {
     id: 'watch-after-check',

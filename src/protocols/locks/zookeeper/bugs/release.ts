@@ -4,7 +4,7 @@ import type { ZookeeperClasses } from '../classes.ts';
 import type { PlantedBug } from '../../../kit/protocol.ts';
 
 class CreateReplyLost extends LockRecipe {
-  protected override looksForOwnNode(): boolean {
+  protected override searchesForCreatedNode(): boolean {
     return false;
   }
 }

@@ -3,16 +3,16 @@ import type { Contender } from '../client/recipe.ts';
 import type { ZookeeperClasses } from '../classes.ts';
 import type { PlantedBug } from '../../../kit/protocol.ts';
 
-class AskedHolderWorksOn extends LockRecipe {
+class RevokedHolderContinues extends LockRecipe {
   /** The listener releases the lock without notifying the code that is working under it. */
-  protected override heardAsking(contender: Contender): void {
+  protected override onRevocationRequested(contender: Contender): void {
     this.env.spawn(this.leave(contender, () => undefined));
   }
 }
 
-class AsksThePredecessor extends LockRecipe {
-  protected override holdersBefore(queue: readonly string[], place: number): readonly string[] {
-    return queue.filter((_, at) => at === place - 1);
+class RevokesThePredecessor extends LockRecipe {
+  protected override holdersBefore(queue: readonly string[], position: number): readonly string[] {
+    return queue.filter((_, index) => index === position - 1);
   }
 }
 
@@ -32,7 +32,7 @@ export const revokeBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     ],
     needs: ['a hold longer than revokeAfter'],
     rarity: 'easy',
-    classes: { recipe: AskedHolderWorksOn },
+    classes: { recipe: RevokedHolderContinues },
     setup: { config: REVOKED },
   },
   {
@@ -43,7 +43,7 @@ export const revokeBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     caughtBy: ['only-holders-are-asked'],
     needs: ['three contenders'],
     rarity: 'easy',
-    classes: { recipe: AsksThePredecessor },
+    classes: { recipe: RevokesThePredecessor },
     setup: { config: REVOKED },
   },
 ];

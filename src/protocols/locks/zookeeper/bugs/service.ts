@@ -62,15 +62,15 @@ class SessionsNotTakenOver extends ZookeeperServer {
 }
 
 /** A single vote elects a leader, and a single disk commits an entry. */
-class AloneIsEnough extends Replica {
+class QuorumOfOne extends Replica {
   override majority(): number {
     return 1;
   }
 }
 
-class BothSidesGoOn extends ZookeeperServer {
+class BothSidesContinue extends ZookeeperServer {
   protected override replicaKind(): typeof Replica {
-    return AloneIsEnough;
+    return QuorumOfOne;
   }
 }
 
@@ -87,14 +87,14 @@ const FENCED_MUTEX = {
 const GUIDE = "ZooKeeper programmer's guide";
 
 /** Executes a request again if the network duplicates it. */
-class DoubledRequest extends ZookeeperServer {
+class DuplicatedRequest extends ZookeeperServer {
   protected override isNew(): boolean {
     return true;
   }
 }
 
-class DoubledForward extends ZookeeperServer {
-  protected override isInTurn(): boolean {
+class DuplicatedForward extends ZookeeperServer {
+  protected override isNewForward(): boolean {
     return true;
   }
 }
@@ -172,7 +172,7 @@ export const serviceBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     caughtBy: ['mutual-exclusion-grant', 'election-quorum', 'committed-on-durable-quorum'],
     needs: ['partition'],
     rarity: 'easy',
-    classes: { server: BothSidesGoOn },
+    classes: { server: BothSidesContinue },
   },
   {
     id: 'doubled-request',
@@ -181,7 +181,7 @@ export const serviceBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     caughtBy: ['no-orphan', 'no-lost-wakeup', 'liveness', 'watch-chain', 'as-told'],
     needs: ['duplicate-clients'],
     rarity: 'easy',
-    classes: { server: DoubledRequest },
+    classes: { server: DuplicatedRequest },
     setup: { nemesis: 'clients', config: FENCED_MUTEX },
   },
   {
@@ -191,7 +191,7 @@ export const serviceBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     caughtBy: ['no-orphan', 'watch-chain', 'liveness'],
     needs: ['duplicate'],
     rarity: 'easy',
-    classes: { server: DoubledForward },
+    classes: { server: DuplicatedForward },
     setup: { nemesis: 'default', config: FENCED_MUTEX },
   },
 ];

@@ -1,16 +1,16 @@
 import type { Task } from '../../../../sim/engine/env.ts';
 import { LockRecipe } from '../client/lock-recipe.ts';
-import { lockPath, kindOf } from '../queue-rules.ts';
+import { lockPath, parseKind } from '../queue-rules.ts';
 import type { Contender } from '../client/recipe.ts';
 import { Semaphore } from '../client/semaphore.ts';
 import type { ZookeeperClasses } from '../classes.ts';
 import type { PlantedBug } from '../../../kit/protocol.ts';
 
 class ReaderWaitsForLaterWriters extends LockRecipe {
-  protected override blocker(queue: readonly string[], place: number): string | null {
-    const own = queue[place]!;
-    if (kindOf(own) !== 'read') return super.blocker(queue, place);
-    return queue.findLast((name) => kindOf(name) !== 'read') ?? null;
+  protected override blocker(queue: readonly string[], position: number): string | null {
+    const name = queue[position]!;
+    if (parseKind(name) !== 'read') return super.blocker(queue, position);
+    return queue.findLast((name) => parseKind(name) !== 'read') ?? null;
   }
 }
 
@@ -33,8 +33,8 @@ class ReaderUpgrades extends LockRecipe {
 }
 
 class ReaderWaitsForReader extends LockRecipe {
-  protected override blocker(queue: readonly string[], place: number): string | null {
-    return queue[place - 1] ?? null;
+  protected override blocker(queue: readonly string[], position: number): string | null {
+    return queue[position - 1] ?? null;
   }
 }
 
@@ -46,7 +46,7 @@ class DowngradeByRelease extends LockRecipe {
   }
 
   /** The write lock is already released, so the reader queues like any other. */
-  protected override numberOf(): string | null {
+  protected override getFixedSequence(): string | null {
     return null;
   }
 }
@@ -56,12 +56,12 @@ class DowngradeAtTheEnd extends LockRecipe {
    * The reader queues behind later arrivals, but is granted because its client holds the write
    * lock.
    */
-  protected override numberOf(): string | null {
+  protected override getFixedSequence(): string | null {
     return null;
   }
 
   protected override *check(contender: Contender, again = false): Task {
-    const { from } = contender.wish;
+    const { from } = contender.request;
     if (from !== null && this.isHeld(from)) this.granted(contender);
     else yield* super.check(contender, again);
   }
@@ -71,23 +71,25 @@ class CountThenCreate extends Semaphore {
   /** Counts the leases and creates one if a permit is free, without holding the mutex. */
   override acquire(key: string, then: (lock: Contender | null) => void): void {
     const folder = `${lockPath(key)}/leases`;
-    this.env.spawn(this.#race(this.newWish(folder, 'leas', { key, shared: true, then }), folder));
+    this.env.spawn(
+      this.#race(this.createRequest(folder, 'leas', { key, shared: true, then }), folder),
+    );
   }
 
-  *#race(wish: Parameters<Semaphore['retry']>[0], folder: string): Task {
-    while (!this.isLate(wish)) {
+  *#race(request: Parameters<Semaphore['retry']>[0], folder: string): Task {
+    while (!this.isLate(request)) {
       const list = yield* this.session.read('GetChildren', folder);
       const leases = list.status === 'ok' ? (list.value as readonly string[]) : [];
       if (list.status !== 'ConnectionLoss' && leases.length < this.config.permits) {
-        const node = yield* this.createNode(wish);
+        const node = yield* this.createNode(request);
         if (node !== null) {
-          this.granted(this.contend(wish, node));
+          this.granted(this.contend(request, node));
           return;
         }
       }
       yield* this.env.sleep(20_000);
     }
-    this.drop(wish);
+    this.drop(request);
   }
 }
 

@@ -9,10 +9,10 @@ const EARLY_US = 1_000_000;
 /** The delay before a rejected client tries the next server. */
 export const RETRY_US = 20_000;
 /** The number of times per session timeout that the client's TCP stack retransmits a ping. */
-const REPEATS_A_TIMEOUT = 12;
+const RETRANSMITS_PER_TIMEOUT = 12;
 
-export function repeatUs(sessionTimeoutUs: number): number {
-  return Math.floor(sessionTimeoutUs / REPEATS_A_TIMEOUT);
+export function retransmitIntervalUs(sessionTimeoutUs: number): number {
+  return Math.floor(sessionTimeoutUs / RETRANSMITS_PER_TIMEOUT);
 }
 
 /**

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../../sim/engine/env.ts';
 import type { WatchEvent } from '../messages.ts';
-import type { Notice } from '../server/watches.ts';
+import type { WatchNotification } from '../server/watches.ts';
 
 /**
  * The server's end of a client connection, which models TCP. Outgoing messages are numbered and
@@ -17,7 +17,7 @@ export class Connection {
   readonly #openedBy: number;
   readonly #taken = new Set<number>();
   #sent = 0;
-  #kept: { readonly number: number; readonly send: () => void }[] = [];
+  #unacknowledged: { readonly number: number; readonly send: () => void }[] = [];
 
   constructor(session: number, client: NodeId, number: number, openedBy: number) {
     this.session = session;
@@ -30,7 +30,7 @@ export class Connection {
    * Returns whether a call is new. TCP would not deliver duplicates or calls from an earlier
    * connection.
    */
-  takes(call: number): boolean {
+  accept(call: number): boolean {
     if (call <= this.#openedBy || this.#taken.has(call)) return false;
     this.#taken.add(call);
     return true;
@@ -41,28 +41,32 @@ export class Connection {
     return this.#sent;
   }
 
-  say(send: (number: number) => void): void {
+  send(send: (number: number) => void): void {
     this.#sent += 1;
     const number = this.#sent;
-    const again = (): void => {
+    const transmit = (): void => {
       send(number);
     };
-    this.#kept.push({ number, send: again });
-    again();
+    this.#unacknowledged.push({ number, send: transmit });
+    transmit();
   }
 
   /** Sends a watch event for the transaction `zxid`. */
-  tell({ event, path }: Notice, zxid: number, send: (told: WatchEvent) => void): void {
-    this.say((number) => {
+  sendEvent(
+    { event, path }: WatchNotification,
+    zxid: number,
+    send: (event: WatchEvent) => void,
+  ): void {
+    this.send((number) => {
       send({ type: 'WatchEvent', event, path, zxid, connection: this.number, number });
     });
   }
 
   received(upTo: number): void {
-    this.#kept = this.#kept.filter(({ number }) => number > upTo);
+    this.#unacknowledged = this.#unacknowledged.filter(({ number }) => number > upTo);
   }
 
-  sayAgain(): void {
-    for (const { send } of this.#kept) send();
+  retransmit(): void {
+    for (const { send } of this.#unacknowledged) send();
   }
 }

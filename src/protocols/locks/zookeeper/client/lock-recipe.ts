@@ -1,8 +1,8 @@
 import type { Task } from '../../../../sim/engine/env.ts';
 import { nameOf } from '../paths.ts';
-import { blockerOf, inOrder, lockPath, precedes, type Numbered } from '../queue-rules.ts';
+import { findBlocker, sortQueue, lockPath, precedes, type Numbered } from '../queue-rules.ts';
 import { PAUSE_US } from './recipe.ts';
-import type { Contender, Wish } from './recipe.ts';
+import type { Contender, LockRequest } from './recipe.ts';
 import { RevocableRecipe } from './revocable-recipe.ts';
 
 /**
@@ -19,12 +19,12 @@ import { RevocableRecipe } from './revocable-recipe.ts';
 export class LockRecipe extends RevocableRecipe {
   acquire(key: string, then: (lock: Contender | null) => void): void {
     const kind = this.config.lock === 'read-write' ? 'writ' : 'lock';
-    this.retry(this.newWish(lockPath(key), kind, { key, shared: false, then }));
+    this.retry(this.createRequest(lockPath(key), kind, { key, shared: false, then }));
   }
 
   acquireShared(key: string, then: (lock: Contender | null) => void): void {
     if (this.config.lock !== 'read-write') this.acquire(key, then);
-    else this.retry(this.newWish(lockPath(key), 'read', { key, shared: true, then }));
+    else this.retry(this.createRequest(lockPath(key), 'read', { key, shared: true, then }));
   }
 
   /**
@@ -53,9 +53,9 @@ export class LockRecipe extends RevocableRecipe {
     );
   }
 
-  protected readerFrom(writer: Contender, then: (reader: Contender | null) => void): Wish {
+  protected readerFrom(writer: Contender, then: (reader: Contender | null) => void): LockRequest {
     const { key } = writer;
-    return this.newWish(lockPath(key), 'read', { key, shared: true, from: writer, then });
+    return this.createRequest(lockPath(key), 'read', { key, shared: true, from: writer, then });
   }
 
   // --- Rules that planted bugs override ---
@@ -66,8 +66,8 @@ export class LockRecipe extends RevocableRecipe {
   }
 
   /** Returns the znode that the one at `position` must wait for, or null if it holds the lock. */
-  protected override blocker(queue: readonly string[], place: number): string | null {
-    return blockerOf(queue, place);
+  protected override blocker(queue: readonly string[], position: number): string | null {
+    return findBlocker(queue, position);
   }
 
   /** Returns whether to watch the list of children, so that every change wakes all contenders. */
@@ -76,7 +76,7 @@ export class LockRecipe extends RevocableRecipe {
   }
 
   /** If the predecessor disappears between the list and the watch, no event will report it. */
-  protected looksAgainWhenGone(): boolean {
+  protected rechecksWhenGone(): boolean {
     return true;
   }
 
@@ -102,31 +102,31 @@ export class LockRecipe extends RevocableRecipe {
 
   // --- Steps of the recipe ---
 
-  protected override retry(wish: Wish): void {
-    this.env.spawn(this.#enqueue(wish));
+  protected override retry(request: LockRequest): void {
+    this.env.spawn(this.#enqueue(request));
   }
 
-  *#enqueue(wish: Wish): Task {
-    while (!this.isLate(wish)) {
-      const node = yield* this.createNode(wish);
+  *#enqueue(request: LockRequest): Task {
+    while (!this.isLate(request)) {
+      const node = yield* this.createNode(request);
       if (node === null) {
         yield* this.env.sleep(PAUSE_US);
         continue;
       }
-      const contender = this.contend(wish, node);
-      if (!this.isLate(wish)) yield* this.#wait(contender);
+      const contender = this.contend(request, node);
+      if (!this.isLate(request)) yield* this.#wait(contender);
       else yield* this.#giveUpLate(contender, this.leavesWhenInterrupted());
       return;
     }
-    this.drop(wish);
+    this.drop(request);
   }
 
   *#wait(contender: Contender): Task {
-    const { wish } = contender;
+    const { request } = contender;
     if (this.config.revokeAfterUs !== null)
-      this.env.spawn(this.askAfter(contender, this.config.revokeAfterUs));
+      this.env.spawn(this.requestRevocationEvery(contender, this.config.revokeAfterUs));
     yield* this.check(contender);
-    yield* this.env.sleep(Math.max(0, wish.deadlineUs - this.env.monotonicUs()));
+    yield* this.env.sleep(Math.max(0, request.deadlineUs - this.env.monotonicUs()));
     if (contender.phase !== 'waiting') return;
     yield* this.#giveUpLate(contender, this.leavesWhenLate());
   }
@@ -135,17 +135,17 @@ export class LockRecipe extends RevocableRecipe {
     contender.phase = 'over';
     if (leaves) yield* this.leave(contender, () => undefined);
     else this.forget(contender);
-    contender.wish.then(null);
+    contender.request.then(null);
   }
 
   /** Repeats steps 2 to 4 until the lock is acquired or a watch is set. */
   protected *check(contender: Contender, again = false): Task {
     this.monitor?.queues.busy(contender.path);
-    yield* this.#look(contender, again);
+    yield* this.#checkQueue(contender, again);
     this.monitor?.queues.waits(contender.path);
   }
 
-  *#look(contender: Contender, again: boolean): Task {
+  *#checkQueue(contender: Contender, again: boolean): Task {
     const folder = lockPath(contender.key);
     const onEvent = (): void => {
       if (contender.phase === 'waiting') this.onPredecessorEvent(contender);
@@ -160,13 +160,13 @@ export class LockRecipe extends RevocableRecipe {
       // The contender may have given up during the read.
       if (list.status === 'ConnectionLoss' || !this.isWaiting(contender)) continue;
       const names = (list.value as readonly string[] | null) ?? [];
-      const queue = inOrder(names, (a, b) => this.isBefore(a, b));
-      const place = queue.indexOf(nameOf(contender.path));
-      if (place < 0) {
+      const queue = sortQueue(names, (a, b) => this.isBefore(a, b));
+      const position = queue.indexOf(nameOf(contender.path));
+      if (position < 0) {
         this.giveUp(contender);
         return;
       }
-      const blocker = this.blocker(queue, place);
+      const blocker = this.blocker(queue, position);
       if (blocker === null) {
         this.granted(contender);
         return;
@@ -188,6 +188,6 @@ export class LockRecipe extends RevocableRecipe {
     const how = this.config.watchWith === 'exists' ? 'Exists' : 'GetData';
     const found = yield* this.session.read(how, path, onEvent);
     if (found.status === 'ok') return true;
-    return found.status === 'NoNode' && !this.looksAgainWhenGone();
+    return found.status === 'NoNode' && !this.rechecksWhenGone();
   }
 }

@@ -1,8 +1,8 @@
 import type { NodeEnv, Task } from '../../../../sim/engine/env.ts';
-import { hexOf } from '../../../../util/hex.ts';
+import { toHex32 } from '../../../../util/hex.ts';
 import type { HeldLock, LockService } from '../../common/index.ts';
 import type { ZookeeperConfig } from '../config.ts';
-import { grantIdOf, nameOf, parentOf } from '../paths.ts';
+import { createGrantId, nameOf, parentOf } from '../paths.ts';
 import type { ConnectionState, ConnectionStates } from './connection-states.ts';
 import type { ZookeeperMonitor } from '../monitor.ts';
 import type { ZkSession } from './session.ts';
@@ -14,14 +14,14 @@ export interface Contender extends HeldLock {
   readonly session: number;
   /** Whether other shared contenders may hold the lock at the same time. */
   readonly shared: boolean;
-  readonly wish: Wish;
+  readonly request: LockRequest;
   /** True once another client has requested revocation. */
-  askedBack: boolean;
+  revocationRequested: boolean;
   phase: 'waiting' | 'holding' | 'over';
 }
 
 /** A caller's request for a lock. Serving it may take several znodes in sequence. */
-export interface Wish {
+export interface LockRequest {
   readonly key: string;
   readonly shared: boolean;
   /** The znode's path without the sequence number. */
@@ -32,14 +32,14 @@ export interface Wish {
   readonly then: (lock: Contender | null) => void;
 }
 
-export interface OwnNode {
+export interface CreatedNode {
   readonly path: string;
   readonly czxid: number;
   readonly session: number;
 }
 
 /** The dependencies of a recipe. */
-export interface RecipeParts {
+export interface RecipeDeps {
   readonly env: NodeEnv;
   readonly config: ZookeeperConfig;
   readonly session: ZkSession;
@@ -61,9 +61,9 @@ export abstract class Recipe implements LockService<Contender> {
   protected readonly monitor: ZookeeperMonitor | null;
   protected readonly states: ConnectionStates;
   protected readonly contenders = new Set<Contender>();
-  #wishes = 0;
+  #requestCount = 0;
 
-  constructor({ env, config, session, states, monitor }: RecipeParts) {
+  constructor({ env, config, session, states, monitor }: RecipeDeps) {
     this.env = env;
     this.config = config;
     this.session = session;
@@ -91,7 +91,7 @@ export abstract class Recipe implements LockService<Contender> {
    * If the response to a create is lost, search for the name's random prefix before creating
    * another znode.
    */
-  protected looksForOwnNode(): boolean {
+  protected searchesForCreatedNode(): boolean {
     return this.config.guid;
   }
 
@@ -121,17 +121,17 @@ export abstract class Recipe implements LockService<Contender> {
   /**
    * Returns the writer's sequence number for a downgrade, or null to let the service assign one.
    */
-  protected numberOf({ from }: Wish): string | null {
-    return from === null ? null : from.path.slice(from.wish.prefix.length);
+  protected getFixedSequence({ from }: LockRequest): string | null {
+    return from === null ? null : from.path.slice(from.request.prefix.length);
   }
 
-  protected tokenOf(_path: string, czxid: number): number {
+  protected getToken(_path: string, czxid: number): number {
     return czxid;
   }
 
   // --- Steps of the recipe ---
 
-  protected newWish(
+  protected createRequest(
     folder: string,
     kind: string,
     {
@@ -139,11 +139,11 @@ export abstract class Recipe implements LockService<Contender> {
       shared,
       then,
       from = null,
-    }: Pick<Wish, 'key' | 'shared' | 'then'> & Partial<Pick<Wish, 'from'>>,
-  ): Wish {
-    this.#wishes += 1;
-    const random = hexOf(this.env.random('guid').below(0x1_0000_0000));
-    const guid = `${random}-${this.env.name}-${this.env.incarnation}-${this.#wishes}`;
+    }: Pick<LockRequest, 'key' | 'shared' | 'then'> & Partial<Pick<LockRequest, 'from'>>,
+  ): LockRequest {
+    this.#requestCount += 1;
+    const random = toHex32(this.env.random('guid').below(0x1_0000_0000));
+    const guid = `${random}-${this.env.name}-${this.env.incarnation}-${this.#requestCount}`;
     return {
       from,
       key,
@@ -158,7 +158,7 @@ export abstract class Recipe implements LockService<Contender> {
    * Returns true if the request has timed out, or if it is a downgrade and the writer's session is
    * gone.
    */
-  protected isLate({ deadlineUs, from }: Wish): boolean {
+  protected isLate({ deadlineUs, from }: LockRequest): boolean {
     if (from !== null && from.session !== this.session.id) return true;
     return this.env.monotonicUs() >= deadlineUs;
   }
@@ -167,15 +167,15 @@ export abstract class Recipe implements LockService<Contender> {
    * Creates the request's znode and any missing parents. Returns null if this session has no such
    * znode yet.
    */
-  protected *createNode(wish: Wish): Task<OwnNode | null> {
+  protected *createNode(request: LockRequest): Task<CreatedNode | null> {
     const session = this.session.id;
-    if (session === 0 || this.isLate(wish)) return null;
-    this.monitor?.queues.wished(this.env.id, wish.prefix);
-    const number = this.numberOf(wish);
+    if (session === 0 || this.isLate(request)) return null;
+    this.monitor?.queues.createBegan(this.env.id, request.prefix);
+    const number = this.getFixedSequence(request);
     const result = yield* this.session.write({
       op: 'create',
       session,
-      path: wish.prefix + (number ?? ''),
+      path: request.prefix + (number ?? ''),
       ephemeral: true,
       sequential: number === null,
       data: null,
@@ -183,22 +183,22 @@ export abstract class Recipe implements LockService<Contender> {
     if (result.status === 'ok' && result.stat !== null)
       return { path: result.value as string, czxid: result.stat.czxid, session };
     if (result.status === 'NoNode') {
-      yield* this.#makeParents(session, parentOf(wish.prefix));
-      return yield* this.createNode(wish);
+      yield* this.#makeParents(session, parentOf(request.prefix));
+      return yield* this.createNode(request);
     }
-    if (result.status === 'ConnectionLoss' && this.looksForOwnNode())
-      return yield* this.findOwn(wish);
-    if (result.status === 'NodeExists') return yield* this.#madeBefore(wish, session);
+    if (result.status === 'ConnectionLoss' && this.searchesForCreatedNode())
+      return yield* this.findOwn(request);
+    if (result.status === 'NodeExists') return yield* this.#findExisting(request, session);
     return null;
   }
 
   *#makeParents(session: number, folder: string): Task {
     const names = folder.split('/').slice(1);
-    for (const [at] of names.entries())
+    for (const [index] of names.entries())
       yield* this.session.write({
         op: 'create',
         session,
-        path: `/${names.slice(0, at + 1).join('/')}`,
+        path: `/${names.slice(0, index + 1).join('/')}`,
         ephemeral: false,
         sequential: false,
         data: null,
@@ -209,9 +209,9 @@ export abstract class Recipe implements LockService<Contender> {
    * Handles NodeExists: an earlier create with a lost response succeeded. This can only happen with
    * an explicit sequence number.
    */
-  *#madeBefore(wish: Wish, session: number): Task<OwnNode | null> {
-    const name = nameOf(wish.prefix) + (this.numberOf(wish) ?? '');
-    const found = yield* this.#ownAmong(parentOf(wish.prefix), [name], session);
+  *#findExisting(request: LockRequest, session: number): Task<CreatedNode | null> {
+    const name = nameOf(request.prefix) + (this.getFixedSequence(request) ?? '');
+    const found = yield* this.#findOwnedBySession(parentOf(request.prefix), [name], session);
     return found === 'unknown' ? null : found;
   }
 
@@ -219,9 +219,9 @@ export abstract class Recipe implements LockService<Contender> {
    * Returns this session's znode with the request's random prefix, or null if it was not created.
    * It ignores the deadline, because a client that gives up must know what to delete.
    */
-  protected *findOwn(wish: Wish): Task<OwnNode | null> {
-    const folder = parentOf(wish.prefix);
-    const name = nameOf(wish.prefix);
+  protected *findOwn(request: LockRequest): Task<CreatedNode | null> {
+    const folder = parentOf(request.prefix);
+    const name = nameOf(request.prefix);
     for (;;) {
       const session = this.session.id;
       // Sync first, because this server may not have applied the lost create yet.
@@ -231,17 +231,17 @@ export abstract class Recipe implements LockService<Contender> {
       if (list.status === 'ConnectionLoss') continue;
       if (list.status !== 'ok') return null;
       const named = (list.value as readonly string[]).filter((child) => child.startsWith(name));
-      const found = yield* this.#ownAmong(folder, named, session);
+      const found = yield* this.#findOwnedBySession(folder, named, session);
       if (found !== 'unknown') return found;
     }
   }
 
   /** Checks the owner, because an earlier session may have left a znode with the same prefix. */
-  *#ownAmong(
+  *#findOwnedBySession(
     folder: string,
     names: readonly string[],
     session: number,
-  ): Task<OwnNode | null | 'unknown'> {
+  ): Task<CreatedNode | null | 'unknown'> {
     for (const name of names) {
       const path = `${folder}/${name}`;
       const { status, stat } = yield* this.session.read('GetData', path);
@@ -251,43 +251,43 @@ export abstract class Recipe implements LockService<Contender> {
     return null;
   }
 
-  protected contend(wish: Wish, { path, czxid, session }: OwnNode): Contender {
-    const { key, shared } = wish;
-    const token = this.config.fence === 'none' ? null : this.tokenOf(path, czxid);
+  protected contend(request: LockRequest, { path, czxid, session }: CreatedNode): Contender {
+    const { key, shared } = request;
+    const token = this.config.fence === 'none' ? null : this.getToken(path, czxid);
     const contender: Contender = {
       key,
-      grant: grantIdOf(path, czxid),
+      grant: createGrantId(path, czxid),
       token,
       path,
       session,
       shared,
-      wish,
-      askedBack: false,
+      request,
+      revocationRequested: false,
       phase: 'waiting',
     };
     this.contenders.add(contender);
-    this.monitor?.queues.contends(this.env.id, wish.prefix, path);
+    this.monitor?.queues.contends(this.env.id, request.prefix, path);
     return contender;
   }
 
   protected granted(contender: Contender): void {
     if (contender.phase !== 'waiting') return;
     contender.phase = 'holding';
-    const { key, grant, token, shared, wish } = contender;
-    const continues = wish.from?.grant;
+    const { key, grant, token, shared, request } = contender;
+    const continues = request.from?.grant;
     this.monitor?.granted({ id: grant, key, client: this.env.id, token, shared, continues });
     this.env.mark('acquired', { key, token });
-    wish.then(contender);
+    request.then(contender);
   }
 
   protected endBelief(contender: Contender): void {
-    if (contender.phase === 'holding') this.monitor?.judge.beliefEnded(contender.grant);
+    if (contender.phase === 'holding') this.monitor?.checker.beliefEnded(contender.grant);
     contender.phase = 'over';
   }
 
   /** Fails a request that has no znode. */
-  protected drop({ prefix, then }: Wish): void {
-    this.monitor?.queues.unwished(this.env.id, prefix);
+  protected drop({ prefix, then }: LockRequest): void {
+    this.monitor?.queues.createAbandoned(this.env.id, prefix);
     then(null);
   }
 
@@ -299,12 +299,12 @@ export abstract class Recipe implements LockService<Contender> {
     if (contender.phase !== 'waiting') return;
     contender.phase = 'over';
     this.forget(contender);
-    const { wish } = contender;
-    if (this.config.retryWhenGone && !this.isLate(wish)) this.retry(wish);
-    else wish.then(null);
+    const { request } = contender;
+    if (this.config.retryWhenGone && !this.isLate(request)) this.retry(request);
+    else request.then(null);
   }
 
-  protected abstract retry(wish: Wish): void;
+  protected abstract retry(request: LockRequest): void;
 
   protected *leave(contender: Contender, then: () => void): Task {
     this.contenders.delete(contender);

@@ -58,8 +58,8 @@ export class Reentrant implements LockService<Contender> {
     this.#service.release(lock, then);
   }
 
-  isAskedBack(lock: Contender): boolean {
-    return this.#service.isAskedBack?.(lock) === true;
+  isRevocationRequested(lock: Contender): boolean {
+    return this.#service.isRevocationRequested?.(lock) === true;
   }
 
   // --- Rule that a planted bug overrides ---

@@ -1,6 +1,6 @@
 import type { Task } from '../../../../sim/engine/env.ts';
 import { nameOf } from '../paths.ts';
-import { inOrder, lockPath, type Numbered } from '../queue-rules.ts';
+import { sortQueue, lockPath, type Numbered } from '../queue-rules.ts';
 import { Recipe } from './recipe.ts';
 import type { Contender } from './recipe.ts';
 
@@ -13,8 +13,8 @@ export const REVOKE = '__REVOKE__';
  * znode remains until the holder releases it.
  */
 export abstract class RevocableRecipe extends Recipe {
-  isAskedBack(lock: Contender): boolean {
-    return lock.askedBack;
+  isRevocationRequested(lock: Contender): boolean {
+    return lock.revocationRequested;
   }
 
   // --- Rules that planted bugs override ---
@@ -22,19 +22,19 @@ export abstract class RevocableRecipe extends Recipe {
   protected abstract isBefore(a: Numbered, b: Numbered): boolean;
 
   /** Returns the znode that the one at `position` must wait for, or null if it holds the lock. */
-  protected abstract blocker(queue: readonly string[], place: number): string | null;
+  protected abstract blocker(queue: readonly string[], position: number): string | null;
 
   /**
    * Returns the holders ahead of `position`: the first znode, or all readers at the head of the
    * queue.
    */
-  protected holdersBefore(queue: readonly string[], place: number): readonly string[] {
-    return queue.filter((_, at) => at < place && this.blocker(queue, at) === null);
+  protected holdersBefore(queue: readonly string[], position: number): readonly string[] {
+    return queue.filter((_, index) => index < position && this.blocker(queue, index) === null);
   }
 
   /** Sets a flag that the worker polls. The worker then releases the lock. */
-  protected heardAsking(contender: Contender): void {
-    contender.askedBack = true;
+  protected onRevocationRequested(contender: Contender): void {
+    contender.revocationRequested = true;
   }
 
   // --- Steps of the recipe ---
@@ -52,9 +52,10 @@ export abstract class RevocableRecipe extends Recipe {
     while (this.isHeld(contender) && this.session.id === contender.session) {
       const found = yield* this.session.read('GetData', contender.path, onEvent);
       if (found.status === 'ConnectionLoss') continue;
-      if (found.value !== REVOKE || !this.isHeld(contender) || contender.askedBack) return;
+      if (found.value !== REVOKE || !this.isHeld(contender) || contender.revocationRequested)
+        return;
       this.env.mark('askedBack', { key: contender.key });
-      this.heardAsking(contender);
+      this.onRevocationRequested(contender);
       return;
     }
   }
@@ -63,23 +64,23 @@ export abstract class RevocableRecipe extends Recipe {
    * Requests revocation every `afterUs`, because the holder may have changed or a request may be
    * lost.
    */
-  protected *askAfter(contender: Contender, afterUs: number): Task {
+  protected *requestRevocationEvery(contender: Contender, afterUs: number): Task {
     for (;;) {
       yield* this.env.sleep(afterUs);
       if (contender.phase !== 'waiting' || this.session.id !== contender.session) return;
-      yield* this.#ask(contender);
+      yield* this.#requestRevocation(contender);
     }
   }
 
-  *#ask(contender: Contender): Task {
+  *#requestRevocation(contender: Contender): Task {
     const { key, path, session } = contender;
     const folder = lockPath(key);
     const list = yield* this.session.read('GetChildren', folder);
     if (list.status !== 'ok') return;
     const names = list.value as readonly string[];
-    const queue = inOrder(names, (a, b) => this.isBefore(a, b));
-    const place = queue.indexOf(nameOf(path));
-    for (const name of this.holdersBefore(queue, place)) {
+    const queue = sortQueue(names, (a, b) => this.isBefore(a, b));
+    const position = queue.indexOf(nameOf(path));
+    for (const name of this.holdersBefore(queue, position)) {
       if (this.session.id !== session) return;
       const holder = `${folder}/${name}`;
       this.env.mark('asks', { key });

@@ -3,7 +3,7 @@ import type { LockRecipe } from './lock-recipe.ts';
 import { nameOf } from '../paths.ts';
 import { lockPath } from '../queue-rules.ts';
 import { PAUSE_US, Recipe } from './recipe.ts';
-import type { Contender, RecipeParts, Wish } from './recipe.ts';
+import type { Contender, RecipeDeps, LockRequest } from './recipe.ts';
 
 /**
  * A semaphore with `permits` holders, like Curator's InterProcessSemaphoreV2. A client takes an
@@ -13,13 +13,13 @@ import type { Contender, RecipeParts, Wish } from './recipe.ts';
 export class Semaphore extends Recipe {
   protected readonly mutex: LockRecipe;
 
-  constructor(parts: RecipeParts, mutex: LockRecipe) {
-    super(parts);
+  constructor(deps: RecipeDeps, mutex: LockRecipe) {
+    super(deps);
     this.mutex = mutex;
   }
 
   acquire(key: string, then: (lock: Contender | null) => void): void {
-    this.retry(this.newWish(`${lockPath(key)}/leases`, 'leas', { key, shared: true, then }));
+    this.retry(this.createRequest(`${lockPath(key)}/leases`, 'leas', { key, shared: true, then }));
   }
 
   // --- Rules that planted bugs override ---
@@ -31,48 +31,48 @@ export class Semaphore extends Recipe {
 
   // --- Steps of the recipe ---
 
-  protected override retry(wish: Wish): void {
-    this.mutex.acquire(`${wish.key}/locks`, (lock) => {
+  protected override retry(request: LockRequest): void {
+    this.mutex.acquire(`${request.key}/locks`, (lock) => {
       if (lock === null) {
-        wish.then(null);
+        request.then(null);
         return;
       }
       const then = (lease: Contender | null): void => {
         if (this.releasesMutex(lease)) this.mutex.release(lock, () => undefined);
-        wish.then(lease);
+        request.then(lease);
       };
       const again = (): void => {
         this.mutex.release(lock, () => undefined);
-        this.monitor?.queues.unwished(this.env.id, wish.prefix);
-        this.retry(wish);
+        this.monitor?.queues.createAbandoned(this.env.id, request.prefix);
+        this.retry(request);
       };
-      this.env.spawn(this.#lease({ ...wish, then }, lock.session, again));
+      this.env.spawn(this.#lease({ ...request, then }, lock.session, again));
     });
   }
 
   /**
    * Calls `again` if the session that holds the mutex has expired, which also releases the mutex.
    */
-  *#lease(wish: Wish, session: number, again: () => void): Task {
-    while (!this.isLate(wish)) {
+  *#lease(request: LockRequest, session: number, again: () => void): Task {
+    while (!this.isLate(request)) {
       if (this.session.id !== session) {
         again();
         return;
       }
-      const node = yield* this.createNode(wish);
+      const node = yield* this.createNode(request);
       if (node === null) {
         yield* this.env.sleep(PAUSE_US);
         continue;
       }
-      const lease = this.contend(wish, node);
+      const lease = this.contend(request, node);
       yield* this.check(lease);
-      yield* this.env.sleep(Math.max(0, wish.deadlineUs - this.env.monotonicUs()));
+      yield* this.env.sleep(Math.max(0, request.deadlineUs - this.env.monotonicUs()));
       if (lease.phase !== 'waiting') return;
       lease.phase = 'over';
       yield* this.leave(lease, () => undefined);
       break;
     }
-    this.drop(wish);
+    this.drop(request);
   }
 
   /** Lists the leases. It grants the lease if a permit is free, and otherwise leaves a watch. */

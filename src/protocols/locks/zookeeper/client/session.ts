@@ -1,5 +1,5 @@
 import type { NodeEnv, NodeId, Task } from '../../../../sim/engine/env.ts';
-import { ClientLoop, connectTimeoutUs, repeatUs, RETRY_US } from './client-loop.ts';
+import { ClientLoop, connectTimeoutUs, retransmitIntervalUs, RETRY_US } from './client-loop.ts';
 import type {
   Closed,
   Connect,
@@ -12,7 +12,7 @@ import type {
 } from '../messages.ts';
 import type { ZookeeperMonitor } from '../monitor.ts';
 import type { Txn } from '../server/txn.ts';
-import type { ClientEnd } from '../under-way.ts';
+import type { ClientEnd } from '../in-flight-events.ts';
 import { WatchCallbacks } from './watch-callbacks.ts';
 import type { OnEvent } from './watch-callbacks.ts';
 
@@ -28,11 +28,11 @@ const CONNECTION_LOSS = { status: 'ConnectionLoss', value: null, stat: null } as
 type Request = Omit<Read, 'received'> | Omit<SetWatches, 'received'> | Omit<Write, 'received'>;
 
 /** Each client incarnation has its own range of connection numbers, so that none is reused. */
-const CONNECTIONS_A_LIFE = 1_000_000;
+const CONNECTIONS_PER_INCARNATION = 1_000_000;
 /** The time that an out-of-order message waits before the client requests retransmission. */
 const MISSING_US = 5_000;
 /** The name of the {@link ClientLoop} timer. */
-const TURN = 'client-loop';
+const LOOP_TIMER = 'client-loop';
 
 /**
  * A client's session. It tries the servers in turn, and pings and disconnects as {@link ClientLoop}
@@ -82,7 +82,7 @@ export class ZkSession {
     this.timeoutUs = timeoutUs;
     this.#loop = new ClientLoop(timeoutUs, () => env.monotonicUs());
     this.#monitor = monitor;
-    this.#connection = (env.incarnation - 1) * CONNECTIONS_A_LIFE;
+    this.#connection = (env.incarnation - 1) * CONNECTIONS_PER_INCARNATION;
     this.#server = env.random('server').below(servers.length);
     monitor?.underWay.clientStarts(env.id, this);
   }
@@ -108,8 +108,8 @@ export class ZkSession {
    */
   read(type: Read['type'], path: string, onEvent: OnEvent | null = null): Task<ZkResult> {
     const watch = onEvent !== null;
-    return this.request({ type, session: this.id, path, watch }, (answer) => {
-      if (onEvent !== null) this.watches.add(type, path, answer, onEvent);
+    return this.request({ type, session: this.id, path, watch }, (response) => {
+      if (onEvent !== null) this.watches.add(type, path, response, onEvent);
     });
   }
 
@@ -130,7 +130,7 @@ export class ZkSession {
     if (event.number <= this.#received) return;
     this.#early.set(event.number, event);
     this.#takeEvents();
-    if (this.#early.size > 0) this.#catchUp();
+    if (this.#early.size > 0) this.#requestRetransmit();
   }
 
   /**
@@ -138,11 +138,11 @@ export class ZkSession {
    */
   onClosed(from: NodeId, { connection }: Closed): void {
     if (connection !== this.#connection || from !== this.#address()) return;
-    if (this.beats()) this.#lost();
+    if (this.canHeartbeat()) this.#lost();
   }
 
   onTimer(name: string): void {
-    if (name === TURN) this.#turn();
+    if (name === LOOP_TIMER) this.#runLoop();
   }
 
   // --- Rules that planted bugs override ---
@@ -153,7 +153,7 @@ export class ZkSession {
   }
 
   /** Returns whether the ping loop can run. It runs regardless of what else the client is doing. */
-  protected beats(): boolean {
+  protected canHeartbeat(): boolean {
     return true;
   }
 
@@ -186,10 +186,10 @@ export class ZkSession {
       lastZxid: this.lastZxid,
       connection,
     };
-    const patienceUs = connectTimeoutUs(this.timeoutUs, this.#servers.length);
+    const timeoutUs = connectTimeoutUs(this.timeoutUs, this.#servers.length);
     const sentUs = this.env.monotonicUs();
     this.#loop.sent();
-    const result = yield* this.env.call<ZkReply>(this.#address(), request, patienceUs);
+    const result = yield* this.env.call<ZkReply>(this.#address(), request, timeoutUs);
     if (!result.ok || result.message.status === 'refused') return false;
     if (connection !== this.#connection) return false;
     const { status, value } = result.message;
@@ -199,7 +199,7 @@ export class ZkSession {
     }
     this.id = value as number;
     this.state = 'connected';
-    this.#answered(sentUs);
+    this.#acknowledged(sentUs);
     // This must precede other requests, whose responses could show a change before its watch event.
     if (resumed && this.restoresWatches()) this.env.spawn(this.#setWatches());
     this.#become('connected');
@@ -218,13 +218,13 @@ export class ZkSession {
   }
 
   /** Runs one iteration of the loop. A blocked loop detects nothing and tries again later. */
-  #turn(): void {
+  #runLoop(): void {
     if (!this.#isConnected()) return;
-    if (!this.beats()) this.env.setTimer(TURN, repeatUs(this.timeoutUs));
+    if (!this.canHeartbeat()) this.env.setTimer(LOOP_TIMER, retransmitIntervalUs(this.timeoutUs));
     else if (this.#loop.isLost()) this.#lost();
     else {
       if (this.#loop.isPingDue()) this.#ping();
-      this.env.setTimer(TURN, this.#loop.sleepUs());
+      this.env.setTimer(LOOP_TIMER, this.#loop.sleepUs());
     }
   }
 
@@ -240,7 +240,7 @@ export class ZkSession {
   *#repeatPing(connection: number, firstUs: number): Task {
     while (connection === this.#connection && this.aliveSinceUs < firstUs) {
       this.env.spawn(this.#sendPing(connection));
-      yield* this.env.sleep(repeatUs(this.timeoutUs));
+      yield* this.env.sleep(retransmitIntervalUs(this.timeoutUs));
     }
   }
 
@@ -251,7 +251,7 @@ export class ZkSession {
     const { readTimeoutUs } = this.#loop;
     const result = yield* this.env.call<ZkReply>(this.#address(), ping, readTimeoutUs);
     if (connection !== this.#connection || !result.ok) return;
-    if (result.message.status === 'ok') this.#answered(sentUs);
+    if (result.message.status === 'ok') this.#acknowledged(sentUs);
     else this.#lost();
   }
 
@@ -259,12 +259,12 @@ export class ZkSession {
    * Pings to make the server retransmit. Only one ping is outstanding at a time, because each
    * retransmitted message would otherwise trigger another.
    */
-  #catchUp(): void {
+  #requestRetransmit(): void {
     if (this.aliveSinceUs >= this.#pingedUs) this.#ping();
   }
 
   /** Sends a request. `onResponse` runs before any later message from the server is processed. */
-  protected *request(request: Request, onAnswer?: (answer: ZkReply) => void): Task<ZkResult> {
+  protected *request(request: Request, onResponse?: (response: ZkReply) => void): Task<ZkResult> {
     if (!this.#isConnected()) {
       yield* this.env.sleep(RETRY_US);
       return CONNECTION_LOSS;
@@ -272,7 +272,7 @@ export class ZkSession {
     const connection = this.#connection;
     const sentUs = this.env.monotonicUs();
     this.#loop.sent();
-    this.#turn();
+    this.#runLoop();
     if (connection !== this.#connection) return CONNECTION_LOSS;
     const message = Object.assign({}, request, { received: this.#received });
     const result = yield* this.env.call<ZkReply>(
@@ -287,17 +287,18 @@ export class ZkSession {
       return CONNECTION_LOSS;
     }
     const { number } = result.message;
-    if (number > this.#received + 1 && !(yield* this.#inTurn(number))) return CONNECTION_LOSS;
+    if (number > this.#received + 1 && !(yield* this.#awaitEarlierMessages(number)))
+      return CONNECTION_LOSS;
     // The server responds in request order, so it never received SetWatches. TCP would not deliver
     // later requests past that gap.
     if (this.#restoring === connection && request.type !== 'SetWatches') {
       this.#lost();
       return CONNECTION_LOSS;
     }
-    this.#answered(sentUs);
+    this.#acknowledged(sentUs);
     this.#received = Math.max(this.#received, number);
-    this.#saw(result.message.zxid);
-    onAnswer?.(result.message);
+    this.#observeZxid(result.message.zxid);
+    onResponse?.(result.message);
     this.#takeEvents();
     return result.message;
   }
@@ -306,12 +307,12 @@ export class ZkSession {
    * Waits until all earlier messages have been processed. Returns false if the connection closes
    * first.
    */
-  *#inTurn(number: number): Task<boolean> {
+  *#awaitEarlierMessages(number: number): Task<boolean> {
     const connection = this.#connection;
     while (number > this.#received + 1) {
       yield* this.env.sleep(MISSING_US);
       if (connection !== this.#connection) return false;
-      if (number > this.#received + 1) this.#catchUp();
+      if (number > this.#received + 1) this.#requestRetransmit();
     }
     return true;
   }
@@ -323,7 +324,7 @@ export class ZkSession {
       this.#received += 1;
       this.#early.delete(event.number);
       this.#heard();
-      this.#monitor?.sessions.eventTaken(this.env.id, event, this.lastZxid);
+      this.#monitor?.sessions.eventReceived(this.env.id, event, this.lastZxid);
       this.watches.take(event);
     }
   }
@@ -343,22 +344,22 @@ export class ZkSession {
   #become(state: SessionState): void {
     this.state = state;
     this.env.mark(state, { session: this.id });
-    this.#monitor?.sessions.speaks(this.env.id, this.id);
+    this.#monitor?.sessions.usesSession(this.env.id, this.id);
     for (const listener of this.listeners) listener(state);
   }
 
   /** Records that the server has acknowledged the request sent at `sentUs`. */
-  #answered(sentUs: number): void {
+  #acknowledged(sentUs: number): void {
     this.aliveSinceUs = Math.max(this.aliveSinceUs, sentUs);
     this.#heard();
   }
 
   #heard(): void {
     this.#loop.heard();
-    this.#turn();
+    this.#runLoop();
   }
 
-  #saw(zxid: number): void {
+  #observeZxid(zxid: number): void {
     this.#monitor?.sessions.clientSaw(this.env.id, this.lastZxid, zxid);
     this.lastZxid = Math.max(this.lastZxid, zxid);
   }

@@ -23,10 +23,10 @@ export class WatchCallbacks {
   };
 
   /** Registers the watch of a completed read. Only `Exists` leaves a watch on a missing znode. */
-  add(type: Read['type'], path: string, answer: ZkReply, onEvent: OnEvent): void {
-    const there = answer.status === 'ok';
-    if (!there && type !== 'Exists') return;
-    const list = type === 'GetChildren' ? 'children' : there ? 'data' : 'exist';
+  add(type: Read['type'], path: string, response: ZkReply, onEvent: OnEvent): void {
+    const exists = response.status === 'ok';
+    if (!exists && type !== 'Exists') return;
+    const list = type === 'GetChildren' ? 'children' : exists ? 'data' : 'exist';
     const callbacks = this.#lists[list].get(path) ?? [];
     callbacks.push(onEvent);
     this.#lists[list].set(path, callbacks);

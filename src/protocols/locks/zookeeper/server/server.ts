@@ -28,7 +28,7 @@ import type { ZookeeperMonitor } from '../monitor.ts';
 import { Replica } from './replica.ts';
 import type { Txn, TxnOutcome } from './txn.ts';
 import { Watches, missedSince } from './watches.ts';
-import type { Notice, WatchLists } from './watches.ts';
+import type { WatchNotification, WatchLists } from './watches.ts';
 import { zxidOf } from './znode-tree.ts';
 
 interface Caller {
@@ -117,7 +117,7 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
         this.#serve(caller, request);
         break;
       case 'Forward':
-        if (this.isInTurn(request)) this.#submit(from, request);
+        if (this.isNewForward(request)) this.#submit(from, request);
         break;
       case 'Touch':
         this.#onTouch(caller, request.session);
@@ -177,13 +177,13 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
 
   /** TCP would not deliver a duplicate, or a request from an earlier connection. */
   protected isNew(connection: Connection, call: number): boolean {
-    return connection.takes(call);
+    return connection.accept(call);
   }
 
   /**
    * Between servers too, TCP delivers a write only once, and never to the leader of another term.
    */
-  protected isInTurn({ term, ticket }: Forward): boolean {
+  protected isNewForward({ term, ticket }: Forward): boolean {
     if (term !== this.replica.currentTerm) return false;
     if (this.#forwarded.term !== term) this.#forwarded = { term, tickets: new Set() };
     if (this.#forwarded.tickets.has(ticket)) return false;
@@ -196,7 +196,7 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
   #connect(caller: Caller, request: Connect): void {
     const { session, timeoutUs, lastZxid, connection } = request;
     if (this.replica.leaderId === null || !this.mayServe(lastZxid)) {
-      this.#answer(caller, 'refused');
+      this.#respond(caller, 'refused');
       return;
     }
     if (session !== 0) this.env.spawn(this.#resume(caller, session, connection));
@@ -220,8 +220,8 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
       if (result.ok) alive = result.message.alive;
     }
     if (alive === true) this.#open(session, caller, connection);
-    if (alive === null) this.#answer(caller, 'refused');
-    else this.#answer(caller, alive ? 'ok' : 'SessionExpired', session);
+    if (alive === null) this.#respond(caller, 'refused');
+    else this.#respond(caller, alive ? 'ok' : 'SessionExpired', session);
   }
 
   #open(session: number, { from, replyTo }: Caller, number: number): void {
@@ -239,7 +239,7 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
     const { session, received } = request;
     const connection = this.#connections.get(session);
     if (this.replica.leaderId === null || connection === undefined) {
-      this.#answer(caller, 'refused');
+      this.#respond(caller, 'refused');
       return;
     }
     if (request.type !== 'Ping' && !this.isNew(connection, caller.replyTo)) return;
@@ -250,8 +250,8 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
     else if (request.type === 'SetWatches') this.#setWatches(on, request);
     else if (request.type !== 'Ping') this.#read(on, request);
     else {
-      connection.sayAgain();
-      this.#answer(caller, 'ok');
+      connection.retransmit();
+      this.#respond(caller, 'ok');
     }
   }
 
@@ -266,7 +266,7 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
   #write(caller: Caller, txn: Txn): void {
     const { leaderId } = this.replica;
     if (leaderId === null) {
-      this.#answer(caller, 'refused');
+      this.#respond(caller, 'refused');
       return;
     }
     this.#tickets += 1;
@@ -291,9 +291,9 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
     const zxid = zxidOf(entry);
     this.#monitor?.applied(entry, txn, this.replica.tree);
     for (const change of outcome.changes)
-      for (const notice of this.watches.fire(change)) {
-        this.#monitor?.queues.watchFired(zxid, change.path, notice.session);
-        this.#tell(notice, zxid);
+      for (const notification of this.watches.fire(change)) {
+        this.#monitor?.queues.watchFired(zxid, change.path, notification.session);
+        this.#notify(notification, zxid);
       }
     if (txn.op === 'createSession' && this.sessions.lead()) this.sessions.revive(zxid);
     const caller = this.#waiting.get(ticket);
@@ -301,7 +301,7 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
       this.#waiting.delete(ticket);
       const { status, value, stat } = outcome;
       if (caller.opens !== null) this.#open(zxid, caller, caller.opens);
-      this.#answer(caller, status, value, stat);
+      this.#respond(caller, status, value, stat);
     }
     if (txn.op === 'closeSession') {
       this.sessions.forget(txn.session);
@@ -318,7 +318,7 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
     const connection = this.#connections.get(session);
     if (connection === undefined) return;
     this.#connections.delete(session);
-    this.tell(connection.client, { type: 'Closed', connection: connection.number });
+    this.sendNotification(connection.client, { type: 'Closed', connection: connection.number });
   }
 
   // --- Reads and watches ---
@@ -332,10 +332,10 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
       this.#monitor?.queues.watchSet(session, path, type === 'GetChildren', tree);
     }
     const status = stat === null ? 'NoNode' : 'ok';
-    if (type === 'Exists') this.#answer(caller, status, null, stat);
+    if (type === 'Exists') this.#respond(caller, status, null, stat);
     else {
       const value = type === 'GetData' ? tree.data(path) : tree.children(path);
-      this.#answer(caller, status, value, stat);
+      this.#respond(caller, status, value, stat);
     }
   }
 
@@ -345,30 +345,30 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
       for (const path of paths) {
         const event = this.missed(kind, path, relativeZxid);
         if (event === null) this.watches.add(kind === 'children' ? kind : 'data', path, session);
-        else this.#tell({ session, event, path }, this.replica.zxid);
+        else this.#notify({ session, event, path }, this.replica.zxid);
       }
     };
     restore('data', data);
     restore('exist', exist);
     restore('children', children);
-    this.#answer(caller, 'ok');
+    this.#respond(caller, 'ok');
   }
 
-  #tell(notice: Notice, zxid: number): void {
-    const connection = this.#connections.get(notice.session);
-    connection?.tell(notice, zxid, (told) => {
-      this.tell(connection.client, told);
+  #notify(notification: WatchNotification, zxid: number): void {
+    const connection = this.#connections.get(notification.session);
+    connection?.sendEvent(notification, zxid, (message) => {
+      this.sendNotification(connection.client, message);
     });
   }
 
   // --- Sending to clients ---
 
-  protected answer(client: NodeId, replyTo: number, reply: ZkReply): void {
+  protected sendReply(client: NodeId, replyTo: number, reply: ZkReply): void {
     this.env.reply(client, replyTo, reply);
   }
 
-  protected tell(client: NodeId, told: WatchEvent | Closed): void {
-    this.env.send(client, told);
+  protected sendNotification(client: NodeId, message: WatchEvent | Closed): void {
+    this.env.send(client, message);
   }
 
   // --- Sessions ---
@@ -393,18 +393,18 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
    * Sends a response in order on the caller's connection if that is still open, or unordered if
    * there is no connection yet.
    */
-  #answer(
+  #respond(
     { from, replyTo, on }: Caller,
     status: ZkReply['status'],
     value: ZkReply['value'] = null,
     stat: ZkReply['stat'] = null,
   ): void {
     const { zxid } = this.replica;
-    const say = (number: number): void => {
+    const send = (number: number): void => {
       const reply: ZkReply = { type: 'ZkReply', status, value, stat, zxid, number };
-      this.answer(from, replyTo, reply);
+      this.sendReply(from, replyTo, reply);
     };
-    if (on === null) say(0);
-    else if (this.#connections.get(on.session) === on) on.say(say);
+    if (on === null) send(0);
+    else if (this.#connections.get(on.session) === on) on.send(send);
   }
 }

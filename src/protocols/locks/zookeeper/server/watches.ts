@@ -5,7 +5,7 @@ import type { ZnodeTree } from './znode-tree.ts';
 /** ZooKeeper's watch event types. */
 export type EventType = 'NodeCreated' | 'NodeDeleted' | 'NodeDataChanged' | 'NodeChildrenChanged';
 
-export interface Notice {
+export interface WatchNotification {
   readonly session: number;
   readonly event: EventType;
   readonly path: string;
@@ -42,22 +42,22 @@ export class Watches {
    * Removes the watches that a change triggers and returns their notifications. A session that
    * watches both the data and the children of a deleted znode is notified once.
    */
-  fire({ kind, path }: Change): readonly Notice[] {
-    const told: Notice[] = take(this.#data, path).map((session) => ({
+  fire({ kind, path }: Change): readonly WatchNotification[] {
+    const notifications: WatchNotification[] = take(this.#data, path).map((session) => ({
       session,
       event: DATA_EVENTS[kind],
       path,
     }));
-    if (kind === 'changed' || this.#children.size === 0) return told;
+    if (kind === 'changed' || this.#children.size === 0) return notifications;
     if (kind === 'deleted') {
       for (const session of take(this.#children, path))
-        if (!told.some((notice) => notice.session === session))
-          told.push({ session, event: 'NodeDeleted', path });
+        if (!notifications.some((notification) => notification.session === session))
+          notifications.push({ session, event: 'NodeDeleted', path });
     }
     const parent = parentOf(path);
     for (const session of take(this.#children, parent))
-      told.push({ session, event: 'NodeChildrenChanged', path: parent });
-    return told;
+      notifications.push({ session, event: 'NodeChildrenChanged', path: parent });
+    return notifications;
   }
 
   forget(session: number): void {

@@ -36,11 +36,11 @@ export class ZnodeTree implements Service<Txn, TxnOutcome> {
       case 'createSession':
         this.sessions.set(stamp.zxid, txn.timeoutUs);
         this.#mix(sessionHash(stamp.zxid));
-        return { ...NOTHING, value: stamp.zxid };
+        return { ...EMPTY_OUTCOME, value: stamp.zxid };
       case 'closeSession':
         return this.#closeSession(txn.session, stamp);
       case 'sync':
-        return NOTHING;
+        return EMPTY_OUTCOME;
       case 'multi':
         return this.#multi(txn.session, txn.ops, stamp);
       case 'create':
@@ -104,7 +104,7 @@ export class ZnodeTree implements Service<Txn, TxnOutcome> {
       const path = key as string;
       const node = new Znode(path, parentOf(path), value as Fields);
       this.#add(node);
-      this.#own(path, this.ownerOf(node));
+      this.#addEphemeral(path, this.ownerOf(node));
     }
     for (const node of this.#nodes.values()) if (node.path !== '/') this.#link(node);
   }
@@ -115,11 +115,11 @@ export class ZnodeTree implements Service<Txn, TxnOutcome> {
   }
 
   #closeSession(session: number, stamp: Stamp): TxnOutcome {
-    if (!this.sessions.delete(session)) return refused('SessionExpired');
+    if (!this.sessions.delete(session)) return rejectTxn('SessionExpired');
     this.#mix(-sessionHash(session));
     const owned = this.ephemeralsOf(session);
     for (const path of owned) this.#remove(this.#nodes.get(path)!, stamp, null);
-    return { ...NOTHING, changes: owned.map((path) => ({ kind: 'deleted', path })) };
+    return { ...EMPTY_OUTCOME, changes: owned.map((path) => ({ kind: 'deleted', path })) };
   }
 
   #single(session: number, operation: Operation, stamp: Stamp): TxnOutcome {
@@ -133,14 +133,14 @@ export class ZnodeTree implements Service<Txn, TxnOutcome> {
     const changes: Change[] = [];
     const undo: Undo = [];
     const results: OperationResult[] = [];
-    for (const [at, operation] of ops.entries()) {
+    for (const [failedIndex, operation] of ops.entries()) {
       const result = this.#perform(session, operation, stamp, changes, undo);
       results.push(result);
       if (result.status === 'ok') continue;
-      for (const back of undo.reverse()) back();
-      const value = ops.map((_, place) => {
-        if (place === at) return result;
-        return failed(place < at ? 'ok' : 'RuntimeInconsistency');
+      for (const revert of undo.reverse()) revert();
+      const value = ops.map((_, index) => {
+        if (index === failedIndex) return result;
+        return createFailure(index < failedIndex ? 'ok' : 'RuntimeInconsistency');
       });
       return { status: result.status, value, stat: null, changes: [] };
     }
@@ -154,13 +154,13 @@ export class ZnodeTree implements Service<Txn, TxnOutcome> {
     changes: Change[],
     undo: Undo,
   ): OperationResult {
-    if (!this.sessions.has(session)) return failed('SessionExpired');
+    if (!this.sessions.has(session)) return createFailure('SessionExpired');
     if (operation.op === 'create') return this.#create(session, operation, stamp, changes, undo);
     const { path, version } = operation;
     const node = this.#nodes.get(path);
-    if (path === '/' && operation.op === 'delete') return failed('BadArguments');
-    if (node === undefined) return failed('NoNode');
-    if (version !== -1 && version !== node.version) return failed('BadVersion');
+    if (path === '/' && operation.op === 'delete') return createFailure('BadArguments');
+    if (node === undefined) return createFailure('NoNode');
+    if (version !== -1 && version !== node.version) return createFailure('BadVersion');
     switch (operation.op) {
       case 'check':
         return { status: 'ok', path: null, stat: null };
@@ -169,7 +169,7 @@ export class ZnodeTree implements Service<Txn, TxnOutcome> {
         changes.push({ kind: 'changed', path });
         return { status: 'ok', path: null, stat: node.stat() };
       case 'delete':
-        if (node.childCount > 0) return failed('NotEmpty');
+        if (node.childCount > 0) return createFailure('NotEmpty');
         this.#remove(node, stamp, undo);
         changes.push({ kind: 'deleted', path });
         return { status: 'ok', path: null, stat: null };
@@ -184,12 +184,12 @@ export class ZnodeTree implements Service<Txn, TxnOutcome> {
     undo: Undo,
   ): OperationResult {
     const { data, ephemeral, sequential } = operation;
-    if (operation.path === '/') return failed('NodeExists');
+    if (operation.path === '/') return createFailure('NodeExists');
     const parent = this.#nodes.get(parentOf(operation.path));
-    if (parent === undefined) return failed('NoNode');
+    if (parent === undefined) return createFailure('NoNode');
     const path = sequential ? operation.path + sequenceSuffix(parent.creates) : operation.path;
-    if (this.#nodes.has(path)) return failed('NodeExists');
-    if (parent.ephemeralOwner !== 0) return failed('NoChildrenForEphemerals');
+    if (this.#nodes.has(path)) return createFailure('NodeExists');
+    if (parent.ephemeralOwner !== 0) return createFailure('NoChildrenForEphemerals');
     const fields = newFields(stamp, data, ephemeral ? session : 0, this.#firstSequence);
     const node = new Znode(path, parent.path, fields);
     this.#change(parent, parent.withChild('created', stamp.zxid), undo);
@@ -224,7 +224,7 @@ export class ZnodeTree implements Service<Txn, TxnOutcome> {
   #attach(node: Znode): void {
     this.#add(node);
     this.#link(node);
-    this.#own(node.path, node.ephemeralOwner);
+    this.#addEphemeral(node.path, node.ephemeralOwner);
   }
 
   #detach(node: Znode): void {
@@ -247,7 +247,7 @@ export class ZnodeTree implements Service<Txn, TxnOutcome> {
     return this.#nodes.get(folder)!;
   }
 
-  #own(path: string, session: number): void {
+  #addEphemeral(path: string, session: number): void {
     if (session === 0) return;
     const owned = this.#ephemerals.get(session);
     if (owned === undefined) this.#ephemerals.set(session, new Set([path]));
@@ -259,13 +259,13 @@ export class ZnodeTree implements Service<Txn, TxnOutcome> {
   }
 }
 
-const NOTHING: TxnOutcome = { status: 'ok', value: null, stat: null, changes: [] };
+const EMPTY_OUTCOME: TxnOutcome = { status: 'ok', value: null, stat: null, changes: [] };
 
-function refused(status: Status): TxnOutcome {
+function rejectTxn(status: Status): TxnOutcome {
   return { status, value: null, stat: null, changes: [] };
 }
 
-function failed(status: Status): OperationResult {
+function createFailure(status: Status): OperationResult {
   return { status, path: null, stat: null };
 }
 

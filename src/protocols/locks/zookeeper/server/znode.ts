@@ -64,7 +64,7 @@ export class Znode {
     this.name = nameOf(path);
     this.fields = fields;
     let hash = 0x811c9dc5 | 0;
-    for (let at = 0; at < path.length; at += 1) hash = mix(hash, path.charCodeAt(at));
+    for (let index = 0; index < path.length; index += 1) hash = mix(hash, path.charCodeAt(index));
     this.#pathHash = hash;
   }
 

@@ -4,7 +4,7 @@ export interface Half {
   readonly half: string;
   readonly content: Content;
   /** The creation time on the owner's monotonic clock. A restart resets it. */
-  readonly bornUs: number;
+  readonly createdUs: number;
   checks: number;
 }
 
@@ -63,7 +63,7 @@ export class BrokerState {
   /** Maps a sharding key to its queue. */
   queueOf(shardKey: string): number {
     let sum = 0;
-    for (let at = 0; at < shardKey.length; at += 1) sum += shardKey.charCodeAt(at);
+    for (let index = 0; index < shardKey.length; index += 1) sum += shardKey.charCodeAt(index);
     return sum % this.queues.length;
   }
 
@@ -73,7 +73,7 @@ export class BrokerState {
         this.halves.set(record.half, {
           half: record.half,
           content: record.content,
-          bornUs: nowUs,
+          createdUs: nowUs,
           checks: 0,
         });
         break;

@@ -6,11 +6,11 @@ import { HalfStore } from './half-store.ts';
 import { Membership } from './membership.ts';
 import type { AckOffset, Delivery, Pull, PullReply, SendBack, ToBroker } from '../messages.ts';
 import type { Content } from '../records.ts';
-import { groupOf, type Roles } from '../roles.ts';
+import { findGroup, type Roles } from '../roles.ts';
 import type { MessagingConfig } from '../config.ts';
 import type { MessagingObserver } from '../observer.ts';
 
-const REVERSE_AGAIN_US = 200_000;
+const REVERSE_RETRY_US = 200_000;
 
 /** A consumer process that pulls messages. */
 interface Reader {
@@ -28,7 +28,7 @@ interface Reader {
 export class Broker extends HalfStore {
   protected readonly roles: Roles;
   #members: readonly Membership[] = [];
-  #asked = 0;
+  #checkCount = 0;
   /** The number of messages in each queue that are durable and therefore readable. */
   #readable: number[] = [];
   readonly #readers: Reader[] = [];
@@ -61,7 +61,7 @@ export class Broker extends HalfStore {
     this.#sentBack.clear();
     for (const [group, { waiting }] of this.state.groups.entries())
       for (const { content, attempt } of waiting.values()) this.#pause(group, content.key, attempt);
-    for (const content of this.state.toReverse.values()) this.#askToReverse(content);
+    for (const content of this.state.toReverse.values()) this.#requestReversal(content);
   }
 
   protected override handle(from: NodeId, received: Message): void {
@@ -97,30 +97,30 @@ export class Broker extends HalfStore {
     else if (purpose === 'retry') this.#tryAgain(subject);
     else if (purpose === 'reverse') {
       const content = this.state.toReverse.get(subject);
-      if (content !== undefined) this.#askToReverse(content);
+      if (content !== undefined) this.#requestReversal(content);
     } else super.timeout(purpose, subject);
   }
 
   protected override checkTarget({ producer }: Content): NodeId {
     const { instances } = this.roles;
-    this.#asked += 1;
-    return instances[this.#asked % instances.length] ?? producer;
+    this.#checkCount += 1;
+    return instances[this.#checkCount % instances.length] ?? producer;
   }
 
   #store(from: NodeId, content: Content): void {
     const { key } = content;
-    const answer = (): void => {
+    const reply = (): void => {
       this.transmit(from, { type: 'SendReply', key });
     };
-    if (this.state.known.has(key)) this.safe(answer);
-    else this.put(content, null, answer);
+    if (this.state.known.has(key)) this.whenDurable(reply);
+    else this.put(content, null, reply);
   }
 
   protected override put(content: Content, half: string | null, safe: () => void): void {
     this.write({ kind: 'message', content, half });
     const queue = this.state.queueOf(content.shardKey);
     const count = this.state.queues[queue]!.length;
-    this.safe(() => {
+    this.whenDurable(() => {
       this.#readable[queue] = Math.max(this.#readable[queue]!, count);
       safe();
       this.#serveHeld();
@@ -136,17 +136,17 @@ export class Broker extends HalfStore {
       this.#readers.find((entry) => entry.node === from) ?? this.#newReader(from, pull);
     reader.pull = pull;
     const { group } = reader;
-    const isOfThisLife = pull.epoch === this.epoch;
+    const isCurrentEpoch = pull.epoch === this.epoch;
     const holds: number[] = [];
-    if (isOfThisLife)
+    if (isCurrentEpoch)
       for (const { queue, done } of pull.positions) {
         holds.push(queue);
         this.#finished(group, queue, done);
       }
     const members = this.#members[group]!;
     members.heard(from, holds, this.env.monotonicUs());
-    const share = members.queuesOf(from, this.config.ordered);
-    if (!isOfThisLife || !areEqual(share, holds)) this.#assign(reader, share);
+    const assignment = members.queuesOf(from, this.config.ordered);
+    if (!isCurrentEpoch || !areEqual(assignment, holds)) this.#assign(reader, assignment);
     else if (!this.#deliver(reader)) {
       if (!this.#held.includes(reader)) this.#held.push(reader);
       this.env.setTimer(reader.holdTimer, this.config.pullHoldUs);
@@ -154,12 +154,12 @@ export class Broker extends HalfStore {
   }
 
   #newReader(node: NodeId, pull: Pull): Reader {
-    const reader = { node, group: groupOf(this.roles, node), holdTimer: `hold:${node}`, pull };
+    const reader = { node, group: findGroup(this.roles, node), holdTimer: `hold:${node}`, pull };
     this.#readers.push(reader);
     return reader;
   }
 
-  #answer(reader: Reader, assigned: PullReply['assigned'], deliveries: readonly Delivery[]): void {
+  #respond(reader: Reader, assigned: PullReply['assigned'], deliveries: readonly Delivery[]): void {
     removeItem(this.#held, reader);
     const { number } = reader.pull;
     this.transmit(reader.node, {
@@ -176,7 +176,7 @@ export class Broker extends HalfStore {
       queue,
       offset: this.startOffset(reader.group, queue),
     }));
-    this.#answer(reader, assigned, []);
+    this.#respond(reader, assigned, []);
   }
 
   /** A new owner starts at the group's committed offset, not at the previous owner's position. */
@@ -188,14 +188,14 @@ export class Broker extends HalfStore {
     const { group, pull } = reader;
     const deliveries = deliveriesFor(this.state, group, pull.positions, pull.room, this.#readable);
     if (deliveries.length === 0) return false;
-    for (const delivery of deliveries) this.given(group, delivery);
+    for (const delivery of deliveries) this.delivered(group, delivery);
     this.env.cancelTimer(reader.holdTimer);
-    this.#answer(reader, null, deliveries);
+    this.#respond(reader, null, deliveries);
     return true;
   }
 
   /** Called for each delivered message. Only the consumer's acknowledgement advances the offset. */
-  protected given(group: number, { queue, offset, content }: Delivery): void {
+  protected delivered(group: number, { queue, offset, content }: Delivery): void {
     this.env.log(
       () => `delivers ${content.key} to group ${group} from queue ${queue}, offset ${offset}`,
     );
@@ -203,16 +203,17 @@ export class Broker extends HalfStore {
 
   #serveHeld(): void {
     // A successful delivery removes the reader from the list.
-    for (let at = 0; at < this.#held.length;) if (!this.#deliver(this.#held[at]!)) at += 1;
+    for (let index = 0; index < this.#held.length;)
+      if (!this.#deliver(this.#held[index]!)) index += 1;
   }
 
   #holdEnds(node: NodeId): void {
     const reader = this.#held.find((entry) => entry.node === node);
-    if (reader !== undefined) this.#answer(reader, null, []);
+    if (reader !== undefined) this.#respond(reader, null, []);
   }
 
   #acknowledged(from: NodeId, { epoch, queue, offset }: AckOffset): void {
-    if (epoch === this.epoch) this.#finished(groupOf(this.roles, from), queue, offset);
+    if (epoch === this.epoch) this.#finished(findGroup(this.roles, from), queue, offset);
   }
 
   /** Commits an offset. It only moves forward, whichever consumer reports it. */
@@ -226,12 +227,12 @@ export class Broker extends HalfStore {
    * Step 5: schedules a redelivery. If none is left, it reverses the transfer or raises an alert.
    */
   #sendBack(from: NodeId, { epoch, queue, offset, result }: SendBack): void {
-    const group = groupOf(this.roles, from);
+    const group = findGroup(this.roles, from);
     const queued = this.state.queue(group, queue)[offset];
     if (epoch !== this.epoch || queued === undefined) return;
-    const place = `${group}/${queue}/${offset}`;
-    if (!this.#sentBack.has(place)) {
-      this.#sentBack.add(place);
+    const position = `${group}/${queue}/${offset}`;
+    if (!this.#sentBack.has(position)) {
+      this.#sentBack.add(position);
       const { content, attempt } = queued;
       if (result === 'failed' && attempt <= this.config.retryTableUs.length) {
         this.write({ kind: 'waiting', group, attempt: attempt + 1, content });
@@ -239,7 +240,7 @@ export class Broker extends HalfStore {
       } else if (group === 0 && this.config.onDead === 'reverse') this.#toReverse(group, content);
       else this.dead(group, content, result === 'failed' ? 'no redelivery is left' : 'refused');
     }
-    this.safe(() => {
+    this.whenDurable(() => {
       this.transmit(from, { type: 'SendBackReply', epoch, queue, offset });
     });
   }
@@ -269,18 +270,18 @@ export class Broker extends HalfStore {
 
   #toReverse(group: number, content: Content): void {
     this.write({ kind: 'toReverse', group, content });
-    this.safe(() => {
-      this.#askToReverse(content);
+    this.whenDurable(() => {
+      this.#requestReversal(content);
     });
   }
 
-  #askToReverse(content: Content): void {
+  #requestReversal(content: Content): void {
     const { key } = content;
     this.transmit(this.checkTarget(content), { type: 'Reverse', key });
-    this.env.setTimer(`reverse:${key}`, REVERSE_AGAIN_US);
+    this.env.setTimer(`reverse:${key}`, REVERSE_RETRY_US);
   }
 }
 
 function areEqual(a: readonly number[], b: readonly number[]): boolean {
-  return a.length === b.length && a.every((queue, at) => queue === b[at]);
+  return a.length === b.length && a.every((queue, index) => queue === b[index]);
 }

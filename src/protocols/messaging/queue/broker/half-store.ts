@@ -12,7 +12,10 @@ export abstract class HalfStore extends MirroredNode {
   state = this.#empty();
   #stored = 0;
   /** The responses that are waiting for the replica. */
-  readonly #unanswered = new Map<string, { readonly to: NodeId; readonly stored: SendHalfReply }>();
+  readonly #pendingReplies = new Map<
+    string,
+    { readonly to: NodeId; readonly stored: SendHalfReply }
+  >();
   /** Half messages whose committed message is not durable yet. */
   protected readonly committing = new Set<string>();
   /** The outcomes that are waiting for the next batch of the op queue. */
@@ -26,7 +29,7 @@ export abstract class HalfStore extends MirroredNode {
     this.state = this.#empty();
     this.committing.clear();
     this.#ops.clear();
-    this.#unanswered.clear();
+    this.#pendingReplies.clear();
   }
 
   protected override apply(record: BrokerRecord): void {
@@ -46,7 +49,7 @@ export abstract class HalfStore extends MirroredNode {
       this.log.force(() => undefined);
       this.env.setTimer('flush', this.config.flushEveryUs);
     } else if (purpose === 'ops') this.#writeOps();
-    else if (purpose === 'replica') this.#replicaAway(subject);
+    else if (purpose === 'replica') this.#onReplicaTimeout(subject);
     else this.mirrorTimeout(purpose);
   }
 
@@ -59,21 +62,21 @@ export abstract class HalfStore extends MirroredNode {
     const { key } = content;
     this.write({ kind: 'half', half, content });
     const stored: SendHalfReply = { type: 'SendHalfReply', key, run, half, status: 'stored' };
-    if (this.awaitsReplica()) this.#answerInTime(from, stored);
+    if (this.awaitsReplica()) this.#replyWithinTimeout(from, stored);
     else
-      this.safe(() => {
+      this.whenDurable(() => {
         this.transmit(from, stored);
       });
   }
 
   /** Responds within `replicaTimeout`, whether or not the replica has confirmed the message. */
-  #answerInTime(to: NodeId, stored: SendHalfReply): void {
+  #replyWithinTimeout(to: NodeId, stored: SendHalfReply): void {
     const { half } = stored;
     const timer = `replica:${half}`;
-    this.#unanswered.set(half, { to, stored });
+    this.#pendingReplies.set(half, { to, stored });
     this.env.setTimer(timer, this.config.replicaTimeoutUs);
-    this.safe(() => {
-      if (!this.#unanswered.delete(half)) return;
+    this.whenDurable(() => {
+      if (!this.#pendingReplies.delete(half)) return;
       this.env.cancelTimer(timer);
       this.transmit(to, stored);
     });
@@ -83,11 +86,11 @@ export abstract class HalfStore extends MirroredNode {
    * Responds with `SLAVE_NOT_AVAILABLE`. A decides whether to continue. The half message remains
    * and is checked later.
    */
-  #replicaAway(half: string): void {
-    const unanswered = this.#unanswered.get(half);
-    if (unanswered === undefined || !this.state.halves.has(half)) return;
-    this.#unanswered.delete(half);
-    this.transmit(unanswered.to, { ...unanswered.stored, status: 'replica-away' });
+  #onReplicaTimeout(half: string): void {
+    const pending = this.#pendingReplies.get(half);
+    if (pending === undefined || !this.state.halves.has(half)) return;
+    this.#pendingReplies.delete(half);
+    this.transmit(pending.to, { ...pending.stored, status: 'replica-away' });
   }
 
   protected endTx({ half, verdict }: EndTx): void {
@@ -182,7 +185,7 @@ export abstract class HalfStore extends MirroredNode {
   protected abstract checkTarget(content: Content): NodeId;
 
   /** Returns whether a half message is too young to be checked. This does not use up a check. */
-  protected immune({ bornUs }: Half): boolean {
+  protected immune({ createdUs: bornUs }: Half): boolean {
     return this.env.monotonicUs() - bornUs < this.config.immunityUs;
   }
 

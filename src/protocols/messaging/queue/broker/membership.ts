@@ -28,8 +28,8 @@ export class Membership {
     const member = members.find((entry) => entry.node === node) ?? this.#join(node, holds, nowUs);
     member.heardUs = nowUs;
     member.holds = holds;
-    for (let at = members.length - 1; at >= 0; at -= 1)
-      if (nowUs - members[at]!.heardUs > this.#memberUs) members.splice(at, 1);
+    for (let index = members.length - 1; index >= 0; index -= 1)
+      if (nowUs - members[index]!.heardUs > this.#memberUs) members.splice(index, 1);
   }
 
   #join(node: NodeId, holds: readonly number[], heardUs: number): Member {
@@ -43,16 +43,16 @@ export class Membership {
    * Returns a member's even share of the queues. With `exclusive`, it omits those that another
    * member still holds.
    */
-  queuesOf(node: NodeId, letGo: boolean): readonly number[] {
+  queuesOf(node: NodeId, exclusive: boolean): readonly number[] {
     const members = this.#members;
-    const share: number[] = [];
+    const assigned: number[] = [];
     for (let queue = 0; queue < this.#queueCount; queue += 1)
       if (
         members[queue % members.length]?.node === node &&
-        !(letGo && this.#heldByOther(queue, node))
+        !(exclusive && this.#heldByOther(queue, node))
       )
-        share.push(queue);
-    return share;
+        assigned.push(queue);
+    return assigned;
   }
 
   #heldByOther(queue: number, node: NodeId): boolean {

@@ -5,9 +5,9 @@ import type { Aligned, MessagingMessage, Replicated } from '../messages.ts';
 import type { MessagingObserver } from '../observer.ts';
 import type { BrokerRecord, Entry } from '../records.ts';
 
-const AGAIN_US = 200_000;
+const RETRY_US = 200_000;
 /** The maximum number of epochs within one incarnation. */
-const LIVES_MAX = 1_000;
+const MAX_EPOCHS_PER_INCARNATION = 1_000;
 
 /** A callback that waits until `count` entries have been replicated. */
 interface Waiting {
@@ -27,7 +27,7 @@ export abstract class MirroredNode extends LoggedNode<Entry> {
   #entries: Entry[] = [];
   #serving = false;
   /** The number of recoveries in this incarnation. Each failed fsync causes one. */
-  #lives = 0;
+  #recoveries = 0;
   /** The number of entries that the replica has, durable or not. Null until it knows this epoch. */
   #mirrored: number | null = null;
   /** The number of entries that the replica has confirmed. */
@@ -52,7 +52,7 @@ export abstract class MirroredNode extends LoggedNode<Entry> {
    * Increases with every recovery, so that offsets and half ids from different epochs never mix.
    */
   protected get epoch(): number {
-    return this.env.incarnation * LIVES_MAX + this.#lives;
+    return this.env.incarnation * MAX_EPOCHS_PER_INCARNATION + this.#recoveries;
   }
 
   /** Clears the state that is derived from the log. */
@@ -65,7 +65,7 @@ export abstract class MirroredNode extends LoggedNode<Entry> {
 
   protected override replay(entries: readonly Entry[]): void {
     this.forget();
-    this.#lives += 1;
+    this.#recoveries += 1;
     this.#confirmed = 0;
     this.#entries = [...entries];
     this.#serving = false;
@@ -124,7 +124,7 @@ export abstract class MirroredNode extends LoggedNode<Entry> {
 
   #align(): void {
     this.transmit(this.#replica!, { type: 'Align', epoch: this.epoch });
-    this.env.setTimer('align', AGAIN_US);
+    this.env.setTimer('align', RETRY_US);
   }
 
   /**
@@ -155,7 +155,7 @@ export abstract class MirroredNode extends LoggedNode<Entry> {
     const entries = this.#entries.slice(from);
     this.#sent = this.#entries.length;
     this.transmit(this.#replica!, { type: 'Replicate', epoch: this.epoch, from, entries, first });
-    this.env.setTimer('mirror-again', AGAIN_US);
+    this.env.setTimer('mirror-again', RETRY_US);
   }
 
   #replicated({ epoch, count, aligned }: Replicated): void {
@@ -177,7 +177,7 @@ export abstract class MirroredNode extends LoggedNode<Entry> {
    * Calls `then` once the log is as durable as configured. `SYNC_FLUSH` waits for the fsync and
    * `ASYNC_FLUSH` does not. Synchronous replication also waits for the replica, without a timeout.
    */
-  protected safe(then: () => void): void {
+  protected whenDurable(then: () => void): void {
     const flushed = this.awaitsReplica() ? this.#whenConfirmed(this.#entries.length, then) : then;
     if (this.config.flush === 'sync') this.log.force(flushed);
     else flushed();
@@ -212,8 +212,8 @@ export abstract class MirroredNode extends LoggedNode<Entry> {
  * comparing epochs is enough.
  */
 export function commonLength(a: readonly Entry[], b: readonly Entry[]): number {
-  const most = Math.min(a.length, b.length);
-  for (let length = most; length > 0; length -= 1)
+  const maxLength = Math.min(a.length, b.length);
+  for (let length = maxLength; length > 0; length -= 1)
     if (a[length - 1]!.epoch === b[length - 1]!.epoch) return length;
   return 0;
 }

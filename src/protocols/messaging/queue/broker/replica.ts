@@ -6,7 +6,7 @@ import { deliveriesFor } from '../deliveries.ts';
 import type { Align, MessagingMessage, Pull, Replicate } from '../messages.ts';
 import type { MessagingObserver } from '../observer.ts';
 import type { Roles } from '../roles.ts';
-import { groupOf } from '../roles.ts';
+import { findGroup } from '../roles.ts';
 import type { Entry } from '../records.ts';
 
 /**
@@ -74,18 +74,18 @@ export class Replica extends LoggedNode<Entry> {
   /**
    * Appends entries, unless that would leave a gap or the replica is not aligned with this epoch.
    */
-  #replicate(from: NodeId, { epoch, from: at, entries, first }: Replicate): void {
+  #replicate(from: NodeId, { epoch, from: start, entries, first }: Replicate): void {
     if (epoch < this.#epoch || this.#rewriting) return;
     if (first && epoch > this.#epoch) {
-      this.#follow(from, epoch, at, entries);
+      this.#follow(from, epoch, start, entries);
       return;
     }
     if (epoch !== this.#epoch) {
       this.#transmit(from, { type: 'Replicated', epoch, count: 0, aligned: false });
       return;
     }
-    if (at <= this.#entries.length)
-      for (const entry of entries.slice(this.#entries.length - at)) {
+    if (start <= this.#entries.length)
+      for (const entry of entries.slice(this.#entries.length - start)) {
         this.#entries.push(entry);
         this.state.apply(entry.record, 0);
         this.log.append(entry);
@@ -99,11 +99,13 @@ export class Replica extends LoggedNode<Entry> {
    * Drops the entries that are not in the broker's log. It keeps those from the same epoch, because
    * a delayed message may be out of date.
    */
-  #follow(from: NodeId, epoch: number, at: number, entries: readonly Entry[]): void {
-    if (at > this.#entries.length) return;
-    const since = this.#entries.slice(at + entries.length).filter((entry) => entry.epoch === epoch);
+  #follow(from: NodeId, epoch: number, start: number, entries: readonly Entry[]): void {
+    if (start > this.#entries.length) return;
+    const since = this.#entries
+      .slice(start + entries.length)
+      .filter((entry) => entry.epoch === epoch);
     this.#epoch = epoch;
-    this.#entries = [...this.#entries.slice(0, at), ...entries, ...since];
+    this.#entries = [...this.#entries.slice(0, start), ...entries, ...since];
     this.#rebuild();
     this.#rewriting = true;
     const confirm = this.#confirmation(from);
@@ -123,7 +125,7 @@ export class Replica extends LoggedNode<Entry> {
   /** Serves reads only. Queue assignments and offsets are managed by the broker. */
   #pull(from: NodeId, { number, epoch, positions, room }: Pull): void {
     if (epoch !== this.#epoch) return;
-    const deliveries = deliveriesFor(this.state, groupOf(this.#roles, from), positions, room);
+    const deliveries = deliveriesFor(this.state, findGroup(this.#roles, from), positions, room);
     if (deliveries.length > 0)
       this.#transmit(from, { type: 'PullReply', number, epoch, assigned: null, deliveries });
   }

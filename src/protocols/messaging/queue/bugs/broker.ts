@@ -9,8 +9,8 @@ class SilentDeadLetters extends Broker {
   }
 }
 
-class AnswersBeforeFlush extends Broker {
-  protected override safe(then: () => void): void {
+class RespondsBeforeFlush extends Broker {
+  protected override whenDurable(then: () => void): void {
     then();
     this.log.force(() => undefined);
   }
@@ -23,18 +23,18 @@ class XorBackoff extends Broker {
   }
 }
 
-class TakesOverWhereTheOtherWas extends Broker {
-  readonly #given = new Map<string, number>();
+class ResumesAfterLastDelivery extends Broker {
+  readonly #delivered = new Map<string, number>();
 
-  protected override given(group: number, { queue, offset }: Delivery): void {
-    this.#given.set(`${group}/${queue}`, offset + 1);
+  protected override delivered(group: number, { queue, offset }: Delivery): void {
+    this.#delivered.set(`${group}/${queue}`, offset + 1);
   }
   protected override startOffset(group: number, queue: number): number {
-    return this.#given.get(`${group}/${queue}`) ?? super.startOffset(group, queue);
+    return this.#delivered.get(`${group}/${queue}`) ?? super.startOffset(group, queue);
   }
 }
 
-const TALK = 'durable-before-talk';
+const PERSIST_BEFORE_SEND = 'durable-before-talk';
 
 /** Broker bugs in flushing, redelivery, rebalancing and dead letters. */
 export const brokerBugs: readonly PlantedBug<ServerClasses>[] = [
@@ -52,10 +52,10 @@ export const brokerBugs: readonly PlantedBug<ServerClasses>[] = [
     id: 'answers-before-flush',
     mutation: 'The broker responds before the fsync although synchronous flush is configured.',
     source: 'RocketMQ ASYNC_FLUSH',
-    caughtBy: [TALK],
+    caughtBy: [PERSIST_BEFORE_SEND],
     needs: ['nothing; a power loss exposes it'],
     rarity: 'easy',
-    classes: { broker: AnswersBeforeFlush },
+    classes: { broker: RespondsBeforeFlush },
   },
   {
     id: 'xor-backoff',
@@ -74,7 +74,7 @@ export const brokerBugs: readonly PlantedBug<ServerClasses>[] = [
     caughtBy: ['consumed-in-the-end', 'queue-order', 'offset-behind-work'],
     needs: ['a process of B that pauses or crashes with messages in progress'],
     rarity: 'medium',
-    classes: { broker: TakesOverWhereTheOtherWas },
+    classes: { broker: ResumesAfterLastDelivery },
     setup: {
       serverNames: ['a', 'mq', 'b', 'w1', 'w2'],
       config: { workers: 2, ordered: true, memberTimeout: '1100ms', retryTable: ['20ms', '50ms'] },

@@ -24,8 +24,8 @@ class KnownByDeliveryId extends Consumer {
     const done = this.#doneBy.get(delivery.content.key);
     return done === undefined ? super.seen(delivery) : done === idOf(delivery);
   }
-  protected override carryOut(delivery: Delivery, then: (result: Result) => void): void {
-    super.carryOut(delivery, then);
+  protected override process(delivery: Delivery, then: (result: Result) => void): void {
+    super.process(delivery, then);
     const { key } = delivery.content;
     if (this.inbox.has(key)) this.#doneBy.set(key, idOf(delivery));
   }
@@ -40,15 +40,15 @@ class ChecksBeforeTransaction extends Consumer {
     if (this.seen(delivery)) this.confirm(delivery.content.key, then);
     else
       this.log.force(() => {
-        this.carryOut(delivery, then);
+        this.process(delivery, then);
       });
   }
 }
 
 class AckBeforeDurable extends Consumer {
-  protected override beforeAnswer(then: () => void): void {
+  protected override beforeResponse(then: () => void): void {
     then();
-    super.beforeAnswer(() => undefined);
+    super.beforeResponse(() => undefined);
   }
 }
 
@@ -59,8 +59,8 @@ class AckBeforeProcessing extends Consumer {
   }
 }
 
-class RefusesWithoutRow extends Consumer {
-  protected override refuse(): void {
+class RejectsWithoutRow extends Consumer {
+  protected override reject(): void {
     // The rejection is sent but not recorded.
   }
 }
@@ -82,7 +82,7 @@ class SendsBackWhatItLoses extends Puller {
   }
 }
 
-const TALK = 'durable-before-talk';
+const PERSIST_BEFORE_SEND = 'durable-before-talk';
 
 /** Bugs of service B in its inbox, acknowledgements and rejections. */
 export const consumerBugs: readonly PlantedBug<ServerClasses>[] = [
@@ -90,7 +90,7 @@ export const consumerBugs: readonly PlantedBug<ServerClasses>[] = [
     id: 'inbox-cleaned-early',
     mutation: 'Deduplication rows are deleted before the last possible redelivery.',
     source: 'NServiceBus documentation',
-    caughtBy: ['effectively-once', 'conservation', TALK],
+    caughtBy: ['effectively-once', 'conservation', PERSIST_BEFORE_SEND],
     needs: ['a redelivery after the cleanup'],
     rarity: 'medium',
     classes: { consumer: InboxCleanedEarly },
@@ -99,7 +99,7 @@ export const consumerBugs: readonly PlantedBug<ServerClasses>[] = [
     id: 'no-inbox',
     mutation: 'B processes every delivery without deduplication.',
     source: 'classic',
-    caughtBy: ['effectively-once', 'conservation', TALK],
+    caughtBy: ['effectively-once', 'conservation', PERSIST_BEFORE_SEND],
     needs: ['a redelivery'],
     rarity: 'easy',
     classes: { consumer: NoInbox },
@@ -126,7 +126,7 @@ export const consumerBugs: readonly PlantedBug<ServerClasses>[] = [
     id: 'ack-before-durable',
     mutation: 'B acknowledges before its local transaction is durable.',
     source: 'classic',
-    caughtBy: [TALK, 'offset-behind-work'],
+    caughtBy: [PERSIST_BEFORE_SEND, 'offset-behind-work'],
     needs: ['nothing; a power loss exposes it'],
     rarity: 'easy',
     classes: { consumer: AckBeforeDurable },
@@ -135,7 +135,7 @@ export const consumerBugs: readonly PlantedBug<ServerClasses>[] = [
     id: 'ack-before-processing',
     mutation: 'B acknowledges a message before processing it.',
     source: 'classic',
-    caughtBy: [TALK, 'offset-behind-work'],
+    caughtBy: [PERSIST_BEFORE_SEND, 'offset-behind-work'],
     needs: ['nothing; a crash exposes it'],
     rarity: 'easy',
     classes: { consumer: AckBeforeProcessing },
@@ -144,10 +144,10 @@ export const consumerBugs: readonly PlantedBug<ServerClasses>[] = [
     id: 'refuses-without-row',
     mutation: 'B rejects a message permanently without recording that.',
     source: 'derived',
-    caughtBy: [TALK, 'offset-behind-work'],
+    caughtBy: [PERSIST_BEFORE_SEND, 'offset-behind-work'],
     needs: ['a poison message'],
     rarity: 'easy',
-    classes: { consumer: RefusesWithoutRow },
+    classes: { consumer: RejectsWithoutRow },
   },
   {
     id: 'acknowledges-the-highest',

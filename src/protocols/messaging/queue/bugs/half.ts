@@ -55,18 +55,18 @@ class EndTwicePutTwice extends Broker {
 }
 
 class SameMillisecondSkipped extends Broker {
-  #lookedUs = 0;
+  #scannedUs = 0;
 
   protected override checkBack(): void {
     super.checkBack();
-    this.#lookedUs = this.env.monotonicUs() - this.config.immunityUs;
+    this.#scannedUs = this.env.monotonicUs() - this.config.immunityUs;
   }
   protected override immune(half: Half): boolean {
     // Older messages count as already checked and younger ones wait for the next round. Rounding to
     // milliseconds makes some fall into neither round.
-    const bornMs = Math.floor(half.bornUs / 1_000);
-    const looked = bornMs <= Math.floor(this.#lookedUs / 1_000) && half.checks === 0;
-    return looked || super.immune(half);
+    const bornMs = Math.floor(half.createdUs / 1_000);
+    const scanned = bornMs <= Math.floor(this.#scannedUs / 1_000) && half.checks === 0;
+    return scanned || super.immune(half);
   }
 }
 
@@ -79,12 +79,12 @@ class EndsWithoutItsMessage extends Broker {
   }
 }
 
-class AsksAnyProducer extends Broker {
-  #asked = 0;
+class ChecksWithAnyProducer extends Broker {
+  #checkCount = 0;
 
   protected override checkTarget(): NodeId {
-    this.#asked += 1;
-    return this.roles.producers[this.#asked % this.roles.producers.length]!;
+    this.#checkCount += 1;
+    return this.roles.producers[this.#checkCount % this.roles.producers.length]!;
   }
 }
 
@@ -191,7 +191,7 @@ export const halfBugs: readonly PlantedBug<ServerClasses>[] = [
     caughtBy: ['no-loss', 'no-phantom'],
     needs: ['two services; a lost EndTx'],
     rarity: 'easy',
-    classes: { broker: AsksAnyProducer },
+    classes: { broker: ChecksWithAnyProducer },
     setup: { serverNames: ['a', 'a2', 'mq', 'b'], config: { producers: 2 } },
   },
 ];

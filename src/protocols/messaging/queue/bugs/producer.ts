@@ -34,13 +34,13 @@ class NaiveCheck extends TransactionFlow {
   }
 }
 
-class CheckSaysCommit extends TransactionFlow {
+class CheckAssumesCommit extends TransactionFlow {
   protected override resolve(key: string, half: string): void {
     this.endTx(key, half, 'commit');
   }
 }
 
-class TellsBeforeForce extends TransactionFlow {
+class SendsBeforeFsync extends TransactionFlow {
   protected override localTransaction(running: Running): void {
     super.localTransaction(running);
     // The database has the row, but this does not wait for the fsync.
@@ -56,13 +56,13 @@ class DebitsAgain extends Producer {
   }
 }
 
-class ForgetsItsRefusal extends TransactionFlow {
-  protected override refuse(running: Running, reason: string): void {
+class ForgetsItsRejection extends TransactionFlow {
+  protected override reject(running: Running, reason: string): void {
     this.ended(running, false, reason);
   }
 }
 
-const TALK = 'durable-before-talk';
+const PERSIST_BEFORE_SEND = 'durable-before-talk';
 
 class KeyPerSend extends TransactionFlow {
   protected override contentOf(running: Running): Content {
@@ -89,7 +89,7 @@ export const producerBugs: readonly PlantedBug<ServerClasses>[] = [
     id: 'ends-before-commit',
     mutation: 'A commits the half message before its local transaction.',
     source: 'classic',
-    caughtBy: [TALK, 'no-phantom'],
+    caughtBy: [PERSIST_BEFORE_SEND, 'no-phantom'],
     needs: ['nothing'],
     rarity: 'easy',
     classes: { flow: EndsBeforeCommit },
@@ -110,19 +110,19 @@ export const producerBugs: readonly PlantedBug<ServerClasses>[] = [
     id: 'check-says-commit',
     mutation: 'The check responds with commit when the outcome is unknown.',
     source: 'RocketMQ Example_Transaction.md',
-    caughtBy: [TALK, 'no-phantom'],
+    caughtBy: [PERSIST_BEFORE_SEND, 'no-phantom'],
     needs: ['producer restart'],
     rarity: 'easy',
-    classes: { flow: CheckSaysCommit },
+    classes: { flow: CheckAssumesCommit },
   },
   {
     id: 'tells-before-force',
     mutation: 'A commits the half message before its local transaction is durable.',
     source: 'Gray 1978, §5.8.3.3',
-    caughtBy: [TALK],
+    caughtBy: [PERSIST_BEFORE_SEND],
     needs: ['nothing; a power loss exposes it'],
     rarity: 'easy',
-    classes: { flow: TellsBeforeForce },
+    classes: { flow: SendsBeforeFsync },
   },
   {
     id: 'debits-again',
@@ -151,7 +151,7 @@ export const producerBugs: readonly PlantedBug<ServerClasses>[] = [
     caughtBy: ['no-means-no'],
     needs: ['a duplicate request, and a broker that does not respond at first'],
     rarity: 'medium',
-    classes: { flow: ForgetsItsRefusal },
+    classes: { flow: ForgetsItsRejection },
     setup: {
       serverNames: ['a', 'a1', 'a2', 'mq', 'b'],
       config: { instances: 2, attemptTimeout: '60ms', sendTimeout: '12ms', sendRetries: 0 },

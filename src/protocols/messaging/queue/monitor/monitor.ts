@@ -1,20 +1,20 @@
 import type { NodeId } from '../../../../sim/engine/env.ts';
 import { fact } from '../../../../checker/verdict/fact.ts';
-import { addsUp } from '../../../transactions/common/audit-watch.ts';
+import { addsUp } from '../../../transactions/common/audit-checker.ts';
 import { AUDITS, FORCED_WRITES, MESSAGES, TORN_AUDITS } from '../../../kit/shared-metrics.ts';
-import { Judge } from '../../../kit/judge.ts';
+import { ViolationReporter } from '../../../kit/violations.ts';
 import type { InvariantViolation, MetricValues, ReportViolation } from '../../../kit/protocol.ts';
 import { type RecordName, ShadowLog } from '../../../kit/shadow-log.ts';
 import type { MessagingConfig } from '../config.ts';
-import { DeliveryWatch } from './delivery-watch.ts';
-import { HalfWatch } from './half-watch.ts';
+import { DeliveryChecker } from './delivery-checker.ts';
+import { HalfMessageChecker } from './half-message-checker.ts';
 import type { Delivery, MessagingMessage, Pull, Result } from '../messages.ts';
-import { MoneyWatch } from './money-watch.ts';
+import { MoneyChecker } from './money-checker.ts';
 import type { Drift, MessagingObserver } from '../observer.ts';
 import type { BrokerRecord, ConsumerRecord, Entry, ProducerRecord } from '../records.ts';
-import { OutboxWatch } from './outbox-watch.ts';
-import { groupOf, type Roles, rolesOf, serviceOf } from '../roles.ts';
-import { TalkWatch } from './talk-watch.ts';
+import { OutboxChecker } from './outbox-checker.ts';
+import { findGroup, type Roles, assignRoles, findService } from '../roles.ts';
+import { DurabilityChecker } from './durability-checker.ts';
 
 export const METRICS = {
   messages: MESSAGES,
@@ -46,12 +46,12 @@ export class MessagingMonitor implements MessagingObserver {
   readonly logs = new Map<string, { readonly records: number; readonly forces: number }>();
   readonly #config: MessagingConfig;
   readonly #roles: Roles;
-  readonly #judge: Judge;
-  readonly #money: MoneyWatch;
-  readonly #halves: HalfWatch;
-  readonly #deliveries: DeliveryWatch;
-  readonly #talk: TalkWatch;
-  readonly #outbox: OutboxWatch | null;
+  readonly #reporter: ViolationReporter;
+  readonly #money: MoneyChecker;
+  readonly #halves: HalfMessageChecker;
+  readonly #deliveries: DeliveryChecker;
+  readonly #durability: DurabilityChecker;
+  readonly #outbox: OutboxChecker | null;
   readonly #producers = new Map<NodeId, ShadowLog<ProducerRecord>>();
   readonly #consumers = new Map<NodeId, ShadowLog<ConsumerRecord>>();
   #broker: ShadowLog<Entry> | null = null;
@@ -71,25 +71,31 @@ export class MessagingMonitor implements MessagingObserver {
     nowUs: () => number,
   ) {
     this.#config = config;
-    this.#roles = rolesOf(config, servers);
-    this.#judge = new Judge(report, nameOf);
-    this.#money = new MoneyWatch(this.#judge, servers, this.#roles, nowUs);
+    this.#roles = assignRoles(config, servers);
+    this.#reporter = new ViolationReporter(report, nameOf);
+    this.#money = new MoneyChecker(this.#reporter, servers, this.#roles, nowUs);
     const ended = (group: number, key: string): boolean => {
       const log = this.#consumers.get(this.#roles.consumers[group]!);
       return log?.isDurable('credited', key) === true || log?.isDurable('refused', key) === true;
     };
-    this.#deliveries = new DeliveryWatch(config, this.#judge, this.#roles.broker, ended, nowUs);
-    this.#halves = new HalfWatch(
-      this.#judge,
+    this.#deliveries = new DeliveryChecker(
+      config,
+      this.#reporter,
+      this.#roles.broker,
+      ended,
+      nowUs,
+    );
+    this.#halves = new HalfMessageChecker(
+      this.#reporter,
       this.#roles.broker,
       config,
       () => this.#deliveries.state,
     );
     this.#outbox =
-      config.mode === 'outbox' ? new OutboxWatch(this.#judge, this.#roles.broker) : null;
-    this.#talk = new TalkWatch(this.#judge, config, {
+      config.mode === 'outbox' ? new OutboxChecker(this.#reporter, this.#roles.broker) : null;
+    this.#durability = new DurabilityChecker(this.#reporter, config, {
       producer: (node, kind, key) =>
-        this.#producers.get(serviceOf(this.#roles, node))?.isDurable(kind, key) === true,
+        this.#producers.get(findService(this.#roles, node))?.isDurable(kind, key) === true,
       broker: (kind, key) => this.#broker?.isDurable(kind, key) === true,
       // With asynchronous flush, the replica confirms before its fsync.
       replica: (kind, key) =>
@@ -109,7 +115,7 @@ export class MessagingMonitor implements MessagingObserver {
     if (known !== undefined) return known;
     const log = new ShadowLog<ProducerRecord>(keyedName, {
       onAppended: (record) => {
-        this.#money.producerDid(node, record);
+        this.#money.producerAppended(node, record);
         if (record.kind === 'debit') this.#outbox?.committed(record.key);
       },
       onDurable: ({ kind, key }) => {
@@ -127,7 +133,7 @@ export class MessagingMonitor implements MessagingObserver {
   brokerLog(): ShadowLog<Entry> {
     this.#broker ??= new ShadowLog<Entry>(entryName, {
       onAppended: ({ record }) => {
-        this.#brokerDid(record);
+        this.#brokerAppended(record);
       },
       onRecovered: (entries) => {
         this.#outbox?.recovered(entries);
@@ -138,19 +144,19 @@ export class MessagingMonitor implements MessagingObserver {
     return this.#broker;
   }
 
-  #brokerDid(record: BrokerRecord): void {
+  #brokerAppended(record: BrokerRecord): void {
     if (record.kind === 'message') {
       const { key, producer } = record.content;
       if (this.#producers.get(producer)?.isDurable('debit', key) !== true)
-        this.#judge.violated(
+        this.#reporter.violated(
           'no-phantom',
           [producer, this.#roles.broker],
           fact`${key} is visible to B, but A has not committed its local transaction.`,
         );
       this.#outbox?.arrived(record.content);
     }
-    this.#halves.did(record);
-    this.#deliveries.brokerDid(record);
+    this.#halves.appended(record);
+    this.#deliveries.brokerAppended(record);
   }
 
   replicaLog(): ShadowLog<Entry> {
@@ -167,7 +173,7 @@ export class MessagingMonitor implements MessagingObserver {
   consumerLog(node: NodeId): ShadowLog<ConsumerRecord> {
     const known = this.#consumers.get(node);
     if (known !== undefined) return known;
-    const group = groupOf(this.#roles, node);
+    const group = findGroup(this.#roles, node);
     const log = new ShadowLog<ConsumerRecord>(keyedName, {
       onAppended: ({ kind, key }) => {
         if (kind !== 'credited') return;
@@ -187,36 +193,36 @@ export class MessagingMonitor implements MessagingObserver {
 
   sending(from: NodeId, to: NodeId, message: MessagingMessage): void {
     this.#messages += 1;
-    this.#talk.sending(from, message);
+    this.#durability.sending(from, message);
     const roles = this.#roles;
     const { type } = message;
     if (type === 'Pull') {
       if (to === roles.broker) this.#pulls(from, message);
     } else if (type === 'PullReply') {
-      if (from === roles.broker) this.#deliveries.lives(message.epoch);
+      if (from === roles.broker) this.#deliveries.epochAnnounced(message.epoch);
     } else if (type === 'AckOffset')
       this.#deliveries.finished(
         from,
-        groupOf(roles, from),
+        findGroup(roles, from),
         message.epoch,
         message.queue,
         message.offset,
       );
-    else if (type === 'SendBack') this.#deliveries.sentBack(from, groupOf(roles, from), message);
+    else if (type === 'SendBack') this.#deliveries.sentBack(from, findGroup(roles, from), message);
     else if (type === 'CheckTx') this.#halves.checking(message.half);
     else if (type === 'SendHalfReply' && message.status === 'replica-away')
       this.#withoutReplica += 1;
   }
 
   #pulls(from: NodeId, { epoch, positions }: Pull): void {
-    const group = groupOf(this.#roles, from);
+    const group = findGroup(this.#roles, from);
     for (const { queue, done } of positions)
       this.#deliveries.finished(from, group, epoch, queue, done);
   }
 
   applied(node: NodeId, delivery: Delivery, result: Result): void {
-    this.#talk.applied(node, delivery, result);
-    this.#deliveries.applied(groupOf(this.#roles, node), delivery, result);
+    this.#durability.applied(node, delivery, result);
+    this.#deliveries.applied(findGroup(this.#roles, node), delivery, result);
   }
 
   alarmed(key: string): void {
@@ -224,8 +230,8 @@ export class MessagingMonitor implements MessagingObserver {
     this.#money.alarmed(key);
   }
 
-  refused(key: string): void {
-    this.#money.refused(key);
+  rejected(key: string): void {
+    this.#money.rejected(key);
   }
 
   audited(amounts: Readonly<Record<string, number>>): void {

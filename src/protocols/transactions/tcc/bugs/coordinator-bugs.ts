@@ -1,17 +1,17 @@
 import type { NodeId } from '../../../../sim/engine/env.ts';
-import { type Global, TccCoordinator } from '../coordinator.ts';
+import { type GlobalTransaction, TccCoordinator } from '../coordinator.ts';
 import type { ServerClasses } from '../node.ts';
 import type { TccOutcome } from '../records.ts';
 import type { PlantedBug } from '../../../kit/protocol.ts';
 
 class NoCompareAndSet extends TccCoordinator {
-  protected override decide(global: Global, outcome: TccOutcome, reason: string): void {
+  protected override decide(global: GlobalTransaction, outcome: TccOutcome, reason: string): void {
     this.settle(global, outcome, reason);
   }
-  protected override triesOverdue(global: Global): void {
+  protected override onTryTimeout(global: GlobalTransaction): void {
     this.settle(global, 'cancel', 'a try is overdue');
   }
-  protected override settle(global: Global, outcome: TccOutcome, reason: string): void {
+  protected override settle(global: GlobalTransaction, outcome: TccOutcome, reason: string): void {
     super.settle(global, outcome, reason);
     // Bug: the Try timeout runs on another thread, which has read the old status.
     this.env.setTimer(global.tryTimer, 1_000);
@@ -25,19 +25,19 @@ class StuckTrying extends TccCoordinator {
 }
 
 class OverdueTryIsOk extends TccCoordinator {
-  protected override triesOverdue(global: Global): void {
+  protected override onTryTimeout(global: GlobalTransaction): void {
     this.decide(global, 'confirm', '');
   }
 }
 
 class CancelsOnlySucceeded extends TccCoordinator {
-  protected override toCancel(global: Global): NodeId[] {
+  protected override toCancel(global: GlobalTransaction): NodeId[] {
     return [...global.tried];
   }
 }
 
 class GivesUp extends TccCoordinator {
-  protected override goesOn({ attempts }: Global): boolean {
+  protected override shouldRetry({ attempts }: GlobalTransaction): boolean {
     return attempts < 2;
   }
 }

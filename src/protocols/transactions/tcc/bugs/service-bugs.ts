@@ -1,12 +1,12 @@
 import type { Message, NodeId } from '../../../../sim/engine/env.ts';
 import type { Change } from '../../common/bank.ts';
-import type { Second, ToService, Try } from '../messages.ts';
+import type { SecondPhase, ToService, Try } from '../messages.ts';
 import type { ServerClasses } from '../node.ts';
 import type { ServiceRecord } from '../records.ts';
-import { ReservationBook, type Step } from '../reservation-book.ts';
+import { ReservationStore, type Step } from '../reservation-store.ts';
 import { Service } from '../service.ts';
 import type { PlantedBug } from '../../../kit/protocol.ts';
-import { withBook } from './with-book.ts';
+import { withStore } from './with-store.ts';
 
 class ForgetfulFence extends Service {
   protected override retentionUs(): number {
@@ -20,21 +20,21 @@ class ReservationExpires extends Service {
     if (record.kind === 'tried') this.env.setTimer(`expire:${record.gid}`, 60_000);
   }
   protected override expire(gid: string): void {
-    const changes = this.book.frozen.get(gid) ?? [];
-    const step = this.book.cancel(gid);
+    const changes = this.store.frozen.get(gid) ?? [];
+    const step = this.store.cancel(gid);
     if (step.write !== null) this.write({ kind: step.write, gid, changes });
   }
 }
 
-class AnswersBeforeDisk extends Service {
-  protected override beforeAnswer(then: () => void): void {
+class RespondsBeforeSync extends Service {
+  protected override beforeReply(then: () => void): void {
     then();
-    super.beforeAnswer(() => undefined);
+    super.beforeReply(() => undefined);
   }
 }
 
 /** A store that can run the business logic of a Cancel without checking for a Try. */
-class BlindBook extends ReservationBook {
+class BlindStore extends ReservationStore {
   cancelBlindly(gid: string, changes: readonly Change[]): Step {
     if (this.fence.has(gid)) return this.cancel(gid);
     this.fence.set(gid, 'cancelled');
@@ -43,13 +43,13 @@ class BlindBook extends ReservationBook {
   }
 }
 
-class BarrierErrorIgnored extends withBook(BlindBook) {
-  protected override statementFailed(from: NodeId, call: Try | Second): void {
+class BarrierErrorIgnored extends withStore(BlindStore) {
+  protected override statementFailed(from: NodeId, call: Try | SecondPhase): void {
     const { type, gid, changes } = call;
-    if (type !== 'Cancel' || !(this.book instanceof BlindBook)) return;
+    if (type !== 'Cancel' || !(this.store instanceof BlindStore)) return;
     // Bug: the failed insert of the Try's row is taken to mean that the row exists and there is
     // something to release.
-    this.run(from, 'CancelReply', call, this.book.cancelBlindly(gid, changes));
+    this.run(from, 'CancelReply', call, this.store.cancelBlindly(gid, changes));
   }
 }
 
@@ -68,7 +68,7 @@ class CancelsDeadlock extends Service {
   }
   protected override receive(from: NodeId, received: Message, replyTo: number): void {
     const message = received as ToService;
-    if (message.type !== 'Cancel' || this.book.fence.has(message.gid)) {
+    if (message.type !== 'Cancel' || this.store.fence.has(message.gid)) {
       super.receive(from, received, replyTo);
       return;
     }
@@ -124,7 +124,7 @@ export const serviceBugs: readonly PlantedBug<ServerClasses>[] = [
     caughtBy: ['durable-before-talk'],
     needs: ['nothing; a power loss exposes it'],
     rarity: 'easy',
-    classes: { service: AnswersBeforeDisk },
+    classes: { service: RespondsBeforeSync },
   },
   {
     id: 'barrier-error-ignored',

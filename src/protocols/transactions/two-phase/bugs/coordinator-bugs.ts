@@ -38,7 +38,7 @@ class MajorityCommits extends Coordinator {
   }
 }
 
-class SilenceIsYes extends Coordinator {
+class TimeoutIsYes extends Coordinator {
   protected override votesOverdue(transaction: Transaction): void {
     this.decide(transaction, 'commit', '');
   }
@@ -58,21 +58,21 @@ class ForgetsEarly extends Coordinator {
 
 class NoCollectingRecord extends Coordinator {
   protected override collect(transaction: Transaction): void {
-    this.askForVotes(transaction);
+    this.requestVotes(transaction);
   }
 }
 
-class RecoveryRacesLife extends Coordinator {
+class RecoveryAbortsActive extends Coordinator {
   protected override isOrphan(): boolean {
     return true;
   }
   protected override adopt(from: NodeId, gid: string): void {
-    this.answerUnknown(from, gid);
+    this.sendPresumedOutcome(from, gid);
   }
 }
 
 class OnePhaseWithTwo extends Coordinator {
-  protected override onePhaseSuits(transaction: Transaction): boolean {
+  protected override canUseOnePhase(transaction: Transaction): boolean {
     return transaction.participants.length <= 2;
   }
 }
@@ -111,7 +111,7 @@ class DropsValidTail extends Coordinator {
 }
 
 class AdoptsForeignBranches extends Coordinator {
-  protected override isOwn(): boolean {
+  protected override isStartedHere(): boolean {
     return true;
   }
 }
@@ -130,11 +130,11 @@ class LastResourceFirst extends Coordinator {
 }
 
 class GroupedUnderAnotherKey extends Coordinator {
-  protected override answerInquiry(to: NodeId, gid: string): void {
+  protected override replyToInquiry(to: NodeId, gid: string): void {
     // Bug: until the group is written, the record is stored under the group's key and not the
     // transaction's.
-    if (this.transactions.get(gid)?.state === 'deciding') this.answerUnknown(to, gid);
-    else super.answerInquiry(to, gid);
+    if (this.transactions.get(gid)?.state === 'deciding') this.sendPresumedOutcome(to, gid);
+    else super.replyToInquiry(to, gid);
   }
 }
 
@@ -183,7 +183,7 @@ export const coordinatorBugs: readonly PlantedBug<CommitClasses>[] = [
     caughtBy: ['commit-validity'],
     needs: ['a slow or crashed resource manager'],
     rarity: 'easy',
-    classes: { coordinator: SilenceIsYes },
+    classes: { coordinator: TimeoutIsYes },
   },
   {
     id: 'mixed-presumption',
@@ -221,7 +221,7 @@ export const coordinatorBugs: readonly PlantedBug<CommitClasses>[] = [
     caughtBy: ['abort-validity', 'presumption-true'],
     needs: ['a transaction slower than orphanSafety'],
     rarity: 'medium',
-    classes: { coordinator: RecoveryRacesLife },
+    classes: { coordinator: RecoveryAbortsActive },
     setup: { config: { orphanSafety: '5ms', recoveryPeriod: '10ms' } },
   },
   {

@@ -21,9 +21,9 @@ class UnilateralAbort extends Participant {
 }
 
 class YesBeforeRecord extends Participant {
-  protected override beforePromise(then: () => void): void {
+  protected override beforeYesVote(then: () => void): void {
     then();
-    super.beforePromise(() => undefined);
+    super.beforeYesVote(() => undefined);
   }
 }
 
@@ -50,8 +50,8 @@ class AckBeforeDurable extends Participant {
 }
 
 class ForgetsHeuristic extends Participant {
-  protected override decideAlone(gid: string): void {
-    super.decideAlone(gid);
+  protected override decideHeuristically(gid: string): void {
+    super.decideHeuristically(gid);
     this.forget(gid);
   }
 }

@@ -1,7 +1,7 @@
 import type { AnyNode, Pattern, Statement } from 'acorn';
 
 /** Returns the names that a pattern such as `{ a, b: [c = 1] }` declares. */
-export function namesOf(pattern: Pattern | null, names: string[] = []): string[] {
+export function patternNames(pattern: Pattern | null, names: string[] = []): string[] {
   // eslint-disable-next-line @typescript-eslint/switch-exhaustiveness-check -- the other kinds of nodes need nothing
   switch (pattern?.type) {
     case 'Identifier':
@@ -9,16 +9,16 @@ export function namesOf(pattern: Pattern | null, names: string[] = []): string[]
       break;
     case 'ObjectPattern':
       for (const property of pattern.properties)
-        namesOf(property.type === 'Property' ? property.value : property.argument, names);
+        patternNames(property.type === 'Property' ? property.value : property.argument, names);
       break;
     case 'ArrayPattern':
-      for (const element of pattern.elements) namesOf(element, names);
+      for (const element of pattern.elements) patternNames(element, names);
       break;
     case 'AssignmentPattern':
-      namesOf(pattern.left, names);
+      patternNames(pattern.left, names);
       break;
     case 'RestElement':
-      namesOf(pattern.argument, names);
+      patternNames(pattern.argument, names);
       break;
     default: // An array hole or a member expression declares nothing.
   }
@@ -34,9 +34,9 @@ export function blockNames(statements: readonly AnyNode[]): string[] {
     if (statement.type === 'VariableDeclaration')
       return statement.kind === 'var'
         ? []
-        : statement.declarations.flatMap(({ id }) => namesOf(id));
+        : statement.declarations.flatMap(({ id }) => patternNames(id));
     if (statement.type === 'FunctionDeclaration' || statement.type === 'ClassDeclaration')
-      return namesOf(statement.id);
+      return patternNames(statement.id);
     return [];
   });
 }
@@ -49,7 +49,7 @@ export function variableNames(node: AnyNode | null | undefined, names: string[] 
   // eslint-disable-next-line @typescript-eslint/switch-exhaustiveness-check -- the other kinds of nodes need nothing
   switch (node?.type) {
     case 'VariableDeclaration':
-      if (node.kind === 'var') for (const { id } of node.declarations) namesOf(id, names);
+      if (node.kind === 'var') for (const { id } of node.declarations) patternNames(id, names);
       break;
     case 'BlockStatement':
       all(node.body);

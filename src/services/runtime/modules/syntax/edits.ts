@@ -16,8 +16,8 @@ export class Edits {
     this.#source = source;
   }
 
-  insert(at: number, text: string): void {
-    this.#edits.push({ start: at, end: at, text });
+  insert(offset: number, text: string): void {
+    this.#edits.push({ start: offset, end: offset, text });
   }
 
   replace(start: number, end: number, text: string): void {
@@ -42,21 +42,21 @@ export class Edits {
   take(start: number, end: number): string {
     const inside = this.#edits.filter((edit) => edit.start >= start && edit.end <= end);
     this.#edits = this.#edits.filter((edit) => !inside.includes(edit));
-    return applied(this.#source, inside, start, end);
+    return applyEdits(this.#source, inside, start, end);
   }
 
   toString(): string {
-    return applied(this.#source, this.#edits, 0, this.#source.length);
+    return applyEdits(this.#source, this.#edits, 0, this.#source.length);
   }
 }
 
-function applied(source: string, edits: readonly Edit[], from: number, to: number): string {
+function applyEdits(source: string, edits: readonly Edit[], from: number, to: number): string {
   const parts: string[] = [];
-  let at = from;
+  let offset = from;
   for (const { start, end, text } of [...edits].sort((a, b) => a.start - b.start)) {
-    parts.push(source.slice(at, start), text);
-    at = end;
+    parts.push(source.slice(offset, start), text);
+    offset = end;
   }
-  parts.push(source.slice(at, to));
+  parts.push(source.slice(offset, to));
   return parts.join('');
 }

@@ -10,9 +10,9 @@ import {
 } from 'acorn';
 
 import { syntaxErrorAt } from '../module-error.ts';
-import { namesOf } from './declared-names.ts';
+import { patternNames } from './declared-names.ts';
 import { Edits } from './edits.ts';
-import { BodyRewriter, type Doors } from './rewrite-body.ts';
+import { BodyRewriter, type HelperNames } from './rewrite-body.ts';
 
 /** A module that this module imports. */
 interface ModuleRequest {
@@ -57,7 +57,7 @@ export interface EsModuleSyntax {
   readonly usesImportMeta: boolean;
   /** True for `export default function () {}`, whose `name` must be `default`. */
   readonly hasUnnamedDefault: boolean;
-  readonly doors: Doors;
+  readonly helperNames: HelperNames;
 }
 
 /** Returns true if the file uses syntax that is valid only in an ES module. */
@@ -88,7 +88,7 @@ export function parseProgram(
 }
 
 /** Picks names for the injected helpers that do not occur in the source. */
-export function doorsFor(source: string): Doors {
+export function pickHelperNames(source: string): HelperNames {
   const free = (name: string): string => {
     let candidate = name;
     while (source.includes(candidate)) candidate += '_';
@@ -110,7 +110,7 @@ class ModuleRewriter {
   readonly #source: string;
   readonly #edits: Edits;
   readonly #program: Program;
-  readonly #doors: Doors;
+  readonly #helperNames: HelperNames;
   readonly #requests: (ModuleRequest & { readonly variable: string })[] = [];
   readonly #imports: { request: number; name: string; line: number }[] = [];
   /** Maps the local name of each import to its origin. */
@@ -125,7 +125,7 @@ class ModuleRewriter {
     this.#source = source;
     this.#edits = new Edits(source);
     this.#program = parseProgram(source, file, 'module');
-    this.#doors = doorsFor(source);
+    this.#helperNames = pickHelperNames(source);
   }
 
   result(): EsModuleSyntax {
@@ -140,10 +140,10 @@ class ModuleRewriter {
     const readers = new Map(
       [...this.#origins].map(([local, { request, name }]) => [
         local,
-        this.#readerOf(request, name),
+        this.#formatImportAccess(request, name),
       ]),
     );
-    const rewriter = new BodyRewriter(this.#edits, this.#doors, readers);
+    const rewriter = new BodyRewriter(this.#edits, this.#helperNames, readers);
     for (const node of body) {
       if (node.type === 'ImportDeclaration') continue;
       if (node.type === 'ExportNamedDeclaration') {
@@ -152,7 +152,7 @@ class ModuleRewriter {
       } else if (node.type === 'ExportAllDeclaration') {
         const request = this.#request(node.source, node.attributes);
         if (node.exported == null) this.#stars.push(request);
-        else this.#forwarded.push({ name: nameOf(node.exported), request, imported: '*' });
+        else this.#forwarded.push({ name: getName(node.exported), request, imported: '*' });
         this.#edits.blank(node.start, node.end, ';');
       } else if (node.type === 'ExportDefaultDeclaration') {
         this.#exportDefault(node, () => {
@@ -160,16 +160,16 @@ class ModuleRewriter {
         });
       } else rewriter.visit(node);
     }
-    return this.#written(rewriter);
+    return this.#emit(rewriter);
   }
 
-  #written({ hasTopLevelAwait, usesImportMeta }: BodyRewriter): EsModuleSyntax {
-    const own: string[] = [];
+  #emit({ hasTopLevelAwait, usesImportMeta }: BodyRewriter): EsModuleSyntax {
+    const localExports: string[] = [];
     const getters: string[] = [];
     for (const [name, local] of this.#exports) {
       const origin = this.#origins.get(local);
       if (origin === undefined) {
-        own.push(name);
+        localExports.push(name);
         getters.push(`${JSON.stringify(name)}:()=>${local}`);
       } else this.#forwarded.push({ name, request: origin.request, imported: origin.name });
     }
@@ -180,22 +180,22 @@ class ModuleRewriter {
       shift: start.length,
       requests: this.#requests.map(({ specifier, type }) => ({ specifier, type })),
       imports: this.#imports,
-      exports: own,
+      exports: localExports,
       forwarded: this.#forwarded,
       stars: this.#stars,
       hasTopLevelAwait,
       usesImportMeta,
       hasUnnamedDefault: this.#hasUnnamedDefault,
-      doors: this.#doors,
+      helperNames: this.#helperNames,
     };
   }
 
   #request(from: Literal, attributes: readonly ImportAttribute[]): number {
     const specifier = String(from.value);
-    const type = attributes.find(({ key }) => nameOf(key) === 'type')?.value.value;
-    const wanted = typeof type === 'string' ? type : undefined;
+    const type = attributes.find(({ key }) => getName(key) === 'type')?.value.value;
+    const requested = typeof type === 'string' ? type : undefined;
     const known = this.#requests.findIndex(
-      (request) => request.specifier === specifier && request.type === wanted,
+      (request) => request.specifier === specifier && request.type === requested,
     );
     if (known !== -1) return known;
     // The variable is named after the file, as TypeScript does, so that errors read
@@ -203,10 +203,10 @@ class ModuleRewriter {
     const base = specifier.replace(/\.\w+$/, '').replace(/^.*\//, '');
     let variable = `${base.replace(/\W+/g, '_').replace(/^(?=\d|$)/, '_')}_${this.#requests.length + 1}`;
     while (this.#source.includes(variable)) variable += '_';
-    return this.#requests.push({ specifier, type: wanted, variable }) - 1;
+    return this.#requests.push({ specifier, type: requested, variable }) - 1;
   }
 
-  #readerOf(request: number, name: string): string {
+  #formatImportAccess(request: number, name: string): string {
     const { variable } = this.#requests[request]!;
     if (name === '*') return `${variable}["*"]`;
     return /^[\w$]+$/.test(name) ? `${variable}.${name}` : `${variable}[${JSON.stringify(name)}]`;
@@ -221,7 +221,7 @@ class ModuleRewriter {
           ? '*'
           : specifier.type === 'ImportDefaultSpecifier'
             ? 'default'
-            : nameOf(specifier.imported);
+            : getName(specifier.imported);
       this.#origins.set(specifier.local.name, { request, name });
       if (name !== '*') this.#imports.push({ request, name, line });
     }
@@ -233,7 +233,7 @@ class ModuleRewriter {
     if (declaration != null) {
       const names =
         declaration.type === 'VariableDeclaration'
-          ? declaration.declarations.flatMap(({ id }) => namesOf(id))
+          ? declaration.declarations.flatMap(({ id }) => patternNames(id))
           : [declaration.id.name];
       for (const name of names) this.#exports.set(name, name);
       this.#edits.blank(node.start, declaration.start);
@@ -241,8 +241,8 @@ class ModuleRewriter {
     }
     const request = source == null ? -1 : this.#request(source, node.attributes);
     for (const { exported, local } of node.specifiers) {
-      if (request === -1) this.#exports.set(nameOf(exported), nameOf(local));
-      else this.#forwarded.push({ name: nameOf(exported), request, imported: nameOf(local) });
+      if (request === -1) this.#exports.set(getName(exported), getName(local));
+      else this.#forwarded.push({ name: getName(exported), request, imported: getName(local) });
     }
     this.#edits.blank(node.start, node.end, ';');
   }
@@ -279,5 +279,5 @@ class ModuleRewriter {
   }
 }
 
-const nameOf = (node: Identifier | Literal): string =>
+const getName = (node: Identifier | Literal): string =>
   node.type === 'Identifier' ? node.name : String(node.value);

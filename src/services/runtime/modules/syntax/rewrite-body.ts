@@ -9,11 +9,11 @@ import type {
   Node,
 } from 'acorn';
 
-import { blockNames, namesOf, variableNames } from './declared-names.ts';
+import { blockNames, patternNames, variableNames } from './declared-names.ts';
 import type { Edits } from './edits.ts';
 
 /** Names of the injected helpers that replace module syntax in rewritten code. */
-export interface Doors {
+export interface HelperNames {
   readonly setter: string;
   readonly importCall: string;
   readonly importMeta: string;
@@ -31,11 +31,11 @@ export class BodyRewriter {
   hasTopLevelAwait = false;
   usesImportMeta = false;
   readonly #edits: Edits;
-  readonly #doors: Doors;
+  readonly #helperNames: HelperNames;
   /** Maps each imported name to the expression that reads it. */
   readonly #imported: ReadonlyMap<string, string>;
   /** Number of enclosing scopes that shadow each imported name. */
-  readonly #hidden = new Map<string, number>();
+  readonly #shadowed = new Map<string, number>();
   #functionDepth = 0;
   /**
    * Offset of the current expression statement. A parenthesis inserted there could continue a
@@ -44,9 +44,9 @@ export class BodyRewriter {
   #statementStart = -1;
   #loops = 0;
 
-  constructor(edits: Edits, doors: Doors, imported: ReadonlyMap<string, string>) {
+  constructor(edits: Edits, helperNames: HelperNames, imported: ReadonlyMap<string, string>) {
     this.#edits = edits;
-    this.#doors = doors;
+    this.#helperNames = helperNames;
     this.#imported = imported;
   }
 
@@ -93,7 +93,7 @@ export class BodyRewriter {
           this.#awaitedLoop(node, null);
         return;
       case 'CatchClause':
-        this.#within(namesOf(node.param ?? null), () => {
+        this.#within(patternNames(node.param ?? null), () => {
           this.#children(node);
         });
         return;
@@ -132,13 +132,13 @@ export class BodyRewriter {
         this.visit(node.quasi);
         return;
       case 'ImportExpression':
-        this.#edits.replace(node.start, node.start + 'import'.length, this.#doors.importCall);
+        this.#edits.replace(node.start, node.start + 'import'.length, this.#helperNames.importCall);
         this.#children(node);
         return;
       case 'MetaProperty':
         if (node.meta.name !== 'import') return;
         this.usesImportMeta = true;
-        this.#edits.replace(node.start, node.end, this.#doors.importMeta);
+        this.#edits.replace(node.start, node.end, this.#helperNames.importMeta);
         return;
       case 'AwaitExpression':
         if (this.#functionDepth === 0) this.#await(node);
@@ -160,34 +160,38 @@ export class BodyRewriter {
   /** Visits a scope that declares `names`, which shadow any imports. */
   #within(names: readonly string[], visit: () => void): void {
     const hiding = names.filter((name) => this.#imported.has(name));
-    for (const name of hiding) this.#hidden.set(name, (this.#hidden.get(name) ?? 0) + 1);
+    for (const name of hiding) this.#shadowed.set(name, (this.#shadowed.get(name) ?? 0) + 1);
     visit();
-    for (const name of hiding) this.#hidden.set(name, this.#hidden.get(name)! - 1);
+    for (const name of hiding) this.#shadowed.set(name, this.#shadowed.get(name)! - 1);
   }
 
   #function(node: FunctionNode): void {
     this.#functionDepth += 1;
-    const own = node.type === 'FunctionExpression' && node.id != null ? [node.id.name] : [];
-    this.#within([...own, ...node.params.flatMap((pattern) => namesOf(pattern))], () => {
-      for (const pattern of node.params) this.visit(pattern);
-      this.#within(variableNames(node.body), () => {
-        this.visit(node.body);
-      });
-    });
+    const functionName =
+      node.type === 'FunctionExpression' && node.id != null ? [node.id.name] : [];
+    this.#within(
+      [...functionName, ...node.params.flatMap((pattern) => patternNames(pattern))],
+      () => {
+        for (const pattern of node.params) this.visit(pattern);
+        this.#within(variableNames(node.body), () => {
+          this.visit(node.body);
+        });
+      },
+    );
     this.#functionDepth -= 1;
   }
 
-  #readerOf({ name }: Identifier): string | undefined {
-    return (this.#hidden.get(name) ?? 0) > 0 ? undefined : this.#imported.get(name);
+  #findImportAccess({ name }: Identifier): string | undefined {
+    return (this.#shadowed.get(name) ?? 0) > 0 ? undefined : this.#imported.get(name);
   }
 
   #reference(node: Identifier): void {
-    const reader = this.#readerOf(node);
+    const reader = this.#findImportAccess(node);
     if (reader !== undefined) this.#edits.replace(node.start, node.end, reader);
   }
 
   #shorthand(node: Identifier): void {
-    const reader = this.#readerOf(node);
+    const reader = this.#findImportAccess(node);
     if (reader !== undefined) this.#edits.insert(node.end, `: ${reader}`);
   }
 
@@ -199,7 +203,7 @@ export class BodyRewriter {
 
   /** Calls an imported function without `this`, like any plain function. */
   #callee(node: Identifier): void {
-    const reader = this.#readerOf(node);
+    const reader = this.#findImportAccess(node);
     if (reader === undefined) return;
     this.#edits.replace(node.start, node.end, `${this.#separator(node)}(0,${reader})`);
   }
@@ -234,13 +238,17 @@ export class BodyRewriter {
     this.hasTopLevelAwait = true;
     const { left, right, body } = node;
     const target = this.#edits.take(left.start, left.end);
-    const loop = `${this.#doors.awaitedLoop}_${++this.#loops}`;
+    const loop = `${this.#helperNames.awaitedLoop}_${++this.#loops}`;
     const assign =
       left.type === 'VariableDeclaration'
         ? `${target} = ${loop}.value;`
         : `(${target} = ${loop}.value);`;
     const named = label === null ? '' : `${label}:`;
-    this.#edits.replace(node.start, right.start, `{const ${loop}=new ${this.#doors.awaitedLoop}(`);
+    this.#edits.replace(
+      node.start,
+      right.start,
+      `{const ${loop}=new ${this.#helperNames.awaitedLoop}(`,
+    );
     this.#edits.replace(
       right.end,
       body.start,

@@ -1,11 +1,11 @@
-import { COMMANDS, kindOf } from '../packets.ts';
+import { COMMANDS, getPacketType } from '../packets.ts';
 import type { RealSession } from './real-session.ts';
 
 /**
  * These read the result of the previous statement, so no other statement may be inserted before
  * them.
  */
-const LOOKS_BACK =
+const READS_PREVIOUS_RESULT =
   /\b(?:row_count|found_rows)\s*\(|\bshow\s+(?:count|warnings|errors)|\bdiagnostics\b/i;
 /** A single statement that has no lasting effect if it is cancelled. */
 const REPEATABLE = /^[\s(]*(?:select|insert|update|delete|replace|with)\b[^;]*;?\s*$/i;
@@ -20,10 +20,10 @@ export class Client {
   #command = 0;
   #sql = '';
   /** True from sending a request until its response is taken. */
-  isAsking = false;
+  isPending = false;
   isInTransaction = false;
   /** Number of transactions that have ended on this connection. */
-  ended = 0;
+  endedTransactions = 0;
 
   constructor(session: RealSession) {
     this.session = session;
@@ -36,13 +36,13 @@ export class Client {
   /** True if the session's simulated time should be set before this request. */
   get needsTime(): boolean {
     const runs = this.#command === COMMANDS.query || this.#command === COMMANDS.execute;
-    return runs && !LOOKS_BACK.test(this.#sql);
+    return runs && !READS_PREVIOUS_RESULT.test(this.#sql);
   }
 
   /** Stores a request. `bytes` holds complete packets, of which `last` expects a response. */
-  take(bytes: Uint8Array, last: Buffer): void {
+  setRequest(bytes: Uint8Array, last: Buffer): void {
     this.#request = bytes;
-    this.#command = kindOf(last);
+    this.#command = getPacketType(last);
     this.#sql =
       this.#command === COMMANDS.execute
         ? (this.#prepared.get(last.readUInt32LE(5)) ?? '')
@@ -52,16 +52,16 @@ export class Client {
   /** Sends the stored request, or resends it after it was cancelled. */
   send(): void {
     this.session.send(this.#request, this.#command);
-    this.isAsking = true;
+    this.isPending = true;
   }
 
-  takeAnswer(): Buffer {
-    this.isAsking = false;
-    const answer = this.session.takeAnswer();
-    if (this.#command === COMMANDS.prepare && kindOf(answer[0]!) === 0)
-      this.#prepared.set(answer[0]!.readUInt32LE(5), this.#sql);
+  takeResponse(): Buffer {
+    this.isPending = false;
+    const response = this.session.takeResponse();
+    if (this.#command === COMMANDS.prepare && getPacketType(response[0]!) === 0)
+      this.#prepared.set(response[0]!.readUInt32LE(5), this.#sql);
     this.isInTransaction = this.session.isInTransaction ?? this.isInTransaction;
-    if (!this.isInTransaction || !STAYS_IN_TRANSACTION.test(this.#sql)) this.ended += 1;
-    return Buffer.concat(answer);
+    if (!this.isInTransaction || !STAYS_IN_TRANSACTION.test(this.#sql)) this.endedTransactions += 1;
+    return Buffer.concat(response);
   }
 }

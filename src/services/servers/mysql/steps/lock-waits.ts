@@ -3,7 +3,7 @@ import { performance } from 'node:perf_hooks';
 import { setTimeout as pause } from 'node:timers/promises';
 
 import type { RealSession } from './real-session.ts';
-import { holdersIn } from './row-locks.ts';
+import { findBlockers } from './row-locks.ts';
 
 /** Thread states that indicate a wait for a lock other than a row lock. */
 const WAITS = /^(?:User lock|Waiting for)/;
@@ -31,30 +31,30 @@ export class LockWaits {
 
   /** Returns true if all these connections are blocked on locks. */
   async areWaiting(threads: readonly number[]): Promise<boolean> {
-    const forRows = await this.forRows();
+    const forRows = await this.findRowWaiters();
     const others = await this.#monitor.rows(
       `select id, tid, state from information_schema.processlist where id in (${threads.join()})`,
     );
     return (
       others.length === threads.length &&
       others.every(
-        ([id, tid, state]) => (forRows.has(Number(id)) || WAITS.test(state!)) && sleeps(tid!),
+        ([id, tid, state]) => (forRows.has(Number(id)) || WAITS.test(state!)) && isSleeping(tid!),
       )
     );
   }
 
   /** Returns the connections that are waiting for a row lock. */
-  async forRows(): Promise<ReadonlySet<number>> {
+  async findRowWaiters(): Promise<ReadonlySet<number>> {
     const transactions = await this.#transactions();
-    return new Set(transactions.filter((one) => WAITS_FOR_ROW.test(one)).map(threadOf));
+    return new Set(transactions.filter((one) => WAITS_FOR_ROW.test(one)).map(parseThreadId));
   }
 
   /** Returns the connections that hold the locks this one is waiting for. */
   async holders(thread: number): Promise<readonly number[]> {
     const transactions = await this.#transactions();
-    const others = transactions.filter((one) => threadOf(one) !== thread);
-    const asker = transactions.find((one) => threadOf(one) === thread) ?? '';
-    return holdersIn(asker, others)?.map(threadOf) ?? this.#slowHolders(thread);
+    const others = transactions.filter((one) => parseThreadId(one) !== thread);
+    const waiter = transactions.find((one) => parseThreadId(one) === thread) ?? '';
+    return findBlockers(waiter, others)?.map(parseThreadId) ?? this.#slowHolders(thread);
   }
 
   async #slowHolders(thread: number): Promise<readonly number[]> {
@@ -75,20 +75,20 @@ export class LockWaits {
 
   /** Kills a connection and waits until the server has removed it. */
   async end(thread: number): Promise<void> {
-    const isThere = `select 1 from information_schema.processlist where id = ${thread}`;
+    const existsQuery = `select 1 from information_schema.processlist where id = ${thread}`;
     // The connection may already have closed.
     await this.#monitor.query(`kill ${thread}`).catch(() => undefined);
-    while ((await this.#monitor.rows(isThere)).length > 0);
+    while ((await this.#monitor.rows(existsQuery)).length > 0);
   }
 }
 
-const threadOf = (transaction: string): number => Number(THREAD.exec(transaction)?.[1]);
+const parseThreadId = (transaction: string): number => Number(THREAD.exec(transaction)?.[1]);
 
 /**
  * Reads the thread's state from /proc on Linux. On other systems the thread is assumed to be
  * sleeping.
  */
-function sleeps(tid: string): boolean {
+function isSleeping(tid: string): boolean {
   const file = `/proc/${tid}/stat`;
   return !existsSync(file) || /\) S /.test(readFileSync(file, 'utf8'));
 }

@@ -1,29 +1,29 @@
 import { connect, type Socket } from 'node:net';
 
-import { type Login, loginPacket } from '../login.ts';
-import { COMMANDS, lengthAt, OFFERED, packet, PacketReader } from '../packets.ts';
-import { AnswerReader, isEnd, isError } from './answer-reader.ts';
+import { type Login, buildLoginPacket } from '../login.ts';
+import { COMMANDS, readLengthEncoded, OFFERED, packet, PacketReader } from '../packets.ts';
+import { ResponseReader, isEnd, isError } from './response-reader.ts';
 
 const UTF8MB4 = 45;
-const OURS: Login = { capabilities: OFFERED, charset: UTF8MB4, database: null };
+const INTERNAL_LOGIN: Login = { capabilities: OFFERED, charset: UTF8MB4, database: null };
 
 /** A connection to the real server, with at most one command in flight. */
 export class RealSession {
   readonly #socket: Socket;
   readonly #packets = new PacketReader();
   /** The first response is the server's handshake. */
-  #reader = new AnswerReader(0);
-  #answer: Buffer[] = [];
-  #onAnswer: () => void = () => undefined;
+  #reader = new ResponseReader(0);
+  #response: Buffer[] = [];
+  #onResponse: () => void = () => undefined;
   /** Resolves when the response is complete. */
-  answered: Promise<void>;
-  isAnswered = false;
+  responded: Promise<void>;
+  hasResponse = false;
   /** The server's ID for this connection. */
   thread = 0;
 
   private constructor(socket: Socket) {
     this.#socket = socket;
-    this.answered = this.#nextAnswer();
+    this.responded = this.#awaitResponse();
     socket.on('data', (chunk) => {
       for (const one of this.#packets.take(chunk)) this.#take(one);
     });
@@ -32,26 +32,26 @@ export class RealSession {
   }
 
   static async open(socket: string): Promise<RealSession> {
-    const session = await RealSession.greeted(socket);
-    await session.ask(loginPacket(OURS), 0);
+    const session = await RealSession.connect(socket);
+    await session.request(buildLoginPacket(INTERNAL_LOGIN), 0);
     return session;
   }
 
   /** Connects and reads the handshake, without logging in. */
-  static async greeted(socket: string): Promise<RealSession> {
+  static async connect(socket: string): Promise<RealSession> {
     const session = new RealSession(connect(socket));
-    await session.answered;
-    const [hello] = session.takeAnswer() as [Buffer];
+    await session.responded;
+    const [hello] = session.takeResponse() as [Buffer];
     session.thread = hello.readUInt32LE(hello.indexOf(0, 5) + 1);
     return session;
   }
 
   /** Sends complete packets, of which the last is `command` and expects a response. */
   send(bytes: Uint8Array, command: number): void {
-    this.#reader = new AnswerReader(command);
-    this.#answer = [];
-    this.isAnswered = false;
-    this.answered = this.#nextAnswer();
+    this.#reader = new ResponseReader(command);
+    this.#response = [];
+    this.hasResponse = false;
+    this.responded = this.#awaitResponse();
     this.#socket.write(bytes);
   }
 
@@ -60,57 +60,57 @@ export class RealSession {
     return this.#reader.isInTransaction;
   }
 
-  takeAnswer(): Buffer[] {
-    const answer = this.#answer;
-    this.#answer = [];
-    return answer;
+  takeResponse(): Buffer[] {
+    const response = this.#response;
+    this.#response = [];
+    return response;
   }
 
-  async ask(bytes: Uint8Array, command: number): Promise<Buffer[]> {
+  async request(bytes: Uint8Array, command: number): Promise<Buffer[]> {
     this.send(bytes, command);
-    await this.answered;
-    return this.takeAnswer();
+    await this.responded;
+    return this.takeResponse();
   }
 
   /** @throws Error with the server's error message. */
   async query(sql: string): Promise<Buffer[]> {
     const command = Buffer.from([COMMANDS.query]);
-    const answer = await this.ask(packet(0, command, Buffer.from(sql)), COMMANDS.query);
-    const error = answer.find((one) => isError(one) && one === answer.at(-1));
+    const response = await this.request(packet(0, command, Buffer.from(sql)), COMMANDS.query);
+    const error = response.find((one) => isError(one) && one === response.at(-1));
     if (error !== undefined) throw new Error(`mysql({ schema }): ${error.toString('utf8', 13)}`);
-    return answer;
+    return response;
   }
 
   /** Returns each row's columns as strings. NULL becomes an empty string. */
   async rows(sql: string): Promise<string[][]> {
-    const answer = await this.query(sql);
-    return answer.slice(answer.findIndex(isEnd) + 1, -1).map(textsOf);
+    const response = await this.query(sql);
+    return response.slice(response.findIndex(isEnd) + 1, -1).map(parseRow);
   }
 
   close(): void {
     this.#socket.destroy();
   }
 
-  #nextAnswer(): Promise<void> {
+  #awaitResponse(): Promise<void> {
     return new Promise((resolve) => {
-      this.#onAnswer = resolve;
+      this.#onResponse = resolve;
     });
   }
 
   #take(one: Buffer): void {
-    this.#answer.push(one);
+    this.#response.push(one);
     if (!this.#reader.isLast(one)) return;
-    this.isAnswered = true;
-    this.#onAnswer();
+    this.hasResponse = true;
+    this.#onResponse();
   }
 }
 
-function textsOf(row: Buffer): string[] {
+function parseRow(row: Buffer): string[] {
   const texts: string[] = [];
-  for (let at = 4; at < row.length;) {
-    const { value, end } = lengthAt(row, at);
-    at = end + (value ?? 0);
-    texts.push(row.toString('utf8', end, at));
+  for (let offset = 4; offset < row.length;) {
+    const { value, end } = readLengthEncoded(row, offset);
+    offset = end + (value ?? 0);
+    texts.push(row.toString('utf8', end, offset));
   }
   return texts;
 }

@@ -16,39 +16,39 @@ const LOCKS =
   /^RECORD LOCKS (space id \d+ page no \d+) .* lock[_ ]mode ([SX])(.*)\n((?:(?!RECORD LOCKS|TABLE LOCK|---).*\n)*)/gm;
 const ROW = /^Record lock, heap no (\d+)/gm;
 /** Heap number of the supremum record, which represents only the gap after a page's last row. */
-const BEHIND_LAST = 1;
-const IS_CUT = /LOCKS PRINTED FOR THIS TRX: SUPPRESSING/;
+const SUPREMUM = 1;
+const TRUNCATED = /LOCKS PRINTED FOR THIS TRX: SUPPRESSING/;
 
 /**
  * Returns the transactions that block `waiter`, or null if the status output is insufficient to
  * determine them.
  */
-export function holdersIn(asker: string, others: readonly string[]): readonly string[] | null {
-  const wanted = locksIn(asker).find(({ isWaiting }) => isWaiting);
-  if (wanted === undefined || others.some((one) => IS_CUT.test(one))) return null;
-  const holders = others.filter((one) => locksIn(one).some((held) => mustWait(wanted, held)));
+export function findBlockers(waiter: string, others: readonly string[]): readonly string[] | null {
+  const requested = parseLocks(waiter).find(({ isWaiting }) => isWaiting);
+  if (requested === undefined || others.some((one) => TRUNCATED.test(one))) return null;
+  const holders = others.filter((one) => parseLocks(one).some((held) => mustWait(requested, held)));
   return holders.length > 0 ? holders : null;
 }
 
-function locksIn(transaction: string): RowLocks[] {
-  return [...transaction.matchAll(LOCKS)].map(([, page, mode, words, rows]) => ({
+function parseLocks(transaction: string): RowLocks[] {
+  return [...transaction.matchAll(LOCKS)].map(([, page, mode, description, rows]) => ({
     page: page!,
     isShared: mode === 'S',
-    covers: words!.includes('gap before rec')
+    covers: description!.includes('gap before rec')
       ? 'gap'
-      : words!.includes('rec but not gap')
+      : description!.includes('rec but not gap')
         ? 'row'
         : 'both',
-    inserts: words!.includes('insert intention'),
-    isWaiting: words!.includes('waiting'),
+    inserts: description!.includes('insert intention'),
+    isWaiting: description!.includes('waiting'),
     rows: [...rows!.matchAll(ROW)].map(([, row]) => Number(row)),
   }));
 }
 
-function mustWait(wanted: RowLocks, held: RowLocks): boolean {
-  const row = wanted.rows.find((one) => held.rows.includes(one));
-  if (wanted.page !== held.page || row === undefined) return false;
-  if (held.isWaiting || held.inserts || (wanted.isShared && held.isShared)) return false;
-  if (wanted.inserts) return held.covers !== 'row';
-  return wanted.covers !== 'gap' && held.covers !== 'gap' && row !== BEHIND_LAST;
+function mustWait(requested: RowLocks, held: RowLocks): boolean {
+  const row = requested.rows.find((one) => held.rows.includes(one));
+  if (requested.page !== held.page || row === undefined) return false;
+  if (held.isWaiting || held.inserts || (requested.isShared && held.isShared)) return false;
+  if (requested.inserts) return held.covers !== 'row';
+  return requested.covers !== 'gap' && held.covers !== 'gap' && row !== SUPREMUM;
 }

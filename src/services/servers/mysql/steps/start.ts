@@ -8,9 +8,9 @@ import { workerUrl } from '../../../../util/package-paths.ts';
 import type { MysqlStart } from './thread.ts';
 
 /** Debian installs the server in directories that are only on root's PATH. */
-const BESIDE_PATH = ['/usr/sbin', '/usr/local/sbin'];
+const EXTRA_PATHS = ['/usr/sbin', '/usr/local/sbin'];
 /** The default of `innodb_lock_wait_timeout`. */
-const LONGEST_WAIT_US = 50_000_000;
+const MAX_WAIT_US = 50_000_000;
 
 export interface MariadbPrograms {
   readonly install: string;
@@ -19,7 +19,7 @@ export interface MariadbPrograms {
 
 /** @throws NotInstalledError with the command that installs MariaDB. */
 export function findPrograms(): MariadbPrograms {
-  const folders = [...(process.env['PATH'] ?? '').split(delimiter), ...BESIDE_PATH];
+  const folders = [...(process.env['PATH'] ?? '').split(delimiter), ...EXTRA_PATHS];
   const [install, server] = ['mariadb-install-db', 'mariadbd'].map((name) =>
     folders.map((folder) => join(folder, name)).find((path) => existsSync(path)),
   );
@@ -37,5 +37,5 @@ export function startServer(
 ): ServerEngine {
   const thread = new HostThread(workerUrl('mysql'));
   const start: MysqlStart = { call: 'start', programs, database, schema };
-  return new ServerEngine(thread, thread.call<string>(start), LONGEST_WAIT_US);
+  return new ServerEngine(thread, thread.call<string>(start), MAX_WAIT_US);
 }

@@ -1,18 +1,18 @@
 import { setTimeout as pause } from 'node:timers/promises';
 
-import type { ServerSteps, Step, StepAnswer } from '../../steps/serve-steps.ts';
-import { loginPacket, readLogin } from '../login.ts';
+import type { ServerSteps, Step, StepResponse } from '../../steps/serve-steps.ts';
+import { buildLoginPacket, readLogin } from '../login.ts';
 import { errorPacket, PacketReader } from '../packets.ts';
-import { isError } from './answer-reader.ts';
+import { isError } from './response-reader.ts';
 import { Client } from './client.ts';
 import { LockWaits } from './lock-waits.ts';
 import { RealSession } from './real-session.ts';
 
 /** Interval at which lock waits are polled. */
-const LOOK_MS = 1;
+const POLL_MS = 1;
 /** A wait may be only momentary, so it must be observed in this many consecutive polls. */
-const LOOKS = 2;
-const SOMEBODY = 0;
+const MIN_POLLS = 2;
+const UNKNOWN_HOLDER = 0;
 
 /** A statement that was cancelled because other transactions hold its row locks. */
 interface Parked {
@@ -31,14 +31,14 @@ interface Parked {
  * cancelled, and retried when the lock may be free. If several waited inside the server, they would
  * race nondeterministically when a transaction ends.
  */
-export class Steps implements ServerSteps {
+export class MariadbStepper implements ServerSteps {
   readonly #socket: string;
   readonly #seed: number;
   /** The clients that have logged in. */
   readonly #clients = new Map<number, Client>();
   /** In the order in which they started waiting. */
   readonly #parked = new Map<number, Parked>();
-  #left = 0;
+  #endedByClosedClients = 0;
   #monitor: RealSession | null = null;
   #waits: LockWaits | null = null;
 
@@ -67,61 +67,61 @@ export class Steps implements ServerSteps {
     const last = new PacketReader().take(bytes).at(-1)!;
     const client = this.#clients.get(connection);
     if (client === undefined) return this.#logIn(connection, last);
-    client.take(bytes, last);
+    client.setRequest(bytes, last);
     if (client.needsTime)
       await client.session.query(`set timestamp = ${(nowUs / 1_000_000).toFixed(6)}`);
     client.send();
-    return this.#after();
+    return this.#finishStep();
   }
 
   async close(connection: number): Promise<Step> {
     const client = this.#clients.get(connection);
     this.#clients.delete(connection);
     this.#parked.delete(connection);
-    if (client !== undefined) await this.#leave(client);
-    return this.#after();
+    if (client !== undefined) await this.#disconnect(client);
+    return this.#finishStep();
   }
 
   async closeAll(): Promise<void> {
     const clients = [...this.#clients.values()];
     this.#clients.clear();
     this.#parked.clear();
-    for (const client of clients) await this.#leave(client);
+    for (const client of clients) await this.#disconnect(client);
   }
 
   /** Fails a waiting statement with a lock wait timeout. */
   async cancel(connection: number): Promise<Step> {
     const client = this.#clients.get(connection);
-    if (client === undefined) return this.#after();
-    if (!this.#parked.delete(connection)) await this.#breakOff(client);
-    const sentence = 'Lock wait timeout exceeded; try restarting transaction';
-    return this.#after([{ connection, bytes: errorPacket(1, 1_205, 'HY000', sentence) }]);
+    if (client === undefined) return this.#finishStep();
+    if (!this.#parked.delete(connection)) await this.#cancelQuery(client);
+    const message = 'Lock wait timeout exceeded; try restarting transaction';
+    return this.#finishStep([{ connection, bytes: errorPacket(1, 1_205, 'HY000', message) }]);
   }
 
   async #logIn(connection: number, login: Buffer): Promise<Step> {
-    const session = await RealSession.greeted(this.#socket);
-    const answer = await session.ask(loginPacket(readLogin(login)), 0);
-    if (!answer.some(isError)) {
+    const session = await RealSession.connect(this.#socket);
+    const response = await session.request(buildLoginPacket(readLogin(login)), 0);
+    if (!response.some(isError)) {
       this.#clients.set(connection, new Client(session));
       const seed = (this.#seed + connection) % 0x3fff_ffff;
       await session.query(
         `set pseudo_thread_id = ${connection}, rand_seed1 = ${seed}, rand_seed2 = ${connection}`,
       );
     }
-    return this.#after([{ connection, bytes: Buffer.concat(answer) }]);
+    return this.#finishStep([{ connection, bytes: Buffer.concat(response) }]);
   }
 
   /** Retries the parked statements that may proceed, one at a time. */
-  async #after(first: readonly StepAnswer[] = []): Promise<Step> {
-    const answers = [...first, ...(await this.#settle())];
+  async #finishStep(first: readonly StepResponse[] = []): Promise<Step> {
+    const responses = [...first, ...(await this.#settle())];
     for (let next = this.#next(); next !== undefined; next = this.#next()) {
       next.send();
-      answers.push(...(await this.#settle()));
+      responses.push(...(await this.#settle()));
     }
-    const waiting = [...this.#clients].filter(([, { isAsking }]) => isAsking);
+    const waiting = [...this.#clients].filter(([, { isPending: isAsking }]) => isAsking);
     return {
-      answers,
-      waits: [...waiting, ...this.#parked].map(([connection]) => [connection, SOMEBODY]),
+      responses,
+      waits: [...waiting, ...this.#parked].map(([connection]) => [connection, UNKNOWN_HOLDER]),
     };
   }
 
@@ -133,7 +133,9 @@ export class Steps implements ServerSteps {
       const isFree =
         holders === null
           ? parked.ended !== ended
-          : [...holders].some(([holder, count]) => this.#clients.get(holder)?.ended !== count);
+          : [...holders].some(
+              ([holder, count]) => this.#clients.get(holder)?.endedTransactions !== count,
+            );
       if (!isFree) continue;
       this.#parked.delete(connection);
       return client;
@@ -142,42 +144,42 @@ export class Steps implements ServerSteps {
   }
 
   /** Waits until every pending request has a response or is blocked on a lock. */
-  async #settle(): Promise<StepAnswer[]> {
-    const asking = [...this.#clients].filter(([, { isAsking }]) => isAsking);
-    const underWay = () =>
-      asking.flatMap(([, { session }]) => (session.isAnswered ? [] : [session]));
-    let looks = 0;
-    for (let left = underWay(); left.length > 0 && looks < LOOKS; left = underWay()) {
-      await Promise.race([...left.map(({ answered }) => answered), pause(LOOK_MS)]);
+  async #settle(): Promise<StepResponse[]> {
+    const pending = [...this.#clients].filter(([, { isPending: isAsking }]) => isAsking);
+    const listInFlight = () =>
+      pending.flatMap(([, { session }]) => (session.hasResponse ? [] : [session]));
+    let polls = 0;
+    for (let left = listInFlight(); left.length > 0 && polls < MIN_POLLS; left = listInFlight()) {
+      await Promise.race([...left.map(({ responded: answered }) => answered), pause(POLL_MS)]);
       const doWait =
-        underWay().length === left.length &&
+        listInFlight().length === left.length &&
         (await this.#waits!.areWaiting(left.map(({ thread }) => thread)));
-      looks = doWait && underWay().length === left.length ? looks + 1 : 0;
+      polls = doWait && listInFlight().length === left.length ? polls + 1 : 0;
     }
-    const answers: StepAnswer[] = [];
-    for (const [connection, client] of asking)
-      if (client.session.isAnswered) answers.push({ connection, bytes: client.takeAnswer() });
-      else if (client.isRepeatable) answers.push(...(await this.#park(connection, client)));
-    return answers;
+    const responses: StepResponse[] = [];
+    for (const [connection, client] of pending)
+      if (client.session.hasResponse) responses.push({ connection, bytes: client.takeResponse() });
+      else if (client.isRepeatable) responses.push(...(await this.#park(connection, client)));
+    return responses;
   }
 
   /**
    * Cancels and parks a statement that waits for a row. Returns a deadlock error if the wait is
    * cyclic.
    */
-  async #park(connection: number, client: Client): Promise<StepAnswer[]> {
+  async #park(connection: number, client: Client): Promise<StepResponse[]> {
     const { session } = client;
-    if (!(await this.#waits!.forRows()).has(session.thread)) return [];
+    if (!(await this.#waits!.findRowWaiters()).has(session.thread)) return [];
     const holders = client.isInTransaction ? await this.#holdersFor(session) : null;
-    await this.#breakOff(client);
+    await this.#cancelQuery(client);
     this.#parked.set(connection, { client, holders, ended: this.#ended() });
     if (!this.#waitsForItself(connection)) return [];
     this.#parked.delete(connection);
     await session.query('rollback');
     client.isInTransaction = false;
-    client.ended += 1;
-    const sentence = 'Deadlock found when trying to get lock; try restarting transaction';
-    return [{ connection, bytes: errorPacket(1, 1_213, '40001', sentence) }];
+    client.endedTransactions += 1;
+    const message = 'Deadlock found when trying to get lock; try restarting transaction';
+    return [{ connection, bytes: errorPacket(1, 1_213, '40001', message) }];
   }
 
   async #holdersFor({ thread }: RealSession): Promise<ReadonlyMap<number, number>> {
@@ -185,7 +187,7 @@ export class Steps implements ServerSteps {
     return new Map(
       [...this.#clients]
         .filter(([, { session }]) => threads.includes(session.thread))
-        .map(([connection, { ended }]) => [connection, ended]),
+        .map(([connection, { endedTransactions: ended }]) => [connection, ended]),
     );
   }
 
@@ -203,19 +205,22 @@ export class Steps implements ServerSteps {
   }
 
   #ended(): number {
-    return [...this.#clients.values()].reduce((sum, { ended }) => sum + ended, this.#left);
+    return [...this.#clients.values()].reduce(
+      (sum, { endedTransactions: ended }) => sum + ended,
+      this.#endedByClosedClients,
+    );
   }
 
-  async #breakOff(client: Client): Promise<void> {
+  async #cancelQuery(client: Client): Promise<void> {
     await this.#monitor!.query(`kill query ${client.session.thread}`);
-    await client.session.answered;
-    client.session.takeAnswer();
-    client.isAsking = false;
+    await client.session.responded;
+    client.session.takeResponse();
+    client.isPending = false;
   }
 
   /** Closes a client's connection. Its open transaction has been rolled back when this resolves. */
-  async #leave({ session, ended }: Client): Promise<void> {
-    this.#left += ended + 1;
+  async #disconnect({ session, endedTransactions: ended }: Client): Promise<void> {
+    this.#endedByClosedClients += ended + 1;
     session.close();
     await this.#waits!.end(session.thread);
   }

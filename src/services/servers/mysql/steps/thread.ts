@@ -1,7 +1,7 @@
 import { serveSteps } from '../../steps/serve-steps.ts';
-import { OwnServer } from './own-server.ts';
+import { EmbeddedServer } from './embedded-server.ts';
 import type { MariadbPrograms } from './start.ts';
-import { Steps } from './steps.ts';
+import { MariadbStepper } from './steps.ts';
 
 export interface MysqlStart {
   readonly call: 'start';
@@ -10,12 +10,12 @@ export interface MysqlStart {
   readonly schema: string;
 }
 
-let server: OwnServer | null = null;
+let server: EmbeddedServer | null = null;
 
 serveSteps(
   ({ programs, database, schema }: MysqlStart) => {
-    server = new OwnServer(programs);
+    server = new EmbeddedServer(programs);
     return server.prepare(database, schema);
   },
-  async (seed) => new Steps(await server!.restart(), seed),
+  async (seed) => new MariadbStepper(await server!.restart(), seed),
 );

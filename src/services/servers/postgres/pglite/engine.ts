@@ -1,15 +1,15 @@
 import type { HostThread } from '../../../threads/host-thread.ts';
-import type { DatabaseEngine, Told } from '../../steps/engine.ts';
+import type { DatabaseEngine, EngineResponse } from '../../steps/engine.ts';
 import {
   errorResponse,
   message,
-  messagesIn,
+  splitMessages,
   readyForQuery,
-  sqlOf,
-  textAt,
-  typeOf,
+  getSql,
+  readCString,
+  getMessageType,
 } from '../messages.ts';
-import type { PgliteAnswer, PgliteCall } from './thread.ts';
+import type { PgliteResponse, PgliteCall } from './thread.ts';
 
 interface Client {
   /** The Parse message of the client's latest unnamed statement. */
@@ -39,15 +39,15 @@ const FAILED_TRANSACTION = 'E';
  */
 export class PgliteEngine implements DatabaseEngine {
   readonly version: string;
-  readonly whyWaiting =
+  readonly waitReason =
     'which is in a transaction: PGlite runs one at a time, a server of your own several (`server: true`)';
-  readonly longestWaitUs = 5_000_000;
+  readonly maxWaitUs = 5_000_000;
   readonly #thread: HostThread;
   readonly #clients = new Map<number, Client>();
   #holder: number | null = null;
   #isInTransaction = false;
   /** The connection whose unnamed statement PGlite currently holds. */
-  #unnamedOf: number | null = null;
+  #unnamedOwner: number | null = null;
   #waiting: Waiting[] = [];
   /** The messages of a COPY FROM STDIN that is waiting for its rows. */
   #copy: readonly Buffer[] | null = null;
@@ -63,14 +63,14 @@ export class PgliteEngine implements DatabaseEngine {
 
   begin(seed: number, nowUs: number): void {
     this.#call({ call: 'reset', seed, nowUs });
-    this.#forget();
+    this.#reset();
     this.#query(`select setseed(${seed / 0x1_0000_0000})`, nowUs);
   }
 
   crash(nowUs: number): void {
     if (this.#isInTransaction) this.#query('rollback', nowUs);
     this.#query('discard all', nowUs);
-    this.#forget();
+    this.#reset();
   }
 
   open(connection: number): void {
@@ -81,17 +81,17 @@ export class PgliteEngine implements DatabaseEngine {
     });
   }
 
-  run(connection: number, messages: readonly Buffer[], nowUs: number): readonly Told[] {
+  run(connection: number, messages: readonly Buffer[], nowUs: number): readonly EngineResponse[] {
     if (this.#holder !== null && this.#holder !== connection) {
       this.#waiting.push({ connection, messages });
       return [];
     }
-    const asked = this.#withCopied(connection, messages);
-    if (asked === null) return [{ connection, bytes: SEND_ROWS, tookUs: 0 }];
-    return [...this.#carryOut(connection, asked, nowUs), ...this.#goOn(nowUs)];
+    const batch = this.#bufferCopy(connection, messages);
+    if (batch === null) return [{ connection, bytes: SEND_ROWS, tookUs: 0 }];
+    return [...this.#execute(connection, batch, nowUs), ...this.#runWaiting(nowUs)];
   }
 
-  close(connection: number, nowUs: number): readonly Told[] {
+  close(connection: number, nowUs: number): readonly EngineResponse[] {
     const client = this.#clients.get(connection);
     this.#clients.delete(connection);
     this.#waiting = this.#waiting.filter((one) => one.connection !== connection);
@@ -101,14 +101,14 @@ export class PgliteEngine implements DatabaseEngine {
     if (client?.usesAdvisoryLocks === true) this.#query('select pg_advisory_unlock_all()', nowUs);
     this.#holder = null;
     this.#isInTransaction = false;
-    return this.#goOn(nowUs);
+    return this.#runWaiting(nowUs);
   }
 
   holderFor(connection: number): number | null {
     return this.#waiting.some((one) => one.connection === connection) ? this.#holder : null;
   }
 
-  cancel(connection: number, code: string, reason: string): readonly Told[] {
+  cancel(connection: number, code: string, reason: string): readonly EngineResponse[] {
     if (!this.#waiting.some((one) => one.connection === connection)) return [];
     this.#waiting = this.#waiting.filter((one) => one.connection !== connection);
     const bytes = Buffer.concat([errorResponse('ERROR', code, reason), readyForQuery('I')]);
@@ -119,47 +119,48 @@ export class PgliteEngine implements DatabaseEngine {
    * PGlite needs a COPY statement and its rows in one batch, so the statement is buffered until
    * they arrive. Returns null while it is waiting.
    */
-  #withCopied(connection: number, messages: readonly Buffer[]): readonly Buffer[] | null {
+  #bufferCopy(connection: number, messages: readonly Buffer[]): readonly Buffer[] | null {
     if (this.#copy !== null) {
       const all = [...this.#copy, ...messages];
       this.#copy = null;
       return all;
     }
-    if (!messages.some((one) => COPY_FROM_CLIENT.test(sqlOf(one)))) return messages;
-    this.#copy = messages.filter((one) => typeOf(one) !== 'S');
+    if (!messages.some((one) => COPY_FROM_CLIENT.test(getSql(one)))) return messages;
+    this.#copy = messages.filter((one) => getMessageType(one) !== 'S');
     this.#holder = connection;
     return null;
   }
 
-  #goOn(nowUs: number): Told[] {
-    const told: Told[] = [];
+  #runWaiting(nowUs: number): EngineResponse[] {
+    const results: EngineResponse[] = [];
     while (this.#holder === null && this.#waiting.length > 0) {
       const { connection, messages } = this.#waiting.shift()!;
-      told.push(...this.#carryOut(connection, messages, nowUs));
+      results.push(...this.#execute(connection, messages, nowUs));
     }
-    return told;
+    return results;
   }
 
-  #carryOut(connection: number, messages: readonly Buffer[], nowUs: number): Told[] {
+  #execute(connection: number, messages: readonly Buffer[], nowUs: number): EngineResponse[] {
     const client = this.#clients.get(connection)!;
-    const own = messages.map((one) => ownNames(one, connection));
+    const prefixed = messages.map((one) => prefixStatementName(one, connection));
     const isParsedAgain = this.#needsUnnamed(connection, client, messages);
-    if (isParsedAgain) own.unshift(client.unnamed!);
-    for (const one of messages) this.#notice(connection, client, one);
-    const { bytes, tookUs } = this.#call<PgliteAnswer>({
+    if (isParsedAgain) prefixed.unshift(client.unnamed!);
+    for (const one of messages) this.#trackMessage(connection, client, one);
+    const { bytes, tookUs } = this.#call<PgliteResponse>({
       call: 'run',
-      bytes: Buffer.concat(own),
+      bytes: Buffer.concat(prefixed),
       nowUs,
     });
-    const answers = messagesIn(Buffer.from(bytes));
-    if (isParsedAgain && answers[0] !== undefined && typeOf(answers[0]) === '1') answers.shift();
-    const notices = answers.filter((one) => typeOf(one) === 'A');
+    const responses = splitMessages(Buffer.from(bytes));
+    if (isParsedAgain && responses[0] !== undefined && getMessageType(responses[0]) === '1')
+      responses.shift();
+    const notices = responses.filter((one) => getMessageType(one) === 'A');
     // Drop the CopyInResponse, which the client has already received.
-    const answer = answers.filter((one) => !/[AG]/.test(typeOf(one)));
-    this.#holds(connection, client, answer.at(-1), nowUs);
+    const response = responses.filter((one) => !/[AG]/.test(getMessageType(one)));
+    this.#updateHolder(connection, client, response.at(-1), nowUs);
     return [
       ...notices.flatMap((notice) => this.#notify(connection, notice)),
-      { connection, bytes: Buffer.concat(answer), tookUs },
+      { connection, bytes: Buffer.concat(response), tookUs },
     ];
   }
 
@@ -167,8 +168,8 @@ export class PgliteEngine implements DatabaseEngine {
    * A connection keeps the session while it is in a transaction, in the middle of an extended
    * query, or holding an advisory lock.
    */
-  #holds(connection: number, client: Client, last: Buffer | undefined, nowUs: number): void {
-    const isReady = last !== undefined && typeOf(last) === 'Z';
+  #updateHolder(connection: number, client: Client, last: Buffer | undefined, nowUs: number): void {
+    const isReady = last !== undefined && getMessageType(last) === 'Z';
     const status = isReady ? String.fromCharCode(last[5]!) : null;
     this.#isInTransaction =
       status === null
@@ -182,23 +183,27 @@ export class PgliteEngine implements DatabaseEngine {
   }
 
   #needsUnnamed(connection: number, client: Client, messages: readonly Buffer[]): boolean {
-    if (this.#unnamedOf === connection || client.unnamed === null) return false;
-    const first = messages.find((one) => /[PBD]/.test(typeOf(one)) && statementAt(one) !== null);
-    return first !== undefined && typeOf(first) !== 'P' && first[statementAt(first)!] === 0;
+    if (this.#unnamedOwner === connection || client.unnamed === null) return false;
+    const first = messages.find(
+      (one) => /[PBD]/.test(getMessageType(one)) && findStatementName(one) !== null,
+    );
+    return (
+      first !== undefined && getMessageType(first) !== 'P' && first[findStatementName(first)!] === 0
+    );
   }
 
   /**
    * Tracks the client messages that affect other connections: unnamed statements, advisory locks
    * and LISTEN.
    */
-  #notice(connection: number, client: Client, one: Buffer): void {
-    const type = typeOf(one);
-    const sql = sqlOf(one);
+  #trackMessage(connection: number, client: Client, one: Buffer): void {
+    const type = getMessageType(one);
+    const sql = getSql(one);
     if (sql === '') return;
-    if (type === 'Q') this.#unnamedOf = null;
+    if (type === 'Q') this.#unnamedOwner = null;
     else if (one[5] === 0) {
       client.unnamed = one;
-      this.#unnamedOf = connection;
+      this.#unnamedOwner = connection;
     }
     if (/advisory/i.test(sql)) client.usesAdvisoryLocks = true;
     const [, ends, name = ''] = LISTENING.exec(sql) ?? [];
@@ -209,8 +214,8 @@ export class PgliteEngine implements DatabaseEngine {
     else client.channels.delete(channel);
   }
 
-  #notify(from: number, notice: Buffer): Told[] {
-    const channel = textAt(notice, 9);
+  #notify(from: number, notice: Buffer): EngineResponse[] {
+    const channel = readCString(notice, 9);
     const bytes = Buffer.from(notice);
     bytes.writeInt32BE(from, 5);
     return [...this.#clients]
@@ -218,18 +223,18 @@ export class PgliteEngine implements DatabaseEngine {
       .map(([connection]) => ({ connection, bytes, tookUs: 0 }));
   }
 
-  #forget(): void {
+  #reset(): void {
     this.#clients.clear();
     this.#waiting = [];
     this.#copy = null;
     this.#holder = null;
     this.#isInTransaction = false;
-    this.#unnamedOf = null;
+    this.#unnamedOwner = null;
   }
 
   #query(sql: string, nowUs: number): Buffer {
-    this.#unnamedOf = null;
-    const { bytes } = this.#call<PgliteAnswer>({ call: 'run', bytes: message('Q', sql), nowUs });
+    this.#unnamedOwner = null;
+    const { bytes } = this.#call<PgliteResponse>({ call: 'run', bytes: message('Q', sql), nowUs });
     return Buffer.from(bytes);
   }
 
@@ -239,8 +244,8 @@ export class PgliteEngine implements DatabaseEngine {
 }
 
 /** Returns the offset of the prepared statement name in a message, or null if it has none. */
-function statementAt(one: Buffer): number | null {
-  switch (typeOf(one)) {
+function findStatementName(one: Buffer): number | null {
+  switch (getMessageType(one)) {
     case 'P':
       return 5;
     case 'B':
@@ -254,8 +259,8 @@ function statementAt(one: Buffer): number | null {
 }
 
 /** Prefixes the message's prepared statement name with the connection number. */
-function ownNames(one: Buffer, connection: number): Buffer {
-  const at = statementAt(one);
+function prefixStatementName(one: Buffer, connection: number): Buffer {
+  const at = findStatementName(one);
   if (at === null || one[at] === 0) return one;
   const renamed = Buffer.concat([
     one.subarray(0, at),

@@ -1,7 +1,7 @@
 import type { SuspectPeriod, UnsupportedFeature } from '../../../../sim/engine/limits.ts';
 import type { NodeHost } from '../../../../sim/engine/node-host.ts';
-import type { Asker, WaitObserver } from '../../steps/turns.ts';
-import { messagesIn, typeOf } from '../messages.ts';
+import type { DatabaseClient, WaitObserver } from '../../steps/query-scheduler.ts';
+import { splitMessages, getMessageType } from '../messages.ts';
 import type { PgliteEngine } from './engine.ts';
 
 const ADVICE = 'Set `server: true` to run a real PostgreSQL server.';
@@ -26,25 +26,22 @@ export class PgliteLimits implements WaitObserver {
     });
   }
 
-  onLongWait(client: Asker): void {
+  onLongWait(client: DatabaseClient): void {
     const { limits } = this.#host.simulation;
-    this.#waits.set(
-      client.id,
-      limits.suspect(this.#describeWait(client), this.#engine.longestWaitUs),
-    );
+    this.#waits.set(client.id, limits.suspect(this.#describeWait(client), this.#engine.maxWaitUs));
   }
 
-  onTimeout(client: Asker): void {
+  onTimeout(client: DatabaseClient): void {
     // After a fault, a real server can also keep a query waiting for the locks of a lost client.
     this.#host.simulation.limits.tolerate({ ...this.#describeWait(client), needsFault: true });
   }
 
-  onAnswer(client: Asker, bytes: Buffer): void {
+  onResponse(client: DatabaseClient, bytes: Buffer): void {
     const { limits, nowUs } = this.#host.simulation;
     const wait = this.#waits.get(client.id);
     if (wait !== undefined) wait.untilUs = nowUs;
     this.#waits.delete(client.id);
-    const error = messagesIn(bytes).find((one) => typeOf(one) === 'E');
+    const error = splitMessages(bytes).find((one) => getMessageType(one) === 'E');
     const extension = MISSING_EXTENSION.exec(error?.toString() ?? '')?.[1];
     if (extension === undefined) return;
     // Some ORMs try to create extensions and continue without them.
@@ -55,7 +52,7 @@ export class PgliteLimits implements WaitObserver {
     });
   }
 
-  #describeWait({ name }: Asker): UnsupportedFeature {
+  #describeWait({ name }: DatabaseClient): UnsupportedFeature {
     return {
       node: name,
       feature: 'concurrent sessions in PGlite',

@@ -7,8 +7,8 @@ import { gunzipSync, gzipSync } from 'node:zlib';
 
 import { EPOCH_MS } from '../../../../sim/engine/clock.ts';
 import { serveThread } from '../../../threads/serve-thread.ts';
-import { PgliteImage, type Emscripten } from './image.ts';
-import { Surroundings } from './simulated-globals.ts';
+import { PgliteSnapshot, type Emscripten } from './snapshot.ts';
+import { SimulatedGlobals } from './simulated-globals.ts';
 
 export type PgliteCall =
   /**
@@ -25,7 +25,7 @@ export type PgliteCall =
   | { readonly call: 'reset'; readonly seed: number; readonly nowUs: number }
   | { readonly call: 'run'; readonly bytes: Uint8Array; readonly nowUs: number };
 
-export interface PgliteAnswer {
+export interface PgliteResponse {
   readonly bytes: Uint8Array;
   readonly tookUs: number;
 }
@@ -45,9 +45,9 @@ type PgliteClass = { readonly defaultStartParams: readonly string[] } & (new (
 
 const LIBRARIES = ['uuid-ossp', 'pgcrypto', 'citext', 'pg_trgm', 'hstore'];
 
-const surroundings = new Surroundings(EPOCH_MS);
+const globals = new SimulatedGlobals(EPOCH_MS);
 let database: Pglite | null = null;
-let image: PgliteImage | null = null;
+let snapshot: PgliteSnapshot | null = null;
 
 async function start({
   package: file,
@@ -58,7 +58,7 @@ async function start({
   // Smaller buffers leave less memory to restore for each run.
   const startParams = [...PGlite.defaultStartParams, '-c', 'shared_buffers=4MB'];
   if (!existsSync(cache)) await initialise(PGlite, startParams, cache);
-  const extensions = extensionsBeside(file);
+  const extensions = loadExtensions(file);
   // Always load from the cache file, because a freshly initialised database has a different state.
   const loadDataDir = new Blob([gunzipSync(readFileSync(cache))]);
   database = new PGlite({ startParams, loadDataDir, extensions });
@@ -67,18 +67,18 @@ async function start({
   // snapshot is taken.
   await database.exec('do $$ begin perform 1; end $$');
   for (const name of LIBRARIES) await database.exec(`load '${name}'`);
-  surroundings.at(EPOCH_MS * 1_000);
+  globals.startBatch(EPOCH_MS * 1_000);
   if (schema !== '')
     await database.exec(schema).catch((error: unknown) => {
       throw new Error(`postgres({ schema }): ${(error as Error).message}`);
     });
   const [shown] = await database.exec('show server_version');
-  image = new PgliteImage(database.mod);
+  snapshot = new PgliteSnapshot(database.mod);
   return shown!.rows[0]!['server_version']!;
 }
 
 /** Loads the extensions that ORMs and schemas use most. Each one adds to the startup time. */
-function extensionsBeside(file: string): Record<string, unknown> {
+function loadExtensions(file: string): Record<string, unknown> {
   const contrib = createRequire(file);
   return Object.fromEntries(
     LIBRARIES.map((library) => {
@@ -105,10 +105,10 @@ async function initialise(
   renameSync(unfinished, cache);
 }
 
-function run(bytes: Uint8Array, nowUs: number): PgliteAnswer {
-  surroundings.at(nowUs);
-  const answer = database!.execProtocolRawSync(bytes);
-  return { bytes: answer.slice(), tookUs: surroundings.spentUs };
+function run(bytes: Uint8Array, nowUs: number): PgliteResponse {
+  globals.startBatch(nowUs);
+  const response = database!.execProtocolRawSync(bytes);
+  return { bytes: response.slice(), tookUs: globals.spentUs };
 }
 
 serveThread((request: PgliteCall) => {
@@ -116,10 +116,10 @@ serveThread((request: PgliteCall) => {
     case 'start':
       return start(request);
     case 'reset':
-      image!.putBack();
-      surroundings.seed(request.seed);
-      surroundings.at(request.nowUs);
-      image!.forgetRandom(() => surroundings.fills);
+      snapshot!.restore();
+      globals.seed(request.seed);
+      globals.startBatch(request.nowUs);
+      snapshot!.drainRandomBuffer(() => globals.fills);
       return undefined;
     case 'run':
       return run(request.bytes, request.nowUs);

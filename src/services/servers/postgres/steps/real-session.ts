@@ -1,7 +1,7 @@
 import { connect, type Socket } from 'node:net';
 import { join } from 'node:path';
 
-import { int32, message, messagesIn, typeOf } from '../messages.ts';
+import { int32, message, splitMessages, getMessageType } from '../messages.ts';
 
 /** Message types that end the response to one message of the extended query protocol. */
 const ENDS_ONE = /[123nTCIs]/;
@@ -10,10 +10,10 @@ const ENDS_ONE = /[123nTCIs]/;
 export class RealSession {
   readonly #socket: Socket;
   #received: Buffer = Buffer.alloc(0);
-  #answers: Buffer[] = [];
+  #responses: Buffer[] = [];
   #notices: Buffer[] = [];
-  #isAnswered: (answers: readonly Buffer[]) => boolean = endsReady;
-  #onAnswer: () => void = () => undefined;
+  #isComplete: (responses: readonly Buffer[]) => boolean = endsReady;
+  #onResponse: () => void = () => undefined;
   /**
    * How the current COPY FROM STDIN was started: `Q` for a simple query, and `S` for the extended
    * protocol.
@@ -21,7 +21,7 @@ export class RealSession {
   #copying: 'Q' | 'S' | null = null;
   /** Process ID of the backend. */
   pid = 0;
-  isAnswered = false;
+  hasResponse = false;
 
   private constructor(socket: Socket) {
     this.#socket = socket;
@@ -35,68 +35,68 @@ export class RealSession {
   static async open(folder: string): Promise<RealSession> {
     const session = new RealSession(connect(join(folder, '.s.PGSQL.5432')));
     const start = Buffer.from('user\0postgres\0database\0postgres\0\0');
-    await session.ask(Buffer.concat([int32(start.length + 8, 196_608), start]));
+    await session.request(Buffer.concat([int32(start.length + 8, 196_608), start]));
     return session;
   }
 
   /** Sends complete messages, of which the last expects a response. */
-  send(bytes: Buffer, asked: readonly Buffer[]): void {
-    const last = typeOf(asked.at(-1)!);
-    const wanted = asked.filter((one) => /[PBDEC]/.test(typeOf(one))).length;
+  send(bytes: Buffer, messages: readonly Buffer[]): void {
+    const last = getMessageType(messages.at(-1)!);
+    const expected = messages.filter((one) => /[PBDEC]/.test(getMessageType(one))).length;
     const isCopy = this.#copying === 'S' && /[cf]/.test(last);
     if (last === 'Q' || last === 'S') this.#copying = last;
-    this.#isAnswered =
+    this.#isComplete =
       last === 'H' || isCopy
-        ? (answers) =>
-            answers.filter((one) => ENDS_ONE.test(typeOf(one))).length >= (isCopy ? 1 : wanted) ||
-            answers.some((one) => typeOf(one) === 'E')
+        ? (responses) =>
+            responses.filter((one) => ENDS_ONE.test(getMessageType(one))).length >=
+              (isCopy ? 1 : expected) || responses.some((one) => getMessageType(one) === 'E')
         : endsReady;
-    this.isAnswered = false;
-    this.#answers = [];
+    this.hasResponse = false;
+    this.#responses = [];
     this.#socket.write(bytes);
   }
 
   /** Calls `listener` once the response is complete. */
-  whenAnswered(listener: () => void): void {
-    if (this.isAnswered) listener();
-    else this.#onAnswer = listener;
+  whenResponded(listener: () => void): void {
+    if (this.hasResponse) listener();
+    else this.#onResponse = listener;
   }
 
-  takeAnswer(): Buffer[] {
-    const answers = this.#answers;
-    this.#answers = [];
-    return answers;
+  takeResponse(): Buffer[] {
+    const responses = this.#responses;
+    this.#responses = [];
+    return responses;
   }
 
   /** Returns all notifications received so far. */
   async notices(): Promise<Buffer[]> {
     // An empty query makes the backend flush its pending notifications.
-    await this.ask(message('Q', ''));
+    await this.request(message('Q', ''));
     const notices = this.#notices;
     this.#notices = [];
     return notices;
   }
 
-  async ask(bytes: Buffer): Promise<Buffer[]> {
+  async request(bytes: Buffer): Promise<Buffer[]> {
     this.send(bytes, [message('S')]);
     await new Promise<void>((resolve) => {
-      this.whenAnswered(resolve);
+      this.whenResponded(resolve);
     });
-    return this.takeAnswer();
+    return this.takeResponse();
   }
 
   /** @throws Error with the server's error message. */
   async query(sql: string): Promise<Buffer[]> {
-    const answers = await this.ask(message('Q', sql));
-    const error = answers.find((one) => typeOf(one) === 'E');
+    const responses = await this.request(message('Q', sql));
+    const error = responses.find((one) => getMessageType(one) === 'E');
     if (error !== undefined)
       throw new Error(`postgres({ schema }): ${/\0M([^\0]*)/.exec(error.toString())![1]!}`);
-    return answers;
+    return responses;
   }
 
   /** Returns the first column of the first row, or null if there are no rows. */
   async value(sql: string): Promise<string | null> {
-    const row = (await this.query(sql)).find((one) => typeOf(one) === 'D');
+    const row = (await this.query(sql)).find((one) => getMessageType(one) === 'D');
     return row === undefined ? null : row.toString('utf8', 11, 11 + row.readInt32BE(7));
   }
 
@@ -106,22 +106,22 @@ export class RealSession {
 
   #take(chunk: Buffer): void {
     this.#received = Buffer.concat([this.#received, chunk]);
-    const whole = messagesIn(this.#received);
+    const whole = splitMessages(this.#received);
     this.#received = this.#received.subarray(whole.reduce((sum, one) => sum + one.length, 0));
-    for (const one of whole) if (typeOf(one) === 'K') this.pid = one.readInt32BE(5);
+    for (const one of whole) if (getMessageType(one) === 'K') this.pid = one.readInt32BE(5);
     // Notifications can arrive at any time, so they are kept apart from responses.
-    this.#notices.push(...whole.filter((one) => typeOf(one) === 'A'));
-    this.#answers.push(...whole.filter((one) => typeOf(one) !== 'A'));
-    if (this.isAnswered || !this.#isAnswered(this.#answers)) return;
-    this.isAnswered = true;
-    const listener = this.#onAnswer;
-    this.#onAnswer = () => undefined;
+    this.#notices.push(...whole.filter((one) => getMessageType(one) === 'A'));
+    this.#responses.push(...whole.filter((one) => getMessageType(one) !== 'A'));
+    if (this.hasResponse || !this.#isComplete(this.#responses)) return;
+    this.hasResponse = true;
+    const listener = this.#onResponse;
+    this.#onResponse = () => undefined;
     listener();
   }
 }
 
 /** Returns true if the last message is ReadyForQuery or CopyInResponse. */
-function endsReady(answers: readonly Buffer[]): boolean {
-  const last = answers.at(-1);
-  return last !== undefined && /[ZG]/.test(typeOf(last));
+function endsReady(responses: readonly Buffer[]): boolean {
+  const last = responses.at(-1);
+  return last !== undefined && /[ZG]/.test(getMessageType(last));
 }

@@ -14,22 +14,22 @@ const DEBIAN = '/usr/lib/postgresql';
  * else one on the PATH.
  * @throws NotInstalledError with the command that installs PostgreSQL.
  */
-export function findPrograms(given: string | true): string {
+export function findPrograms(directory: string | true): string {
   const newest = existsSync(DEBIAN)
     ? readdirSync(DEBIAN).sort((a, b) => Number(b) - Number(a))
     : [];
   const folders =
-    given === true
+    directory === true
       ? [
           ...newest.map((version) => join(DEBIAN, version, 'bin')),
           ...(process.env['PATH'] ?? '').split(delimiter),
         ]
-      : [given];
+      : [directory];
   const found = folders.find((folder) =>
     ['initdb', 'postgres'].every((name) => existsSync(join(folder, name))),
   );
   if (found !== undefined) return found;
-  const where = given === true ? '' : ` in ${given}`;
+  const where = directory === true ? '' : ` in ${directory}`;
   throw new NotInstalledError(
     `postgres({ server }) could not find the initdb and postgres binaries${where}. Install them with: sudo apt-get install postgresql`,
   );

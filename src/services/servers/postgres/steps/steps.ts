@@ -1,9 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import type { ServerSteps, Step, StepAnswer } from '../../steps/serve-steps.ts';
-import { message, messagesIn, sqlOf, typeOf } from '../messages.ts';
-import type { RunningServer } from './own-server.ts';
+import type { ServerSteps, Step, StepResponse } from '../../steps/serve-steps.ts';
+import { message, splitMessages, getSql, getMessageType } from '../messages.ts';
+import type { RunningServer } from './embedded-server.ts';
 import { RealSession } from './real-session.ts';
 import { withSimulatedTime } from './simulated-functions.ts';
 
@@ -28,7 +28,7 @@ const PROCESS = /(?<=[Pp]rocess )\d+/g;
  * for a lock. Waiting backends are suspended and later resumed one at a time, so that they cannot
  * race for a released lock.
  */
-export class Steps implements ServerSteps {
+export class PostgresStepper implements ServerSteps {
   readonly #server: RunningServer;
   readonly #seed: number;
   readonly #clients = new Map<number, Client>();
@@ -50,7 +50,7 @@ export class Steps implements ServerSteps {
 
   /** Resumes all suspended backends, so that the server can shut down. */
   end(): void {
-    for (const client of this.#clients.values()) this.#goOn(client);
+    for (const client of this.#clients.values()) this.#resume(client);
   }
 
   async open(connection: number, nowUs: number): Promise<void> {
@@ -64,83 +64,83 @@ export class Steps implements ServerSteps {
       listens: false,
     };
     this.#clients.set(connection, client);
-    this.#tellTime(client, nowUs);
+    this.#writeTime(client, nowUs);
     await session.query(`select setseed(${((this.#seed + connection) % 1_000_003) / 1_000_003})`);
   }
 
   async run(connection: number, bytes: Uint8Array, nowUs: number): Promise<Step> {
     const client = this.#clients.get(connection)!;
-    const messages = messagesIn(Buffer.from(bytes)).map(inSimulatedTime);
-    client.listens ||= messages.some((one) => /listen/i.test(sqlOf(one)));
+    const messages = splitMessages(Buffer.from(bytes)).map(inSimulatedTime);
+    client.listens ||= messages.some((one) => /listen/i.test(getSql(one)));
     if (!client.isInTransaction) client.beganUs = nowUs;
-    this.#tellTime(client, nowUs);
+    this.#writeTime(client, nowUs);
     client.session.send(Buffer.concat(messages), messages);
-    const answers = await this.#settle(connection, client);
-    return this.#after(answers);
+    const responses = await this.#settle(connection, client);
+    return this.#finishStep(responses);
   }
 
   async close(connection: number): Promise<Step> {
     const client = this.#clients.get(connection);
-    if (client === undefined) return this.#after([]);
+    if (client === undefined) return this.#finishStep([]);
     this.#clients.delete(connection);
-    await this.#leave(client);
-    return this.#after([]);
+    await this.#disconnect(client);
+    return this.#finishStep([]);
   }
 
   async closeAll(): Promise<void> {
     const clients = [...this.#clients.values()];
     this.#clients.clear();
-    for (const client of clients) await this.#leave(client);
+    for (const client of clients) await this.#disconnect(client);
   }
 
   /** Cancels a waiting query, which the server then fails with an error. */
   async cancel(connection: number): Promise<Step> {
     const client = this.#clients.get(connection);
-    if (client?.isStopped !== true) return this.#after([]);
+    if (client?.isStopped !== true) return this.#finishStep([]);
     await this.#monitor!.query(`select pg_cancel_backend(${client.session.pid})`);
-    this.#goOn(client);
+    this.#resume(client);
     await new Promise<void>((resolve) => {
-      client.session.whenAnswered(resolve);
+      client.session.whenResponded(resolve);
     });
-    return this.#after([this.#answerOf(connection, client)]);
+    return this.#finishStep([this.#takeResponse(connection, client)]);
   }
 
   /**
    * Resumes the backends whose locks were granted, one at a time, until none can proceed. Then
    * collects notifications.
    */
-  async #after(first: readonly StepAnswer[]): Promise<Step> {
-    const answers = [...first];
-    for (let goesOn = true; goesOn;) {
-      goesOn = false;
+  async #finishStep(first: readonly StepResponse[]): Promise<Step> {
+    const responses = [...first];
+    for (let hasProgressed = true; hasProgressed;) {
+      hasProgressed = false;
       for (const [connection, client] of this.#clients) {
         if (!client.isStopped || (await this.#isBlocked(client))) continue;
-        this.#goOn(client);
-        answers.push(...(await this.#settle(connection, client)));
-        goesOn = true;
+        this.#resume(client);
+        responses.push(...(await this.#settle(connection, client)));
+        hasProgressed = true;
       }
     }
     for (const [connection, client] of this.#clients)
       if (client.listens && !client.isStopped && !client.isInTransaction) {
-        const told = await client.session.notices();
-        if (told.length > 0)
-          answers.push({ connection, bytes: Buffer.concat(told.map(withoutProcess)) });
+        const notifications = await client.session.notices();
+        if (notifications.length > 0)
+          responses.push({ connection, bytes: Buffer.concat(notifications.map(scrubProcessIds)) });
       }
     const waits = [...this.#clients]
       .filter(([, { isStopped }]) => isStopped)
       .map(([connection, { holder }]) => [connection, holder] as const);
-    return { answers, waits };
+    return { responses, waits };
   }
 
   /** Waits until the request has a response or is blocked on a lock. */
-  async #settle(connection: number, client: Client): Promise<StepAnswer[]> {
+  async #settle(connection: number, client: Client): Promise<StepResponse[]> {
     const { session } = client;
     await new Promise<void>((resolve) => {
-      session.whenAnswered(resolve);
+      session.whenResponded(resolve);
       this.#waiting.set(session.pid, resolve);
     });
     this.#waiting.delete(session.pid);
-    if (session.isAnswered) return [this.#answerOf(connection, client)];
+    if (session.hasResponse) return [this.#takeResponse(connection, client)];
     process.kill(session.pid, 'SIGSTOP');
     client.isStopped = true;
     await this.#isBlocked(client);
@@ -157,29 +157,29 @@ export class Steps implements ServerSteps {
     return true;
   }
 
-  #answerOf(connection: number, client: Client): StepAnswer {
-    const answers = client.session.takeAnswer();
-    const last = answers.at(-1);
-    if (last !== undefined && typeOf(last) === 'Z')
+  #takeResponse(connection: number, client: Client): StepResponse {
+    const responses = client.session.takeResponse();
+    const last = responses.at(-1);
+    if (last !== undefined && getMessageType(last) === 'Z')
       client.isInTransaction = last[5] !== 'I'.charCodeAt(0);
-    return { connection, bytes: Buffer.concat(answers.map(withoutProcess)) };
+    return { connection, bytes: Buffer.concat(responses.map(scrubProcessIds)) };
   }
 
-  async #leave(client: Client): Promise<void> {
+  async #disconnect(client: Client): Promise<void> {
     const { session } = client;
     await this.#monitor!.query(`select pg_terminate_backend(${session.pid})`);
-    this.#goOn(client);
+    this.#resume(client);
     session.close();
-    const isThere = `select 1 from pg_stat_activity where pid = ${session.pid}`;
-    while ((await this.#monitor!.value(isThere)) !== null);
+    const existsQuery = `select 1 from pg_stat_activity where pid = ${session.pid}`;
+    while ((await this.#monitor!.value(existsQuery)) !== null);
   }
 
-  #goOn(client: Client): void {
+  #resume(client: Client): void {
     if (client.isStopped) process.kill(client.session.pid, 'SIGCONT');
     client.isStopped = false;
   }
 
-  #tellTime({ session, beganUs }: Client, nowUs: number): void {
+  #writeTime({ session, beganUs }: Client, nowUs: number): void {
     const lines = [beganUs, nowUs].map((us) => {
       const ms = Math.floor(us / 1_000);
       const rest = String(us - ms * 1_000).padStart(3, '0');
@@ -190,10 +190,10 @@ export class Steps implements ServerSteps {
 }
 
 function inSimulatedTime(one: Buffer): Buffer {
-  const sql = sqlOf(one);
+  const sql = getSql(one);
   const changed = withSimulatedTime(sql);
   if (changed === sql) return one;
-  if (typeOf(one) === 'Q') return message('Q', changed);
+  if (getMessageType(one) === 'Q') return message('Q', changed);
   const end = one.indexOf(0, 5) + 1;
   return message(
     'P',
@@ -203,13 +203,13 @@ function inSimulatedTime(one: Buffer): Buffer {
   );
 }
 
-function withoutProcess(one: Buffer): Buffer {
-  if (typeOf(one) === 'A') {
+function scrubProcessIds(one: Buffer): Buffer {
+  if (getMessageType(one) === 'A') {
     const notice = Buffer.from(one);
     notice.writeInt32BE(0, 5);
     return notice;
   }
-  if (typeOf(one) !== 'E' && typeOf(one) !== 'N') return one;
+  if (getMessageType(one) !== 'E' && getMessageType(one) !== 'N') return one;
   const text = one.toString('latin1', 5);
-  return message(typeOf(one), Buffer.from(text.replaceAll(PROCESS, '0'), 'latin1'));
+  return message(getMessageType(one), Buffer.from(text.replaceAll(PROCESS, '0'), 'latin1'));
 }

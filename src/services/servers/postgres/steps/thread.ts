@@ -1,6 +1,6 @@
 import { serveSteps } from '../../steps/serve-steps.ts';
-import { OwnServer } from './own-server.ts';
-import { Steps } from './steps.ts';
+import { EmbeddedServer } from './embedded-server.ts';
+import { PostgresStepper } from './steps.ts';
 
 /** `programs` is the directory that contains `initdb` and `postgres`. */
 export interface PostgresStart {
@@ -9,12 +9,12 @@ export interface PostgresStart {
   readonly schema: string;
 }
 
-let server: OwnServer | null = null;
+let server: EmbeddedServer | null = null;
 
 serveSteps(
   ({ programs, schema }: PostgresStart) => {
-    server = new OwnServer(programs);
+    server = new EmbeddedServer(programs);
     return server.prepare(schema);
   },
-  async (seed) => new Steps(await server!.restart(), seed),
+  async (seed) => new PostgresStepper(await server!.restart(), seed),
 );

@@ -1,4 +1,5 @@
-// Uses the parts of `fs` that differ between releases. The output must be the same under Node.js and as a service.
+// Uses the parts of `fs` that differ between releases. The output must be the same under Node.js
+// and as a service.
 import fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';

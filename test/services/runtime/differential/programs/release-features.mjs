@@ -1,4 +1,5 @@
-// Library code that only some Node.js releases have, or that calls other native functions in each of them.
+// Library code that only some Node.js releases have, or that calls other native functions in each
+// of them.
 import dns from 'node:dns/promises';
 import { once } from 'node:events';
 import http from 'node:http';

@@ -26,7 +26,8 @@ export function print(...values) {
 
 /**
  * All certificates are for `key` and valid from 2020 to 2120, except `expired`. `root` issued them,
- * except `indirect` (by `intermediate`) and `mallory` (self-signed). `alice` and `mallory` are for clients.
+ * except `indirect` (by `intermediate`) and `mallory` (self-signed). `alice` and `mallory` are for
+ * clients.
  */
 export function readPem(name) {
   return readFileSync(new URL(`certificates/${name}.pem`, import.meta.url), 'utf8');

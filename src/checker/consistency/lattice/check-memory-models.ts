@@ -1,0 +1,139 @@
+import { CausalOrder } from '../causal/causal-models.ts';
+import type { Memory } from '../causal/memory.ts';
+import { checkCausalMemory, checkPram } from '../causal/process-view.ts';
+import { resolveReads, dropAmbiguousReads, type Execution } from '../causal/reads-from.ts';
+import type { Violation } from '../causal/violation.ts';
+import { checkSessionGuarantee } from '../session/session-guarantees.ts';
+import type { SessionGuarantee } from '../session/visibility-path.ts';
+
+/**
+ * The shared-memory models that can be checked in polynomial time once the reads-from relation is
+ * known.
+ */
+export type MemoryModel = 'CC' | 'CCv' | 'CM' | 'PRAM' | SessionGuarantee;
+
+export type MemoryOutcome =
+  | { readonly verdict: 'holds'; readonly execution: Execution; readonly tried: number }
+  | {
+      readonly verdict: 'violated';
+      readonly execution: Execution;
+      readonly violation: Violation;
+      /**
+       * The number of reads-from relations that were refuted. It is 1 if all written values are
+       * distinct.
+       */
+      readonly tried: number;
+    }
+  | { readonly verdict: 'inconclusive'; readonly tried: number; readonly ambiguousStep: number };
+
+/**
+ * The default budget for enumerating reads-from relations when values repeat, in steps summed over
+ * all attempts.
+ */
+const DEFAULT_PAIRING_WORK = 2_000_000;
+
+/**
+ * Checks all `models` together and shares their intermediate results. A verdict that follows from
+ * another one is not recomputed, unless `independently` is set to test the implications.
+ */
+export function checkMemoryModels(
+  memory: Memory,
+  models: readonly MemoryModel[],
+  pairingWork = DEFAULT_PAIRING_WORK,
+  independently = false,
+): Map<MemoryModel, MemoryOutcome> {
+  const outcomes = new Map<MemoryModel, MemoryOutcome>();
+  const resolution = resolveReads(memory);
+  if (resolution.kind === 'unique') {
+    const checker = new ExecutionChecker(resolution.execution, models, independently);
+    for (const model of models) outcomes.set(model, toOutcome(checker, model, 1));
+    return outcomes;
+  }
+  const certain = resolveReads(dropAmbiguousReads(memory));
+  if (certain.kind === 'unique') {
+    const checker = new ExecutionChecker(certain.execution, models, independently);
+    for (const model of models) {
+      const result = toOutcome(checker, model, 1);
+      if (result.verdict === 'violated') outcomes.set(model, result);
+    }
+    if (outcomes.size === models.length) return outcomes;
+  }
+  const refuted = new Map<MemoryModel, MemoryOutcome>();
+  let tried = 0;
+  for (const execution of resolution.executions) {
+    tried += 1;
+    const checker = new ExecutionChecker(execution, models, independently);
+    for (const model of models) {
+      if (outcomes.has(model)) continue;
+      const result = toOutcome(checker, model, tried);
+      (result.verdict === 'holds' ? outcomes : refuted).set(model, result);
+    }
+    if (outcomes.size === models.length) return outcomes;
+    if (tried * (memory.steps + 1) >= pairingWork) {
+      for (const model of models)
+        if (!outcomes.has(model))
+          outcomes.set(model, { verdict: 'inconclusive', tried, ambiguousStep: resolution.step });
+      return outcomes;
+    }
+  }
+  for (const [model, result] of refuted) if (!outcomes.has(model)) outcomes.set(model, result);
+  return outcomes;
+}
+
+function toOutcome(checker: ExecutionChecker, model: MemoryModel, tried: number): MemoryOutcome {
+  const { execution } = checker;
+  const violation = checker.violation(model);
+  return violation === undefined
+    ? { verdict: 'holds', execution, tried }
+    : { verdict: 'violated', execution, violation, tried };
+}
+
+/** Checks one execution against several models, computing the causal order only once. */
+class ExecutionChecker {
+  readonly execution: Execution;
+  /**
+   * The requested models, whose verdicts may imply each other. Empty if each is checked
+   * independently.
+   */
+  readonly #others: readonly MemoryModel[];
+  readonly #known = new Map<MemoryModel, Violation | undefined>();
+  #causal: CausalOrder | undefined;
+
+  constructor(execution: Execution, requested: readonly MemoryModel[], independently: boolean) {
+    this.execution = execution;
+    this.#others = independently ? [] : requested;
+  }
+
+  violation(model: MemoryModel): Violation | undefined {
+    if (!this.#known.has(model)) this.#known.set(model, this.#check(model));
+    return this.#known.get(model);
+  }
+
+  #check(model: MemoryModel): Violation | undefined {
+    switch (model) {
+      case 'CC':
+        return this.#order.checkWeakCausal();
+      case 'CCv':
+        return this.violation('CC') ?? this.#order.checkConvergence();
+      case 'CM':
+        return this.violation('CC') ?? checkCausalMemory(this.#order);
+      case 'PRAM':
+        return this.#holds('CM') ? undefined : checkPram(this.execution);
+      case 'read-your-writes':
+      case 'monotonic-reads':
+      case 'monotonic-writes':
+      case 'writes-follow-reads':
+        // CCv gives one global write order, which also serves as the order for each session.
+        return this.#holds('CCv') ? undefined : checkSessionGuarantee(this.execution, model);
+    }
+  }
+
+  #holds(stronger: MemoryModel): boolean {
+    return this.#others.includes(stronger) && this.violation(stronger) === undefined;
+  }
+
+  get #order(): CausalOrder {
+    this.#causal ??= new CausalOrder(this.execution);
+    return this.#causal;
+  }
+}

@@ -1,0 +1,56 @@
+import { NEVER, OK, type History } from '../../history/history.ts';
+import { ABSENT, NULL_VALUE } from '../../history/value-table.ts';
+import { READS } from './independent-keys.ts';
+import type { NormalizedHistory } from './read-values.ts';
+
+const WRITES: readonly string[] = ['write', 'put', 'w', 'set'];
+
+/**
+ * Lists the assumptions that the verdict depends on. `history` must already have the dialect in
+ * which it is checked.
+ */
+export function listAssumptions(reading: NormalizedHistory, history: History): string[] {
+  const ignored = findIgnoredNilRead(history);
+  if (ignored === undefined) return [...reading.assumptions];
+  const { write, read } = ignored;
+  return [
+    ...reading.assumptions,
+    `#${read} returned nil after #${write} had written a value. Reads of nil are ignored, as in Jepsen's checker. ` +
+      'If nil means that the value was missing, pass --nil-read value (nilRead: "value").',
+  ];
+}
+
+/**
+ * Finds the first ignored read of nil that started after a write had completed. Nil is not
+ * suspicious before the first write, or in a history that writes nil or deletes.
+ */
+function findIgnoredNilRead({
+  columns,
+  dialect,
+  length,
+}: History): { write: number; read: number } | undefined {
+  if (dialect.nilRead !== 'unknown') return undefined;
+  const kinds = columns.functions.map((f) => (READS.includes(f) ? 1 : WRITES.includes(f) ? 2 : 0));
+  if (!columns.functions.every((f, index) => kinds[index] !== 0 || f === 'cas')) return undefined;
+  /** For each key, the write that completed first. */
+  const written = new Map<number, number>();
+  for (let index = 0; index < length; index++) {
+    if (kinds[columns.f[index]!] !== 2) continue;
+    const value = columns.input[index]!;
+    if (value === NULL_VALUE || value === ABSENT) return undefined;
+    if (columns.status[index] !== OK) continue;
+    const key = columns.key[index]!;
+    const ended = columns.complete[index]!;
+    if (ended < columns.complete[written.get(key) ?? -1]! || !written.has(key))
+      written.set(key, index);
+  }
+  for (let read = 0; read < length; read++) {
+    if (kinds[columns.f[read]!] !== 1 || columns.status[read] !== OK) continue;
+    const result = columns.output[read]!;
+    if (result !== NULL_VALUE && result !== ABSENT) continue;
+    const write = written.get(columns.key[read]!);
+    if (write !== undefined && (columns.complete[write] ?? NEVER) < columns.invoke[read]!)
+      return { write, read };
+  }
+  return undefined;
+}

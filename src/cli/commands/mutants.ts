@@ -1,0 +1,104 @@
+import { readSubject } from '../../search/documents/document.ts';
+import { SEARCH_STRATEGIES, type SearchStrategy } from '../../search/mutants/bug-search.ts';
+import { runMutationTests } from '../../search/mutants/mutation-testing.ts';
+import { formatStrategiesTable } from '../../bench/text/strategies-table.ts';
+import {
+  isFound,
+  formatKillTable,
+  serializeMutationResults,
+} from '../../report/campaign/kill-table.ts';
+import { PROTOCOLS } from '../../scenario/registry.ts';
+import { describeReplacedWorkers } from '../../report/campaign/campaign-notes.ts';
+import { CommandError, EXIT } from '../io/exit-codes.ts';
+import { listAllScenarios, readText } from '../inputs/find-scenarios.ts';
+import { print, printLines, getStdoutStyle, printStderr } from '../io/output.ts';
+import { resolveProtocolNames } from '../inputs/user-code.ts';
+import { ProgressPrinter } from '../io/progress.ts';
+import { writeBetweenMarkers } from '../runs/scenario-files.ts';
+import { catchSignals } from '../io/signals.ts';
+
+export interface MutantsCommandOptions {
+  readonly budget: number;
+  readonly repeats: number;
+  readonly bug?: readonly string[];
+  readonly strategy: readonly string[];
+  readonly compare?: boolean;
+  readonly state?: string;
+  readonly docs?: string;
+  readonly blackBox: boolean;
+  readonly swarm: boolean;
+  readonly setups?: boolean;
+  readonly workers?: number;
+  readonly json?: boolean;
+  readonly color?: boolean;
+  readonly ascii?: boolean;
+}
+
+const STRATEGIES: readonly string[] = SEARCH_STRATEGIES;
+/** `directed` is left out of the comparison, because it is given the setup that each bug needs. */
+const COMPARED: readonly string[] = ['random', 'pct', 'guided', 'exhaustive'];
+
+/**
+ * Implements `splitbrain mutants`. The exit code is 1 if the correct code raises a false alarm, and
+ * 2 if a bug is not found within the budget.
+ */
+export async function mutantsCommand(
+  names: readonly string[],
+  options: MutantsCommandOptions,
+): Promise<number> {
+  for (const strategy of options.strategy)
+    if (!STRATEGIES.includes(strategy))
+      throw new CommandError(`--strategy ${strategy}: expected ${STRATEGIES.join(', ')}`);
+  if (options.budget === 0 || options.repeats === 0)
+    throw new CommandError('--budget and --repeats: expected at least 1');
+  const strategies = options.compare === true ? COMPARED : options.strategy;
+  const subjects = loadAllSubjects();
+  const signals = catchSignals();
+  const progress = new ProgressPrinter('auto', options.json === true);
+  const startMs = performance.now();
+  const result = await runMutationTests({
+    protocols: PROTOCOLS,
+    names: names.flatMap((name) => resolveProtocolNames(name)),
+    bugs: options.bug ?? [],
+    subjects,
+    budget: options.budget,
+    repeats: options.repeats,
+    strategies: strategies as SearchStrategy[],
+    stateFile: options.state ?? null,
+    blackBox: options.blackBox,
+    swarm: options.swarm,
+    setups: options.setups ?? false,
+    workers: options.workers ?? null,
+    signal: signals.signal,
+    onProgress: (done, total) => {
+      const seconds = Math.round((performance.now() - startMs) / 1_000);
+      progress.show(`mutants: ${done} of ${total} searches in ${seconds} s`);
+    },
+  });
+  progress.clear();
+  signals.release();
+  if (options.docs !== undefined && !result.interrupted)
+    writeBetweenMarkers(options.docs, formatStrategiesTable(result, options));
+  if (options.json === true) print(JSON.stringify(serializeMutationResults(result), null, 2));
+  else printLines(formatKillTable(result, getStdoutStyle(options)));
+  if (result.replacedWorkers > 0)
+    printStderr(`note: ${describeReplacedWorkers(result.replacedWorkers)}`);
+  if (result.interrupted) {
+    printStderr('interrupted: the table shows only the finished searches');
+    return signals.exitCode();
+  }
+  if (result.correct.falseAlarms > 0) return EXIT.violated;
+  return result.bugs.every(isFound) && result.abortedSearches === 0 ? EXIT.ok : EXIT.inconclusive;
+}
+
+/** Loads every scenario. Invalid files are skipped, because other commands report them. */
+function loadAllSubjects(): ReturnType<typeof readSubject>[] {
+  return listAllScenarios().flatMap(({ file }) => {
+    try {
+      return [readSubject(readText(file), file)];
+    } catch (error) {
+      if ((error as Error).name !== 'ScenarioError') throw error;
+      return [];
+    }
+  });
+}

@@ -1,0 +1,55 @@
+import type { ScenarioDocument } from '../../search/documents/document.ts';
+import type { CampaignResult } from '../../search/campaign/campaign.ts';
+import { listBuckets, type Bucket } from '../../search/campaign/tally.ts';
+import { runScenarioAsync, type BlockingRunner } from '../../scenario/run/run.ts';
+import type { Background } from '../background/background.ts';
+import { toSubjectData } from '../background/jobs.ts';
+import { loadScenario, readText } from '../inputs/find-scenarios.ts';
+import { writeRunFolder } from './run-folder.ts';
+import { writeResolved } from './scenario-files.ts';
+
+/** The failing run that a campaign saved, and its folder. */
+export interface SavedFailure {
+  readonly scenario: string;
+  readonly seed: string;
+  readonly folder: string;
+}
+
+/**
+ * Reruns the failure in a campaign's largest bucket and saves it as `last-failed`. Returns null if
+ * nothing failed or the user interrupted it.
+ * @throws CommandError if the files cannot be written.
+ */
+export async function saveFailure(
+  result: CampaignResult,
+  background: Background,
+  shouldContinue: () => boolean,
+  hold: BlockingRunner,
+): Promise<SavedFailure | null> {
+  const [bucket] = listBuckets(result.tally);
+  if (bucket === undefined) return null;
+  const { scenario, seed } = bucket;
+  const { plan, subjects } = result;
+  let { file } = subjects.find(({ document }) => document.name === scenario)!;
+  // The run folder must contain the scenario that the seed generated, not the file it was based on.
+  if (plan.swarm || plan.strategy !== 'random') {
+    const document = await generateBucketScenario(result, bucket, background);
+    if (document === null) return null;
+    file = writeResolved(document);
+  }
+  const run = await runScenarioAsync(loadScenario(file), { seed }, shouldContinue, hold);
+  if (run === null) return null;
+  return { scenario, seed, folder: writeRunFolder(run, readText(file)) };
+}
+
+/** Returns the scenario that a bucket's seed generates, or null if a signal arrives first. */
+export async function generateBucketScenario(
+  { subjects, plan }: CampaignResult,
+  { scenario, seed }: Bucket,
+  background: Background,
+): Promise<ScenarioDocument | null> {
+  const subject = subjects.find(({ document }) => document.name === scenario)!;
+  const input = { subject: toSubjectData(subject), seed, plan };
+  const end = await background.run('draw', input, { timeMs: null });
+  return end.ended === 'done' ? { ...end.value, seed } : null;
+}

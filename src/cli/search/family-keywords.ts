@@ -1,0 +1,21 @@
+/** Extra search keywords for each folder of scenarios. */
+export const FAMILY_KEYWORDS: Readonly<Record<string, string>> = {
+  commit: 'two-phase commit 2pc xa atomic distributed transaction coordinator participant',
+  defaults: 'defaults nemesis',
+  etcd: 'distributed lock lease',
+  load: 'high concurrency overload traffic cache database tiers',
+  messaging: 'message queue mq broker transactional outbox producer consumer eventual',
+  'multi-paxos': 'paxos consensus replicated log',
+  notification: 'best effort notification webhook callback retry schedule',
+  'paxos-commit': 'paxos atomic commit distributed transaction',
+  percolator: 'distributed transaction snapshot isolation tidb timestamp oracle',
+  raft: 'consensus leader election replicated log',
+  redlock: 'redis distributed lock redisson',
+  replication: 'replica copy failover consistency store database redis mysql cassandra regions',
+  saga: 'distributed transaction compensation seata',
+  shootout: 'comparison cost distributed transaction',
+  stores: 'matrix smallest run consistency level replica copy',
+  tcc: 'try confirm cancel distributed transaction compensation seata',
+  'three-phase': 'three-phase commit 3pc distributed transaction coordinator',
+  zookeeper: 'distributed lock session watch ephemeral curator',
+};

@@ -1,0 +1,27 @@
+import type { NodeEnv } from '../../sim/engine/env.ts';
+import type { NodeHost } from '../../sim/engine/node-host.ts';
+import type { SimulatedTcp } from '../../sim/tcp/simulated-tcp.ts';
+import type { TcpMachine } from '../../sim/tcp/tcp-machine.ts';
+
+/**
+ * The context of a simulated process that the bindings need. `src/services/runtime` implements it.
+ */
+export interface BindingContext {
+  readonly env: NodeEnv;
+  readonly host: NodeHost;
+  readonly network: SimulatedTcp;
+  readonly tcp: TcpMachine;
+  /**
+   * Finds the line of user code that started the current operation. Null when lines are not
+   * recorded.
+   */
+  readonly callSites: { now(): string | null } | null;
+  /** Returns the line of user code that is running now, whether or not lines are recorded. */
+  findUserLine(): string | null;
+  /** True once the process has ended. */
+  readonly hasEnded: boolean;
+  /** Reports a host name or an address that no node has. */
+  onUnknownHost(host: string): void;
+  /** Registers a reset for when the process is reused in another run. */
+  onReuse(reset: () => void): void;
+}

@@ -1,0 +1,52 @@
+import type { NodeId } from '../../../../sim/engine/env.ts';
+import type { FactOrText } from '../../../../checker/verdict/fact.ts';
+import { createViolation } from '../../../kit/violations.ts';
+import { describeCommand } from '../../key-value/index.ts';
+import type { ReportViolation } from '../../../kit/protocol.ts';
+import { describeEntry, type Entry } from '../entry.ts';
+
+/**
+ * Reports only the first violation of each invariant, because later ones are usually its
+ * consequences.
+ */
+export class ViolationReporter {
+  readonly #report: ReportViolation;
+  readonly #nameOf: (id: NodeId) => string;
+  readonly #describe: (command: unknown) => string;
+  readonly #reported = new Set<string>();
+
+  /** `describe` formats a command for messages. */
+  constructor(
+    report: ReportViolation,
+    nameOf: (id: NodeId) => string,
+    describe: (command: unknown) => string = describeCommand,
+  ) {
+    this.#report = report;
+    this.#nameOf = nameOf;
+    this.#describe = describe;
+  }
+
+  /** Formats the content of an entry. */
+  text(entry: Entry): string {
+    return describeEntry(entry, this.#describe);
+  }
+
+  name(id: NodeId | null): string {
+    return id === null ? 'nobody' : this.#nameOf(id);
+  }
+
+  names(ids: readonly NodeId[]): string {
+    return ids.length === 0 ? 'nobody' : ids.map(this.#nameOf).join(' ');
+  }
+
+  violated(
+    invariant: string,
+    nodes: readonly NodeId[],
+    message: FactOrText,
+    reasons: readonly FactOrText[],
+  ): void {
+    if (this.#reported.has(invariant)) return;
+    this.#reported.add(invariant);
+    this.#report(createViolation(invariant, nodes, message, reasons));
+  }
+}

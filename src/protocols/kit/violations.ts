@@ -1,0 +1,84 @@
+import type { NodeId } from '../../sim/engine/env.ts';
+import {
+  toFact,
+  factText,
+  type Anomaly,
+  type Fact,
+  type FactOrText,
+} from '../../checker/verdict/fact.ts';
+import type { InvariantViolation, ReportViolation } from './protocol.ts';
+
+/**
+ * Creates a violation of an invariant. `message` states what happened, and `evidence` has one fact
+ * per line.
+ */
+export function createViolation(
+  invariant: string,
+  nodes: readonly NodeId[],
+  message: FactOrText,
+  evidence: readonly FactOrText[] = [],
+): InvariantViolation {
+  const { template, parameters } = toFact(message);
+  return new LazyViolation(
+    invariant,
+    nodes,
+    { template, parameters, kind: invariant },
+    evidence.map(toFact),
+  );
+}
+
+/** Formats its text lazily, because pending work is listed often and is usually only counted. */
+class LazyViolation implements InvariantViolation {
+  readonly invariant: string;
+  readonly nodes: readonly NodeId[];
+  readonly anomaly: Anomaly;
+  readonly reasons: readonly Fact[];
+
+  constructor(
+    invariant: string,
+    nodes: readonly NodeId[],
+    anomaly: Anomaly,
+    reasons: readonly Fact[],
+  ) {
+    this.invariant = invariant;
+    this.nodes = nodes;
+    this.anomaly = anomaly;
+    this.reasons = reasons;
+  }
+
+  get sentence(): string {
+    return factText(this.anomaly);
+  }
+
+  get because(): readonly string[] {
+    return this.reasons.map(factText);
+  }
+}
+
+/** Reports only the first violation of each invariant. Later ones are usually its consequences. */
+export class ViolationReporter {
+  readonly #report: ReportViolation;
+  readonly #nameOf: (id: NodeId) => string;
+  readonly #reported = new Set<string>();
+
+  constructor(report: ReportViolation, nameOf: (id: NodeId) => string) {
+    this.#report = report;
+    this.#nameOf = nameOf;
+  }
+
+  name(id: NodeId): string {
+    return this.#nameOf(id);
+  }
+
+  /** Reports a violation. Takes the same arguments as {@link createViolation}. */
+  violated(
+    invariant: string,
+    nodes: readonly NodeId[],
+    message: FactOrText,
+    evidence: readonly FactOrText[] = [],
+  ): void {
+    if (this.#reported.has(invariant)) return;
+    this.#reported.add(invariant);
+    this.#report(createViolation(invariant, nodes, message, evidence));
+  }
+}

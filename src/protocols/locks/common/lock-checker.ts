@@ -1,0 +1,325 @@
+import type { NodeId } from '../../../sim/engine/env.ts';
+import { fact } from '../../../checker/verdict/fact.ts';
+import { createViolation } from '../../kit/violations.ts';
+import type { ArrivedWrite, HeldLockSpan, LockTimeline } from '../../kit/lock-timeline.ts';
+import type { ReportViolation } from '../../kit/protocol.ts';
+import type { ResourceRead, ResourceWrite } from './resource-messages.ts';
+
+/** A lock that a client has acquired. From then on, the client believes that it holds the lock. */
+export interface Grant {
+  /** A unique id: the lock's random value, or the contender's znode or key. */
+  readonly id: string;
+  readonly key: string;
+  readonly client: NodeId;
+  /** The fencing token, or null if the lock issues none. */
+  readonly token: number | null;
+  /** Whether other shared grants may be held at the same time. Defaults to false. */
+  readonly shared?: boolean;
+  /**
+   * For a downgrade, the id of the write grant that this read grant continues. The client may hold
+   * both at once.
+   */
+  readonly continues?: string | undefined;
+}
+
+/** Returns whether `held` and `grant` must not be held at the same time. */
+export function excludes(held: Grant, grant: Grant): boolean {
+  return held.id !== grant.continues && !(held.shared === true && grant.shared === true);
+}
+
+interface TrackedGrant extends Grant {
+  readonly shared: boolean;
+  readonly order: number;
+  readonly sinceUs: number;
+  readonly span: HeldLockSpan;
+  /** The resource's write count when this holder first read, or null if it has not read. */
+  readWrites: number | null;
+}
+
+interface KeyState {
+  /** The grants that clients believe they hold, in grant order. */
+  readonly believers: TrackedGrant[];
+  grants: number;
+  lastToken: number;
+  /** The number of writes that the resource has applied. */
+  writes: number;
+  value: number;
+  lastWriter: TrackedGrant | null;
+}
+
+/** The lock metrics of a run. Times are true virtual µs. */
+export interface LockMetrics {
+  grants: number;
+  /**
+   * The longest time that a client believed it held a lock after the service had ended the grant.
+   */
+  overrunUs: number;
+}
+
+/**
+ * Checks, in true time and for any lock service, which clients believe that they hold a lock and
+ * which writes the protected resource applies. The protocol supplies the service's view of a grant.
+ */
+export class LockChecker {
+  readonly metrics: LockMetrics = { grants: 0, overrunUs: 0 };
+  readonly #nowUs: () => number;
+  readonly #nameOf: (id: NodeId) => string;
+  readonly #report: ReportViolation;
+  readonly #checksBelief: boolean;
+  readonly #getGrantEndUs: (grant: Grant) => number | null;
+  readonly #keys = new Map<string, KeyState>();
+  readonly #grants = new Map<string, TrackedGrant>();
+  readonly #holds: HeldLockSpan[] = [];
+  readonly #writes: ArrivedWrite[] = [];
+
+  /**
+   * `getGrantEndUs` returns when the service ended a grant (true virtual µs), or null if it is
+   * valid.
+   */
+  constructor(
+    nowUs: () => number,
+    nameOf: (id: NodeId) => string,
+    report: ReportViolation,
+    judgeBelief: boolean,
+    supportEndUs: (grant: Grant) => number | null,
+  ) {
+    this.#nowUs = nowUs;
+    this.#nameOf = nameOf;
+    this.#report = report;
+    this.#checksBelief = judgeBelief;
+    this.#getGrantEndUs = supportEndUs;
+  }
+
+  /**
+   * Records that a client has acquired a lock. `isValid` is false if the service ended the grant
+   * before the client received it; its token may then be smaller than that of the next holder.
+   */
+  granted(grant: Grant, isValid = true): void {
+    const state = this.#key(grant.key);
+    state.grants += 1;
+    this.metrics.grants += 1;
+    const sinceUs = this.#nowUs();
+    const { id, client, key, token, shared = false, continues } = grant;
+    const span = { client, key, token, fromUs: sinceUs, beliefEndUs: null, grantEndUs: null };
+    const tracked: TrackedGrant = {
+      id,
+      key,
+      client,
+      token,
+      shared,
+      continues,
+      order: state.grants,
+      sinceUs,
+      span,
+      readWrites: null,
+    };
+    this.#holds.push(span);
+    const other = state.believers.find((believer) => excludes(believer, grant));
+    if (other !== undefined && this.#checksBelief)
+      this.#report(
+        createViolation(
+          'mutual-exclusion-belief',
+          [other.client, tracked.client],
+          fact`${this.#name(tracked)} acquired lock ${grant.key} while ${this.#name(other)} still believed it held the lock.`,
+          [
+            fact`${this.#name(other)} acquired it at ${formatMs(other.sinceUs)} and has not learned that it lost it.`,
+            fact`${this.#name(tracked)} acquired it at ${formatMs(tracked.sinceUs)}.`,
+          ],
+        ),
+      );
+    if (isValid && grant.token !== null && grant.token <= state.lastToken)
+      this.#report(
+        createViolation(
+          'token-monotone',
+          [grant.client],
+          fact`lock ${grant.key} was granted with fencing token ${grant.token} after token ${state.lastToken}.`,
+          [
+            fact`A resource that has seen token ${state.lastToken} will reject ${this.#name(tracked)}.`,
+          ],
+        ),
+      );
+    if (grant.token !== null) state.lastToken = Math.max(state.lastToken, grant.token);
+    const index = findBeliever(state.believers, id);
+    state.believers[index < 0 ? state.believers.length : index] = tracked;
+    this.#grants.set(grant.id, tracked);
+  }
+
+  /**
+   * Records that the client released the lock, reached its local deadline or learned of the loss.
+   */
+  beliefEnded(id: string): void {
+    const tracked = this.#grants.get(id);
+    if (tracked === undefined) return;
+    const { believers } = this.#key(tracked.key);
+    const index = findBeliever(believers, id);
+    if (index < 0) return;
+    believers.splice(index, 1);
+    tracked.span.beliefEndUs = this.#nowUs();
+    this.#checkBelief(tracked);
+    tracked.span.grantEndUs ??= this.#nowUs();
+  }
+
+  /** Ends the beliefs of a crashed client. */
+  crashed(client: NodeId): void {
+    for (const tracked of this.#believers())
+      if (tracked.client === client) this.beliefEnded(tracked.id);
+  }
+
+  /** Checks the beliefs that remain at the end of the run. */
+  ended(): void {
+    for (const tracked of this.#believers()) this.#checkBelief(tracked);
+  }
+
+  #checkBelief(tracked: TrackedGrant): void {
+    const supportEndUs = this.#getGrantEndUs(tracked);
+    tracked.span.grantEndUs = supportEndUs;
+    if (supportEndUs === null) {
+      this.#checkDowngrade(tracked);
+      return;
+    }
+    const overrunUs = this.#nowUs() - Math.max(supportEndUs, tracked.sinceUs);
+    this.metrics.overrunUs = Math.max(this.metrics.overrunUs, overrunUs);
+    if (overrunUs > 0 && this.#checksBelief)
+      this.#report(
+        createViolation(
+          'belief-within-grant',
+          [tracked.client],
+          fact`${this.#name(tracked)} believed it held lock ${tracked.key} for ${formatMs(overrunUs)} after the service had ended the grant.`,
+          [
+            fact`It acquired the lock at ${formatMs(tracked.sinceUs)}.`,
+            fact`The service ended the grant at ${formatMs(supportEndUs)}.`,
+            ...(tracked.span.beliefEndUs === null
+              ? [fact`The client still believed it held the lock when the run ended.`]
+              : []),
+          ],
+        ),
+      );
+  }
+
+  /**
+   * Checks that no later writer got in while a client downgraded from a write lock to a read lock.
+   */
+  #checkDowngrade(tracked: TrackedGrant): void {
+    if (tracked.continues === undefined) return;
+    const from = this.#grants.get(tracked.continues);
+    const { lastWriter } = this.#key(tracked.key);
+    if (from === undefined || lastWriter === null || lastWriter.order <= from.order) return;
+    this.#report(
+      createViolation(
+        'downgrade-keeps-the-write',
+        [tracked.client, lastWriter.client],
+        fact`${this.#name(tracked)} wrote ${tracked.key} and downgraded to a read lock, but ${this.#name(lastWriter)} wrote it in between.`,
+        [
+          fact`${this.#name(tracked)} acquired the write lock at ${formatMs(from.sinceUs)} and the read lock at ${formatMs(tracked.sinceUs)}.`,
+          fact`${this.#name(lastWriter)} acquired the write lock at ${formatMs(lastWriter.sinceUs)}.`,
+        ],
+      ),
+    );
+  }
+
+  /** Returns the grants that clients currently believe they hold. */
+  #believers(): readonly TrackedGrant[] {
+    return [...this.#keys.values()].flatMap(({ believers }) => believers);
+  }
+
+  get timeline(): LockTimeline {
+    return { holds: this.#holds, writes: this.#writes };
+  }
+
+  resourceRecovered(key: string, value: number): void {
+    this.#key(key).value = value;
+  }
+
+  resourceRead(key: string, id: string): void {
+    const tracked = this.#grants.get(id);
+    if (tracked !== undefined) tracked.readWrites ??= this.#key(key).writes;
+  }
+
+  /** Checks that a request rejected as stale did not come from the newest holder. */
+  resourceRejected({ type, key, token, grant }: ResourceRead | ResourceWrite): void {
+    const tracked = this.#grants.get(grant);
+    if (tracked === undefined) return;
+    if (type === 'ResourceWrite')
+      this.#writes.push({ client: tracked.client, key, atUs: this.#nowUs(), outcome: 'refused' });
+    if (token === null || token < this.#key(key).lastToken) return;
+    this.#report(
+      createViolation(
+        'newest-token-accepted',
+        [tracked.client],
+        fact`the resource rejected ${this.#name(tracked)}'s token ${token} for ${key}, although no higher token was ever issued.`,
+        [fact`Fencing must reject only older holders, never the newest.`],
+      ),
+    );
+  }
+
+  /**
+   * Checks that no other client wrote during the writer's critical section and no update was lost.
+   */
+  resourceApplied({ key, value, token, grant }: ResourceWrite): void {
+    const state = this.#key(key);
+    const tracked = this.#grants.get(grant);
+    if (tracked === undefined) return;
+    const { lastWriter } = state;
+    const foreign = tracked.readWrites !== null && state.writes > tracked.readWrites;
+    const harmful = lastWriter !== null && (foreign || tracked.order < lastWriter.order);
+    const outcome = harmful ? 'harmful' : 'applied';
+    this.#writes.push({ client: tracked.client, key, atUs: this.#nowUs(), outcome });
+    if (harmful)
+      this.#report(
+        createViolation(
+          'mutual-exclusion-effect',
+          [tracked.client, lastWriter.client],
+          fact`the resource applied ${this.#name(tracked)}'s write to ${key} after ${this.#name(lastWriter)} had written it during ${this.#name(tracked)}'s critical section.`,
+          [
+            fact`${this.#name(tracked)} acquired the lock at ${formatMs(tracked.sinceUs)}${formatToken(token)}.`,
+            fact`${this.#name(lastWriter)} acquired it at ${formatMs(lastWriter.sinceUs)}${formatToken(lastWriter.token)}.`,
+          ],
+        ),
+      );
+    if (value !== state.value + 1)
+      this.#report(
+        createViolation(
+          'no-lost-update',
+          [tracked.client],
+          fact`${this.#name(tracked)} overwrote ${key} = ${state.value} with ${value}, so an acknowledged increment was lost.`,
+          [fact`It had read ${value - 1} under the lock.`],
+        ),
+      );
+    state.value = value;
+    state.writes += 1;
+    state.lastWriter = tracked;
+  }
+
+  #key(key: string): KeyState {
+    let state = this.#keys.get(key);
+    if (state === undefined) {
+      state = {
+        believers: [],
+        grants: 0,
+        lastToken: -1,
+        writes: 0,
+        value: 0,
+        lastWriter: null,
+      };
+      this.#keys.set(key, state);
+    }
+    return state;
+  }
+
+  #name({ client }: Grant): string {
+    return this.#nameOf(client);
+  }
+}
+
+function findBeliever(believers: readonly TrackedGrant[], id: string): number {
+  return believers.findIndex((tracked) => tracked.id === id);
+}
+
+function formatToken(token: number | null): string {
+  return token === null ? '' : ` with token ${token}`;
+}
+
+/** Formats µs as milliseconds: 10,204,500 gives `10204.5 ms`. */
+export function formatMs(us: number): string {
+  return `${Math.round(us / 100) / 10} ms`;
+}

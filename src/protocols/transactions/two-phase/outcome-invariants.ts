@@ -1,0 +1,130 @@
+import type { NodeId } from '../../../sim/engine/env.ts';
+import { fact } from '../../../checker/verdict/fact.ts';
+import type { ViolationReporter } from '../../kit/violations.ts';
+import type { Ghost, BranchGhost } from './ghost.ts';
+import type { Ledger } from './ledger.ts';
+import type { BranchWork } from './work.ts';
+import type { Outcome } from './xa.ts';
+
+/**
+ * Checks the invariants on outcomes: agreement, validity, stability, heuristic damage and one
+ * commit per request.
+ */
+export class OutcomeInvariants {
+  readonly #coordinatorOf: (gid: string) => NodeId;
+  readonly #reporter: ViolationReporter;
+  readonly #ledger: Ledger;
+  readonly #byRequest = new Map<string, string>();
+
+  constructor(coordinatorOf: (gid: string) => NodeId, reporter: ViolationReporter, ledger: Ledger) {
+    this.#coordinatorOf = coordinatorOf;
+    this.#reporter = reporter;
+    this.#ledger = ledger;
+  }
+
+  /** Checks that every participant has voted yes or read-only. */
+  commitNeedsVotes(node: NodeId, ghost: Ghost): void {
+    const { gid, work, voters } = ghost;
+    const missing: NodeId[] = [];
+    for (let i = 0; i < work.length; i += 1) {
+      const part = ghost.getBranch(work[i]!.node);
+      if (part.vote === null || part.vote === 'no') missing.push(part.node);
+    }
+    if (missing.length > 0)
+      this.#reporter.violated(
+        'commit-validity',
+        [node, ...missing],
+        fact`${gid} is being committed without a yes vote from ${missing.map((id) => this.#reporter.name(id)).join(', ')}.`,
+        voters.map((part) => `${this.#reporter.name(part.node)} voted ${part.vote!}.`),
+      );
+  }
+
+  /** Records a final decision, which no crash can undo. */
+  decided(ghost: Ghost, outcome: Outcome): void {
+    const { gid, decision, endedBranches: enders, heuristicBranches: loners } = ghost;
+    if (decision === outcome) return;
+    if (decision !== null) {
+      this.#reporter.violated(
+        'stability',
+        [this.#coordinatorOf(gid)],
+        fact`${gid} was decided as ${decision} and then as ${outcome}.`,
+      );
+      return;
+    }
+    ghost.decision = outcome;
+    for (let i = 0; i < enders.length; i += 1) this.#checkAgreement(ghost, enders[i]!);
+    for (let i = 0; i < loners.length; i += 1) this.#checkHeuristicDamage(ghost, loners[i]!);
+    if (outcome === 'abort') return;
+    this.#ledger.committed(gid, ghost.work);
+    this.#checkOncePerRequest(ghost);
+  }
+
+  #checkOncePerRequest({ gid, request: attempt, work }: Ghost): void {
+    // Repeating a read-only transaction is harmless.
+    if (work.every(isReadOnly)) return;
+    // A suffix after `#` only distinguishes attempts of the same request.
+    const end = attempt.indexOf('#');
+    const request = end < 0 ? attempt : attempt.slice(0, end);
+    const other = this.#byRequest.get(request);
+    if (other !== undefined && other !== gid)
+      this.#reporter.violated(
+        'once-per-request',
+        [this.#coordinatorOf(gid)],
+        fact`Request ${request} was committed twice, as ${other} and as ${gid}.`,
+      );
+    this.#byRequest.set(request, gid);
+  }
+
+  /** Checks a branch's outcome against the other branches and the decision. */
+  ended(ghost: Ghost, part: BranchGhost, outcome: Outcome): void {
+    // The branch voted read-only. If duplicate work reopened it after a restart, its end does not
+    // affect the outcome.
+    if (part.vote === 'readOnly') return;
+    const { endedBranches: enders } = ghost;
+    for (let i = 0; i < enders.length; i += 1) {
+      const other = enders[i]!;
+      if (other.end !== outcome)
+        this.#reporter.violated(
+          'agreement',
+          [part.node, other.node],
+          fact`${ghost.gid} ended with ${outcome} at ${this.#reporter.name(part.node)} but with ${other.end} at ${this.#reporter.name(other.node)}.`,
+        );
+    }
+    if (part.end === null) enders.push(part);
+    part.end = outcome;
+    part.promised = part.vote === 'yes';
+    this.#checkAgreement(ghost, part);
+  }
+
+  /** Records a heuristic outcome and checks it against the decision. */
+  endedHeuristically(ghost: Ghost, part: BranchGhost, outcome: Outcome): void {
+    if (part.heuristicOutcome === null) ghost.heuristicBranches.push(part);
+    part.heuristicOutcome = outcome;
+    this.#checkHeuristicDamage(ghost, part);
+  }
+
+  #checkAgreement({ gid, decision }: Ghost, { node, end }: BranchGhost): void {
+    if (decision !== null && decision !== end)
+      this.#reporter.violated(
+        'agreement',
+        [this.#coordinatorOf(gid), node],
+        fact`${gid} was decided as ${decision}, but ${this.#reporter.name(node)} ended it with ${end}.`,
+      );
+  }
+
+  #checkHeuristicDamage(
+    { gid, decision }: Ghost,
+    { node, heuristicOutcome: alone }: BranchGhost,
+  ): void {
+    if (decision !== null && decision !== alone)
+      this.#reporter.violated(
+        'no-heuristic-damage',
+        [node],
+        fact`${gid} was decided as ${decision}, but ${this.#reporter.name(node)} had made a heuristic decision to ${alone}.`,
+      );
+  }
+}
+
+function isReadOnly({ changes }: BranchWork): boolean {
+  return changes.length === 0;
+}

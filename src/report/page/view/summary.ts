@@ -1,0 +1,115 @@
+import type { RunHead } from '../../html/report-data.ts';
+import type { Store } from '../app/store.ts';
+import { buildHeadline } from '../model/headline.ts';
+import { getCause } from '../model/stated-cause.ts';
+import { byId, h, replace, escapeControls } from './dom.ts';
+
+/**
+ * Mounts the summary, which contains the exact text that the command line prints for the run.
+ * Operation numbers link to the diagram. `difference` replaces the headline when two runs are
+ * compared.
+ */
+export function mountSummary(store: Store, difference?: string): void {
+  const element = byId('summary-text');
+  let shown: unknown = null;
+  store.listen(() => {
+    // A live report replaces the run under the same index.
+    if (store.current === shown) return;
+    shown = store.current;
+    const { head } = store.current.model.data;
+    replace(element, ...head.text.flatMap((line, index) => renderLine(store, head, line, index)));
+    mountHeadline(store, head, difference);
+  });
+}
+
+/** Mounts the headline, the cause, and the scenario's claim. */
+function mountHeadline(store: Store, head: RunHead, difference?: string): void {
+  const { status: mood, summary: sentence } = buildHeadline(head);
+  const headline = byId('headline');
+  headline.className = mood;
+  headline.textContent = escapeControls(difference ?? sentence);
+  // Hide the cause when comparing runs, because it would read as the cause of their difference.
+  const cause = difference === undefined ? getCause(head) : null;
+  byId('cause').hidden = cause === null;
+  byId('cause').textContent = escapeControls(cause?.sentence ?? '');
+  const claim = byId('claim');
+  claim.hidden = head.claim === '';
+  replace(
+    claim,
+    escapeControls(head.claim),
+    head.source === ''
+      ? null
+      : h('span', { class: 'source' }, ` Source: ${escapeControls(head.source)}`),
+  );
+  mountKeyEvents(store, head);
+  // Expand the details if the run did not pass, or if there is no claim that explains it.
+  const { outcome } = head;
+  (byId('findings') as HTMLDetailsElement).open = head.claim === '' || outcome !== 'passed';
+}
+
+/** Lists the key events, numbered like their flags in the diagram. */
+function mountKeyEvents(store: Store, { moments = [] }: RunHead): void {
+  const list = byId('moments');
+  list.hidden = moments.length === 0;
+  replace(
+    list,
+    ...moments.map(({ row, timeUs, text }) =>
+      h(
+        'li',
+        {},
+        h(
+          'button',
+          {
+            type: 'button',
+            onclick: () => {
+              store.moveTo(row, -1);
+            },
+          },
+          h('span', { class: 'time' }, `${(timeUs / 1_000_000).toFixed(3)} s`),
+          ` ${escapeControls(text)}`,
+        ),
+      ),
+    ),
+  );
+}
+
+function renderLine(store: Store, head: RunHead, line: string, index: number): (Node | string)[] {
+  const name = classifyLine(head, line, index);
+  const parts = line.split(/((?:^|(?<=[\s(]))#\d+\b)/);
+  const children = parts.map((part) =>
+    /^#\d+$/.test(part) && Number(part.slice(1)) < head.operations.length
+      ? renderOperationLink(store, part)
+      : part,
+  );
+  const end = index + 1 < head.text.length ? '\n' : '';
+  return [h('span', { class: name }, ...children), end];
+}
+
+function classifyLine(head: RunHead, line: string, index: number): string {
+  if (/^! [A-Z]{3}/.test(line)) return 'headline bad';
+  if (index === 0 || /^[✓✗?] /.test(line)) return `headline ${buildHeadline(head).status}`;
+  if (/^ {4}#\d/.test(line)) return 'operation';
+  if (/^ {4}-/.test(line)) return 'because';
+  if (/^ {2}Reproduce /.test(line)) return 'reproduce';
+  return /^ {2}\S/.test(line) && !line.endsWith(':') ? 'sentence' : 'plain';
+}
+
+function renderOperationLink(store: Store, text: string): HTMLElement {
+  const index = Number(text.slice(1));
+  return h(
+    'a',
+    {
+      href: `#op=${index}`,
+      class: 'operation-link',
+      onclick: (event: Event) => {
+        event.preventDefault();
+        const operation = store.current.model.operation(index);
+        if (operation === undefined) return;
+        const row = operation.completeRow >= 0 ? operation.completeRow : operation.invokeRow;
+        if (row >= 0) store.moveTo(row, index);
+        else store.set({ operation: index });
+      },
+    },
+    text,
+  );
+}

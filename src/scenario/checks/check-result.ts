@@ -1,0 +1,210 @@
+import type { Untested, VacuousCause } from '../../checker/verdict/untested.ts';
+import type { Verdict } from '../../checker/verdict/verdict.ts';
+import { OK, type History } from '../../history/history.ts';
+import type { NodeFailure } from '../../sim/engine/ports.ts';
+import { because, fact, renderViolation } from '../../checker/verdict/fact.ts';
+import { isInternalFrame } from '../../util/package-paths.ts';
+import { STACK_FRAME, type PropertyResult, type PropertyVerdict } from '../run/run-result.ts';
+import type { Declared } from '../scenario.ts';
+import { formatDuration } from '../spec/units.ts';
+import type { World } from '../run/world.ts';
+import { isFailedAssertion } from './failed-assertion.ts';
+
+// Check results that scenario runs, recorded histories and user-defined simulations share.
+
+/** The maximum number of stack frames of node code to report for an exception. */
+const MAX_FRAMES = 5;
+
+/** The result of one check. The omitted fields of `PropertyResult` get defaults. */
+export interface CheckResult extends Partial<PropertyResult> {
+  readonly verdict: PropertyVerdict;
+  /** Set if the history is vacuous because its reads or its writes failed. */
+  readonly failure?: { readonly cause: VacuousCause; readonly reason: string };
+  /** The checker's caveats. They go into the run's notes. */
+  readonly notes?: readonly string[];
+}
+
+/**
+ * Check results by property name. A null result means that the property does not apply to the run.
+ */
+export type Findings = readonly (readonly [name: string, judgement: CheckResult | null])[];
+
+export function createProperty(
+  name: string,
+  result: CheckResult,
+  declared: Declared = 'holds',
+): PropertyResult {
+  const property = {
+    name,
+    declared,
+    sentence: '',
+    because: [],
+    operations: [],
+    event: null,
+    procedure: 'white box',
+    ...result,
+  };
+  // These two fields are internal, and must not appear in the run's result.
+  if ('failure' in property) Reflect.deleteProperty(property, 'failure');
+  if ('notes' in property) Reflect.deleteProperty(property, 'notes');
+  return property;
+}
+
+/** Returns a vacuous result if no operation succeeded, and null otherwise. */
+export function reportNoSuccess({ columns, length }: History): CheckResult | null {
+  if (columns.status.includes(OK)) return null;
+  return {
+    verdict: 'vacuous',
+    sentence: `0 of ${length} operations succeeded, so the property was not tested.`,
+    procedure: 'none',
+  };
+}
+
+/**
+ * A history is vacuous if its reads or its writes all failed, and skipped if the clients never
+ * tried what the model needs. Returns undefined if the history tested something.
+ */
+export function reportUntested({
+  vacuous,
+  vacuousCause: cause,
+}: Untested): CheckResult | undefined {
+  if (vacuous === undefined) return undefined;
+  if (cause === undefined || cause === 'nothing-to-compare') return skip(vacuous);
+  return {
+    verdict: 'vacuous',
+    sentence: `${vacuous}, so the recorded operations prove nothing.`,
+    because: [
+      'Check why these operations fail. If faults cause it, let the clients retry or continue after the faults end.',
+    ],
+    procedure: 'none',
+    failure: { cause, reason: vacuous },
+  };
+}
+
+/** Creates the result of a skipped check, which does not affect the run's outcome. */
+export function skip(reason: string): CheckResult {
+  return { verdict: 'holds', notJudged: reason, procedure: 'none' };
+}
+
+/** Returns a "not checked" result with the reason if the property is exempt, and null otherwise. */
+export function reportExempt(world: World, property: string): CheckResult | null {
+  const reason = world.excuses.reasons.get(property);
+  return reason === undefined
+    ? null
+    : {
+        verdict: 'holds',
+        notJudged: reason,
+        sentence: `not checked: ${reason}`,
+        procedure: 'none',
+      };
+}
+
+export function isUntested({ notJudged, procedure }: CheckResult): boolean {
+  return notJudged !== undefined && procedure === 'none';
+}
+
+/** Follows advice to raise a checker budget, because `splitbrain run` has no budget options. */
+export const BUDGET_ADVICE =
+  "Budget options belong to `splitbrain check`: run it on the history.jsonl in the run's folder.";
+
+/** Converts the history checker's verdict to a check result. */
+export function toCheckResult(checked: Verdict): CheckResult {
+  const { verdict, anomaly, reasons, summary, inconclusive, procedure, core, context } = checked;
+  const untestedResult = reportUntested(checked);
+  if (untestedResult !== undefined) return untestedResult;
+  // The workload's invariants were never exercised (a queue that was never drained, for example),
+  // so a larger budget would not help.
+  if (checked.consistency === 'invariant' && verdict === 'inconclusive')
+    return { verdict: 'vacuous', sentence: summary, procedure };
+  if (anomaly === undefined)
+    return {
+      verdict,
+      sentence: verdict === 'holds' ? '' : summary,
+      because: inconclusive === undefined ? [] : [inconclusive.advice, BUDGET_ADVICE],
+      procedure,
+      ...(checked.notes === undefined ? {} : { notes: checked.notes }),
+    };
+  return {
+    verdict,
+    ...renderViolation(anomaly, reasons),
+    operations: [...core, ...context].sort((a, b) => a - b),
+    procedure,
+  };
+}
+
+/** Reports the first exception that escaped from a node's code. */
+export function checkExceptions(
+  [failure]: readonly NodeFailure[],
+  nameOf: (node: number) => string,
+  isClient: (node: number) => boolean = () => false,
+): CheckResult {
+  if (failure === undefined) return { verdict: 'holds' };
+  const { node, event, timeUs, error, incarnation } = failure;
+  // No fault can have been injected yet at time 0.
+  const neverStarts = incarnation === 1 && timeUs === 0;
+  const crash = neverStarts
+    ? fact`${nameOf(node)} failed to start, before any fault was injected: ${error.name}: ${error.message}`
+    : fact`${nameOf(node)} crashed: ${error.name}: ${error.message}`;
+  const summary = isFailedAssertion(error, isClient(node))
+    ? fact`assertion failed in ${nameOf(node)}: ${error.message}`
+    : crash;
+  return {
+    verdict: 'violated',
+    ...renderViolation({ ...summary, kind: describeThrowSite(error) }, [
+      ...listUserFrames(error).map((frame) => because(STACK_FRAME, fact`${frame}`)),
+      because('thrown at', fact`At event ${event}, ${formatDuration(timeUs)} into the run.`),
+      ...(CONNECTION_ERROR.test(String((error as NodeJS.ErrnoException).code))
+        ? [
+            because(
+              'unanswered',
+              fact`Any fault can make a request fail or time out. Handle this error.`,
+            ),
+          ]
+        : []),
+    ]),
+    nodes: [nameOf(node)],
+    event,
+  };
+}
+
+/**
+ * Returns the error's name and the function that threw. It omits the line number, which changes
+ * with every edit and differs between source and build.
+ */
+function describeThrowSite({ name, stack = '' }: Error): string {
+  const frame = /^\s*at (?:async )?(?:new )?([\w$.<>#]+) /m.exec(stack);
+  return frame === null ? name : `${name} in ${frame[1]!}`;
+}
+
+/**
+ * Matches stack frames of Node.js itself, and the anonymous script through which the watchdog calls
+ * a program.
+ */
+const NODE_JS_FRAME = /node:|\(<anonymous>\)|at <anonymous>$|at evalmachine\./;
+/** Matches the Node.js error codes for a failed connection or a timeout. */
+const CONNECTION_ERROR = /^E(?:CONN|HOST|NET|PIPE|TIMEDOUT)/;
+
+/**
+ * Returns the stack frames of user code and of the functions that it called. The simulator's frames
+ * below them do not help to find the bug.
+ */
+function listUserFrames({ stack = '' }: Error): string[] {
+  const all = stack.split('\n').filter((line) => /^\s+at /.test(line));
+  const lastUserFrame = all.findLastIndex(
+    (frame) => !NODE_JS_FRAME.test(frame) && !isInternalFrame(frame),
+  );
+  // An error that Node.js throws itself, such as ECONNREFUSED, has no user frame. Only the Node.js
+  // frames are useful then.
+  const isFromNodeJs = lastUserFrame < 0 && NODE_JS_FRAME.test(all[0] ?? '');
+  const frames = isFromNodeJs
+    ? all.filter((frame) => !isInternalFrame(frame))
+    : all.slice(0, lastUserFrame < 0 ? undefined : lastUserFrame + 1);
+  const boundary = frames.findIndex((frame) => / NodeHost\./.test(frame));
+  // If the simulator rejected a call (a zero-length timer, for example), its frames are on top of
+  // the stack. They are in the same folder as NodeHost.
+  const [simulator = null] = /[^\s()]*[/\\]/.exec(frames[boundary] ?? '') ?? [];
+  const userFrames = frames
+    .slice(0, boundary < 0 ? undefined : boundary)
+    .filter((frame) => simulator === null || !frame.includes(simulator));
+  return userFrames.slice(0, MAX_FRAMES).map((line) => line.trim());
+}

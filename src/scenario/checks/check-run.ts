@@ -1,0 +1,295 @@
+// Overview: This folder turns a finished run into one verdict for each property. check-run.ts
+// combines the protocol's invariants, the history checkers, the liveness bound and the scenario's
+// `require` section. The coverage checks detect vacuous passes: a run whose faults had no effect,
+// or in which no request succeeded, is inconclusive. services/ has the checks for user services.
+
+import type { History } from '../../history/history.ts';
+import { because, fact, renderViolation, type Fact } from '../../checker/verdict/fact.ts';
+import { checkAgreement } from './checker-agreement.ts';
+import { checkCoverage } from './coverage.ts';
+import { checkHistoryLevels } from './history-checks.ts';
+import {
+  reportExempt,
+  checkExceptions,
+  createProperty,
+  type Findings,
+  type CheckResult,
+} from './check-result.ts';
+import type { LivenessPhase } from './liveness.ts';
+import {
+  EXPECTATIONS_MET,
+  BUG_ACTS,
+  CHECKERS_AGREE,
+  COVERAGE,
+  ENDS,
+  FAULTS_TOOK_EFFECT,
+  LINEARIZABLE,
+  LIVENESS,
+  NO_EXCEPTIONS,
+  QUORUM_COMMITS,
+} from './property-names.ts';
+import { listUnmeasured } from './requirement-monitor.ts';
+import { measureRun, listMetricDefinitions } from '../metrics/run-metrics.ts';
+import type { PropertyResult } from '../run/run-result.ts';
+import type { Scenario } from '../scenario.ts';
+import { listServiceNotes } from './services/service-notes.ts';
+import { formatDuration } from '../spec/units.ts';
+import type { World } from '../run/world.ts';
+import { displayName } from '../../util/aliases.ts';
+
+const NOT_APPLICABLE: CheckResult = {
+  verdict: 'vacuous',
+  sentence: 'the scenario declares this property, but the run had nothing to check it on.',
+  procedure: 'none',
+};
+
+/**
+ * Checks every property of a finished run: invariants, the client history, liveness and coverage.
+ */
+export function checkRun(
+  world: World,
+  history: History,
+  liveness: LivenessPhase | null,
+  truncated: boolean,
+): PropertyResult[] {
+  const { scenario } = world;
+  for (const note of listServiceNotes(world)) world.simulation.limits.note(note);
+  const levels = checkHistoryLevels(world, history);
+  const linearizable = levels.find(([name]) => name === LINEARIZABLE)?.[1] ?? null;
+  const findings: Findings = [
+    ...checkInvariants(world),
+    ...levels,
+    [CHECKERS_AGREE, checkAgreement(world.witness(), linearizable)],
+    [LIVENESS, checkLiveness(world, liveness, truncated)],
+    [QUORUM_COMMITS, checkQuorum(world)],
+    [ENDS, checkEventLimit(world, liveness)],
+    [
+      NO_EXCEPTIONS,
+      checkExceptions(
+        world.simulation.failures,
+        (node) => world.simulation.nameOf(node),
+        (node) => node >= scenario.servers.length,
+      ),
+    ],
+    [FAULTS_TOOK_EFFECT, checkFaultEffects(world)],
+    // With a planted bug, `bug-acts` is added later, after the control run.
+    ...(scenario.bug === null ? [[BUG_ACTS, null] as const] : []),
+  ];
+  return toProperties(scenario, [
+    ...findings,
+    [COVERAGE, checkCoverage(world, history, hasViolation(findings))],
+    [EXPECTATIONS_MET, checkRequirements(world, history)],
+  ]);
+}
+
+function checkInvariants(world: World): Findings {
+  const { invariants } = world.scenario.protocol;
+  return invariants.map(({ name }) => [name, checkInvariant(world, name)] as const);
+}
+
+function hasViolation(findings: Findings): boolean {
+  return findings.some((finding) => finding[1]?.verdict === 'violated');
+}
+
+function toProperties(scenario: Scenario, findings: Findings): PropertyResult[] {
+  const properties: PropertyResult[] = [];
+  for (const [name, result] of findings) {
+    const declared = scenario.declared[name];
+    // A property that does not apply to this run is omitted, unless the scenario declares it.
+    if (result === null && declared === undefined) continue;
+    const checked = requireChecked(result ?? NOT_APPLICABLE, declared !== undefined);
+    properties.push(createProperty(name, checked, declared));
+  }
+  return properties;
+}
+
+/**
+ * A property that the scenario declares must be checked. If it was skipped, it is not exercised.
+ */
+function requireChecked(result: CheckResult, declared: boolean): CheckResult {
+  const { notJudged } = result;
+  if (!declared || notJudged === undefined) return result;
+  return {
+    verdict: 'vacuous',
+    sentence: `the scenario declares this property, but it was not checked: ${notJudged}.`,
+    procedure: 'none',
+  };
+}
+
+function checkInvariant(world: World, name: string): CheckResult {
+  const violation = world.violations.find((candidate) => candidate.invariant === name);
+  if (violation === undefined)
+    return reportExempt(world, name) ?? skipIfInapplicable(world, name) ?? { verdict: 'holds' };
+  const { event, timeUs } = violation;
+  const {
+    anomaly = { kind: name, ...fact`${violation.sentence}` },
+    reasons = violation.because.map((line) => fact`${line}`),
+  } = violation;
+  const seen = because(
+    'seen at',
+    fact`Detected at event ${event}, ${formatDuration(timeUs)} into the run.`,
+  );
+  return {
+    verdict: 'violated',
+    ...renderViolation(anomaly, [...reasons, seen]),
+    nodes: violation.nodes.map((node) => world.simulation.nameOf(node)),
+    event,
+  };
+}
+
+function skipIfInapplicable(world: World, invariant: string): CheckResult | null {
+  const reason = findSkipReason(world, invariant);
+  return reason === null ? null : { verdict: 'holds', notJudged: reason, procedure: 'not asked' };
+}
+
+/** Returns null unless the scenario sets `liveness.duringFaults`. */
+function checkQuorum(world: World): CheckResult | null {
+  if (world.quorumWatch === null) return null;
+  const result = checkInvariant(world, QUORUM_COMMITS);
+  return {
+    sentence: world.quorumWatch.describe(),
+    ...result,
+    procedure: 'bound during faults',
+  };
+}
+
+function checkLiveness(
+  world: World,
+  liveness: LivenessPhase | null,
+  truncated: boolean,
+): CheckResult | null {
+  const { scenario } = world;
+  if (liveness === null || world.readers.length === 0) return null;
+  if (liveness.servedAfterUs !== null)
+    return { verdict: 'holds', sentence: liveness.describe(), procedure: 'bound after heal' };
+  if (truncated)
+    return {
+      verdict: 'inconclusive',
+      sentence: explainStop(world),
+    };
+  if (world.historyViolationEvent !== null)
+    // The run stopped at its expected violation, so it was never meant to reach the liveness phase.
+    return scenario.declared[LINEARIZABLE] === 'violated'
+      ? null
+      : { verdict: 'inconclusive', sentence: 'the run stopped at the violation above.' };
+  if (world.violations.some(({ invariant }) => scenario.declared[invariant] !== 'violated'))
+    return { verdict: 'inconclusive', sentence: 'the run stopped at the violation above.' };
+  if (world.excuses.tryExempt(LIVENESS)) return reportExempt(world, LIVENESS);
+  return {
+    verdict: 'violated',
+    ...renderViolation({ kind: LIVENESS, ...fact`${liveness.describe()}` }, [
+      ...world.servers.map((node) => describeServer(world, node)),
+      ...explainBound(liveness.boundUs, scenario),
+    ]),
+    procedure: 'bound after heal',
+  };
+}
+
+/**
+ * Explains how the liveness bound is derived, or warns that it is too short for this configuration.
+ */
+function explainBound(boundUs: number, { recovery }: Scenario): Fact[] {
+  if (recovery === undefined || recovery.basis === '') return [];
+  const needed = fact`${formatDuration(recovery.boundUs)}: ${recovery.basis}`;
+  if (boundUs < recovery.boundUs)
+    return [
+      because(
+        'bound too short',
+        fact`The scenario's liveness bound may be too short: correct code can need ${needed}.`,
+      ),
+    ];
+  return [because('bound', fact`With this configuration, recovery takes at most ${needed}.`)];
+}
+
+/** Reports a run that hit `maxEvents`. Returns null if it did not, or if `liveness` reports it. */
+function checkEventLimit(world: World, liveness: LivenessPhase | null): CheckResult | null {
+  const { scenario, simulation } = world;
+  if (liveness !== null && world.readers.length > 0) return null;
+  if (simulation.trace.events < scenario.maxEvents || world.endedAtViolation) return null;
+  return { verdict: 'inconclusive', sentence: explainStop(world), procedure: 'event limit' };
+}
+
+/**
+ * Explains why an event limit ended the run: the limit is too low, or a node never becomes idle.
+ */
+function explainStop({ simulation, scenario }: World): string {
+  const { events } = simulation.trace;
+  if (events < scenario.maxEvents)
+    return `the run was stopped at event ${events}, as requested, before its liveness phase ended.`;
+  const reached = `the run reached its event limit at event ${events}, ${formatDuration(simulation.nowUs)} into its ${formatDuration(scenario.durationUs)}.`;
+  const perSecond = Math.round(events / Math.max(simulation.nowUs / 1_000_000, 1e-6));
+  return `${reached} Either a node never becomes idle (${perSecond} events per virtual second: look for a zero-length timer or a message loop), or maxEvents is too low for this scenario.`;
+}
+
+function describeServer(world: World, node: number): Fact {
+  return because(
+    'state at the end',
+    fact`Final state of ${world.simulation.nameOf(node)}: ${world.describe(node)}.`,
+  );
+}
+
+/**
+ * Checks that each scheduled fault had an effect. Returns null if there is none. A run that a
+ * violation ended early passes.
+ */
+function checkFaultEffects(world: World): CheckResult | null {
+  if (world.scenario.faults.length === 0) return null;
+  const named = new Set(world.scenario.faults.map((fault) => fault.id));
+  const mandatory = world.faults
+    .reports()
+    .filter(({ id }) => named.has(id) && !world.scenario.mayMiss.has(id));
+  if (mandatory.length === 0) return null;
+  if (world.endedAtViolation) return { verdict: 'holds', sentence: 'the run ended at a violation' };
+  const ineffective = mandatory.filter(({ effect }) => effect === 0);
+  if (ineffective.length === 0) return { verdict: 'holds' };
+  return {
+    verdict: 'vacuous',
+    sentence: `${ineffective.map(({ id }) => id).join(', ')} had no effect, so the run does not test ${ineffective.length === 1 ? 'this fault' : 'these faults'}.`,
+    because: [
+      ...ineffective.map(({ id, kind, state, targets }) =>
+        state === 'waiting'
+          ? `${id} (${displayName(kind)}) was never injected: its start time or trigger was not reached.`
+          : `${id} (${displayName(kind)}) on ${targets.join(', ') || 'no node'} did not block, kill or change anything.`,
+      ),
+      "Change the fault's time or target, or add `mayMiss: true` to it if it need not have an effect.",
+    ],
+  };
+}
+
+/**
+ * Checks the `require` section. Returns null if it is empty. A run that an unexpected violation
+ * ended passes.
+ */
+function checkRequirements(world: World, history: History): CheckResult | null {
+  if (world.required.idle) return null;
+  const { declared } = world.scenario;
+  if (world.violations.some(({ invariant }) => declared[invariant] !== 'violated'))
+    return { verdict: 'holds', sentence: 'the run ended at a violation' };
+  const { required, protocol } = world.scenario;
+  const isMeasured = Object.keys(required.figures).length > 0;
+  const metrics = isMeasured ? measureRun(world, history) : [];
+  const [first, ...rest] = [
+    ...world.required.listUnmet(metrics),
+    ...listUnmeasured(required, metrics, listMetricDefinitions(protocol)),
+  ];
+  if (first === undefined) return { verdict: 'holds' };
+  const [wrong, ...others] = [first, ...rest].map((line) => fact`${line}`);
+  return { verdict: 'violated', ...renderViolation({ kind: EXPECTATIONS_MET, ...wrong! }, others) };
+}
+
+/** Returns the reason why an invariant was skipped in this run, or null if it was checked. */
+function findSkipReason(
+  { monitor, scenario, core }: Pick<World, 'monitor' | 'scenario' | 'core'>,
+  invariant: string,
+): string | null {
+  const { protocol, livenessUs, idleUs, config } = scenario;
+  if (monitor === null) return 'invariant checks were turned off';
+  const from = protocol.invariants.find(({ name }) => name === invariant)?.from;
+  if (from !== undefined) {
+    if (livenessUs === null) return 'it needs a liveness phase (liveness is none)';
+    if (core !== null) return 'it needs a fully healed cluster, but some servers stay faulty';
+    if (from === 'idle' && idleUs === 0) return 'it needs an idle period (set idle: 5s)';
+  }
+  const all = protocol.unasked?.(config, monitor) ?? [];
+  return all.find(({ property }) => property === invariant)?.reason ?? null;
+}

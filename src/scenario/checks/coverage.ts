@@ -1,0 +1,165 @@
+import { OK, type History } from '../../history/history.ts';
+import type { FaultReport } from '../../sim/faults/fault.ts';
+import { countInvocations, type InvocationCount } from './operation-counts.ts';
+import type { CheckResult } from './check-result.ts';
+import { checkServiceCoverage, checkClientExits } from './services/service-coverage.ts';
+import { formatDuration } from '../spec/units.ts';
+import type { World } from '../run/world.ts';
+
+const REQUIRE_ADVICE =
+  'If that is intended, use `require:` to state the expected events, states, metrics or operation outcomes.';
+const INSPECT_ADVICE = 'Otherwise, inspect the responses with `splitbrain run -v`.';
+
+/**
+ * Checks that the run tested something: clients sent requests, some succeeded, and so did the
+ * operations in `require.okDuringFaults`. Returns null if there were no requests and nothing is
+ * required.
+ * @param hasViolation Whether another property is violated.
+ */
+export function checkCoverage(
+  world: World,
+  history: History,
+  hasViolation: boolean,
+): CheckResult | null {
+  const checks = hasViolation || world.endedAtViolation ? null : checkServiceCoverage(world);
+  if (checks === null) return checkOperations(world, history, hasViolation);
+  const gap = checks.find((check) => check.gap !== null)?.gap ?? null;
+  return (
+    checkClientExits(world) ??
+    (gap === null
+      ? (checkOperations(world, history, hasViolation) ?? { verdict: 'holds' })
+      : { verdict: 'vacuous', sentence: gap.reason, because: gap.advice })
+  );
+}
+
+function checkOperations(
+  world: World,
+  history: History,
+  hasViolation: boolean,
+): CheckResult | null {
+  const { requireOkDuringFaults } = world.scenario;
+  // A shrunk run often has no clients left, but its violation shows that it tested something.
+  if (isEmptyScenario(world) && !hasViolation)
+    return {
+      verdict: 'vacuous',
+      sentence:
+        'the scenario has no requests, faults or requirements, so nothing was tested. Add topology.clients and a workload or a script.',
+    };
+  const invoked = countInvocations(history, world.scenario.durationUs);
+  if (requireOkDuringFaults.length === 0 && invoked.size === 0) return null;
+  if (hasViolation || world.endedAtViolation) return { verdict: 'holds' };
+  const missing = requireOkDuringFaults.filter(
+    (f) => (world.operations.get(f)?.okDuringFaults ?? 0) === 0,
+  );
+  if (missing.length > 0)
+    return {
+      verdict: 'vacuous',
+      sentence: `no ${missing.join(', no ')} succeeded while a fault was active, which require.okDuringFaults requires.`,
+    };
+  if (world.required.definesCoverage) return { verdict: 'holds' };
+  const relevant = selectRelevantOperations(world, invoked);
+  return (
+    checkAnySuccess(world, history, relevant) ??
+    checkSuccessUnderFaults(world, history, relevant) ?? { verdict: 'holds' }
+  );
+}
+
+/** Leaves out the protocol's read-only operations, unless the clients invoked nothing else. */
+function selectRelevantOperations(
+  { scenario }: World,
+  invoked: ReadonlyMap<string, InvocationCount>,
+): ReadonlyMap<string, InvocationCount> {
+  const readOnly = scenario.protocol.looks ?? [];
+  const changes = [...invoked].filter(([f]) => !readOnly.includes(f));
+  return changes.length > 0 ? new Map(changes) : invoked;
+}
+
+/** Reports the run as not exercised if no operation succeeded. Returns null otherwise. */
+function checkAnySuccess(
+  { scenario }: World,
+  history: History,
+  relevant: ReadonlyMap<string, InvocationCount>,
+): CheckResult | null {
+  const counts = [...relevant.values()];
+  if (counts.length === 0 || counts.some(({ succeeded: done }) => done > 0)) return null;
+  // If every operation ended in a client crash, the run tests whether clients are served
+  // afterwards.
+  const allCrashed = counts.every(({ invoked, crashed: cut }) => invoked === cut);
+  if (allCrashed && hasSuccessAfter(history, scenario.durationUs)) return null;
+  const invoked = counts.reduce((sum, one) => sum + one.invoked, 0);
+  const step = scenario.script.find(({ f }) => relevant.has(f));
+  return {
+    verdict: 'vacuous',
+    sentence: `0 of ${invoked} operations (${[...relevant.keys()].join(', ')}) succeeded, so nothing was tested.`,
+    because: [
+      step === undefined
+        ? REQUIRE_ADVICE
+        : `If that is intended, state it: require: { outcomes: { ${step.id}: fail } } (or info, unanswered).`,
+      INSPECT_ADVICE,
+    ],
+  };
+}
+
+function hasSuccessAfter({ columns, length }: History, healUs: number): boolean {
+  for (let index = 0; index < length; index += 1)
+    if (columns.invokeTimeUs[index]! >= healUs && columns.status[index] === OK) return true;
+  return false;
+}
+
+/**
+ * Reports the run as not exercised if faults were active for more than half of it and no operation
+ * of the workload succeeded during them. Scripts are exempt because they may test what follows a
+ * fault, and random faults because some seeds are bound to be this harsh.
+ */
+function checkSuccessUnderFaults(
+  world: World,
+  history: History,
+  relevant: ReadonlyMap<string, InvocationCount>,
+): CheckResult | null {
+  const { durationUs, workload, nemesis } = world.scenario;
+  const okUnderFaults = [...relevant.keys()].some(
+    (f) => (world.operations.get(f)?.okDuringFaults ?? 0) > 0,
+  );
+  if (workload === null || nemesis !== null || okUnderFaults) return null;
+  const spans = listFaultSpans(world.faults.reports(), durationUs);
+  const activeUs = spans.reduce((sum, [startUs, endUs]) => sum + endUs - startUs, 0);
+  if (activeUs <= durationUs / 2) return null;
+  const invoked = history.columns.invokeTimeUs.filter((atUs) =>
+    spans.some(([startUs, endUs]) => atUs >= startUs && atUs < endUs),
+  ).length;
+  if (invoked === 0) return null;
+  return {
+    verdict: 'vacuous',
+    sentence: `faults were active for ${formatDuration(activeUs)} of ${formatDuration(durationUs)}, and none of the ${invoked} operations invoked in that time succeeded, so only fault-free behaviour was tested.`,
+    because: [REQUIRE_ADVICE, INSPECT_ADVICE],
+  };
+}
+
+/** Returns the merged time intervals in which a fault that had an effect was active. */
+function listFaultSpans(
+  reports: readonly FaultReport[],
+  healUs: number,
+): [startUs: number, endUs: number][] {
+  const spans: [number, number][] = [];
+  const active = reports
+    .filter(({ effect, startUs }) => effect > 0 && startUs !== null)
+    .map(({ startUs, endUs }) => [startUs!, Math.min(endUs ?? healUs, healUs)] as const)
+    .sort(([a], [b]) => a - b);
+  for (const [startUs, endUs] of active) {
+    const last = spans.at(-1);
+    if (last !== undefined && startUs <= last[1]) last[1] = Math.max(last[1], endUs);
+    else spans.push([startUs, endUs]);
+  }
+  return spans;
+}
+
+function isEmptyScenario({ scenario, schedule, required }: World): boolean {
+  return (
+    scenario.protocol.asksItself !== true &&
+    scenario.workload === null &&
+    scenario.script.length === 0 &&
+    schedule.length === 0 &&
+    required.idle &&
+    Object.keys(scenario.declared).length === 0
+  );
+}

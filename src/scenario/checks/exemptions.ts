@@ -1,0 +1,61 @@
+import type { FaultEngine } from '../../sim/faults/fault-engine.ts';
+import type { Scenario } from '../scenario.ts';
+
+/** The parts of `World` that decide whether a violation is exempt. */
+interface ExemptionContext {
+  readonly scenario: Scenario;
+  readonly monitor: unknown;
+  readonly faults: Pick<FaultEngine, 'reports'>;
+}
+
+/**
+ * Tracks the violations that correct code is allowed to have under this protocol, configuration and
+ * faults. An exempt property is reported as not checked: it neither fails the run nor passes. A
+ * property that the scenario declares `violated` is never exempt.
+ * @internal
+ */
+export class Exemptions {
+  /** The reason for each exemption, by property name. */
+  readonly reasons = new Map<string, string>();
+  readonly #world: ExemptionContext;
+
+  constructor(world: ExemptionContext) {
+    this.#world = world;
+  }
+
+  /**
+   * Call this when a property has just been violated. Returns true, and records why, if it is
+   * exempt.
+   */
+  tryExempt(property: string): boolean {
+    const { scenario, monitor, faults } = this.#world;
+    if (this.tryExemptAfterRestore(property)) return true;
+    if (scenario.declared[property] === 'violated' || monitor === null) return false;
+    if (this.reasons.has(property)) return true;
+    const kinds = new Set(
+      faults.reports().flatMap(({ kind, effect }) => (effect > 0 ? [kind as string] : [])),
+    );
+    if (scenario.mayLose === true) kinds.add('messages');
+    const reason = scenario.protocol.excuse?.(monitor, property, [...kinds]) ?? null;
+    if (reason !== null) this.reasons.set(property, reason);
+    return reason !== null;
+  }
+
+  /**
+   * Exempts the property if a disk was restored from a backup. The node has then lost votes and
+   * entries that it acknowledged, which no protocol tolerates.
+   */
+  tryExemptAfterRestore(property: string): boolean {
+    const { scenario, faults } = this.#world;
+    if (scenario.declared[property] === 'violated') return false;
+    const restored = faults
+      .reports()
+      .find(({ kind, effect }) => kind === 'disk-restore' && effect > 0);
+    if (restored === undefined) return false;
+    this.reasons.set(
+      property,
+      `the disk of ${restored.targets.join(', ')} was restored from a backup (${restored.id}), which lost acknowledged writes`,
+    );
+    return true;
+  }
+}

@@ -1,0 +1,103 @@
+import type { Consistency } from '../../checker/consistency/lattice/consistency.ts';
+import type { Model } from '../../checker/models/model.ts';
+import { READS } from '../../checker/recognition/independent-keys.ts';
+import type { History } from '../../history/history.ts';
+import { getModel } from '../../protocols/kit/protocol.ts';
+import { listRecordingNodes, withClientNames } from '../run/client-names.ts';
+import {
+  listCheckedLevels,
+  checkLevels,
+  listGuaranteedLevels,
+} from '../compile/consistency-levels.ts';
+import { createUncheckedNote, checkWithInferredModel } from './infer-model.ts';
+import {
+  reportExempt,
+  isUntested,
+  skip,
+  reportNoSuccess,
+  type Findings,
+  type CheckResult,
+} from './check-result.ts';
+import { LINEARIZABLE } from './property-names.ts';
+import { isBuiltIn } from '../registry.ts';
+import type { Scenario } from '../scenario.ts';
+import { canFaultsExplain } from './services/service-coverage.ts';
+import type { World } from '../run/world.ts';
+
+/** The kind of the checker's notes, such as that a history contains no read. */
+export const UNTESTED_HISTORY = 'untested-history';
+
+/**
+ * Checks the history at each promised or declared level. The weakest comes first: its
+ * counterexample is the smallest.
+ */
+export function checkHistoryLevels(world: World, history: History): Findings {
+  const { scenario } = world;
+  const model = getModel(scenario.protocol);
+  const levels = listCheckedLevels(scenario);
+  const fallback = model === null ? scenario.protocol.withoutModel?.(world.monitor) : undefined;
+  const { limits } = world.simulation;
+  if (fallback === 'note' && history.length > 0)
+    limits.note(createUncheckedNote(history, 'none is set'));
+  const isChecked = model !== null || (fallback === 'infer' && history.length > 0);
+  // Without clients or without a model, only the levels that the scenario declares are reported.
+  if ((world.drivers.length === 0 && history.length === 0) || !isChecked)
+    return levels.map((level) => [level, null]);
+  const unguaranteed: Findings = levels.includes(LINEARIZABLE)
+    ? []
+    : [[LINEARIZABLE, skipUnguaranteed(scenario)]];
+  const noSuccess = reportNoSuccess(history);
+  if (noSuccess !== null)
+    return [...levels.map((level) => [level, noSuccess] as const), ...unguaranteed];
+  const named = withClientNames(history, listRecordingNodes(scenario));
+  const checkWith = (chosen: string | Model): Map<Consistency, CheckResult> =>
+    checkLevels(named, { model: chosen, levels, quietAfter: world.quietAfter });
+  const verdicts =
+    model === null ? checkWithInferredModel(history, levels, checkWith, limits) : checkWith(model);
+  const findings = levels.map((level) => {
+    const result = allowExpectedFailure(world, verdicts.get(level)!);
+    for (const message of result.notes ?? []) limits.note({ kind: UNTESTED_HISTORY, message });
+    // Any order explains a history of writes alone, so a declared level holds.
+    if (isUntested(result) && scenario.declared[level] !== undefined)
+      return [level, { verdict: 'holds', procedure: 'no answer that could be wrong' }] as const;
+    if (result.verdict !== 'violated') return [level, result] as const;
+    if (world.excuses.tryExempt(level)) return [level, reportExempt(world, level)] as const;
+    const event = level === LINEARIZABLE ? world.historyViolationEvent : null;
+    return [level, { ...result, event }] as const;
+  });
+  return [...findings.reverse(), ...unguaranteed];
+}
+
+/**
+ * Skips the check, instead of reporting a coverage gap, if all reads or all writes failed for a
+ * known reason: a script or a built-in protocol may demonstrate exactly that, or the run has found
+ * the cause.
+ */
+function allowExpectedFailure(world: World, result: CheckResult): CheckResult {
+  const { failure } = result;
+  if (failure === undefined) return result;
+  const { script, protocol } = world.scenario;
+  const isExpected =
+    script.length > 0 ||
+    isBuiltIn(protocol) ||
+    world.required.definesCoverage ||
+    world.endedAtViolation ||
+    world.simulation.failures.length > 0 ||
+    (failure.cause === 'writes-failed' && areWritesInterrupted(world));
+  return isExpected ? skip(failure.reason) : result;
+}
+
+function areWritesInterrupted(world: World): boolean {
+  const writes = [...world.operations].flatMap(([f, count]) => (READS.includes(f) ? [] : [count]));
+  const unknown = writes.reduce((sum, { info }) => sum + info, 0);
+  return unknown > 0 && writes.every(({ fail }) => fail === 0) && canFaultsExplain(world, unknown);
+}
+
+function skipUnguaranteed(scenario: Scenario): CheckResult {
+  const guaranteed = listGuaranteedLevels(scenario).join(', ');
+  return {
+    verdict: 'holds',
+    notJudged: `this configuration guarantees ${guaranteed === '' ? 'no consistency level' : `only ${guaranteed}`}`,
+    procedure: 'not asked',
+  };
+}

@@ -1,0 +1,239 @@
+import { canonicalJson } from '../../history/canonical-json.ts';
+import type { Figure, FigureDefinition, Outcome } from '../../protocols/kit/protocol.ts';
+import type { Message } from '../../sim/engine/env.ts';
+import { formatMetric } from '../metrics/format-metric.ts';
+import { formatMessage, type KeyEvent } from '../run/key-events.ts';
+import { displayName } from '../../util/aliases.ts';
+import type {
+  RequiredEvent,
+  RequiredMetric,
+  RequiredOutcome,
+  Requirements,
+} from './requirements.ts';
+
+interface Now {
+  readonly event: number;
+  readonly timeUs: number;
+}
+
+/**
+ * Records the events, outcomes and states that the scenario's `require` section mentions, and lists
+ * the unmet requirements at the end.
+ * @internal
+ */
+export class RequirementMonitor {
+  readonly #required: Requirements;
+  readonly #counts: number[];
+  readonly #outcomes = new Map<string, Outcome>();
+  readonly #states = new Map<string, string>();
+  /**
+   * The first occurrence of each requirement. `event` is its index in `events`, or null for an
+   * operation's outcome.
+   */
+  readonly #seen: { readonly moment: KeyEvent; readonly event: number | null }[] = [];
+  readonly #now: () => Now;
+
+  constructor(required: Requirements, now: () => Now) {
+    this.#required = required;
+    this.#now = now;
+    this.#counts = required.events.map(() => 0);
+  }
+
+  /** True if the scenario requires nothing that this class tracks. */
+  get idle(): boolean {
+    const { outcomes, events, states, figures } = this.#required;
+    return events.length === 0 && [outcomes, states, figures].every((all) => isEmpty(all));
+  }
+
+  /**
+   * True if a requirement cannot be met by an empty run. The scenario then defines its own
+   * coverage, so its operations need not succeed.
+   */
+  get definesCoverage(): boolean {
+    const { outcomes, events, states, figures } = this.#required;
+    return (
+      events.length > 0 ||
+      !isEmpty(outcomes) ||
+      !isEmpty(states) ||
+      Object.values(figures).some(({ atLeast }) => atLeast > 0)
+    );
+  }
+
+  onMark(node: string, name: string, detail: Readonly<Record<string, unknown>>): void {
+    for (const [index, event] of this.#required.events.entries())
+      if (
+        event.kind === 'mark' &&
+        event.name === name &&
+        (event.node === null || event.node === node) &&
+        Object.entries(event.where).every(([field, value]) => detail[field] === value)
+      ) {
+        const fields = Object.entries(event.where).map(
+          ([field, value]) => ` ${field} ${String(value)}`,
+        );
+        this.#recordEvent(index, `${node} ${name}${fields.join('')}`);
+      }
+  }
+
+  /** @param message The whole message, for display. */
+  onMessage(
+    kind: 'sent' | 'delivered',
+    from: string,
+    to: string,
+    type: string,
+    message: Message = { type },
+  ): void {
+    for (const [index, event] of this.#required.events.entries())
+      if (
+        event.kind === kind &&
+        event.name === type &&
+        (event.node === null || event.node === from) &&
+        (event.to === null || event.to === to)
+      )
+        this.#recordEvent(
+          index,
+          kind === 'sent'
+            ? `${from} sends ${formatMessage(message)} to ${to}`
+            : `${to} receives ${formatMessage(message)} from ${from}`,
+        );
+  }
+
+  #recordEvent(event: number, text: string): void {
+    this.#counts[event]! += 1;
+    if (this.#counts[event] === 1) this.#seen.push({ moment: { ...this.#now(), text }, event });
+  }
+
+  /** The first occurrence of each required event and outcome, in order. */
+  get moments(): readonly KeyEvent[] {
+    return this.#seen.map(({ moment, event }) => {
+      const count = event === null ? 1 : this.#counts[event]!;
+      return count === 1 ? moment : { ...moment, text: `${moment.text} (first of ${count})` };
+    });
+  }
+
+  /** @param text Formats the operation and its outcome for display. */
+  onOutcome(step: string, outcome: Outcome, text: () => string = () => step): void {
+    this.#outcomes.set(step, outcome);
+    if (step in this.#required.outcomes)
+      this.#seen.push({ moment: { ...this.#now(), text: text() }, event: null });
+  }
+
+  /** Records the state of a server at the end of the fault phase. */
+  onHeal(server: string, state: string): void {
+    this.#states.set(server, state);
+  }
+
+  /**
+   * Summarizes what was observed for each requirement, except metrics, which are printed
+   * separately.
+   */
+  summarize(): string[] {
+    const { outcomes, events } = this.#required;
+    return [
+      ...Object.entries(outcomes).map(([id, required]) => {
+        const { type, value } = this.#outcomes.get(id) ?? { type: 'unanswered', value: null };
+        const returned = 'answer' in required ? ` -> ${canonicalJson(value ?? null)}` : '';
+        return `${id} ${type}${returned}`;
+      }),
+      ...events.map(({ text }, index) => `${text} ${this.#counts[index]!}x`),
+      ...this.summarizeStates(),
+    ];
+  }
+
+  /** Summarizes only the server states. {@link moments} has the events and outcomes. */
+  summarizeStates(): string[] {
+    const { states } = this.#required;
+    return Object.keys(states).map((server) => `${server} "${this.#states.get(server) ?? ''}"`);
+  }
+
+  /** Returns one message for each unmet requirement. `measured` has the run's metrics. */
+  listUnmet(measured: readonly Figure[]): string[] {
+    const { outcomes, events, states, figures } = this.#required;
+    return [
+      ...Object.entries(outcomes).flatMap(([id, required]) =>
+        checkOutcome(id, required, this.#outcomes.get(id)),
+      ),
+      ...events.flatMap((event, index) => checkEventCount(event, this.#counts[index]!)),
+      ...Object.entries(states).flatMap(([server, required]) => {
+        const state = this.#states.get(server) ?? 'unknown: the run ended during the fault phase';
+        return state.startsWith(required)
+          ? []
+          : [
+              `expected the state of ${server} to start with "${required}" at the end of the fault phase, but it was "${state}".`,
+            ];
+      }),
+      ...measured.flatMap((metric) => {
+        const required = figures[metric.name];
+        return required === undefined ? [] : checkMetric(metric, required);
+      }),
+    ];
+  }
+}
+
+/** Returns one message for each bounded metric that the run could not measure. */
+export function listUnmeasured(
+  { figures }: Requirements,
+  measured: readonly Figure[],
+  table: readonly FigureDefinition[],
+): string[] {
+  return Object.entries(figures).flatMap(([name, { atLeast, atMost }]) => {
+    const isBound = atLeast > 0 || atMost < Infinity;
+    if (!isBound || measured.some((metric) => metric.name === name)) return [];
+    // A metric without `needs` is missing only if the protocol's monitor is turned off.
+    const needs = table.find((metric) => metric.name === name)?.needs;
+    return needs === undefined
+      ? []
+      : [`${displayName(name)} could not be measured in this run: it needs ${needs}.`];
+  });
+}
+
+function checkOutcome(
+  id: string,
+  required: RequiredOutcome,
+  outcome: Outcome | undefined,
+): string[] {
+  const type = outcome?.type ?? 'unanswered';
+  const valueText = outcome?.value === undefined ? '' : ` (${JSON.stringify(outcome.value)})`;
+  if (type !== required.type)
+    return [
+      `expected the outcome of ${id} to be ${required.type}, but it was ${type}${valueText}.`,
+    ];
+  if (!('answer' in required) || isSameValue(outcome?.value, required.answer)) return [];
+  return [
+    `expected ${id} to return ${JSON.stringify(required.answer)}, but it returned ${outcome?.value === undefined ? 'no value' : JSON.stringify(outcome.value)}.`,
+  ];
+}
+
+function isEmpty(record: Readonly<Record<string, unknown>>): boolean {
+  return Object.keys(record).length === 0;
+}
+
+function checkMetric(metric: Figure, { atLeast, atMost, isTime }: RequiredMetric): string[] {
+  const { name, value, unit } = metric;
+  if (isTime === true && unit !== 'us')
+    return [
+      `${displayName(name)} is not a duration (it was ${formatMetric(metric)}): use a whole number as its bound.`,
+    ];
+  if (value >= atLeast && value <= atMost) return [];
+  const bound =
+    value < atLeast
+      ? `at least ${formatMetric({ ...metric, value: atLeast })}`
+      : `at most ${formatMetric({ ...metric, value: atMost })}`;
+  return [`expected ${displayName(name)} to be ${bound}, but it was ${formatMetric(metric)}.`];
+}
+
+/** Compares two values structurally. Undefined (no value) differs from null. */
+function isSameValue(a: unknown, b: unknown): boolean {
+  return (a === undefined) === (b === undefined) && canonicalJson(a) === canonicalJson(b);
+}
+
+function checkEventCount(event: RequiredEvent, count: number): string[] {
+  if (count >= event.atLeast && count <= event.atMost) return [];
+  const { atLeast, atMost } = event;
+  const expected =
+    atLeast === atMost
+      ? `${atLeast} times`
+      : count < atLeast
+        ? `at least ${atLeast} times`
+        : `at most ${atMost} times`;
+  return [`expected ${event.text} to occur ${expected}, but it occurred ${count} times.`];
+}

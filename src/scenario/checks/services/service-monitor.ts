@@ -1,0 +1,279 @@
+// Overview: This folder has the black-box checks for user services. service-monitor.ts reads the
+// simulated TCP state to find hung requests, services that did not recover and duplicated side
+// effects. service-activity.ts records requests and process exits, and service-coverage.ts uses
+// them to detect a run that tested nothing.
+
+import type {
+  EndedRun,
+  Figure,
+  InvariantDefinition,
+  InvariantViolation,
+} from '../../../protocols/kit/protocol.ts';
+import type { NodeEnv, NodeId } from '../../../sim/engine/env.ts';
+import { matchesNodeName } from '../../../sim/engine/node-env.ts';
+import type { Simulation } from '../../../sim/engine/simulation.ts';
+import type { MachineFiles } from '../../../sim/files/machine-files.ts';
+import { sniffProtocol } from '../../../sim/tcp/protocol-sniffer.ts';
+import type { TcpEnd } from '../../../sim/tcp/tcp-end.ts';
+import type { TcpMachine } from '../../../sim/tcp/tcp-machine.ts';
+import { because, fact, type Fact } from '../../../checker/verdict/fact.ts';
+import { findDuplicateEffect, type HandledRequest } from './duplicate-effects.ts';
+import { findFinalExit, ServiceActivity } from './service-activity.ts';
+import { quoteLogLine } from './service-notes.ts';
+import { formatDuration } from '../../spec/units.ts';
+
+export const NO_HUNG_REQUESTS = 'requests-end';
+export const SERVICE_RECOVERS = 'services-return';
+export const NO_DUPLICATE_SIDE_EFFECTS = 'done-once';
+
+const invariant = (name: string, statement: string): InvariantDefinition => ({
+  name,
+  statement,
+  source: 'every simulation with services',
+});
+
+/** The invariants that are checked in every simulation with services. */
+export const SERVICE_INVARIANTS: readonly InvariantDefinition[] = [
+  { ...invariant(NO_HUNG_REQUESTS, 'Every request gets a response or an error.'), from: 'healed' },
+  {
+    ...invariant(SERVICE_RECOVERS, 'A service that was killed listens on the same ports again.'),
+    from: 'healed',
+  },
+  {
+    ...invariant(
+      NO_DUPLICATE_SIDE_EFFECTS,
+      'A retry does not make an HTTP stub execute one client request twice.',
+    ),
+    atEnd: true,
+  },
+];
+
+const REQUEST = /^([A-Z]+ \S+) HTTP\/1\.[01]\r\n/;
+/** A request sent after the heal counts as hung only once it has waited this long. */
+const HANG_THRESHOLD_US = 1_000_000;
+/** The recovery time in a `simTest()`. It equals the default `liveness` bound of a simulation. */
+const TEST_RECOVERY_US = 10_000_000;
+/**
+ * The metric that counts the responses received by clients, or by services if there are no clients.
+ */
+export const RESPONSES_METRIC = 'requests-answered';
+
+/** The nodes that the service monitor observes. */
+export interface MonitoredNodes {
+  /** The nodes that run user services, excluding clients. */
+  readonly programs: ReadonlySet<string>;
+  /** The name prefixes of the clients: `client` matches client1, client2, ... */
+  readonly clients: readonly string[];
+  /** Returns the requests that each HTTP stub has handled so far, by stub name. */
+  readonly done: ReadonlyMap<string, () => readonly HandledRequest[]>;
+}
+
+/** The simulated TCP stack and file system of one machine. */
+export interface Kernel {
+  readonly tcp: TcpMachine;
+  readonly files: MachineFiles;
+}
+
+interface PendingRequest {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly request: string;
+  readonly sinceUs: number;
+}
+
+/** Checks {@link SERVICE_INVARIANTS} in one run. They apply to any service, whatever it does. */
+export class ServiceMonitor {
+  readonly #nodes: MonitoredNodes;
+  readonly #machines = new Map<NodeId, TcpMachine>();
+  readonly #files = new Map<NodeId, MachineFiles>();
+  /** The ports that each node listened on when it last stopped. */
+  readonly #listened = new Map<NodeId, readonly number[]>();
+  #simulation: Simulation | null = null;
+
+  constructor(monitored: MonitoredNodes) {
+    this.#nodes = monitored;
+  }
+
+  onStart({ id }: NodeEnv, { tcp, files }: Kernel): void {
+    this.#machines.set(id, tcp);
+    this.#files.set(id, files);
+    this.#simulation ??= tcp.host.simulation;
+  }
+
+  /** Call this when a node crashes, while its ports are still open. */
+  onCrash(node: NodeId): void {
+    const ports = this.#machines.get(node)?.ports ?? [];
+    if (ports.length > 0) this.#listened.set(node, ports);
+  }
+
+  /**
+   * Returns the services that have not recovered since the heal, and the requests that still hang.
+   */
+  unfinished(healedUs: number): InvariantViolation[] {
+    return [...this.#listUnrecovered(), ...this.#listHungRequests(healedUs)];
+  }
+
+  #listUnrecovered(): InvariantViolation[] {
+    return [...this.#listened].flatMap(([node, ports]) => {
+      const { host, ports: now } = this.#machines.get(node)!;
+      const missing = ports.filter((port) => !now.includes(port));
+      if (missing.length === 0 || !this.#nodes.programs.has(host.name)) return [];
+      // The `no-exceptions` property already reports this crash.
+      if (host.simulation.failures.some((failure) => failure.node === node)) return [];
+      const isDown = host.program === null;
+      const message = isDown
+        ? describeExit(host)
+        : fact`${host.name} restarted, but no longer listens on port ${missing}`;
+      return [this.#createViolation(SERVICE_RECOVERS, message, [], [node])];
+    });
+  }
+
+  #listHungRequests(healedUs: number): InvariantViolation[] {
+    const nowUs = this.#simulation?.nowUs ?? 0;
+    const all = [...this.#machines.values()].flatMap((machine) => this.#listPending(machine));
+    const late = all.filter(
+      ({ sinceUs }) => sinceUs <= healedUs || nowUs - sinceUs > HANG_THRESHOLD_US,
+    );
+    const [first] = late.sort((a, b) => a.sinceUs - b.sinceUs);
+    if (first === undefined) return [];
+    // Blame the end of the wait chain: a service that is itself waiting is not the cause.
+    const last = findEndOfChain(first, all);
+    const message = fact`${this.#nameOf(last.to)} never responded to ${last.request}, which ${this.#nameOf(last.from)} sent at ${formatDuration(last.sinceUs)}`;
+    const others = late.filter((one) => one !== last);
+    const reasons = [
+      because('what it did last', this.#describeLastAction(last.to)),
+      ...others.map((one) =>
+        because(
+          'waits, too',
+          fact`${this.#nameOf(one.from)} is also waiting for ${this.#nameOf(one.to)}: ${one.request}, sent at ${formatDuration(one.sinceUs)}.`,
+        ),
+      ),
+    ];
+    return [this.#createViolation(NO_HUNG_REQUESTS, message, reasons, [last.from, last.to])];
+  }
+
+  #listPending(machine: TcpMachine): PendingRequest[] {
+    const hung = this.#listHungBeforeCrash(machine);
+    return [...machine.outgoingConnections, ...hung].flatMap((end) => {
+      const request = parsePendingRequest(end);
+      const isProgram = this.#nodes.programs.has(machine.host.name);
+      // A service that lost power is not to blame: the client's keep-alive probes end that request.
+      const isDelivered =
+        hung.includes(end) || (this.#machines.get(end.peer)?.serves(end) ?? false);
+      if (request === null || (!isDelivered && !isProgram)) return [];
+      const { sinceUs } = end.pendingRequest!;
+      return [{ from: machine.host.id, to: end.peer, request, sinceUs }];
+    });
+  }
+
+  /** A client that throws after a timeout closes its connection, but the request still hung. */
+  #listHungBeforeCrash({ host: { id, simulation } }: TcpMachine): readonly TcpEnd[] {
+    if (simulation.failures.every(({ node }) => node !== id)) return [];
+    return ServiceActivity.find(simulation)?.clients.get(id)?.hung ?? [];
+  }
+
+  /** Describes the node's last outgoing request or file system call, whichever came later. */
+  #describeLastAction(node: NodeId): Fact {
+    const machine = this.#machines.get(node);
+    const name = this.#nameOf(node);
+    const asked = machine?.lastRequest ?? null;
+    const called = this.#files.get(node)?.lastCall ?? null;
+    if (called !== null && called.atUs > (asked?.atUs ?? -1))
+      return fact`The last action of ${name} was the file system call ${called.name}, at ${formatDuration(called.atUs)}.`;
+    if (asked === null) return fact`${name} has sent no requests.`;
+    const summary =
+      sniffProtocol(Buffer.from(asked.bytes).toString())?.summary ?? 'unknown protocol';
+    return fact`The last action of ${name} was a request to ${this.#nameOf(asked.peer)} (${summary}), at ${formatDuration(asked.atUs)}.`;
+  }
+
+  /** Counts the responses, which shows the user that a run without faults did something. */
+  measure(): Figure[] {
+    const { clients } = this.#nodes;
+    const senders = [...this.#machines.values()].filter(
+      ({ host }) =>
+        clients.length === 0 || clients.some((name) => matchesNodeName(host.name, name)),
+    );
+    const responses = senders.reduce((sum, one) => sum + one.responseCount, 0);
+    return [{ name: RESPONSES_METRIC, unit: 'count', value: responses }];
+  }
+
+  /**
+   * Returns the violations at the end of a run that has no liveness phase, such as a `simTest()`.
+   */
+  checkEndOfTest({ faults, virtualUs }: EndedRun): InvariantViolation[] {
+    const ends = faults.flatMap(({ startUs, endUs }) =>
+      startUs === null ? [] : [endUs ?? Infinity],
+    );
+    const healedUs = Math.max(0, ...ends);
+    const isOver = virtualUs - healedUs >= TEST_RECOVERY_US;
+    return [...(isOver ? this.unfinished(healedUs) : []), ...this.checkEnd()];
+  }
+
+  /** Checks for duplicated side effects. Call this when the run has ended. */
+  checkEnd(): InvariantViolation[] {
+    const { trace } = this.#simulation ?? {};
+    if (trace === undefined) return [];
+    const isClient = (node: NodeId): boolean =>
+      !this.#nodes.programs.has(this.#nameOf(node)) && !this.#nodes.done.has(this.#nameOf(node));
+    for (const [name, done] of this.#nodes.done) {
+      const duplicate = findDuplicateEffect(done(), trace, isClient);
+      if (duplicate === null) continue;
+      const { first, second, cause: asked } = duplicate;
+      const what = `${first.method} ${first.path} ${JSON.stringify(first.body)}`;
+      const message = fact`${name} executed ${what} twice for one request from ${this.#nameOf(asked.node)}`;
+      const reasons = [
+        because(
+          'asked once',
+          fact`${this.#nameOf(asked.node)} sent the request at event ${asked.event}, ${formatDuration(asked.timeUs)} into the run.`,
+        ),
+        because(
+          'done first',
+          fact`${name} executed it at event ${first.event}, but the response was lost.`,
+        ),
+        because(
+          'done again',
+          fact`The retry had no matching Idempotency-Key header, so it was executed again at event ${second.event}.`,
+        ),
+      ];
+      return [this.#createViolation(NO_DUPLICATE_SIDE_EFFECTS, message, reasons, [asked.node])];
+    }
+    return [];
+  }
+
+  #nameOf(node: NodeId): string {
+    return this.#simulation!.nameOf(node);
+  }
+
+  #createViolation(
+    name: string,
+    message: Fact,
+    reasons: readonly Fact[],
+    nodes: readonly NodeId[],
+  ): InvariantViolation {
+    const anomaly = { ...message, kind: name };
+    return { invariant: name, sentence: '', because: [], nodes, anomaly, reasons };
+  }
+}
+
+function describeExit({ id, name, simulation }: TcpMachine['host']): Fact {
+  const activity = ServiceActivity.find(simulation)?.services.get(id);
+  const exit = activity && findFinalExit(activity);
+  if (exit === undefined) return fact`${name} is down and was not restarted`;
+  return fact`${name} exited with code ${exit.code} at ${formatDuration(exit.atUs)} and was not restarted.${quoteLogLine(exit.lastLogLine)}`;
+}
+
+function parsePendingRequest({ pendingRequest: unanswered }: TcpEnd): string | null {
+  if (unanswered === null) return null;
+  return REQUEST.exec(Buffer.from(unanswered.bytes).toString('latin1'))?.[1] ?? null;
+}
+
+/** Follows the chain of waiting requests to its end, or until it forms a cycle. */
+function findEndOfChain(first: PendingRequest, all: readonly PendingRequest[]): PendingRequest {
+  const seen = new Set([first]);
+  for (let current = first; ;) {
+    const next = all.find((one) => one.from === current.to && !seen.has(one));
+    if (next === undefined) return current;
+    seen.add(next);
+    current = next;
+  }
+}

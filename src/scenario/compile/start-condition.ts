@@ -1,0 +1,148 @@
+import type { Moment, Trigger } from '../../sim/faults/fault.ts';
+import type { Names } from './target.ts';
+import { suggest } from '../../util/nearest.ts';
+import { acceptsName } from '../../protocols/kit/protocol.ts';
+import type { Problems } from '../spec/problems.ts';
+import type { MomentEntry, TriggerEntry } from '../spec/schema.ts';
+import type { Path } from '../spec/yaml-source.ts';
+import { parseDurationUs } from '../spec/units.ts';
+
+/**
+ * Compiles `at`, `when` and `after` to a start condition, and reports one that can never be met.
+ */
+export class StartConditionCompiler {
+  readonly #names: Names;
+  readonly #problems: Problems;
+
+  constructor(names: Names, problems: Problems) {
+    this.#names = names;
+    this.#problems = problems;
+  }
+
+  /** @param self The id of the fault or step, which cannot wait for itself. */
+  compile(entry: MomentEntry, path: Path, self: string | null): Moment {
+    const problems = this.#problems;
+    if (entry.when !== undefined) {
+      if (entry.at !== undefined)
+        problems.add(path, 'has both `at` and `when`', 'keep one; `after` delays a `when`', 'at');
+      const when = this.#compileTrigger(entry.when, [...path, 'when'], self);
+      const delayUs = entry.after === undefined ? 0 : parseDurationUs(entry.after);
+      if (delayUs >= this.#names.endUs)
+        problems.add(
+          path,
+          `never happens: a delay of ${entry.after ?? ''} is at least as long as the fault phase`,
+          'increase `duration` or shorten the delay',
+          'after',
+        );
+      return { when, delayUs };
+    }
+    if (entry.after !== undefined)
+      problems.add(
+        path,
+        '`after` requires `when`',
+        'add the `when:` trigger, or use `at:`',
+        'after',
+      );
+    const atUs = entry.at === undefined ? 0 : parseDurationUs(entry.at);
+    if (atUs >= this.#names.endUs)
+      problems.add(
+        path,
+        `never happens: the fault phase has ended by ${entry.at ?? '0us'}`,
+        'increase `duration` or use an earlier time',
+        'at',
+      );
+    return { atUs };
+  }
+
+  #compileTrigger(entry: TriggerEntry, path: Path, self: string | null): Trigger {
+    const names = this.#names;
+    const reportUnknown = (
+      key: string,
+      noun: string,
+      value: string,
+      known: readonly string[],
+    ): void => {
+      this.#problems.add(
+        [...path, key],
+        known.length === 0
+          ? `can never fire: unknown ${noun} "${value}" (this scenario has none)`
+          : `can never fire: unknown ${noun} "${value}"`,
+        known.length === 0 ? 'remove this trigger' : suggest(value, known),
+      );
+    };
+    const node = (key: 'node' | 'from' | 'to', name: string | undefined): string | null => {
+      const all = [...names.servers, ...names.clients];
+      if (name !== undefined && !all.includes(name)) reportUnknown(key, 'node', name, all);
+      return name ?? null;
+    };
+    if ('mark' in entry) {
+      if (!acceptsName(names.marks, entry.mark))
+        reportUnknown('mark', 'mark', entry.mark, names.marks);
+      return {
+        kind: 'mark',
+        mark: entry.mark,
+        node: node('node', entry.node),
+        where: entry.where ?? {},
+        nth: entry.nth ?? 1,
+      };
+    }
+    if ('message' in entry) {
+      if (!acceptsName(names.messageTypes, entry.message))
+        reportUnknown('message', 'message type', entry.message, names.messageTypes);
+      const [from, to] = [node('from', entry.from), node('to', entry.to)];
+      return {
+        kind: 'message',
+        type: entry.message,
+        from,
+        to,
+        on: entry.on ?? 'sent',
+        nth: entry.nth ?? 1,
+      };
+    }
+    if ('request' in entry) {
+      const [from, to] = [node('from', entry.from), node('to', entry.to)];
+      const { request, on = 'delivered', nth = 1 } = entry;
+      return { kind: 'request', request, from, to, on, nth };
+    }
+    if ('event' in entry) {
+      if (entry.event > names.maxEvents)
+        this.#problems.add(
+          [...path, 'event'],
+          `can never fire: the run ends at event ${names.maxEvents}`,
+          'increase maxEvents or use an earlier event',
+        );
+      return { kind: 'event', event: entry.event };
+    }
+    if ('fault' in entry) {
+      if (!names.faultIds.includes(entry.fault))
+        reportUnknown('fault', 'fault', entry.fault, names.faultIds);
+      else if (entry.fault === self)
+        this.#problems.add(
+          [...path, 'fault'],
+          `can never fire: ${self} waits for itself`,
+          'refer to another fault',
+        );
+      else if (entry.is === 'ended' && names.lastingFaultIds.includes(entry.fault))
+        this.#problems.add(
+          [...path, 'fault'],
+          `can never fire: ${entry.fault} lasts until the end of the fault phase`,
+          `give ${entry.fault} a \`for\` or an \`until\``,
+        );
+      return { kind: 'fault', id: entry.fault, edge: entry.is === 'started' ? 'start' : 'end' };
+    }
+    if (!acceptsName(names.stepIds, entry.operation))
+      reportUnknown('operation', 'scripted operation', entry.operation, names.stepIds);
+    else if (entry.operation === self)
+      this.#problems.add(
+        [...path, 'operation'],
+        `can never fire: ${self} waits for itself`,
+        'refer to another step',
+      );
+    return {
+      kind: 'operation',
+      id: entry.operation,
+      edge: entry.is === 'invoked' ? 'invoke' : 'complete',
+      ...(entry.nth === undefined ? {} : { nth: entry.nth }),
+    };
+  }
+}

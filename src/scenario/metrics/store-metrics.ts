@@ -1,0 +1,151 @@
+import type { Figure } from '../../protocols/kit/protocol.ts';
+import { firstAtLeast } from '../../util/lists.ts';
+import { listMeasuredReads, findRequestSide } from './by-operation.ts';
+import {
+  listClientRequests,
+  findMaxOutageUs,
+  NO_OUTCOMES,
+  countOutcomes,
+  findMaxLatencyUs,
+  addCounts,
+  type ClientRequest,
+  type OutcomeCounts,
+} from './request.ts';
+import { STORE_METRICS, type StoreMetricName } from './store-metric-table.ts';
+import type { StoreRun } from './store-run.ts';
+
+type Values = Partial<Record<StoreMetricName, number>>;
+
+/**
+ * Computes the store metrics in the order of {@link STORE_METRICS}, and omits those without data.
+ */
+export function measureStore(run: StoreRun): Figure[] {
+  const requests = listClientRequests(run.history, Infinity, run.crashError);
+  const workloadRequests = requests.filter(({ sentUs: askedUs }) => askedUs < run.workloadEndUs);
+  const values: Values = {
+    ...availability(requests, workloadRequests, run),
+    ...measureAvailabilityBySide(workloadRequests, run),
+    ...measureStaleness(run),
+    ...measureLatencies(workloadRequests, run.firstFaultUs),
+  };
+  return STORE_METRICS.flatMap(({ name, unit }) => {
+    const value = values[name as StoreMetricName];
+    return value === undefined ? [] : [{ name, unit, value }];
+  });
+}
+
+function availability(
+  all: readonly ClientRequest[],
+  workloadRequests: readonly ClientRequest[],
+  { endUs }: StoreRun,
+): Values {
+  const served = countOutcomes(workloadRequests, endUs, findMaxLatencyUs(workloadRequests, endUs));
+  if (served.sent === 0) return {};
+  return {
+    requests: served.sent,
+    answered: served.answered,
+    refused: served.refused,
+    unanswered: served.unanswered,
+    availability: computeSuccessPercent(served),
+    'outage-max': findMaxOutageUs(all, endUs),
+  };
+}
+
+const SIDES = ['larger', 'smaller'] as const;
+
+function measureAvailabilityBySide(
+  workloadRequests: readonly ClientRequest[],
+  run: StoreRun,
+): Values {
+  const served = { larger: NO_OUTCOMES, smaller: NO_OUTCOMES };
+  const outageUs = { larger: 0, smaller: 0 };
+  // The requests are sorted by invocation time.
+  const sendTimes = workloadRequests.map(({ sentUs: askedUs }) => askedUs);
+  for (const span of run.partitions) {
+    const { startUs, endUs } = span;
+    const duringPartition = workloadRequests.slice(
+      firstAtLeast(sendTimes, startUs),
+      firstAtLeast(sendTimes, endUs),
+    );
+    const slowestUs = findMaxLatencyUs(duringPartition, endUs);
+    for (const side of SIDES) {
+      const requests = duringPartition.filter(
+        (request) => findRequestSide(request, span, run) === side,
+      );
+      served[side] = addCounts(served[side], countOutcomes(requests, endUs, slowestUs));
+      outageUs[side] = Math.max(outageUs[side], findMaxOutageUs(requests, endUs));
+    }
+  }
+  const values: Values = {};
+  for (const side of SIDES) {
+    if (served[side].sent === 0) continue;
+    values[`${side}-side-requests`] = served[side].sent;
+    values[`${side}-side-answered`] = served[side].answered;
+    values[`${side}-side-availability`] = computeSuccessPercent(served[side]);
+    values[`${side}-side-outage-max`] = outageUs[side];
+  }
+  return values;
+}
+
+/**
+ * Returns the percentage rounded down to one decimal, so 100% means that every request succeeded.
+ */
+function computeSuccessPercent({ sent: workloadRequests, answered }: OutcomeCounts): number {
+  return Math.floor((1_000 * answered) / workloadRequests) / 10;
+}
+
+function measureStaleness({ history, workloadEndUs: askedUntilUs }: StoreRun): Values {
+  const { invokeTimeUs } = history.columns;
+  let [reads, stale, longestUs, versions] = [0, 0, 0, 0];
+  for (const one of listMeasuredReads(history)) {
+    if (invokeTimeUs[one.read]! >= askedUntilUs) continue;
+    reads += 1;
+    if (one.stale === null) continue;
+    stale += 1;
+    longestUs = Math.max(longestUs, one.stale.ageUs);
+    versions = Math.max(versions, one.stale.versionsBehind);
+  }
+  if (reads === 0) return {};
+  return {
+    reads,
+    'stale-reads': stale,
+    // Rounded up, so 0% means that no read was stale.
+    'stale-reads-share': Math.ceil((1_000 * stale) / reads) / 10,
+    'staleness-max': longestUs,
+    'versions-behind-max': versions,
+  };
+}
+
+function measureLatencies(
+  workloadRequests: readonly ClientRequest[],
+  firstFaultUs: number,
+): Values {
+  const sorted = (isRead: boolean, untilUs: number): number[] =>
+    workloadRequests
+      .filter(
+        (one) => one.isRead === isRead && one.outcome === 'answered' && one.endedUs <= untilUs,
+      )
+      .map(({ sentUs: askedUs, endedUs }) => endedUs - askedUs)
+      .sort((a, b) => a - b);
+  const values: Values = {};
+  for (const [kind, isRead] of [
+    ['read', true],
+    ['write', false],
+  ] as const) {
+    const [all, faultFree] = [sorted(isRead, Infinity), sorted(isRead, firstFaultUs)];
+    if (all.length > 0) {
+      values[`${kind}-latency-median`] = percentile(all, 50);
+      values[`${kind}-latency-p99`] = percentile(all, 99);
+    }
+    if (faultFree.length > 0) {
+      values[`${kind}-latency-median-calm`] = percentile(faultFree, 50);
+      values[`${kind}-latency-p99-calm`] = percentile(faultFree, 99);
+    }
+  }
+  return values;
+}
+
+/** Returns the nearest-rank percentile of a sorted list. */
+export function percentile(sorted: readonly number[], percent: number): number {
+  return sorted[Math.max(0, Math.ceil((sorted.length * percent) / 100) - 1)]!;
+}

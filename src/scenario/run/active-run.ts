@@ -1,0 +1,123 @@
+import { EndlessEventError } from '../../sim/engine/limits.ts';
+import { AmbientAccessError } from '../../sim/guard/guard.ts';
+import type { Trace } from '../../sim/engine/trace.ts';
+import { applyLimits } from '../checks/simulator-limits.ts';
+import { checkRun } from '../checks/check-run.ts';
+import { LivenessPhase } from '../checks/liveness.ts';
+import { MeasuredRun } from '../metrics/run-metrics.ts';
+import type { RunResult } from './run-result.ts';
+import type { RunOptions } from './run.ts';
+import type { Scenario } from '../scenario.ts';
+import { World } from './world.ts';
+
+/** One run of a scenario, which the caller advances in batches of events. */
+export class ActiveRun {
+  readonly #scenario: Scenario;
+  readonly #options: RunOptions;
+  readonly #world: World;
+  readonly #liveness: LivenessPhase | null;
+  readonly #maxEvents: number;
+  readonly #startMs = performance.now();
+
+  constructor(scenario: Scenario, options: RunOptions) {
+    this.#scenario = scenario;
+    this.#options = options;
+    const world = new World(scenario, {
+      seed: options.seed,
+      trace: options.trace ?? 'off',
+      invariants: options.invariants ?? true,
+      schedule: options.schedule ?? null,
+      freeze: options.freeze ?? false,
+      stopAtViolation: options.stopAtViolation ?? false,
+      verdictsOnly: options.verdictsOnly ?? false,
+    });
+    this.#world = world;
+    world.simulation.watchdog = scenario.protocol.watchdog?.() ?? null;
+    options.prepare?.(world);
+    this.#maxEvents = Math.min(scenario.maxEvents, options.untilEvent ?? Infinity);
+    this.#liveness =
+      scenario.livenessUs === null
+        ? null
+        : new LivenessPhase(world, scenario.livenessUs, scenario.idleUs);
+    world.simulation.control(scenario.durationUs, 'heal', () => {
+      this.#heal();
+    });
+  }
+
+  #heal(): void {
+    const world = this.#world;
+    if (!world.required.idle) world.noteStates();
+    world.heal();
+    world.stopWorkload();
+    if (this.#liveness === null) world.simulation.stop();
+    else this.#liveness.begin();
+  }
+
+  get world(): World {
+    return this.#world;
+  }
+
+  get trace(): Trace {
+    return this.#world.simulation.trace;
+  }
+
+  /** Runs until the total number of events reaches `events`. Returns true if the run has ended. */
+  advance(events: number): boolean {
+    const { simulation } = this.#world;
+    const maxEvents = Math.min(this.#maxEvents, events);
+    try {
+      simulation.run({ maxEvents });
+    } catch (error) {
+      throw addRunLocation(error, this.#world, this.#options.seed);
+    }
+    return (
+      simulation.stopped ||
+      simulation.queue.size === 0 ||
+      simulation.trace.events >= this.#maxEvents
+    );
+  }
+
+  finish(): RunResult {
+    const world = this.#world;
+    const { simulation } = world;
+    const simulatedMs = performance.now();
+    world.end();
+    const ended = world.ended();
+    const truncated = simulation.trace.events >= this.#maxEvents;
+    const properties = checkRun(world, ended.history, this.#liveness, truncated);
+    return Object.assign(new MeasuredRun(world, ended.history), {
+      scenario: this.#scenario,
+      seed: this.#options.seed,
+      ...ended,
+      checkpoints: simulation.trace.checkpoints(),
+      schedule: world.schedule,
+      core: world.core,
+      properties,
+      ...applyLimits(simulation.limits, ended, properties),
+      operations: world.operations,
+      messages: {
+        sent: world.network.sent,
+        delivered: world.network.delivered,
+        lost: world.network.lost,
+      },
+      world,
+      timings: {
+        simulateMs: simulatedMs - this.#startMs,
+        checkMs: performance.now() - simulatedMs,
+      },
+    });
+  }
+}
+
+/**
+ * Adds the scenario, seed and event number to an error that aborts the run, since there is no
+ * result to show them.
+ */
+function addRunLocation(error: unknown, { scenario, simulation }: World, seed: string): unknown {
+  if (!(error instanceof AmbientAccessError || error instanceof EndlessEventError)) return error;
+  // V8 formats the stack lazily, so read it before changing the message.
+  const { message, stack = '' } = error;
+  error.message = `${message} This happened in ${scenario.name}, seed ${seed}, at event ${simulation.trace.events}.`;
+  error.stack = stack.replace(message, () => error.message);
+  return error;
+}

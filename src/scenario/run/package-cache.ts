@@ -1,0 +1,41 @@
+import type { ProcessPool } from '../../services/runtime/process-pool.ts';
+import type { Simulation } from '../../sim/engine/simulation.ts';
+import { getServiceRuntime } from '../spec/services.ts';
+
+/** The number of cached runs that are compared with a fresh run before the cache is trusted. */
+const MIN_COMPARISONS = 3;
+
+/**
+ * Keeps npm packages loaded between the runs of a thread, because loading takes most of a short
+ * run. A package may carry state into the next run, so every reported result comes from a fresh
+ * run, which is compared with the cached one.
+ */
+export class PackageCache {
+  #processes: ProcessPool | null = null;
+  #isTrusted = true;
+  #comparisons = 0;
+
+  /** Call this before the first event of a run. */
+  readonly prepare = ({ simulation }: { readonly simulation: Simulation }): void => {
+    const runtime = getServiceRuntime();
+    if (runtime === null || !this.#isTrusted) return;
+    this.#processes ??= new runtime.ProcessPool();
+    runtime.attachProcessPool(simulation, this.#processes);
+  };
+
+  /** True if the last prepared run reused the packages of an earlier one. */
+  get isUsed(): boolean {
+    return this.#isTrusted && this.#processes?.isReused === true;
+  }
+
+  /** True if the last run must be compared with a fresh one, even if it passed. */
+  get needsComparison(): boolean {
+    return this.isUsed && this.#comparisons < MIN_COMPARISONS;
+  }
+
+  /** Records the result of a comparison. A mismatch disables the cache. */
+  recordComparison(areEqual: boolean): void {
+    this.#comparisons += 1;
+    this.#isTrusted &&= areEqual;
+  }
+}

@@ -1,0 +1,182 @@
+import {
+  isMap,
+  isPair,
+  isScalar,
+  isSeq,
+  LineCounter,
+  parseDocument,
+  type Document,
+  type YAMLParseError,
+} from 'yaml';
+
+import { findMissingCommas, type MissingComma } from './missing-commas.ts';
+import { ScenarioError, type ScenarioProblem } from './scenario-error.ts';
+
+export type Path = readonly (string | number)[];
+
+const TIME_KEYS: readonly string[] = ['at', 'after', 'for', 'until'];
+const TIME_VALUES = new RegExp(
+  `\\b(?:${TIME_KEYS.join('|')}): *\\d+(?:\\.\\d+)?(us|ms|s|m)\\b`,
+  'g',
+);
+
+/** Parsed YAML that can map each value back to its line and column. */
+export class YamlSource {
+  readonly value: unknown;
+  readonly #text: string;
+  readonly #lines = new LineCounter();
+  #parsed: Document.Parsed | null = null;
+
+  /** @throws ScenarioError with every YAML syntax error. */
+  constructor(text: string, file: string) {
+    this.#text = text;
+    this.value = tryParseJson(text);
+    if (this.value !== undefined) return;
+    const { errors } = this.#document;
+    if (errors.length > 0) {
+      const { commas, others } = findMissingCommas(text, errors);
+      throw new ScenarioError(file, [
+        ...commas.map((comma) => this.#createCommaProblem(comma)),
+        ...others.map((error) => this.#createYamlProblem(error)),
+      ]);
+    }
+    try {
+      this.value = this.#document.toJS() as unknown;
+    } catch (error) {
+      // An alias has no anchor, or aliases expand without bound. The library reports no position
+      // for these.
+      throw new ScenarioError(file, [
+        {
+          line: 1,
+          column: 1,
+          path: '',
+          message: `not valid YAML: ${(error as Error).message}`,
+          fix: 'write the values out instead of using anchors (&) and aliases (*)',
+        },
+      ]);
+    }
+  }
+
+  get #document(): Document.Parsed {
+    return (this.#parsed ??= parseDocument(this.#text, {
+      lineCounter: this.#lines,
+      prettyErrors: false,
+      // Otherwise the library would print its warnings directly, bypassing our error list.
+      logLevel: 'error',
+    }));
+  }
+
+  #createCommaProblem({ offset, before }: MissingComma): ScenarioProblem {
+    const { line, col } = this.#lines.linePos(offset);
+    const message = `a comma is missing before \`${before}\``;
+    return { line, column: col, path: '', message, fix: `add a comma before ${before}` };
+  }
+
+  #createYamlProblem({
+    code,
+    message,
+    pos,
+  }: Pick<YAMLParseError, 'code' | 'message' | 'pos'>): ScenarioProblem {
+    const { line, col } = this.#lines.linePos(pos[0]);
+    const position = { line, column: col, path: '' };
+    if (message.includes('call stack'))
+      return {
+        ...position,
+        message: 'brackets are nested too deeply',
+        fix: 'check for an unclosed bracket',
+      };
+    if (code !== 'DUPLICATE_KEY')
+      return {
+        ...position,
+        message: `not valid YAML: ${message}`,
+        fix: 'correct the YAML syntax here',
+      };
+    const key = /^[^:\s]*/.exec(this.#text.slice(pos[0]))![0];
+    return { ...position, message: `duplicate key "${key}"`, fix: 'remove one of the two' };
+  }
+
+  /**
+   * Returns the source text of the scalar at `path`, because YAML numbers lose digits beyond 2^53.
+   */
+  sourceText(path: Path): string | undefined {
+    const node: unknown = this.#document.getIn(path, true);
+    return isScalar(node) ? node.source : undefined;
+  }
+
+  /**
+   * Returns the unit to suggest for a number without one: for a fault or step time, the most common
+   * unit in the file.
+   */
+  usualUnit(path: Path): string {
+    if (!TIME_KEYS.includes(String(path.at(-1)))) return 'ms';
+    const counts = new Map([['ms', 0]]);
+    for (const [, unit] of this.#text.matchAll(TIME_VALUES))
+      counts.set(unit!, (counts.get(unit!) ?? 0) + 1);
+    return [...counts].reduce((best, one) => (one[1] > best[1] ? one : best))[0];
+  }
+
+  /**
+   * Returns the position of the value at `path`, or of its `key`. Falls back to the closest
+   * enclosing value.
+   */
+  locate(path: Path, key?: string): { line: number; column: number } {
+    let node: unknown = this.#document.contents;
+    let offset = getOffset(node);
+    for (const part of key === undefined ? path : [...path, key]) {
+      let next: unknown;
+      if (isMap(node)) {
+        const pair = node.items.find(
+          (item) => isPair(item) && formatKey(item.key) === String(part),
+        );
+        if (pair === undefined) break;
+        next = pair.value;
+        offset = getOffset(pair.key) ?? offset;
+      } else if (isSeq(node)) {
+        next = node.items[Number(part)];
+        offset = getOffset(next) ?? offset;
+      } else break;
+      node = next;
+      if (isScalar(node) && key === undefined) offset = getOffset(node) ?? offset;
+    }
+    const { line, col } = this.#lines.linePos(offset ?? 0);
+    return { line, column: col };
+  }
+}
+
+/**
+ * Parses text that `JSON.stringify` produced, and returns undefined for any other text. Searches
+ * compile one such text for each run, and the YAML parser takes as long as a short run, so it is
+ * deferred until a position is needed.
+ */
+function tryParseJson(text: string): unknown {
+  if (!text.startsWith('{"')) return undefined;
+  try {
+    const value: unknown = JSON.parse(text);
+    // An exact round trip proves that no key is duplicated and no number has lost digits.
+    return JSON.stringify(value) === text ? value : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function formatKey(key: unknown): string {
+  return isScalar(key) ? String(key.value) : String(key);
+}
+
+function getOffset(node: unknown): number | undefined {
+  const range = (node as { range?: readonly number[] | null } | null | undefined)?.range;
+  return range?.[0];
+}
+
+/** Formats `['faults', 1, 'target']` as `faults[1].target`. */
+export function formatPath(path: Path): string {
+  return path
+    .map((part, index) =>
+      typeof part === 'number' ? `[${part}]` : index === 0 ? part : `.${part}`,
+    )
+    .join('');
+}
+
+export function isMapping(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}

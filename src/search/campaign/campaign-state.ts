@@ -1,0 +1,235 @@
+import { appendFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+
+import type { HostInput } from '../../sim/guard/host-inputs.ts';
+import { readTextFile } from '../../util/text/decode-text.ts';
+import {
+  findChangedInputs,
+  formatInputList,
+  mergeFingerprints,
+  relocateFingerprints,
+  toFingerprints,
+  type InputFingerprints,
+} from './campaign-inputs.ts';
+import type { Range } from './ranges.ts';
+import { RangeSet } from './ranges.ts';
+import { CampaignError } from './seeds.ts';
+import { emptyTally, mergeTally, type Tally } from './tally.ts';
+import { makeFolder } from './make-folder.ts';
+
+/** Identifies a campaign, so that it never resumes from another campaign's state file. */
+export interface CampaignHeader {
+  readonly format: 'splitbrain-campaign/1';
+  readonly splitbrain: string;
+  /** A hash of the scenarios and the run plan. */
+  readonly digest: string;
+  readonly scenarios: readonly string[];
+  readonly seeds: string;
+  readonly shard: string | null;
+  /**
+   * The directory that input paths are relative to. Missing if no user code runs, or an older
+   * version wrote the file.
+   */
+  readonly inputBase?: string;
+  /** Some seeds were run by a version that did not record their inputs. */
+  readonly hasUnknownInputs?: true;
+}
+
+interface Line {
+  readonly ranges: readonly Range[];
+  readonly tally: Tally;
+  /** The user's files that these seeds were the first to use. */
+  readonly inputs?: InputFingerprints;
+}
+
+/** Minimum time between appends. A crash loses at most this much, plus the runs in progress. */
+const FLUSH_MS = 40;
+/** The file is compacted after it has grown by this much. */
+const COMPACT_BYTES = 1 << 20;
+
+/**
+ * A campaign's progress, stored as an append-only log: a header, then lines with ranges of finished
+ * seeds and their tally. A killed campaign may leave a partial last line, which is skipped.
+ */
+export class CampaignState {
+  readonly done: RangeSet = new RangeSet();
+  readonly tally: Tally = emptyTally();
+  readonly inputs: InputFingerprints = {};
+  hasUnknownInputs = false;
+  readonly #path: string | null;
+  readonly #header: CampaignHeader;
+  #pending = makePendingLine();
+  #flushAtMs = 0;
+  #grownBytes = 0;
+
+  /**
+   * If `path` is null, nothing is written. `formerDigests` are the digests that older versions
+   * computed for this campaign.
+   * @throws CampaignError if there is nothing to resume, or the file is from another campaign or
+   * other code.
+   */
+  constructor(
+    path: string | null,
+    header: CampaignHeader,
+    resume: boolean,
+    formerDigests: readonly string[] = [],
+  ) {
+    this.#path = path;
+    this.#header = header;
+    if (path === null) return;
+    if (resume) this.#read(path, formerDigests);
+  }
+
+  /**
+   * Creates or compacts the file.
+   * @throws a node:fs error if it cannot be written.
+   */
+  open(): void {
+    if (this.#path === null) return;
+    makeFolder(dirname(this.#path));
+    this.#compact(this.#path);
+  }
+
+  /**
+   * Records that the seeds at positions [from, to) are finished.
+   * @throws a node:fs error if the file cannot be written.
+   */
+  add(from: number, to: number, tally: Tally, inputs: readonly HostInput[] = []): void {
+    const { inputBase } = this.#header;
+    const fingerprints = inputBase === undefined ? {} : toFingerprints(inputs, inputBase);
+    mergeFingerprints(this.inputs, fingerprints);
+    this.done.add(from, to);
+    mergeTally(this.tally, tally);
+    if (this.#path === null) return;
+    this.#pending.ranges.add(from, to);
+    mergeTally(this.#pending.tally, tally);
+    mergeFingerprints(this.#pending.inputs, fingerprints);
+    if (performance.now() >= this.#flushAtMs) this.flush();
+  }
+
+  flush(): void {
+    const { ranges, tally, inputs } = this.#pending;
+    if (this.#path === null || ranges.size === 0) return;
+    const text = `${JSON.stringify({ ranges: ranges.ranges, tally, inputs } satisfies Line)}\n`;
+    this.#pending = makePendingLine();
+    appendFileSync(this.#path, text);
+    this.#flushAtMs = performance.now() + FLUSH_MS;
+    this.#grownBytes += text.length;
+    if (this.#grownBytes >= COMPACT_BYTES) this.#compact(this.#path);
+  }
+
+  #compact(path: string): void {
+    const lines: unknown[] = [
+      this.hasUnknownInputs ? { ...this.#header, hasUnknownInputs: true } : this.#header,
+    ];
+    if (this.done.size > 0)
+      lines.push({
+        ranges: this.done.ranges,
+        tally: this.tally,
+        inputs: this.inputs,
+      } satisfies Line);
+    const text = lines.map((line) => `${JSON.stringify(line)}\n`).join('');
+    this.#grownBytes = 0;
+    // A device file cannot be replaced by a rename.
+    if (path.startsWith('/dev/')) {
+      writeFileSync(path, text);
+      return;
+    }
+    writeFileSync(`${path}.part`, text);
+    renameSync(`${path}.part`, path);
+  }
+
+  #read(path: string, formerDigests: readonly string[]): void {
+    const { header: written, lines } = readStateFile(path);
+    const header = formerDigests.includes(written.digest)
+      ? { ...written, digest: this.#header.digest }
+      : written;
+    const differing = (['digest', 'seeds', 'shard', 'splitbrain'] as const).filter(
+      (key) => header[key] !== this.#header[key],
+    );
+    if (differing.length > 0)
+      throw new CampaignError(
+        `${path} belongs to another campaign (${differing.map((key) => `${key} ${String(header[key])}, now ${String(this.#header[key])}`).join('; ')}). Run without --resume to start over, or use that campaign's options.`,
+      );
+    this.#readInputs(path, written, lines);
+    for (const { ranges, tally } of dropOverlappingLines(lines)) {
+      for (const [from, to] of ranges) this.done.add(from, to);
+      mergeTally(this.tally, tally);
+    }
+  }
+
+  #readInputs(path: string, written: CampaignHeader, lines: readonly Line[]): void {
+    const base = this.#header.inputBase;
+    if (base === undefined || lines.length === 0) return;
+    this.hasUnknownInputs = written.inputBase === undefined || written.hasUnknownInputs === true;
+    for (const { inputs = {} } of lines)
+      mergeFingerprints(this.inputs, relocateFingerprints(inputs, written.inputBase ?? base, base));
+    const changes = findChangedInputs(this.inputs, base);
+    if (changes.length > 0)
+      throw new CampaignError(
+        `${path}: cannot resume, because the code has changed since these seeds ran: ${formatInputList(changes)}. ` +
+          'Run without --resume to test the current code.',
+      );
+  }
+}
+
+function makePendingLine(): { ranges: RangeSet; tally: Tally; inputs: InputFingerprints } {
+  return { ranges: new RangeSet(), tally: emptyTally(), inputs: {} };
+}
+
+/** Returns the tally in a state file, or null if the file is missing or invalid. */
+export function readTally(path: string): Tally | null {
+  // Reading a device could block forever, and it cannot hold a campaign anyway.
+  if (statSync(path, { throwIfNoEntry: false })?.isFile() !== true) return null;
+  try {
+    const tally = emptyTally();
+    for (const line of dropOverlappingLines(readStateFile(path).lines))
+      mergeTally(tally, line.tally);
+    return tally;
+  } catch {
+    return null;
+  }
+}
+
+/**
+ * Drops lines that overlap earlier ones, which happens if two campaigns wrote the same file. A
+ * tally cannot be split, so the other seeds of a dropped line run again.
+ */
+function dropOverlappingLines(lines: readonly Line[]): Line[] {
+  const done = new RangeSet();
+  return lines.filter(({ ranges }) => {
+    if (ranges.some(([from, to]) => done.overlaps(from, to))) return false;
+    for (const [from, to] of ranges) done.add(from, to);
+    return true;
+  });
+}
+
+function readStateFile(path: string): { header: CampaignHeader; lines: Line[] } {
+  let text: string;
+  try {
+    text = readTextFile(path);
+  } catch (error) {
+    throw new CampaignError(
+      `--resume: cannot read ${path}: ${(error as Error).message}. Run without --resume to start over.`,
+    );
+  }
+  const complete = text.split('\n').slice(0, -1);
+  const rows = complete.flatMap((line, index): unknown[] => {
+    try {
+      return [JSON.parse(line)];
+    } catch {
+      // Only the last line can be torn by a crash. Invalid JSON anywhere else means that the file
+      // is damaged.
+      if (index === complete.length - 1) return [];
+      throw new CampaignError(
+        `${path}:${index + 1}: invalid JSON. This is not a splitbrain state file, or it was edited`,
+      );
+    }
+  });
+  const [header, ...lines] = rows as [CampaignHeader | undefined, ...Line[]];
+  if (header?.format !== 'splitbrain-campaign/1')
+    throw new CampaignError(
+      `${path}: expected a state file of format splitbrain-campaign/1, got ${JSON.stringify((header as { format?: unknown } | undefined)?.format ?? 'nothing')}`,
+    );
+  return { header, lines };
+}

@@ -1,0 +1,219 @@
+import type { Figure } from '../../protocols/kit/protocol.ts';
+import { isBuiltIn } from '../../scenario/registry.ts';
+import { getOutcome, type RunOutcome, type RunResult } from '../../scenario/run/run-result.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { RESPONSES_METRIC } from '../../scenario/checks/services/service-monitor.ts';
+import type { World } from '../../scenario/run/world.ts';
+import type { SimulationObserver } from '../../sim/engine/ports.ts';
+import { AbstractStates } from '../strategies/abstract-states.ts';
+import { Lineages } from '../strategies/lineage.ts';
+import { priorityDocument } from '../strategies/priorities.ts';
+import { applySwarm } from '../strategies/swarm.ts';
+import {
+  compileDocument,
+  withDocument,
+  type ScenarioDocument,
+  type Subject,
+} from '../documents/document.ts';
+import { findDivergence } from './divergence.ts';
+import { SearchRuns } from './search-runs.ts';
+import type { KnownFailure } from './known-failure.ts';
+import type { Strategy } from './seeds.ts';
+import { listFailures, type Failure } from './signature.ts';
+
+/** Settings that determine how a campaign turns each seed into a run. */
+export interface RunPlan {
+  /** Also randomizes the configuration for each seed. */
+  readonly swarm: boolean;
+  readonly strategy: Strategy;
+  /**
+   * Percentage of passing runs that are repeated to check determinism. Failing runs are always
+   * repeated.
+   */
+  readonly verifyPercent: number;
+  /** If false, only the client history is checked, and not the protocol's invariants. */
+  readonly invariants: boolean;
+  /** Collects metrics, which makes runs slower. */
+  readonly figures?: true;
+  /** Failures that do not fail a run. */
+  readonly known?: readonly KnownFailure[];
+}
+
+export const DEFAULT_PLAN: RunPlan = {
+  swarm: false,
+  strategy: 'random',
+  verifyPercent: 1,
+  invariants: true,
+};
+
+/** The data that a campaign takes from one run. */
+export interface RunReport {
+  readonly seed: string;
+  /** The trace hash. Unless `verified` is set, it may not cover message contents. */
+  readonly hash: string;
+  readonly outcome: RunOutcome;
+  readonly failures: readonly Failure[];
+  /** Describes where the repeated run differed. Null if it matched, or the run was not repeated. */
+  readonly divergence: string | null;
+  readonly verified: boolean;
+  /** The names of the marks that nodes emitted. */
+  readonly marks: ReadonlySet<string>;
+  /** Missing unless the plan collects metrics. */
+  readonly figures?: readonly Figure[];
+  readonly result: RunResult;
+}
+
+/**
+ * Generates the scenario for a seed. For the guided strategy, this reruns the earlier seeds of its
+ * lineage.
+ */
+export function generateDocument(subject: Subject, seed: string, plan: RunPlan): ScenarioDocument {
+  if (plan.strategy === 'guided')
+    return new Lineages(subject, plan.swarm, plan.invariants).getDocument(seed);
+  const generated = applySwarm(subject, seed, plan.swarm);
+  return plan.strategy === 'pct' ? priorityDocument(generated, seed) : generated;
+}
+
+/**
+ * Number of runs that are fully hashed after a failure. If failures are this frequent, hashing
+ * every run is cheaper than repeating the failing ones.
+ */
+const HASHED_AFTER_FAILURE = 16;
+
+/** Runs the seeds of one scenario, and repeats some of them to check determinism. */
+export class SeedRunner {
+  readonly #subject: Subject;
+  readonly #plan: RunPlan;
+  readonly #lineages: Lineages | null;
+  readonly #runs = new SearchRuns();
+  #scenario: Scenario | null = null;
+  /**
+   * The first run is hashed too. Otherwise V8 would deoptimize when it first reaches the hashing
+   * code.
+   */
+  #hashedRunsLeft = 1;
+
+  constructor(subject: Subject, plan: RunPlan) {
+    this.#subject = subject;
+    this.#plan = plan;
+    this.#lineages =
+      plan.strategy === 'guided' ? new Lineages(subject, plan.swarm, plan.invariants) : null;
+  }
+
+  run(seed: string): RunReport {
+    const steps = this.runStepwise(seed);
+    for (;;) {
+      const step = steps.next();
+      if (step.done === true) return step.value;
+    }
+  }
+
+  /** Like {@link run}, but yields so that the caller can do other work or abandon the run. */
+  *runStepwise(seed: string): Generator<unknown, RunReport> {
+    const scenario = this.getScenario(seed);
+    const marks = new Set<string>();
+    const coverage: { states?: AbstractStates } = {};
+    const prepare = (world: World): void => {
+      if (this.#lineages !== null) coverage.states = new AbstractStates(world);
+      collectMarks(world, marks);
+    };
+    const isSampled = shouldVerify(seed, this.#plan.verifyPercent);
+    const isVerified = (run: RunResult): boolean => isSampled || hasViolation(run);
+    const run = (isHashed: boolean): Generator<unknown, RunResult> =>
+      this.#runs.run(
+        scenario,
+        { seed, invariants: this.#plan.invariants, verdictsOnly: !isHashed, prepare },
+        isVerified,
+      );
+    const isHashed = isSampled || this.#shouldHashNext(scenario);
+    let result = yield* run(isHashed);
+    const hasFailed = hasViolation(result);
+    if (hasFailed) this.#hashedRunsLeft = HASHED_AFTER_FAILURE;
+    if (hasFailed && !isHashed) {
+      const hashed = yield* run(true);
+      // If the failure does not recur, keep the first result. It is then reported as
+      // non-determinism.
+      if (hashed.events === result.events && hasViolation(hashed)) result = hashed;
+    }
+    if (coverage.states !== undefined)
+      this.#lineages?.recordCoverage(seed, result, coverage.states);
+    if (scenario.protocol.asksItself === true && isUnanswered(result)) marks.add(UNANSWERED);
+    const outcome = getOutcome(result.properties);
+    const failures = listFailures(result);
+    const verified = isSampled || hasFailed;
+    return {
+      seed,
+      hash: result.hash,
+      outcome,
+      failures,
+      divergence: verified ? yield* findDivergence(scenario, result, this.#plan.invariants) : null,
+      verified,
+      marks,
+      ...(this.#plan.figures === true ? { figures: result.figures } : {}),
+      result,
+    };
+  }
+
+  /**
+   * Decides whether the next run needs a full hash. Usually it does not, because a failing run can
+   * be repeated. However, planted bugs are checked by their hashes, and user code may be
+   * non-deterministic.
+   */
+  #shouldHashNext({ protocol, bug }: Scenario): boolean {
+    if (bug !== null || !isBuiltIn(protocol)) return true;
+    if (this.#hashedRunsLeft === 0) return false;
+    this.#hashedRunsLeft -= 1;
+    return true;
+  }
+
+  /**
+   * Returns the scenario for a seed. With the random strategy and no swarm, all seeds share one.
+   */
+  getScenario(seed: string): Scenario {
+    const { swarm, strategy } = this.#plan;
+    if (!swarm && strategy === 'random') return (this.#scenario ??= compileDocument(this.#subject));
+    const document =
+      this.#lineages?.getDocument(seed) ?? generateDocument(this.#subject, seed, this.#plan);
+    return compileDocument(withDocument(this.#subject, document));
+  }
+}
+
+/**
+ * Modifies the observer in place. A copy would get a new V8 hidden class, which slows down every
+ * event.
+ */
+function collectMarks({ simulation }: World, marks: Set<string>): void {
+  marks.clear();
+  const observer = (simulation.observer ??= {});
+  const onMark = observer.onMark?.bind(observer);
+  // V8 allocates a function that is assigned directly to a property in the old generation. It would
+  // then keep the world alive until a full collection.
+  const collect: SimulationObserver['onMark'] = (node, name, detail) => {
+    marks.add(name);
+    onMark?.(node, name, detail);
+  };
+  observer.onMark = collect;
+}
+
+function hasViolation(result: RunResult): boolean {
+  return listFailures(result).some(({ violated }) => violated);
+}
+
+/** Marks a run in which no service responded to any request. Such a run passes trivially. */
+export const UNANSWERED = 'nothing-answered';
+
+function isUnanswered({ figures }: RunResult): boolean {
+  return figures.some(({ name, value }) => name === RESPONSES_METRIC && value === 0);
+}
+
+/**
+ * Decides whether a passing seed is repeated. This depends only on the seed, and not on the worker.
+ */
+function shouldVerify(seed: string, percent: number): boolean {
+  if (percent >= 100) return true;
+  let hash = 0x811c9dc5;
+  for (let index = 0; index < seed.length; index += 1)
+    hash = Math.imul(hash ^ seed.charCodeAt(index), 0x01000193);
+  hash = Math.imul(hash ^ (hash >>> 15), 0x85ebca6b);
+  return ((hash ^ (hash >>> 13)) >>> 0) % 10_000 < percent * 100;
+}

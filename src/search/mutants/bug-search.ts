@@ -1,0 +1,246 @@
+import type { BugSetup } from '../../protocols/kit/protocol.ts';
+import { runScenario } from '../../scenario/run/run.ts';
+import type { RunResult } from '../../scenario/run/run-result.ts';
+import {
+  compileDocument,
+  withDocument,
+  type ScenarioDocument,
+  type Subject,
+} from '../documents/document.ts';
+import { cpuTimeMs } from '../../util/cpu-time.ts';
+import { listViolations, type Failure } from '../campaign/signature.ts';
+import { AbstractStates } from '../strategies/abstract-states.ts';
+import { searchExhaustively } from './exhaustive-search.ts';
+import { directedDocument } from '../strategies/directed.ts';
+import { priorityDocument } from '../strategies/priorities.ts';
+import { applySwarm } from '../strategies/swarm.ts';
+import { GuidedSearch, type Candidate, type RunCoverage } from '../strategies/guided.ts';
+import { omit } from '../documents/omit.ts';
+import { withPortableRequire } from '../strategies/portable-require.ts';
+
+export const SEARCH_STRATEGIES = ['random', 'directed', 'pct', 'guided', 'exhaustive'] as const;
+export type SearchStrategy = (typeof SEARCH_STRATEGIES)[number];
+
+/** Converts a budget in seeds into the state limit for each stage of an exhaustive search. */
+const STATES_PER_SEED = 25;
+
+/**
+ * One search for a planted bug. If `bug` is null, it searches the correct code for false alarms.
+ */
+export interface BugSearchTask {
+  readonly kind: 'hunt';
+  readonly protocol: string;
+  readonly bug: string | null;
+  readonly repeat: number;
+  /** Maximum number of seeds. */
+  readonly budget: number;
+  readonly strategy: SearchStrategy;
+  /** If false, only the client history is checked, and not the protocol's invariants. */
+  readonly invariants: boolean;
+  /** If false, the scenarios run as written, without random configurations. */
+  readonly swarm: boolean;
+  /** If true, every strategy uses the bug's setup, as `directed` always does. */
+  readonly setups: boolean;
+}
+
+/** The result of one search. */
+export interface BugSearchResult {
+  readonly task: BugSearchTask;
+  readonly found: boolean;
+  /** The property that detected the bug first. */
+  readonly by: string | null;
+  readonly signature: string | null;
+  readonly seed: string | null;
+  /**
+   * Number of runs, up to and including the one that found the bug. For an exhaustive search, the
+   * number of states.
+   */
+  readonly seeds: number;
+  readonly events: number;
+  /** CPU time. */
+  readonly milliseconds: number;
+  /** The number of seeds with a violation. `alarmSeeds` has the first seed for each signature. */
+  readonly alarms: number;
+  readonly alarmSeeds: Readonly<Record<string, string>>;
+  /** Messages of the runs that threw. Those runs count against the budget. */
+  readonly errors: readonly string[];
+  /** Number of abstract states that a guided search covered. */
+  readonly coverage: number | null;
+  /** True if the search did not finish. `errors` has the reason. */
+  readonly isAborted?: true;
+}
+
+export function makeAbortedSearch(task: BugSearchTask, reason: string): BugSearchResult {
+  const nothingFound = { found: false, by: null, signature: null, seed: null, coverage: null };
+  const counts = { seeds: 0, events: 0, milliseconds: 0, alarms: 0, alarmSeeds: {} };
+  return { task, ...nothingFound, ...counts, errors: [reason], isAborted: true };
+}
+
+/**
+ * Searches until the bug is found or the budget is spent. The correct code always uses the whole
+ * budget.
+ */
+export function* searchForBug(
+  task: BugSearchTask,
+  subjects: readonly Subject[],
+): Generator<BugSearchResult, void> {
+  if (task.strategy === 'exhaustive') {
+    yield runExhaustiveSearch(task, subjects);
+    return;
+  }
+  const protocolSubjects = subjects
+    .filter(({ document }) => document.protocol === task.protocol)
+    .map((subject) => withDocument(subject, plantBug(subject.document, task.bug)));
+  const setups = selectSetups(task, protocolSubjects);
+  const startMs = cpuTimeMs();
+  const alarmSeeds: Record<string, string> = {};
+  const errors: string[] = [];
+  let alarms = 0;
+  let events = 0;
+  let run = 0;
+  const getCurrentSetup = (): BugSetup | undefined => setups[run % setups.length];
+  const generate = (subject: Subject, seed: string): ScenarioDocument => {
+    const setup = getCurrentSetup();
+    return setup === undefined
+      ? applySwarm(subject, seed, task.swarm)
+      : directedDocument(subject, setup, seed);
+  };
+  const guided = protocolSubjects.map(
+    (subject, index) =>
+      new GuidedSearch(subject, `guided-${task.repeat}-${index}`, (seed) =>
+        generate(subject, seed),
+      ),
+  );
+  let found: { failure: Failure; seed: string } | null = null;
+  while (run < task.budget && (found === null || task.bug === null)) {
+    const subject = protocolSubjects[run % protocolSubjects.length]!;
+    const search = guided[run % protocolSubjects.length]!;
+    const seed = `${task.repeat}-${run + 1}`;
+    run += 1;
+    try {
+      const generated = (): ScenarioDocument => generate(subject, seed);
+      const { result, candidate } = runCandidate(task, subject, search, generated, seed);
+      events += result.events;
+      const expectedViolations = task.bug === null ? (getCurrentSetup()?.breaks ?? []) : [];
+      const failure = listViolations(result).find(
+        ({ property }) => !expectedViolations.includes(property),
+      );
+      if (failure === undefined || isFalseAlarm(task, subject, candidate, failure)) continue;
+      alarms += 1;
+      alarmSeeds[failure.signature] ??= candidate.seed;
+      found ??= { failure, seed: candidate.seed };
+    } catch (error) {
+      errors.push(`seed ${seed}: ${(error as Error).message}`);
+    }
+  }
+  yield {
+    task,
+    found: found !== null,
+    by: found?.failure.property ?? null,
+    signature: found?.failure.signature ?? null,
+    seed: found?.seed ?? null,
+    seeds: run,
+    events,
+    milliseconds: cpuTimeMs() - startMs,
+    alarms,
+    alarmSeeds,
+    errors: errors.slice(0, 5),
+    coverage:
+      task.strategy === 'guided' ? guided.reduce((sum, one) => sum + one.coverage, 0) : null,
+  };
+}
+
+/** Explores the protocol's first scenario. The result is the same for every repeat. */
+function runExhaustiveSearch(task: BugSearchTask, subjects: readonly Subject[]): BugSearchResult {
+  const startMs = cpuTimeMs();
+  const subject = subjects.find(({ document }) => document.protocol === task.protocol)!;
+  const { bugs } = subject.protocols[task.protocol]!;
+  const definition = bugs.find(({ id }) => id === task.bug) ?? null;
+  const buggy = withDocument(subject, plantBug(subject.document, task.bug));
+  const part = { task, signature: null, seed: null, alarms: 0, alarmSeeds: {}, coverage: null };
+  try {
+    const search = searchExhaustively(buggy, definition, task.budget * STATES_PER_SEED);
+    const by = search.violation?.property ?? null;
+    return {
+      ...part,
+      found: by !== null,
+      by,
+      signature: by,
+      seeds: search.states,
+      events: search.steps,
+      milliseconds: cpuTimeMs() - startMs,
+      ...(by === null ? {} : { alarms: 1, alarmSeeds: { [by]: '1' } }),
+      errors: [],
+    };
+  } catch (error) {
+    const errors = [`exploring: ${(error as Error).message}`];
+    const milliseconds = cpuTimeMs() - startMs;
+    return { ...part, found: false, by: null, seeds: 0, events: 0, milliseconds, errors };
+  }
+}
+
+/**
+ * Returns the bug's setup if the strategy uses setups. The correct code cycles through the setups
+ * of all bugs. An empty list means that the scenario alone determines the runs.
+ */
+function selectSetups(
+  { bug, protocol, strategy, setups }: BugSearchTask,
+  subjects: readonly Subject[],
+): BugSetup[] {
+  if (!setups && strategy !== 'directed') return [];
+  const bugs = subjects[0]?.protocols[protocol]?.bugs ?? [];
+  const selected = bug === null ? bugs : bugs.filter(({ id }) => id === bug);
+  return selected.flatMap(({ setup }) => (setup === undefined ? [] : [setup]));
+}
+
+function runCandidate(
+  task: BugSearchTask,
+  subject: Subject,
+  search: GuidedSearch,
+  generate: () => ScenarioDocument,
+  seed: string,
+): { result: RunResult; candidate: Candidate } {
+  if (task.strategy !== 'guided') {
+    const generated = generate();
+    const document = task.strategy === 'pct' ? priorityDocument(generated, seed) : generated;
+    const scenario = compileDocument(withDocument(subject, document));
+    const result = runScenario(scenario, {
+      seed,
+      invariants: task.invariants,
+      judgeBug: false,
+    });
+    return { result, candidate: { document, seed } };
+  }
+  const candidate = search.next();
+  const scenario = compileDocument(withDocument(subject, candidate.document));
+  let coverage: RunCoverage = { seen: new Set(), nearMisses: new Set() };
+  const result = runScenario(scenario, {
+    seed: candidate.seed,
+    invariants: task.invariants,
+    judgeBug: false,
+    prepare: (world) => {
+      coverage = new AbstractStates(world);
+    },
+  });
+  search.recordCoverage(candidate, result, coverage);
+  return { result, candidate };
+}
+
+/** A violation that the correct code also has in the same run was not caused by the bug. */
+function isFalseAlarm(
+  task: BugSearchTask,
+  subject: Subject,
+  { document, seed }: Candidate,
+  { signature }: Failure,
+): boolean {
+  if (task.bug === null) return false;
+  const correct = compileDocument(withDocument(subject, omit(document, 'bug')));
+  const result = runScenario(correct, { seed, invariants: task.invariants });
+  return listViolations(result).some((violation) => violation.signature === signature);
+}
+
+/** Plants the bug and removes all expected violations, so that any violation counts. */
+function plantBug(document: ScenarioDocument, bug: string | null): ScenarioDocument {
+  const rest = omit(withPortableRequire(document), 'bug', 'properties');
+  return bug === null ? rest : { ...rest, bug };
+}

@@ -1,0 +1,68 @@
+import { createHash } from 'node:crypto';
+import { appendFileSync, existsSync } from 'node:fs';
+import { dirname } from 'node:path';
+
+import { readTextFile } from '../../util/text/decode-text.ts';
+import type { Subject } from '../documents/document.ts';
+import type { BugSearchResult, BugSearchTask } from './bug-search.ts';
+import { makeFolder } from '../campaign/make-folder.ts';
+
+interface Line {
+  /** A hash of the scenarios that were searched. */
+  readonly digest: string;
+  readonly part: BugSearchResult;
+}
+
+/**
+ * Stores finished searches, one per line, so that a long comparison can be resumed. A result is
+ * reused only for the same scenarios and the same task, including its budget. A partial last line
+ * is skipped.
+ */
+export class SearchCheckpoint {
+  readonly #path: string | null;
+  readonly #digest: string;
+  readonly #parts = new Map<string, BugSearchResult>();
+  #isTorn = false;
+
+  /** If `path` is null, nothing is stored. */
+  constructor(path: string | null, subjects: readonly Subject[]) {
+    this.#path = path;
+    const documents = JSON.stringify(subjects.map(({ document }) => document));
+    this.#digest = createHash('sha256').update(documents).digest('hex').slice(0, 16);
+    if (path !== null && existsSync(path)) this.#read(readTextFile(path));
+  }
+
+  find(task: BugSearchTask): BugSearchResult | undefined {
+    return this.#parts.get(JSON.stringify(task));
+  }
+
+  /**
+   * Appends a finished search.
+   * @throws a node:fs error if the file cannot be written.
+   */
+  add(part: BugSearchResult): void {
+    if (this.#path === null) return;
+    makeFolder(dirname(this.#path));
+    // A killed process may have left a partial line.
+    const begin = this.#isTorn ? '\n' : '';
+    this.#isTorn = false;
+    const line: Line = { digest: this.#digest, part };
+    appendFileSync(this.#path, `${begin}${JSON.stringify(line)}\n`);
+  }
+
+  #read(text: string): void {
+    this.#isTorn = text !== '' && !text.endsWith('\n');
+    for (const row of text.split('\n')) {
+      const line = parseLine(row);
+      if (line?.digest === this.#digest) this.#parts.set(JSON.stringify(line.part.task), line.part);
+    }
+  }
+}
+
+function parseLine(row: string): Line | null {
+  try {
+    return JSON.parse(row) as Line;
+  } catch {
+    return null;
+  }
+}

@@ -1,0 +1,15 @@
+/** Copies a built-in module of the host and overrides some exports. Lazy getters stay lazy. */
+export function withOverrides<T extends object>(
+  host: T,
+  overrides: Readonly<Record<string, unknown>>,
+): T {
+  const inherited = Object.getOwnPropertyDescriptors(host);
+  const replaced = Object.entries(overrides).map(([name, value]) => [
+    name,
+    { value, enumerable: true, configurable: true, writable: true },
+  ]);
+  return Object.create(Object.getPrototypeOf(host) as object, {
+    ...inherited,
+    ...(Object.fromEntries(replaced) as PropertyDescriptorMap),
+  }) as T;
+}

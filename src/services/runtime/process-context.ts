@@ -1,0 +1,54 @@
+import type { NodeEnv } from '../../sim/engine/env.ts';
+import { IncarnationEnv } from '../../sim/engine/node-env.ts';
+import type { NodeHost } from '../../sim/engine/node-host.ts';
+import type { MachineFiles } from '../../sim/files/machine-files.ts';
+import type { SimulatedTcp } from '../../sim/tcp/simulated-tcp.ts';
+import type { TcpMachine } from '../../sim/tcp/tcp-machine.ts';
+import type { CallSiteTracker } from './call-site-tracker.ts';
+import { findCaller } from './caller.ts';
+import type { Machines } from './machines.ts';
+
+/**
+ * The simulation and machine that a process currently runs on. Components look them up here on
+ * every use, because a pooled process can be moved to another run.
+ */
+export class ProcessContext {
+  env!: NodeEnv;
+  host!: NodeHost;
+  network!: SimulatedTcp;
+  tcp!: TcpMachine;
+  files!: MachineFiles;
+  /** Null if call sites are not tracked in this run. */
+  callSites!: CallSiteTracker | null;
+  /** Called with a host name or address that does not exist in the simulation. */
+  onUnknownHost: (host: string) => void = () => undefined;
+  readonly #resetCallbacks: (() => void)[] = [];
+
+  constructor(machines: Machines, env: NodeEnv) {
+    this.moveTo(machines, env);
+  }
+
+  moveTo(machines: Machines, env: NodeEnv): void {
+    this.env = env;
+    this.host = IncarnationEnv.hostOf(env);
+    this.network = machines.tcp;
+    this.tcp = machines.tcp.machineOf(env.id);
+    this.files = machines.files.machineOf(env.id);
+    this.callSites = machines.callSites ?? null;
+    for (const reset of this.#resetCallbacks) reset();
+  }
+
+  /** Registers a callback that resets a component when the process is reused in another run. */
+  onReuse(reset: () => void): void {
+    this.#resetCallbacks.push(reset);
+  }
+
+  findUserLine(): string | null {
+    return this.callSites?.now() ?? findCaller().line;
+  }
+
+  /** True once the process has ended. Code that still runs after that has no effect. */
+  get hasEnded(): boolean {
+    return this.host.env !== this.env;
+  }
+}

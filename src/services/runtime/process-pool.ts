@@ -1,0 +1,57 @@
+import type { NodeEnv } from '../../sim/engine/env.ts';
+import type { Machines } from './machines.ts';
+import { SharedRealm } from './shared-realm.ts';
+import { ServiceProcess, type ServiceStart } from './service-process.ts';
+
+/**
+ * Packages accumulate whatever each run registers with them, so reuse is limited to keep memory
+ * usage flat.
+ */
+const MAX_STARTS = 20;
+
+interface PoolEntry {
+  readonly process: ServiceProcess;
+  readonly starts: number;
+}
+
+/**
+ * A pool of processes that are reused across the runs of one thread. A process with the same start
+ * configuration restarts with its packages already loaded, because loading them takes most of a
+ * short run's time. A package may carry state between runs and change the result, so pooled runs
+ * are used only for searching. Reported results always come from fresh processes.
+ */
+export class ProcessPool {
+  /** The realm is reused too, because it tracks the globals that packages have assigned. */
+  realm: SharedRealm = new SharedRealm();
+  readonly #idle = new Map<string, PoolEntry>();
+  #running = new Map<string, PoolEntry>();
+  /** True if the current run uses a process from an earlier run. */
+  isReused = false;
+
+  /** Starts the next run and returns the previous run's processes to the pool. */
+  beginRun(): void {
+    for (const [key, pooled] of this.#running)
+      if (pooled.starts < MAX_STARTS && pooled.process.isReusable) this.#idle.set(key, pooled);
+    this.#running = new Map();
+    this.isReused = false;
+  }
+
+  /** Discards all pooled processes. */
+  clear(): void {
+    this.realm = new SharedRealm();
+    this.#idle.clear();
+    this.#running.clear();
+  }
+
+  start(machines: Machines, env: NodeEnv, start: ServiceStart): ServiceProcess {
+    const { main, ...rest } = start;
+    const key = JSON.stringify([env.name, env.incarnation, rest]);
+    const pooled = this.#idle.get(key);
+    this.#idle.delete(key);
+    if (pooled !== undefined) this.isReused = true;
+    const process =
+      pooled?.process.reuse(machines, env, main) ?? new ServiceProcess(machines, env, start);
+    this.#running.set(key, { process, starts: (pooled?.starts ?? 0) + 1 });
+    return process;
+  }
+}

@@ -1,0 +1,139 @@
+import { constants } from 'node:os';
+
+import type { NodeHost, UncaughtOrigin } from '../../../sim/engine/node-host.ts';
+import { ProcessExit } from '../../../sim/engine/ports.ts';
+import { drainMicrotasks } from '../../../sim/engine/microtasks.ts';
+import type { ExceptionCapture } from './exception-capture.ts';
+import { toExitStatus } from './process-object.ts';
+
+/** Signals that are ignored unless the process has a listener. */
+const IGNORED = ['SIGCHLD', 'SIGCONT', 'SIGURG', 'SIGWINCH'];
+const SIGNAL_CODE = 128;
+/** Exit code when the entry module's top-level await never settles. */
+const UNSETTLED = 13;
+/** Exit code when an `uncaughtException` listener throws. */
+const FAILED_LISTENER = 7;
+
+type Emit = (name: string, ...args: unknown[]) => boolean;
+
+export interface LifecycleDeps {
+  readonly host: NodeHost;
+  readonly process: NodeJS.Process;
+  readonly capture: ExceptionCapture;
+  /** Returns true if pending work keeps the event loop alive. */
+  readonly isBusy: () => boolean;
+  /** Runs a callback in a separate event. */
+  readonly later: (name: string, callback: () => void) => void;
+  /** Called when the process ends, after its last output. */
+  readonly onEnd: () => void;
+}
+
+/**
+ * Implements the ways in which a process ends: `process.exit`, a signal, an uncaught exception, or
+ * an empty event loop.
+ */
+export class ProcessLifecycle {
+  /** True while the entry module is suspended at a top-level await. */
+  isLoading = false;
+  /** Null while the process is running, or if it was killed. */
+  exitCode: number | null = null;
+  readonly #deps: LifecycleDeps;
+  readonly #incarnation: number;
+  readonly #emit: Emit;
+  #isExiting = false;
+
+  constructor(deps: LifecycleDeps) {
+    this.#deps = deps;
+    this.#incarnation = deps.host.incarnation;
+    this.#emit = deps.process.emit.bind(deps.process) as Emit;
+  }
+
+  get #hasEnded(): boolean {
+    const { host } = this.#deps;
+    return host.status === 'down' || host.incarnation !== this.#incarnation;
+  }
+
+  /**
+   * Implements `process.exit`. The process can do no further I/O, even if it catches the exception
+   * that unwinds its stack.
+   */
+  exit(code?: number): never {
+    const { process } = this.#deps;
+    if (code !== undefined) process.exitCode = code;
+    this.#emitExit(toExitStatus(process.exitCode));
+    this.#end(toExitStatus(process.exitCode));
+    throw new ProcessExit('the process has ended');
+  }
+
+  /** Emits `exit` at most once. A listener may still change the exit code. */
+  #emitExit(code: number): void {
+    if (this.#isExiting || this.#hasEnded) return;
+    this.#isExiting = true;
+    this.#emit('exit', code);
+  }
+
+  #end(code: number, signal = ''): void {
+    if (this.#hasEnded) return;
+    this.exitCode = code;
+    this.#deps.onEnd();
+    this.#deps.host.crash('exit', `${signal}exit code ${code}`);
+  }
+
+  /** Delivers a signal to the process. */
+  signal(name: string): void {
+    const { process, later } = this.#deps;
+    const number = constants.signals[name as NodeJS.Signals];
+    if (process.listenerCount(name) > 0)
+      later(name, () => {
+        this.#emit(name, name, number);
+      });
+    else if (!IGNORED.includes(name)) this.#end(SIGNAL_CODE + number, `${name}: `);
+  }
+
+  /**
+   * Called after each event, once ticks and promise jobs have run. Exits if the event loop is
+   * empty.
+   */
+  exitIfIdle(): void {
+    const { host, process, isBusy } = this.#deps;
+    if (this.#hasEnded) return;
+    host.loop?.endEvent();
+    if (host.program === null || isBusy()) return;
+    host.act(() => {
+      this.#emit('beforeExit', toExitStatus(process.exitCode));
+    });
+    drainMicrotasks(host);
+    if (host.env === null || isBusy()) return;
+    host.act(() => {
+      this.exit(this.isLoading && process.exitCode === undefined ? UNSETTLED : undefined);
+    });
+  }
+
+  /**
+   * Dispatches an uncaught error. Returns false if no listener handles it, in which case the
+   * process ends.
+   */
+  handleUncaught(error: unknown, origin: UncaughtOrigin, promise: unknown): boolean {
+    const { host, process, onEnd } = this.#deps;
+    if (this.#hasEnded) return true;
+    try {
+      if (origin === 'unhandledRejection' && this.#emit(origin, error, promise)) return true;
+      this.#emit('uncaughtExceptionMonitor', error, origin);
+      if (this.#deps.capture.handle(error)) return true;
+      if (this.#emit('uncaughtException', error, origin)) return true;
+      process.exitCode = 1;
+      this.#emitExit(1);
+      this.exitCode = toExitStatus(process.exitCode);
+    } catch (thrown) {
+      if (thrown instanceof ProcessExit) return true;
+      // An error thrown by a handler is fatal and is not dispatched again.
+      this.exitCode = FAILED_LISTENER;
+      host.onUncaught = undefined;
+      onEnd();
+      host.fail(thrown);
+      return true;
+    }
+    onEnd();
+    return false;
+  }
+}

@@ -1,0 +1,102 @@
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+
+import { EPOCH_MS } from '../../../../sim/engine/clock.ts';
+import { SupervisedProgram } from '../../steps/supervised-program.ts';
+import { RealSession } from './real-session.ts';
+import type { MariadbPrograms } from './start.ts';
+
+/**
+ * These settings keep files small, disable background statistics, and effectively disable the lock
+ * wait timeout.
+ */
+const SETTINGS = [
+  '--skip-networking',
+  '--skip-log-bin',
+  '--sysdate-is-now',
+  '--default-time-zone=+00:00',
+  '--character-set-server=utf8mb4',
+  '--collation-server=utf8mb4_general_ci',
+  '--max-connections=1000',
+  '--innodb-buffer-pool-size=16M',
+  '--innodb-log-file-size=4M',
+  '--innodb-flush-log-at-trx-commit=0',
+  '--innodb-stats-auto-recalc=OFF',
+  '--innodb-status-output-locks=ON',
+  '--innodb-lock-wait-timeout=1000000',
+];
+const READY = 'ready for connections';
+
+/** A private MariaDB server that listens only on a Unix socket. */
+export class EmbeddedServer {
+  readonly #programs: MariadbPrograms;
+  readonly #folder = mkdtempSync(join(tmpdir(), 'splitbrain-mysql-'));
+  readonly #program = new SupervisedProgram();
+  /** MariaDB does not run as root without this flag. */
+  readonly #user = process.getuid?.() === 0 ? ['--user=root'] : [];
+
+  constructor(programs: MariadbPrograms) {
+    this.#programs = programs;
+  }
+
+  /** Creates the database that every run starts from, and returns the server's version. */
+  async prepare(database: string, schema: string): Promise<string> {
+    const data = join(this.#folder, 'first');
+    execFileSync(
+      this.#programs.install,
+      [
+        '--no-defaults',
+        `--datadir=${data}`,
+        `--tmpdir=${this.#folder}`,
+        '--auth-root-authentication-method=normal',
+        '--skip-test-db',
+        '--innodb-log-file-size=4M',
+        ...this.#user,
+      ],
+      { cwd: this.#folder, stdio: ['ignore', 'ignore', 'pipe'] },
+    );
+    const session = await RealSession.open(await this.#start(data));
+    const name = `\`${database.replaceAll('`', '``')}\``;
+    await session.query(`set timestamp = ${EPOCH_MS / 1_000}, rand_seed1 = 1, rand_seed2 = 1`);
+    await session.query(`create database ${name}; use ${name}`);
+    if (schema.trim() !== '') await session.query(schema);
+    const [[version]] = (await session.rows('select version()')) as [[string]];
+    session.close();
+    await this.#program.stop('QUIT');
+    return version;
+  }
+
+  /**
+   * Restarts from a copy of the prepared data, including its auto-increment counters. Returns the
+   * socket path.
+   */
+  async restart(): Promise<string> {
+    await this.#program.stop('KILL');
+    const data = join(this.#folder, 'data');
+    rmSync(data, { recursive: true, force: true });
+    execFileSync('cp', ['-a', join(this.#folder, 'first'), data]);
+    return this.#start(data);
+  }
+
+  async #start(data: string): Promise<string> {
+    const socket = join(this.#folder, 'socket');
+    await this.#program.start({
+      name: 'MariaDB',
+      folder: this.#folder,
+      command: [
+        this.#programs.server,
+        '--no-defaults',
+        `--datadir=${data}`,
+        `--tmpdir=${this.#folder}`,
+        `--socket=${socket}`,
+        ...SETTINGS,
+        ...this.#user,
+      ],
+      ready: READY,
+      user: {},
+    });
+    return socket;
+  }
+}

@@ -1,0 +1,126 @@
+import { execFileSync } from 'node:child_process';
+import { chownSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Interface } from 'node:readline';
+
+import { SupervisedProgram } from '../../steps/supervised-program.ts';
+import { RealSession } from './real-session.ts';
+import { HOST_FUNCTIONS, withSimulatedTime } from './simulated-functions.ts';
+
+/** These settings disable background activity and log lock waits promptly. */
+const SETTINGS = {
+  listen_addresses: '',
+  fsync: 'off',
+  full_page_writes: 'off',
+  autovacuum: 'off',
+  jit: 'off',
+  max_parallel_workers_per_gather: '0',
+  shared_buffers: '16MB',
+  max_connections: '200',
+  TimeZone: 'UTC',
+  log_timezone: 'UTC',
+  deadlock_timeout: '5ms',
+  log_lock_waits: 'on',
+  log_line_prefix: '%p ',
+  lc_messages: 'C',
+};
+const READY = 'database system is ready to accept connections';
+
+export interface RunningServer {
+  /** The directory of the Unix socket. */
+  readonly folder: string;
+  /** The directory from which the replaced time functions read the simulated time. */
+  readonly clocks: string;
+  /** The server's log lines. */
+  readonly lines: Interface;
+}
+
+/** A private PostgreSQL server that listens only on a Unix socket. */
+export class EmbeddedServer {
+  readonly #programs: string;
+  readonly #folder: string;
+  /** PostgreSQL refuses to run as root. */
+  readonly #user: { readonly uid?: number; readonly gid?: number };
+  readonly #program = new SupervisedProgram();
+
+  constructor(programs: string) {
+    this.#programs = programs;
+    this.#folder = mkdtempSync(join(tmpdir(), 'splitbrain-postgres-'));
+    this.#user = process.getuid?.() === 0 ? findUnprivilegedUser() : {};
+    this.#chown(this.#folder);
+  }
+
+  /** Creates the database that every run starts from, and returns the server's version. */
+  async prepare(schema: string): Promise<string> {
+    const data = join(this.#folder, 'first');
+    execFileSync(
+      join(this.#programs, 'initdb'),
+      [
+        '-D',
+        data,
+        '-U',
+        'postgres',
+        '-A',
+        'trust',
+        '-E',
+        'UTF8',
+        '--locale=C',
+        '--no-sync',
+        '--wal-segsize=1',
+      ],
+      { ...this.#user, cwd: this.#folder, stdio: ['ignore', 'ignore', 'pipe'] },
+    );
+    await this.#start(data);
+    const session = await RealSession.open(this.#folder);
+    await session.query(HOST_FUNCTIONS);
+    if (schema !== '') await session.query(withSimulatedTime(schema));
+    const version = await session.value('show server_version');
+    await session.query('checkpoint');
+    await this.#program.stop('INT');
+    return version!.split(' ')[0]!;
+  }
+
+  /** Restarts from a copy of the prepared data, including its sequences. */
+  async restart(): Promise<RunningServer> {
+    await this.#program.stop('QUIT');
+    const data = join(this.#folder, 'data');
+    rmSync(data, { recursive: true, force: true });
+    execFileSync('cp', ['-a', join(this.#folder, 'first'), data]);
+    return this.#start(data);
+  }
+
+  #chown(folder: string): void {
+    const { uid, gid } = this.#user;
+    if (uid !== undefined && gid !== undefined) chownSync(folder, uid, gid);
+  }
+
+  async #start(data: string): Promise<RunningServer> {
+    const settings = Object.entries({ ...SETTINGS, unix_socket_directories: this.#folder });
+    const lines = await this.#program.start({
+      name: 'PostgreSQL',
+      folder: this.#folder,
+      command: [
+        join(this.#programs, 'postgres'),
+        '-D',
+        data,
+        ...settings.flatMap(([name, value]) => ['-c', `${name}=${value}`]),
+      ],
+      ready: READY,
+      user: this.#user,
+    });
+    const clocks = join(data, 'clocks');
+    mkdirSync(clocks, { recursive: true });
+    this.#chown(clocks);
+    return { folder: this.#folder, clocks, lines };
+  }
+}
+
+/** Returns Debian's `postgres` user, or else the unprivileged ID 65534. */
+function findUnprivilegedUser(): { readonly uid: number; readonly gid: number } {
+  const line = readFileSync('/etc/passwd', 'utf8')
+    .split('\n')
+    .find((entry) => entry.startsWith('postgres:'));
+  const [, , uid = '65534', gid = '65534'] = line?.split(':') ?? [];
+  return { uid: Number(uid), gid: Number(gid) };
+}

@@ -1,0 +1,43 @@
+import type { NodeEnv } from '../../../sim/engine/env.ts';
+import type { DatabaseEngine } from './engine.ts';
+
+interface PoolEntry {
+  readonly engine: DatabaseEngine;
+  /** Token of the run that is using the engine or used it last. */
+  run: object;
+  node: string;
+}
+
+/**
+ * A pool of engines that consecutive runs share, because starting an engine takes seconds and
+ * resetting it is much faster. `Run` is an object that identifies a run.
+ */
+export class EnginePool<Run extends object> {
+  readonly #entries = new Map<string, PoolEntry[]>();
+  /** Maps runs to tokens, so that the pool does not keep a run in memory. */
+  readonly #runs = new WeakMap<Run, object>();
+
+  /**
+   * Returns the engine of this node in this run. Engines of the same `kind` are interchangeable.
+   */
+  acquire(run: Run, env: NodeEnv, kind: string, start: () => DatabaseEngine): DatabaseEngine {
+    const known = this.#runs.get(run) ?? {};
+    this.#runs.set(run, known);
+    const candidates = this.#entries.get(kind) ?? [];
+    this.#entries.set(kind, candidates);
+    const current = candidates.find((entry) => entry.run === known && entry.node === env.name);
+    if (current !== undefined) return current.engine;
+    if (env.incarnation > 1)
+      throw new Error(
+        "another simulation took over this simulation's database. Run simulations that use a database one at a time",
+      );
+    const free = candidates.find((entry) => entry.run !== known);
+    if (free !== undefined) {
+      Object.assign(free, { run: known, node: env.name });
+      return free.engine;
+    }
+    const engine = start();
+    candidates.push({ engine, run: known, node: env.name });
+    return engine;
+  }
+}

@@ -1,0 +1,132 @@
+import type { NodeEnv } from '../../../sim/engine/env.ts';
+import { EPOCH_MS } from '../../../sim/engine/clock.ts';
+import type { Connection } from '../connection.ts';
+import type { DatabaseEngine, EngineResponse } from './engine.ts';
+
+const RESPONSE_US = 300;
+/** A lock wait that lasts this long is logged. */
+const LONG_WAIT_US = 100_000;
+
+/** Timer name prefixes, each followed by a number. */
+const RESPONSE_TIMER = 'answer';
+const WAIT = 'wait';
+const LONG_WAIT = 'long-wait';
+
+/** A client connection of a database server. */
+export interface DatabaseClient {
+  readonly id: number;
+  readonly name: string;
+  connection: Connection | null;
+  /** Requests that are queued behind a waiting one. */
+  queued: (readonly Buffer[])[];
+  /** Monotonic time at which the latest response is sent. It keeps responses in order. */
+  lastResponseUs: number;
+}
+
+/** Observes the requests that wait for another connection. */
+export interface WaitObserver {
+  onWait(client: DatabaseClient): void;
+  /** The wait has lasted long enough that a client may time out. */
+  onLongWait(client: DatabaseClient): void;
+  /** The wait reached the engine's limit, and the request fails. */
+  onTimeout(client: DatabaseClient): void;
+  onResponse(client: DatabaseClient, bytes: Buffer): void;
+}
+
+/**
+ * Passes each client's requests to the engine in order, and delivers the responses in simulated
+ * time.
+ */
+export class QueryScheduler {
+  readonly #env: NodeEnv;
+  readonly #engine: DatabaseEngine;
+  readonly #clients: ReadonlyMap<number, DatabaseClient>;
+  /** The protocol's error code for a lock wait timeout. */
+  readonly #timeoutCode: string;
+  readonly #observer: WaitObserver | null;
+  readonly #pendingResponses = new Map<string, EngineResponse>();
+  #count = 0;
+
+  constructor(
+    env: NodeEnv,
+    engine: DatabaseEngine,
+    clients: ReadonlyMap<number, DatabaseClient>,
+    timeoutCode: string,
+    observer: WaitObserver | null = null,
+  ) {
+    this.#observer = observer;
+    this.#env = env;
+    this.#engine = engine;
+    this.#clients = clients;
+    this.#timeoutCode = timeoutCode;
+  }
+
+  /** Returns a unique number for a client or a response. */
+  nextNumber(): number {
+    this.#count += 1;
+    return this.#count;
+  }
+
+  /** Returns the server's wall-clock time in µs since the Unix epoch. */
+  nowUs(): number {
+    return EPOCH_MS * 1_000 + this.#env.wallUs();
+  }
+
+  submit(client: DatabaseClient, messages: readonly Buffer[]): void {
+    client.queued.push(messages);
+    this.#serve(client);
+  }
+
+  onTimer(name: string): void {
+    const [kind, number] = name.split(' ');
+    if (kind === RESPONSE_TIMER) {
+      const { connection, bytes } = this.#pendingResponses.get(name)!;
+      this.#pendingResponses.delete(name);
+      this.#clients.get(connection)?.connection?.write(bytes);
+      return;
+    }
+    const client = this.#clients.get(Number(number));
+    const holder = client === undefined ? null : this.#engine.holderFor(client.id);
+    if (client === undefined || holder === null) return;
+    const { maxWaitUs: longestWaitUs, waitReason: whyWaiting } = this.#engine;
+    const message = `${client.name} waits for ${this.#clients.get(holder)?.name ?? 'another'}, ${whyWaiting}`;
+    if (kind === WAIT) {
+      this.#env.log(() => message);
+      this.#observer?.onLongWait(client);
+      if (longestWaitUs !== null)
+        this.#env.setTimer(`${LONG_WAIT} ${client.id}`, longestWaitUs - LONG_WAIT_US);
+    } else {
+      this.#observer?.onTimeout(client);
+      this.deliver(this.#engine.cancel(client.id, this.#timeoutCode, message));
+    }
+  }
+
+  /** Executes the client's queued requests until one has to wait. */
+  #serve(client: DatabaseClient): void {
+    while (client.queued.length > 0 && this.#engine.holderFor(client.id) === null) {
+      this.deliver(this.#engine.run(client.id, client.queued.shift()!, this.nowUs()));
+      if (this.#engine.holderFor(client.id) === null) continue;
+      this.#observer?.onWait(client);
+      this.#env.setTimer(`${WAIT} ${client.id}`, LONG_WAIT_US);
+    }
+  }
+
+  deliver(responses: readonly EngineResponse[]): void {
+    const now = this.#env.monotonicUs();
+    for (const response of responses) {
+      const client = this.#clients.get(response.connection);
+      if (client === undefined) continue;
+      this.#observer?.onResponse(client, response.bytes);
+      this.#env.cancelTimer(`${WAIT} ${client.id}`);
+      this.#env.cancelTimer(`${LONG_WAIT} ${client.id}`);
+      client.lastResponseUs = Math.max(client.lastResponseUs, now + RESPONSE_US + response.tookUs);
+      const name = `${RESPONSE_TIMER} ${this.nextNumber()}`;
+      this.#pendingResponses.set(name, response);
+      this.#env.setTimer(name, client.lastResponseUs - now);
+    }
+    for (const { connection } of responses) {
+      const client = this.#clients.get(connection);
+      if (client !== undefined) this.#serve(client);
+    }
+  }
+}

@@ -1,0 +1,137 @@
+// Overview: Loads user code without a build step. This file imports a module and registers its
+// protocols, simulations and `simTest`s. `module-hooks.ts` has the Node.js loader hooks that strip
+// TypeScript types and replace test runners with stubs, and `protocol-file.ts` finds the code that
+// a saved scenario refers to.
+
+import { resolve } from 'node:path';
+
+import { stringify } from 'yaml';
+
+import { defineProtocol, type SmallProtocol } from '../../protocols/kit/define-protocol.ts';
+import type { SimulationModule } from '../../scenario/spec/define-simulation.ts';
+import { addProtocol } from '../../scenario/registry.ts';
+import { compileServicesFile } from '../../scenario/compile/service-file.ts';
+import { waitForServices } from '../../scenario/spec/services.ts';
+import { readTextFile } from '../../util/text/decode-text.ts';
+import { collectTests, type DeclaredTest } from '../declared-test.ts';
+import { createTestSimulation } from '../test-run.ts';
+import { stubTestRunners } from './runner-globals.ts';
+import { has, importFile, ModuleError, listExportedValues, type Exported } from './import-file.ts';
+import {
+  registerUserModule,
+  getUserModule,
+  type UserModule,
+} from '../../search/pool/loaded-modules.ts';
+
+/**
+ * Imports a TypeScript or JavaScript file and registers the protocols that it exports, so that
+ * scenarios can use them. Its `scenarios` export may hold scenarios as objects or YAML text. A YAML
+ * file with `services` is loaded as a module too, with the services as its protocol.
+ * @throws ModuleError
+ */
+export async function loadUserModule(path: string): Promise<UserModule> {
+  const file = resolve(path);
+  const known = getUserModule(file);
+  if (known !== undefined) return known;
+  const { exported, tests } = /\.ya?ml$/i.test(file)
+    ? { exported: { default: compileServicesFile(readTextFile(file), path) }, tests: [] }
+    : await importTests(path);
+  const values = listExportedValues(exported);
+  const simulations = [
+    ...values.filter((value) => isSimulation(value)),
+    ...tests.map((test) => createTestSimulation(test, file)),
+  ];
+  const protocols = [
+    ...new Set([
+      ...simulations.map(({ protocol }) => protocol),
+      ...values.filter((value) => isProtocol(value)),
+    ]),
+  ];
+  for (const protocol of protocols)
+    if (!addProtocol(defineProtocol(protocol), file))
+      throw new ModuleError(
+        path,
+        `a protocol named "${protocol.name}" already exists: rename this one`,
+      );
+  const module: UserModule = {
+    file,
+    protocols: protocols.map(({ name }) => name),
+    scenarios: listScenarios(path, exported, simulations),
+    planted: listPlantedBugs(simulations),
+    exports: listExportedSimulations(exported),
+  };
+  if (module.protocols.length === 0)
+    throw new ModuleError(
+      path,
+      'the file has no simTest and exports no simulation or protocol. Expected `export default simulation({ name, nodes, ... })`, ' +
+        'or `export default defineProtocol({ name, nodes, workload })`',
+    );
+  registerUserModule(module);
+  await waitForServices();
+  return module;
+}
+
+async function importTests(
+  path: string,
+): Promise<{ readonly exported: Exported; readonly tests: readonly DeclaredTest[] }> {
+  let exported: Exported = {};
+  const tests = await collectTests(async () => {
+    const end = stubTestRunners(resolve(path));
+    try {
+      exported = await importFile(path);
+    } finally {
+      end();
+    }
+  });
+  return { exported, tests };
+}
+
+/**
+ * The properties of the default export are included, because they hold a CommonJS module's exports.
+ */
+function listExportedSimulations(exported: Exported): ReadonlyMap<string, string> {
+  const entries = [...Object.entries(exported['default'] ?? {}), ...Object.entries(exported)];
+  return new Map(
+    entries.flatMap(([name, value]) =>
+      isSimulation(value) ? [[name, value.scenario.name] as const] : [],
+    ),
+  );
+}
+
+function listPlantedBugs(simulations: readonly SimulationModule[]): ReadonlyMap<string, string> {
+  return new Map(
+    simulations.flatMap(({ scenario, protocol }) =>
+      protocol.bugs.map(({ id, mutation }) => {
+        const name = `${scenario.name}-${id}`;
+        return [id, stringify({ ...scenario, name, title: mutation, bug: id })] as const;
+      }),
+    ),
+  );
+}
+
+function isProtocol(value: unknown): value is SmallProtocol<unknown, unknown> {
+  return has(value, 'createServer') && has(value, 'createClient') && has(value, 'name');
+}
+
+function isSimulation(value: unknown): value is SimulationModule {
+  return has(value, 'scenario') && has(value, 'protocol') && isProtocol(value.protocol);
+}
+
+function listScenarios(
+  path: string,
+  exported: Readonly<Record<string, unknown>>,
+  simulations: readonly SimulationModule[],
+): ReadonlyMap<string, string> {
+  const defaultExport = exported['default'] as Readonly<Record<string, unknown>> | undefined;
+  const written = exported['scenarios'] ?? defaultExport?.['scenarios'] ?? [];
+  if (!Array.isArray(written))
+    throw new ModuleError(path, 'the export `scenarios` must be an array of scenarios');
+  const simulated = simulations.map(({ scenario }) => scenario);
+  return new Map(
+    [...(written as readonly unknown[]), ...simulated].map((scenario, index) => {
+      const text = typeof scenario === 'string' ? scenario : stringify(scenario);
+      const name = /^name: *['"]?([^'"\n]*)/m.exec(text)?.[1]?.trim() ?? String(index + 1);
+      return [name, text] as const;
+    }),
+  );
+}

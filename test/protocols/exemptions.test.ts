@@ -1,0 +1,70 @@
+import { describe, expect, it } from 'vitest';
+
+import type { RunResult } from '../../src/scenario/run/run-result.ts';
+import { matchMessage } from '../message.ts';
+import { runText, violatedOf } from './run-text.ts';
+
+function getMessage({ properties }: RunResult, name: string): string {
+  return properties.find((property) => property.name === name)!.sentence;
+}
+
+describe('a violation that the protocol permits is exempted with a reason', () => {
+  const REMOVED = `protocol: raft
+topology: { servers: [n0, n1, n2, n3], clients: 1 }
+network: { latency: 5ms }
+duration: 12s
+idle: 6s
+workload: { mix: { write: 1 } }
+faults:
+  - { id: n1-leads, at: 10ms, kind: fire-timer, target: n1, timer: election }
+  - { id: away, at: 1s, kind: isolate, target: n0, for: 4s }
+  - { id: remove, at: 2s, kind: fire-timer, target: n1, timer: operator-reconfigure }
+`;
+
+  it('Raft without pre-vote: a removed server may keep disrupting the leader', () => {
+    const run = runText(`${REMOVED}config: { reconfigureEvery: 60s, checkQuorum: true }`, '3');
+    expect(violatedOf(run)).toEqual([]);
+    expect(getMessage(run, 'terms-settle')).toEqual(matchMessage('n0'));
+  });
+
+  it('Raft with pre-vote: a removed server causes no disruption, so the property is checked', () => {
+    const run = runText(`${REMOVED}config: { reconfigureEvery: 60s, preVote: true }`, '3');
+    expect(violatedOf(run)).toEqual([]);
+    expect(getMessage(run, 'terms-settle')).toBe('');
+  });
+
+  const PARTITIONED = `protocol: three-phase
+topology: { servers: 4, clients: 3 }
+duration: 5s
+workload: { mix: { transfer: 3, order: 1, audit: 1, read: 1 }, keys: 2 }
+nemesis: default
+`;
+
+  it('three-phase commit: a partition is indistinguishable from a crash', () => {
+    const run = runText(PARTITIONED, '41');
+    expect(violatedOf(run)).toEqual([]);
+    expect(getMessage(run, 'agreement')).toEqual(matchMessage('three-phase'));
+  });
+
+  it('a property that the scenario expects to fail is still checked', () => {
+    const run = runText(`${PARTITIONED}properties: { agreement: violated }`, '41');
+    expect(violatedOf(run)).toContain('agreement');
+  });
+});
+
+describe('a leader whose followers reject reordered messages', () => {
+  it('does not resend its whole log after every rejection', () => {
+    const { messages, operations } = runText(`protocol: raft
+topology: { servers: 4, clients: 6 }
+config: { entriesPerAppend: 1, preVote: true, syncsInFlight: 4 }
+network: { latency: [500us, 2ms] }
+duration: 1s
+workload: { mix: { write: 1 }, think: [1ms, 5ms] }
+faults:
+  - { id: leads, at: 10ms, kind: fire-timer, target: n2, timer: election }
+  - { id: away, at: 200ms, kind: isolate, target: n1, for: 400ms }`);
+    const writes = operations.get('write')!.ok;
+    expect(writes).toBeGreaterThan(100);
+    expect(messages.sent / writes).toBeLessThan(400);
+  });
+});

@@ -1,0 +1,81 @@
+import { readFileSync } from 'node:fs';
+import { parse } from 'yaml';
+import { describe, expect, it } from 'vitest';
+
+import type { BugDefinition, BugSetup } from '../../src/protocols/kit/protocol.ts';
+import { compileScenario } from '../../src/scenario/compile/compile.ts';
+import { PROTOCOLS } from '../../src/scenario/registry.ts';
+import { runScenario } from '../../src/scenario/run/run.ts';
+
+/** The number of seeds within which a bug of each rarity must be caught. */
+const SEEDS = { easy: 100, medium: 400, hard: 1_000 };
+const SEEDS_OF_CORRECT_CODE = 30;
+
+type Document = Readonly<Record<string, unknown>>;
+
+/**
+ * Defines the mutation tests of a protocol. Each bug runs in `scenarios/FAMILY/NAME.yaml`, with its
+ * `setup` applied.
+ */
+export function describeMutants(
+  family: string,
+  name: string,
+  bugs: readonly BugDefinition[],
+): void {
+  const file = new URL(`../../scenarios/${family}/${name}.yaml`, import.meta.url);
+  const base = parse(readFileSync(file, 'utf8')) as Document;
+
+  describe(`the planted bugs of ${family}`, () => {
+    it.each(bugs.map((bug) => [bug.id, bug] as const))(
+      '%s is caught by its invariant',
+      (id, bug) => {
+        const document = { ...withSetup(base, bug.setup), bug: id };
+        for (let seed = 1; seed <= SEEDS[bug.rarity]; seed += 1) {
+          const [caught] = listViolations(document, `zoo-${seed}`);
+          if (caught === undefined) continue;
+          expect(bug.caughtBy).toContain(getPropertyName(caught));
+          return;
+        }
+        expect.fail(`${id} was not found within ${SEEDS[bug.rarity]} seeds`);
+      },
+    );
+
+    it('correct code violates no property', () => {
+      for (let seed = 1; seed <= SEEDS_OF_CORRECT_CODE; seed += 1)
+        expect(listViolations(base, `zoo-${seed}`)).toEqual([]);
+    });
+
+    it("correct code violates none of a bug's expected properties under that bug's setup", () => {
+      for (const { setup, caughtBy } of bugs)
+        for (let seed = 1; seed <= SEEDS_OF_CORRECT_CODE && setup !== undefined; seed += 1) {
+          const names = listViolations(withSetup(base, setup), `zoo-${seed}`).map(getPropertyName);
+          expect(names.filter((name) => caughtBy.includes(name))).toEqual([]);
+        }
+    });
+  });
+}
+
+function withSetup(base: Document, setup: BugSetup | undefined): Document {
+  if (setup === undefined) return base;
+  const { serverNames, config, nemesis, faults } = setup;
+  const topology = base['topology'] as Document;
+  return {
+    ...base,
+    topology: serverNames === undefined ? topology : { ...topology, servers: serverNames },
+    config: { ...(base['config'] as Document | undefined), ...config },
+    ...(nemesis === undefined ? {} : { nemesis }),
+    ...(faults === undefined ? {} : { faults, nemesis: undefined }),
+  };
+}
+
+function getPropertyName(violation: string): string {
+  return violation.slice(0, violation.indexOf(':'));
+}
+
+function listViolations(document: Document, seed: string): string[] {
+  const scenario = compileScenario(JSON.stringify(document), 'zoo.yaml', PROTOCOLS);
+  const { properties } = runScenario(scenario, { seed, freeze: true });
+  return properties.flatMap(({ name, verdict, sentence }) =>
+    verdict === 'violated' ? [`${name}: ${sentence}`] : [],
+  );
+}

@@ -1,0 +1,83 @@
+import { stringify } from 'yaml';
+import { expect, it } from 'vitest';
+
+import { compileScenario } from '../../src/scenario/compile/compile.ts';
+import {
+  simulation,
+  type SimulationDefinition,
+} from '../../src/scenario/spec/define-simulation.ts';
+import { runScenario } from '../../src/scenario/run/run.ts';
+import { waitForServices } from '../../src/scenario/spec/services.ts';
+import { http, type HttpOptions } from '../../src/api/services.ts';
+import { onNextMacrotask } from '../../src/sim/engine/promise-jobs.ts';
+import { matchMessage } from '../message.ts';
+
+interface Shop extends Pick<SimulationDefinition, 'faults'> {
+  readonly program: string;
+  readonly env?: Readonly<Record<string, string>>;
+  readonly payments?: HttpOptions;
+  readonly status?: number;
+}
+
+/** Runs a shop that gets one client request, and returns the violations. */
+async function listViolations({ program, env = {}, payments = {}, status, faults }: Shop) {
+  const { protocol, scenario } = simulation({
+    name: 'shop',
+    services: {
+      shop: { entry: new URL(`programs/${program}`, import.meta.url), env },
+      payments: http({ 'POST /charges': { status: status ?? 201 } }, payments),
+    },
+    async client({ http: ask, wait }) {
+      await wait('100ms');
+      await ask.get('shop', '/');
+    },
+    duration: '1s',
+    ...(faults === undefined ? {} : { faults }),
+  });
+  await waitForServices();
+  const compiled = compileScenario(stringify(scenario), 'shop.yaml', { shop: protocol });
+  const { properties } = await onNextMacrotask(() => runScenario(compiled, { seed: '1' }));
+  return properties.flatMap(({ name, verdict, sentence }) =>
+    verdict === 'violated' ? [`${name}: ${sentence}`] : [],
+  );
+}
+
+it('reports a hung request with its sender and receiver', async () => {
+  expect(await listViolations({ program: 'forgets-answer.mjs' })).toEqual([]);
+  expect(await listViolations({ program: 'forgets-answer.mjs', status: 503 })).toEqual([
+    matchMessage('requests-end:', 'client1', 'shop', 'GET /'),
+  ]);
+});
+
+it('reports a service that does not restart after a kill', async () => {
+  const faults = [{ id: 'f1', at: '300ms', for: '200ms', kind: 'kill' as const, target: 'shop' }];
+  expect(await listViolations({ program: 'forgets-answer.mjs', faults })).toEqual([]);
+  expect(await listViolations({ program: 'starts-once.mjs', faults })).toEqual([
+    matchMessage('services-return:', 'shop exited with code 1 at', 'was not restarted'),
+  ]);
+});
+
+it('reports a duplicated side effect, unless the retry has the same idempotency key', async () => {
+  const payments = { lostResponseRate: 0.8 };
+  expect(
+    await listViolations({ program: 'asks-again.mjs', payments, env: { KEY: 'one' } }),
+  ).toEqual([]);
+  expect(await listViolations({ program: 'asks-again.mjs', payments })).toEqual([
+    matchMessage('done-once:', 'payments', 'POST /charges "/"', 'client1'),
+  ]);
+});
+
+it('also detects a duplicate when a network fault blocked the response', async () => {
+  const faults = [
+    {
+      id: 'f1',
+      when: { request: 'POST /charges', on: 'answered' as const },
+      for: '400ms',
+      kind: 'isolate' as const,
+      target: 'payments',
+    },
+  ];
+  expect(await listViolations({ program: 'asks-again.mjs', faults })).toEqual([
+    matchMessage('done-once:', 'payments', 'POST /charges "/"', 'client1'),
+  ]);
+});

@@ -1,0 +1,144 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+
+import { afterAll, beforeAll, expect, test } from 'vitest';
+
+import { SearchRuns } from '../../../src/search/campaign/search-runs.ts';
+import { defineProtocol } from '../../../src/protocols/kit/define-protocol.ts';
+import { compileScenario } from '../../../src/scenario/compile/compile.ts';
+import { simulation } from '../../../src/scenario/spec/define-simulation.ts';
+import type { RunResult } from '../../../src/scenario/run/run-result.ts';
+import { runScenario, type RunOptions } from '../../../src/scenario/run/run.ts';
+import type { Scenario } from '../../../src/scenario/scenario.ts';
+import { PackageCache } from '../../../src/scenario/run/package-cache.ts';
+import { waitForServices } from '../../../src/scenario/spec/services.ts';
+import { onNextMacrotask } from '../../../src/sim/engine/promise-jobs.ts';
+
+/** A package with the typical load-time side effects: globals, a listener and a random number. */
+const TIDY = `
+  globalThis.loads = (globalThis.loads ?? 0) + 1;
+  globalThis.tidy = () => 'tidied';
+  process.on('SIGTERM', () => process.exit(0));
+  exports.token = Math.random();
+  exports.loads = () => globalThis.loads;`;
+/** A package that keeps state across the processes that use it. */
+const COUNTER = `let served = 0; exports.next = () => (served += 1);`;
+
+const server = (answer: string): string => `
+  const { createServer } = require('node:http');
+  process.env.STARTS = (process.env.STARTS ?? '') + 'x';
+  const mine = globalThis.mine ??= process.env.STARTS;
+  setInterval(() => {}, 700);
+  createServer((request, response) => response.end(JSON.stringify(${answer}))).listen(3000);`;
+
+let folder: string;
+const files = {
+  'node_modules/tidy/index.js': TIDY,
+  'node_modules/counter/index.js': COUNTER,
+  'tidy.js': `const tidy = require('tidy');${server(
+    `[mine, tidy.loads(), typeof globalThis.tidy, process.listenerCount('SIGTERM'), Math.random()]`,
+  )}`,
+  'counter.js': `const { next } = require('counter');${server('next()')}`,
+  'patching.js': `JSON.starts = (JSON.starts ?? 0) + 1;${server('JSON.starts')}`,
+  'subscribing.js': `
+    const channel = require('node:diagnostics_channel').channel('starts');
+    const heard = [];
+    channel.subscribe((list) => list.push(1));
+    channel.publish(heard);${server('heard.length')}`,
+};
+
+beforeAll(() => {
+  folder = mkdtempSync(join(tmpdir(), 'splitbrain-kept-'));
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), text);
+  }
+});
+
+afterAll(() => {
+  rmSync(folder, { recursive: true, force: true });
+});
+
+/** Each of two clients sends three requests. A kill restarts the service during the run. */
+async function scenarioWith(entry: string): Promise<Scenario> {
+  const own = simulation({
+    name: `kept-${entry}`,
+    services: { web: { entry: join(folder, `${entry}.js`) } },
+    clients: 2,
+    async client({ http, record, wait }) {
+      for (let asked = 0; asked < 3; asked += 1) {
+        await wait('400ms');
+        const reading = record('read', 'answer');
+        try {
+          reading.ok((await http.get('web', '/')).body);
+        } catch {
+          reading.fail();
+        }
+      }
+    },
+    faults: { profile: 'default', until: '1s' },
+    duration: '2s',
+  });
+  await waitForServices();
+  const { name } = own.protocol;
+  return compileScenario(JSON.stringify(own.scenario), `${name}.yaml`, {
+    [name]: defineProtocol(own.protocol),
+  });
+}
+
+const seeds = Array.from({ length: 12 }, (_, seed) => String(seed));
+
+/** Runs a scenario the way that a fuzz run does. */
+function search(runs: SearchRuns, scenario: Scenario, options: RunOptions): Promise<RunResult> {
+  return onNextMacrotask(() => {
+    const steps = runs.run(scenario, options, () => false);
+    for (;;) {
+      const step = steps.next();
+      if (step.done === true) return step.value;
+    }
+  });
+}
+
+test.each(['tidy', 'counter'])(
+  'pooled runs equal runs with fresh processes, even if a package keeps state: %s',
+  async (entry) => {
+    const scenario = await scenarioWith(entry);
+    const runs = new SearchRuns();
+    for (const seed of seeds) {
+      const found = await search(runs, scenario, { seed });
+      const fresh = await onNextMacrotask(() => runScenario(scenario, { seed }));
+      expect([seed, found.hash]).toEqual([seed, fresh.hash]);
+      expect(found.history.operations()).toEqual(fresh.history.operations());
+    }
+  },
+);
+
+test('packages stay loaded after the first run, until a comparison with a fresh run fails', async () => {
+  const scenario = await scenarioWith('tidy');
+  const packages = new PackageCache();
+  const usedIn = (seed: string): Promise<boolean> =>
+    onNextMacrotask(() => {
+      runScenario(scenario, { seed, prepare: packages.prepare });
+      return packages.isUsed;
+    });
+  expect(await usedIn('1')).toBe(false);
+  expect(await usedIn('2')).toBe(true);
+  packages.recordComparison(true);
+  expect(await usedIn('3')).toBe(true);
+  packages.recordComparison(false);
+  expect(await usedIn('4')).toBe(false);
+});
+
+test.each(['patching', 'subscribing'])(
+  'a process is not reused if its state would leak into the next run: %s',
+  async (entry) => {
+    const scenario = await scenarioWith(entry);
+    const { prepare } = new PackageCache();
+    const run = (): Promise<RunResult> =>
+      onNextMacrotask(() => runScenario(scenario, { seed: '1', prepare }));
+    const first = await run();
+    expect((await run()).history.operations()).toEqual(first.history.operations());
+    expect(JSON.stringify(first.history.operations())).toContain('"ok"');
+  },
+);
