@@ -48,12 +48,6 @@ describe('old spellings', () => {
       'export showcase -f shiviz --compare-without a b',
       { compareWithout: ['a', 'b'] },
     ],
-    [
-      'compare-if-said',
-      'check --cas-fail compare-if-said',
-      'check --cas-fail compare-if-reported',
-      { casFail: 'compare-if-reported' },
-    ],
     ['--cuts', 'likelihood showcase --cuts 7', 'likelihood showcase --points 7', { points: 7 }],
   ])('%s is accepted but hidden from help: %s', async (spelling, oldLine, newLine, options) => {
     const [old, current] = [await parse(oldLine), await parse(newLine)];
@@ -62,6 +56,13 @@ describe('old spellings', () => {
     expect(old.opts()).toEqual(current.opts());
     expect(current.helpInformation()).not.toContain(spelling);
   });
+
+  it.each(['compare-if-said', 'compare-if-reported'])(
+    'check accepts --cas-fail %s',
+    async (casFail) => {
+      expect((await parse(`check --cas-fail ${casFail}`)).opts()).toMatchObject({ casFail });
+    },
+  );
 
   it.each([
     ['--properties', 'faults-bite', 'faults-took-effect'],

@@ -1,6 +1,6 @@
-// Five servers of etcd's Raft library in one process, driven by virtual time: links of 1 to 10 ms that lose 5 % of their
-// messages, logs in memory, one write in flight. Prints how many messages were delivered in a second of processor time, in
-// the best of some runs. It is the cluster of `splitbrain bench raft` without disks, clients, history and hash.
+// Runs five servers of etcd's Raft library in one process, in virtual time, with 1 to 10 ms links,
+// 5% message loss, in-memory logs and one write in flight. Prints the best of several runs in
+// delivered messages per CPU second. `splitbrain bench raft` also has disks, clients and a history.
 package main
 
 import (
@@ -25,7 +25,7 @@ const (
 	lossPct   = 5
 )
 
-// A tick of all servers when there is no message.
+// An event without a message is a tick of all servers.
 type event struct {
 	atUs    int64
 	message *raftpb.Message
@@ -74,7 +74,7 @@ func newCluster() *cluster {
 	return c
 }
 
-// Does what a server has decided, and lets the leader begin the next write.
+// Processes a server's Ready state, and lets the leader propose the next write.
 func (c *cluster) settle(i int) {
 	node := c.nodes[i]
 	for {
@@ -128,7 +128,7 @@ func (c *cluster) run() {
 	}
 }
 
-// Of all threads, the garbage collector's included.
+// Includes all threads, also those of the garbage collector.
 func processorSeconds() float64 {
 	var used syscall.Rusage
 	check(syscall.Getrusage(syscall.RUSAGE_SELF, &used))

@@ -1,3 +1,6 @@
+// Overview: Benchmarks of the history checkers. The `generate-*` files create seeded histories, and
+// each case runs in a fresh process so that its peak memory can be measured.
+
 import { execFileSync } from 'node:child_process';
 import { closeSync, mkdtempSync, openSync, rmSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,3 +1,6 @@
+// Overview: Compares Raft and Multi-Paxos in simulated time, without faults (`fault-free-cost.ts`)
+// and under failures (`failures.ts`).
+
 import type { Metrics } from '../speed/engine-bench.ts';
 import { measureFaultFreeCost, type FaultFreeCost } from './fault-free-cost.ts';
 import { leaderless, survives, type Leaderless } from './failures.ts';

@@ -1,3 +1,6 @@
+// Overview: Compares lock schemes in simulated time. `scheme.ts` lists the schemes, `cost.ts`
+// measures them, and `check-fault.ts` tests their safety under each fault.
+
 import type { Metrics } from '../speed/engine-bench.ts';
 import { measureNextGrantBound } from './bounds.ts';
 import { measureLockCost } from './cost.ts';

@@ -1,3 +1,6 @@
+// Overview: Throughput benchmarks in real time, one file per `splitbrain bench` subject. The engine
+// benchmark alternates with a bare event loop, so that it can report a ratio.
+
 import { runBareLoop } from './bare-loop.ts';
 import { runPingNodes, type NodeStyle } from './ping-nodes.ts';
 import type { PingRun } from './ping-workload.ts';

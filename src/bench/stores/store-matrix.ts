@@ -1,3 +1,6 @@
+// Overview: Builds the consistency matrix by fuzzing each store preset (`store-rows.ts`) against
+// each guarantee.
+
 import { PROTOCOLS } from '../../scenario/registry.ts';
 import { runScenario } from '../../scenario/run/run.ts';
 import {

@@ -1,3 +1,5 @@
+// Overview: Formats benchmark results as tables for the terminal and the docs.
+
 import { COLUMNS, type Column, type MeasuredStore } from '../stores/store-matrix.ts';
 import { alignLeft } from '../../util/text/table.ts';
 

@@ -1,3 +1,6 @@
+// Overview: Runs long jobs, such as shrinking, in a worker thread, so that a signal, a time limit
+// or an exhausted heap can end them. `jobs.ts` lists the jobs.
+
 import { describeHeapExhaustion, isOutOfHeap } from '../../search/pool/heap-monitor.ts';
 import { startWorker } from '../../search/pool/start-worker.ts';
 import type { WorkerLike } from '../../services/threads/isolated-worker.ts';

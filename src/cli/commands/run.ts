@@ -1,3 +1,5 @@
+// Overview: One handler per command. `program.ts` imports a handler only when its command runs.
+
 import { drawLockTimeline } from '../../report/text/lock-picture.ts';
 import { getTextWidth, wrap, wrapAfterLabel } from '../../report/text/format.ts';
 import { formatRun } from '../../report/text/run-text.ts';

@@ -1,3 +1,6 @@
+// Overview: The self-tests of `splitbrain doctor`. They compare trace hashes across threads and
+// processes, and check that planted nondeterminism is detected.
+
 import { AmbientAccessError } from '../../sim/guard/guard.ts';
 import { firstDivergence, type Divergence } from '../../sim/engine/divergence.ts';
 import type { NodeEnv, NodeProgram } from '../../sim/engine/env.ts';

@@ -1,3 +1,6 @@
+// Overview: Implements `splitbrain init`: this file inspects the user's project, and the other two
+// generate the example simulation or the service scenario.
+
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';

@@ -1,3 +1,6 @@
+// Overview: Resolves command-line arguments to scenario files, user modules, corpus entries and
+// saved results.
+
 import { existsSync, statSync } from 'node:fs';
 import { resolve, sep } from 'node:path';
 

@@ -1,3 +1,6 @@
+// Overview: The CLI's contact with its process: output, progress, file writes, signals and exit
+// codes.
+
 import { writeSync } from 'node:fs';
 
 import type { Style } from '../../report/text/format.ts';

@@ -1,3 +1,6 @@
+// Overview: Declares the commands and their flags for commander. These files import handlers
+// lazily, which keeps `--help` fast. This file holds the flags that several commands share.
+
 import { Option } from 'commander';
 
 import { STRATEGIES, type Strategy } from '../../search/campaign/seeds.ts';

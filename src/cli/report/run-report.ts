@@ -1,3 +1,6 @@
+// Overview: Assembles the data of each kind of HTML report: a run, a campaign, a comparison or a
+// history.
+
 import { join } from 'node:path';
 
 import {

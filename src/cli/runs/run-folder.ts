@@ -1,3 +1,6 @@
+// Overview: Saves runs to folders and opens them again. A saved run is reproduced by running its
+// seed again and verifying the trace hash.
+
 import { existsSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 

@@ -1,3 +1,6 @@
+// Overview: Keyword search for `splitbrain list`. It ranks scenarios by weighted matches of stemmed
+// words, and translates Chinese terms with a dictionary.
+
 import { CHINESE_TERMS } from './chinese-terms.ts';
 import { FAMILY_KEYWORDS } from './family-keywords.ts';
 

@@ -1,3 +1,6 @@
+// Overview: Validates the simulator statistically. Each check compares the mean of seeded
+// measurements with a formula, for example from queueing theory.
+
 /** A quantity that a formula predicts and a simulation can measure. */
 export interface TheoryCheck {
   /** A description, such as `M/M/1 at 80% utilization: mean response time`. */

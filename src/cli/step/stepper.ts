@@ -1,3 +1,6 @@
+// Overview: The time-travel debugger of `replay --step`. `commands.ts` parses commands, and
+// `session.ts` connects them to the terminal or a pipe.
+
 import { diffRuns } from '../../report/diff/run-diff.ts';
 import { describeFault } from '../../report/text/describe-fault.ts';
 import { describeRow } from '../../report/text/describe-row.ts';

@@ -44,7 +44,7 @@ const compiled = new Map<string, File>();
 let sources: Exports | null = null;
 let primordials: Exports | null = null;
 
-/** Returns the source of a file of Node's library, such as `net` or `internal/errors`. */
+/** Returns the source of a Node.js library file, such as `net` or `internal/errors`. */
 export function readLibraryFile(id: string): string {
   sources ??= getHostBinding('natives');
   const source = sources[id];

@@ -1,3 +1,6 @@
+// Overview: The Redis commands, one file per data type. Each command declares its arity and whether
+// it reads, removes or adds data.
+
 import type { CommandHandler } from '../key-access.ts';
 
 type Run = CommandHandler['run'];

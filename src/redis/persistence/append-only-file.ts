@@ -1,3 +1,5 @@
+// Overview: Redis durability: the append-only file, snapshots and asynchronous replication.
+
 import { TORN_RECORD } from '../../sim/engine/env.ts';
 import type { DiskError, NodeEnv } from '../../sim/engine/env.ts';
 import type { Effect } from '../store.ts';

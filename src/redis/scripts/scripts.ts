@@ -1,3 +1,5 @@
+// Overview: The Lua scripts of the lock clients, reimplemented in TypeScript and called by name.
+
 import { fairScripts } from './fair-scripts.ts';
 import { formatFloat } from '../floats.ts';
 import { fromLua, luaNumber, toLua } from './lua-numbers.ts';

@@ -2,7 +2,7 @@ import type { CampaignResult } from '../../search/campaign/campaign.ts';
 import { getPercentile, type MetricTally } from '../../search/campaign/metric-tally.ts';
 import { formatMetric } from '../../scenario/metrics/format-metric.ts';
 import { listMetricDefinitions } from '../../scenario/metrics/run-metrics.ts';
-import { wrap } from '../text/format.ts';
+import { formatCount, wrap } from '../text/format.ts';
 import { formatTable } from '../../util/text/table.ts';
 import { displayName } from '../../util/aliases.ts';
 
@@ -65,7 +65,7 @@ export function formatMetricTable(result: CampaignResult): string[] {
       const { unit, runs, median, p99, worst, seed } = metric;
       const values = [median, p99, worst].map((value) => formatMetric({ name: '', unit, value }));
       // Some metrics apply only to some runs, such as those with a partition.
-      const note = runs === result.tally.runs ? '' : `   (measured in ${runs} runs)`;
+      const note = runs === result.tally.runs ? '' : `   (measured in ${formatCount(runs, 'run')})`;
       return [getName(metric), ...values, seed + note];
     });
   const indented = rows.map(([name, ...cells]) => [`  ${name!}`, ...cells]);

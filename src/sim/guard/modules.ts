@@ -31,7 +31,7 @@ const IMPORTED: readonly (readonly [module: string, names: readonly string[]])[]
  * The callers that may use a function during a run. `host` exempts Node.js itself and stack trace
  * formatting.
  */
-type Exemption = 'nobody' | 'host';
+type Exemption = 'none' | 'host';
 export type AccessCheck = (label: string, callee: AnyFunction, exemption: Exemption) => void;
 
 /**
@@ -136,7 +136,7 @@ export function guardModules(): ModuleGuard {
     owner: Exports,
     label: string,
     name: string,
-    exemption: Exemption = 'nobody',
+    exemption: Exemption = 'none',
   ): AnyFunction | null => {
     const original = owner[name];
     if (typeof original !== 'function') return null;

@@ -71,7 +71,7 @@ it('an uncaught client error names the request and its source line', async () =>
   const crash = properties.find(({ name }) => name === 'no-exceptions');
   expect(crash?.sentence).toEqual(matchMessage('GET office:81 /seats', 'ECONNREFUSED'));
   expect(crash?.because).toEqual([
-    expect.stringMatching(/^at .*own-services\.test\.ts/),
+    expect.stringMatching(/^at .*user-services\.test\.ts/),
     expect.stringMatching(/^At event/),
     matchMessage(),
   ]);

@@ -1,3 +1,6 @@
+// Overview: The types of `defineProtocol`, one file per group. `validate.ts` checks a definition,
+// and this file converts it to the flat form that the simulator reads.
+
 import { describeRows, readConfig } from '../config/config-table.ts';
 import type { PlantedBug, ProtocolBugs } from './bugs.ts';
 import { FLAT_NAMES, type ProtocolDefinition, type SmallProtocol } from './flat.ts';

@@ -1,3 +1,6 @@
+// Overview: Planted replication bugs for mutation testing, grouped by replication scheme. Each is a
+// subclass that overrides a rule.
+
 import type { PlantedBug } from '../../kit/protocol.ts';
 import type { StoreClasses } from '../node.ts';
 import type { Position } from '../messages.ts';

@@ -1,3 +1,6 @@
+// Overview: Chain replication. Writes flow from the head to the tail, and `master.ts` removes
+// failed servers from the chain.
+
 import type { NodeEnv, NodeId } from '../../../sim/engine/env.ts';
 import { applyOperation } from '../../kit/key-value.ts';
 import type { StoreConfig } from '../config.ts';

@@ -1,3 +1,6 @@
+// Overview: Primary-backup replication by log shipping. `followers.ts` tracks acknowledgements,
+// `failover.ts` promotes a replica, and `log-monitor.ts` checks the invariants.
+
 import type { NodeEnv, NodeId } from '../../../sim/engine/env.ts';
 import { applyOperation } from '../../kit/key-value.ts';
 import type { StoreConfig } from '../config.ts';

@@ -1,3 +1,6 @@
+// Overview: Leaderless quorum replication as in Dynamo, with consistent hashing (`ring.ts`) and
+// hinted handoff (`hints.ts`). `cas-paxos-node.ts` adds CASPaxos.
+
 import type { NodeEnv, NodeId } from '../../../sim/engine/env.ts';
 import { applyOperation } from '../../kit/key-value.ts';
 import type { StoreConfig } from '../config.ts';

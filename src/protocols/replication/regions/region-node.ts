@@ -1,3 +1,6 @@
+// Overview: Multi-leader replication. Every region accepts writes, and a merge rule resolves
+// conflicts.
+
 import type { NodeEnv, NodeId } from '../../../sim/engine/env.ts';
 import { applyOperation } from '../../kit/key-value.ts';
 import type { StoreConfig } from '../config.ts';

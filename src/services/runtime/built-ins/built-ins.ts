@@ -1,3 +1,6 @@
+// Overview: Supplies each simulated process with its `node:*` modules. A module is simulated,
+// wrapped with overrides, or rejected as unsupported (`unsupported-apis.ts`).
+
 import { createRequire } from 'node:module';
 
 import { getBlobClasses } from '../globals/blobs.ts';

@@ -1,3 +1,6 @@
+// Overview: Deterministic replacements for the globals of a simulated process. Clocks follow
+// virtual time, randomness comes from the seed, and asynchronous work becomes simulation events.
+
 import { createAtomics } from './atomics.ts';
 import { createDateClass, type Clocks } from './clocks.ts';
 import { getBlobClasses } from './blobs.ts';

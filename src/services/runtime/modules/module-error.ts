@@ -1,4 +1,4 @@
-/** Creates an error in the format of Node's loader, with the `code` that packages check. */
+/** Creates an error in the format of the Node.js loader, with the `code` that packages check. */
 export function moduleError(
   code: string,
   message: string,

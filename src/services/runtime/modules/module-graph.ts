@@ -1,3 +1,6 @@
+// Overview: A CommonJS and ES module loader that gives each simulated process its own module
+// instances. `resolver.ts` follows the Node.js resolution algorithm, and compiled code is cached.
+
 import { dirname, resolve } from 'node:path';
 
 import { type CommonJs, createCommonJsLoader } from './common-js.ts';

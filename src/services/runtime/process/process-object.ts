@@ -1,3 +1,6 @@
+// Overview: The `process` object of a simulated process: its environment, signals, warnings,
+// uncaught exceptions and exit.
+
 import { EventEmitter } from 'node:events';
 import type * as nodeFs from 'node:fs';
 import { isBuiltin } from 'node:module';

@@ -1,3 +1,6 @@
+// Overview: Makes key generation, signing and padding reproducible. OpenSSL's random generator
+// cannot be seeded, so these files redo the randomized steps with the process's RNG.
+
 import hostCrypto, { KeyObject, type webcrypto } from 'node:crypto';
 
 import { signEcdsa } from './ecdsa.ts';

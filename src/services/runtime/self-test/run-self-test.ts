@@ -1,3 +1,6 @@
+// Overview: Runs a small program as a simulated service, to detect a Node.js release whose
+// internals splitbrain does not support.
+
 import { spawnSync } from 'node:child_process';
 
 import { isTestedRelease, NEWEST_TESTED_RELEASES } from '../../../node-internals/releases.ts';

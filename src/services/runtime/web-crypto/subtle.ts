@@ -1,3 +1,6 @@
+// Overview: Makes `crypto.subtle` deterministic by running each call to completion in a worker
+// thread.
+
 import hostCrypto, { type webcrypto } from 'node:crypto';
 
 import { HostThread } from '../../threads/host-thread.ts';

@@ -1,3 +1,6 @@
+// Overview: An etcd v3 server. It serves the gRPC API on top of the Raft-based store in
+// `protocols/locks/etcd`.
+
 import { etcd, EtcdServer } from '../../../protocols/locks/etcd/index.ts';
 import type {
   Caller,

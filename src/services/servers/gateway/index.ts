@@ -1,3 +1,6 @@
+// Overview: A load balancer and API gateway. `program.ts` is an ordinary Node.js reverse proxy that
+// runs as a simulated process.
+
 import type { NodeEnv } from '../../../sim/engine/env.ts';
 import { programPath } from '../../../util/package-paths.ts';
 import type { Server } from '../server.ts';

@@ -1,3 +1,5 @@
+// Overview: gRPC framing and status codes on top of HTTP/2, for simulated servers.
+
 import type { TcpEnd } from '../../../sim/tcp/tcp-end.ts';
 import { ANY_ADDRESS, type TcpMachine } from '../../../sim/tcp/tcp-machine.ts';
 import { Http2Connection } from '../../wire/http2/connection.ts';

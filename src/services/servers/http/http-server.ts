@@ -1,3 +1,6 @@
+// Overview: HTTP stubs for third-party APIs. A stub matches routes, records requests, and can
+// inject latency, errors and lost responses.
+
 import type { NodeEnv, NodeProgram } from '../../../sim/engine/env.ts';
 import { EPOCH_MS } from '../../../sim/engine/clock.ts';
 import { PRINT } from '../../../sim/engine/event-kind.ts';

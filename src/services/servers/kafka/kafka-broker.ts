@@ -1,3 +1,6 @@
+// Overview: A single Kafka broker. It decodes the wire protocol, stores partition logs on the
+// simulated disk, and coordinates consumer groups (`group.ts`).
+
 import type { DiskError, NodeEnv, NodeProgram } from '../../../sim/engine/env.ts';
 import type { SimulatedTcp } from '../../../sim/tcp/simulated-tcp.ts';
 import { ANY_ADDRESS } from '../../../sim/tcp/tcp-machine.ts';

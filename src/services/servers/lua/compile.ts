@@ -27,7 +27,7 @@ const UNARY: Readonly<Record<string, string>> = { not: 'not', '-': 'negate', '#'
  */
 export function compile(text: string): Compiled {
   const source = new Compiler(text).chunk(parse(text));
-  // eslint-disable-next-line @typescript-eslint/no-implied-eval -- the text is our own, made of a syntax tree
+  // eslint-disable-next-line @typescript-eslint/no-implied-eval -- the code is generated from a syntax tree
   return new Function('$', 'G', source) as Compiled;
 }
 

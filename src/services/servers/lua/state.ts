@@ -1,3 +1,6 @@
+// Overview: Lua 5.1 for Redis scripts. `compile.ts` translates Lua to JavaScript, and the other
+// files implement tables, operators and the libraries that Redis provides.
+
 import { createLibrary, wrapNative } from './arguments.ts';
 import { createBaseFunctions, createTableLibrary } from './base-library.ts';
 import { createBitLibrary } from './bit-library.ts';

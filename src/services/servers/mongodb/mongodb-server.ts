@@ -1,3 +1,6 @@
+// Overview: A MongoDB server. It decodes BSON messages, runs queries, updates and aggregations on
+// an in-memory store, and persists changes in a journal.
+
 import type { DiskError, NodeEnv, NodeProgram } from '../../../sim/engine/env.ts';
 import { EPOCH_MS } from '../../../sim/engine/clock.ts';
 import type { SimulatedTcp } from '../../../sim/tcp/simulated-tcp.ts';

@@ -1,3 +1,6 @@
+// Overview: A MySQL server that handles connections and login in the simulation, and forwards
+// commands to a real MariaDB (`steps/`).
+
 import type { NodeEnv, NodeProgram } from '../../../sim/engine/env.ts';
 import type { SimulatedTcp } from '../../../sim/tcp/simulated-tcp.ts';
 import type { TcpEnd } from '../../../sim/tcp/tcp-end.ts';

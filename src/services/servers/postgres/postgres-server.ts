@@ -1,3 +1,6 @@
+// Overview: A PostgreSQL server that handles connections in the simulation, and forwards queries to
+// PGlite (`pglite/`) or to an installed PostgreSQL (`steps/`).
+
 import type { NodeEnv, NodeProgram } from '../../../sim/engine/env.ts';
 import type { SuspectPeriod } from '../../../sim/engine/limits.ts';
 import type { SimulatedTcp } from '../../../sim/tcp/simulated-tcp.ts';

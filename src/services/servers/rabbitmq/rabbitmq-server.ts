@@ -1,3 +1,6 @@
+// Overview: A RabbitMQ server that speaks AMQP 0-9-1. `broker.ts` routes messages to queues,
+// `channel.ts` tracks deliveries, and `journal.ts` persists durable state.
+
 import type { DiskError, NodeEnv, NodeProgram } from '../../../sim/engine/env.ts';
 import { EPOCH_MS } from '../../../sim/engine/clock.ts';
 import type { SimulatedTcp } from '../../../sim/tcp/simulated-tcp.ts';

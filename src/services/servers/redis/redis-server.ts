@@ -1,3 +1,6 @@
+// Overview: A Redis server that speaks RESP2 and RESP3. It adds connections, transactions, blocking
+// commands, pub/sub and Lua scripts to the store in `src/redis`.
+
 import type { DiskError, NodeEnv, NodeProgram } from '../../../sim/engine/env.ts';
 import { EPOCH_MS } from '../../../sim/engine/clock.ts';
 import type { SimulatedTcp } from '../../../sim/tcp/simulated-tcp.ts';

@@ -1,3 +1,6 @@
+// Overview: A ZooKeeper server for real clients. It translates the Jute wire protocol to the
+// ensemble in `protocols/locks/zookeeper`.
+
 import { zookeeper, ZookeeperServer } from '../../../protocols/locks/zookeeper/index.ts';
 import type {
   Closed,

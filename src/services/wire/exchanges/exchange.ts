@@ -1,3 +1,6 @@
+// Overview: Reconstructs HTTP/1 and HTTP/2 requests and responses from the bytes of a TCP
+// connection.
+
 /** One HTTP request and what is known of its response. */
 export interface Exchange {
   readonly method: string;

@@ -1,3 +1,6 @@
+// Overview: An HTTP/2 implementation without I/O: frames, HPACK header compression, streams and
+// flow control. `connection.ts` is the entry point.
+
 // HTTP/2 framing (RFC 9113, sections 4 and 6).
 
 export const PREFACE = Buffer.from('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n');

@@ -1,3 +1,6 @@
+// Overview: The kinds of faults, grouped by the resource that they affect. Each definition holds
+// its keys, its description and its effect, from which the schema and reports are derived.
+
 import { defineFault, LEADER, RANDOM_SERVER, RANDOM_CLIENT } from '../fault-definition.ts';
 import { requiredKey, optionalKey } from '../fault-keys.ts';
 import { NO_OP, applyToTargets, takeDown, takeDownAtChange } from '../node-faults.ts';

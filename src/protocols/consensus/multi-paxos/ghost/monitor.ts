@@ -1,3 +1,6 @@
+// Overview: Checks the Paxos invariants with ghost state: a record of promises, decisions and
+// executions that the servers cannot read and that survives their crashes.
+
 import type { NodeId } from '../../../../sim/engine/env.ts';
 import { fact } from '../../../../checker/verdict/fact.ts';
 import { ViolationReporter } from '../../../kit/violations.ts';

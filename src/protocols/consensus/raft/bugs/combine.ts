@@ -1,3 +1,6 @@
+// Overview: Planted Raft bugs for mutation testing, grouped by topic. Each is a subclass that
+// overrides a rule, and `setups.ts` gives the conditions that expose it.
+
 import type { RaftClass, RaftClasses } from '../node.ts';
 import type { PlantedBug } from '../../../kit/protocol.ts';
 

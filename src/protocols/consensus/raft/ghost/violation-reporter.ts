@@ -32,11 +32,11 @@ export class ViolationReporter {
   }
 
   name(id: NodeId | null): string {
-    return id === null ? 'nobody' : this.#nameOf(id);
+    return id === null ? 'no server' : this.#nameOf(id);
   }
 
   names(ids: readonly NodeId[]): string {
-    return ids.length === 0 ? 'nobody' : ids.map(this.#nameOf).join(' ');
+    return ids.length === 0 ? 'no server' : ids.map(this.#nameOf).join(' ');
   }
 
   violated(

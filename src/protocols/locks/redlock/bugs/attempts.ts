@@ -1,3 +1,6 @@
+// Overview: Planted RedLock bugs for mutation testing, grouped by topic. Each is a subclass that
+// overrides a rule of the client or the server.
+
 import type { RedisRequest } from '../../../../redis/index.ts';
 import { RedLock } from '../client/redlock.ts';
 import type { RedlockClasses } from '../classes.ts';

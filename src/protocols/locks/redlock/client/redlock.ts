@@ -1,3 +1,6 @@
+// Overview: The RedLock client. `quorum-call.ts` sends a command to all Redis nodes and counts the
+// votes. Other files add renewal, waiting, fair locks, lock sets and fencing tokens.
+
 import type { NodeEnv, NodeId } from '../../../../sim/engine/env.ts';
 import { STATE_IN_CLOSURES } from '../../../../sim/engine/inner-state.ts';
 import { andThen } from '../../../kit/and-then.ts';

@@ -1,3 +1,6 @@
+// Overview: The ZooKeeper client. A session survives reconnections, and the lock, semaphore and
+// revocation recipes build on it with ephemeral sequential znodes and watches.
+
 import type { NodeEnv, NodeId, Task } from '../../../../sim/engine/env.ts';
 import { ClientLoop, connectTimeoutUs, retransmitIntervalUs, RETRY_US } from './client-loop.ts';
 import type {

@@ -1,3 +1,6 @@
+// Overview: The ZooKeeper server: a znode tree that is replicated as a state machine, with sessions
+// that the leader expires and watches that each server keeps locally.
+
 import type {
   DiskError,
   Message,

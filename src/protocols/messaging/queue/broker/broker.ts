@@ -1,3 +1,6 @@
+// Overview: A message broker in the style of RocketMQ, with half messages for transactional sends
+// (`half-store.ts`), consumer groups (`membership.ts`) and an optional replica.
+
 import type { Message, NodeEnv, NodeId } from '../../../../sim/engine/env.ts';
 import { removeItem } from '../../../../util/lists.ts';
 import { waitingKey } from './broker-state.ts';

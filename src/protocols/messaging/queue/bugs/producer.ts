@@ -1,3 +1,6 @@
+// Overview: Planted messaging bugs for mutation testing, grouped by component. Each is a subclass
+// that overrides a rule.
+
 import type { Verdict } from '../messages.ts';
 import type { Content } from '../records.ts';
 import type { ServerClasses } from '../node.ts';

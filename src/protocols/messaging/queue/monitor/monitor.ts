@@ -1,3 +1,6 @@
+// Overview: Checks the messaging invariants with ghost state. Each checker covers one topic:
+// delivery, durability, half messages, the outbox or account balances.
+
 import type { NodeId } from '../../../../sim/engine/env.ts';
 import { fact } from '../../../../checker/verdict/fact.ts';
 import { addsUp } from '../../../transactions/common/audit-checker.ts';

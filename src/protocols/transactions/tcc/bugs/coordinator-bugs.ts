@@ -1,3 +1,6 @@
+// Overview: Planted TCC bugs for mutation testing. Each is a subclass that overrides a rule of the
+// coordinator, a service or its store.
+
 import type { NodeId } from '../../../../sim/engine/env.ts';
 import { type GlobalTransaction, TccCoordinator } from '../coordinator.ts';
 import type { ServerClasses } from '../node.ts';

@@ -1,3 +1,6 @@
+// Overview: Planted two-phase commit bugs for mutation testing. Each is a subclass that overrides a
+// rule of the coordinator or a participant.
+
 import type { NodeId } from '../../../../sim/engine/env.ts';
 import { Coordinator } from '../coordinator.ts';
 import type { CommitClasses } from '../node.ts';

@@ -2,7 +2,7 @@ import type { AnyNode, Pattern, Statement } from 'acorn';
 
 /** Returns the names that a pattern such as `{ a, b: [c = 1] }` declares. */
 export function patternNames(pattern: Pattern | null, names: string[] = []): string[] {
-  // eslint-disable-next-line @typescript-eslint/switch-exhaustiveness-check -- the other kinds of nodes need nothing
+  // eslint-disable-next-line @typescript-eslint/switch-exhaustiveness-check -- other node types are ignored
   switch (pattern?.type) {
     case 'Identifier':
       names.push(pattern.name);
@@ -46,7 +46,7 @@ export function variableNames(node: AnyNode | null | undefined, names: string[] 
   const all = (nodes: readonly (Statement | null | undefined)[]): void => {
     for (const inner of nodes) variableNames(inner, names);
   };
-  // eslint-disable-next-line @typescript-eslint/switch-exhaustiveness-check -- the other kinds of nodes need nothing
+  // eslint-disable-next-line @typescript-eslint/switch-exhaustiveness-check -- other node types are ignored
   switch (node?.type) {
     case 'VariableDeclaration':
       if (node.kind === 'var') for (const { id } of node.declarations) patternNames(id, names);

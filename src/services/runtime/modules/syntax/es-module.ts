@@ -1,3 +1,6 @@
+// Overview: Rewrites an ES module as a generator function, so that the loader can link it once for
+// each process.
+
 import {
   type ExportDefaultDeclaration,
   type ExportNamedDeclaration,

@@ -51,7 +51,7 @@ export class BodyRewriter {
   }
 
   visit(node: AnyNode): void {
-    // eslint-disable-next-line @typescript-eslint/switch-exhaustiveness-check -- the other kinds of nodes need nothing
+    // eslint-disable-next-line @typescript-eslint/switch-exhaustiveness-check -- other node types are ignored
     switch (node.type) {
       case 'Identifier':
         this.#reference(node);

@@ -1,3 +1,6 @@
+// Overview: Drives a real MariaDB one command at a time from a worker thread. It detects lock waits
+// by polling, so that the simulation can order blocked statements.
+
 import { setTimeout as pause } from 'node:timers/promises';
 
 import type { ServerSteps, Step, StepResponse } from '../../steps/serve-steps.ts';

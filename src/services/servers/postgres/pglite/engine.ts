@@ -1,3 +1,6 @@
+// Overview: Runs PGlite, a WebAssembly build of PostgreSQL, in a worker thread with a simulated
+// clock and seeded randomness.
+
 import type { HostThread } from '../../../threads/host-thread.ts';
 import type { DatabaseEngine, EngineResponse } from '../../steps/engine.ts';
 import {

@@ -1,3 +1,6 @@
+// Overview: Runs an installed PostgreSQL deterministically, by letting only one backend make
+// progress at a time.
+
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
