@@ -14,7 +14,7 @@ it('ships no internal types', () => {
     .join('\n');
   expect(text).toContain('declare function simulate');
   expect(text).not.toMatch(
-    /\b(?:doorsOf|AskingLines|HuntTask|TcpMachine|EventQueue|ClientDriver)\b/,
+    /\b(?:CallSiteTracker|BugSearchTask|TcpMachine|EventQueue|ClientDriver)\b/,
   );
 });
 

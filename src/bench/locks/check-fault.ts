@@ -10,7 +10,7 @@ import type { LockScheme } from './scheme.ts';
  * the effects on the resource.
  */
 export const NOTIONS = ['grant', 'belief', 'effect'] as const;
-export type Notion = (typeof NOTIONS)[number];
+type Notion = (typeof NOTIONS)[number];
 
 /** The safety violations in one run. */
 interface Damage {

@@ -38,7 +38,7 @@ const MAX_LISTED = 12;
 const MAX_EARLIER_UPDATES = 3;
 
 /**
- * Explains a counterexample: the anomaly, the operations involved, and why no order works.
+ * Explains a counterexample: the anomaly, the operations involved, and why no valid order exists.
  * @param model A data type name, or a user-defined specification, which supplies its own
  * descriptions.
  * @param possible The values that the failing read of a counter could have returned.
@@ -121,7 +121,7 @@ export function explainViolation(
   return {
     anomaly: wrong,
     reasons: facts,
-    text: formatExplanation(wrong, lines, 'Why no order works', facts),
+    text: formatExplanation(wrong, lines, 'Why no valid order exists', facts),
     context,
   };
 }

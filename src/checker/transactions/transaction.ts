@@ -138,7 +138,7 @@ function packTransaction(history: History, index: number, code: number): number 
     throw shapeError(
       history,
       index,
-      `${value === undefined ? 'no value' : `the value ${JSON.stringify(value)}`}`,
+      value === undefined ? 'no value' : `the value ${JSON.stringify(value)}`,
     );
   const steps = value.map((step: unknown): Step => {
     const f = Array.isArray(step)

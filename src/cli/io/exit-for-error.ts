@@ -35,7 +35,7 @@ export function exitForError(error: unknown): number {
     );
     return EXIT.usage;
   }
-  if (name === 'PlaceError') {
+  if (name === 'PositionError') {
     printStderr(`error: ${message}`);
     return EXIT.usage;
   }

@@ -121,7 +121,7 @@ export const COMMAND_NAMES: readonly string[] = [...COMMANDS.map(({ names }) => 
 
 /**
  * Executes one input line.
- * @throws StepError if the command is invalid, or PlaceError if its target does not exist.
+ * @throws StepError if the command is invalid, or PositionError if its target does not exist.
  */
 export function runLine(stepper: Stepper, line: string): Iterable<string> {
   const [name = '', ...args] = line.trim().split(/\s+/);

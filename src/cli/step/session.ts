@@ -72,7 +72,7 @@ function execute(stepper: Stepper, text: string): boolean {
     return true;
   } catch (error) {
     const { name, message } = error as Error;
-    if (!['StepError', 'PlaceError', 'CommandError'].includes(name)) throw error;
+    if (!['StepError', 'PositionError', 'CommandError'].includes(name)) throw error;
     printStderr(`error: ${message}`);
     return false;
   }

@@ -5,7 +5,7 @@ import { findViolationRow } from './violation-row.ts';
 
 /** Thrown for a position that the run does not have. The message lists the valid ones. */
 class PositionError extends Error {
-  override readonly name = 'PlaceError';
+  override readonly name = 'PositionError';
 }
 
 const POSITION_SYNTAX = 'an event number, violation, an operation such as #3, or a fault id';

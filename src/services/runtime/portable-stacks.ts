@@ -46,14 +46,14 @@ export class PortableStacks {
   }
 
   readonly #format: Formatter = (error, sites) => {
-    const { programGlobals: ownGlobals } = AmbientGuard;
-    const directory = ownGlobals === null ? undefined : entryDirectories.get(ownGlobals);
+    const { programGlobals } = AmbientGuard;
+    const directory = programGlobals === null ? undefined : entryDirectories.get(programGlobals);
     if (directory === undefined)
       return this.#hostFormatter?.(error, sites) ?? formatHeader(error) + formatFrames(sites);
     // Some packages find their own file by parsing `new Error().stack`, so an error without a
     // message keeps its absolute paths.
     const base = error.message ? directory : null;
-    const portable = formatFrames(serviceSites(sites).map((context) => formatSite(context, base)));
+    const portable = formatFrames(serviceSites(sites).map((site) => formatSite(site, base)));
     formatted.set(error, { portable, full: formatFrames(sites) });
     return formatHeader(error) + portable;
   };
@@ -86,18 +86,18 @@ function formatFrames(frames: readonly { toString(): string }[]): string {
  * depends on the command.
  */
 function serviceSites(sites: readonly NodeJS.CallSite[]): NodeJS.CallSite[] {
-  const end = sites.findIndex((context) => context.getFunctionName() === 'withOwnGlobals');
+  const end = sites.findIndex((site) => site.getFunctionName() === 'withProgramGlobals');
   const above = end < 0 ? sites : sites.slice(0, end);
-  const last = above.findLastIndex((context) => isServiceFile(getFilePath(context)));
+  const last = above.findLastIndex((site) => isServiceFile(getFilePath(site)));
   // Built-in functions such as `JSON.parse` have no file.
-  return above.slice(0, last + 1).filter((context) => {
-    const file = getFilePath(context);
+  return above.slice(0, last + 1).filter((site) => {
+    const file = getFilePath(site);
     return file === null || isServiceFile(file);
   });
 }
 
-function getFilePath(context: NodeJS.CallSite): string | null {
-  const name = context.getFileName() ?? null;
+function getFilePath(site: NodeJS.CallSite): string | null {
+  const name = site.getFileName() ?? null;
   return name?.startsWith('file:///') === true ? fileURLToPath(name) : name;
 }
 
@@ -106,15 +106,15 @@ function isServiceFile(file: string | null): boolean {
 }
 
 /** Makes paths relative to `base`, or leaves them absolute if `base` is null. */
-function formatSite(context: NodeJS.CallSite, base: string | null): string {
-  const text = (context as { toString(): string }).toString();
-  const file = getFilePath(context);
+function formatSite(site: NodeJS.CallSite, base: string | null): string {
+  const text = (site as { toString(): string }).toString();
+  const file = getFilePath(site);
   if (base === null) return text;
   // The origin of evaluated code also contains a path.
   if (file === null) return text.replace(/eval at .*, (?=<anonymous>)/, '');
   // The location of a package depends on the package manager.
   const packageAt = file.lastIndexOf(`${sep}node_modules${sep}`);
   const path = packageAt < 0 ? relative(base, file) : file.slice(packageAt + 1);
-  const shown = context.getScriptNameOrSourceURL() ?? file;
+  const shown = site.getScriptNameOrSourceURL() ?? file;
   return text.replace(shown, () => path.replaceAll(sep, '/'));
 }

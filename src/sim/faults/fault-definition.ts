@@ -49,7 +49,7 @@ export interface NemesisEntry<Fields> {
 }
 
 /** The targets and effects of a started fault. */
-export type FaultOutcome = Pick<FaultReport, 'targets' | 'effect' | 'words'>;
+type FaultOutcome = Pick<FaultReport, 'targets' | 'effect' | 'words'>;
 
 /**
  * Defines one kind of fault. The keys in scenario files and `schedule.json`, their validation, the
