@@ -138,13 +138,13 @@ function generateFish(nodes: readonly CommandNode[]): string {
       lines.push(
         `complete -c splitbrain${condition} -a ${child.path.split(' ').at(-1)!} -d ${quote(child.description)}`,
       );
-    for (const { flags, description: about, choices } of node.options) {
+    for (const { flags, description: description, choices } of node.options) {
       const names = flags.map((flag) =>
         flag.startsWith('--') ? `-l ${flag.slice(2)}` : `-s ${flag.slice(1)}`,
       );
       const takes = choices.length > 0 ? ` -x -a ${quote(choices.join(' '))}` : '';
       lines.push(
-        `complete -c splitbrain${condition} ${names.join(' ')}${takes} -d ${quote(about)}`,
+        `complete -c splitbrain${condition} ${names.join(' ')}${takes} -d ${quote(description)}`,
       );
     }
     if (seen.length > 0 && children.length === 0)

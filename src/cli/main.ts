@@ -29,8 +29,8 @@ export async function main(args: readonly string[]): Promise<void> {
  * command loads stays loaded.
  */
 export async function runInProcess(args: readonly string[]): Promise<Captured> {
-  const { captureOutput: captured } = await import('./io/output.ts');
-  return captured(() => run(args));
+  const { captureOutput: captureOutput } = await import('./io/output.ts');
+  return captureOutput(() => run(args));
 }
 
 async function run(args: readonly string[]): Promise<number> {

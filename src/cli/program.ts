@@ -77,10 +77,11 @@ export function createProgram(setExit: SetExit): Command {
       if (command.name() === 'check' && protocol.length === 0) return;
       const hasLocalCode = needsCode(PROJECT_SCENARIOS);
       if (protocol.length === 0 && !hasLocalCode && !args.some(mayNeedCode)) return;
-      const { loadUserCode: loadOwnCode } = await import('./inputs/load-user-code.ts');
-      await loadOwnCode(args, protocol);
-      const { loadChangedScenarios: loadChanged } = await import('./inputs/load-changed.ts');
-      await loadChanged(args, command.opts());
+      const { loadUserCode: loadUserCode } = await import('./inputs/load-user-code.ts');
+      await loadUserCode(args, protocol);
+      const { loadChangedScenarios: loadChangedScenarios } =
+        await import('./inputs/load-changed.ts');
+      await loadChangedScenarios(args, command.opts());
     })
     .exitOverride()
     .configureOutput({
@@ -217,8 +218,8 @@ Consistency levels:
 ${CONSISTENCIES.map((name) => `  ${name}`).join('\n')}`,
     )
     .action(async (files: string[], options: CheckCommandOptions) => {
-      const { checkFiles, separateFiles: filesAmong } = await import('./commands/check.ts');
-      const resolved = filesAmong(files, options);
+      const { checkFiles, separateFiles: separateFiles } = await import('./commands/check.ts');
+      const resolved = separateFiles(files, options);
       setExit(await checkFiles(resolved.files, resolved.options));
     });
 }
@@ -285,8 +286,8 @@ Examples:
     .description('Print the JSON Schema of scenario files, for editors.')
     .addHelpText('after', '\nExample:\n  $ splitbrain scenario schema > scenario.schema.json')
     .action(async () => {
-      const { printSchema: schema } = await import('./commands/scenario.ts');
-      schema();
+      const { printSchema: printSchema } = await import('./commands/scenario.ts');
+      printSchema();
     });
   for (const command of scenario.commands) command.exitOverride();
 }
@@ -393,7 +394,8 @@ Examples:
   $ splitbrain completion fish | source`,
     )
     .action(async (shell: Shell) => {
-      const { generateCompletionScript: completionScript } = await import('./completion.ts');
-      print(completionScript(program, shell).trimEnd());
+      const { generateCompletionScript: generateCompletionScript } =
+        await import('./completion.ts');
+      print(generateCompletionScript(program, shell).trimEnd());
     });
 }

@@ -121,40 +121,40 @@ const TRIGGER_KINDS: Readonly<Record<string, { readonly keys: string[]; readonly
     message: { keys: ['from', 'to', 'on'], on: ['sent', 'delivered'] },
   };
 
-function validateTrigger(happening: Happening): void {
+function validateTrigger(trigger: Happening): void {
   const kinds = Object.keys(TRIGGER_KINDS);
-  const kind = kinds.find((key) => key in happening);
+  const kind = kinds.find((key) => key in trigger);
   if (kind === undefined)
     throw new TypeError(`sim.when(): expected one of the keys ${kinds.join(', ')}`);
   const { keys, on } = TRIGGER_KINDS[kind]!;
   checkKeys(
     'sim.when()',
-    happening,
+    trigger,
     Object.fromEntries([kind, 'nth', ...keys].map((key) => [key, true])),
   );
-  const edge = (happening as { readonly on?: string }).on;
+  const edge = (trigger as { readonly on?: string }).on;
   if (edge !== undefined && !on.includes(edge))
     throw new TypeError(
       `sim.when(): on: expected one of ${on.join(', ')}, got ${JSON.stringify(edge)}`,
     );
 }
 
-function toTrigger(happening: Happening): Trigger {
-  validateTrigger(happening);
-  const { nth = 1 } = happening;
-  if ('mark' in happening) {
-    const { mark, node = null, where = {} } = happening;
+function toTrigger(trigger: Happening): Trigger {
+  validateTrigger(trigger);
+  const { nth = 1 } = trigger;
+  if ('mark' in trigger) {
+    const { mark, node = null, where = {} } = trigger;
     return { kind: 'mark', mark, node, where, nth };
   }
-  if ('operation' in happening) {
-    const edge = happening.on === 'completed' ? 'complete' : 'invoke';
-    return { kind: 'operation', id: happening.operation, edge, nth };
+  if ('operation' in trigger) {
+    const edge = trigger.on === 'completed' ? 'complete' : 'invoke';
+    return { kind: 'operation', id: trigger.operation, edge, nth };
   }
-  if ('request' in happening) {
-    const { request, from = null, to = null, on = 'delivered' } = happening;
+  if ('request' in trigger) {
+    const { request, from = null, to = null, on = 'delivered' } = trigger;
     return { kind: 'request', request, from, to, on, nth };
   }
-  const { message, from = null, to = null, on = 'delivered' } = happening;
+  const { message, from = null, to = null, on = 'delivered' } = trigger;
   return { kind: 'message', type: message, from, to, on, nth };
 }
 
@@ -258,8 +258,8 @@ export class SimWorld implements RunningSimulation {
    * Schedules faults that start when an event occurs, or a delay `after` it.
    * @example sim.when({ mark: 'leader' }, '5ms').kill('n1', '1s');
    */
-  when(happening: Happening, after = '0s'): FaultPlan {
-    return this.#plan({ when: toTrigger(happening), delayUs: durationUs(after) });
+  when(trigger: Happening, after = '0s'): FaultPlan {
+    return this.#plan({ when: toTrigger(trigger), delayUs: durationUs(after) });
   }
 
   #plan(start: Moment): FaultPlan {

@@ -65,7 +65,7 @@ function formatFailure(
 ): string {
   const smallest = shrunk === null ? subject : withDocument(subject, shrunk.document);
   const reported = shrunk?.result ?? run;
-  const { body: story, reproduceLines: again } = formatRunParts(
+  const { body: body, reproduceLines: reproduceLines } = formatRunParts(
     omitMisleadingVerdicts(reported, shrunk !== null),
     PLAIN,
     false,
@@ -74,11 +74,11 @@ function formatFailure(
   const chain = formatViolationCauses(compileDocument(smallest), reported.seed, WIDTH);
   return [
     // A test runner would parse `at` lines in the message as the error's own stack frames.
-    ...story.map((line) => line.replace(/^( +)at (?=.*:\d+:\d+\)?$)/, '$1in ')),
+    ...body.map((line) => line.replace(/^( +)at (?=.*:\d+:\d+\)?$)/, '$1in ')),
     ...(chain.length === 0 ? [] : [...chain, '']),
     ...(shrunk === null || isUnchanged(shrunk) ? [] : [...formatShrunkRun(shrunk), '']),
     ...counts,
-    ...again,
+    ...reproduceLines,
     ...(modules === null ? [] : saveRun(reported, smallest, modules)),
   ].join('\n');
 }

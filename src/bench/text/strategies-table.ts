@@ -17,7 +17,7 @@ export function formatStrategiesTable(
 ): string[] {
   const names = (result.bugs[0]?.hunts ?? []).map(({ strategy }) => strategy);
   const getSummaries = (index: number): SearchSummary[] =>
-    result.bugs.map(({ hunts }) => hunts[index]!);
+    result.bugs.map(({ hunts: searches }) => searches[index]!);
   return [
     `Each strategy ran ${repeats} searches of at most ${budget} seeds for each of ${result.bugs.length} bugs. The exhaustive strategy is not random, so it ran once. ` +
       `On the same seeds, the correct code raised ${result.correct.falseAlarms} false alarms in ${result.correct.seeds} seeds and states.`,
@@ -52,9 +52,9 @@ function formatSummaryRow(
   return `| ${name} | ${found} of ${hunts.length} | ${finding} of ${searches} | ${alone} | ${seconds.toFixed(0)} |`;
 }
 
-function formatBugRow({ definition, hunts }: MutantResult): string {
-  const by = hunts.find((summary) => summary.by !== null)?.by ?? '';
-  const cells = hunts.map(({ foundIn, repeats, seeds }) => {
+function formatBugRow({ definition, hunts: searches }: MutantResult): string {
+  const by = searches.find((summary) => summary.by !== null)?.by ?? '';
+  const cells = searches.map(({ foundIn, repeats, seeds }) => {
     if (foundIn === 0) return '-';
     const share = foundIn === repeats ? '' : ` (${foundIn}/${repeats})`;
     return `${seeds}${share}`;

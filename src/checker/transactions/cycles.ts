@@ -73,17 +73,17 @@ export function findCycle(graph: DependencyGraph, shapes: readonly Shape[]): Cyc
  * order.
  */
 export function withOrder(graph: DependencyGraph, order: SessionOrder): DependencyGraph {
-  const { transactions, auxiliaryNodes: joints } = graph;
+  const { transactions, auxiliaryNodes: auxiliaryNodes } = graph;
   const edges = [...graph.edges];
   const more = emitOrderEdges(
     transactions,
     order,
-    transactions.length + joints,
+    transactions.length + auxiliaryNodes,
     (from, to, type) => {
       edges.push({ from, to, type, key: NOTHING, earlier: NOTHING, later: NOTHING });
     },
   );
-  return { transactions, auxiliaryNodes: joints + more, edges };
+  return { transactions, auxiliaryNodes: auxiliaryNodes + more, edges };
 }
 
 /**

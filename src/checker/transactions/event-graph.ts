@@ -18,7 +18,7 @@ export interface TransactionNodes {
  * the dependencies by index. The edges for `order` follow, without allocating `Dependency` objects.
  */
 export function buildEventGraph(
-  { transactions, auxiliaryNodes: joints, edges }: DependencyGraph,
+  { transactions, auxiliaryNodes: auxiliaryNodes, edges }: DependencyGraph,
   order: SessionOrder | undefined,
   snapshots: boolean,
 ): { readonly graph: Digraph; readonly nodes: TransactionNodes } {
@@ -40,9 +40,9 @@ export function buildEventGraph(
     add(commit(before), start(after));
   };
   const more =
-    order === undefined ? 0 : emitOrderEdges(transactions, order, length + joints, follows);
+    order === undefined ? 0 : emitOrderEdges(transactions, order, length + auxiliaryNodes, follows);
   if (snapshots) for (let id = 0; id < length; id += 1) add(start(id), commit(id));
-  const size = (snapshots ? 2 * length : length) + joints + more;
+  const size = (snapshots ? 2 * length : length) + auxiliaryNodes + more;
   return {
     graph: { nodes: size, from: from.subarray(0, count), to: to.subarray(0, count) },
     nodes,

@@ -145,9 +145,9 @@ export class IsolationChecker {
     types: readonly DependencyType[],
     more: readonly Dependency[] = [],
   ): IsolationOutcome {
-    const { transactions, auxiliaryNodes: joints, edges } = this.#dependencies;
+    const { transactions, auxiliaryNodes: auxiliaryNodes, edges } = this.#dependencies;
     const known = [...edges.filter(({ type }) => types.includes(type)), ...more];
-    const graph = createDigraph(transactions.length + joints, known);
+    const graph = createDigraph(transactions.length + auxiliaryNodes, known);
     const procedure = 'cycle search';
     const cycle = findShortCycle(graph);
     if (cycle === undefined) return { verdict: 'holds', procedure };

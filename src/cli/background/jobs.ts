@@ -69,8 +69,9 @@ export const JOBS = {
    * seeds.
    */
   draw: async ({ subject, seed, plan }: GenerateInput): Promise<ScenarioDocument> => {
-    const { generateDocument: planDocument } = await import('../../search/campaign/seed-runner.ts');
-    return onNextMacrotask(() => planDocument(fromSubjectData(subject), seed, plan));
+    const { generateDocument: generateDocument } =
+      await import('../../search/campaign/seed-runner.ts');
+    return onNextMacrotask(() => generateDocument(fromSubjectData(subject), seed, plan));
   },
   shrink: async (
     { subject, plan, ...options }: ShrinkInput,
@@ -95,11 +96,11 @@ export const JOBS = {
     return { ...verdict, hash: result.hash };
   },
   repeat: async ({ scenarioText, file, seed }: RepeatInput): Promise<RepeatedRun> => {
-    const { SourceLocationRecorder: SourcePlaces } =
+    const { SourceLocationRecorder: SourceLocationRecorder } =
       await import('../../report/html/source-locations.ts');
     const { compileScenario } = await import('../../scenario/compile/compile.ts');
     const { runScenario } = await import('../../scenario/run/run.ts');
-    const places = new SourcePlaces();
+    const places = new SourceLocationRecorder();
     const scenario = compileScenario(scenarioText, file, PROTOCOLS);
     const { hash } = await onNextMacrotask(() =>
       runScenario(scenario, { seed, prepare: places.attach }),

@@ -43,13 +43,18 @@ export async function shrinkInBackground(
     const subject = withDocument(job.subject, document);
     const timeMs = deadlineMs - performance.now();
     const rest = { subject, seed, signature: failure.signature, timeMs };
-    const { shrunk, abortedBy: cut } = await shrinkOnce(background, rest, onProgress, end.shrunk);
+    const { shrunk, abortedBy: abortedBy } = await shrinkOnce(
+      background,
+      rest,
+      onProgress,
+      end.shrunk,
+    );
     if (shrunk === end.shrunk || shrunk === null) {
-      end = { ...end, abortedBy: cut };
+      end = { ...end, abortedBy: abortedBy };
       break;
     }
     const totals = { before, runs: runs + shrunk.runs, elapsedMs: elapsedMs + shrunk.elapsedMs };
-    end = { shrunk: { ...shrunk, ...totals, subject: job.subject }, abortedBy: cut };
+    end = { shrunk: { ...shrunk, ...totals, subject: job.subject }, abortedBy: abortedBy };
     if (JSON.stringify(shrunk.document) === JSON.stringify(document)) break;
   }
   if (end.abortedBy === 'heap')

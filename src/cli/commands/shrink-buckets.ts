@@ -49,14 +49,14 @@ async function shrinkBucket(
   const subject = subjects.find(({ document }) => document.name === scenario)!;
   progress.show(`shrinking ${scenario} seed ${seed}: ${displayName(signature)}`);
   try {
-    const { shrunk, abortedBy: cut } = await shrinkInBackground(
+    const { shrunk, abortedBy: abortedBy } = await shrinkInBackground(
       background,
       { subject, seed, signature, plan, timeMs },
       (line) => {
         progress.show(line);
       },
     );
-    if (shrunk === null && cut === 'time')
+    if (shrunk === null && abortedBy === 'time')
       printStderr(
         `note: ${displayName(signature)} was not shrunk, because no run finished in time. Raise --shrink-time.`,
       );

@@ -59,7 +59,7 @@ export async function shrinkCommand(arg: string, options: ShrinkCommandOptions):
   const signals = catchSignals();
   const progress = new ProgressPrinter('auto', options.json === true);
   const background = new Background(signals.signal);
-  const { shrunk, abortedBy: cut } = await shrinkInBackground(
+  const { shrunk, abortedBy: abortedBy } = await shrinkInBackground(
     background,
     { ...opened, signature: options.signature ?? null, timeMs: options.time ?? DEFAULT_TIME_MS },
     (line) => {
@@ -88,7 +88,8 @@ export async function shrinkCommand(arg: string, options: ShrinkCommandOptions):
     print(`  Reproduce   npx splitbrain replay ${args}`);
     print(`  Save        npx splitbrain corpus add ${args}`);
   }
-  if (cut === 'interrupted') printStderr('interrupted: this is the smallest run found so far');
+  if (abortedBy === 'interrupted')
+    printStderr('interrupted: this is the smallest run found so far');
   return interrupted ? signals.exitCode() : EXIT.violated;
 }
 

@@ -13,12 +13,14 @@ async function findFailure(): Promise<string | null> {
   const readStep = (): string => service?.process.env['SELF_TEST_STEP'] ?? 'startup';
   try {
     // Loading the runtime can fail, too.
-    const { getMachines: machinesOf, startServiceProcess: serviceProcess } =
+    const { getMachines: getMachines, startServiceProcess: startServiceProcess } =
       await import('../../services/runtime/index.ts');
     const { failures } = await simulateAsync({
       seed: 'self-test',
       duration: '5s',
-      nodes: { 'self-test': (env) => (service = serviceProcess(machinesOf(env), env, { entry })) },
+      nodes: {
+        'self-test': (env) => (service = startServiceProcess(getMachines(env), env, { entry })),
+      },
     });
     for (const { error } of failures) throw error;
     return readStep() === 'done' ? null : `${readStep()}: it never completed`;

@@ -245,8 +245,8 @@ Examples:
   $ splitbrain mutants --bug figure-8 --budget 2000 --json`,
     )
     .action(async (names: string[], options: MutantsCommandOptions) => {
-      const { mutantsCommand: zoo } = await import('../commands/mutants.ts');
-      setExit(await zoo(names, options));
+      const { mutantsCommand: mutantsCommand } = await import('../commands/mutants.ts');
+      setExit(await mutantsCommand(names, options));
     });
 }
 
@@ -277,8 +277,8 @@ function addCorpus(program: Command, setExit: SetExit): void {
       '\nExample:\n  $ splitbrain corpus add .splitbrain/shrunk/smallest.yaml --name stale-read',
     )
     .action(async (runs: string[], options: CorpusAddOptions) => {
-      const { addToCorpus: corpusAdd } = await import('../commands/corpus.ts');
-      setExit(await onNextMacrotask(() => corpusAdd(runs, options)));
+      const { addToCorpus: addToCorpus } = await import('../commands/corpus.ts');
+      setExit(await onNextMacrotask(() => addToCorpus(runs, options)));
     });
   const addSubcommand = (
     name: 'list' | 'verify' | 'prune',

@@ -105,12 +105,12 @@ function scoreTerm(alternatives: Alternatives, index: Indexed): number {
   return sum;
 }
 
-function scoreWord(word: string, { family, fields: places, text }: Indexed): number {
+function scoreWord(word: string, { family, fields: fields, text }: Indexed): number {
   if (word.endsWith('/')) return family === word.slice(0, -1) ? FAMILY_WEIGHT : 0;
   if (isChinese(word)) return text.includes(word) ? FAMILY_WEIGHT : 0;
   const stemmed = stem(word);
   let sum = 0;
-  for (const { weight, words } of places)
+  for (const { weight, words } of fields)
     if (words.has(stemmed)) sum += weight;
     else if (stemmed.length > 2 && [...words].some((one) => one.startsWith(stemmed)))
       sum += weight * PREFIX_FACTOR;

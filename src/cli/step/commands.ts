@@ -132,10 +132,10 @@ export function runLine(stepper: Stepper, line: string): Iterable<string> {
 }
 
 function* renderHelp(): Generator<string> {
-  const rows = COMMANDS.map(({ usage, description: about, names }) => [
+  const rows = COMMANDS.map(({ usage, description: description, names }) => [
     names[1] ?? '',
     usage,
-    about,
+    description,
   ]);
   rows.push(['q', 'quit', 'exit; an empty line repeats the last command']);
   yield* formatTable(rows, { indent: 2 });

@@ -89,9 +89,9 @@ export class EventLoop {
 
   task(): LoopTask {
     const state = { isUnderWay: false, hasRef: true };
-    const { reuseCount: moves } = this;
+    const { reuseCount: reuseCount } = this;
     const count = (by: number): void => {
-      if (state.isUnderWay && state.hasRef && moves === this.reuseCount) this.#alive += by;
+      if (state.isUnderWay && state.hasRef && reuseCount === this.reuseCount) this.#alive += by;
     };
     const change = (key: keyof typeof state, value: boolean): void => {
       count(-1);

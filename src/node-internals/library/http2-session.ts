@@ -115,11 +115,11 @@ export class Http2Session {
   consume(below: SocketHandle): void {
     this.#socket = below;
     this.#originalOnRead = below.onread;
-    const { state, indexes: places, fromLoop } = this.#context;
+    const { state, indexes: indexes, fromLoop } = this.#context;
     below.onread = (buffer) => {
-      const count = state[places.kReadBytesOrError]!;
+      const count = state[indexes.kReadBytesOrError]!;
       if (count <= 0 || buffer === undefined) return this.#originalOnRead?.call(below, buffer);
-      const bytes = new Uint8Array(buffer, state[places.kArrayBufferOffset], count);
+      const bytes = new Uint8Array(buffer, state[indexes.kArrayBufferOffset], count);
       fromLoop(() => {
         this.receive(bytes);
       });
@@ -183,7 +183,7 @@ export class Http2Session {
       return true;
     }
     this.#chunksSent += 1;
-    const { state, indexes: places, WriteWrap } = this.#context;
+    const { state, indexes: indexes, WriteWrap } = this.#context;
     const request: Request = new WriteWrap();
     request.oncomplete = () => {
       sent();
@@ -194,7 +194,7 @@ export class Http2Session {
       }
     };
     const failure = this.#socket.writeBuffer(request, bytes);
-    const isAsync = failure === 0 && state[places.kLastWriteWasAsync] === 1;
+    const isAsync = failure === 0 && state[indexes.kLastWriteWasAsync] === 1;
     if (!isAsync) sent();
     this.#stopReading();
     if (!isAsync) this.#finishGracefully();

@@ -157,8 +157,8 @@ export class Http2StreamHandle extends StreamWrites {
   refreshState(): void {
     const {
       id,
-      isLocalEnded: isLocalOver,
-      isRemoteEnded: isRemoteOver,
+      isLocalEnded: isLocalEnded,
+      isRemoteEnded: isRemoteEnded,
       isOpen,
       hasHeaders,
     } = this.stream;
@@ -167,11 +167,11 @@ export class Http2StreamHandle extends StreamWrites {
     streamState.fill(0);
     if (!isLive) streamState[0] = STATE.idle;
     else {
-      const isHalf = isLocalOver ? STATE.localOver : isRemoteOver ? STATE.remoteOver : STATE.open;
+      const isHalf = isLocalEnded ? STATE.localOver : isRemoteEnded ? STATE.remoteOver : STATE.open;
       streamState[0] = isOpen || hasHeaders ? isHalf : STATE.idle;
       streamState[1] = 16;
-      streamState[3] = Number(isLocalOver);
-      streamState[4] = Number(isRemoteOver);
+      streamState[3] = Number(isLocalEnded);
+      streamState[4] = Number(isRemoteEnded);
       streamState[5] = this.#session.connection.local.get(SETTING.initialWindowSize)!;
     }
   }
@@ -179,17 +179,17 @@ export class Http2StreamHandle extends StreamWrites {
   // Data from the peer.
 
   received(bytes: Buffer): void {
-    const { state, indexes: places } = this.#context;
-    state[places.kArrayBufferOffset] = bytes.byteOffset;
-    state[places.kReadBytesOrError] = bytes.length;
+    const { state, indexes: indexes } = this.#context;
+    state[indexes.kArrayBufferOffset] = bytes.byteOffset;
+    state[indexes.kReadBytesOrError] = bytes.length;
     this.#context.call(() => this.onread?.(bytes.buffer));
     if (this.#isReading) this.#session.connection.consume(this.stream, bytes.length);
     else this.#unread += bytes.length;
   }
 
   ended(): void {
-    const { state, indexes: places } = this.#context;
-    state[places.kReadBytesOrError] = getErrorNumber('EOF');
+    const { state, indexes: indexes } = this.#context;
+    state[indexes.kReadBytesOrError] = getErrorNumber('EOF');
     this.#context.call(() => this.onread?.());
   }
 }

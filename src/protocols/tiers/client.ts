@@ -45,8 +45,8 @@ export class TiersClient implements ClientProgram {
   *#request({ f, key, value }: OperationRequest, token: number): Task {
     const { env, config, monitor } = this.#context;
     const name = key ?? '';
-    const { servers, findShard: placeOf } = this.#first;
-    const server = placeOf === null ? this.#balancer.begin() : placeOf(name);
+    const { servers, findShard: findShard } = this.#first;
+    const server = findShard === null ? this.#balancer.begin() : findShard(name);
     this.#requestCount += 1;
     const request: Request =
       f === 'read'
@@ -60,7 +60,7 @@ export class TiersClient implements ClientProgram {
     monitor?.requested();
     const result = yield* env.call<TierResponse>(servers[server]!, request, config.timeoutUs);
     const response = getResponse(result);
-    if (placeOf === null) this.#balancer.end(server, response.status === 'ok');
+    if (findShard === null) this.#balancer.end(server, response.status === 'ok');
     monitor?.responded(name, response);
     this.#context.complete(token, toOutcome(response, f));
   }

@@ -25,9 +25,9 @@ export function createTarget(env: NodeEnv, config: TiersConfig, name: string): T
   const old = new Placement(getInitialServers(config, name), placement);
   if (grows === null) return { name, servers, findShard: (key) => old.serverOf(key) };
   const now = new Placement(getAllServers(config, name), placement);
-  const placeOf = (key: string): number =>
+  const findShard = (key: string): number =>
     (env.monotonicUs() < grows.atUs ? old : now).serverOf(key);
-  return { name, servers, findShard: placeOf };
+  return { name, servers, findShard: findShard };
 }
 
 /**

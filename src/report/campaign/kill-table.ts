@@ -38,7 +38,7 @@ export function formatKillTable(result: MutationTestResult, style: Style): strin
     lines.push(
       `  ${formatStrategy(
         strategy,
-        result.bugs.map(({ hunts }) => hunts[index]!),
+        result.bugs.map(({ hunts: searches }) => searches[index]!),
       )}`,
     );
   const blackBox = result.bugs.flatMap(({ blackBox: one }) => (one === null ? [] : [one]));
@@ -58,14 +58,14 @@ function formatHeader({ strategy }: SearchSummary): string {
 }
 
 function formatBugRow(bug: MutantResult, style: Style): string[] {
-  const { definition, hunts, blackBox, scripted } = bug;
-  const by = hunts.find((search) => search.by !== null)?.by ?? scripted?.by ?? '';
+  const { definition, hunts: searches, blackBox, scripted } = bug;
+  const by = searches.find((search) => search.by !== null)?.by ?? scripted?.by ?? '';
   const expected = by === '' || definition.caughtBy.includes(by) ? '' : ' (unexpected)';
   return [
     getVerdictSign(style, isFound(bug) ? 'holds' : 'violated'),
     definition.id,
     definition.rarity,
-    ...hunts.map(formatSearchCell),
+    ...searches.map(formatSearchCell),
     `${displayName(by)}${expected}`,
     blackBox === null
       ? ''

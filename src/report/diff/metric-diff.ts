@@ -19,8 +19,8 @@ export function diffMetrics(
   b: readonly Figure[],
 ): readonly MetricDifference[] {
   const names = new Set([...a, ...b].map(({ name }) => name));
-  const formatMetricIn = (figures: readonly Figure[], name: string): string | null => {
-    const metric = figures.find((one) => one.name === name);
+  const formatMetricIn = (metrics: readonly Figure[], name: string): string | null => {
+    const metric = metrics.find((one) => one.name === name);
     return metric === undefined ? null : formatMetric(metric);
   };
   return [...names]

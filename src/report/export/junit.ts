@@ -15,14 +15,14 @@ import { displayName } from '../../util/aliases.ts';
 export function formatJunitXml(result: CampaignResult, requireCoverage: boolean): string {
   const { tally, header, elapsedMs } = result;
   const suites = header.scenarios.map((scenario) => formatSuite(result, scenario));
-  const { campaignReasons: own } = evaluateCampaign(result, requireCoverage);
-  const bad = own.length > 0;
+  const { campaignReasons: campaignReasons } = evaluateCampaign(result, requireCoverage);
+  const bad = campaignReasons.length > 0;
   const notes = listCampaignNotes(tally).map((note) => `Note: ${note}`);
   suites.push(
     `  <testsuite name="campaign" tests="1" failures="${bad ? 1 : 0}" errors="0" skipped="0" time="0.000">\n` +
       `    <testcase classname="campaign" name="deterministic, checked and covered" time="0.000">` +
       (bad
-        ? `\n      <failure message="${attribute(own[0]!)}">${text(own.join('\n'))}</failure>\n    `
+        ? `\n      <failure message="${attribute(campaignReasons[0]!)}">${text(campaignReasons.join('\n'))}</failure>\n    `
         : '') +
       '</testcase>\n' +
       (notes.length === 0 ? '' : `    <system-out>${text(notes.join('\n'))}</system-out>\n`) +

@@ -139,10 +139,10 @@ function findLockOverruns({ world, virtualUs }: RunResult): OverrunData[] {
 
 function collectMetrics({ figures, scenario }: RunResult): MetricData[] {
   const table = listMetricDefinitions(scenario.protocol);
-  return figures.map((figure) => ({
-    name: figure.name,
-    value: formatMetric(figure),
-    sentence: table.find(({ name }) => name === figure.name)?.sentence ?? '',
+  return figures.map((metric) => ({
+    name: metric.name,
+    value: formatMetric(metric),
+    sentence: table.find(({ name }) => name === metric.name)?.sentence ?? '',
   }));
 }
 

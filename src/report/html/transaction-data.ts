@@ -14,24 +14,24 @@ export function collectTransactions(history: History): TransactionsData | null {
   if (history.length === 0 || !functions.every((f) => f === 'txn' || f === '')) return null;
   const analysis = analyseTransactions(history);
   if (analysis.kind === 'not judged') return null;
-  const { dependencies, formatter: words } = analysis;
+  const { dependencies, formatter: formatter } = analysis;
   const lists = analysis.kind === 'list-append';
   const cycles = new IsolationChecker(dependencies).cycles.map((cycle): CycleData => {
-    const { name, sentence, because } = describeCycleAnomaly(cycle, words, lists);
+    const { name, sentence, because } = describeCycleAnomaly(cycle, formatter, lists);
     const ids = [...new Set(cycle.edges.flatMap(({ from, to }) => [from, to]))];
     return {
       name,
       sentence,
       because,
       transactions: ids.map((id) => ({
-        operation: words.operation(id),
-        text: words.formatTransaction(id),
+        operation: formatter.operation(id),
+        text: formatter.formatTransaction(id),
       })),
       edges: cycle.edges.map((edge) => ({
         from: ids.indexOf(edge.from),
         to: ids.indexOf(edge.to),
         type: edge.type,
-        because: factText(words.explainEdge(edge, lists)),
+        because: factText(formatter.explainEdge(edge, lists)),
       })),
     };
   });

@@ -160,18 +160,18 @@ class Listing {
   }
 
   #isWanted(index: number, row: TraceRow): boolean {
-    const { nodes, kinds, operation, timeline: story } = this.#filter;
+    const { nodes, kinds, operation, timeline: timeline } = this.#filter;
     const { names } = this.#run;
     const involved = [names[row.node], names[row.peer]];
     if (nodes !== null && !involved.some((name) => nodes.has(name ?? ''))) return false;
     if (kinds !== null && !kinds.has(Kind.KIND_NAMES[row.kind] ?? '')) return false;
     if (operation !== null && this.#causes.findOperation(index) !== operation) return false;
     if (this.#folded.has(index)) return false;
-    return !story || isTimelineRow(row) || row.kind === Kind.CLOCK;
+    return !timeline || isTimelineRow(row) || row.kind === Kind.CLOCK;
   }
 
   *#stateChanges(index: number, row: TraceRow): Generator<string> {
-    const { nodes, kinds, operation, timeline: story, from } = this.#filter;
+    const { nodes, kinds, operation, timeline: timeline, from } = this.#filter;
     const { states, names } = this.#run;
     const style = this.#options.style;
     for (let node = 0; node < this.#nextChange.length; node += 1) {
@@ -185,8 +185,8 @@ class Listing {
       if (row.event < from || (nodes !== null && !nodes.has(name))) continue;
       if (kinds === null ? operation !== null : !kinds.has(STATE_KIND)) continue;
       // The timeline shows only role changes, so it omits a server's initial state.
-      if (story && (changes[at - 1]?.state.role ?? role) === role) continue;
-      if (story) yield* this.#gap();
+      if (timeline && (changes[at - 1]?.state.role ?? role) === role) continue;
+      if (timeline) yield* this.#gap();
       this.#shownStates += 1;
       const description = `  ${style.ascii ? '=>' : '⇒'} ${name}: ${text}`;
       yield* this.#line(row, this.#board.stateColumns(index, row.event, node), description, 'cyan');
@@ -234,13 +234,13 @@ class Listing {
 
   *#foot(): Generator<string> {
     const rows = this.#run.result.trace.keptRows();
-    const { from, to, nodes, kinds, operation, timeline: story } = this.#filter;
+    const { from, to, nodes, kinds, operation, timeline: timeline } = this.#filter;
     const filters = [
       from > 0 || to !== Infinity ? `events ${from} to ${to === Infinity ? 'the end' : to}` : '',
       nodes === null ? '' : `node ${[...nodes].join(' ')}`,
       kinds === null ? '' : `kind ${[...kinds].join(' ')}`,
       operation === null ? '' : `operation #${operation}`,
-      story
+      timeline
         ? `timeline, ${this.#shown === 0 ? 'which is empty: omit --timeline to see all rows' : 'other rows are counted'}`
         : '',
     ].filter((text) => text !== '');

@@ -21,10 +21,10 @@ export function formatProperty(
   style: Style,
   maxLines: number,
 ): string[] {
-  const sentence = wrapPropertyMessage(result, property, style).map((line) =>
+  const message = wrapPropertyMessage(result, property, style).map((line) =>
     paint(style, 'bold', line),
   );
-  const lines = ['', ...sentence];
+  const lines = ['', ...message];
   const shown = property.operations.slice(0, maxLines === Infinity ? undefined : MAX_OPERATIONS);
   if (shown.length > 0) {
     const operations = shown.map((index) => result.history.operation(index));
@@ -67,11 +67,11 @@ function wrapPropertyMessage(result: RunResult, property: PropertyResult, style:
 /** Returns the message unchanged, unless it follows a full stop and must be capitalized. */
 function getMessage(
   { scenario }: RunResult,
-  { verdict, declared, sentence }: PropertyResult,
+  { verdict, declared, sentence: message }: PropertyResult,
 ): string {
-  if (verdict !== 'violated' || declared !== 'violated') return sentence;
+  if (verdict !== 'violated' || declared !== 'violated') return message;
   const faults = scenario.faults.map(({ id }) => id);
-  return capitalizeUnlessName(sentence, [...scenario.servers, ...scenario.clients, ...faults]);
+  return capitalizeUnlessName(message, [...scenario.servers, ...scenario.clients, ...faults]);
 }
 
 function formatLabel({ verdict, name: storedName, declared }: PropertyResult): string {

@@ -65,8 +65,13 @@ export function formatRun(
   verbose: boolean,
   reproduce: string = reproduceCommand(result),
 ): string[] {
-  const { body: story, reproduceLines: again } = formatRunParts(result, style, verbose, reproduce);
-  return [...story, ...again];
+  const { body: body, reproduceLines: reproduceLines } = formatRunParts(
+    result,
+    style,
+    verbose,
+    reproduce,
+  );
+  return [...body, ...reproduceLines];
 }
 
 /**
@@ -126,11 +131,11 @@ export function formatRunParts(
     if (faults.length > 0) tail.push('', '  Injected faults', ...faults);
     tail.push(...table, '');
   } else tail.push(...table);
-  const again = outcome === 'passed' ? [] : [`  Reproduce   ${reproduce}`];
-  const room = verbose ? Infinity : MAX_LINES - lines.length - tail.length - again.length;
+  const reproduceLines = outcome === 'passed' ? [] : [`  Reproduce   ${reproduce}`];
+  const room = verbose ? Infinity : MAX_LINES - lines.length - tail.length - reproduceLines.length;
   return {
     body: [...lines, ...formatProperty(result, main, style, room), ...tail],
-    reproduceLines: again,
+    reproduceLines: reproduceLines,
   };
 }
 

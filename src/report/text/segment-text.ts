@@ -36,9 +36,19 @@ function isStoredSegment(payload: unknown): payload is StoredSegment {
 export function toStoredPayload(payload: unknown): unknown {
   if (!(payload instanceof Segment)) return payload;
   const { type, connection, sequence, acknowledged, length, line, fromClient } = payload;
-  const said = summarizeSegment(payload)!;
+  const summary = summarizeSegment(payload)!;
   const serverPort = getServerPort(payload);
-  return { type, connection, sequence, acknowledged, length, line, fromClient, serverPort, said };
+  return {
+    type,
+    connection,
+    sequence,
+    acknowledged,
+    length,
+    line,
+    fromClient,
+    serverPort,
+    said: summary,
+  };
 }
 
 /** Summarizes a TCP segment by its flag or its content. Returns null for any other payload. */

@@ -14,8 +14,8 @@ export function formatVerdict(verdict: string): string {
  * Returns the heading of a failure, given its property name or signature. A failed assertion is
  * stored as an uncaught exception, but users know it as an assertion.
  */
-export function formatFailureName(signature: string, sentence: string): string {
-  const isAssertion = signature.startsWith(NO_EXCEPTIONS) && sentence.startsWith(ASSERTION_FAILED);
+export function formatFailureName(signature: string, message: string): string {
+  const isAssertion = signature.startsWith(NO_EXCEPTIONS) && message.startsWith(ASSERTION_FAILED);
   return isAssertion || /^expectations(?:$|: \w+ at line )/.test(signature)
     ? ASSERTION_FAILED + (/ at line \d+$/.exec(signature)?.[0] ?? '')
     : displayName(signature);

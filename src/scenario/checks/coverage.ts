@@ -81,10 +81,10 @@ function checkAnySuccess(
   relevant: ReadonlyMap<string, InvocationCount>,
 ): CheckResult | null {
   const counts = [...relevant.values()];
-  if (counts.length === 0 || counts.some(({ succeeded: done }) => done > 0)) return null;
+  if (counts.length === 0 || counts.some(({ succeeded: succeeded }) => succeeded > 0)) return null;
   // If every operation ended in a client crash, the run tests whether clients are served
   // afterwards.
-  const allCrashed = counts.every(({ invoked, crashed: cut }) => invoked === cut);
+  const allCrashed = counts.every(({ invoked, crashed: crashed }) => invoked === crashed);
   if (allCrashed && hasSuccessAfter(history, scenario.durationUs)) return null;
   const invoked = counts.reduce((sum, one) => sum + one.invoked, 0);
   const step = scenario.script.find(({ f }) => relevant.has(f));

@@ -83,7 +83,7 @@ export function checkLevels(
     }
   }
   if (levels.includes(CONVERGENCE) && quietAfter === null)
-    found.set(CONVERGENCE, notJudged('it needs reads after the faults end, and the run has none'));
+    found.set(CONVERGENCE, skipped('it needs reads after the faults end, and the run has none'));
   const remaining = levels.filter((level) => !found.has(level));
   if (remaining.length === 0) return found;
   const { verdicts } = checkAll(history, {
@@ -96,13 +96,13 @@ export function checkLevels(
   return found;
 }
 
-function notJudged(reason: string): CheckResult {
+function skipped(reason: string): CheckResult {
   return { verdict: 'holds', notJudged: reason, procedure: 'not asked' };
 }
 
 function toLevelResult(modelVerdict: ModelVerdict): CheckResult {
   const { verdict, anomaly, reasons, core, procedure, summary, reason = '' } = modelVerdict;
-  if (verdict === 'not judged') return notJudged(reason);
+  if (verdict === 'not judged') return skipped(reason);
   if (anomaly !== undefined)
     return { verdict, ...renderViolation(anomaly, reasons), operations: core, procedure };
   if (verdict === 'holds')

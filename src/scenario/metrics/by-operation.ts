@@ -29,11 +29,11 @@ export type RequestSide = 'larger' | 'smaller';
 export function findRequestSide(
   { process, index }: Pick<ClientRequest, 'process' | 'index'>,
   { sides }: PartitionPeriod,
-  { nodeOf, peers: partners }: Pick<StoreRun, 'nodeOf' | 'peers'>,
+  { nodeOf, peers: peers }: Pick<StoreRun, 'nodeOf' | 'peers'>,
 ): RequestSide | null {
   const clientSide = sides[nodeOf(process)];
   // A client that reaches both sides counts for the side of the server that it last talked to.
-  const side = clientSide === 'both' ? sides[partners[index] ?? -1] : clientSide;
+  const side = clientSide === 'both' ? sides[peers[index] ?? -1] : clientSide;
   return side === 'larger' || side === 'smaller' ? side : null;
 }
 
@@ -48,11 +48,11 @@ export interface PartitionedRequest {
 export function listPartitionedRequests(run: StoreRun): ReadonlyMap<number, PartitionedRequest> {
   const found = new Map<number, PartitionedRequest>();
   for (const request of listClientRequests(run.history, run.workloadEndUs, run.crashError)) {
-    const { index, sentUs: askedUs, endedUs, outcome: ending } = request;
-    const span = run.partitions.find(({ startUs, endUs }) => askedUs >= startUs && askedUs < endUs);
+    const { index, sentUs: sentUs, endedUs, outcome: outcome } = request;
+    const span = run.partitions.find(({ startUs, endUs }) => sentUs >= startUs && sentUs < endUs);
     const side = span === undefined ? null : findRequestSide(request, span, run);
     if (span === undefined || side === null) continue;
-    found.set(index, { side, ending: endedUs <= span.endUs ? ending : 'unanswered' });
+    found.set(index, { side, ending: endedUs <= span.endUs ? outcome : 'unanswered' });
   }
   return found;
 }

@@ -71,8 +71,8 @@ export interface OutcomeCounts {
 /** Returns the highest latency among the responses that arrived by `endUs`. */
 export function findMaxLatencyUs(requests: readonly ClientRequest[], endUs: number): number {
   return requests.reduce(
-    (slowest, { outcome: ending, sentUs, endedUs }) =>
-      ending === 'answered' && endedUs <= endUs ? Math.max(slowest, endedUs - sentUs) : slowest,
+    (slowest, { outcome: outcome, sentUs, endedUs }) =>
+      outcome === 'answered' && endedUs <= endUs ? Math.max(slowest, endedUs - sentUs) : slowest,
     0,
   );
 }
@@ -87,8 +87,8 @@ export function countOutcomes(
   slowestUs: number,
 ): OutcomeCounts {
   const counts = { answered: 0, refused: 0, unanswered: 0 };
-  for (const { outcome: ending, sentUs, endedUs } of requests)
-    if (endedUs <= endUs) counts[ending] += 1;
+  for (const { outcome: outcome, sentUs, endedUs } of requests)
+    if (endedUs <= endUs) counts[outcome] += 1;
     else if (endUs - sentUs > slowestUs) counts.unanswered += 1;
   const { answered, refused, unanswered } = counts;
   return { sent: answered + refused + unanswered, ...counts };
@@ -110,8 +110,8 @@ export function addCounts(a: OutcomeCounts, b: OutcomeCounts): OutcomeCounts {
  * last failed request. Returns 0 if there were no requests. Time after `endUs` does not count.
  */
 export function findMaxOutageUs(requests: readonly ClientRequest[], endUs: number): number {
-  const responseTimes = requests.flatMap(({ outcome: ending, endedUs }) =>
-    ending === 'answered' && endedUs <= endUs ? [endedUs] : [],
+  const responseTimes = requests.flatMap(({ outcome: outcome, endedUs }) =>
+    outcome === 'answered' && endedUs <= endUs ? [endedUs] : [],
   );
   responseTimes.sort((a, b) => a - b);
   let longestUs = 0;

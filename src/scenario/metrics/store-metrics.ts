@@ -21,7 +21,7 @@ type Values = Partial<Record<StoreMetricName, number>>;
  */
 export function measureStore(run: StoreRun): Figure[] {
   const requests = listClientRequests(run.history, Infinity, run.crashError);
-  const workloadRequests = requests.filter(({ sentUs: askedUs }) => askedUs < run.workloadEndUs);
+  const workloadRequests = requests.filter(({ sentUs: sentUs }) => sentUs < run.workloadEndUs);
   const values: Values = {
     ...availability(requests, workloadRequests, run),
     ...measureAvailabilityBySide(workloadRequests, run),
@@ -60,7 +60,7 @@ function measureAvailabilityBySide(
   const served = { larger: NO_OUTCOMES, smaller: NO_OUTCOMES };
   const outageUs = { larger: 0, smaller: 0 };
   // The requests are sorted by invocation time.
-  const sendTimes = workloadRequests.map(({ sentUs: askedUs }) => askedUs);
+  const sendTimes = workloadRequests.map(({ sentUs: sentUs }) => sentUs);
   for (const span of run.partitions) {
     const { startUs, endUs } = span;
     const duringPartition = workloadRequests.slice(
@@ -94,11 +94,11 @@ function computeSuccessPercent({ sent: workloadRequests, answered }: OutcomeCoun
   return Math.floor((1_000 * answered) / workloadRequests) / 10;
 }
 
-function measureStaleness({ history, workloadEndUs: askedUntilUs }: StoreRun): Values {
+function measureStaleness({ history, workloadEndUs: workloadEndUs }: StoreRun): Values {
   const { invokeTimeUs } = history.columns;
   let [reads, stale, longestUs, versions] = [0, 0, 0, 0];
   for (const one of listMeasuredReads(history)) {
-    if (invokeTimeUs[one.read]! >= askedUntilUs) continue;
+    if (invokeTimeUs[one.read]! >= workloadEndUs) continue;
     reads += 1;
     if (one.stale === null) continue;
     stale += 1;
@@ -125,7 +125,7 @@ function measureLatencies(
       .filter(
         (one) => one.isRead === isRead && one.outcome === 'answered' && one.endedUs <= untilUs,
       )
-      .map(({ sentUs: askedUs, endedUs }) => endedUs - askedUs)
+      .map(({ sentUs: sentUs, endedUs }) => endedUs - sentUs)
       .sort((a, b) => a - b);
   const values: Values = {};
   for (const [kind, isRead] of [

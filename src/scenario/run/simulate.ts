@@ -151,7 +151,7 @@ function compileOptions(options: SimulateOptions): Scenario {
 function finishRun(result: RunResult): SimulatedRun {
   const caveats = result.properties
     .filter(({ name, verdict }) => [ENDS, FAULTS_TOOK_EFFECT].includes(name) && verdict !== 'holds')
-    .map(({ name, sentence }) => ({ kind: name, message: sentence }));
+    .map(({ name, sentence: message }) => ({ kind: name, message: message }));
   const notes = [...result.notes, ...listWarnings(result.scenario), ...caveats];
   return { ...toSimulatedRun(result), notes };
 }

@@ -57,12 +57,12 @@ export function createFaultKeyShape(): KeyShape {
 function describeKey(name: string, written: z.ZodType): string {
   const kindsByDescription = new Map<string, FaultKind[]>();
   for (const [kind, { keys }] of FAULT_DEFINITIONS) {
-    const says = keys[name]?.says;
-    if (says !== undefined)
-      kindsByDescription.set(says, [...(kindsByDescription.get(says) ?? []), kind]);
+    const description = keys[name]?.says;
+    if (description !== undefined)
+      kindsByDescription.set(description, [...(kindsByDescription.get(description) ?? []), kind]);
   }
   const meanings = [...kindsByDescription].map(
-    ([says, kinds]) => `${kinds.map(displayName).join(', ')}: ${says}`,
+    ([description, kinds]) => `${kinds.map(displayName).join(', ')}: ${description}`,
   );
   return [...meanings, written.description ?? ''].join('\n').trim();
 }

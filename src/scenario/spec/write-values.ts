@@ -67,8 +67,8 @@ export function writeValue(key: FaultKey, value: unknown): unknown {
 }
 
 export function formatValue(key: FaultKey, value: unknown): string {
-  const { format: tell, write } = getWriter(key);
-  return tell === undefined ? String(write(value!)) : tell(value);
+  const { format: format, write } = getWriter(key);
+  return format === undefined ? String(write(value!)) : format(value);
 }
 
 /** Converts a target to the scenario notation. */

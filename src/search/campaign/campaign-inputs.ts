@@ -17,7 +17,7 @@ import type { Subject } from '../documents/document.ts';
 export type InputFingerprints = Record<string, string>;
 
 /** The fingerprint of an input that two workers saw in different states. It matches no state. */
-const CHANGED_MEANWHILE = 'changed';
+const CHANGED_DURING_CAMPAIGN = 'changed';
 const MAX_NAMED = 5;
 
 /**
@@ -47,7 +47,8 @@ export function toFingerprints(inputs: readonly HostInput[], base: string): Inpu
 
 export function mergeFingerprints(total: InputFingerprints, part: InputFingerprints): void {
   for (const [key, fingerprint] of Object.entries(part))
-    total[key] = (total[key] ?? fingerprint) === fingerprint ? fingerprint : CHANGED_MEANWHILE;
+    total[key] =
+      (total[key] ?? fingerprint) === fingerprint ? fingerprint : CHANGED_DURING_CAMPAIGN;
 }
 
 /**

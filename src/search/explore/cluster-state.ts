@@ -228,8 +228,8 @@ export class ClusterState {
    */
   #recordInput(node: number, input: SentMessage | number, learned: number): void {
     this.actor = node;
-    const { isCacheable: learns, exploration } = this.#space;
-    if (!learns) return;
+    const { isCacheable: isCacheable, exploration } = this.#space;
+    if (!isCacheable) return;
     this.#input =
       typeof input === 'number' ? { a: input, b: input } : input.decisiveFor(exploration.decisive);
     this.#inputs[node] = mixWord(mixPair(this.#inputs[node]!, this.#input), learned);
@@ -295,9 +295,9 @@ export class ClusterState {
 
   /** Returns a 53-bit hash of the state. */
   key(): number {
-    const { usesExposedStates: isTold, causality, exploration } = this.#space;
+    const { usesExposedStates: usesExposedStates, causality, exploration } = this.#space;
     const rest = mixPair(this.#clientOrder, this.#usedHash);
-    if (!isTold) return causality.key(this.#inputHashes, this.#inFlight, rest);
+    if (!usesExposedStates) return causality.key(this.#inputHashes, this.#inFlight, rest);
     const { nodes, monitor } = this.observation!;
     let a = mixA(rest.a, monitor.a);
     let b = mixB(rest.b, monitor.b);

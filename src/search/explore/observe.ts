@@ -92,7 +92,7 @@ function timerId({ exploration: { timers } }: StateSpace, name: string): number 
 function hashServer(
   { disks }: ExploredCluster['world'],
   state: ClusterState,
-  { exploration: { hasher, decisive, servers }, isStateComplete: isDecided }: StateSpace,
+  { exploration: { hasher, decisive, servers }, isStateComplete: isStateComplete }: StateSpace,
   { id, program, status, incarnation, timers }: NodeHost,
   states: StateSpec,
 ): ServerHashes {
@@ -104,7 +104,10 @@ function hashServer(
       disks.diskOf(id),
       program === null ? null : new Set(timers.armed()),
     ];
-    return { state: hasher.of(exposed), decisive: isDecided ? decisive.of([id, exposed]) : null };
+    return {
+      state: hasher.of(exposed),
+      decisive: isStateComplete ? decisive.of([id, exposed]) : null,
+    };
   };
   if (states.learned === undefined) return computeHashes();
   const key = toKey(state.getInputs(id));

@@ -25,11 +25,11 @@ interface NemesisGenerator {
 
 const ALL_GENERATORS = FAULT_DEFINITIONS.flatMap(([kind, { nemesisEntries = {} }]) =>
   Object.entries(nemesisEntries).map(
-    ([name, { description: says, draw }]): [NemesisKind, NemesisGenerator] => [
+    ([name, { description: description, draw }]): [NemesisKind, NemesisGenerator] => [
       name as NemesisKind,
       {
         faultKind: kind,
-        description: says,
+        description: description,
         draw: (stream) => ({ kind, ...draw(stream) }) as FaultAction,
       },
     ],

@@ -108,7 +108,7 @@ export class MachineFiles {
    * Schedules an asynchronous call as a separate event, in which it both executes and completes.
    */
   scheduleCall(name: string, call: () => void, delayUs?: number): void {
-    const { notifier: notices } = this.#world;
+    const { notifier: notifier } = this.#world;
     this.lastCall = { name, atUs: this.host.nowUs };
     const afterUs = delayUs ?? this.#latency.between(MIN_CALL_US, MAX_CALL_US);
     const notification: KernelNotification = {
@@ -117,7 +117,7 @@ export class MachineFiles {
       shouldDeliver: () => true,
       deliver: call,
     };
-    notices.notify(this.host, notification, this.host.nowUs + afterUs);
+    notifier.notify(this.host, notification, this.host.nowUs + afterUs);
   }
 
   /**

@@ -21,8 +21,8 @@ export class SimulatedFiles {
   readonly #machines: readonly MachineFiles[];
 
   constructor(simulation: Simulation, disks: DiskArray, options: Partial<FileSystemOptions> = {}) {
-    const notices = new KernelNotifier(simulation, FILE, 'file I/O');
-    const world: FileDependencies = { simulation, disks, notifier: notices };
+    const notifier = new KernelNotifier(simulation, FILE, 'file I/O');
+    const world: FileDependencies = { simulation, disks, notifier: notifier };
     this.#machines = simulation.hosts.map(
       (host) => new MachineFiles(world, host, { ...DEFAULTS, ...options }),
     );

@@ -397,9 +397,9 @@ export class Network implements Transport {
     this.#change(from, to, (link) => {
       removeItem(link.clogs, effect);
     });
-    const { clogs, clogged: pile } = this.link(from, to);
+    const { clogs, clogged: clogged } = this.link(from, to);
     if (clogs.length > 0) return;
-    for (let count = pile.length; count > 0; count -= 1) this.#scheduleRelease(from, to);
+    for (let count = clogged.length; count > 0; count -= 1) this.#scheduleRelease(from, to);
   }
 
   #change(from: NodeId, to: NodeId, change: (link: Link) => void): void {

@@ -262,8 +262,8 @@ export class DiskArray implements DiskProvider {
 
   /** Whether a fault affects the disk, or syncs that it stalled are still pending. */
   isTroubled(node: NodeId): boolean {
-    const { faults: troubles, stalledEnds } = this.#unit(node);
-    return troubles.length > 0 || stalledEnds > 0;
+    const { faults: faults, stalledEnds } = this.#unit(node);
+    return faults.length > 0 || stalledEnds > 0;
   }
 
   /** Applies a disk fault to a node until {@link removeTrouble} is called. */
@@ -312,10 +312,10 @@ export class DiskArray implements DiskProvider {
     this.#scheduleEnd(node, sync, unit.lastEndUs);
   }
 
-  #drawFailure({ faults: troubles, faultStream }: DiskUnit): boolean {
-    if (troubles.length === 0) return false;
+  #drawFailure({ faults: faults, faultStream }: DiskUnit): boolean {
+    if (faults.length === 0) return false;
     let fails = false;
-    for (const { failSyncPpm, effect } of troubles)
+    for (const { failSyncPpm, effect } of faults)
       if (failSyncPpm > 0 && faultStream.chance(failSyncPpm)) {
         fails = true;
         effect.count += 1;
@@ -323,10 +323,10 @@ export class DiskArray implements DiskProvider {
     return fails;
   }
 
-  #drawLatencyUs({ faults: troubles, latencyStream }: DiskUnit): number {
-    if (troubles.length === 0) return this.#sampler(latencyStream);
+  #drawLatencyUs({ faults: faults, latencyStream }: DiskUnit): number {
+    if (faults.length === 0) return this.#sampler(latencyStream);
     let slowest = 1;
-    for (const { slowdown, effect } of troubles)
+    for (const { slowdown, effect } of faults)
       if (slowdown > 1) {
         // Use the maximum, because the product of a few slowdowns would delay a sync for minutes
         // after they end.

@@ -104,7 +104,7 @@ interface Bounds extends RowExtras {
 export function duration<Other = never>(
   preset: string | ComputedDefault<number | Other>,
   description: string,
-  { min: least = '0s', orZero = false, max: most, explain: because, ...extras }: Bounds = {},
+  { min: least = '0s', orZero = false, max: most, explain: explain, ...extras }: Bounds = {},
 ): ConfigRow<number | Other, 'Us'> {
   const minUs = durationUs('least', least);
   const maxUs = most === undefined ? Infinity : durationUs('most', most);
@@ -117,7 +117,7 @@ export function duration<Other = never>(
     if ((us >= minUs && us <= maxUs) || (us === 0 && orZero)) return us;
     throw new ConfigError(
       key,
-      because?.(us / 1_000) ??
+      explain?.(us / 1_000) ??
         `${key} is ${formatConfigValue(value)}, ${us < minUs ? `below the minimum of ${least}` : `above the maximum of ${most}`}`,
       us < minUs ? `write ${sample}, or at least ${least}` : `write at most ${most}`,
     );

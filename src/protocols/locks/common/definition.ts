@@ -33,8 +33,8 @@ export const LOCK_METRICS = {
   },
 } as const;
 
-export function measureLocks({ checker: judge }: LockMonitor): MetricValues<typeof LOCK_METRICS> {
-  return { grants: judge.metrics.grants, 'overrun-max': judge.metrics.overrunUs };
+export function measureLocks({ checker: checker }: LockMonitor): MetricValues<typeof LOCK_METRICS> {
+  return { grants: checker.metrics.grants, 'overrun-max': checker.metrics.overrunUs };
 }
 
 export function listSkipped(config: { readonly judgeBelief: boolean }): readonly SkippedCheck[] {
@@ -43,12 +43,12 @@ export function listSkipped(config: { readonly judgeBelief: boolean }): readonly
   return properties.map((property) => ({ property, reason: 'checkBelief is false' }));
 }
 
-export function getLockTimeline({ checker: judge }: LockMonitor): LockTimeline {
-  return judge.timeline;
+export function getLockTimeline({ checker: checker }: LockMonitor): LockTimeline {
+  return checker.timeline;
 }
 
-export function endLocks({ checker: judge }: LockMonitor): void {
-  judge.ended();
+export function endLocks({ checker: checker }: LockMonitor): void {
+  checker.ended();
 }
 
 /**

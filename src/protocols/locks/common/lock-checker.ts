@@ -80,13 +80,13 @@ export class LockChecker {
     nowUs: () => number,
     nameOf: (id: NodeId) => string,
     report: ReportViolation,
-    judgeBelief: boolean,
+    checkBelief: boolean,
     supportEndUs: (grant: Grant) => number | null,
   ) {
     this.#nowUs = nowUs;
     this.#nameOf = nameOf;
     this.#report = report;
-    this.#checksBelief = judgeBelief;
+    this.#checksBelief = checkBelief;
     this.#getGrantEndUs = supportEndUs;
   }
 

@@ -152,9 +152,9 @@ export class CallChecker {
    * Reports only the most specific violation: a duplicate sender, a stale claim, or a call after
    * success.
    */
-  #checkSender(from: NodeId, call: Call, { senders: makers }: CallHistory): void {
+  #checkSender(from: NodeId, call: Call, { senders: senders }: CallHistory): void {
     const { attempt } = call;
-    const sender = makers[attempt - 1];
+    const sender = senders[attempt - 1];
     const name = nameOf(call);
     const claimed = this.#claimed.get(name) ?? 0;
     const history = (): string => `${this.#reporter.name(from)} made attempt ${attempt} of ${name}`;
@@ -173,7 +173,7 @@ export class CallChecker {
         'success-is-final',
         say`${history()}, although the table records it as delivered.`,
       );
-    makers[attempt - 1] = from;
+    senders[attempt - 1] = from;
   }
 
   acked(fact: Fact): void {

@@ -199,9 +199,9 @@ export class TransactionFlow {
     });
   }
 
-  #respond({ callers: askers }: Running, reason: string): void {
-    while (askers.length > 0) {
-      const { from, replyTo } = askers.shift()!;
+  #respond({ callers: callers }: Running, reason: string): void {
+    while (callers.length > 0) {
+      const { from, replyTo } = callers.shift()!;
       this.host.env.reply(from, replyTo, { type: 'TransferReply', ok: reason === '', reason });
     }
   }

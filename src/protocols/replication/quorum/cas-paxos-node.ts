@@ -153,19 +153,19 @@ export class CasPaxosNode extends QuorumNode {
     const { key } = change;
     const beganUs = this.env.monotonicUs();
     const version = this.clock.next(undefined);
-    const enough = this.readQuorum();
+    const quorum = this.readQuorum();
     change.tries += 1;
     this.callQuorum<Promised>({
       copies: this.findReplicas(key),
       message: { type: 'Prepare', key, version },
-      quorum: enough,
+      quorum: quorum,
       counts: ({ isPromised }) => isPromised,
       then: (responses) => {
         for (const response of responses.values()) this.clock.observe(response);
         const promises = [...responses.values()].filter(({ isPromised }) => isPromised);
         const found = promises.map(({ stored }) => stored);
-        if (promises.length >= enough) this.#propose(change, version, found, beganUs);
-        else if (responses.size >= enough) this.#retry(change, beganUs);
+        if (promises.length >= quorum) this.#propose(change, version, found, beganUs);
+        else if (responses.size >= quorum) this.#retry(change, beganUs);
         else this.#giveUp(change);
       },
     });

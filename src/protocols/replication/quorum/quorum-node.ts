@@ -254,7 +254,7 @@ export class QuorumNode extends StoreServer<QuorumRecord, QuorumMessage> {
     then: (newest: Stored | undefined, responses: ReadonlyMap<NodeId, Fetched> | null) => void,
   ): void {
     const { repair } = this.config;
-    const enough = this.readQuorum();
+    const quorum = this.readQuorum();
     const stale = (replica: NodeId, response: Fetched, newest: Stored | undefined): void => {
       if (repair === 'never' || newest === undefined || isSame(response.stored, newest)) return;
       if (findNewest([response.stored, newest]) === newest)
@@ -265,10 +265,10 @@ export class QuorumNode extends StoreServer<QuorumRecord, QuorumMessage> {
     this.callQuorum<Fetched>({
       copies: this.findReplicas(key),
       message: { type: 'Fetch', key },
-      quorum: enough,
+      quorum: quorum,
       then: (responses) => {
         found = findNewest([...responses.values()].map(({ stored }) => stored));
-        then(found, responses.size < enough ? null : responses);
+        then(found, responses.size < quorum ? null : responses);
         for (const [replica, response] of responses) stale(replica, response, found);
       },
       onLateResponse: (replica, response) => {

@@ -62,8 +62,8 @@ export class RequestDeduplicator<Outcome extends string> {
 
   /** Sends the outcome to every waiting caller. */
   replyToAll(gid: string, request: string, outcome: Outcome, reason: string): void {
-    const { callers: askers } = this.#requests.get(request)!;
-    while (askers.length > 0) this.#reply(askers.shift()!, gid, outcome, reason);
+    const { callers: callers } = this.#requests.get(request)!;
+    while (callers.length > 0) this.#reply(callers.shift()!, gid, outcome, reason);
   }
 
   #reply({ from, replyTo }: Caller, gid: string, outcome: Outcome, reason: string): void {

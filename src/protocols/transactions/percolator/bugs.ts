@@ -34,8 +34,8 @@ class LocksAgainAfterCommit extends Store {
 }
 
 class TtlByCallerClock extends Store {
-  protected override expired({ wallUs }: Lock, { callerWallUs: askerWallUs }: Clocks): boolean {
-    return askerWallUs - wallUs >= this.config.ttlUs;
+  protected override expired({ wallUs }: Lock, { callerWallUs: callerWallUs }: Clocks): boolean {
+    return callerWallUs - wallUs >= this.config.ttlUs;
   }
 }
 

@@ -46,14 +46,14 @@ export class AtCoordinator extends SagaCoordinator {
    * transaction ends.
    */
   protected override mayAct(saga: Saga): boolean {
-    const { gid, current: at } = saga;
-    const rows = saga.steps[at]!.changes.map(({ account }) => account);
-    if (!this.config.globalLocks || this.#forced.has(stepKey(gid, at))) return true;
+    const { gid, current: current } = saga;
+    const rows = saga.steps[current]!.changes.map(({ account }) => account);
+    if (!this.config.globalLocks || this.#forced.has(stepKey(gid, current))) return true;
     if (rows.some((row) => (this.#locks.get(row) ?? gid) !== gid)) return this.conflict(saga);
-    this.log.append({ kind: 'locked', gid, step: at });
+    this.log.append({ kind: 'locked', gid, step: current });
     for (const row of rows) this.#locks.set(row, gid);
     this.log.force(() => {
-      this.#forced.set(stepKey(gid, at), gid);
+      this.#forced.set(stepKey(gid, current), gid);
       if (this.sagas.has(gid) && saga.failed === null) this.proceed(saga);
     });
     return false;

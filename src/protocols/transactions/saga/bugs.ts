@@ -68,10 +68,10 @@ class RetriesOutsideTransaction extends AtCoordinator {
 }
 
 class UndoesBySeconds extends AtCoordinator {
-  protected override stepAt({ current: at, failed }: Saga): number {
+  protected override stepAt({ current: current, failed }: Saga): number {
     // Bug: with ORDER BY gmt_create DESC, records from the same second come back in insertion
     // order.
-    return failed === null ? at : failed - 1 - at;
+    return failed === null ? current : failed - 1 - current;
   }
 }
 

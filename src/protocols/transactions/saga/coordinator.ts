@@ -152,12 +152,12 @@ export class SagaCoordinator extends LoggedNode<CoordinatorRecord> {
 
   /** Sends the current step, or ends the saga if none is left. */
   protected proceed(saga: Saga): void {
-    const { gid, steps, current: at, failed } = saga;
-    if (failed === null && at === steps.length) {
+    const { gid, steps, current: current, failed } = saga;
+    if (failed === null && current === steps.length) {
       this.#end(saga, 'committed', '');
       return;
     }
-    if (failed !== null && at < 0) {
+    if (failed !== null && current < 0) {
       this.#end(saga, 'compensated', `step ${failed + 1} could not be done`);
       return;
     }
@@ -170,8 +170,8 @@ export class SagaCoordinator extends LoggedNode<CoordinatorRecord> {
   }
 
   /** Returns the index of the step to send. Compensations run in reverse order. */
-  protected stepAt({ current: at }: Saga): number {
-    return at;
+  protected stepAt({ current: current }: Saga): number {
+    return current;
   }
 
   /** A plain saga takes no locks, so a step may always run. */
@@ -218,13 +218,13 @@ export class SagaCoordinator extends LoggedNode<CoordinatorRecord> {
 
   /** Logs the failure and starts compensating. */
   protected fail(saga: Saga): void {
-    const { gid, current: at } = saga;
-    saga.failed = at;
-    saga.current = at - 1;
+    const { gid, current: current } = saga;
+    saga.failed = current;
+    saga.current = current - 1;
     saga.settled = false;
     this.env.cancelTimer(saga.retryTimer);
-    this.env.mark('compensating', { gid, failed: at });
-    this.log.append({ kind: 'failed', gid, failed: at });
+    this.env.mark('compensating', { gid, failed: current });
+    this.log.append({ kind: 'failed', gid, failed: current });
     this.log.force(() => {
       saga.settled = true;
       this.proceed(saga);

@@ -15,7 +15,7 @@ export const { view, lane } = combineViews([
   }),
   defineView(SagaService, {
     role: 'service',
-    line: ({ store: book }) => `service with ${book.fence.size} steps in its fence table`,
+    line: ({ store: store }) => `service with ${store.fence.size} steps in its fence table`,
     lane: serviceLane,
   }),
 ]);
@@ -27,13 +27,15 @@ function coordinatorLane({ sagas }: SagaCoordinator): LaneState {
     tone: backwards ? 'bound' : open.length > 0 ? 'lead' : 'rest',
     role: backwards ? 'compensating' : open.length > 0 ? 'acting' : 'coordinator',
     label: open
-      .map(({ gid, current: at, failed }) => `${gid} ${failed === null ? '' : '-'}${at + 1}`)
+      .map(
+        ({ gid, current: current, failed }) => `${gid} ${failed === null ? '' : '-'}${current + 1}`,
+      )
       .join(', '),
     fields: Object.fromEntries(
-      open.map(({ gid, current: at, failed, settled, attempts, steps }) => [
+      open.map(({ gid, current: current, failed, settled, attempts, steps }) => [
         gid,
         {
-          step: at + 1,
+          step: current + 1,
           of: steps.length,
           failed: failed === null ? null : failed + 1,
           settled,
@@ -44,14 +46,14 @@ function coordinatorLane({ sagas }: SagaCoordinator): LaneState {
   };
 }
 
-function serviceLane({ store: book }: SagaService): LaneState {
+function serviceLane({ store: store }: SagaService): LaneState {
   return {
     tone: 'rest',
     role: 'service',
     label: '',
     fields: {
-      amounts: Object.fromEntries(book.amounts),
-      fence: [...book.fence.values()].map(({ key, kind }) => `${key} ${kind}`),
+      amounts: Object.fromEntries(store.amounts),
+      fence: [...store.fence.values()].map(({ key, kind }) => `${key} ${kind}`),
     },
   };
 }

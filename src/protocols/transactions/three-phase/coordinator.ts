@@ -156,8 +156,8 @@ export class ThreePhaseCoordinator extends Coordinator {
     this.decide(transaction, outcome, outcome === 'abort' ? 'the others have aborted' : '');
   }
 
-  protected override needsEndRecord({ votesRequested: asked }: Transaction): boolean {
-    return asked;
+  protected override needsEndRecord({ votesRequested: votesRequested }: Transaction): boolean {
+    return votesRequested;
   }
 
   #send(to: NodeId, message: ThreePhaseMessage): void {

@@ -93,12 +93,12 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
   }
 
   protected decide(transaction: Transaction, outcome: Outcome, reason: string): void {
-    const { gid, votesRequested: asked } = transaction;
+    const { gid, votesRequested: votesRequested } = transaction;
     transaction.state = 'deciding';
     this.observer?.decided(this.env.id, gid, outcome, reason);
     const recipients = listRecipients(transaction);
     // No participant is prepared before Prepare is sent, so no acknowledgement is needed.
-    transaction.unacked = asked && this.awaitsAcks(outcome) ? recipients.slice() : [];
+    transaction.unacked = votesRequested && this.awaitsAcks(outcome) ? recipients.slice() : [];
     const announce = (): void => {
       transaction.state = outcome;
       this.env.mark('decided', { gid, outcome });
@@ -113,7 +113,7 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
         );
       this.#finishOrRetry(transaction);
     };
-    if (asked && recipients.length > 0)
+    if (votesRequested && recipients.length > 0)
       this.logDecision(transaction, outcome, recipients, announce);
     else announce();
   }
@@ -211,10 +211,10 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
 
   /** Returns true if the log has a record for the transaction that an end record must close. */
   protected needsEndRecord(
-    { votesRequested: asked, logged }: Transaction,
+    { votesRequested: votesRequested, logged }: Transaction,
     outcome: Outcome,
   ): boolean {
-    return logged ? this.awaitsAcks(outcome) : asked && this.config.presume === 'commit';
+    return logged ? this.awaitsAcks(outcome) : votesRequested && this.config.presume === 'commit';
   }
 
   /**
@@ -289,10 +289,10 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
   }
 
   protected replyToClients(transaction: Transaction, outcome: Outcome, reason: string): void {
-    const { callers: askers, gid, amounts } = transaction;
+    const { callers: callers, gid, amounts } = transaction;
     transaction.callers = [];
-    for (let i = 0; i < askers.length; i += 1)
-      this.replyToClient(askers[i]!, gid, outcome, reason, amounts);
+    for (let i = 0; i < callers.length; i += 1)
+      this.replyToClient(callers[i]!, gid, outcome, reason, amounts);
   }
 
   protected replyToClient(

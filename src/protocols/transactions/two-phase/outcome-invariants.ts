@@ -41,7 +41,12 @@ export class OutcomeInvariants {
 
   /** Records a final decision, which no crash can undo. */
   decided(ghost: Ghost, outcome: Outcome): void {
-    const { gid, decision, endedBranches: enders, heuristicBranches: loners } = ghost;
+    const {
+      gid,
+      decision,
+      endedBranches: endedBranches,
+      heuristicBranches: heuristicBranches,
+    } = ghost;
     if (decision === outcome) return;
     if (decision !== null) {
       this.#reporter.violated(
@@ -52,8 +57,10 @@ export class OutcomeInvariants {
       return;
     }
     ghost.decision = outcome;
-    for (let i = 0; i < enders.length; i += 1) this.#checkAgreement(ghost, enders[i]!);
-    for (let i = 0; i < loners.length; i += 1) this.#checkHeuristicDamage(ghost, loners[i]!);
+    for (let i = 0; i < endedBranches.length; i += 1)
+      this.#checkAgreement(ghost, endedBranches[i]!);
+    for (let i = 0; i < heuristicBranches.length; i += 1)
+      this.#checkHeuristicDamage(ghost, heuristicBranches[i]!);
     if (outcome === 'abort') return;
     this.#ledger.committed(gid, ghost.work);
     this.#checkOncePerRequest(ghost);
@@ -80,9 +87,9 @@ export class OutcomeInvariants {
     // The branch voted read-only. If duplicate work reopened it after a restart, its end does not
     // affect the outcome.
     if (part.vote === 'readOnly') return;
-    const { endedBranches: enders } = ghost;
-    for (let i = 0; i < enders.length; i += 1) {
-      const other = enders[i]!;
+    const { endedBranches: endedBranches } = ghost;
+    for (let i = 0; i < endedBranches.length; i += 1) {
+      const other = endedBranches[i]!;
       if (other.end !== outcome)
         this.#reporter.violated(
           'agreement',
@@ -90,7 +97,7 @@ export class OutcomeInvariants {
           fact`${ghost.gid} ended with ${outcome} at ${this.#reporter.name(part.node)} but with ${other.end} at ${this.#reporter.name(other.node)}.`,
         );
     }
-    if (part.end === null) enders.push(part);
+    if (part.end === null) endedBranches.push(part);
     part.end = outcome;
     part.promised = part.vote === 'yes';
     this.#checkAgreement(ghost, part);
@@ -114,13 +121,13 @@ export class OutcomeInvariants {
 
   #checkHeuristicDamage(
     { gid, decision }: Ghost,
-    { node, heuristicOutcome: alone }: BranchGhost,
+    { node, heuristicOutcome: heuristicOutcome }: BranchGhost,
   ): void {
-    if (decision !== null && decision !== alone)
+    if (decision !== null && decision !== heuristicOutcome)
       this.#reporter.violated(
         'no-heuristic-damage',
         [node],
-        fact`${gid} was decided as ${decision}, but ${this.#reporter.name(node)} had made a heuristic decision to ${alone}.`,
+        fact`${gid} was decided as ${decision}, but ${this.#reporter.name(node)} had made a heuristic decision to ${heuristicOutcome}.`,
       );
   }
 }

@@ -110,7 +110,7 @@ function findSlowSends(model: RunModel): number[] {
 export function buildScene(
   run: OpenRun,
   state: ViewState,
-  fixtures: StaticLayout,
+  staticLayout: StaticLayout,
   size: { readonly width: number; readonly height: number },
   palette: Palette,
 ): Scene {
@@ -119,7 +119,7 @@ export function buildScene(
   const repeated = state.repeats || !run.hasRepeats ? null : run.repeated;
   const left = measureNameColumn(model.names);
   const width = Math.max(1, size.width - left - RIGHT_MARGIN);
-  const faultRows = fixtures.faultRows(width);
+  const faultRows = staticLayout.faultRows(width);
   const layout = layOutLanes(
     model.data.head.nodes,
     state.hidden,
@@ -133,7 +133,7 @@ export function buildScene(
     run,
     model,
     state,
-    staticLayout: fixtures,
+    staticLayout: staticLayout,
     faultRows: faultRows.rows,
     axis,
     layout,

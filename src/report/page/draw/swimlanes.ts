@@ -193,14 +193,14 @@ function drawEdges(
 /** Draws clock skew as a slanted ruler below the lifeline, labeled with the offset and drift. */
 function drawClocks(context: CanvasRenderingContext2D, scene: Scene): void {
   const { clocks } = scene.model.data.head;
-  const { axis, palette, staticLayout: fixtures } = scene;
+  const { axis, palette, staticLayout: staticLayout } = scene;
   for (const [index, point] of clocks.entries()) {
     if (point.offsetUs === 0 && point.driftPpm === 0) continue;
     const lane = getLane(scene, point.node);
     const extent = clampX(
       scene,
       scene.x(axis.ofTime(point.timeUs)),
-      scene.x(axis.ofTime(fixtures.clockEnds[index]!)),
+      scene.x(axis.ofTime(staticLayout.clockEnds[index]!)),
     );
     if (lane === undefined || extent === null) continue;
     const [from, to] = extent;

@@ -17,8 +17,8 @@ export interface Headline {
 
 /** Builds the status badge and the one-sentence summary at the top of the report. */
 export function buildHeadline(head: RunHead): Headline {
-  const told = head.properties[head.told];
-  const sentence = told === undefined ? '' : describeResult(told, head);
+  const reported = head.properties[head.told];
+  const message = reported === undefined ? '' : describeResult(reported, head);
   if (head.outcome === 'nondeterministic')
     return {
       status: 'broken',
@@ -28,26 +28,26 @@ export function buildHeadline(head: RunHead): Headline {
         'This run differs from the recorded one: the code or scenario has changed, or it is non-deterministic.',
     };
   if (head.outcome === 'failed')
-    return { status: 'broken', sign: '✗', badge: 'violated', summary: sentence };
+    return { status: 'broken', sign: '✗', badge: 'violated', summary: message };
   if (head.outcome === 'inconclusive') {
     const isVacuous = head.properties.some(({ verdict }) => verdict === 'vacuous');
     return {
       status: 'unknown',
       sign: '?',
       badge: isVacuous ? 'not exercised' : 'inconclusive',
-      summary: sentence,
+      summary: message,
     };
   }
-  if (told !== undefined)
-    return { status: 'shown', sign: '✗', badge: 'expected failure', summary: sentence };
+  if (reported !== undefined)
+    return { status: 'shown', sign: '✗', badge: 'expected failure', summary: message };
   return { status: 'holds', sign: '✓', badge: 'passed', summary: describePassingRun(head) };
 }
 
-function describeResult(told: PropertyData, head: RunHead): string {
-  if (told.declared === 'violated' && told.verdict === 'holds')
-    return `${displayName(told.name)} was expected to fail, but passed in this run.`;
-  const text = told.sentence.trim();
-  if (text === '') return `${displayName(told.name)}: ${formatVerdict(told.verdict)}.`;
+function describeResult(reported: PropertyData, head: RunHead): string {
+  if (reported.declared === 'violated' && reported.verdict === 'holds')
+    return `${displayName(reported.name)} was expected to fail, but passed in this run.`;
+  const text = reported.sentence.trim();
+  if (text === '') return `${displayName(reported.name)}: ${formatVerdict(reported.verdict)}.`;
   return capitalizeUnlessName(text, [
     ...head.nodes.map(({ name }) => name),
     ...head.faults.map(({ id }) => id),

@@ -172,21 +172,21 @@ function computeGauges(
     else if (kind === Kind.DELIVER || kind === Kind.DROP) flying -= 1;
   }
   const roles = head.looks.filter(({ tone }) => tone === 'lead').map(({ role }) => role);
-  const deciding = [...new Set(roles)].map((role) => ({ role, values: bins.zeros() }));
+  const leadingRoles = [...new Set(roles)].map((role) => ({ role, values: bins.zeros() }));
   const roleOf = model.names.map(() => '');
   for (let change = 0, filled = -1; change <= states.row.length; change += 1) {
     const bin =
       change < states.row.length ? bins.of(rows.timeUs[states.row[change]!]!) : bins.count;
     while (filled < bin - 1) {
       filled += 1;
-      for (const { role, values } of deciding)
+      for (const { role, values } of leadingRoles)
         values[filled] = roleOf.filter((nodeRole) => nodeRole === role).length;
     }
     if (change >= states.row.length) break;
     const { tone, role } = head.looks[states.look[change]!]!;
     roleOf[states.node[change]!] = tone === 'lead' ? role : '';
   }
-  return { inFlight, leadingRoles: deciding };
+  return { inFlight, leadingRoles: leadingRoles };
 }
 
 /**

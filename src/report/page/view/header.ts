@@ -24,10 +24,10 @@ export function mountHeader(
     if (store.current === shown) return;
     shown = store.current;
     const { head } = store.current.model.data;
-    const { status: mood, sign, badge } = buildHeadline(head);
+    const { status: status, sign, badge } = buildHeadline(head);
     replace(
       element,
-      h('span', { class: `badge ${mood}`, 'data-testid': 'badge' }, `${sign} ${badge}`),
+      h('span', { class: `badge ${status}`, 'data-testid': 'badge' }, `${sign} ${badge}`),
       h('span', { class: 'scenario' }, escapeControls(head.scenario)),
       h('span', { class: 'fact' }, 'seed ', h('code', {}, escapeControls(head.seed))),
       head.hash === ''

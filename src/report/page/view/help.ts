@@ -10,9 +10,9 @@ export function mountHelp(): { readonly open: () => void; readonly close: () => 
     h(
       'dl',
       { class: 'keys' },
-      ...KEYS.flatMap(({ label: shown, description: what }) => [
-        h('dt', {}, h('kbd', {}, shown)),
-        h('dd', {}, what),
+      ...KEYS.flatMap(({ label: label, description: description }) => [
+        h('dt', {}, h('kbd', {}, label)),
+        h('dd', {}, description),
       ]),
     ),
     h('p', {}, 'Drag the diagram to pan, scroll to zoom, and click an item to inspect it.'),

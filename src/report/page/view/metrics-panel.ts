@@ -192,8 +192,8 @@ export class MetricsPanel {
     const palette = readPalette(box);
     const grid = { stroke: palette.line, width: 1 };
     const axis = { stroke: palette.text, grid, ticks: grid, font: '11px system-ui, sans-serif' };
-    const figure = h('figure', {}, h('figcaption', {}, title));
-    box.append(figure);
+    const metric = h('figure', {}, h('figcaption', {}, title));
+    box.append(metric);
     const chart = new uPlot(
       {
         width: this.#width,
@@ -238,7 +238,7 @@ export class MetricsPanel {
         },
       },
       [[...times], ...lines.map(({ values }) => [...values])] as uPlot.AlignedData,
-      figure,
+      metric,
     );
     chart.over.addEventListener('click', () => {
       const seconds = chart.posToVal(chart.cursor.left ?? 0, 'x');

@@ -24,10 +24,10 @@ export function mountSummary(store: Store, difference?: string): void {
 
 /** Mounts the headline, the cause, and the scenario's claim. */
 function mountHeadline(store: Store, head: RunHead, difference?: string): void {
-  const { status: mood, summary: sentence } = buildHeadline(head);
+  const { status: status, summary: summary } = buildHeadline(head);
   const headline = byId('headline');
-  headline.className = mood;
-  headline.textContent = escapeControls(difference ?? sentence);
+  headline.className = status;
+  headline.textContent = escapeControls(difference ?? summary);
   // Hide the cause when comparing runs, because it would read as the cause of their difference.
   const cause = difference === undefined ? getCause(head) : null;
   byId('cause').hidden = cause === null;

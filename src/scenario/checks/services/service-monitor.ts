@@ -262,9 +262,9 @@ function describeExit({ id, name, simulation }: TcpMachine['host']): Fact {
   return fact`${name} exited with code ${exit.code} at ${formatDuration(exit.atUs)} and was not restarted.${quoteLogLine(exit.lastLogLine)}`;
 }
 
-function parsePendingRequest({ pendingRequest: unanswered }: TcpEnd): string | null {
-  if (unanswered === null) return null;
-  return REQUEST.exec(Buffer.from(unanswered.bytes).toString('latin1'))?.[1] ?? null;
+function parsePendingRequest({ pendingRequest: pendingRequest }: TcpEnd): string | null {
+  if (pendingRequest === null) return null;
+  return REQUEST.exec(Buffer.from(pendingRequest.bytes).toString('latin1'))?.[1] ?? null;
 }
 
 /** Follows the chain of waiting requests to its end, or until it forms a cycle. */

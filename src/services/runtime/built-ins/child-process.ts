@@ -6,7 +6,7 @@ import { promisify } from 'node:util';
 import { withOverrides } from './with-overrides.ts';
 import type { UnsupportedApis } from './unsupported-apis.ts';
 
-type Later = (name: string, tell: () => void) => void;
+type Later = (name: string, notify: () => void) => void;
 type ExecCallback = (error: Error, stdout: string, stderr: string) => void;
 
 const ENOENT = -2;

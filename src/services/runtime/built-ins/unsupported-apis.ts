@@ -81,8 +81,8 @@ export class UnsupportedApis {
   }
 
   #tolerate(feature: string, message: string, error: Error): void {
-    const { env, host, hasEnded: isLeft } = this.#context;
-    if (isLeft) return;
+    const { env, host, hasEnded: hasEnded } = this.#context;
+    if (hasEnded) return;
     const isProbe = host.simulation.nowUs === this.#startUs;
     const use = {
       node: env.name,

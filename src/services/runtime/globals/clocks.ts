@@ -84,8 +84,8 @@ export class Clocks {
 
   /** Blocks the process for `us` microseconds of simulated time. */
   wait(us: number): void {
-    const { host, hasEnded: isLeft } = this.#context;
-    if (isLeft) throw new ProcessExit('the process has ended');
+    const { host, hasEnded: hasEnded } = this.#context;
+    if (hasEnded) throw new ProcessExit('the process has ended');
     host.compute(us);
     if (host.aheadUs > MAX_EVENT_US)
       throw new Error(

@@ -163,8 +163,8 @@ export class EsModules implements EsModuleSide {
       ? this.#createImportMeta(record.url, path)
       : undefined;
     const bind = this.#deps.getUnit(path).bind;
-    const { globals, registerSetter: setterOf } = this.#deps;
-    return bind(...globals, setterOf(path), importCall, meta, AwaitedLoop) as BodyFunction;
+    const { globals, registerSetter: registerSetter } = this.#deps;
+    return bind(...globals, registerSetter(path), importCall, meta, AwaitedLoop) as BodyFunction;
   }
 
   #createImportMeta(url: string, path: string): object {

@@ -15,7 +15,7 @@ export interface Change {
   /** Update operators, a replacement document, or a pipeline. */
   readonly update: Document | readonly Value[];
   readonly arrayFilters: readonly Document[];
-  readonly surroundings: PipelineContext;
+  readonly context: PipelineContext;
 }
 
 /** `isNew` is true if an upsert is creating the document. */
@@ -29,12 +29,7 @@ interface FieldLocation {
   readonly path: string;
 }
 
-export function compileUpdate({
-  query,
-  update,
-  arrayFilters,
-  surroundings: context,
-}: Change): Update {
+export function compileUpdate({ query, update, arrayFilters, context: context }: Change): Update {
   const preserveId = (before: Document, after: Document): Document => {
     const id = before.get('_id');
     if (id === undefined) return after;

@@ -38,7 +38,7 @@ function runStatements(
 function updateFor({ context }: Call, statement: Document, query: Document): Update {
   const update = (statement.get('u') ?? statement.get('update')) as Document;
   const arrayFilters = (statement.get('arrayFilters') as readonly Document[] | undefined) ?? [];
-  return compileUpdate({ query, update, arrayFilters, surroundings: context });
+  return compileUpdate({ query, update, arrayFilters, context: context });
 }
 
 /** Inserts the document for an upsert that matched nothing. */

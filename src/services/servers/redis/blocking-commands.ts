@@ -160,12 +160,18 @@ function blockWithTimeout(
 function wait(
   server: RedisServer,
   session: Session,
-  { keys, attempt, timeoutUs, timeoutReply: missed, execReply: absent = missed }: Blocking,
+  {
+    keys,
+    attempt,
+    timeoutUs,
+    timeoutReply: timeoutReply,
+    execReply: execReply = timeoutReply,
+  }: Blocking,
 ): TypedReply | undefined {
   const now = attempt();
   if (now !== null) return now;
-  if (session.isExecuting) return absent;
+  if (session.isExecuting) return execReply;
   const scopedKeys = keys.map((key) => `${session.database} ${key}`);
-  server.waiting.add(session, { keys: scopedKeys, attempt, timeoutReply: missed }, timeoutUs);
+  server.waiting.add(session, { keys: scopedKeys, attempt, timeoutReply: timeoutReply }, timeoutUs);
   return undefined;
 }

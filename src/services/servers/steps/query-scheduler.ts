@@ -88,13 +88,13 @@ export class QueryScheduler {
     const client = this.#clients.get(Number(number));
     const holder = client === undefined ? null : this.#engine.holderFor(client.id);
     if (client === undefined || holder === null) return;
-    const { maxWaitUs: longestWaitUs, waitReason: whyWaiting } = this.#engine;
-    const message = `${client.name} waits for ${this.#clients.get(holder)?.name ?? 'another'}, ${whyWaiting}`;
+    const { maxWaitUs: maxWaitUs, waitReason: waitReason } = this.#engine;
+    const message = `${client.name} waits for ${this.#clients.get(holder)?.name ?? 'another'}, ${waitReason}`;
     if (kind === WAIT) {
       this.#env.log(() => message);
       this.#observer?.onLongWait(client);
-      if (longestWaitUs !== null)
-        this.#env.setTimer(`${LONG_WAIT} ${client.id}`, longestWaitUs - LONG_WAIT_US);
+      if (maxWaitUs !== null)
+        this.#env.setTimer(`${LONG_WAIT} ${client.id}`, maxWaitUs - LONG_WAIT_US);
     } else {
       this.#observer?.onTimeout(client);
       this.deliver(this.#engine.cancel(client.id, this.#timeoutCode, message));

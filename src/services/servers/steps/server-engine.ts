@@ -47,9 +47,9 @@ export class ServerEngine implements DatabaseEngine {
   }
 
   #step(request: ServerCall): EngineResponse[] {
-    const { responses: answers, waits } = this.#call<Step>(request);
+    const { responses: responses, waits } = this.#call<Step>(request);
     this.#waits = new Map(waits);
-    return answers.map(({ connection, bytes }) => ({
+    return responses.map(({ connection, bytes }) => ({
       connection,
       bytes: Buffer.from(bytes),
       tookUs: 0,

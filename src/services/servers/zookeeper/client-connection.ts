@@ -111,8 +111,8 @@ export class ClientConnection {
   #connect(reader: JuteReader): void {
     reader.int32();
     const lastZxid = reader.int64();
-    const { minTimeoutUs: leastTimeoutUs, maxTimeoutUs: greatestTimeoutUs } = this.#backend;
-    const timeoutUs = Math.min(Math.max(1_000 * reader.int32(), leastTimeoutUs), greatestTimeoutUs);
+    const { minTimeoutUs: minTimeoutUs, maxTimeoutUs: maxTimeoutUs } = this.#backend;
+    const timeoutUs = Math.min(Math.max(1_000 * reader.int32(), minTimeoutUs), maxTimeoutUs);
     const session = reader.int64();
     const password = reader.data();
     const knowsReadOnly = reader.left > 0;

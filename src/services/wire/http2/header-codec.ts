@@ -75,9 +75,9 @@ export class HeaderEncoder {
     this.#isResized = false;
     for (const header of headers) {
       const [name, value] = header;
-      const { index, isExact: isWhole } = this.#table.find(header);
+      const { index, isExact: isExact } = this.#table.find(header);
       const isSecret = secret.has(name);
-      if (isWhole && !isSecret) {
+      if (isExact && !isSecret) {
         putNumber(bytes, INDEXED, index);
         continue;
       }

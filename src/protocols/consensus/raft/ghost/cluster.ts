@@ -76,7 +76,7 @@ export class Cluster {
   }
 
   /** Returns the participating server with the highest commit index. */
-  mostCommitted(): RaftView | null {
+  maxCommitted(): RaftView | null {
     let best: RaftView | null = null;
     for (let id = 0; id < this.running.length; id += 1) {
       const node = this.running[id];

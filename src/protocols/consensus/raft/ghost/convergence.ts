@@ -98,7 +98,7 @@ export class Convergence {
   #evaluate(): void {
     const leader = this.#cluster.leader();
     if (leader !== null) this.#wrong.clear();
-    const members = leader?.membership ?? this.#cluster.mostCommitted()?.membership;
+    const members = leader?.membership ?? this.#cluster.maxCommitted()?.membership;
     // Convergence is not required unless a quorum can participate.
     if (members === undefined || !quorum(members, (id) => this.#cluster.ready(id))) return;
     if (leader === null) {

@@ -49,7 +49,7 @@ export class Disturbance {
     const { type } = message;
     if (type === 'RequestVote' && message.leadershipTransfer) return;
     const { membership, currentTerm } =
-      this.#cluster.leader() ?? this.#cluster.mostCommitted() ?? node;
+      this.#cluster.leader() ?? this.#cluster.maxCommitted() ?? node;
     const campaigns = type === 'RequestVote' || node.currentTerm > currentTerm;
     if (campaigns && !isVoter(membership, node.id))
       this.#last = { by: node.id, atUs: this.#nowUs() };

@@ -99,7 +99,7 @@ export class Recovery {
     }
     const boundUs = electionBoundUs(this.#config);
     if (this.#nowUs() - healedUs <= boundUs) return;
-    const membership = this.cluster.mostCommitted()?.membership;
+    const membership = this.cluster.maxCommitted()?.membership;
     // A leader cannot be elected unless a quorum can participate.
     if (membership === undefined || !quorum(membership, (id) => this.cluster.ready(id))) return;
     this.#leaderSeen = true;

@@ -95,7 +95,7 @@ class RenewalEntryLeft extends RedLock {
  * A late renewal reacquires the lock if it is free, so the holder never learns that another client
  * held it in between.
  */
-class RenewalTakesAnew extends RedLock {
+class RenewalReacquires extends RedLock {
   protected override grantedUntilUs(): number {
     return Infinity;
   }
@@ -207,7 +207,7 @@ export const extensionBugs: readonly PlantedBug<RedlockClasses>[] = [
     caughtBy: ['mutual-exclusion-belief', 'mutual-exclusion-effect', 'belief-within-grant'],
     needs: ['extend: watchdog', 'a pause longer than the ttl'],
     rarity: 'medium',
-    classes: { lock: RenewalTakesAnew },
+    classes: { lock: RenewalReacquires },
   },
   {
     id: 'stale-lock-object',

@@ -185,8 +185,8 @@ export abstract class HalfStore extends MirroredNode {
   protected abstract checkTarget(content: Content): NodeId;
 
   /** Returns whether a half message is too young to be checked. This does not use up a check. */
-  protected immune({ createdUs: bornUs }: Half): boolean {
-    return this.env.monotonicUs() - bornUs < this.config.immunityUs;
+  protected immune({ createdUs: createdUs }: Half): boolean {
+    return this.env.monotonicUs() - createdUs < this.config.immunityUs;
   }
 
   protected discard({ half, content }: Half): void {

@@ -200,8 +200,8 @@ export class MoneyChecker {
     this.#checkRejection(ghost);
   }
 
-  #checkRejection({ key, rejected: refused, debits, reversals }: Ghost): void {
-    if (refused && debits > reversals)
+  #checkRejection({ key, rejected: rejected, debits, reversals }: Ghost): void {
+    if (rejected && debits > reversals)
       this.#violated(
         'no-means-no',
         fact`the client was told that ${key} failed, but A has debited it.`,

@@ -121,7 +121,7 @@ export class MariadbStepper implements ServerSteps {
       next.send();
       responses.push(...(await this.#settle()));
     }
-    const waiting = [...this.#clients].filter(([, { isPending: isAsking }]) => isAsking);
+    const waiting = [...this.#clients].filter(([, { isPending: isPending }]) => isPending);
     return {
       responses,
       waits: [...waiting, ...this.#parked].map(([connection]) => [connection, UNKNOWN_HOLDER]),
@@ -148,12 +148,12 @@ export class MariadbStepper implements ServerSteps {
 
   /** Waits until every pending request has a response or is blocked on a lock. */
   async #settle(): Promise<StepResponse[]> {
-    const pending = [...this.#clients].filter(([, { isPending: isAsking }]) => isAsking);
+    const pending = [...this.#clients].filter(([, { isPending: isPending }]) => isPending);
     const listInFlight = () =>
       pending.flatMap(([, { session }]) => (session.hasResponse ? [] : [session]));
     let polls = 0;
     for (let left = listInFlight(); left.length > 0 && polls < MIN_POLLS; left = listInFlight()) {
-      await Promise.race([...left.map(({ responded: answered }) => answered), pause(POLL_MS)]);
+      await Promise.race([...left.map(({ responded: responded }) => responded), pause(POLL_MS)]);
       const doWait =
         listInFlight().length === left.length &&
         (await this.#waits!.areWaiting(left.map(({ thread }) => thread)));
