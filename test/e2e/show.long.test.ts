@@ -23,7 +23,7 @@ describe('splitbrain show', () => {
     const [foot, ...rows] = rest.reverse();
     expect(title).toMatch(/^passes {3}seed 1 {3}trace [0-9a-f]{16} {3}\d+ events {3}/);
     expect(legend).toContain('x dropped');
-    expect(head).toMatch(/^ +event +time {2}n1 n2 n3 c1 c2 {2}description$/);
+    expect(head).toMatch(/^ +event +time {2}n1 n2 n3 c1 c2 {2}details$/);
     expect(rows.length).toBeGreaterThan(10);
     for (const row of rows) expect(row).toMatch(/^ *\d+ +\d\.\d{6} s {2}/);
     expect(foot).toMatch(/^shown: \d+ of [\d,]+ rows, \d+ of \d+ states \(events 0 to 20\)$/);

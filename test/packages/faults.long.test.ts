@@ -13,7 +13,7 @@ test.each([
   ['bullmq.sim.js:bullmq', '1', '"ann" got the mail twice'],
 ])('%s fails with seed %s', (scenario, seed, message) => {
   const text = splitbrain('run', `test/packages/${scenario}`, '--seed', seed, '--no-files');
-  expect(text).toContain(message);
+  expect(text.replaceAll(/\s+/g, ' ')).toContain(message);
 });
 
 test.each([
