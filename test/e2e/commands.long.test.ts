@@ -70,7 +70,8 @@ describe('splitbrain check', () => {
     shop.write('nothing.jsonl', events.join('\n'));
     const { code, stdout } = await shop.cli(['check', 'nothing.jsonl']);
     expect(code).toBe(2);
-    expect(stdout).toContain('not exercised\n  no operation succeeded');
+    expect(stdout).toContain(': not exercised\n');
+    expect(stdout).toContain('no operation succeeded');
   });
 
   it('checks several histories, and prints a list in JSON or a count in text', async () => {

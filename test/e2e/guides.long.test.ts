@@ -91,5 +91,5 @@ it('the history guide checks a correct and a faulty recording', () => {
     steps.find(({ command }) => command.includes(words))!.code;
   expect(codeOf('check right.jsonl')).toBe(0);
   expect(codeOf('check late.jsonl')).toBe(1);
-  expect(steps.map(({ text }) => text).join('\n')).toContain('Why no valid order exists');
+  expect(steps.map(({ text }) => text).join('\n')).toContain('no valid order');
 });

@@ -4,6 +4,7 @@ import { describeFault, describeFaultExactly } from '../../src/report/text/descr
 import { formatFaults } from '../../src/report/text/fault-lines.ts';
 import { PLAIN } from '../../src/report/text/format.ts';
 import { runToy, toyScenario, WORKLOAD } from '../scenario/run-toy.ts';
+import { matchMessage } from '../message.ts';
 
 const NO_CUTOFF = { timeUs: Infinity, event: Infinity };
 const IDLE = '{ id: idle, kind: isolate, target: n2, at: 10ms, for: 10ms, mayMiss: true }';
@@ -30,7 +31,7 @@ describe('the list of injected faults', () => {
   });
 
   it('counts the faults without an effect, and lists them when verbose', () => {
-    expect(listFaults([IDLE])).toBe('    1 fault had no effect (-v lists it)');
+    expect(listFaults([IDLE])).toEqual(matchMessage('1 fault', 'no effect', '-v'));
     expect(listFaults([IDLE], true)).toBe('    idle  0.010 s - 0.020 s  isolate n2: no effect');
   });
 
@@ -46,7 +47,7 @@ describe('the list of injected faults', () => {
   it('counts the faults that started after the failure', () => {
     const late = ['{ id: f1, kind: kill, target: n2, at: 50ms, for: 20ms }'];
     const cutoff = { timeUs: 10_000, event: Infinity };
-    expect(listFaults(late, false, cutoff)).toContain('1 fault started after the failure');
+    expect(listFaults(late, false, cutoff)).toEqual(matchMessage('1 fault', 'after the failure'));
     expect(listFaults(late, true, cutoff)).toContain('killed n2');
   });
 });
@@ -58,9 +59,7 @@ describe('the description of a planned fault', () => {
   ).faults;
 
   it('rounds times, but never rounds a probability up to 100%', () => {
-    expect(describeFault(fault!)).toBe(
-      'f1  at 123ms  drop 99.95% of messages from servers to a random server  for 20ms',
-    );
+    expect(describeFault(fault!)).toEqual(matchMessage('f1', '123ms', '99.95%', '20ms'));
   });
 
   it('keeps exact times for comparing schedules', () => {

@@ -53,7 +53,7 @@ it('reports a service that does not restart after a kill', async () => {
   const faults = [{ id: 'f1', at: '300ms', for: '200ms', kind: 'kill' as const, target: 'shop' }];
   expect(await listViolations({ program: 'forgets-answer.mjs', faults })).toEqual([]);
   expect(await listViolations({ program: 'starts-once.mjs', faults })).toEqual([
-    matchMessage('services-return:', 'shop exited with code 1 at', 'was not restarted'),
+    matchMessage('services-return:', 'shop', 'code 1', 'was not restarted'),
   ]);
 });
 

@@ -75,7 +75,7 @@ describe('campaign in a test', () => {
     const error = await outcome(text('bug: stale', NEMESIS));
     const lines = error!.message.split('\n');
     expect(lines[0]).toMatch(/^✗ toy-run › linearizable {3}seed \d {3}/);
-    expect(error!.message).toContain('Why no valid order exists:');
+    expect(error!.message).toContain('no valid order');
     expect(error!.message).toEqual(matchMessage(/faults \d+ -> 0/));
     expect(error!.message).toEqual(matchMessage('linearizable:', '5 runs', /seed \d/));
     expect(error!.message).toMatch(/\n {2}Reproduce {3}SPLITBRAIN_SEED=\d run "a test"$/);

@@ -75,7 +75,7 @@ async function shrinkOnce(
     best = { ...(part as ShrinkFindings), subject };
     const { after, runs } = best;
     onProgress(
-      `shrinking ${subject.document.name} seed ${job.seed}: ${after.faults} faults, ${after.operations} operations, ${after.servers} servers after ${runs} runs`,
+      `shrinking ${subject.document.name} seed ${job.seed}: faults ${after.faults}, operations ${after.operations}, servers ${after.servers}, runs ${runs}`,
     );
   };
   const input = {

@@ -302,8 +302,10 @@ function addCorpus(program: Command, setExit: SetExit): void {
     'Run the entries and report each as still failing, fixed or stale.',
     async (options) => (await import('../commands/corpus.ts')).verifyCorpus(options),
   ).alias('run');
-  addSubcommand('prune', 'Remove stale entries.', async (options) =>
-    (await import('../commands/corpus.ts')).pruneCorpus(options),
+  addSubcommand(
+    'prune',
+    'Remove entries whose faults no longer hit as recorded.',
+    async (options) => (await import('../commands/corpus.ts')).pruneCorpus(options),
   );
   for (const command of corpus.commands) command.exitOverride();
 }

@@ -1,7 +1,7 @@
 import type { NodeEnv, NodeId, Task } from '../../sim/engine/env.ts';
 import { getResponse, type TierResponse, type Join } from './messages.ts';
 
-/** Longer than any caller's timeout. */
+/** The timeout for waiting on a shared result. It exceeds every caller's timeout. */
 const MAX_WAIT_US = 60_000_000;
 
 interface PendingResult {

@@ -64,7 +64,7 @@ export interface StateColumns {
   /** The last row of the event that changed the state. */
   readonly row: Int32Array;
   readonly node: Int16Array;
-  /** Index into {@link RunHead.looks}. */
+  /** The lane's appearance after each change, as an index into {@link RunHead.looks}. */
   readonly look: Int32Array;
   /** One `FieldsDelta` per change. */
   readonly deltas: ValueList;

@@ -231,7 +231,7 @@ function listKeywords(issue: z.core.$ZodIssue): string[] {
 function wantsDuration(issue: z.core.$ZodIssue): boolean {
   if (issue.code === 'invalid_union') {
     const whole = issue.errors.flat().filter((inner) => inner.path.length === 0);
-    // If one alternative has the same message as the union, the union may accept a plain number.
+    // A union whose message comes from one alternative may accept a plain number: skip it.
     return !whole.some(({ message }) => message === issue.message) && whole.some(wantsDuration);
   }
   return issue.message === DURATION || issue.message === SIGNED_DURATION;

@@ -84,7 +84,7 @@ export function findChangedInputs(fingerprints: InputFingerprints, base: string)
   return [...changes.values()];
 }
 
-/** Returns the paths that both campaigns used, in different states. */
+/** Returns the input files whose contents differ between two campaigns that both read them. */
 export function findDifferingInputs(one: InputFingerprints, other: InputFingerprints): string[] {
   const keys = Object.keys(one).filter((key) => key in other && one[key] !== other[key]);
   return [...new Set(keys.map((key) => parseKey(key).path))];

@@ -76,7 +76,7 @@ function isTrue(reason: Fact, history: History, object: LiveObject): boolean | u
       b.status === 'fail' &&
       (seen(a) !== value || writers(false).every((op) => op.invoke > a.complete))
     );
-  // This string is the stored kind of a reason, not message text.
+  // Not product wording: the stored kind of a reason.
   if (kind === 'found before it was put')
     return sees(a, value) && b.invoke > a.complete && puts(b) === value;
   if (kind === 'found the start')

@@ -73,7 +73,7 @@ export const VIOLATIONS: readonly Violation[] = [
     model: 'register',
     ops: [op(1, 'write', 0, 1, { ...x, input: 7, fail: true }), r(2, 7, 2, 3)],
     core: [1],
-    // This title comes from a stored anomaly kind, so it is stable.
+    // Not product wording: the title of a stored anomaly kind, which is stable.
     details: ['Read of a failed write', 'c2', 'x = 7', 'c1', '7'],
   },
   {
@@ -81,7 +81,7 @@ export const VIOLATIONS: readonly Violation[] = [
     model: 'register',
     ops: [r(2, 1, 0, 1), w(1, 1, 2, 3)],
     core: [0],
-    // This title comes from a stored anomaly kind, so it is stable.
+    // Not product wording: the title of a stored anomaly kind, which is stable.
     details: ['Read of a value that was never written', 'c2', 'x = 1', '1'],
   },
   {
@@ -236,7 +236,7 @@ export const VIOLATIONS: readonly Violation[] = [
     model: 'lock',
     ops: [acquire(1, 0, 1), release(2, 2, 3)],
     core: [1],
-    // This title comes from a stored anomaly kind, so it is stable.
+    // Not product wording: the title of a stored anomaly kind, which is stable.
     details: ['Release of a lock that was not held', 'c2'],
   },
   {

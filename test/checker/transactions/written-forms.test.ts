@@ -35,6 +35,6 @@ test.each([
 test('a successful read without a result is an error that names the transaction', () => {
   const [invocation] = reads('r', null);
   expect(() => verdictOf(invocation!, { type: 'ok', process: 1, f: 'txn', value: null })).toThrow(
-    /transaction #0 has the value null/,
+    /transaction #0 .* null/,
   );
 });

@@ -48,7 +48,7 @@ describe('event queue', () => {
 it('engine: time never goes backward', () => {
   const { simulation } = buildWorld({ nodes: { a: idle } });
   simulation.nowUs = 1;
-  // This matches the invariant's formula, not a user-facing message.
+  // Not product wording: the invariant's formula.
   expect(() => {
     simulation.run();
   }).toThrow('now <= time of the next event');

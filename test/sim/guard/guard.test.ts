@@ -165,7 +165,7 @@ describe('the guard', () => {
         expect(new Error('looked at').stack).toContain('guard.test.ts');
       }),
     ).toBeNull();
-    // The test reads its own source, so this is not a user-facing message.
+    // Not product wording: the test reads its own source.
     expect(readFileSync(import.meta.filename, 'utf8')).toContain('in the middle of a run');
   });
 

@@ -30,7 +30,7 @@ export interface Accept {
   readonly chosenUpTo: number;
 }
 
-/** Phase 2b. */
+/** An acceptor's confirmation that it accepted a proposal (Paxos phase 2b). */
 export interface Accepted {
   readonly type: 'Accepted';
   readonly ballot: number;

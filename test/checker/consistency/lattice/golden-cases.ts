@@ -162,7 +162,7 @@ export const REGISTER_CASES: readonly GoldenCase[] = [
     name: 'value out of nowhere',
     consistency: 'pram',
     core: [1],
-    // This title comes from a stored anomaly kind, so it is stable.
+    // Not product wording: the title of a stored anomaly kind, which is stable.
     details: ['Read of a value that was never written', 'c1', 'x = 7', '#1'],
     history: scriptHistory('c0 write x 1', 'c1 read x 7'),
   },

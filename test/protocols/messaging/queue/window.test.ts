@@ -71,10 +71,10 @@ describe('the messaging configuration', () => {
       matchMessage('outbox'),
     );
     expect(() => messaging.parseConfig({ producers: 2, instances: 1 }, 5)).toThrow(
-      /instances support only one producer/,
+      matchMessage('instances', 'one producer'),
     );
     expect(() => messaging.parseConfig({ mode: 'outbox', producers: 2, relays: 1 }, 5)).toThrow(
-      /relays support only one producer/,
+      matchMessage('relays', 'one producer'),
     );
     expect(() => messaging.parseConfig({ claimLease: '100ms' }, 3)).toThrow(
       matchMessage('sendTimeout'),
