@@ -8,7 +8,7 @@ const SLOW_FILES = [
   'e2e/guides',
   'conformance/replication/',
   '-real.long',
-  'runtime/endless',
+  'runtime/watchdog',
   'bundled/every-seed',
   'runners/types',
   'servers/mysql.long',
