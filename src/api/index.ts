@@ -97,7 +97,19 @@ export type {
   SimulationDefinition,
 } from '../scenario/spec/define-simulation.ts';
 export type { Rule, Rules, RunningSimulation } from '../scenario/spec/rules.ts';
-export type { Service, ServiceClient, ServiceOptions } from '../scenario/spec/services.ts';
+export type {
+  Service,
+  ServiceClient,
+  ServiceOptions,
+  SetupContext,
+} from '../scenario/spec/services.ts';
+export type {
+  DependencyCondition,
+  LifecycleOptions,
+  ReadyCheck,
+  RestartPolicy,
+  ServiceOrigin,
+} from '../scenario/lifecycle/options.ts';
 export type {
   HttpAnswer,
   HttpAnswer as HttpResponse,

@@ -1,5 +1,6 @@
 import { checkKeys, describeValue, type KeySet } from '../../util/check-keys.ts';
 import { findUnsupportedVariables } from '../checks/services/service-environment.ts';
+import { LIFECYCLE_KEYS } from '../lifecycle/options.ts';
 import type { ClientFile, Service, ServiceOptions } from '../spec/services.ts';
 
 /** The maximum number of servers in a scenario. */
@@ -9,11 +10,18 @@ export const MAX_CLIENTS = 512;
 export const SERVICE_OPTION_KEYS: KeySet<ServiceOptions> = {
   services: true,
   nodes: true,
+  setup: true,
   client: true,
   clients: true,
   expectedStatuses: true,
 };
-const SERVICE_KEYS: KeySet<Service> = { entry: true, replicas: true, env: true, argv: true };
+const SERVICE_KEYS: KeySet<Service> = {
+  entry: true,
+  replicas: true,
+  env: true,
+  argv: true,
+  ...LIFECYCLE_KEYS,
+};
 const CLIENT_FILE_KEYS: KeySet<ClientFile> = { entry: true, count: true };
 
 /**

@@ -13,6 +13,7 @@ import { createServerBuilder, findClientCollision, type Service } from '../spec/
 import { serviceSchema, type ServiceEntry, type ServiceFile } from '../spec/service-schema.ts';
 import { isMapping, YamlSource, type Path } from '../spec/yaml-source.ts';
 import { CHECK_ALIASES, SERVER_ALIASES, omitOldNames, toStoredKeys } from '../../util/aliases.ts';
+import { readLifecycleOptions } from '../lifecycle/origin.ts';
 import type { NodeBuilder } from './node-source.ts';
 
 const CLIENT_ADVICE = 'send the requests from the file in `clients.entry`';
@@ -171,6 +172,7 @@ class ServiceReader {
         entry: this.file(entry, [...path, 'entry']),
         env: Object.fromEntries(texts),
         ...withoutUndefined({ replicas, argv }),
+        ...readLifecycleOptions(written, path, this.#problems),
       };
     }
     const [[name, options]] = Object.entries(written) as [[string, Record<string, unknown>]];

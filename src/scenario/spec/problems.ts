@@ -37,6 +37,12 @@ export class Problems {
     this.warnings.push(this.#createProblem(path, message, fix, key));
   }
 
+  /** Returns the file and the line of a key, or null if the source has no lines. */
+  locate(path: Path, key: string): { readonly file: string; readonly line: number } | null {
+    const { line } = this.#createProblem(path, '', '', key);
+    return line === 0 ? null : { file: this.#file, line };
+  }
+
   #createProblem(path: Path, message: string, fix: string, key?: string): ScenarioProblem {
     const { value } = this.#source;
     const stored = findWrittenPath(value, path);

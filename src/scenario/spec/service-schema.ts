@@ -4,6 +4,7 @@ import { CONSISTENCY_LEVELS } from '../../checker/consistency/lattice/consistenc
 import { MODEL_TABLE } from '../../checker/model-table.ts';
 import { SERVERS, type OptionType } from '../../services/servers/catalogue.ts';
 import { MAX_CLIENTS, MAX_SERVERS } from '../compile/check-services.ts';
+import { lifecycleShape } from '../lifecycle/schema.ts';
 import { scenarioSchema } from './schema.ts';
 import { count, nodeName } from './schema-values.ts';
 import { specSchema } from './spec-schema.ts';
@@ -68,6 +69,7 @@ const program = z.strictObject({
     .optional(),
   env: environment.describe("environment variables; the host's are not inherited").optional(),
   argv: z.array(z.string(TEXT)).describe('command-line arguments').optional(),
+  ...lifecycleShape,
 });
 
 const service = z

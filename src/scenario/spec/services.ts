@@ -15,11 +15,12 @@ import type { HandledRequest } from '../checks/services/duplicate-effects.ts';
 import { ServiceActivity, type ServiceSetup } from '../checks/services/service-activity.ts';
 import { listIgnoredSettings } from '../checks/services/service-environment.ts';
 import type { Kernel, MonitoredNodes } from '../checks/services/service-monitor.ts';
+import type { LifecycleOptions } from '../lifecycle/options.ts';
 import { parseDurationUs } from './units.ts';
 import { UnsupportedFeatureError } from '../run/unsupported-feature-error.ts';
 
 /** An unmodified Node.js program that runs in the simulation. */
-export interface Service {
+export interface Service extends LifecycleOptions {
   /**
    * The entry file: a path relative to the working directory, or a `file:` URL. TypeScript needs no
    * build.
@@ -42,7 +43,13 @@ export interface ServiceClient {
   readonly record: Recorder;
   /** Waits in simulated time: `'250ms'`, or a number of milliseconds. */
   readonly wait: (time: string | number) => Promise<void>;
+  /** The result of `setup`, or undefined without one. */
+  // eslint-disable-next-line @typescript-eslint/no-explicit-any -- its shape is the user's own
+  readonly data: any;
 }
+
+/** The argument of the `setup` function. */
+export type SetupContext = Pick<ServiceClient, 'http' | 'wait'>;
 
 /** The services of a simulation and their clients. */
 export interface ServiceOptions {
@@ -51,6 +58,11 @@ export interface ServiceOptions {
     Record<string, Service | NodeSource | readonly [NodeSource, number]>
   >;
   readonly nodes?: NodeSources;
+  /**
+   * Runs once in each run, after the services are ready and before clients and faults start. Clients
+   * and invariants receive its result as `data`.
+   */
+  readonly setup?: (context: SetupContext) => unknown;
   /** The function that each test client runs. */
   readonly client?: (client: ServiceClient) => Promise<void>;
   /**
@@ -306,6 +318,7 @@ function createClientBuilder(body: Body, setup: ServiceSetup): NodeBuilder {
       id: Number(env.name.slice(CLIENT.length)) - 1,
       http,
       record,
+      data: undefined,
       wait: (time) =>
         env.sleepAsync(typeof time === 'number' ? time * 1_000 : parseDurationUs(time)),
     }));
