@@ -89,7 +89,9 @@ export function writeChanged(file: string, written: readonly string[]): string {
  */
 const PROGRAM_KEYS: readonly string[] = [
   'name',
+  'compose',
   'services',
+  'hosts',
   'clients',
   'model',
   'consistency',

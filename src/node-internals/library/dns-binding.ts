@@ -12,7 +12,7 @@ const NOT_FOUND = 'ENOTFOUND';
 const NAME_SERVER = ['127.0.0.53', 53];
 
 /**
- * Implements the `cares_wrap` binding behind `dns`. Each node's name resolves to one IPv4 address.
+ * Implements the `cares_wrap` binding behind `dns`. Names resolve only to IPv4 addresses.
  */
 export function createDnsBinding(loop: EventLoop): object {
   const completeLater = (request: DnsRequest, getResult: () => readonly unknown[]): number => {
@@ -28,8 +28,8 @@ export function createDnsBinding(loop: EventLoop): object {
     queryA(request: DnsRequest, hostname: string): number {
       return completeLater(request, () => {
         if (loop.isLookupFailing(hostname)) return ['ETIMEOUT'];
-        const address = loop.lookUp(hostname);
-        return address === null ? [NOT_FOUND] : [null, [address], [0]];
+        const addresses = loop.lookUp(hostname);
+        return addresses.length === 0 ? [NOT_FOUND] : [null, addresses, addresses.map(() => 0)];
       });
     }
 
@@ -69,8 +69,8 @@ export function createDnsBinding(loop: EventLoop): object {
     getaddrinfo: (request: DnsRequest, hostname: string, family: number) =>
       completeLater(request, () => {
         if (loop.isLookupFailing(hostname)) return [getErrorNumber('EAI_AGAIN')];
-        const address = family === 6 ? null : loop.lookUp(hostname);
-        return address === null ? [getErrorNumber('EAI_NONAME')] : [null, [address]];
+        const addresses = family === 6 ? [] : loop.lookUp(hostname);
+        return addresses.length === 0 ? [getErrorNumber('EAI_NONAME')] : [null, addresses];
       }),
     getnameinfo: (request: DnsRequest, address: string, port: number) =>
       completeLater(request, () => [null, loop.nameOf(address) ?? address, String(port)]),

@@ -122,15 +122,14 @@ export class EventLoop {
     return hostname !== 'localhost' && this.#context.tcp.isDnsFailing();
   }
 
-  /** Resolves a node's name to its address. Returns null if no node has that name. */
-  lookUp(hostname: string): string | null {
+  /** Resolves a host name to its addresses. The result is empty if the name is unknown. */
+  lookUp(hostname: string): string[] {
     const name = hostname.toLowerCase().replace(/\.$/, '');
-    if (name === 'localhost') return '127.0.0.1';
-    const { hosts } = this.#context.network.simulation;
-    const node = hosts.findIndex((host) => host.name.toLowerCase() === name);
-    if (node >= 0) return this.#context.network.addressOf(node);
-    this.#context.onUnknownHost(name);
-    return null;
+    const { network, tcp } = this.#context;
+    if (network.hostTable.isLoopbackName(name)) return ['127.0.0.1'];
+    const nodes = network.hostTable.resolve(name, tcp.host);
+    if (nodes.length === 0) this.#context.onUnknownHost(name);
+    return nodes.map(({ id }) => network.addressOf(id));
   }
 
   /** Returns the name of the node with this address, or null if there is none. */

@@ -10,6 +10,7 @@ export const MAX_CLIENTS = 512;
 export const SERVICE_OPTION_KEYS: KeySet<ServiceOptions> = {
   services: true,
   nodes: true,
+  hosts: true,
   setup: true,
   client: true,
   clients: true,

@@ -5,6 +5,7 @@ import { suggest } from '../../util/nearest.ts';
 import { SERVERS } from '../../services/servers/catalogue.ts';
 import { ROUTE } from '../../services/servers/http/routes.ts';
 import { MAX_SERVERS } from './check-services.ts';
+import { compileServiceHosts } from './hosts.ts';
 import { createSimulation, type SimulationModule } from '../spec/define-simulation.ts';
 import { PARSE_OPTIONS, Problems } from '../spec/problems.ts';
 import { listKeysAt } from '../spec/schema-keys.ts';
@@ -45,7 +46,7 @@ export function compileServicesFile(text: string, file: string, hasLines = true)
     UNSUPPORTED_KEY_ADVICE,
   );
   problems.throwIfAny();
-  const { name, title, services, clients, model, promises, expectedStatuses, ...spec } =
+  const { name, title, services, hosts, clients, model, promises, expectedStatuses, ...spec } =
     toStoredKeys(parsed.data!, CHECK_ALIASES, (message, fix, key) => {
       problems.add([], message, fix, key);
     });
@@ -70,8 +71,12 @@ export function compileServicesFile(text: string, file: string, hasLines = true)
   if (taken !== undefined)
     problems.add(['services', taken], `"${taken}" is reserved for a client`, 'rename the service');
   problems.throwIfAny();
+  compileServiceHosts(hosts ?? {}, written.services, ({ key, message, fix }) => {
+    problems.add(['hosts'], message, fix, key);
+  });
+  problems.throwIfAny();
   const checks = { model: model === 'none' ? null : model, promises, expectedStatuses };
-  const definition = { name, ...written, ...withoutUndefined({ title, ...checks }) };
+  const definition = { name, ...written, ...withoutUndefined({ title, hosts, ...checks }) };
   const made = createSimulation(definition, spec, problems);
   const protocol = { ...made.protocol, name: chooseProtocolName(name, file) };
   return { protocol, scenario: { ...made.scenario, protocol: protocol.name } };

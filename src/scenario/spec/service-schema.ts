@@ -100,6 +100,12 @@ export const serviceSchema = z
     source,
     tags,
     services: z.record(nodeName, service).describe('the services and servers, by host name'),
+    hosts: z
+      .record(z.string(), z.string('expected a service, such as db or db:5432'))
+      .describe(
+        'extra host names, and ports on localhost, with the service that each leads to: { api.stripe.com: payments, localhost:5433: db:5432 }',
+      )
+      .optional(),
     clients: z
       .strictObject({
         entry: entry.describe('the file that exports `client`, relative to this file'),

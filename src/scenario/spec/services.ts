@@ -9,6 +9,7 @@ import type { Server } from '../../services/servers/server.ts';
 import type { NodeEnv } from '../../sim/engine/env.ts';
 import type { Watchdog } from '../../sim/engine/ports.ts';
 import { checkServices } from '../compile/check-services.ts';
+import { compileServiceHosts } from '../compile/hosts.ts';
 import { withMembers } from '../compile/node-source.ts';
 import type { NodeBuilder, NodeSource, NodeSources } from '../compile/node-source.ts';
 import type { HandledRequest } from '../checks/services/duplicate-effects.ts';
@@ -58,6 +59,11 @@ export interface ServiceOptions {
     Record<string, Service | NodeSource | readonly [NodeSource, number]>
   >;
   readonly nodes?: NodeSources;
+  /**
+   * Extra host names, and ports on `localhost`, with the service that each leads to:
+   * `{ 'api.stripe.com': 'payments', 'localhost:5433': 'db:5432' }`.
+   */
+  readonly hosts?: Readonly<Record<string, string>>;
   /**
    * Runs once in each run, after the services are ready and before clients and faults start. Clients
    * and invariants receive its result as `data`.
@@ -203,7 +209,7 @@ export function createServiceNodes(options: ServiceOptions): ServiceNodes {
 }
 
 function createSetup(
-  { services = {}, expectedStatuses = [] }: ServiceOptions,
+  { services = {}, nodes = {}, hosts = {}, expectedStatuses = [] }: ServiceOptions,
   hasClients: boolean,
 ): ServiceSetup {
   const isErrorStatus = (status: number): boolean =>
@@ -211,7 +217,12 @@ function createSetup(
   if (!Array.isArray(expectedStatuses) || !expectedStatuses.every(isErrorStatus))
     throw new TypeError('expectedStatuses: expected statuses from 400 to 599, such as [409]');
   const mocks = Object.keys(services).filter((name) => hasRecords(services[name]!));
-  return { hasClients, mocks, expectedStatuses };
+  return {
+    hasClients,
+    mocks,
+    expectedStatuses,
+    hosts: compileServiceHosts(hosts, { ...services, ...nodes }),
+  };
 }
 
 /** Returns the first name that collides with one of `count` clients. */
@@ -285,6 +296,7 @@ function loadClientFile(file: string): Body {
 /** Starts recording the node's activity, and returns the simulated machines. */
 function registerNode(env: NodeEnv, role: 'client' | 'service', setup: ServiceSetup): Machines {
   const machines = runtime!.getMachines(env);
+  machines.tcp.hostTable.entries = setup.hosts;
   const activity = runtime!.getActivity(machines.tcp.machineOf(env.id));
   ServiceActivity.register(machines.tcp, activity, role, setup);
   return machines;

@@ -9,6 +9,7 @@ import { DELIVER, SOCKET, TCP_TIMER } from '../engine/event-kind.ts';
 import type { NodeHost } from '../engine/node-host.ts';
 import { KernelNotifier, type KernelNotification } from '../engine/kernel-notification.ts';
 import type { Simulation } from '../engine/simulation.ts';
+import { HostTable } from './host-table.ts';
 import { Segment } from './segment.ts';
 import type { TcpEnd } from './tcp-end.ts';
 import { TcpMachine } from './tcp-machine.ts';
@@ -19,6 +20,7 @@ export type TcpDependencies = Pick<
   SimulatedTcp,
   | 'simulation'
   | 'options'
+  | 'hostTable'
   | 'addressOf'
   | 'nodeAt'
   | 'findClientEnd'
@@ -34,6 +36,7 @@ export type TcpDependencies = Pick<
 export class SimulatedTcp {
   readonly simulation: Simulation;
   readonly options: TcpOptions;
+  readonly hostTable: HostTable;
   readonly #notifier: KernelNotifier;
   readonly #machines: readonly TcpMachine[];
   #connections = 0;
@@ -41,6 +44,7 @@ export class SimulatedTcp {
   constructor(simulation: Simulation, options: Partial<TcpOptions> = {}) {
     this.simulation = simulation;
     this.options = { ...TCP_DEFAULTS, ...options };
+    this.hostTable = new HostTable(simulation);
     this.#machines = simulation.hosts.map((host) => new TcpMachine(this, host));
     this.#notifier = new KernelNotifier(simulation, SOCKET, 'socket I/O');
     simulation.on(TCP_TIMER, (slot) => {

@@ -136,6 +136,14 @@ export class TcpMachine implements SocketFaults {
 
   /** Opens a connection. A `localPort` of 0 picks a free port. */
   connect(address: string, port: number, owner: SocketOwner, localPort = 0): TcpEnd {
+    const published =
+      isLoopback(address) && !this.ports.includes(port)
+        ? this.#dependencies.hostTable.forward(port, this.host)
+        : null;
+    if (published !== null) {
+      const destination = this.#dependencies.addressOf(published.node.id);
+      return this.connect(destination, published.port, owner, localPort);
+    }
     const peer = isLoopback(address) ? this.host.id : this.#dependencies.nodeAt(address);
     const route = {
       connection: this.#dependencies.nextConnection(),

@@ -1,5 +1,6 @@
 import type { NodeActivity, ProcessExitRecord } from '../../../services/runtime/node-activity.ts';
 import type { Simulation } from '../../../sim/engine/simulation.ts';
+import type { HostEntries } from '../../../sim/tcp/host-table.ts';
 import type { SimulatedTcp } from '../../../sim/tcp/simulated-tcp.ts';
 import type { Exchange } from '../../../services/wire/exchanges/exchange.ts';
 
@@ -10,6 +11,7 @@ export interface ServiceSetup {
   readonly mocks: readonly string[];
   /** Statuses of 400 and above that count as success. */
   readonly expectedStatuses: readonly number[];
+  readonly hosts: HostEntries;
 }
 
 export type Request = Exchange & { readonly peer: number };

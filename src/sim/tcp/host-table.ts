@@ -1,0 +1,69 @@
+import type { NodeHost } from '../engine/node-host.ts';
+import type { Simulation } from '../engine/simulation.ts';
+
+/** The destination of a published port. */
+export interface PublishedPort {
+  /** A service or a node. */
+  readonly service: string;
+  readonly port: number;
+}
+
+/** The host names and ports that a scenario defines in addition to the names of its nodes. */
+export interface HostEntries {
+  /** The nodes of each service or extra name. The keys are in lower case. */
+  readonly names: ReadonlyMap<string, readonly string[]>;
+  /** Names that resolve to the caller's own loopback address, in lower case. */
+  readonly loopbackNames: ReadonlySet<string>;
+  /** The destinations of ports on `localhost`. */
+  readonly published: ReadonlyMap<number, PublishedPort>;
+}
+
+/** Maps host names and published ports to nodes, like Docker's DNS server and port forwarding. */
+export class HostTable {
+  entries: HostEntries = { names: new Map(), loopbackNames: new Set(), published: new Map() };
+  readonly #simulation: Simulation;
+
+  constructor(simulation: Simulation) {
+    this.#simulation = simulation;
+  }
+
+  /** Returns the nodes that a name stands for, including those that are down. */
+  findNodes(hostname: string): NodeHost[] {
+    const name = hostname.toLowerCase();
+    const { hosts } = this.#simulation;
+    const node = hosts.find((host) => host.name.toLowerCase() === name);
+    if (node !== undefined) return [node];
+    const members = this.entries.names.get(name) ?? [];
+    return hosts.filter((host) => members.includes(host.name));
+  }
+
+  findPublished(port: number): PublishedPort | undefined {
+    return this.entries.published.get(port);
+  }
+
+  isLoopbackName(name: string): boolean {
+    return name === 'localhost' || this.entries.loopbackNames.has(name);
+  }
+
+  /**
+   * Answers a lookup with the running replicas in random order. If none is running it returns all,
+   * so that the connection fails in the same way as one to a single node that is down.
+   */
+  resolve(hostname: string, caller: NodeHost): NodeHost[] {
+    const nodes = this.findNodes(hostname);
+    const running = nodes.filter(({ status }) => status !== 'down');
+    const answer = running.length > 0 ? running : nodes;
+    if (answer.length <= 1) return answer;
+    return this.#simulation.streams.get(`dns/${caller.name}`).shuffle(answer);
+  }
+
+  /** Returns where a connection to this port on `localhost` goes, or null if it stays local. */
+  forward(port: number, caller: NodeHost): { node: NodeHost; port: number } | null {
+    const target = this.findPublished(port);
+    if (target === undefined) return null;
+    // A replica that does not listen yet must not pass its health check through another replica.
+    if (target.port === port && this.findNodes(target.service).includes(caller)) return null;
+    const [node] = this.resolve(target.service, caller);
+    return node === undefined ? null : { node, port: target.port };
+  }
+}
