@@ -114,6 +114,7 @@ export type {
   HttpAnswer,
   HttpAnswer as HttpResponse,
   HttpClient,
+  HttpRequestOptions,
 } from '../services/runtime/service-client.ts';
 export { configOption } from '../protocols/kit/config/config-option.ts';
 export { defineProtocol } from '../protocols/kit/define-protocol.ts';

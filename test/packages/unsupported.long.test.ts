@@ -45,7 +45,6 @@ describe('a feature that only the real server has', () => {
     ['rabbitmq-vhost', 'virtual host shop (RabbitMQ)'],
     ['etcd-method', 'Auth/UserList (etcd)'],
     ['zookeeper-request', 'getACL (ZooKeeper)'],
-    ['http-tls', 'HTTPS (port 443)'],
     ['postgres-tls', 'TLS'],
     ['postgres-beside-transaction', 'concurrent sessions in PGlite'],
   ])('is reported even if the service swallows the error: %s', async (use, feature) => {

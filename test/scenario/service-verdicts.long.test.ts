@@ -324,11 +324,11 @@ it('an inline client keeps its simulated globals after any await', async () => {
 });
 
 it.each<[string, unknown[], string]>([
-  ['post', ['api', '/', {}, { headers: {} }], 'fourth'],
+  ['post', ['api', '/', {}, { header: {} }], 'header'],
   ['delete', ['api', '/', undefined, undefined, 1], 'argument 5'],
-  ['get', ['api', '/', { timeout: 5 }], 'third'],
+  ['get', ['api', '/', { timeout: 'soon' }], 'timeout'],
   ['get', ['http://api/items'], 'path'],
-  ['put', ['api', '/', new URLSearchParams('a=1')], 'URLSearchParams'],
+  ['put', ['api', '/', new FormData()], 'FormData'],
 ])('http.%s rejects %j by name, even if the client catches errors', async (method, args, name) => {
   const client: Client = async ({ http }) => {
     await (http[method as 'get'] as (...all: unknown[]) => Promise<unknown>)(...args).catch(

@@ -73,8 +73,8 @@ export const SERVERS: Readonly<Record<string, ServerEntry>> = {
     load: async () => (await import('./mongodb/index.ts')).mongodb,
   },
   http: {
-    says: 'a mock of a third-party HTTP API, with responses by method and path',
-    lacks: 'TLS',
+    says: 'a mock of a third-party HTTP or HTTPS API, with responses by method and path',
+    lacks: 'HTTP/2, WebSockets, certificates (clients trust the mock under any name)',
     options: {
       latencyMs: 'times',
       errorRate: 'share',

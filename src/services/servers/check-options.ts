@@ -61,7 +61,7 @@ export function checkRoutes(routes: HttpRoutes): void {
   for (const [route, response] of Object.entries(routes)) {
     if (!ROUTE.test(route) || route.includes('?'))
       throw new TypeError(
-        `http(): ${JSON.stringify(route)} is not a route. Write a method and a path without a query, such as 'GET /users/:id'. Options go in the second argument.`,
+        `http(): ${JSON.stringify(route)} is not a route. Write a method and a path without a query, such as 'GET /users/:id', or '*' for any request. Options go in the second argument.`,
       );
     if (typeof response !== 'function') checkKeys(`http(): ${route}`, response, RESPONSE_KEYS);
   }

@@ -2,6 +2,8 @@ import type { SocketOwner, TcpEnd } from '../../sim/tcp/tcp-end.ts';
 import { rejectUse, TLS_ADVICE } from './unsupported.ts';
 
 export interface ConnectionEvents {
+  /** Whether `received` handles a TLS handshake. Otherwise TLS is reported as unsupported. */
+  readonly acceptsTls?: boolean;
   received(bytes: Buffer): void;
   /** Called when the connection is closed or reset, or the client has sent FIN. */
   closed(): void;
@@ -60,7 +62,7 @@ export class Connection implements SocketOwner {
 
   received(bytes: Uint8Array): void {
     const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
-    if (!this.#hasReceived && isTlsHandshake(buffer)) {
+    if (!this.#hasReceived && this.#events.acceptsTls !== true && isTlsHandshake(buffer)) {
       this.reject('TLS', TLS_ADVICE);
       this.end();
     }

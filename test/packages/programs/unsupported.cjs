@@ -57,7 +57,6 @@ const uses = {
     client.connect();
     return new Promise((resolve) => client.getACL('/', resolve));
   },
-  'http-tls': () => fetch('https://db/charges'),
 
   'postgres-tls': () => postgres({ ssl: true }),
   'postgres-tls-preferred': () =>

@@ -7,6 +7,7 @@ import {
   type HttpOptions,
   type HttpService,
 } from '../../../src/services/servers/http/index.ts';
+import { matchRoute } from '../../../src/services/servers/http/routes.ts';
 import { serviceWorld } from '../runtime/service-world.ts';
 
 const project = join(import.meta.dirname, 'programs');
@@ -74,4 +75,29 @@ test('the seed determines which requests fail', async () => {
   ];
   expect(again.hash).toBe(first.hash);
   expect(other.log).not.toEqual(first.log);
+});
+
+test('a stub serves HTTPS beside HTTP, and a wildcard route handles the other requests', async () => {
+  const payments = http({ '*': { status: 202 }, [CHARGE]: { status: 201, body: 'paid' } });
+  const { simulation, log } = serviceWorld({
+    project,
+    guard: false,
+    servers: { payments },
+    services: { shop: { entry: join(project, 'https-client.cjs') } },
+  });
+  await simulation.runAsync({ untilUs: 10_000_000 });
+  expect(simulation.failures).toEqual([]);
+  expect(log.join('\n')).toMatch(/201 paid\n.*202 \n.*202 true$/);
+  expect(payments.done('POST /v1/refunds/:id')).toHaveLength(1);
+  expect(payments.done('*')).toHaveLength(3);
+});
+
+test.each([
+  ['GET', '/v1/users/1', 'GET /v1/users/:id'],
+  ['GET', '/v1/users/1/cards', 'GET /v1/*'],
+  ['PUT', '/v2/users/1', '* /*/users/:id'],
+  ['GET', '/v1', '*'],
+])('%s %s matches the route %s', (method, path, route) => {
+  const routes = ['*', 'GET /v1/*', '* /*/users/:id', 'GET /v1/users/:id'];
+  expect(matchRoute(routes, method, path)?.route).toBe(route);
 });

@@ -9,9 +9,9 @@ import type { SimulatedTcp } from '../../../sim/tcp/simulated-tcp.ts';
 import type { TcpEnd } from '../../../sim/tcp/tcp-end.ts';
 import { ANY_ADDRESS } from '../../../sim/tcp/tcp-machine.ts';
 import { Connection } from '../connection.ts';
-import { rejectPort } from '../unsupported.ts';
 import { BadRequest, RequestReader, type RawRequest } from './request-reader.ts';
 import { matchRoute, type HttpAnswer, type HttpRequest, type HttpRoutes } from './routes.ts';
+import { TlsHandshake } from './tls-handshake.ts';
 
 /** A request that an HTTP stub received, with its outcome. */
 export interface HttpRecord extends HttpRequest {
@@ -49,7 +49,7 @@ export interface HttpOptions {
   readonly lostResponseRate?: number;
   /** Alias of `lostResponseRate`. */
   readonly lostAnswerRate?: number;
-  /** Port to listen on. Defaults to 80. */
+  /** Port to listen on, in addition to 443. Each accepts both HTTP and HTTPS. Defaults to 80. */
   readonly port?: number;
 }
 
@@ -103,24 +103,26 @@ export class HttpServer implements NodeProgram {
   }
 
   onStart(): void {
-    rejectPort(
-      this.#tcp.machineOf(this.#env.id),
-      HTTPS_PORT,
-      'HTTPS',
-      'Use an http:// URL in simulations.',
-    );
-    const endpoint = { address: ANY_ADDRESS, port: this.#settings.port };
-    this.#tcp.machineOf(this.#env.id).listen(endpoint, BACKLOG, (end) => {
-      const client: Client = { end, reader: new RequestReader(), connection: null, isBusy: false };
-      client.connection = new Connection(end, {
-        received: (bytes) => {
-          client.reader.push(bytes);
-          this.#readNextRequest(client);
-        },
-        // A request that was already received is still handled.
-        closed: () => (client.connection = null),
+    const machine = this.#tcp.machineOf(this.#env.id);
+    for (const port of new Set([this.#settings.port, HTTPS_PORT]))
+      machine.listen({ address: ANY_ADDRESS, port }, BACKLOG, (end) => {
+        this.#accept(end);
       });
+  }
+
+  #accept(end: TcpEnd): void {
+    const client: Client = { end, reader: new RequestReader(), connection: null, isBusy: false };
+    const handshake = new TlsHandshake();
+    const connection: Connection = new Connection(end, {
+      acceptsTls: true,
+      received: (bytes) => {
+        client.reader.push(handshake.read(bytes, connection));
+        this.#readNextRequest(client);
+      },
+      // A request that was already received is still handled.
+      closed: () => (client.connection = null),
     });
+    client.connection = connection;
   }
 
   onTimer(name: string): void {
@@ -156,7 +158,7 @@ export class HttpServer implements NodeProgram {
 
   #serve({ connection, end }: Client, raw: RawRequest): void {
     const [path = '', search = ''] = raw.target.split('?');
-    const found = matchRoute(this.#routes, raw.method, path);
+    const found = matchRoute(Object.keys(this.#routes), raw.method, path);
     const request: HttpRequest = {
       method: raw.method,
       path,

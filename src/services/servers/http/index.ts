@@ -1,6 +1,6 @@
 import type { Server } from '../server.ts';
 import { HttpServer, type HttpOptions, type HttpRecord } from './http-server.ts';
-import { ROUTE, type HttpRoutes } from './routes.ts';
+import { matchRoute, ROUTE, type HttpRoutes } from './routes.ts';
 
 export type { HttpOptions } from './http-server.ts';
 export type { HttpRecord } from './http-server.ts';
@@ -34,6 +34,11 @@ export function http(
     if (env.incarnation === 1) requests.length = 0;
     return new HttpServer(tcp, env, routes, settings, requests);
   };
+  // A request that a wildcard handled can also be selected by its own method and path.
+  const isFor = (route: string, request: HttpRecord): boolean =>
+    route !== '*' && Object.hasOwn(routes, route)
+      ? request.route === route
+      : matchRoute([route], request.method, request.path) !== null;
   return Object.assign(server, {
     requests,
     done: (route?: string) =>
@@ -41,7 +46,7 @@ export function http(
         (request) =>
           request.outcome !== 'refused' &&
           request.route !== null &&
-          (route === undefined || request.route === route),
+          (route === undefined || isFor(route, request)),
       ),
   });
 }

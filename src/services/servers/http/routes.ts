@@ -23,28 +23,34 @@ export interface HttpRequest {
 
 /**
  * The routes of an HTTP stub, by method and path, such as `'GET /users/:id'`. Each value is a
- * response, or a function that returns one.
+ * response, or a function that returns one. `*` stands for any method, for a path segment, or at the
+ * end for the rest of the path. The route `'*'` matches every other request.
  */
 export type HttpRoutes = Readonly<
   Record<string, HttpAnswer | ((request: HttpRequest) => HttpAnswer)>
 >;
 
-/** Matches a route key such as `GET /users/:id`. */
-export const ROUTE: RegExp = /^[A-Z]+ \/\S*$/;
+/** Matches a route key such as `GET /users/:id`, `* /v1/*` or `*`. */
+export const ROUTE: RegExp = /^(\*|([A-Z]+|\*) \/\S*)$/;
 
-/** Returns the first matching route and the values of its parameters, or null. */
+/**
+ * Returns the first matching route and the values of its parameters, or null. Routes with a wildcard
+ * are tried last, and `*` after those.
+ */
 export function matchRoute(
-  routes: HttpRoutes,
+  routes: readonly string[],
   method: string,
   path: string,
 ): { readonly route: string; readonly params: Readonly<Record<string, string>> } | null {
-  for (const route of Object.keys(routes)) {
-    const [routeMethod, pattern = ''] = route.split(' ');
-    const [segments, parts] = [pattern.split('/'), path.split('/')];
-    const fits = segments.every(
-      (segment, i) => segment === parts[i] || matchesParameter(segment, parts[i]),
-    );
-    if (routeMethod !== method || segments.length !== parts.length || !fits) continue;
+  const parts = path.split('/');
+  for (const route of routes.toSorted((one, other) => rankRoute(one) - rankRoute(other))) {
+    const [routeMethod, pattern = '/*'] = route.split(' ');
+    const segments = pattern.split('/');
+    const hasRest = segments.at(-1) === '*';
+    const fits =
+      (hasRest ? parts.length >= segments.length : parts.length === segments.length) &&
+      segments.every((segment, i) => matchesSegment(segment, parts[i]!));
+    if ((routeMethod !== method && routeMethod !== '*') || !fits) continue;
     const params = segments.flatMap((segment, i) =>
       segment.startsWith(':') ? [[segment.slice(1), decodeURIComponent(parts[i]!)]] : [],
     );
@@ -53,6 +59,10 @@ export function matchRoute(
   return null;
 }
 
-function matchesParameter(segment: string, part: string | undefined): boolean {
-  return segment.startsWith(':') && part !== undefined && part !== '';
+function rankRoute(route: string): number {
+  return route === '*' ? 2 : Number(route.includes('*'));
+}
+
+function matchesSegment(segment: string, part: string): boolean {
+  return segment === part || segment === '*' || (segment.startsWith(':') && part !== '');
 }

@@ -1,0 +1,194 @@
+// Overview: The HTTP client that test clients receive as `http`. `arguments.ts` validates a call,
+// this file sends the request, `response.ts` decodes the response, and `cookie-jar.ts` keeps cookies.
+
+import type * as nodeHttp from 'node:http';
+import type * as nodeTimers from 'node:timers';
+import type * as nodeZlib from 'node:zlib';
+
+import { findCaller } from '../caller.ts';
+import type { NodeActivity } from '../node-activity.ts';
+import {
+  applyOptions,
+  DEFAULT_SETTINGS,
+  HttpMisuse,
+  parseRequest,
+  type ParsedRequest,
+  type RequestSettings,
+} from './arguments.ts';
+import { CookieJar } from './cookie-jar.ts';
+import { parseResponse } from './response.ts';
+import type { HttpAnswer, HttpClient } from './types.ts';
+
+/** Long enough that a slow service or a partition of a few seconds does not fail the request. */
+const DEFAULT_TIMEOUT_MS = 30_000;
+
+export interface Destination {
+  readonly node: number;
+  readonly url: string;
+}
+
+/** The parts of the simulation that the HTTP client uses. */
+interface ClientContext {
+  readonly load: (name: string) => unknown;
+  readonly activity: NodeActivity;
+  readonly resolve: (service: string, path: string) => Destination;
+  readonly advise: (url: string) => string;
+  /** Records that the request on this local port has timed out. */
+  readonly abandon: (port: number | undefined) => void;
+  /** The client's clock, in ms since the Unix epoch. */
+  readonly nowMs: () => number;
+}
+
+interface CallSite {
+  readonly stack?: string;
+}
+
+type Send = (method: string, request: ParsedRequest, site: CallSite) => Promise<HttpAnswer>;
+
+export function createHttpClient(context: ClientContext): HttpClient {
+  const send = createSender(context);
+  const validate = <Result>(method: string, parse: () => Result): Result | null => {
+    try {
+      return parse();
+    } catch (error) {
+      if (!(error instanceof HttpMisuse)) throw error;
+      rejectMisuse(context.activity, method, error);
+      return null;
+    }
+  };
+  const withDefaults = (defaults: RequestSettings): HttpClient => {
+    const createMethod = (method: string) =>
+      function sendRequest(...args: unknown[]): Promise<HttpAnswer> {
+        const request = validate(method, () => parseRequest(method, args, defaults));
+        if (request === null) return new Promise(() => undefined);
+        const site = {};
+        Error.captureStackTrace(site, sendRequest);
+        return send(method.toUpperCase(), request, site);
+      };
+    return {
+      get: createMethod('get'),
+      post: createMethod('post'),
+      put: createMethod('put'),
+      patch: createMethod('patch'),
+      delete: createMethod('delete'),
+      with: (options) =>
+        withDefaults(validate('with', () => applyOptions(defaults, options)) ?? defaults),
+    };
+  };
+  return withDefaults(DEFAULT_SETTINGS);
+}
+
+/**
+ * Uses `node:http` with one connection per request, because `fetch` and the handling of idle
+ * connections differ between Node.js releases.
+ */
+function createSender({
+  load,
+  activity,
+  resolve: locate,
+  advise,
+  abandon,
+  nowMs,
+}: ClientContext): Send {
+  const http = load('http') as typeof nodeHttp;
+  const zlib = load('zlib') as typeof nodeZlib;
+  const timers = load('timers') as typeof nodeTimers;
+  const agent = new http.Agent({ keepAlive: false });
+  const jar = new CookieJar();
+  return (method, request, site) =>
+    new Promise((resolve, reject) => {
+      const { service, path, cookies, timeoutMs } = request;
+      const { node, url } = locate(service, path);
+      const scope = [service.split(':')[0]!, new URL(url).pathname] as const;
+      const headers = createHeaders(request, jar.select(...scope, nowMs()));
+      const fail = (error: Error): void => {
+        timers.clearTimeout(timer);
+        reject(annotate(error, `${method} ${service} ${path}`, site));
+      };
+      const target = http.request(url, { method, agent, headers }, (response) => {
+        if (cookies !== false) jar.store(...scope, response.headers['set-cookie'] ?? [], nowMs());
+        const parts: Buffer[] = [];
+        response.on('data', (part: Buffer) => {
+          parts.push(part);
+        });
+        response.on('error', fail);
+        response.on('end', () => {
+          timers.clearTimeout(timer);
+          try {
+            resolve(parseResponse(response, Buffer.concat(parts), zlib));
+          } catch (error) {
+            fail(error as Error);
+          }
+        });
+      });
+      let isConnected = false;
+      target.once('socket', (socket) => socket.once('connect', () => (isConnected = true)));
+      const timer = timers.setTimeout(() => {
+        const error = createTimeoutError(timeoutMs);
+        if (!isConnected || timeoutMs !== null) {
+          target.destroy(error);
+          return;
+        }
+        // The connection stays open, so that `no-hung-requests` can still detect the hung request.
+        abandon(target.socket?.localPort);
+        fail(error);
+      }, timeoutMs ?? DEFAULT_TIMEOUT_MS);
+      target.on('error', (error: NodeJS.ErrnoException) => {
+        if (!isConnected) activity.unsent.push({ peer: node, method, path, status: null });
+        if (error.code === 'ECONNREFUSED') error.message += advise(url);
+        fail(error);
+      });
+      target.end(request.payload);
+    });
+}
+
+function createHeaders(
+  { headers, cookies, payload }: ParsedRequest,
+  stored: Readonly<Record<string, string>>,
+): nodeHttp.OutgoingHttpHeaders {
+  const { cookie } = headers;
+  // A `cookie` header replaces the jar.
+  const pairs = cookies === false ? {} : { ...(cookie === undefined && stored), ...cookies };
+  const fields = Object.entries(pairs).map((pair) => pair.join('='));
+  if (cookie !== undefined) fields.unshift(cookie);
+  return {
+    ...headers,
+    ...(fields.length > 0 && { cookie: fields.join('; ') }),
+    ...(payload !== undefined && { 'content-length': Buffer.byteLength(payload) }),
+  };
+}
+
+function createTimeoutError(timeoutMs: number | null): Error {
+  const message =
+    timeoutMs === null
+      ? `no response within ${DEFAULT_TIMEOUT_MS / 1_000} s (the default \`timeout\`)`
+      : `no response within ${timeoutMs} ms`;
+  return Object.assign(new Error(message), { code: 'ETIMEDOUT' });
+}
+
+/**
+ * Adds the request to the error's message, and replaces Node's internal stack with the caller's.
+ */
+function annotate(error: Error, target: string, site: CallSite): Error {
+  error.message = `${target}: ${error.message}`;
+  error.stack = `${error.name}: ${error.message}\n${(site.stack ?? '').replace(/^.*\n/, '')}`;
+  return error;
+}
+
+/**
+ * Ends the run. A request then never settles, because a `catch` would mistake a rejection for a
+ * failed request.
+ */
+function rejectMisuse(
+  { machine: { host } }: NodeActivity,
+  method: string,
+  { argument, fix }: HttpMisuse,
+): void {
+  const { line } = findCaller();
+  const where = line === null ? '' : ` at ${line}`;
+  host.simulation.limits.reject({
+    node: host.name,
+    feature: `http.${method} with ${argument}`,
+    message: `${host.name} called http.${method} with ${argument}${where}. ${fix}`,
+  });
+}
