@@ -9,6 +9,7 @@ export const WORKER_SOURCES = {
   'checker-case': 'bench/checker/checker-case.ts',
   'module-hooks': 'testing/modules/module-hooks.ts',
   mysql: 'services/servers/mysql/steps/thread.ts',
+  'password-hashes': 'services/runtime/password-hashes/thread.ts',
   pglite: 'services/servers/postgres/pglite/thread.ts',
   pool: 'search/pool/worker.ts',
   postgres: 'services/servers/postgres/steps/thread.ts',

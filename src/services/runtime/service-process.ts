@@ -64,6 +64,9 @@ export class ServiceProcess implements NodeProgram {
       process: () => this.process,
       globals: () => this.#globals,
       load: (name) => this.#builtIns.load(name),
+      later: (name, callback) => {
+        this.#builtIns.loop.scheduleCallback(name, callback);
+      },
     });
     this.#isolation = isolation;
     this.#entry = entry;
@@ -196,7 +199,7 @@ export class ServiceProcess implements NodeProgram {
     this.#lifecycle = lifecycle;
     host.ownGlobals = this.#globals;
     reportMissingPartsTo(host, this.#globals);
-    AmbientGuard.nameProgram(this.#globals, host.name);
+    AmbientGuard.nameProgram(this.#globals, host.name, this.#isolation.threadWork.report);
     this.#advice.clear();
     host.onUncaught = (error, origin, promise) => {
       this.#explain(error);

@@ -11,9 +11,6 @@ import { guardModules, type AccessCheck, type ModuleGuard } from './modules.ts';
 import type { GuardedProperty } from './property.ts';
 import { createHostWorkHook } from './resources.ts';
 
-/** Pure JavaScript alternatives to native packages. */
-const IN_JAVASCRIPT: Readonly<Record<string, string>> = { bcrypt: 'bcryptjs' };
-
 /**
  * Thrown when simulated code uses the real clock, randomness or I/O. Such a run could not be
  * reproduced. The command line exits with code 3.
@@ -34,12 +31,8 @@ export class AmbientAccessError extends Error {
 
 function formatAdvice(api: string, module: string | null): string {
   const service = AmbientGuard.programName;
-  if (/^real async operation/.test(api) && service !== null) {
-    const [of, insteadOf] = module === null ? ['', ''] : [` of ${module}`, ` instead of ${module}`];
-    const example = IN_JAVASCRIPT[module ?? ''];
-    const suchAs = example === undefined ? '' : `, such as ${example}`;
-    return `${service} is waiting for a real thread, which native add-ons use for async calls. Call the synchronous functions${of}, or use a pure JavaScript package${insteadOf}${suchAs}.`;
-  }
+  if (/^real async operation/.test(api) && service !== null)
+    return `${service} called a function of ${module ?? 'Node.js'} that was loaded outside the simulation and completes in real time. Call its synchronous version, or move the call into a service.`;
   if (api === 'import()') return 'Import the module at the top of the file instead.';
   if (/^(?:WeakRef|FinalizationRegistry)/.test(api))
     return 'It depends on the timing of garbage collection. Use a strong reference instead.';
@@ -86,6 +79,7 @@ export class AmbientGuard {
   static #programGlobals: object | null = null;
   /** Program names for error messages, keyed by the program's globals. */
   static readonly #programNames = new WeakMap<object, string>();
+  static readonly #threadWorkHandlers = new WeakMap<object, () => boolean>();
   /** Undefined until a run first needs the hook. */
   static #hook: ReturnType<typeof createHostWorkHook> | undefined;
 
@@ -133,9 +127,13 @@ export class AmbientGuard {
     }
   }
 
-  /** Sets the name that error messages use for the program with these globals. */
-  static nameProgram(globals: object, name: string): void {
+  /**
+   * Sets the name that error messages use for the program with these globals. `onThreadWork` is
+   * called when the program starts work in a real thread, and returns true if it has reported that.
+   */
+  static nameProgram(globals: object, name: string, onThreadWork?: () => boolean): void {
     AmbientGuard.#programNames.set(globals, name);
+    if (onThreadWork !== undefined) AmbientGuard.#threadWorkHandlers.set(globals, onThreadWork);
   }
 
   /** The name of the running program, or null if it has no simulated globals. */
@@ -229,7 +227,10 @@ export class AmbientGuard {
       (what, at) => {
         const active = AmbientGuard.#active;
         const isTool = AmbientGuard.#modules?.ask === null;
-        if (active !== null && !isTool) active.violation ??= createViolation(what, at);
+        if (active === null || isTool) return;
+        const globals = AmbientGuard.#programGlobals;
+        if (globals !== null && AmbientGuard.#threadWorkHandlers.get(globals)?.() === true) return;
+        active.violation ??= createViolation(what, at);
       },
       () => AmbientGuard.#programGlobals !== null,
     );

@@ -2,8 +2,11 @@ import { createRequire } from 'node:module';
 import { basename } from 'node:path';
 
 import type { AddOnLoader, CommonJsModule } from '../modules/loader-interfaces.ts';
+import { wrapHashAddOn, type HashDeps } from '../password-hashes/hash-add-on.ts';
+import { findHashFunctions } from '../password-hashes/packages.ts';
 import type { Boundary } from './boundary.ts';
 import { restrictToMemory, SQLITE_ADVICE, type DatabaseClass } from './sqlite.ts';
+import type { ThreadWork } from './thread-work.ts';
 
 type Exports = Record<string, unknown>;
 
@@ -53,10 +56,14 @@ const IN_PACKAGE = /^.*\/node_modules\/((?:@[^/]+\/)?[^/]+)\//;
 /** The native add-ons of one process. The host loads each of them once for all processes. */
 export class NativeAddOns implements AddOnLoader {
   readonly #boundary: Boundary;
+  readonly #hashDeps: HashDeps;
+  readonly #threadWork: ThreadWork;
   /** True while a driver opens a database that is known to be in memory. */
   #isOpeningInMemory = false;
 
-  constructor(boundary: Boundary) {
+  constructor(boundary: Boundary, hashDeps: HashDeps, threadWork: ThreadWork) {
+    this.#threadWork = threadWork;
+    this.#hashDeps = hashDeps;
     this.#boundary = boundary;
   }
 
@@ -66,11 +73,16 @@ export class NativeAddOns implements AddOnLoader {
     if (driver !== undefined && driver.openers === undefined)
       return this.#loadUnusable(file, driver);
     const addOn = loadOnHost(file);
+    const hashFunctions = findHashFunctions(name);
+    if (hashFunctions !== undefined)
+      return wrapHashAddOn(file, addOn as object, hashFunctions, this.#hashDeps);
     this.#boundary.note(
       'native-add-on',
       `The native add-on ${driver?.name ?? name} runs outside the simulation: faults do not reach it, and it can use the real disk, clock and randomness.`,
     );
-    return driver === undefined ? addOn : this.#restrict(addOn as Exports, driver);
+    return driver === undefined
+      ? this.#threadWork.watch(name, addOn)
+      : this.#restrict(addOn as Exports, driver);
   }
 
   /** Restricts a SQLite driver to memory. */

@@ -11,6 +11,7 @@ import { createDomainModule } from './domain.ts';
 import { HostModules } from './host-modules.ts';
 import { NativeAddOns } from './native-add-ons.ts';
 import { RealmPatches } from './realm-patches.ts';
+import { ThreadWork } from './thread-work.ts';
 import { createVmModule } from './vm.ts';
 
 type Exports = Record<string, unknown>;
@@ -20,11 +21,14 @@ export interface IsolationDeps {
   readonly globals: () => object;
   /** Returns a built-in module of the process. */
   readonly load: (name: string) => Exports;
+  /** Runs a callback in a later event. */
+  readonly later: (name: string, callback: () => void) => void;
 }
 
 /** Separates one process from the real machine and from all other processes. */
 export class ProcessIsolation implements Boundary {
-  readonly addOns: NativeAddOns = new NativeAddOns(this);
+  readonly addOns: NativeAddOns;
+  readonly threadWork: ThreadWork;
   readonly #context: ProcessContext;
   readonly #deps: IsolationDeps;
   readonly #patches: RealmPatches;
@@ -37,6 +41,13 @@ export class ProcessIsolation implements Boundary {
   constructor(context: ProcessContext, deps: IsolationDeps) {
     this.#context = context;
     this.#deps = deps;
+    // A process may patch `crypto`, but that would not affect an add-on.
+    const randomBytes = (size: number): Buffer => {
+      const stream = context.env.random('salts');
+      return Buffer.from(Array.from({ length: size }, () => stream.below(256)));
+    };
+    this.threadWork = new ThreadWork((feature, advice) => rejectFeature(context, feature, advice));
+    this.addOns = new NativeAddOns(this, { later: deps.later, randomBytes }, this.threadWork);
     const hooks = new ProcessHooks(
       () => !context.hasEnded && AmbientGuard.programGlobals === deps.globals(),
     );
@@ -74,7 +85,7 @@ export class ProcessIsolation implements Boundary {
 
   /** Returns false if patches or hooks from this run would leak into a later one. */
   get isReusable(): boolean {
-    return this.#patches.isEmpty && this.#hooks.isEmpty;
+    return this.#patches.isEmpty && this.#hooks.isEmpty && this.threadWork.isReusable;
   }
 
   reject(feature: string, advice: string): never {
