@@ -57,6 +57,11 @@ it('reports a service that does not restart after a kill', async () => {
   ]);
 });
 
+it('does not expect a restarted service on a port that the kernel chose', async () => {
+  const faults = [{ id: 'f1', at: '300ms', for: '200ms', kind: 'kill' as const, target: 'shop' }];
+  expect(await listViolations({ program: 'any-port.mjs', faults })).toEqual([]);
+});
+
 it('reports a duplicated side effect, unless the retry has the same idempotency key', async () => {
   const payments = { lostResponseRate: 0.8 };
   expect(

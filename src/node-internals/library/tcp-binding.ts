@@ -73,6 +73,7 @@ export function createTcpBindings(
     #listener: TcpListener | null = null;
     #localAddress = { address: ANY_ADDRESS, port: 0, flags: 0 };
     /** An IPv6 socket reports IPv4 addresses in their mapped form. */
+    #isEphemeral = false;
     #isIpv6 = false;
     #keepAlive = KEEP_ALIVE_DEFAULTS;
     #typeOfService = 0;
@@ -102,6 +103,7 @@ export function createTcpBindings(
       if (!(isWildcard(local) || isLoopback(local) || local === context.tcp.address))
         return getErrorNumber('EADDRNOTAVAIL');
       this.#localAddress = { address: local, port: port || context.tcp.pickFreePort(), flags };
+      this.#isEphemeral = port === 0;
       this.#isIpv6 = isIpv6(address);
       return 0;
     }
@@ -115,7 +117,7 @@ export function createTcpBindings(
       const ipv6Only = (flags & UV_TCP_IPV6ONLY) !== 0;
       const reusePort = (flags & UV_TCP_REUSEPORT) !== 0;
       this.#listener = context.tcp.listen(
-        { address, port, ipv6Only, reusePort },
+        { address, port, ipv6Only, reusePort, isEphemeral: this.#isEphemeral },
         backlog,
         (end) => {
           const client = Tcp.of(end);

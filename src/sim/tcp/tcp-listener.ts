@@ -10,6 +10,8 @@ export interface ListenOptions {
   readonly ipv6Only?: boolean;
   /** SO_REUSEPORT: listeners that all set it may share a port. */
   readonly reusePort?: boolean;
+  /** True if the process asked for port 0, so the kernel chose the port. */
+  readonly isEphemeral?: boolean;
 }
 
 /** A listening socket and its accept queue. */
@@ -37,6 +39,10 @@ export class TcpListener implements KernelNotification {
     this.#options = options;
     this.#backlog = backlog;
     this.#onConnection = onConnection;
+  }
+
+  get isEphemeral(): boolean {
+    return this.#options.isEphemeral === true;
   }
 
   get number(): number {

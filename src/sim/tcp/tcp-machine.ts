@@ -67,6 +67,11 @@ export class TcpMachine implements SocketFaults {
     return [...new Set(this.#listeners.map(({ port }) => port))];
   }
 
+  /** The listening ports that the process chose itself, and so should use again after a restart. */
+  get fixedPorts(): readonly number[] {
+    return this.#listeners.filter(({ isEphemeral }) => !isEphemeral).map(({ port }) => port);
+  }
+
   /** The outgoing connections that the process has not closed. */
   get outgoingConnections(): readonly TcpEnd[] {
     return [...this.#ends.values()].filter(
@@ -109,8 +114,14 @@ export class TcpMachine implements SocketFaults {
     backlog: number,
     onConnection: (end: TcpEnd) => void,
   ): TcpListener | null {
-    const port = options.port === 0 ? this.pickFreePort() : options.port;
-    const listener = new TcpListener(this, { ...options, port }, backlog, onConnection);
+    const isEphemeral = options.port === 0;
+    const port = isEphemeral ? this.pickFreePort() : options.port;
+    const listener = new TcpListener(
+      this,
+      { isEphemeral, ...options, port },
+      backlog,
+      onConnection,
+    );
     if (this.#listeners.some((other) => other.conflictsWith(listener))) return null;
     // Promise jobs of a process that has just ended still run, and must leave nothing behind.
     if (!this.host.isDown) this.#listeners.push(listener);

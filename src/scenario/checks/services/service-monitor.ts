@@ -102,8 +102,9 @@ export class ServiceMonitor {
 
   /** Call this when a node crashes, while its ports are still open. */
   onCrash(node: NodeId): void {
-    const ports = this.#machines.get(node)?.ports ?? [];
-    if (ports.length > 0) this.#listened.set(node, ports);
+    const machine = this.#machines.get(node);
+    if (machine !== undefined && machine.ports.length > 0)
+      this.#listened.set(node, machine.fixedPorts);
   }
 
   /**
@@ -117,13 +118,16 @@ export class ServiceMonitor {
     return [...this.#listened].flatMap(([node, ports]) => {
       const { host, ports: now } = this.#machines.get(node)!;
       const missing = ports.filter((port) => !now.includes(port));
-      if (missing.length === 0 || !this.#nodes.programs.has(host.name)) return [];
+      const isRecovered = missing.length === 0 && now.length > 0;
+      if (isRecovered || !this.#nodes.programs.has(host.name)) return [];
       // The `no-exceptions` property already reports this crash.
       if (host.simulation.failures.some((failure) => failure.node === node)) return [];
-      const isDown = host.program === null;
-      const message = isDown
-        ? describeExit(host)
-        : fact`${host.name} restarted, but no longer listens on port ${missing}`;
+      const message =
+        host.program === null
+          ? describeExit(host)
+          : missing.length > 0
+            ? fact`${host.name} restarted, but no longer listens on port ${missing}`
+            : fact`${host.name} restarted, but no longer listens on any port`;
       return [this.#createViolation(SERVICE_RECOVERS, message, [], [node])];
     });
   }

@@ -7,6 +7,11 @@ import { VERSION, type ServerCommand } from './server-command.ts';
 export const informationCommands: Readonly<Record<string, ServerCommand>> = {
   INFO: { arity: [0, Infinity], run: (server, _, sections) => ({ text: info(server, sections) }) },
   CONFIG: { arity: [1, Infinity], run: (server, _, args) => config(server, args) },
+  MODULE: {
+    arity: [1, Infinity],
+    run: (_server, _session, [sub]) =>
+      sub!.toUpperCase() === 'LIST' ? [] : notModelled(`MODULE ${sub!.toUpperCase()}`),
+  },
   ROLE: { arity: [0, 0], run: () => ['master', 0, []] },
   LASTSAVE: {
     arity: [0, 0],

@@ -23,6 +23,11 @@ const CASES: Readonly<Record<string, ModuleCase>> = {
     'twice.mjs': `export default (x) => 2 * x`,
     'counter.mjs': `export let count = 0\nexport function up() { count += 1 }`,
   },
+  'a module with a default export imports a file named default': {
+    'main.mjs': `import value from './outer.mjs'; log(value);`,
+    'outer.mjs': `import inner from './default.mjs'; export default { inner };`,
+    'default.mjs': `export default 1;`,
+  },
   'local exports override `export *`, and conflicting star exports are omitted': {
     'main.mjs': `
       import * as all from './all.mjs';

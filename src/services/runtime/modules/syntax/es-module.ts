@@ -259,7 +259,8 @@ class ModuleRewriter {
       visit();
       return;
     }
-    let local = 'default_1';
+    // The variables of imports end in a number, as in `default_1` for './default.js'.
+    let local = 'default_export';
     while (this.#source.includes(local)) local += '_';
     this.#exports.set('default', local);
     if (isFunction) {
