@@ -16,6 +16,7 @@ export const WORKER_SOURCES = {
   'run-hash': 'cli/doctor/run-hash-worker.ts',
   'runner-stand-ins': 'testing/modules/runner-stand-ins.ts',
   'self-test': 'cli/doctor/self-test-process.ts',
+  typescript: 'services/runtime/modules/typescript/compiler-process.ts',
   'web-crypto': 'services/runtime/web-crypto/thread.ts',
   'worker-host': 'services/threads/worker-host.ts',
 } as const;

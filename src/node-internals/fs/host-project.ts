@@ -1,4 +1,5 @@
 import { readdirSync, readFileSync, readlinkSync, statSync } from 'node:fs';
+import { basename } from 'node:path';
 
 import { recordInput } from '../../sim/guard/host-inputs.ts';
 import { AmbientGuard } from '../../sim/guard/guard.ts';
@@ -16,6 +17,8 @@ export function createHostProject(folders: readonly string[]): ProjectFiles {
       runUnguarded(() =>
         readdirSync(folder, { withFileTypes: true })
           .filter((entry) => entry.isFile() || entry.isDirectory() || entry.isSymbolicLink())
+          // Build caches, including splitbrain's own, come and go and must not change a run.
+          .filter(({ name }) => name !== '.cache' || basename(folder) !== 'node_modules')
           .map((entry) => ({
             name: entry.name,
             kind: entry.isFile() ? 'file' : entry.isDirectory() ? 'folder' : 'link',

@@ -8,6 +8,7 @@ import { SimulatedTcp } from '../../sim/tcp/simulated-tcp.ts';
 import { createHostProject } from '../../node-internals/fs/host-project.ts';
 import { CallSiteTracker } from './call-site-tracker.ts';
 import { PortableStacks } from './portable-stacks.ts';
+import { listProjectFolders } from './project-folders.ts';
 import { SharedRealm } from './shared-realm.ts';
 import type { ProcessPool } from './process-pool.ts';
 
@@ -48,7 +49,9 @@ export function getMachines(env: NodeEnv): Machines {
     throw new Error('services require a simulation with `disks: new DiskArray(...)`');
   const created = {
     tcp: new SimulatedTcp(simulation),
-    files: new SimulatedFiles(simulation, disks, { project: createHostProject([process.cwd()]) }),
+    files: new SimulatedFiles(simulation, disks, {
+      project: createHostProject(listProjectFolders(process.cwd())),
+    }),
     pool: pools.get(simulation) ?? null,
     callSites: simulation.trace.level === 'full' ? new CallSiteTracker() : null,
   };

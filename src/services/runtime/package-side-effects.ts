@@ -1,6 +1,6 @@
 import type { ProcessRng } from './globals/random.ts';
 import type { PackageLoads } from './modules/loader-interfaces.ts';
-import { isInstalled } from './modules/resolver.ts';
+import { isInstalled } from './modules/typescript/source-files.ts';
 
 /** Matches the root of a package, such as `/app/node_modules/@scope/name/`. */
 const PACKAGE_ROOT = /^.*[\\/]node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+[\\/]/;

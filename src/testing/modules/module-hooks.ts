@@ -1,14 +1,17 @@
-import { existsSync, statSync } from 'node:fs';
-import type { LoadHook, ModuleFormat, ResolveHook } from 'node:module';
+import { isBuiltin, type LoadHook, type ModuleFormat, type ResolveHook } from 'node:module';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { MessagePort } from 'node:worker_threads';
 
 import { transform } from 'sucrase';
 
+import {
+  DISK,
+  findSourceFile,
+  isInstalled,
+} from '../../services/runtime/modules/typescript/source-files.ts';
+import { Transpiler } from '../../services/runtime/modules/typescript/transpiler.ts';
 import { readTextFile } from '../../util/text/decode-text.ts';
 
-/** The suffixes to try for an import without an extension, such as `import './queue'`. */
-const SUFFIXES = ['.ts', '.tsx', '.mts', '.cts', '.js', '.mjs', '.cjs', '/index.ts', '/index.js'];
 const TYPED = /\.([cm]?)tsx?$/;
 const MODULE_SYNTAX = /^\s*(?:import\s*(?:[\w*{'"]|type\s)|export\s*[\w*{])/m;
 
@@ -42,6 +45,10 @@ let entryUrls: Readonly<Record<string, string>> = {};
 
 let loadedUrls: MessagePort | null = null;
 
+const transpiler = new Transpiler(DISK, (path) =>
+  loadedUrls?.postMessage(pathToFileURL(path).href),
+);
+
 export function initialize(data: {
   readonly entries: Readonly<Record<string, string>>;
   readonly loadedUrls: MessagePort;
@@ -62,17 +69,22 @@ export const resolve: ResolveHook = (specifier, context, next) => {
     url.search = `?${STUB_PARAMETER}=${specifier}`;
     return { url: url.href, format: 'module', shortCircuit: true };
   }
-  if (!/^(?:\.{1,2}\/|file:|\/)/.test(specifier) || parentURL.includes('/node_modules/'))
-    return next(specifier, context);
+  if (parentURL.includes('/node_modules/')) return next(specifier, context);
+  if (!/^(?:\.{1,2}(?:\/|$)|file:|\/)/.test(specifier))
+    return next(resolveAlias(specifier, parentURL) ?? specifier, context);
   const wanted = new URL(specifier, parentURL === '' ? undefined : parentURL);
-  const found = findSourceFile(fileURLToPath(wanted));
+  const found = findSourceFile(DISK, fileURLToPath(wanted));
   return next(found === null ? specifier : pathToFileURL(found).href + wanted.search, context);
 };
 
-/**
- * Strips the types from a TypeScript file, even in `node_modules`. Line numbers are preserved for
- * stack traces.
- */
+function resolveAlias(specifier: string, parentUrl: string): string | null {
+  if (!parentUrl.startsWith('file:') || isBuiltin(specifier)) return null;
+  const config = transpiler.configs.find(fileURLToPath(parentUrl));
+  const found = config === null ? null : transpiler.resolveAlias(specifier, config);
+  return found === null || isInstalled(found) ? null : pathToFileURL(found).href;
+}
+
+/** Transpiles a TypeScript file, even in `node_modules`. */
 export const load: LoadHook = async (url, context, next) => {
   const runner = new URL(url).searchParams.get(STUB_PARAMETER);
   if (runner !== null)
@@ -90,13 +102,10 @@ export const load: LoadHook = async (url, context, next) => {
   const source = readTextFile(file);
   const format: ModuleFormat =
     typed[1] === 'm' || (typed[1] !== 'c' && MODULE_SYNTAX.test(source)) ? 'module' : 'commonjs';
-  const { code } = transform(source, {
-    transforms: format === 'module' ? ['typescript', 'jsx'] : ['typescript', 'jsx', 'imports'],
-    disableESTransforms: true,
-    production: true,
-    filePath: file,
-  });
-  return { format, source: code, shortCircuit: true };
+  const { code } = transpiler.transpile(file, source);
+  if (format === 'module') return { format, source: code, shortCircuit: true };
+  const required = transform(code, { transforms: ['imports'], disableESTransforms: true });
+  return { format, source: required.code, shortCircuit: true };
 };
 
 /**
@@ -110,12 +119,4 @@ function createRunnerStub(runner: string): string {
     'export { group as describe, group as suite };',
     RUNNERS[runner],
   ].join('\n');
-}
-
-function findSourceFile(path: string): string | null {
-  const isFile = (candidate: string): boolean =>
-    existsSync(candidate) && statSync(candidate).isFile();
-  if (isFile(path)) return path;
-  const typescriptPath = path.replace(/\.([cm]?)js(x?)$/, '.$1ts$2');
-  return [typescriptPath, ...SUFFIXES.map((ending) => path + ending)].find(isFile) ?? null;
 }

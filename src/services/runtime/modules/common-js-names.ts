@@ -3,6 +3,7 @@ import { initSync, parse } from 'cjs-module-lexer';
 import { ContentCache } from './content-cache.ts';
 import type { ModuleFiles } from './module-files.ts';
 import type { SourceUnit } from './source-unit.ts';
+import { isTypeScript } from './typescript/source-files.ts';
 
 interface Lexed {
   readonly exports: readonly string[];
@@ -48,7 +49,7 @@ function lexExports(
 ): Lexed {
   const text = files.read(path);
   return lexed.get(path, text, () => {
-    const syntax = /\.[cm]?tsx?$/.test(path) ? getUnit(path).syntax : null;
+    const syntax = isTypeScript(path) ? getUnit(path).syntax : null;
     if (syntax !== null)
       return {
         exports: ['__esModule', ...syntax.exports, ...syntax.forwarded.map(({ name }) => name)],
@@ -57,7 +58,7 @@ function lexExports(
     if (!isReady) initSync();
     isReady = true;
     try {
-      return parse(text);
+      return parse(isTypeScript(path) ? files.typescript.transpile(path, text).code : text);
     } catch {
       return { exports: [], reexports: [] };
     }

@@ -9,7 +9,7 @@ import type {
   EsModuleSide,
   PackageLoads,
 } from './loader-interfaces.ts';
-import { getNotFoundHint, moduleError } from './module-error.ts';
+import { moduleError } from './module-error.ts';
 import type { ModuleFiles } from './module-files.ts';
 import type { SetGlobal, SourceUnit } from './source-unit.ts';
 import { builtinName, type Resolver } from './resolver.ts';
@@ -150,7 +150,7 @@ export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
       const stack =
         requireStack.length === 0 ? '' : `\nRequire stack:\n- ${requireStack.join('\n- ')}`;
       const error = new Error(
-        `Cannot find module '${request}'${stack}\n${getNotFoundHint(request)}`,
+        `Cannot find module '${request}'${stack}\n${files.typescript.getNotFoundHint(request, resolve(from))}`,
       );
       throw Object.assign(error, { code: 'MODULE_NOT_FOUND', requireStack });
     }

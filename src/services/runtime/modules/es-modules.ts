@@ -8,9 +8,10 @@ import type { CommonJsSide, EsModuleSide } from './loader-interfaces.ts';
 import { moduleError, syntaxErrorAt } from './module-error.ts';
 import type { ModuleFiles } from './module-files.ts';
 import { type ModuleRecord, ValueRecord } from './module-record.ts';
-import { type Resolver, isTypeScript } from './resolver.ts';
+import type { Resolver } from './resolver.ts';
 import { type BodyFunction, SourceRecord } from './source-record.ts';
 import type { SetGlobal, SourceUnit } from './source-unit.ts';
+import { isTypeScript } from './typescript/source-files.ts';
 
 export interface EsModuleDeps {
   readonly files: ModuleFiles;
@@ -264,8 +265,14 @@ function checkImports({ syntax, requested, url }: SourceRecord): void {
         : `contains conflicting star exports for name '${name}'`;
     throw syntaxErrorAt(`The requested module '${specifier}' ${problem}`, url, '', line, 0);
   };
-  for (const { request, name, line } of syntax.imports) check(request, name, line);
-  for (const { request, imported } of syntax.forwarded) check(request, imported, 1);
+  // A TypeScript file may re-export a type, which the file alone cannot tell from a value.
+  const mayBeType = (request: number, name: string): boolean =>
+    isTypeScript(url) &&
+    syntax.forwarded.some((each) => each.request === request && each.imported === name);
+  for (const { request, name, line } of syntax.imports)
+    if (!mayBeType(request, name)) check(request, name, line);
+  for (const { request, imported } of syntax.forwarded)
+    if (!mayBeType(request, imported)) check(request, imported, 1);
 }
 
 /** Returns true if the module or any of its imports uses top-level await. */

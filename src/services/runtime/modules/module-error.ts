@@ -1,3 +1,5 @@
+import { relative } from 'node:path';
+
 /** Creates an error in the format of the Node.js loader, with the `code` that packages check. */
 export function moduleError(
   code: string,
@@ -26,13 +28,6 @@ export function getPackageName(specifier: string): string {
     .join('/');
 }
 
-/** Returns a hint for a module that was not found. */
-export function getNotFoundHint(specifier: string): string {
-  if (/^(?:\.{0,2}\/|\.{1,2}$|file:)/.test(specifier)) return 'Check the path and its spelling.';
-  if (specifier.startsWith('#')) return 'Check "imports" in package.json.';
-  return `Is it installed? 'npm install ${getPackageName(specifier)}' adds it to the project.`;
-}
-
 /**
  * Creates a syntax error that shows its location as Node.js does: file and line number, source
  * line, and a caret.
@@ -48,4 +43,26 @@ export function syntaxErrorAt(
   const shown = text.split('\n', line)[line - 1] ?? '';
   error.stack = `${file}:${line}\n${shown}\n${' '.repeat(column)}^\n\n${error.stack ?? ''}`;
   return error;
+}
+
+/** An error at a position in a file. Lines count from 1 and columns from 0. */
+export interface SourceProblem {
+  readonly line: number;
+  readonly column: number;
+  readonly problem: string;
+}
+
+/** Creates a syntax error whose message alone has the file, the line and the fix. */
+export function sourceError(
+  file: string,
+  text: string,
+  { line, column, problem }: SourceProblem,
+  fix: string,
+): SyntaxError {
+  const message = `${formatPath(file)}:${line}: ${problem.replace(/\.$/, '')}. ${fix}`;
+  return syntaxErrorAt(message, file, text, line, column);
+}
+
+export function formatPath(file: string): string {
+  return relative(process.cwd(), file).replaceAll('\\', '/');
 }

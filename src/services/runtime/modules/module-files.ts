@@ -1,16 +1,12 @@
-import { readFileSync, realpathSync, statSync } from 'node:fs';
-
 import { recordInput } from '../../../sim/guard/host-inputs.ts';
+import { HostTypeScript } from './host-typescript.ts';
+import { DISK, type SourceFiles } from './typescript/source-files.ts';
 
-/** The file system that module sources are read from. All paths are absolute. */
-export interface ModuleFiles {
-  /** Returns the type of the entry, following symlinks, or null if it does not exist. */
-  kind(path: string): 'file' | 'folder' | null;
-  /** Reads a file as UTF-8. Throws the same errors as `readFileSync`. */
-  read(path: string): string;
-  realPath(path: string): string;
+/** The file system that module sources are read from. */
+export interface ModuleFiles extends SourceFiles {
   /** Cache of resolved specifiers. Undefined if the set of files can change. */
   readonly found: Map<string, string | null> | undefined;
+  readonly typescript: HostTypeScript;
 }
 
 /**
@@ -22,13 +18,13 @@ export class HostFiles implements ModuleFiles {
   readonly #texts = new Map<string, string>();
   readonly #realPaths = new Map<string, string>();
   readonly found = new Map<string, string | null>();
+  readonly typescript: HostTypeScript = new HostTypeScript(this);
 
   kind(path: string): 'file' | 'folder' | null {
     let kind = this.#kinds.get(path);
     if (kind === undefined) {
       recordInput('type', path);
-      const stat = statSync(path, { throwIfNoEntry: false });
-      kind = stat === undefined ? null : stat.isDirectory() ? 'folder' : 'file';
+      kind = DISK.kind(path);
       this.#kinds.set(path, kind);
     }
     return kind;
@@ -38,7 +34,7 @@ export class HostFiles implements ModuleFiles {
     let text = this.#texts.get(path);
     if (text === undefined) {
       recordInput('content', path);
-      text = readFileSync(path, 'utf8');
+      text = DISK.read(path);
       this.#texts.set(path, text);
     }
     return text;
@@ -47,7 +43,7 @@ export class HostFiles implements ModuleFiles {
   realPath(path: string): string {
     let real = this.#realPaths.get(path);
     if (real === undefined) {
-      real = realpathSync(path);
+      real = DISK.realPath(path);
       // A symlink may later be retargeted while its old target stays unchanged.
       if (real !== path) recordInput('content', path);
       this.#realPaths.set(path, real);

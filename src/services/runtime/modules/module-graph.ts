@@ -6,10 +6,11 @@ import { dirname, resolve } from 'node:path';
 import { type CommonJs, createCommonJsLoader } from './common-js.ts';
 import { EsModules } from './es-modules.ts';
 import type { AddOnLoader, PackageLoads } from './loader-interfaces.ts';
-import { getNotFoundHint, moduleError } from './module-error.ts';
+import { moduleError } from './module-error.ts';
 import { HostFiles, type ModuleFiles } from './module-files.ts';
 import { Resolver } from './resolver.ts';
 import { Compiler, type SetGlobal, type SourceUnit, getSourceFormat } from './source-unit.ts';
+import { isTypeScript } from './typescript/source-files.ts';
 
 /** The environment that a process provides to its modules. */
 export interface ModuleEnvironment {
@@ -179,7 +180,7 @@ export class ModuleGraph {
         : ` The directory ${folder} does not exist either.`;
     throw moduleError(
       'MODULE_NOT_FOUND',
-      `Cannot find module '${path}': the entry file does not exist.${where} ${getNotFoundHint(path)}`,
+      `Cannot find module '${path}': the entry file does not exist.${where} Check the path and its spelling.`,
       Error,
       { requireStack: [] },
     );
@@ -191,6 +192,7 @@ export class ModuleGraph {
 
   #compile(path: string, text: string): SourceUnit {
     const format = getSourceFormat(path, this.#resolver.packages.findScope(dirname(path)));
-    return this.#compiler.compile(path, text, format);
+    const code = isTypeScript(path) ? this.#files.typescript.transpile(path, text).code : text;
+    return this.#compiler.compile(path, code, format);
   }
 }

@@ -1,13 +1,20 @@
 // The import-meta-resolve package is not used because it reads the real file system, and this
 // resolver must read `ModuleFiles`.
 import { builtinModules } from 'node:module';
-import { basename, dirname, isAbsolute, join, resolve, sep } from 'node:path';
+import { dirname, isAbsolute, join, resolve, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 
-import { getNotFoundHint, moduleError, getPackageName } from './module-error.ts';
+import { moduleError, getPackageName } from './module-error.ts';
 import type { ModuleFiles } from './module-files.ts';
 import { Packages, type PackageJson } from './package-json.ts';
 import { resolveExports, resolveImports } from './package-targets.ts';
+import {
+  findSourceFile,
+  getPackageRoot,
+  isInstalled,
+  isTypeScript,
+  listPackageFolders,
+} from './typescript/source-files.ts';
 
 const REQUIRE_CONDITIONS: ReadonlySet<string> = new Set([
   'require',
@@ -22,7 +29,6 @@ const IMPORT_CONDITIONS: ReadonlySet<string> = new Set([
   'node-addons',
 ]);
 
-const TYPESCRIPT_FILE = /\.[cm]?tsx?$/;
 /**
  * Extensions that TypeScript files may omit from a specifier, in addition to those that Node.js
  * tries.
@@ -37,14 +43,6 @@ export function builtinName(specifier: string): string | null {
   if (specifier.startsWith('node:')) return specifier.slice(5);
   return builtins.has(specifier) ? specifier : null;
 }
-
-/**
- * Returns true for paths under `node_modules`, where only Node's resolution rules apply and not
- * TypeScript's.
- */
-export const isInstalled = (path: string): boolean =>
-  path.includes(`${sep}node_modules${sep}`) || path.endsWith(`${sep}node_modules`);
-export const isTypeScript = (path: string): boolean => TYPESCRIPT_FILE.test(path);
 
 /** Resolves specifiers to files, by the rules of `require` or `import`. */
 export class Resolver {
@@ -70,8 +68,13 @@ export class Resolver {
           'ERR_UNSUPPORTED_ESM_URL_SCHEME',
           `Only URLs with a scheme in: file, data, and node are supported by the default ESM loader. Received protocol '${specifier.slice(0, specifier.indexOf(':') + 1)}'`,
         );
-      const path = this.#resolveBare(specifier, from, IMPORT_CONDITIONS, (entry) =>
-        this.#resolveDirectory(entry, ['.js', '.json', '.node']),
+      const path = this.#resolveAliasOr(specifier, from, () =>
+        this.#resolveBare(specifier, from, IMPORT_CONDITIONS, (entry) =>
+          this.#resolveDirectory(
+            entry,
+            this.#addSourceExtensions(entry, ['.js', '.json', '.node']),
+          ),
+        ),
       );
       if (path === null) throw this.#notFound(specifier, from, 'package');
       return builtinName(path) === null
@@ -115,36 +118,64 @@ export class Resolver {
     lookIn: readonly string[],
     extensions: readonly string[],
   ): string | null {
-    const suffixes =
-      isTypeScript(from) && !isInstalled(from)
-        ? [...extensions, ...TYPESCRIPT_EXTENSIONS]
-        : extensions;
+    const suffixes = this.#files.typescript.appliesTo(from)
+      ? [...extensions, ...TYPESCRIPT_EXTENSIONS]
+      : extensions;
     if (RELATIVE.test(specifier) || isAbsolute(specifier)) {
       const path = resolve(dirname(from), specifier);
       const found = this.#fileOrFolder(path, suffixes, /(?:^|[\\/])\.{0,2}$/.test(specifier));
       return found === null ? this.#findTypeScriptSource(path, from) : this.#files.realPath(found);
     }
-    const found = this.#resolveBare(
-      specifier,
-      from,
-      REQUIRE_CONDITIONS,
-      (entry) => this.#fileOrFolder(entry, extensions, false),
-      lookIn,
+    const findEntry = (entry: string): string | null =>
+      this.#fileOrFolder(entry, this.#addSourceExtensions(entry, extensions), false) ??
+      this.#findTypeScriptSource(entry, from);
+    const found = this.#resolveAliasOr(specifier, from, () =>
+      this.#resolveBare(specifier, from, REQUIRE_CONDITIONS, findEntry, lookIn),
     );
     if (found === null || builtinName(found) !== null) return found;
     if (this.#files.kind(found) === 'file') return this.#files.realPath(found);
     const sourcePath = this.#findTypeScriptSource(found, found);
     if (sourcePath !== null) return sourcePath;
-    throw moduleError('MODULE_NOT_FOUND', `Cannot find module '${found}'`, Error, { path: found });
+    const hint = isInstalled(this.#followLink(found))
+      ? ''
+      : `\n${this.#files.typescript.getNotFoundHint(found, from)}`;
+    throw moduleError('MODULE_NOT_FOUND', `Cannot find module '${found}'${hint}`, Error, {
+      path: found,
+    });
+  }
+
+  /**
+   * As in TypeScript, an alias wins over a package of the same name. An alias that leads into
+   * `node_modules` does not, because it would bypass the package's "exports".
+   */
+  #resolveAliasOr(
+    specifier: string,
+    from: string,
+    resolvePackage: () => string | null,
+  ): string | null {
+    const { typescript } = this.#files;
+    const alias = typescript.resolveAlias(specifier, from);
+    if (alias !== null && !isInstalled(alias)) return alias;
+    return resolvePackage() ?? typescript.resolveInheritedAlias(specifier, from);
+  }
+
+  /** Replaces the link to a package in a path with its target. The rest need not exist. */
+  #followLink(path: string): string {
+    const root = getPackageRoot(path);
+    if (root === null || this.#files.kind(root) !== 'folder') return path;
+    return this.#files.realPath(root) + path.slice(root.length);
+  }
+
+  /** A linked workspace package may consist of TypeScript files only. */
+  #addSourceExtensions(path: string, extensions: readonly string[]): readonly string[] {
+    return isInstalled(this.#followLink(path))
+      ? extensions
+      : [...extensions, ...TYPESCRIPT_EXTENSIONS];
   }
 
   /** Returns the `node_modules` directories to search from this directory, nearest first. */
   packageFolders(from: string): string[] {
-    const folders: string[] = [];
-    for (let folder = resolve(from); ; folder = dirname(folder)) {
-      if (basename(folder) !== 'node_modules') folders.push(join(folder, 'node_modules'));
-      if (dirname(folder) === folder) return folders;
-    }
+    return listPackageFolders(resolve(from));
   }
 
   /**
@@ -216,7 +247,7 @@ export class Resolver {
 
   /** Resolves `./queue.js` to `./queue.ts`, because TypeScript imports name the output file. */
   #findTypeScriptSource(path: string, from: string): string | null {
-    if (isInstalled(path) || isInstalled(from)) return null;
+    if (isInstalled(this.#followLink(path)) || isInstalled(this.#followLink(from))) return null;
     const sourcePath = path.replace(/\.([cm]?)js(x?)$/, '.$1ts$2');
     const candidates = sourcePath === path ? [] : [sourcePath, sourcePath.replace(/\.ts$/, '.tsx')];
     const found = candidates.find((candidate) => this.#files.kind(candidate) === 'file');
@@ -231,7 +262,9 @@ export class Resolver {
         (isInstalled(from)
           ? null
           : this.#fileOrFolder(path, ['.js', '.json', ...TYPESCRIPT_EXTENSIONS], false));
-    found ??= isInstalled(path) ? null : this.#findTypeScriptSource(path, path);
+    found ??= this.#findTypeScriptSource(path, path);
+    if (found === null && this.#files.typescript.appliesTo(from))
+      found = findSourceFile(this.#files, path);
     if (found !== null) return pathToFileURL(this.#files.realPath(found)).href + query;
     if (this.#files.kind(path) === 'folder')
       throw moduleError(
@@ -247,7 +280,7 @@ export class Resolver {
     const shown = text === 'package' ? getPackageName(name) : name;
     return moduleError(
       'ERR_MODULE_NOT_FOUND',
-      `Cannot find ${text} '${shown}' imported from ${from}\n${getNotFoundHint(name)}`,
+      `Cannot find ${text} '${shown}' imported from ${from}\n${this.#files.typescript.getNotFoundHint(name, from)}`,
       Error,
       text === 'module' ? { url: pathToFileURL(name).href } : {},
     );

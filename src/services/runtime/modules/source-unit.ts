@@ -1,10 +1,7 @@
 import { Script, compileFunction } from 'node:vm';
 import { pathToFileURL } from 'node:url';
 
-import { transform } from 'sucrase';
-
 import { ContentCache } from './content-cache.ts';
-import { syntaxErrorAt } from './module-error.ts';
 import type { PackageJson } from './package-json.ts';
 import { BodyRewriter } from './syntax/rewrite-body.ts';
 import { Edits } from './syntax/edits.ts';
@@ -15,6 +12,7 @@ import {
   parseProgram,
   rewriteEsModule,
 } from './syntax/es-module.ts';
+import { isTypeScript } from './typescript/source-files.ts';
 
 /**
  * The module format, from the file extension or `package.json`. `detect` infers it from the syntax.
@@ -73,10 +71,11 @@ export class Compiler {
     return compiler;
   }
 
+  /** The text of a TypeScript file must already be transpiled. */
   compile(path: string, text: string, format: SourceFormat): SourceUnit {
     return this.#units.get(`${format} ${path}`, text, () => {
       const source = text.replace(/^\uFEFF/, '');
-      if (/\.[cm]?tsx?$/.test(path)) return this.#typed(path, stripTypes(path, source), format);
+      if (isTypeScript(path)) return this.#typed(path, source, format);
       if (format === 'module') return this.#module(path, rewriteEsModule(source, path), 'module');
       try {
         return this.#commonJs(path, source);
@@ -92,14 +91,12 @@ export class Compiler {
   }
 
   #typed(path: string, source: string, format: SourceFormat): SourceUnit {
-    const syntax =
-      format === 'module' || MODULE_SYNTAX.test(source) ? rewriteEsModule(source, path) : null;
-    if (syntax === null || (format !== 'module' && !isModuleSyntax(syntax)))
-      return this.#commonJs(path, source);
-    const isModule =
-      format === 'module' ||
-      (format === 'detect' && (syntax.hasTopLevelAwait || syntax.usesImportMeta));
-    return this.#module(path, syntax, isModule ? 'module' : 'typed');
+    if (format === 'module') return this.#module(path, rewriteEsModule(source, path), 'module');
+    const syntax = MODULE_SYNTAX.test(source) ? rewriteEsModule(source, path, true) : null;
+    if (syntax === null || !isModuleSyntax(syntax)) return this.#commonJs(path, source);
+    return syntax.hasTopLevelAwait || (format === 'detect' && syntax.usesImportMeta)
+      ? this.#module(path, rewriteEsModule(source, path), 'module')
+      : this.#module(path, syntax, 'typed');
   }
 
   #module(path: string, syntax: EsModuleSyntax, format: 'module' | 'typed'): SourceUnit {
@@ -178,20 +175,5 @@ function tryParseEsModule(source: string, path: string): EsModuleSyntax | null {
     return isModuleSyntax(syntax) ? syntax : null;
   } catch {
     return null;
-  }
-}
-
-function stripTypes(path: string, source: string): string {
-  try {
-    return transform(source, {
-      transforms: path.endsWith('x') ? ['typescript', 'jsx'] : ['typescript'],
-      disableESTransforms: true,
-      production: true,
-    }).code;
-  } catch (error) {
-    const location = /^(.*) \((\d+):(\d+)\)$/s.exec((error as Error).message);
-    if (location === null) throw error;
-    const [, message, line, column] = location;
-    throw syntaxErrorAt(message!, path, source, Number(line), Number(column) - 1);
   }
 }

@@ -14,8 +14,13 @@ export function linkTypeScriptModule(
   module: CommonJsModule,
   require: (specifier: string) => unknown,
 ): void {
-  const loaded: unknown[] = [];
-  const views = syntax.requests.map((_, index) => createImportView(() => loaded[index]));
+  const loaded = new Map<number, unknown>();
+  // SWC hoists imports, so a file may also use one before its declaration.
+  const load = (index: number): unknown => {
+    if (!loaded.has(index)) loaded.set(index, require(syntax.requests[index]!.specifier));
+    return loaded.get(index);
+  };
+  const views = syntax.requests.map((_, index) => createImportView(() => load(index)));
   const body = (create as (...views: object[]) => Generator<unknown, void>)(...views);
   const exports = module.exports as object;
   Object.defineProperty(exports, '__esModule', { value: true, configurable: true });
@@ -24,17 +29,32 @@ export function linkTypeScriptModule(
     if (!Object.hasOwn(exports, name))
       Object.defineProperty(exports, name, { get, enumerable: true, configurable: true });
   };
-  for (const [name, get] of Object.entries(getters)) defineExport(name, get);
+  for (const [name, get] of Object.entries(getters)) defineExport(name, () => readExport(get));
   for (const { name, request, imported } of syntax.forwarded)
-    defineExport(name, () => (views[request] as Values)[imported]);
-  syntax.requests.forEach(({ specifier }, index) => {
-    const value = require(specifier);
-    loaded[index] = value;
-    if (!syntax.stars.includes(index) || value === null || typeof value !== 'object') return;
-    for (const name of Object.keys(value))
-      if (name !== 'default') defineExport(name, () => (value as Values)[name]);
-  });
-  body.next();
+    defineExport(name, () =>
+      loaded.has(request) ? (views[request] as Values)[imported] : undefined,
+    );
+  const advance = (index: number): IteratorResult<unknown> => {
+    const value = load(index);
+    if (syntax.stars.includes(index) && value !== null && typeof value === 'object')
+      for (const name of Object.keys(value))
+        if (name !== 'default') defineExport(name, () => (value as Values)[name]);
+    return body.next();
+  };
+  for (let step = body.next() as IteratorResult<unknown>; step.done !== true;)
+    step = advance(step.value as number);
+}
+
+/**
+ * In an import cycle, a compiled export is undefined until its declaration has run. Decorator
+ * metadata and NestJS's `forwardRef` rely on that.
+ */
+function readExport(get: () => unknown): unknown {
+  try {
+    return get();
+  } catch {
+    return undefined;
+  }
 }
 
 /**

@@ -13,6 +13,7 @@ const project = new HostFiles();
  * written to its simulated disk.
  */
 export class ProcessSources implements ModuleFiles {
+  readonly typescript: ModuleFiles['typescript'] = project.typescript;
   readonly #context: ProcessContext;
 
   constructor(context: ProcessContext) {

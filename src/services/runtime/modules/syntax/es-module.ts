@@ -8,6 +8,7 @@ import {
   type ImportAttribute,
   type ImportDeclaration,
   type Literal,
+  type Node,
   type Program,
   parse,
 } from 'acorn';
@@ -56,6 +57,8 @@ export interface EsModuleSyntax {
   readonly forwarded: readonly ForwardedExport[];
   /** Indexes into `requests` of the `export * from` declarations. */
   readonly stars: readonly number[];
+  /** True if the file has an `import` or `export` declaration, even an empty one. */
+  readonly hasDeclarations: boolean;
   readonly hasTopLevelAwait: boolean;
   readonly usesImportMeta: boolean;
   /** True for `export default function () {}`, whose `name` must be `default`. */
@@ -65,10 +68,7 @@ export interface EsModuleSyntax {
 
 /** Returns true if the file uses syntax that is valid only in an ES module. */
 export const isModuleSyntax = (syntax: EsModuleSyntax): boolean =>
-  syntax.requests.length + syntax.exports.length + syntax.stars.length > 0 ||
-  syntax.hasTopLevelAwait ||
-  syntax.usesImportMeta ||
-  syntax.forwarded.length > 0;
+  syntax.hasDeclarations || syntax.hasTopLevelAwait || syntax.usesImportMeta;
 
 export function parseProgram(
   source: string,
@@ -105,8 +105,16 @@ export function pickHelperNames(source: string): HelperNames {
   };
 }
 
-export function rewriteEsModule(source: string, file: string): EsModuleSyntax {
-  return new ModuleRewriter(source, file).result();
+/**
+ * With `yieldsRequests`, the generator also yields the index of each request at the place of its
+ * declaration, where a compiler would put a `require`.
+ */
+export function rewriteEsModule(
+  source: string,
+  file: string,
+  yieldsRequests = false,
+): EsModuleSyntax {
+  return new ModuleRewriter(source, file, yieldsRequests).result();
 }
 
 class ModuleRewriter {
@@ -122,9 +130,11 @@ class ModuleRewriter {
   readonly #exports = new Map<string, string>();
   readonly #forwarded: ForwardedExport[] = [];
   readonly #stars: number[] = [];
+  readonly #yieldsRequests: boolean;
   #hasUnnamedDefault = false;
 
-  constructor(source: string, file: string) {
+  constructor(source: string, file: string, yieldsRequests: boolean) {
+    this.#yieldsRequests = yieldsRequests;
     this.#source = source;
     this.#edits = new Edits(source);
     this.#program = parseProgram(source, file, 'module');
@@ -156,7 +166,7 @@ class ModuleRewriter {
         const request = this.#request(node.source, node.attributes);
         if (node.exported == null) this.#stars.push(request);
         else this.#forwarded.push({ name: getName(node.exported), request, imported: '*' });
-        this.#edits.blank(node.start, node.end, ';');
+        this.#removeDeclaration(node, request);
       } else if (node.type === 'ExportDefaultDeclaration') {
         this.#exportDefault(node, () => {
           rewriter.visit(node.declaration);
@@ -186,6 +196,7 @@ class ModuleRewriter {
       exports: localExports,
       forwarded: this.#forwarded,
       stars: this.#stars,
+      hasDeclarations: this.#program.body.some(({ type }) => /^(?:Import|Export)/.test(type)),
       hasTopLevelAwait,
       usesImportMeta,
       hasUnnamedDefault: this.#hasUnnamedDefault,
@@ -228,7 +239,12 @@ class ModuleRewriter {
       this.#origins.set(specifier.local.name, { request, name });
       if (name !== '*') this.#imports.push({ request, name, line });
     }
-    this.#edits.blank(node.start, node.end, ';');
+    this.#removeDeclaration(node, request);
+  }
+
+  #removeDeclaration({ start, end }: Node, request: number): void {
+    if (this.#yieldsRequests && request !== -1) this.#edits.insert(start, `;yield ${request}`);
+    this.#edits.blank(start, end, ';');
   }
 
   #exportNamed(node: ExportNamedDeclaration): void {
@@ -247,7 +263,7 @@ class ModuleRewriter {
       if (request === -1) this.#exports.set(getName(exported), getName(local));
       else this.#forwarded.push({ name: getName(exported), request, imported: getName(local) });
     }
-    this.#edits.blank(node.start, node.end, ';');
+    this.#removeDeclaration(node, request);
   }
 
   #exportDefault(node: ExportDefaultDeclaration, visit: () => void): void {

@@ -1,0 +1,67 @@
+import { dirname } from 'node:path';
+
+import { AmbientGuard } from '../../../sim/guard/guard.ts';
+import { recordInput } from '../../../sim/guard/host-inputs.ts';
+import { getNotFoundHint } from './not-found-hint.ts';
+import { isInstalled, isTypeScript, type SourceFiles } from './typescript/source-files.ts';
+import { type Transpiled, Transpiler } from './typescript/transpiler.ts';
+import type { TsConfig } from './typescript/tsconfig.ts';
+
+/** The TypeScript support of a module graph. It may use the host's disk during a run. */
+export class HostTypeScript {
+  readonly #transpiler: Transpiler;
+
+  constructor(files: SourceFiles) {
+    this.#transpiler = new Transpiler(files, (path) => {
+      recordInput('content', path);
+    });
+  }
+
+  transpile(path: string, text: string): Transpiled {
+    return AmbientGuard.runUnguarded(() => this.#transpiler.transpile(path, text));
+  }
+
+  /** Returns true if TypeScript's resolution rules apply to the imports of this file. */
+  appliesTo(file: string): boolean {
+    if (isInstalled(file)) return false;
+    if (isTypeScript(file)) return true;
+    const config = this.#findConfig(file);
+    const isOutput = config?.outDir != null && file.startsWith(config.outDir);
+    return config?.options['allowJs'] === true && !isOutput;
+  }
+
+  /** Resolves a bare specifier through the config of the importing file. */
+  resolveAlias(specifier: string, from: string): string | null {
+    const config = this.appliesTo(from) ? this.#findConfig(from) : null;
+    if (config === null) return null;
+    return AmbientGuard.runUnguarded(() => this.#transpiler.resolveAlias(specifier, config));
+  }
+
+  /**
+   * Also tries the configs further up, because tsx and SWC apply the one in the working directory
+   * to every file.
+   * @throws SyntaxError if a config that might define the alias is invalid.
+   */
+  resolveInheritedAlias(specifier: string, from: string): string | null {
+    if (!this.appliesTo(from)) return null;
+    return AmbientGuard.runUnguarded(() => {
+      for (let config = this.#findConfig(from); config !== null;) {
+        if (config.error !== null) throw config.error;
+        const found = this.#transpiler.resolveAlias(specifier, config);
+        const above = dirname(dirname(config.path));
+        if (found !== null || above === dirname(config.path)) return found;
+        config = this.#transpiler.configs.findNearest(above);
+      }
+      return null;
+    });
+  }
+
+  getNotFoundHint(specifier: string, from: string): string {
+    const config = this.#findConfig(from);
+    return AmbientGuard.runUnguarded(() => getNotFoundHint(specifier, from, config));
+  }
+
+  #findConfig(file: string): TsConfig | null {
+    return AmbientGuard.runUnguarded(() => this.#transpiler.configs.find(file));
+  }
+}

@@ -1,0 +1,114 @@
+import { spawnSync } from 'node:child_process';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { tmpdir } from 'node:os';
+import { join, parse, relative, resolve } from 'node:path';
+
+import type TypeScript from 'typescript';
+
+import type { Emitted, Output, Project } from './compile-job.ts';
+import { isDeclarationFile } from './source-files.ts';
+
+/**
+ * Imports and exports are left to the module loader. The target is the newest one for which the
+ * compiler still transforms decorators and `using`.
+ */
+const FIXED_OPTIONS = {
+  target: 'es2022',
+  module: 'preserve',
+  moduleResolution: 'bundler',
+  sourceMap: true,
+  // Files that are not compiled import these enums as objects.
+  preserveConstEnums: true,
+  esModuleInterop: true,
+  skipLibCheck: true,
+  types: [],
+};
+
+/** Compiles with the API of TypeScript 6 or earlier. */
+export function emitWithApi(project: Project, sources: ReadonlyMap<string, string>): Emitted {
+  const ts = createRequire(import.meta.url)(project.compiler.folder) as typeof TypeScript;
+  // Before 5.4, only CommonJS output supports `import x = require()`.
+  const older = {
+    module: project.isEsModulePackage ? 'esnext' : 'commonjs',
+    moduleResolution: 'Bundler' in ts.ModuleResolutionKind ? 'bundler' : 'node',
+  };
+  // Decorator metadata depends on imported types. All other output depends on one file only.
+  const isIsolated = !project.options.emitDecoratorMetadata;
+  const { options } = ts.convertCompilerOptionsFromJson(
+    {
+      ...project.options,
+      ...FIXED_OPTIONS,
+      ...('Preserve' in ts.ModuleKind ? {} : older),
+      ...(isIsolated ? { isolatedModules: true, noResolve: true, noLib: true } : {}),
+    },
+    project.folder,
+  );
+  Object.assign(options, { pathsBasePath: project.folder, noCheck: true });
+  const host = ts.createCompilerHost(options);
+  const inputs: string[] = [];
+  host.readFile = (file) => {
+    if (!isIsolated) inputs.push(resolve(file));
+    return sources.get(resolve(file)) ?? ts.sys.readFile(file);
+  };
+  const program = ts.createProgram([...sources.keys()], options, host);
+  const emit = (path: string): Output => {
+    const file = program.getSourceFile(path)!;
+    const [error] = program.getSyntacticDiagnostics(file);
+    if (error !== undefined) {
+      const { line, character } = file.getLineAndCharacterOfPosition(error.start);
+      const problem = ts.flattenDiagnosticMessageText(error.messageText, ' ');
+      return { line: line + 1, column: character, problem };
+    }
+    const output = { code: '', map: '' };
+    program.emit(file, (name, text) => {
+      output[name.endsWith('.map') ? 'map' : 'code'] = text;
+    });
+    return output;
+  };
+  return { outputs: emitEach(sources, emit), inputs };
+}
+
+/** Compiles with the `tsc` command, because TypeScript 7 has no stable API. */
+export function emitWithCommand(project: Project, sources: ReadonlyMap<string, string>): Emitted {
+  const folder = mkdtempSync(join(tmpdir(), 'splitbrain-tsc-'));
+  try {
+    const { root } = parse(project.folder);
+    const outDir = join(folder, 'out');
+    const compilerOptions = {
+      ...project.options,
+      ...FIXED_OPTIONS,
+      noCheck: true,
+      rootDir: root,
+      outDir,
+    };
+    const files = [...sources.keys()];
+    writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions, files }));
+    const { stdout, stderr } = spawnSync(
+      process.execPath,
+      [join(project.compiler.folder, 'bin', 'tsc'), '--listFiles', '--pretty', 'false'],
+      { cwd: folder, encoding: 'utf8', maxBuffer: Infinity },
+    );
+    const errors = [...stdout.matchAll(/^(.+)\((\d+),(\d+)\): error TS\d+: (.*)$/gm)];
+    const emit = (path: string): Output => {
+      const error = errors.find(([, file]) => resolve(folder, file!) === path);
+      if (error !== undefined)
+        return { line: Number(error[2]), column: Number(error[3]) - 1, problem: error[4]! };
+      const file = join(outDir, relative(root, path)).replace(/\.([cm]?)tsx?$/, '.$1js');
+      if (!existsSync(file)) throw new Error(stderr || (errors[0]?.[0] ?? stdout));
+      return { code: readFileSync(file, 'utf8'), map: readFileSync(`${file}.map`, 'utf8') };
+    };
+    const listed = stdout.split(/\r?\n/).filter((line) => line !== '' && existsSync(line));
+    return { outputs: emitEach(sources, emit), inputs: listed.map((file) => resolve(file)) };
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+export function emitEach(
+  sources: ReadonlyMap<string, string>,
+  emit: (path: string, source: string) => Output,
+): Map<string, Output> {
+  const files = [...sources].filter(([path]) => !isDeclarationFile(path));
+  return new Map(files.map(([path, source]) => [path, emit(path, source)]));
+}
