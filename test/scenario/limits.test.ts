@@ -107,13 +107,13 @@ describe('a program that the service probes for at startup', () => {
 });
 
 test('flags without an effect on behaviour leave a note', async () => {
-  const env = { NODE_OPTIONS: '--max_old_space_size 4096 --enable-source-maps' };
+  const env = { NODE_OPTIONS: '--max_old_space_size 4096 --trace-warnings' };
   const result = await runServices({
     services: { api: { ...service('idle'), env } },
     duration: '1s',
   });
   expect(getOutcome(result.properties)).toBe('passed');
-  expect(summarize(result)).toContain('--max-old-space-size in NODE_OPTIONS, --enable-source-maps');
+  expect(summarize(result)).toContain('--max-old-space-size in NODE_OPTIONS, --trace-warnings');
 });
 
 test("a campaign's limit tallies merge to the same total in any order", () => {

@@ -1,5 +1,4 @@
 import { checkKeys, describeValue, type KeySet } from '../../util/check-keys.ts';
-import { findUnsupportedVariables } from '../checks/services/service-environment.ts';
 import { LIFECYCLE_KEYS } from '../lifecycle/options.ts';
 import type { ClientFile, Service, ServiceOptions } from '../spec/services.ts';
 
@@ -18,6 +17,9 @@ export const SERVICE_OPTION_KEYS: KeySet<ServiceOptions> = {
 };
 const SERVICE_KEYS: KeySet<Service> = {
   entry: true,
+  command: true,
+  cwd: true,
+  envFile: true,
   replicas: true,
   env: true,
   argv: true,
@@ -76,16 +78,13 @@ export function checkSize({ services = {}, clients }: ServiceOptions): void {
 
 function checkService(where: string, service: Service): void {
   checkKeys(where, service, SERVICE_KEYS);
-  const { entry, replicas = 1, env = {}, argv = [] } = service;
-  checkEntry(where, entry);
+  const { entry, command, replicas = 1, argv = [] } = service;
+  if (entry === undefined && command === undefined)
+    throw new TypeError(`${where}: nothing to start: add \`entry\` (a file) or \`command\``);
+  if (entry !== undefined) checkEntry(where, entry);
   checkCount(`${where}.replicas`, replicas, 1);
   if (!Array.isArray(argv))
     throw new TypeError(`${where}.argv: expected an array of strings, got ${describeValue(argv)}`);
-  const [unsupported] = findUnsupportedVariables(env);
-  if (unsupported !== undefined)
-    throw new TypeError(
-      `${where}.env.${unsupported.variable}: ${unsupported.message}. ${unsupported.fix}`,
-    );
 }
 
 function checkEntry(where: string, entry: unknown): void {

@@ -9,9 +9,14 @@ import { compileServiceHosts } from './hosts.ts';
 import { createSimulation, type SimulationModule } from '../spec/define-simulation.ts';
 import { PARSE_OPTIONS, Problems } from '../spec/problems.ts';
 import { listKeysAt } from '../spec/schema-keys.ts';
-import { findUnsupportedVariables } from '../checks/services/service-environment.ts';
+import { readStartOptions, relocateStartOptions } from '../command/file-options.ts';
 import { createServerBuilder, findClientCollision, type Service } from '../spec/services.ts';
-import { serviceSchema, type ServiceEntry, type ServiceFile } from '../spec/service-schema.ts';
+import {
+  serviceSchema,
+  type ProgramEntry,
+  type ServiceEntry,
+  type ServiceFile,
+} from '../spec/service-schema.ts';
 import { isMapping, YamlSource, type Path } from '../spec/yaml-source.ts';
 import { CHECK_ALIASES, SERVER_ALIASES, omitOldNames, toStoredKeys } from '../../util/aliases.ts';
 import { readLifecycleOptions } from '../lifecycle/origin.ts';
@@ -114,15 +119,17 @@ export function relocateServices(
       ? { ...written, entry: relocate(written['entry']) }
       : written;
   const relocateServer = (written: unknown): unknown =>
-    !isMapping(written) || 'entry' in written
-      ? relocateEntry(written)
-      : mapValues(written, (options, name) =>
-          isMapping(options)
-            ? mapValues(options, (value, key) =>
-                isFile(name, key, value) ? relocate(value) : value,
-              )
-            : options,
-        );
+    !isMapping(written)
+      ? written
+      : isProgram(written)
+        ? relocateStartOptions(written, relocate)
+        : mapValues(written, (options, name) =>
+            isMapping(options)
+              ? mapValues(options, (value, key) =>
+                  isFile(name, key, value) ? relocate(value) : value,
+                )
+              : options,
+          );
   const { services, clients } = document;
   return {
     ...document,
@@ -169,14 +176,11 @@ class ServiceReader {
   #service(written: ServiceEntry, path: Path): Service | NodeBuilder {
     if (typeof written === 'string') return createServerBuilder(written, {});
     if (isProgram(written)) {
-      const { entry, replicas, env = {}, argv } = written;
-      for (const { variable, message, fix } of findUnsupportedVariables(env))
-        this.#problems.add([...path, 'env'], message, fix, variable);
-      const texts = Object.entries(env).map(([key, value]) => [key, String(value)] as const);
+      const { entry, replicas } = written;
+      const file = entry === undefined ? undefined : this.file(entry, [...path, 'entry']);
       return {
-        entry: this.file(entry, [...path, 'entry']),
-        env: Object.fromEntries(texts),
-        ...withoutUndefined({ replicas, argv }),
+        ...readStartOptions({ ...written, entry: file }, this.#folder, path, this.#problems),
+        ...withoutUndefined({ replicas }),
         ...readLifecycleOptions(written, path, this.#problems),
       };
     }
@@ -215,6 +219,6 @@ class ServiceReader {
   }
 }
 
-function isProgram(written: object): written is Extract<ServiceEntry, { readonly entry: string }> {
-  return 'entry' in written;
+function isProgram(written: object): written is ProgramEntry {
+  return !Object.keys(written).some((key) => Object.hasOwn(SERVERS, key));
 }

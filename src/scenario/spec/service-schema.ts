@@ -45,7 +45,7 @@ function createOptionSchema(type: OptionType): z.ZodType {
 }
 
 const names = Object.keys(SERVERS);
-const SERVER = `expected { entry: ./server.js }, or a server: ${names.join(', ')}`;
+const SERVER = `expected { entry: ./server.js }, { command: npm start }, or a server: ${names.join(', ')}`;
 const servers = Object.entries(SERVERS).map(([name, { says, options, hasRoutes }]) => {
   const shape = Object.fromEntries(
     Object.entries(options).map(
@@ -62,12 +62,26 @@ const environment = z.record(
   z.string(),
   z.union([z.string(), z.number(), z.boolean()], 'expected text'),
 );
+const COMMAND = 'expected a command, such as npm start, or a list of its words';
 const program = z.strictObject({
-  entry: entry.describe('the Node.js entry file, relative to this file'),
+  entry: entry.describe('the Node.js entry file, relative to this file').optional(),
+  command: z
+    .union([z.string(COMMAND), z.array(z.string(TEXT))], COMMAND)
+    .describe('the command that starts the service, in place of `entry`: npm start')
+    .optional(),
+  cwd: entry
+    .describe(
+      'the directory in which the service starts, relative to this file; default for `command`: that of this file',
+    )
+    .optional(),
   replicas: countUpTo(MAX_SERVERS, 'replicas')
     .describe('number of replicas; those of `api` are api1, api2, ...')
     .optional(),
   env: environment.describe("environment variables; the host's are not inherited").optional(),
+  envFile: z
+    .union([entry, z.array(entry)], ENTRY)
+    .describe('files of environment variables, relative to this file; `env` wins over them')
+    .optional(),
   argv: z.array(z.string(TEXT)).describe('command-line arguments').optional(),
   ...lifecycleShape,
 });
@@ -134,4 +148,5 @@ export const serviceSchema = z
   .describe('A splitbrain scenario with services');
 
 export type ServiceFile = z.infer<typeof serviceSchema>;
+export type ProgramEntry = z.infer<typeof program>;
 export type ServiceEntry = z.infer<typeof service>;

@@ -14,25 +14,19 @@ import { withMembers } from '../compile/node-source.ts';
 import type { NodeBuilder, NodeSource, NodeSources } from '../compile/node-source.ts';
 import type { HandledRequest } from '../checks/services/duplicate-effects.ts';
 import { ServiceActivity, type ServiceSetup } from '../checks/services/service-activity.ts';
-import { listIgnoredSettings } from '../checks/services/service-environment.ts';
+import type { StartOptions } from '../command/resolve-command.ts';
+import { describeOmissions, resolveServiceCommand } from '../command/service-command.ts';
 import type { Kernel, MonitoredNodes } from '../checks/services/service-monitor.ts';
 import type { LifecycleOptions } from '../lifecycle/options.ts';
 import { parseDurationUs } from './units.ts';
 import { UnsupportedFeatureError } from '../run/unsupported-feature-error.ts';
 
 /** An unmodified Node.js program that runs in the simulation. */
-export interface Service extends LifecycleOptions {
-  /**
-   * The entry file: a path relative to the working directory, or a `file:` URL. TypeScript needs no
-   * build.
-   */
-  readonly entry: string | URL;
+export interface Service extends StartOptions, LifecycleOptions {
   /**
    * The number of replicas. Those of `api` are api1, api2, ... By default there is one node, `api`.
    */
   readonly replicas?: number;
-  readonly env?: Readonly<Record<string, string>>;
-  readonly argv?: readonly string[];
 }
 
 /** The argument of a `client` function, for sending requests and recording their results. */
@@ -306,21 +300,14 @@ function resolveEntry(entry: string | URL): string {
   return entry instanceof URL ? fileURLToPath(entry) : resolve(entry);
 }
 
-function createServiceBuilder(
-  name: string,
-  { entry, env = {}, argv = [] }: Service,
-  setup: ServiceSetup,
-): NodeBuilder {
-  const file = resolveEntry(entry);
-  const ignored = listIgnoredSettings(env);
+function createServiceBuilder(name: string, service: Service, setup: ServiceSetup): NodeBuilder {
+  const command = resolveServiceCommand(name, service);
+  const notes = describeOmissions(name, command);
   return (node) => {
     const machines = registerNode(node, 'service', setup);
-    if (ignored.length > 0)
-      machines.tcp.simulation.limits.note({
-        kind: 'ignored-setting',
-        message: `These settings of ${name} have no effect in a simulation: ${ignored.join(', ')}.`,
-      });
-    return runtime!.startServiceProcess(machines, node, { entry: file, env, argv });
+    for (const message of notes)
+      machines.tcp.simulation.limits.note({ kind: 'ignored-setting', message });
+    return runtime!.startCommand(machines, node, command.plan);
   };
 }
 

@@ -11,5 +11,6 @@ export { ProcessPool } from './process-pool.ts';
 export { attachProcessPool, getMachines } from './machines.ts';
 export { getActivity } from './node-activity.ts';
 export { createClientProcess } from './service-client.ts';
+export { startCommand } from './command/command-runner.ts';
 export { startServiceProcess } from './service-process.ts';
 export { createServiceWatchdog } from './watchdog.ts';

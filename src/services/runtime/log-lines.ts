@@ -1,3 +1,23 @@
+import type { NodeEnv } from '../../sim/engine/env.ts';
+import { PRINT } from '../../sim/engine/event-kind.ts';
+import type { NodeHost } from '../../sim/engine/node-host.ts';
+import { Trace } from '../../sim/engine/trace.ts';
+
+/** Adds a line to the node's log and to the trace. */
+export function printLine(host: NodeHost, env: NodeEnv, line: string): void {
+  host.whenThere(() => {
+    env.log(() => line);
+    const { simulation } = host;
+    Trace.recordUnhashed(simulation.trace, {
+      timeUs: simulation.nowUs,
+      kind: PRINT,
+      node: env.id,
+      digest: simulation.digester.ofString(line),
+      payload: line,
+    });
+  });
+}
+
 /** Splits a process's stdout and stderr into lines. */
 export class LogLines {
   readonly #onLine: (line: string) => void;

@@ -10,6 +10,7 @@ const PROBE_DELAY_US = 1_000_000;
 /** A process exit that was not caused by an injected kill or stop. */
 export interface ProcessExitRecord {
   readonly incarnation: number;
+  readonly isAfterRestart: boolean;
   readonly code: number;
   readonly atUs: number;
   readonly event: number;
@@ -106,9 +107,16 @@ export class NodeActivity {
 
   recordExit(code: number): void {
     if (this.#isStopping) return;
-    const { incarnation, nowUs: atUs, simulation } = this.machine.host;
+    const { incarnation, boots, nowUs: atUs, simulation } = this.machine.host;
     const { lastLogLine } = this;
-    this.exits.push({ incarnation, code, atUs, event: simulation.trace.events, lastLogLine });
+    this.exits.push({
+      incarnation,
+      isAfterRestart: boots > 1,
+      code,
+      atUs,
+      event: simulation.trace.events,
+      lastLogLine,
+    });
   }
 
   /**

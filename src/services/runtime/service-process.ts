@@ -1,18 +1,19 @@
+import { join } from 'node:path';
+
 import { reportMissingPartsTo } from '../../node-internals/library/missing-parts.ts';
 import type { NodeEnv, NodeProgram } from '../../sim/engine/env.ts';
-import { PRINT } from '../../sim/engine/event-kind.ts';
 import { AmbientGuard } from '../../sim/guard/guard.ts';
 import { IncarnationEnv } from '../../sim/engine/node-env.ts';
 import { drainMicrotasks } from '../../sim/engine/microtasks.ts';
-import { Trace } from '../../sim/engine/trace.ts';
 import { BuiltIns } from './built-ins/built-ins.ts';
+import { DEFAULT_ENV, type NodeStart } from './command/command-plan.ts';
 import { ProcessRng } from './globals/random.ts';
 import { Clocks } from './globals/clocks.ts';
 import { createNextTick } from './isolation/job-queues.ts';
 import { createModuleFunctions } from './isolation/module-functions.ts';
 import { ProcessIsolation } from './isolation/process-isolation.ts';
 import type { ExceptionCapture } from './process/exception-capture.ts';
-import { LogLines } from './log-lines.ts';
+import { LogLines, printLine } from './log-lines.ts';
 import type { Machines } from './machines.ts';
 import { ModuleGraph } from './modules/module-graph.ts';
 import { getActivity } from './node-activity.ts';
@@ -21,15 +22,15 @@ import { PackageSideEffects } from './package-side-effects.ts';
 import { PortableStacks } from './portable-stacks.ts';
 import { createProcessGlobals } from './globals/process-globals.ts';
 import { ProcessSources } from './process/process-sources.ts';
-import { ProcessLifecycle } from './process/process-lifecycle.ts';
-import { createProcessObject, type ProcessStart } from './process/process-object.ts';
+import { ProcessLifecycle, type Crash } from './process/process-lifecycle.ts';
+import { createProcessObject } from './process/process-object.ts';
 import { SharedRealm } from './shared-realm.ts';
 import { rejectFeature } from './built-ins/unsupported-apis.ts';
 import { checkRuntimeAfterFailure } from './self-test/run-self-test.ts';
 import { ProcessContext } from './process-context.ts';
 
 /** A Node.js program and its start configuration. */
-export interface ServiceStart extends Partial<ProcessStart> {
+export interface ServiceStart extends Partial<NodeStart> {
   /** The script that would be passed to `node`. */
   readonly entry: string;
   /**
@@ -42,8 +43,11 @@ export interface ServiceStart extends Partial<ProcessStart> {
 /** Runs an unmodified Node.js program on a simulated node. */
 export class ServiceProcess implements NodeProgram {
   readonly process: NodeJS.Process;
+  /** Called when the process ends. Returns true if the node stays up to run another process. */
+  onExit: ((code: number, crash: Crash | null) => boolean) | undefined;
   readonly #context: ProcessContext;
   readonly #entry: string;
+  readonly #preloads: NodeStart['preloads'];
   readonly #resetProcess: () => void;
   readonly #capture: ExceptionCapture;
   readonly #builtIns: BuiltIns;
@@ -70,6 +74,7 @@ export class ServiceProcess implements NodeProgram {
     });
     this.#isolation = isolation;
     this.#entry = entry;
+    this.#preloads = start.preloads ?? { require: [], import: [] };
     this.#main = main;
     this.#lines = new LogLines((line) => {
       if (!context.hasEnded) getActivity(context.tcp).recordLogLine(line);
@@ -84,7 +89,7 @@ export class ServiceProcess implements NodeProgram {
     } = createProcessObject(
       {
         argv: ['/usr/local/bin/node', entry, ...(start.argv ?? [])],
-        env: { NODE_ENV: 'production', TZ: 'UTC', HOME: '/root', PATH: '/usr/bin', ...start.env },
+        env: { ...DEFAULT_ENV, ...start.env },
         cwd: start.cwd ?? process.cwd(),
       },
       {
@@ -166,6 +171,7 @@ export class ServiceProcess implements NodeProgram {
   reuse(machines: Machines, env: NodeEnv, main: ServiceStart['main']): this {
     this.#context.moveTo(machines, env);
     this.#main = main;
+    this.onExit = undefined;
     this.#resetProcess();
     this.#graph.unloadUserModules();
     this.#packages.start();
@@ -188,12 +194,15 @@ export class ServiceProcess implements NodeProgram {
       later: (name, callback) => {
         loop.scheduleCallback(name, callback);
       },
-      onEnd: () => {
+      onEnd: (crash) => {
         this.#lines.end();
         // Exit codes above 128 indicate signals.
         const code = lifecycle.exitCode ?? 0;
         if (code > 0 && code <= 128) checkRuntimeAfterFailure(host);
+        if (crash !== null) PortableStacks.restore(crash.error);
+        if (this.onExit?.(lifecycle.exitCode ?? 1, crash) === true) return true;
         activity.recordExit(lifecycle.exitCode ?? 1);
+        return false;
       },
     });
     this.#lifecycle = lifecycle;
@@ -204,9 +213,7 @@ export class ServiceProcess implements NodeProgram {
     host.onUncaught = (error, origin, promise) => {
       this.#explain(error);
       this.#isolation.explainCrash(error);
-      const isHandled = lifecycle.handleUncaught(error, origin, promise);
-      if (!isHandled) PortableStacks.restore(error);
-      return isHandled;
+      return lifecycle.handleUncaught(error, origin, promise);
     };
     host.onQuiet = () => {
       lifecycle.exitIfIdle();
@@ -230,18 +237,7 @@ export class ServiceProcess implements NodeProgram {
   }
 
   #print(line: string): void {
-    const { host, env } = this.#context;
-    host.whenThere(() => {
-      env.log(() => line);
-      const { simulation } = host;
-      Trace.recordUnhashed(simulation.trace, {
-        timeUs: simulation.nowUs,
-        kind: PRINT,
-        node: env.id,
-        digest: simulation.digester.ofString(line),
-        payload: line,
-      });
-    });
+    printLine(this.#context.host, this.#context.env, line);
   }
 
   onStart(): void {
@@ -253,9 +249,17 @@ export class ServiceProcess implements NodeProgram {
             (file) => this.#graph.start(file),
           ),
         );
-      else if (this.#graph.isEsModule(this.#entry)) void this.#load();
-      else this.#graph.start(this.#entry);
+      else this.#startScript();
     });
+  }
+
+  #startScript(): void {
+    // Preloads are resolved from the working directory.
+    const from = join(this.process.cwd(), 'noop.js');
+    for (const specifier of this.#preloads.require) this.#graph.require(specifier, from);
+    if (this.#preloads.import.length > 0 || this.#graph.isEsModule(this.#entry))
+      void this.#load(from);
+    else this.#graph.start(this.#entry);
   }
 
   async #awaitMain(running: unknown): Promise<void> {
@@ -266,10 +270,11 @@ export class ServiceProcess implements NodeProgram {
     }
   }
 
-  async #load(): Promise<void> {
+  async #load(from: string): Promise<void> {
     this.#lifecycle.isLoading = true;
     await Promise.resolve();
     try {
+      for (const specifier of this.#preloads.import) await this.#graph.import(specifier, from);
       await this.#graph.start(this.#entry);
       this.#lifecycle.isLoading = false;
     } catch (error) {

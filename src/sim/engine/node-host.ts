@@ -56,8 +56,10 @@ export class NodeHost {
   readonly name: string;
   readonly clock: NodeClock;
   status: NodeStatus = 'down';
-  /** The number of times that the node has booted. */
+  /** The number of processes that the node has run. Events for an earlier one are dropped. */
   incarnation = 0;
+  /** The number of times that the node has booted. It is lower after {@link replaceProcess}. */
+  boots = 0;
   /** The running program, or null while the node is down. */
   program: NodeProgram | null = null;
   env: IncarnationEnv | null = null;
@@ -96,6 +98,7 @@ export class NodeHost {
   asyncTasks: AsyncTasks;
   readonly #factory: NodeFactory;
   #calls = 0;
+  #hasReplacedProcess = false;
   #pausedAtUs = 0;
   #backlog: BacklogEvent[] = [];
   /** Whether a SIGTERM arrived while the process was paused or busy. */
@@ -193,21 +196,39 @@ export class NodeHost {
   boot(): void {
     if (!this.canBoot()) return;
     this.status = 'up';
-    this.incarnation += 1;
+    this.boots += 1;
+    this.#hasReplacedProcess = false;
     this.onUncaught = undefined;
     this.ownGlobals = undefined;
+    try {
+      this.program = this.#factory(this.#beginIncarnation());
+      this.#trackIfAsync('onStart', this.program.onStart?.());
+    } catch (error) {
+      this.fail(error);
+    }
+  }
+
+  #beginIncarnation(): IncarnationEnv {
+    this.incarnation += 1;
     this.onQuiet = undefined;
     this.loop = undefined;
     this.timers = new NamedTimers(this);
     this.tasks = new TaskRunner(this);
     this.asyncTasks = new AsyncTasks(this);
-    try {
-      this.env = new IncarnationEnv(this, this.simulation.disks.open(this.id, this.incarnation));
-      this.program = this.#factory(this.env);
-      this.#trackIfAsync('onStart', this.program.onStart?.());
-    } catch (error) {
-      this.fail(error);
-    }
+    this.env = new IncarnationEnv(this, this.simulation.disks.open(this.id, this.incarnation));
+    return this.env;
+  }
+
+  /**
+   * Ends the current process while the node and its program stay up, as when one step of a shell
+   * script ends. The program continues with the new {@link env}.
+   * @internal
+   */
+  replaceProcess(): void {
+    this.#hasReplacedProcess = true;
+    this.#backlog = [];
+    this.buffering = false;
+    this.#beginIncarnation();
   }
 
   /**
@@ -395,7 +416,8 @@ export class NodeHost {
   fail(error: unknown, origin: UncaughtOrigin = 'uncaughtException', promise?: unknown): void {
     if (error instanceof AmbientAccessError) throw error;
     if (error instanceof ProcessExit) {
-      this.crash('exit', error.message);
+      // The exception only unwinds the stack of a process that has already been replaced.
+      if (!this.#hasReplacedProcess) this.crash('exit', error.message);
       return;
     }
     if (this.onUncaught?.(error, origin, promise) === true) return;

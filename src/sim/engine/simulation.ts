@@ -439,7 +439,7 @@ export class Simulation {
     const node = this.queue.node[slot]!;
     const host = this.hosts[node]!;
     if (!host.canBoot()) return;
-    this.record(START, node, -1, host.incarnation + 1, 0, undefined);
+    this.record(START, node, -1, host.boots + 1, 0, undefined);
     host.boot();
   }
 

@@ -110,10 +110,7 @@ describe('an option that would be ignored is rejected by name', () => {
       'bugs.lazy.nodes: unknown option "b"',
       define({ nodes: { a: never }, bugs: { lazy: { nodes: { b: never } } } }),
     ],
-    [
-      'flag --require is not simulated',
-      withEnv({ NODE_OPTIONS: '--no-warnings --require ./a.js' }),
-    ],
+    ['flag --expose-gc is not simulated', withEnv({ NODE_OPTIONS: '--no-warnings --expose-gc' })],
     ['flag --unhandled-rejections', withEnv({ NODE_OPTIONS: '--unhandled-rejections=warn' })],
     ['TZ="Asia/Tokyo" is not simulated', withEnv({ TZ: 'Asia/Tokyo' })],
     ['NODE_PATH="src" is not simulated', withEnv({ NODE_PATH: 'src' })],
@@ -169,8 +166,8 @@ describe('a services file', () => {
     [{ services: { web: { entry, replicas: 1e9 } } }, matchMessage('services.web.replicas', 64)],
     [{ services: { db: { etcd: { members: 1e9 } } } }, 'services: expected 1 to 64 services'],
     [
-      { services: { web: { entry, env: { NODE_OPTIONS: '--import=./a.js' } } } },
-      'services.web.env.NODE_OPTIONS: the Node.js flag --import',
+      { services: { web: { entry, env: { NODE_OPTIONS: '--loader=./a.js' } } } },
+      'services.web.env.NODE_OPTIONS: the Node.js flag --loader',
     ],
   ])('bad file %# is rejected in the terms of the file', (keys, message) => {
     expect(() => read(keys)).toThrow(message);

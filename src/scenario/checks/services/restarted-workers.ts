@@ -20,7 +20,7 @@ export function listExitsAfterRestart({ world, properties, failures }: RunResult
   return exits.filter(
     (exit) =>
       exit.isFinal &&
-      exit.incarnation > 1 &&
+      exit.isAfterRestart &&
       exits.every((other) => other === exit || other.node !== exit.node) &&
       failures.every(({ node }) => world.simulation.nameOf(node) !== exit.node),
   );

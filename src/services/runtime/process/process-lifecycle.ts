@@ -16,6 +16,11 @@ const FAILED_LISTENER = 7;
 
 type Emit = (name: string, ...args: unknown[]) => boolean;
 
+/** An uncaught error, which may be any value. */
+export interface Crash {
+  readonly error: unknown;
+}
+
 export interface LifecycleDeps {
   readonly host: NodeHost;
   readonly process: NodeJS.Process;
@@ -24,8 +29,11 @@ export interface LifecycleDeps {
   readonly isBusy: () => boolean;
   /** Runs a callback in a separate event. */
   readonly later: (name: string, callback: () => void) => void;
-  /** Called when the process ends, after its last output. */
-  readonly onEnd: () => void;
+  /**
+   * Called when the process ends, after its last output, with the error that ended it. Returns true
+   * if the node stays up, because its command has further steps.
+   */
+  readonly onEnd: (crash: Crash | null) => boolean;
 }
 
 /**
@@ -75,8 +83,7 @@ export class ProcessLifecycle {
   #end(code: number, signal = ''): void {
     if (this.#hasEnded) return;
     this.exitCode = code;
-    this.#deps.onEnd();
-    this.#deps.host.crash('exit', `${signal}exit code ${code}`);
+    if (!this.#deps.onEnd(null)) this.#deps.host.crash('exit', `${signal}exit code ${code}`);
   }
 
   /** Delivers a signal to the process. */
@@ -128,12 +135,11 @@ export class ProcessLifecycle {
       if (thrown instanceof ProcessExit) return true;
       // An error thrown by a handler is fatal and is not dispatched again.
       this.exitCode = FAILED_LISTENER;
+      if (onEnd({ error: thrown })) return true;
       host.onUncaught = undefined;
-      onEnd();
       host.fail(thrown);
       return true;
     }
-    onEnd();
-    return false;
+    return onEnd({ error });
   }
 }

@@ -1,0 +1,33 @@
+/** The option of a service that a problem is reported at. */
+export type CommandKey = 'command' | 'cwd' | 'envFile' | 'env';
+
+/** A start command that cannot be simulated as written. */
+export class CommandError extends Error {
+  readonly fix: string;
+  key: CommandKey = 'command';
+  /** The environment variable at fault, if there is one. */
+  variable: string | undefined;
+  /** The file and line that the command led to, such as `package.json:7`. */
+  place: string | undefined;
+
+  constructor(message: string, fix: string, place?: string) {
+    super(message);
+    this.fix = fix;
+    this.place = place;
+  }
+
+  /** The message with its place. */
+  get problem(): string {
+    return this.place === undefined ? this.message : `${this.place}: ${this.message}`;
+  }
+}
+
+/** Runs `work`, and lets `annotate` add what it knows to a {@link CommandError}. */
+export function annotateErrors<T>(work: () => T, annotate: (error: CommandError) => void): T {
+  try {
+    return work();
+  } catch (error) {
+    if (error instanceof CommandError) annotate(error);
+    throw error;
+  }
+}

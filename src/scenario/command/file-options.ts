@@ -1,0 +1,55 @@
+// The start options of a service in a scenario file, whose paths are relative to that file.
+
+import { resolve } from 'node:path';
+
+import type { Problems } from '../spec/problems.ts';
+import type { ProgramEntry } from '../spec/service-schema.ts';
+import type { Path } from '../spec/yaml-source.ts';
+import { CommandError } from './command-error.ts';
+import { resolveCommand, type StartOptions } from './resolve-command.ts';
+
+/** Makes the paths absolute, and reports a command that cannot be simulated at its line. */
+export function readStartOptions(
+  { entry, command, cwd, env = {}, envFile, argv }: ProgramEntry,
+  folder: string,
+  path: Path,
+  problems: Problems,
+): StartOptions {
+  const options = {
+    entry,
+    command,
+    argv,
+    cwd: cwd === undefined && command === undefined ? undefined : resolve(folder, cwd ?? '.'),
+    env: Object.fromEntries(Object.entries(env).map(([name, value]) => [name, String(value)])),
+    envFile: [envFile ?? []].flat().map((file) => resolve(folder, file)),
+  };
+  try {
+    if (entry === undefined && command === undefined)
+      problems.add(path, 'nothing to start', 'add `entry` (a file) or `command`');
+    else resolveCommand(options);
+  } catch (error) {
+    if (!(error instanceof CommandError)) throw error;
+    const variable = error.key === 'env' ? error.variable : undefined;
+    problems.add([...path, error.key], error.problem, error.fix, variable);
+  }
+  return options;
+}
+
+/** Rewrites the paths for a copy of the file in another directory. */
+export function relocateStartOptions(
+  written: Readonly<Record<string, unknown>>,
+  relocate: (path: unknown) => unknown,
+): Record<string, unknown> {
+  const moved: Record<string, unknown> =
+    'command' in written ? { ...written, cwd: written['cwd'] ?? '.' } : { ...written };
+  for (const key of ['entry', 'cwd', 'envFile'].filter((name) => name in moved)) {
+    const value = moved[key];
+    // A path to the new directory itself would be empty.
+    moved[key] = Array.isArray(value)
+      ? value.map(relocate)
+      : relocate(value) === '' && value !== ''
+        ? '.'
+        : relocate(value);
+  }
+  return moved;
+}

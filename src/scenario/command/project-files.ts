@@ -1,0 +1,110 @@
+import { statSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
+import { parseEnv } from 'node:util';
+
+import { recordInput } from '../../sim/guard/host-inputs.ts';
+import { readTextFile } from '../../util/text/decode-text.ts';
+import { toError } from '../../util/to-error.ts';
+import { CommandError } from './command-error.ts';
+import type { Variables } from './invocation.ts';
+
+/** The fields of a `package.json` that commands depend on. */
+export interface Manifest {
+  readonly name?: string;
+  readonly version?: string;
+  readonly main?: string;
+  readonly bin?: string | Variables;
+  readonly scripts?: Variables;
+  readonly config?: Readonly<Record<string, unknown>>;
+  readonly workspaces?: readonly string[] | { readonly packages?: readonly string[] };
+  readonly nodemonConfig?: object;
+}
+
+/** Returns a path as messages show it. */
+export function showPath(path: string): string {
+  return relative(process.cwd(), path) || '.';
+}
+
+export function getKind(path: string): 'file' | 'folder' | null {
+  recordInput('type', path);
+  try {
+    return statSync(path).isDirectory() ? 'folder' : 'file';
+  } catch {
+    return null;
+  }
+}
+
+export function readText(file: string): string {
+  if (getKind(file) !== 'file')
+    throw new CommandError(`file not found: ${showPath(file)}`, 'Create it, or correct the path.');
+  recordInput('content', file);
+  try {
+    return readTextFile(file).replaceAll(/\r\n?/g, '\n');
+  } catch (error) {
+    throw new CommandError(toError(error).message, 'Save it as readable UTF-8.', showPath(file));
+  }
+}
+
+/** Reads a JSON object. A file that does not exist counts as empty. */
+export function readJson(file: string): object {
+  if (getKind(file) !== 'file') return {};
+  const text = readText(file);
+  try {
+    return Object(JSON.parse(text)) as object;
+  } catch (error) {
+    const { message } = toError(error);
+    const position = /position (\d+)/.exec(message)?.[1];
+    const line = position === undefined ? '' : `:${getLine(text, Number(position))}`;
+    throw new CommandError(message, 'Correct the JSON syntax.', showPath(file) + line);
+  }
+}
+
+export function readManifest(folder: string): Manifest {
+  return readJson(join(folder, 'package.json'));
+}
+
+export function getLine(text: string, offset: number): number {
+  return text.slice(0, offset).split('\n').length;
+}
+
+/** Returns a directory and all directories above it, nearest first. */
+export function listAncestors(folder: string): string[] {
+  return dirname(folder) === folder ? [folder] : [folder, ...listAncestors(dirname(folder))];
+}
+
+/** Returns the nearest directory that has a `package.json`. */
+export function findPackage(cwd: string): string | undefined {
+  return listAncestors(cwd).find((folder) => getKind(join(folder, 'package.json')) === 'file');
+}
+
+export function checkFolder(path: string): string {
+  if (getKind(path) === 'folder') return path;
+  throw new CommandError(`directory not found: ${showPath(path)}`, 'Correct the path.');
+}
+
+/** Matches an assignment, whose quoted value may span lines, or a comment. */
+const ENV_ENTRY =
+  /^[ \t]*(?:(?:export[ \t]+)?[\w.-]+[ \t]*=[ \t]*(?:"[^"]*"|'[^']*'|`[^`]*`)?|#).*$/gm;
+
+/** Reads a file in the format of `node --env-file`. */
+export function readEnvFile(file: string): Variables {
+  const example = ['.example', '.sample'].find((end) => getKind(file + end) === 'file');
+  if (example !== undefined && getKind(file) === null)
+    throw new CommandError(
+      `file not found: ${showPath(file)}`,
+      `Create it from ${showPath(file + example)}.`,
+    );
+  const text = readText(file);
+  // Node.js would join such a line to the name on the next one, and so lose that variable.
+  const stray = text.replaceAll(ENV_ENTRY, (entry) => ' '.repeat(entry.length)).search(/\S/);
+  if (stray >= 0)
+    throw new CommandError(
+      'expected NAME=value',
+      'Correct the line, or start it with # to make it a comment.',
+      `${showPath(file)}:${getLine(text, stray)}`,
+    );
+  const entries = (text.match(ENV_ENTRY) ?? []).flatMap((entry) =>
+    Object.entries(parseEnv(`${entry.trim().replace(/^([^=]*?)\s*=\s*/, '$1=')}\n`)),
+  );
+  return Object.fromEntries(entries) as Variables;
+}

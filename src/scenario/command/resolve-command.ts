@@ -1,0 +1,124 @@
+// Overview: Resolves the `command` of a service to a plan of Node.js processes, before any run.
+// `shell.ts` evaluates shell syntax, `programs.ts` finds each program, `package-managers.ts` follows
+// package scripts, and `node-program.ts` applies the flags of `node`. No real process is started.
+
+import { resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+import type { CommandPlan, NodeStart } from '../../services/runtime/command/command-plan.ts';
+import { describeValue } from '../../util/check-keys.ts';
+import { annotateErrors, CommandError, type CommandKey } from './command-error.ts';
+import { quoteWord, type Invocation, type Variables } from './invocation.ts';
+import { createStart } from './node-program.ts';
+import { listProcesses } from './plans.ts';
+import { resolveProgram } from './programs.ts';
+import { checkFolder, readEnvFile } from './project-files.ts';
+import { resolveScript } from './shell.ts';
+
+/** The options that say how a service is started. */
+export interface StartOptions {
+  /**
+   * The entry file: a path relative to the working directory, or a `file:` URL. TypeScript needs no
+   * build. A service has either `entry` or {@link command}.
+   */
+  readonly entry?: string | URL | undefined;
+  /**
+   * The command that starts the service, such as `npm start` or `node --env-file=.env server.js`.
+   * A string is read as by `sh`. An array is a program and its arguments.
+   */
+  readonly command?: string | readonly string[] | undefined;
+  /** The directory in which the service starts. Defaults to the working directory. */
+  readonly cwd?: string | URL | undefined;
+  /** Environment variables. The host's are not inherited. */
+  readonly env?: Readonly<Record<string, string>> | undefined;
+  /** Files of environment variables, such as `.env`. Later files win, and {@link env} wins over all. */
+  readonly envFile?: string | URL | readonly (string | URL)[] | undefined;
+  /** Arguments for the entry file, or further arguments for the command. */
+  readonly argv?: readonly string[] | undefined;
+}
+
+export interface ResolvedCommand {
+  readonly plan: CommandPlan;
+  /** Every Node.js process that the command may start, in order. */
+  readonly processes: readonly NodeStart[];
+  /** The flags and variables that have no effect in a simulation. */
+  readonly ignored: readonly string[];
+  /** The build steps that are not run. */
+  readonly skipped: readonly string[];
+}
+
+/** @throws CommandError if the service cannot be started as written. */
+export function resolveCommand(options: StartOptions): ResolvedCommand {
+  const { cwd = '.', env = {}, envFile = [] } = options;
+  const fromFiles = atKey('envFile', () =>
+    [envFile].flat().flatMap((file) => Object.entries(readEnvFile(toPath(file)))),
+  );
+  const written = Object.entries<unknown>(env).filter(([, value]) => value !== undefined);
+  const invocation: Invocation = {
+    cwd: atKey('cwd', () => (options.cwd === undefined ? process.cwd() : checkFolder(toPath(cwd)))),
+    env: Object.fromEntries([
+      ...fromFiles,
+      ...written.map(([name, value]) => [name, String(value)]),
+    ]) as Variables,
+    depth: 0,
+    ignored: new Set(),
+    skipped: new Set(),
+    run: resolveProgram,
+  };
+  const plan = annotateErrors(
+    () => createPlan(options, invocation),
+    (error) => {
+      if (error.variable === undefined) return;
+      if (Object.hasOwn(env, error.variable))
+        Object.assign(error, { key: 'env', place: undefined });
+      else if (Object.hasOwn(invocation.env, error.variable))
+        Object.assign(error, { key: 'envFile', place: undefined });
+    },
+  );
+  const { ignored, skipped } = invocation;
+  return { plan, processes: listProcesses(plan), ignored: [...ignored], skipped: [...skipped] };
+}
+
+function createPlan(
+  { entry, command, argv = [] }: StartOptions,
+  invocation: Invocation,
+): CommandPlan {
+  if (entry !== undefined && command !== undefined)
+    throw new CommandError('`entry` and `command` both say what to start', 'Remove one of them.');
+  if (entry !== undefined)
+    return { kind: 'node', start: createStart(toPath(entry), argv, [], invocation) };
+  const words: readonly unknown[] = [command].flat();
+  if (!words.every((word) => typeof word === 'string') || words.join('').trim() === '')
+    throw new CommandError(
+      `expected a command, got ${describeValue(command)}`,
+      "Write a string such as 'npm start', or an array of strings.",
+    );
+  const plan =
+    typeof command === 'string'
+      ? resolveScript(
+          { text: [command.replaceAll('\r\n', '\n').trimEnd(), ...argv.map(quoteWord)].join(' ') },
+          invocation,
+        )
+      : resolveProgram([...words, ...argv], invocation);
+  if (invocation.skipped.size > 0 && listProcesses(plan).length === 0)
+    throw new CommandError(
+      `the command only builds the project (${[...invocation.skipped].join(', ')})`,
+      'Build before the simulation, and use the command that starts the result.',
+    );
+  return plan;
+}
+
+function atKey<T>(key: CommandKey, work: () => T): T {
+  return annotateErrors(work, (error) => {
+    error.key = key;
+  });
+}
+
+function toPath(path: unknown): string {
+  if (path instanceof URL) return fileURLToPath(path);
+  if (typeof path === 'string' && path !== '') return resolve(path);
+  throw new CommandError(
+    `expected a path, got ${describeValue(path)}`,
+    'Write a string or a file URL.',
+  );
+}

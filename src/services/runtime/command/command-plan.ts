@@ -1,0 +1,50 @@
+// Overview: Runs the start command of a service. A plan is the command with its scripts, variables
+// and paths already resolved. `command-runner.ts` starts its processes one after the other.
+
+/** The variables that every process has unless its service sets them. */
+export const DEFAULT_ENV = { NODE_ENV: 'production', TZ: 'UTC', HOME: '/root', PATH: '/usr/bin' };
+
+/** One `node` process. */
+export interface NodeStart {
+  readonly entry: string;
+  readonly argv: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
+  readonly cwd: string;
+  /** The modules of `--require` and `--import`, which load before the entry file. */
+  readonly preloads: { readonly require: readonly string[]; readonly import: readonly string[] };
+  /** The export conditions of `--conditions`. */
+  readonly conditions: readonly string[];
+}
+
+/** A utility that runs as a process, because it uses the network or the disk. */
+export type UtilityStep =
+  | { readonly kind: 'mkdir'; readonly paths: readonly string[]; readonly isRecursive: boolean }
+  | {
+      readonly kind: 'connect';
+      readonly host: string;
+      readonly port: number;
+      /** How long to keep trying: 0 for one attempt, null for no limit. */
+      readonly timeoutMs: number | null;
+    };
+
+export type CommandStep =
+  | { readonly kind: 'node'; readonly start: NodeStart }
+  | { readonly kind: 'echo'; readonly text: string }
+  | { readonly kind: 'sleep'; readonly forUs: number }
+  | UtilityStep;
+
+/** The steps of a command, and how their exit codes decide which one is next. */
+export type CommandPlan =
+  | CommandStep
+  | { readonly kind: 'status'; readonly code: number }
+  | { readonly kind: 'sequence'; readonly steps: readonly CommandPlan[] }
+  | {
+      readonly kind: 'if';
+      readonly test: CommandPlan;
+      readonly body: CommandPlan;
+      readonly otherwise: CommandPlan;
+    }
+  | { readonly kind: 'while'; readonly test: CommandPlan; readonly body: CommandPlan }
+  // `exit` leaves the innermost `shell`. In `may-fail`, an exception is only an exit code.
+  | { readonly kind: 'exit' }
+  | { readonly kind: 'shell' | 'may-fail'; readonly body: CommandPlan };
