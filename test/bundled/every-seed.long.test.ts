@@ -8,6 +8,7 @@ import {
   listSeeds,
   readScenarioText,
 } from './bundled.ts';
+import { scaled } from '../support/full-run.ts';
 
 /** The scenarios with random faults, and the number of seeds on which each must pass. */
 const PROFILES: Readonly<Record<string, number>> = {
@@ -28,12 +29,12 @@ it.each(BUNDLED.filter(holdsForAnySeed))(
   '%s has its expected verdicts with other seeds',
   (name) => {
     // The `declared` tests run seed 1, the default.
-    expect(listUnexpectedVerdicts(bundled(name), listSeeds(3).slice(1))).toEqual([]);
+    expect(listUnexpectedVerdicts(bundled(name), listSeeds(1 + scaled(2)).slice(1))).toEqual([]);
   },
 );
 
-it.each(Object.entries(PROFILES))('%s has no false positive in %i runs', (name, runs) => {
-  expect(listUnexpectedVerdicts(bundled(name), listSeeds(runs))).toEqual([]);
+it.each(Object.entries(PROFILES))('%s has no false positive', (name, runs) => {
+  expect(listUnexpectedVerdicts(bundled(name), listSeeds(scaled(runs)))).toEqual([]);
 });
 
 it.each(['raft/default-faults', 'redlock/redlock-faults', 'zookeeper/zk-faults'])(

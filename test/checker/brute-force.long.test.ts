@@ -5,9 +5,10 @@ import { writeJsonl } from '../../src/history/formats/write-jsonl.ts';
 import { bruteForce } from './oracle/brute-force.ts';
 import { ORACLE_TYPES } from './oracle/data-types.ts';
 import { drawFrom, randomHistory } from './oracle/random-histories.ts';
+import { scaled } from '../support/full-run.ts';
 
 /** The total number of histories. Set `SPLITBRAIN_ORACLE=200000` for a thorough run. */
-const total = Number(env['SPLITBRAIN_ORACLE'] ?? 20_000);
+const total = Number(env['SPLITBRAIN_ORACLE'] ?? scaled(20_000));
 const each = Math.ceil(total / ORACLE_TYPES.length);
 
 describe(`the checker agrees with brute force on small random histories (${each} per data type)`, () => {

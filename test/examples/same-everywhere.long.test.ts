@@ -5,9 +5,10 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 
 import { expect, it, onTestFinished } from 'vitest';
+import { scaled } from '../support/full-run.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
-const PROCESSES = 20;
+const PROCESSES = scaled(20);
 const AT_ONCE = 4;
 const run = promisify(execFile);
 
@@ -20,7 +21,7 @@ async function hashes(): Promise<string> {
   return runs.map(({ hash }) => hash).join();
 }
 
-it('services have the same trace hash in twenty processes', async () => {
+it('services have the same trace hash in every process', async () => {
   const seen = new Set<string>();
   for (let started = 0; started < PROCESSES; started += AT_ONCE)
     for (const one of await Promise.all(Array.from({ length: AT_ONCE }, hashes))) seen.add(one);

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 
 import { splitbrain } from '../examples/splitbrain.ts';
-import { IS_FULL_RUN } from '../support/full-run.ts';
+import { scaled } from '../support/full-run.ts';
 
-const SEEDS = IS_FULL_RUN ? '24' : '12';
+const SEEDS = String(scaled(24));
 
 const fuzz = (name: string): string =>
   splitbrain(

@@ -6,10 +6,11 @@ import type { BugDefinition, BugSetup } from '../../src/protocols/kit/protocol.t
 import { compileScenario } from '../../src/scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../src/scenario/registry.ts';
 import { runScenario } from '../../src/scenario/run/run.ts';
+import { scaled } from '../support/full-run.ts';
 
 /** The number of seeds within which a bug of each rarity must be caught. */
 const SEEDS = { easy: 100, medium: 400, hard: 1_000 };
-const SEEDS_OF_CORRECT_CODE = 30;
+const SEEDS_OF_CORRECT_CODE = scaled(30);
 
 type Document = Readonly<Record<string, unknown>>;
 

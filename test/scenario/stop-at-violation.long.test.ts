@@ -6,6 +6,7 @@ import { PROTOCOLS } from '../../src/scenario/registry.ts';
 import { runScenario } from '../../src/scenario/run/run.ts';
 import type { Scenario } from '../../src/scenario/scenario.ts';
 import { property } from './run-toy.ts';
+import { scaled } from '../support/full-run.ts';
 
 const FOLDER = new URL('../../scenarios/raft/', import.meta.url);
 
@@ -47,4 +48,4 @@ describe('stopAtViolation', () => {
 });
 
 /** Enough seeds for some runs to have a stale read. */
-const SEEDS = 120;
+const SEEDS = scaled(120);

@@ -20,8 +20,9 @@ import { RandomStream } from '../../../../src/sim/engine/random.ts';
 import { matchMessage } from '../../../message.ts';
 import { randomTransactions } from '../../transactions/random-transactions.ts';
 import { scriptHistory, transactionHistory } from './scripted-history.ts';
+import { scaled } from '../../../support/full-run.ts';
 
-const HISTORIES = Number(process.env['SPLITBRAIN_ORACLE_HISTORIES'] ?? 1_500);
+const HISTORIES = Number(process.env['SPLITBRAIN_ORACLE_HISTORIES'] ?? scaled(1_500));
 
 /**
  * Generates concurrent reads, writes and compare-and-sets with plausible but unchecked results.

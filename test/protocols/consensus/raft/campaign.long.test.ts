@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { runCampaign } from './campaign.ts';
 import type { CampaignOptions } from './campaign.ts';
+import { scaled } from '../../../support/full-run.ts';
 
 /** Set RAFT_SEEDS=200 for a longer, overnight run. */
-const SEEDS = Number(process.env['RAFT_SEEDS'] ?? 6);
+const SEEDS = Number(process.env['RAFT_SEEDS'] ?? scaled(6));
 
 const churn = { transferEvery: '300ms', reconfigureEvery: '200ms' };
 

@@ -5,8 +5,9 @@ import { PROTOCOLS } from '../../../../src/scenario/registry.ts';
 import { runScenario } from '../../../../src/scenario/run/run.ts';
 import { violatedOf } from '../../run-text.ts';
 import { readScenario } from './marks.ts';
+import { scaled } from '../../../support/full-run.ts';
 
-const SEEDS = 40;
+const SEEDS = scaled(40);
 
 /** Shortens a scenario's liveness bound so that the run ends with operations in progress. */
 function endsEarly(name: string, liveness: string): string {

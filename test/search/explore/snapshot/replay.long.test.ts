@@ -9,6 +9,7 @@ import { withSetup } from '../../../../src/search/explore/bounds-schedule.ts';
 import { createSmallWorld } from '../../../../src/search/explore/small-world.ts';
 import { shippedProtocols } from '../../../protocols/shipped.ts';
 import { readDefaultScenario } from './subjects.ts';
+import { IS_FULL_RUN } from '../../../support/full-run.ts';
 
 const BOUNDS = 'requests=2,timeouts=4,clientTimeouts=2,crashes=1,duplicates=1';
 const OPTIONS = { order: 'depth-first', stopAtFirst: false, maxStates: 150, prune: true } as const;
@@ -32,10 +33,10 @@ function compare(protocol: string, bug: BugDefinition | null): ExploreProgress {
 
 describe('snapshots and replay find the same states and violations', () => {
   it.each(shippedProtocols().map((protocol) => [protocol.name, protocol] as const))(
-    'in %s, without and with a bug',
+    'in %s',
     (name, { bugs }) => {
       expect(compare(name, null).violations).toEqual([]);
-      compare(name, bugs[0]!);
+      if (IS_FULL_RUN) compare(name, bugs[0]!);
     },
   );
 
