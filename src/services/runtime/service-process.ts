@@ -151,6 +151,7 @@ export class ServiceProcess implements NodeProgram {
       globals,
       builtin: (name) => this.#builtIns.load(name),
       files: new ProcessSources(context),
+      conditions: start.conditions,
       packages: this.#packages,
       addOns: isolation.addOns,
       moduleFunctions: createModuleFunctions(isolation),

@@ -29,6 +29,8 @@ export interface ModuleEnvironment {
    * only once.
    */
   readonly files?: ModuleFiles;
+  /** The export conditions of `node --conditions`. */
+  readonly conditions?: readonly string[] | undefined;
   readonly packages?: PackageLoads;
   /** If omitted, native add-ons cannot be loaded. */
   readonly addOns?: AddOnLoader;
@@ -68,7 +70,7 @@ export class ModuleGraph {
   constructor(environment: ModuleEnvironment) {
     this.#files = environment.files ?? new HostFiles();
     this.#packages = environment.packages;
-    this.#resolver = new Resolver(this.#files);
+    this.#resolver = new Resolver(this.#files, environment.conditions);
     const names = Object.keys(environment.globals).filter(
       (name) => IDENTIFIER.test(name) && !NO_PARAMETERS.has(name),
     );

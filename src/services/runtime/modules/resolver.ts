@@ -16,18 +16,7 @@ import {
   listPackageFolders,
 } from './typescript/source-files.ts';
 
-const REQUIRE_CONDITIONS: ReadonlySet<string> = new Set([
-  'require',
-  'node',
-  'module-sync',
-  'node-addons',
-]);
-const IMPORT_CONDITIONS: ReadonlySet<string> = new Set([
-  'import',
-  'node',
-  'module-sync',
-  'node-addons',
-]);
+const CONDITIONS = ['node', 'module-sync', 'node-addons'];
 
 /**
  * Extensions that TypeScript files may omit from a specifier, in addition to those that Node.js
@@ -48,8 +37,16 @@ export function builtinName(specifier: string): string | null {
 export class Resolver {
   readonly packages: Packages;
   readonly #files: ModuleFiles;
+  readonly #importConditions: ReadonlySet<string>;
+  readonly #requireConditions: ReadonlySet<string>;
+  /** Separates the cached results of processes with different conditions. */
+  readonly #cacheKey: string;
 
-  constructor(files: ModuleFiles) {
+  /** @param conditions Further export conditions, as given to `node --conditions`. */
+  constructor(files: ModuleFiles, conditions: readonly string[] = []) {
+    this.#importConditions = new Set(['import', ...CONDITIONS, ...conditions]);
+    this.#requireConditions = new Set(['require', ...CONDITIONS, ...conditions]);
+    this.#cacheKey = conditions.join();
     this.#files = files;
     this.packages = new Packages(files);
   }
@@ -69,7 +66,7 @@ export class Resolver {
           `Only URLs with a scheme in: file, data, and node are supported by the default ESM loader. Received protocol '${specifier.slice(0, specifier.indexOf(':') + 1)}'`,
         );
       const path = this.#resolveAliasOr(specifier, from, () =>
-        this.#resolveBare(specifier, from, IMPORT_CONDITIONS, (entry) =>
+        this.#resolveBare(specifier, from, this.#importConditions, (entry) =>
           this.#resolveDirectory(
             entry,
             this.#addSourceExtensions(entry, ['.js', '.json', '.node']),
@@ -102,9 +99,14 @@ export class Resolver {
     extensions: readonly string[],
   ): string | null {
     const { found } = this.#files;
-    const location = [dirname(from), isTypeScript(from), specifier, ...lookIn, ...extensions].join(
-      '\0',
-    );
+    const location = [
+      this.#cacheKey,
+      dirname(from),
+      isTypeScript(from),
+      specifier,
+      ...lookIn,
+      ...extensions,
+    ].join('\0');
     const known = found?.get(location);
     if (known !== undefined) return known;
     const path = this.#resolveRequire(specifier, from, lookIn, extensions);
@@ -130,7 +132,7 @@ export class Resolver {
       this.#fileOrFolder(entry, this.#addSourceExtensions(entry, extensions), false) ??
       this.#findTypeScriptSource(entry, from);
     const found = this.#resolveAliasOr(specifier, from, () =>
-      this.#resolveBare(specifier, from, REQUIRE_CONDITIONS, findEntry, lookIn),
+      this.#resolveBare(specifier, from, this.#requireConditions, findEntry, lookIn),
     );
     if (found === null || builtinName(found) !== null) return found;
     if (this.#files.kind(found) === 'file') return this.#files.realPath(found);
@@ -212,7 +214,7 @@ export class Resolver {
         this.#files.kind(location) === 'folder' ? this.packages.in(location) : null;
       if (found?.exports !== undefined && found.exports !== null)
         return resolveExports(found, subpath, conditions, from);
-      if (conditions === IMPORT_CONDITIONS && subpath !== '.') {
+      if (conditions === this.#importConditions && subpath !== '.') {
         // `import` does not try extensions.
         if (this.#files.kind(location) === 'folder') return join(folder, specifier);
         continue;
