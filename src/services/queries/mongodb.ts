@@ -1,0 +1,117 @@
+// https://www.mongodb.com/docs/manual/reference/mongodb-wire-protocol/
+import { types } from 'node:util';
+
+import { readBson, writeBson } from '../servers/mongodb/bson.ts';
+import { isDocument, isList, type Document, type Value } from '../servers/mongodb/values.ts';
+import { QueryError, type ServerSocket } from './server-socket.ts';
+
+type Row = Record<string, unknown>;
+
+interface Reply extends Row {
+  readonly cursor?: { id: unknown; ns: string; firstBatch?: Row[]; nextBatch?: Row[] };
+  readonly writeErrors?: readonly Row[];
+}
+
+const OP_MSG = 2013;
+/** The message header, the flags and the kind of the first section. */
+const PREFIX_BYTES = 21;
+const OBJECT_ID = /^[\da-f]{24}$/;
+
+export async function queryMongodb(
+  socket: ServerSocket,
+  namespace: string,
+  query: object,
+  onMissing?: (message: string) => void,
+): Promise<Row[]> {
+  const [, database = '', collection] = /^([^.]*)(?:\.(.+))?$/s.exec(namespace) ?? [];
+  if (collection === undefined) {
+    if (Array.isArray(query) || Object.keys(query).length === 0) throw createNamespaceError();
+    return runCommand(socket, database, query).catch((error: unknown) => {
+      throw (error as QueryError).code === 'CommandNotFound' ? createNamespaceError() : error;
+    });
+  }
+  const command = Array.isArray(query)
+    ? { aggregate: collection, pipeline: query, cursor: {} }
+    : { find: collection, filter: matchObjectIds(query) };
+  const documents = await runCommand(socket, database, command);
+  if (documents.length === 0 && onMissing !== undefined) {
+    const collections = await runCommand(socket, database, { listCollections: 1 });
+    if (collections.every(({ name }) => name !== collection))
+      onMissing(`the collection ${namespace} does not exist`);
+  }
+  return documents;
+}
+
+function createNamespaceError(): TypeError {
+  return new TypeError("expected 'database.collection' and a filter, or 'database' and a command");
+}
+
+/** Results and HTTP responses have ObjectIds as text, so a filter accepts them in that form too. */
+function matchObjectIds(filter: object): object {
+  const withObjectId = (value: unknown): unknown =>
+    typeof value === 'string' && OBJECT_ID.test(value) ? { $in: [value, { $oid: value }] } : value;
+  return Object.fromEntries(Object.entries(filter).map(([key, one]) => [key, withObjectId(one)]));
+}
+
+/** Returns all documents of the command's cursor, or its reply if it has none. */
+async function runCommand(socket: ServerSocket, database: string, command: object): Promise<Row[]> {
+  const reply = await send(socket, { ...command, $db: database });
+  let { cursor } = reply;
+  if (cursor === undefined) return [reply];
+  let documents = cursor.firstBatch!;
+  while (cursor.id !== 0) {
+    const collection: string = cursor.ns.slice(database.length + 1);
+    const getMore: bigint = BigInt(cursor.id as number);
+    cursor = (await send(socket, { getMore, collection, $db: database })).cursor!;
+    documents = documents.concat(cursor.nextBatch!);
+  }
+  return documents;
+}
+
+async function send(socket: ServerSocket, command: object): Promise<Reply> {
+  const body = writeBson(toBson(command) as Document);
+  const prefix = Buffer.alloc(PREFIX_BYTES);
+  prefix.writeInt32LE(PREFIX_BYTES + body.length);
+  prefix.writeInt32LE(OP_MSG, 12);
+  socket.write(prefix, body);
+  const length = (await socket.read(PREFIX_BYTES)).readInt32LE(0);
+  const reply = fromBson(readBson(await socket.read(length - PREFIX_BYTES)).document) as Reply;
+  const error = reply['ok'] === 1 ? reply.writeErrors?.[0] : reply;
+  if (error === undefined) return reply;
+  throw new QueryError(String(error['errmsg']), String(error['codeName'] ?? error['code']));
+}
+
+function toBson(value: unknown): Value {
+  // Drivers drop such a field, and the filter then matches every document.
+  if (value === undefined) throw new TypeError('the query contains undefined');
+  if (typeof value !== 'object' || value === null) return value as Value;
+  if (Array.isArray(value)) return value.map(toBson);
+  if (types.isDate(value)) return { kind: 'date', of: value.getTime() };
+  if (types.isRegExp(value)) return { kind: 'regex', of: `${value.source}/${value.flags}` };
+  if (types.isUint8Array(value))
+    return { kind: 'binData', of: `00${Buffer.from(value).toString('hex')}` };
+  const { $oid, toHexString } = value as { $oid?: string; toHexString?: () => string };
+  const id = $oid ?? toHexString?.call(value);
+  if (id === undefined) return new Map(Object.entries(value).map(([key, one]) => [key, toBson(one)]));
+  if (!OBJECT_ID.test(id)) throw new TypeError(`$oid: expected 24 hexadecimal digits, got ${id}`);
+  return { kind: 'objectId', of: id };
+}
+
+function fromBson(value: Value): unknown {
+  if (typeof value === 'bigint') return Number.isSafeInteger(Number(value)) ? Number(value) : value;
+  if (typeof value !== 'object' || value === null) return value;
+  if (isList(value)) return value.map(fromBson);
+  if (isDocument(value))
+    return Object.fromEntries([...value].map(([key, one]) => [key, fromBson(one)]));
+  if (value.kind === 'date') return new Date(value.of);
+  if (value.kind === 'binData') return Buffer.from(String(value.of).slice(2), 'hex');
+  return value.kind === 'decimal' ? parseDecimal(String(value.of)) : value.of;
+}
+
+/** Converts a Decimal128, given as little-endian hexadecimal digits, to the nearest double. */
+function parseDecimal(hex: string): number {
+  const bits = BigInt(`0x${Buffer.from(hex, 'hex').reverse().toString('hex')}`);
+  if (((bits >> 125n) & 3n) === 3n) return NaN;
+  const exponent = ((bits >> 113n) & 0x3fffn) - 6176n;
+  return Number(`${bits >> 127n === 1n ? '-' : ''}${BigInt.asUintN(113, bits)}e${exponent}`);
+}

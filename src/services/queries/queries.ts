@@ -1,0 +1,157 @@
+// Overview: The `sql`, `redis` and `mongodb` functions of clients and invariants. Each call opens a
+// connection over simulated TCP, so faults affect it as they affect a real driver. The drivers are
+// not used because the project may not have them, and one request needs only a part of a protocol.
+
+import type * as nodeNet from 'node:net';
+
+import type { SimulatedTcp } from '../../sim/tcp/simulated-tcp.ts';
+import { describeValue } from '../../util/check-keys.ts';
+import { findEndpoint, type DatabaseEndpoint } from '../servers/endpoints.ts';
+import { queryMongodb } from './mongodb.ts';
+import { queryMysql } from './mysql.ts';
+import { queryPostgres } from './postgres.ts';
+import { queryRedis } from './redis.ts';
+import { ServerSocket } from './server-socket.ts';
+
+/** A row or a document. Its fields depend on the query. */
+// eslint-disable-next-line @typescript-eslint/no-explicit-any
+export type Row = Record<string, any>;
+
+/**
+ * Queries a simulated server by its name under `services`. A call rejects with the server's error,
+ * with a connection error, or with `ETIMEDOUT` after 30 simulated seconds.
+ */
+export interface Queries {
+  /**
+   * Runs SQL on PostgreSQL (parameters `$1`, `$2`) or MySQL (`?`) and returns the rows. Each call
+   * has its own connection, so a transaction must begin and end in one call.
+   *
+   * @example
+   * const [{ stock }] = await sql('db', 'select stock from products where id = $1', [7]);
+   */
+  readonly sql: (server: string, text: string, parameters?: readonly unknown[]) => Promise<Row[]>;
+  /**
+   * Runs a Redis command. `HGETALL` returns an object. The server `cache/2` selects database 2.
+   *
+   * @example
+   * const waiting = await redis('cache', 'LLEN', 'bull:emails:wait');
+   */
+  // eslint-disable-next-line @typescript-eslint/no-explicit-any -- the reply depends on the command
+  readonly redis: (server: string, ...command: (string | number | Uint8Array)[]) => Promise<any>;
+  /**
+   * Returns the documents of `database.collection` that match a filter, or that a pipeline
+   * produces. With only a database, it runs a command and returns its documents or its reply.
+   *
+   * @example
+   * const unpaid = await mongodb('db', 'shop.orders', { status: 'pending' });
+   */
+  readonly mongodb: (server: string, namespace: string, query?: object) => Promise<Row[]>;
+}
+
+type Kind = DatabaseEndpoint['kind'];
+
+/** The process that sends the queries. */
+export interface QueryProcess {
+  readonly tcp: SimulatedTcp;
+  /** Returns a built-in module of the process. */
+  readonly load: (name: string) => unknown;
+  /** Called when a query reads a collection that does not exist, which may be a typing error. */
+  readonly onMissing?: (message: string) => void;
+}
+
+const KINDS: Readonly<Record<keyof Queries, readonly Kind[]>> = {
+  sql: ['postgres', 'mysql'],
+  redis: ['redis'],
+  mongodb: ['mongodb'],
+};
+const TIMEOUT_MS = 30_000;
+
+export function createQueries(process: QueryProcess): Queries {
+  const query = async <Result>(
+    name: keyof Queries,
+    server: string,
+    send: (socket: ServerSocket, endpoint: DatabaseEndpoint) => Promise<Result>,
+  ): Promise<Result> => {
+    const site: { stack?: string } = {};
+    Error.captureStackTrace(site, queries[name]);
+    try {
+      return await connect(process, KINDS[name], server, send);
+    } catch (thrown) {
+      const error = thrown as Error;
+      error.message = `${name}(${describeValue(server)}): ${error.message}`;
+      error.stack = `${error.name}: ${error.message}\n${(site.stack ?? '').replace(/^.*\n/, '')}`;
+      throw error;
+    }
+  };
+  const queries: Queries = {
+    sql: (server, text, parameters = [], ...extra: unknown[]) =>
+      query('sql', server, (socket, endpoint) => {
+        checkSqlArguments(text, parameters, extra);
+        const send = endpoint.kind === 'mysql' ? queryMysql : queryPostgres;
+        return send(socket, endpoint, text, parameters);
+      }),
+    redis: (server, ...command) =>
+      query('redis', server, (socket, endpoint) => queryRedis(socket, endpoint, command)),
+    mongodb: (server, namespace, filter = {}, ...extra: unknown[]) =>
+      query('mongodb', server, (socket) => {
+        if (typeof namespace !== 'string' || typeof filter !== 'object' || extra.length > 0)
+          throw new TypeError(
+            "expected mongodb(server, 'database.collection', filter). To sort or limit, pass a pipeline in place of the filter",
+          );
+        return queryMongodb(socket, namespace, filter, process.onMissing);
+      }),
+  };
+  return queries;
+}
+
+function checkSqlArguments(text: unknown, parameters: unknown, extra: readonly unknown[]): void {
+  if (typeof text !== 'string' || !Array.isArray(parameters) || extra.length > 0)
+    throw new TypeError('expected sql(server, text, [parameters])');
+  const index = parameters.findIndex((value) => value === undefined);
+  if (index >= 0) throw new TypeError(`parameter ${index + 1} is undefined. For NULL, pass null`);
+}
+
+async function connect<Result>(
+  { tcp, load }: QueryProcess,
+  kinds: readonly Kind[],
+  server: unknown,
+  send: (socket: ServerSocket, endpoint: DatabaseEndpoint) => Promise<Result>,
+): Promise<Result> {
+  const timers = load('timers') as typeof import('node:timers');
+  // Clients and servers start at the same instant, in any order.
+  if (tcp.simulation.nowUs === 0) await new Promise((resolve) => timers.setTimeout(resolve, 1));
+  const { host, endpoint } = findServer(tcp, kinds, server);
+  const socket = new ServerSocket((load('net') as typeof nodeNet).connect(endpoint.port, host));
+  const timer = timers.setTimeout(() => {
+    const message = `no response within ${TIMEOUT_MS / 1_000} s`;
+    socket.fail(Object.assign(new Error(message), { code: 'ETIMEDOUT' }));
+  }, TIMEOUT_MS);
+  try {
+    return await send(socket, endpoint);
+  } finally {
+    timers.clearTimeout(timer);
+    socket.close();
+  }
+}
+
+function findServer(
+  tcp: SimulatedTcp,
+  kinds: readonly Kind[],
+  server: unknown,
+): { readonly host: string; readonly endpoint: DatabaseEndpoint } {
+  const [, name = '', database] = /^([^/]*)(?:\/(.+))?$/s.exec(String(server)) ?? [];
+  const servers = tcp.simulation.hosts.filter((host) =>
+    kinds.includes(findEndpoint(host)?.kind as Kind),
+  );
+  const [host, other] = tcp.hostTable.findNodes(name).filter((node) => servers.includes(node));
+  if (host === undefined || other !== undefined) {
+    const names = servers.map((one) => one.name).join(', ');
+    const fix = names === '' ? 'The simulation has none' : `Use one of: ${names}`;
+    throw new TypeError(`the first argument must name a ${kinds.join(' or ')} server. ${fix}`);
+  }
+  const endpoint = findEndpoint(host) as DatabaseEndpoint;
+  if (database === undefined) return { host: host.name, endpoint };
+  if (endpoint.kind === 'postgres' || endpoint.kind === 'mongodb')
+    throw new TypeError(`expected only the name of the server: ${describeValue(name)}`);
+  return { host: host.name, endpoint: { ...endpoint, database } };
+}

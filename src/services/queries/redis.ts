@@ -1,0 +1,55 @@
+// https://redis.io/docs/latest/develop/reference/protocol-spec/
+import { types } from 'node:util';
+
+import { describeValue } from '../../util/check-keys.ts';
+import type { DatabaseEndpoint } from '../servers/endpoints.ts';
+import { QueryError, type ServerSocket } from './server-socket.ts';
+
+export async function queryRedis(
+  socket: ServerSocket,
+  { password, database }: DatabaseEndpoint,
+  command: readonly unknown[],
+): Promise<unknown> {
+  const [name] = command;
+  if (typeof name !== 'string' || !/^\S+$/.test(name))
+    throw new TypeError("expected one argument for each word: redis(server, 'GET', key)");
+  if (name.toUpperCase() === 'MULTI')
+    throw new TypeError('each call has its own connection, so use EVAL in place of MULTI');
+  const commands = [
+    ...(password == null ? [] : [['AUTH', password]]),
+    ...(database === undefined ? [] : [['SELECT', database]]),
+    command,
+  ].map(encodeCommand);
+  let reply: unknown;
+  for (const bytes of commands) {
+    socket.write(bytes);
+    reply = await readReply(socket);
+  }
+  if (name.toUpperCase() !== 'HGETALL') return reply;
+  const pairs = reply as string[];
+  return Object.fromEntries(pairs.flatMap((key, at) => (at % 2 === 0 ? [[key, pairs[at + 1]]] : [])));
+}
+
+function encodeCommand(command: readonly unknown[]): Buffer {
+  const parts = command.flatMap((word) => {
+    if (typeof word !== 'string' && typeof word !== 'number' && !types.isUint8Array(word))
+      throw new TypeError(`expected strings, numbers or buffers, got ${describeValue(word)}`);
+    const bytes = types.isUint8Array(word) ? word : Buffer.from(String(word));
+    return [Buffer.from(`$${bytes.length}\r\n`), bytes, Buffer.from('\r\n')];
+  });
+  return Buffer.concat([Buffer.from(`*${command.length}\r\n`), ...parts]);
+}
+
+async function readReply(socket: ServerSocket): Promise<unknown> {
+  const line = await socket.readLine();
+  const [type, text] = [line[0], line.slice(1)];
+  if (type === '+') return text;
+  if (type === '-') throw new QueryError(text, text.split(' ')[0]!);
+  const number = Number(text);
+  if (type === ':') return number;
+  if (number < 0) return null;
+  if (type === '$') return (await socket.read(number + 2)).toString('utf8', 0, number);
+  const elements: unknown[] = [];
+  while (elements.length < number) elements.push(await readReply(socket));
+  return elements;
+}

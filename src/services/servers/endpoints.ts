@@ -1,0 +1,33 @@
+import type { NodeEnv } from '../../sim/engine/env.ts';
+import type { NodeHost } from '../../sim/engine/node-host.ts';
+import { IncarnationEnv } from '../../sim/engine/node-env.ts';
+import type { HttpRecord } from './http/http-server.ts';
+
+/** What a test needs to log in to a database. */
+export interface DatabaseEndpoint {
+  readonly kind: 'postgres' | 'mysql' | 'redis' | 'mongodb';
+  readonly port: number;
+  readonly password?: string | null;
+  readonly database?: string;
+}
+
+export interface StubEndpoint {
+  readonly kind: 'http';
+  readonly routes: readonly string[];
+  readonly requests: readonly HttpRecord[];
+}
+
+export type Endpoint = DatabaseEndpoint | StubEndpoint;
+
+// eslint-disable-next-line determinism/no-module-state -- its keys belong to one run
+const endpoints = new WeakMap<NodeHost, Endpoint>();
+
+/** Lets clients and invariants query this server by name, without a URL. */
+export function registerEndpoint(env: NodeEnv, endpoint: Endpoint): void {
+  endpoints.set(IncarnationEnv.hostOf(env), endpoint);
+}
+
+/** Returns undefined for a node that cannot be queried, or that has never started. */
+export function findEndpoint(host: NodeHost): Endpoint | undefined {
+  return endpoints.get(host);
+}
