@@ -1,0 +1,180 @@
+import { inspect, stripVTControlCharacters } from 'node:util';
+
+import type { Simulation } from '../../sim/engine/simulation.ts';
+import { AmbientAccessError } from '../../sim/guard/guard.ts';
+import { ignoredAssertions } from '../../util/ignored-assertions.ts';
+import { isInternalFrame } from '../../util/package-paths.ts';
+import { isError } from '../../util/to-error.ts';
+import { isFailedAssertion } from '../checks/failed-assertion.ts';
+import type { InvariantContext } from './options.ts';
+import type { Check } from './parse-checks.ts';
+import type { Attempt } from './run-state.ts';
+
+/** The process that evaluates the checks. */
+export interface Checker {
+  readonly simulation: Simulation;
+  readonly sleep: (us: number) => Promise<void>;
+  readonly timers: typeof import('node:timers');
+  /** @param onMissing Called when the check asks for something that does not exist. */
+  readonly createContext: (onMissing: (message: string) => void) => InvariantContext;
+}
+
+/** A call of a function of the context. */
+interface Call {
+  readonly name: string;
+  readonly args: readonly unknown[];
+  readonly stack?: string;
+  isPending: boolean;
+  result?: unknown;
+}
+
+type Verdict = Pick<Attempt, 'result' | 'message'> & Partial<Attempt>;
+
+/** Longer than the timeout of a request, whose error says more. */
+const TIMEOUT_MS = 60_000;
+const TIMED_OUT = Symbol('timed out');
+const MAX_FRAMES = 3;
+const MAX_VALUE_LENGTH = 240;
+const TRACKED = ['sql', 'redis', 'mongodb', 'requests', 'effects', 'responses'];
+const HTTP_METHODS = ['get', 'post', 'put', 'patch', 'delete'];
+
+/** Evaluates a check once. */
+export async function attemptCheck(check: Check, checker: Checker): Promise<Attempt> {
+  const calls: Call[] = [];
+  const missing: string[] = [];
+  const context = checker.createContext((message) => missing.push(message));
+  const trackHttp = (http: InvariantContext['http']): InvariantContext['http'] => ({
+    ...trackCalls(http, HTTP_METHODS, 'http.', calls),
+    with: (options) => trackHttp(http.with(options)),
+  });
+  const tracked = { ...trackCalls(context, TRACKED, '', calls), http: trackHttp(context.http) };
+  const verdict = await evaluate(check, tracked, calls, checker);
+  const last = calls.at(-1);
+  const isEmpty = verdict.result === 'passed' && missing.length > 0;
+  const hints = verdict.result === 'passed' ? [] : missing.map((message) => `Note that ${message}.`);
+  return {
+    frames: listUserFrames(last ?? {}),
+    ...verdict,
+    details: [...(verdict.details ?? describeLastCall(last)), ...new Set(hints)],
+    ...(isEmpty && { result: 'empty', message: missing[0]! }),
+  };
+}
+
+async function evaluate(
+  check: Check,
+  context: InvariantContext,
+  calls: readonly Call[],
+  { timers }: Checker,
+): Promise<Verdict> {
+  let timer: NodeJS.Timeout | undefined;
+  const timeout = new Promise((resolve) => {
+    timer = timers.setTimeout(resolve, TIMEOUT_MS, TIMED_OUT);
+  });
+  const ignoredBefore = ignoredAssertions.count;
+  try {
+    const value = await Promise.race([check.run(context), timeout]);
+    const pending = calls.find(({ isPending }) => isPending);
+    if (value === TIMED_OUT) return fault(`it did not finish within ${TIMEOUT_MS / 1_000} s.`);
+    if (pending !== undefined)
+      return {
+        ...fault(`it returned before ${pending.name}() had finished. Add the missing \`await\`.`),
+        frames: listUserFrames(pending),
+      };
+    if (ignoredAssertions.count > ignoredBefore)
+      return fault("`expect` is not available here. Import it from 'vitest', or use node:assert.");
+    return interpretValue(check, value);
+  } catch (error) {
+    if (error instanceof AmbientAccessError) throw error;
+    return interpretError(error);
+  } finally {
+    timers.clearTimeout(timer);
+  }
+}
+
+const fault = (message: string): Verdict => ({ result: 'error', message });
+
+/** A count or a list of rows could mean either verdict, so it is an error and not a pass. */
+function interpretValue({ kind, run }: Check, value: unknown): Verdict {
+  if (value === false) return { result: 'failed', message: 'the invariant returned false' };
+  if (typeof value === 'string' && value !== '' && kind !== 'sometimes')
+    return { result: 'failed', message: value };
+  // Without an assertion, a `sometimes` check that returns nothing has found nothing.
+  const needsTrue = kind === 'sometimes' && !/assert|expect/i.test(String(run));
+  if (needsTrue ? value === true : isNothing(value)) return { result: 'passed', message: '' };
+  return fault(`it returned ${formatValue(value)}. Return true or false, or use an assertion.`);
+}
+
+/** An arrow function may return what its assertions return: vitest's `expect` returns itself. */
+function isNothing(value: unknown): boolean {
+  if (Array.isArray(value)) return value.every(isNothing);
+  return value === undefined || value === true || '__flags' in Object(value);
+}
+
+function interpretError(error: unknown): Verdict {
+  if (!isError(error))
+    return { result: 'failed', message: typeof error === 'string' ? error : formatValue(error) };
+  const message = stripVTControlCharacters(error.message).trim();
+  const frames = listUserFrames(error);
+  const place = frames.length > 0 && { frames };
+  // The errors of `http` have the caller's stack, and look like the user's own otherwise.
+  if (!isFailedAssertion(error, true) || REQUEST_ERROR.test(message))
+    return { ...fault(`${error.name}: ${message}`), details: [], ...place };
+  const values = describeValues(error);
+  return { result: 'failed', message, ...place, ...(values.length > 0 && { details: values }) };
+}
+
+const REQUEST_ERROR = /^(?:GET|POST|PUT|PATCH|DELETE) \S+ \/\S*: /;
+
+function describeValues(error: object): string[] {
+  const source = ('matcherResult' in error ? error.matcherResult : error) as object;
+  const { actual, expected, operator } = Object(source) as Readonly<Record<string, unknown>>;
+  // The values of `assert.ok` and `assert.fail` say nothing.
+  if ((actual ?? expected) === undefined || (operator === '==' && expected === true)) return [];
+  const relation = /^not|^!/.test(String(operator)) ? 'anything but ' : '';
+  return [`Actual: ${formatValue(actual)}`, `Expected: ${relation}${formatValue(expected)}`];
+}
+
+/** Without compared values, what the check read last is the best evidence. */
+function describeLastCall(call: Call | undefined): string[] {
+  if (call === undefined || !('result' in call)) return [];
+  const args = call.args.map(formatValue).join(', ');
+  return [`${call.name}(${args}) returned ${formatValue(call.result)}`];
+}
+
+function formatValue(value: unknown): string {
+  const text = inspect(value, { breakLength: Infinity, compact: true, depth: 3, maxArrayLength: 10 });
+  return text.length > MAX_VALUE_LENGTH ? `${text.slice(0, MAX_VALUE_LENGTH)}...` : text;
+}
+
+function listUserFrames({ stack = '' }: { readonly stack?: string }): string[] {
+  return stack
+    .split('\n')
+    .filter((line) => /^\s+at .*:\d+:\d+\)?$/.test(line))
+    .filter((line) => !isInternalFrame(line) && !/node:|node_modules|evalmachine/.test(line))
+    .slice(0, MAX_FRAMES)
+    .map((line) => line.trim());
+}
+
+/** Returns a copy of `target` whose functions with these names add their calls to `calls`. */
+function trackCalls<Target extends object>(
+  target: Target,
+  names: readonly string[],
+  prefix: string,
+  calls: Call[],
+): Target {
+  const track = (name: string) =>
+    function tracked(...args: unknown[]): unknown {
+      const call: Call = { name: prefix + name, args, isPending: false };
+      Error.captureStackTrace(call, tracked);
+      calls.push(call);
+      const result = (Reflect.get(target, name) as (...args: unknown[]) => unknown)(...args);
+      if (!(result instanceof Promise)) return (call.result = result);
+      call.isPending = true;
+      result.then(
+        (value: unknown) => Object.assign(call, { isPending: false, result: value }),
+        () => (call.isPending = false),
+      );
+      return result;
+    };
+  return { ...target, ...Object.fromEntries(names.map((name) => [name, track(name)])) };
+}

@@ -1,0 +1,78 @@
+import { displayName, PROPERTY_ALIASES } from '../../util/aliases.ts';
+import { checkKeys, describeValue } from '../../util/check-keys.ts';
+import { DECLARABLE_PROPERTIES, FULLY_SIMULATED } from '../checks/property-names.ts';
+import { SERVICE_INVARIANTS } from '../checks/services/service-monitor.ts';
+import { DURATION_PATTERN, parseDurationUs } from '../spec/units.ts';
+import type { InvariantCheck } from './options.ts';
+
+export type CheckKind = 'atEnd' | 'eventually' | 'sometimes';
+
+/** An invariant with its defaults. It is attempted from `afterUs` to `afterUs + withinUs`. */
+export interface Check {
+  readonly name: string;
+  readonly kind: CheckKind;
+  readonly run: InvariantCheck;
+  readonly afterUs: number;
+  readonly withinUs: number;
+}
+
+const KEYS: Readonly<Record<CheckKind, object>> = {
+  atEnd: { atEnd: true, after: true, within: true },
+  eventually: { eventually: true, within: true },
+  sometimes: { sometimes: true },
+};
+const ALWAYS_ADVICE = 'an async check cannot run after every event: use atEnd';
+/** Together they cover BullMQ's default time to run the job of a dead worker again. */
+const DEFAULTS = { after: '30s', within: '60s' } as const;
+
+/**
+ * @param takenNames The names of the `always` and `eventually` rules.
+ * @throws TypeError
+ */
+export function parseChecks(invariants: unknown, takenNames: readonly string[] = []): Check[] {
+  if (typeof invariants !== 'object' || invariants === null || Array.isArray(invariants))
+    throw new TypeError(
+      `invariants: expected checks by name, such as { 'stock is never negative': async ({ sql }) => { ... } }, got ${describeValue(invariants)}`,
+    );
+  const builtIn = [
+    ...DECLARABLE_PROPERTIES,
+    ...SERVICE_INVARIANTS.map(({ name }) => name),
+    ...Object.keys(PROPERTY_ALIASES),
+    FULLY_SIMULATED,
+    'expectations',
+  ];
+  return Object.entries(invariants).map(([name, invariant]) => {
+    const where = `invariants[${JSON.stringify(name)}]`;
+    if (name.trim() === '') throw new TypeError(`${where}: an invariant needs a name`);
+    if (takenNames.includes(name) || builtIn.includes(name) || displayName(name) !== name)
+      throw new TypeError(`${where}: another property has this name: rename the invariant`);
+    return parseCheck(where, name, invariant);
+  });
+}
+
+function parseCheck(where: string, name: string, invariant: unknown): Check {
+  const written = typeof invariant === 'function' ? { atEnd: invariant } : invariant;
+  checkKeys(where, written, { ...KEYS.atEnd, ...KEYS.eventually, ...KEYS.sometimes }, { always: ALWAYS_ADVICE });
+  const options = written as Readonly<Record<string, unknown>>;
+  const [kind, other] = (Object.keys(KEYS) as CheckKind[]).filter((key) => key in options);
+  if (kind === undefined || other !== undefined)
+    throw new TypeError(`${where}: expected a function, or one of atEnd, eventually and sometimes`);
+  checkKeys(where, options, KEYS[kind]);
+  const run = options[kind];
+  if (typeof run !== 'function')
+    throw new TypeError(`${where}.${kind}: expected a function, got ${describeValue(run)}`);
+  const readUs = (key: keyof typeof DEFAULTS): number => {
+    const text = options[key] ?? DEFAULTS[key];
+    if (typeof text === 'string' && DURATION_PATTERN.test(text)) return parseDurationUs(text);
+    throw new TypeError(
+      `${where}.${key}: expected a duration with its unit, such as '30s', got ${describeValue(text)}`,
+    );
+  };
+  return {
+    name,
+    kind,
+    run: run as InvariantCheck,
+    afterUs: kind === 'atEnd' ? readUs('after') : 0,
+    withinUs: readUs(kind === 'sometimes' ? 'after' : 'within'),
+  };
+}
