@@ -34,9 +34,9 @@ export interface InvariantRun {
 
 const runs = new WeakMap<Simulation, InvariantRun>();
 
-/** Does nothing if another client of the run has already registered the checks. */
+/** The checks of a clients file follow those of the options, once the first client has loaded it. */
 export function registerChecks(simulation: Simulation, checks: readonly Check[]): void {
-  if (checks.length > 0 && !runs.has(simulation))
+  if (checks.length > (runs.get(simulation)?.checks.length ?? 0))
     runs.set(simulation, { checks, outcomes: new Map(), phase: 'clients' });
 }
 

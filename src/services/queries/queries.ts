@@ -73,7 +73,7 @@ export function createQueries(process: QueryProcess): Queries {
     send: (socket: ServerSocket, endpoint: DatabaseEndpoint) => Promise<Result>,
   ): Promise<Result> => {
     const site: { stack?: string } = {};
-    Error.captureStackTrace(site, queries[name]);
+    Error.captureStackTrace(site, query);
     try {
       return await connect(process, KINDS[name], server, send);
     } catch (thrown) {
@@ -83,7 +83,7 @@ export function createQueries(process: QueryProcess): Queries {
       throw error;
     }
   };
-  const queries: Queries = {
+  return {
     sql: (server, text, parameters = [], ...extra: unknown[]) =>
       query('sql', server, (socket, endpoint) => {
         checkSqlArguments(text, parameters, extra);
@@ -101,7 +101,6 @@ export function createQueries(process: QueryProcess): Queries {
         return queryMongodb(socket, namespace, filter, process.onMissing);
       }),
   };
-  return queries;
 }
 
 function checkSqlArguments(text: unknown, parameters: unknown, extra: readonly unknown[]): void {
