@@ -96,6 +96,8 @@ export type {
   PlantedNodes,
   SimulationDefinition,
 } from '../scenario/spec/define-simulation.ts';
+export type { Queries, Row } from '../services/queries/queries.ts';
+export type { ClientResponse, EffectOptions, Invariant, InvariantCheck, InvariantContext, Invariants, StubRequest } from '../scenario/invariants/options.ts';
 export type { Rule, Rules, RunningSimulation } from '../scenario/spec/rules.ts';
 export type {
   Service,

@@ -2,6 +2,7 @@ import { isConsistencyLevel } from '../checker/consistency/lattice/consistency.t
 import { INFERRED_MODEL, UNCHECKED_HISTORY } from '../scenario/checks/infer-model.ts';
 import { COVERAGE, ENDS } from '../scenario/checks/property-names.ts';
 import { listNotesForSum } from '../scenario/checks/services/service-notes.ts';
+import { isUserInvariant } from '../scenario/invariants/verdicts.ts';
 import { listWarnings } from '../scenario/spec/program-spec.ts';
 import type { RunNote } from '../sim/engine/limits.ts';
 import {
@@ -41,9 +42,11 @@ export class TestCoverage {
     if (result === null) return;
     const { options } = this.#test;
     const checksItself = options.model === undefined && world.hasReadHistory;
-    const properties = result.properties.filter(({ name }) =>
-      // Without services, the body's assertions define what the run has to achieve.
-      name === COVERAGE ? 'services' in options : isConsistencyLevel(name) && !checksItself,
+    const properties = result.properties.filter(
+      (property) =>
+        isUserInvariant(property) ||
+        // Without services, the body's assertions define what the run has to achieve.
+        (property.name === COVERAGE ? 'services' in options : isConsistencyLevel(property.name) && !checksItself),
     );
     mergeCoverage(this.#tally, measureCoverage('test', result, properties));
     const { faults, mayMiss } = result.scenario;
@@ -54,7 +57,7 @@ export class TestCoverage {
     const ends = result.properties.filter(({ name }) => name === ENDS);
     const open = [...ends, ...properties].find(({ verdict }) => verdict === 'inconclusive');
     if (open !== undefined)
-      this.#undecided ??= `? INCONCLUSIVE  ${this.#test.name}, seed ${result.seed}: ${[open.sentence, ...open.because].join(' ')}`;
+      this.#undecided ??= `? INCONCLUSIVE  ${this.#test.name}, seed ${result.seed}: ${isUserInvariant(open) ? `${open.name}: ` : ''}${[open.sentence, ...open.because].join(' ')}`;
   }
 
   /** Returns the error message of the test, or null if its checks were exercised. */
@@ -64,6 +67,8 @@ export class TestCoverage {
       return `? NOT EXERCISED  ${this.#test.name}: fault ${idle} had no effect in any seed. Change its time or target, or add \`mayMiss: true\` to it.`;
     const [gap] = listCoverageGaps(this.#tally);
     if (gap === undefined) return this.#undecided;
-    return `? NOT EXERCISED  ${this.#test.name}: no seed exercised the checks. Seed ${gap.seed}: ${gap.reason}`;
+    const property = gap.name.slice(gap.name.indexOf('/') + 1);
+    const subject = property === COVERAGE || isConsistencyLevel(property) ? 'the checks' : `"${property}"`;
+    return `? NOT EXERCISED  ${this.#test.name}: no seed exercised ${subject}. Seed ${gap.seed}: ${gap.reason}`;
   }
 }

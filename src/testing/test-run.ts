@@ -7,6 +7,7 @@ import {
   checkExitsAfterRestart,
   listExitsAfterRestart,
 } from '../scenario/checks/services/restarted-workers.ts';
+import { isUserInvariant } from '../scenario/invariants/verdicts.ts';
 import type { PropertyResult, RunResult } from '../scenario/run/run-result.ts';
 import { runScenarioAsync, type RunOptions } from '../scenario/run/run.ts';
 import { toSimulatedRun, type SimulatedRun } from '../scenario/run/simulate.ts';
@@ -107,7 +108,9 @@ async function simulateFor(
 }
 
 function deliverRun(test: DeclaredTest, world: SimWorld, result: RunResult): SimulatedRun {
-  const violation = test.options.model === undefined ? null : findConsistencyViolation(result);
+  const violation =
+    result.properties.find((one) => isUserInvariant(one) && one.verdict === 'violated') ??
+    (test.options.model === undefined ? null : findConsistencyViolation(result));
   if (violation !== null)
     world.wrongAnswers = { rule: violation.name, message: violation.sentence };
   try {

@@ -18,6 +18,7 @@ const LAYERS = [
   'node-internals',
   'services/runtime',
   'services/servers',
+  'services/queries',
   'scenario',
   'search',
   'report',

@@ -122,7 +122,11 @@ export function formatBucketCommand(
 }
 
 function formatShrinkCommand(result: CampaignResult, bucket: Bucket): string {
-  return `npx splitbrain shrink ${formatRunArguments(result, bucket, projectPath)}`;
+  const { buckets, failed } = result.tally;
+  // A run that violates several invariants is in several buckets.
+  const isAmbiguous = Object.values(buckets).reduce((sum, { count }) => sum + count, 0) > failed;
+  const option = isAmbiguous ? ` --signature ${quoteShellArgument(displayName(bucket.signature))}` : '';
+  return `npx splitbrain shrink ${formatRunArguments(result, bucket, projectPath)}${option}`;
 }
 
 function formatRunArguments(

@@ -150,7 +150,7 @@ export function checkExceptions(
     : crash;
   return {
     verdict: 'violated',
-    ...renderViolation({ ...summary, kind: describeThrowSite(error) }, [
+    ...renderViolation({ ...summary, kind: describeThrowSite(error) + (isClient(node) ? describeLine(error) : '') }, [
       ...listUserFrames(error).map((frame) => because(STACK_FRAME, fact`${frame}`)),
       because('thrown at', fact`At event ${event}, ${formatDuration(timeUs)} into the run.`),
       ...(CONNECTION_ERROR.test(String((error as NodeJS.ErrnoException).code))
@@ -174,6 +174,15 @@ export function checkExceptions(
 function describeThrowSite({ name, stack = '' }: Error): string {
   const frame = /^\s*at (?:async )?(?:new )?([\w$.<>#]+) /m.exec(stack);
   return frame === null ? name : `${name} in ${frame[1]!}`;
+}
+
+/** A client has all its assertions in one function, so only the line tells them apart. */
+function describeLine(error: Error): string {
+  const frame = listUserFrames(error).find(
+    (one) => !NODE_JS_FRAME.test(one) && !isInternalFrame(one) && !one.includes('node_modules'),
+  );
+  const line = /:(\d+):\d+\)?$/.exec(frame ?? '')?.[1];
+  return line === undefined ? '' : ` at line ${line}`;
 }
 
 /**

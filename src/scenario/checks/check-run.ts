@@ -28,6 +28,7 @@ import {
   NO_EXCEPTIONS,
   QUORUM_COMMITS,
 } from './property-names.ts';
+import { checkUserInvariants } from '../invariants/verdicts.ts';
 import { listUnmeasured } from './requirement-monitor.ts';
 import { measureRun, listMetricDefinitions } from '../metrics/run-metrics.ts';
 import type { PropertyResult } from '../run/run-result.ts';
@@ -57,6 +58,7 @@ export function checkRun(
   const levels = checkHistoryLevels(world, history);
   const linearizable = levels.find(([name]) => name === LINEARIZABLE)?.[1] ?? null;
   const findings: Findings = [
+    ...checkUserInvariants(world),
     ...checkInvariants(world),
     ...levels,
     [CHECKERS_AGREE, checkAgreement(world.witness(), linearizable)],
@@ -83,7 +85,7 @@ export function checkRun(
 }
 
 function checkInvariants(world: World): Findings {
-  const { invariants } = world.scenario.protocol;
+  const invariants = world.scenario.protocol.invariants.filter(({ isAsync }) => isAsync !== true);
   return invariants.map(({ name }) => [name, checkInvariant(world, name)] as const);
 }
 

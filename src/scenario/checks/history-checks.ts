@@ -9,7 +9,7 @@ import {
   checkLevels,
   listGuaranteedLevels,
 } from '../compile/consistency-levels.ts';
-import { createUncheckedNote, checkWithInferredModel } from './infer-model.ts';
+import { canInferModel, createUncheckedNote, checkWithInferredModel } from './infer-model.ts';
 import {
   reportExempt,
   isUntested,
@@ -18,6 +18,7 @@ import {
   type Findings,
   type CheckResult,
 } from './check-result.ts';
+import { hasInvariants } from '../invariants/run-state.ts';
 import { LINEARIZABLE } from './property-names.ts';
 import { isBuiltIn } from '../registry.ts';
 import type { Scenario } from '../scenario.ts';
@@ -37,9 +38,13 @@ export function checkHistoryLevels(world: World, history: History): Findings {
   const levels = listCheckedLevels(scenario);
   const fallback = model === null ? scenario.protocol.withoutModel?.(world.monitor) : undefined;
   const { limits } = world.simulation;
-  if (fallback === 'note' && history.length > 0)
+  // Invariants replace a model. Operations that fit one are still checked.
+  const isOptional = model === null && hasInvariants(world.simulation);
+  if (fallback === 'note' && history.length > 0 && !isOptional)
     limits.note(createUncheckedNote(history, 'none is set'));
-  const isChecked = model !== null || (fallback === 'infer' && history.length > 0);
+  const isChecked =
+    model !== null ||
+    (fallback === 'infer' && history.length > 0 && (!isOptional || canInferModel(history)));
   // Without clients or without a model, only the levels that the scenario declares are reported.
   if ((world.drivers.length === 0 && history.length === 0) || !isChecked)
     return levels.map((level) => [level, null]);

@@ -2,6 +2,7 @@ import { getModel } from '../../protocols/kit/protocol.ts';
 import type { ClientDriver } from '../run/client-driver.ts';
 import { listCheckedLevels, CONVERGENCE, checkLevels } from '../compile/consistency-levels.ts';
 import { formatQuorumCore } from '../compile/quorum-core.ts';
+import { finishRun, isFinishing } from '../invariants/phase.ts';
 import { formatDuration } from '../spec/units.ts';
 import { keyName } from '../../protocols/kit/key-value.ts';
 import type { Scenario } from '../scenario.ts';
@@ -48,9 +49,7 @@ export class LivenessPhase {
     this.begun = true;
     this.#begunUs = simulation.nowUs;
     simulation.control(simulation.nowUs + this.boundUs, 'end of liveness phase', () => {
-      if (this.#settled) return;
-      this.#world.reportUnfinished();
-      simulation.stop();
+      if (!this.#settled) this.#expire();
     });
     this.#readAll(() => {
       this.#finish();
@@ -120,7 +119,7 @@ export class LivenessPhase {
     const { simulation } = this.#world;
     this.#settled = true;
     if (this.#idleUs === 0) {
-      simulation.stop();
+      finishRun(this.#world);
       return;
     }
     this.#world.enter('idle');
@@ -135,12 +134,17 @@ export class LivenessPhase {
   #endIdle(): void {
     const { simulation } = this.#world;
     simulation.control(simulation.nowUs + this.boundUs, 'end of liveness phase', () => {
-      this.#world.reportUnfinished();
-      simulation.stop();
+      this.#expire();
     });
     this.#whenFinished(() => {
-      simulation.stop();
+      finishRun(this.#world);
     });
+  }
+
+  #expire(): void {
+    if (isFinishing(this.#world)) return;
+    this.#world.reportUnfinished();
+    finishRun(this.#world);
   }
 
   /** Describes the result: `every client was served within 312 ms of the heal (bound 5 s)`. */

@@ -35,6 +35,11 @@ export function finishRun({ simulation, monitor }: World): void {
   stopWhenIdle();
 }
 
+/** Whether the run continues only for its invariants. */
+export function isFinishing({ simulation }: World): boolean {
+  return (findInvariantRun(simulation)?.phase ?? 'clients') !== 'clients';
+}
+
 function stopClient(client: NodeActivity): void {
   // The checker replaces the client's process, so its exit would no longer look final.
   client.hasFinished ||= findFinalExit(client) !== undefined;

@@ -30,7 +30,7 @@ function isFree(name: string, source: string): boolean {
   const code = source.replace(/\/\/.*|\/\*[^]*?\*\/|'(?:\\.|[^'\n])*'|"(?:\\.|[^"\n])*"|`[^`]*`/g, '""');
   const word = `(?<![\\w$.])${name.replaceAll('$', '\\$')}(?![\\w$])`;
   const declarations = [
-    `(?:const|let|var)\\s[^=;]*${word}`,
+    `(?:const|let|var)\\s(?:(?!\\s(?:of|in)\\s)[^=;])*${word}`,
     `${word}[^()]*\\)\\s*=>|${word}\\s*=>`,
     `(?:^|function)[^(]*\\([^)]*${word}`,
   ];

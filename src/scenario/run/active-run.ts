@@ -4,6 +4,7 @@ import type { Trace } from '../../sim/engine/trace.ts';
 import { applyLimits } from '../checks/simulator-limits.ts';
 import { checkRun } from '../checks/check-run.ts';
 import { LivenessPhase } from '../checks/liveness.ts';
+import { finishRun } from '../invariants/phase.ts';
 import { MeasuredRun } from '../metrics/run-metrics.ts';
 import type { RunResult } from './run-result.ts';
 import type { RunOptions } from './run.ts';
@@ -49,7 +50,7 @@ export class ActiveRun {
     if (!world.required.idle) world.noteStates();
     world.heal();
     world.stopWorkload();
-    if (this.#liveness === null) world.simulation.stop();
+    if (this.#liveness === null) finishRun(world);
     else this.#liveness.begin();
   }
 

@@ -1,6 +1,7 @@
 import { isConsistencyLevel } from '../../checker/consistency/lattice/consistency.ts';
 import { UNTESTED_HISTORY } from '../../scenario/checks/history-checks.ts';
 import { COVERAGE } from '../../scenario/checks/property-names.ts';
+import { isSometimes, isUserInvariant } from '../../scenario/invariants/verdicts.ts';
 import type { PropertyResult, RunResult } from '../../scenario/run/run-result.ts';
 import { checkServiceCoverage } from '../../scenario/checks/services/service-coverage.ts';
 import {
@@ -10,6 +11,9 @@ import {
 
 // One run may miss what another one tests, so coverage is checked over all seeds. Its aspects are
 // counted separately: a seed that never attempts a write must not hide that every write fails.
+
+const NEVER_TRUE =
+  'its `sometimes` check was not true. Use more seeds, a longer run, or other clients or faults.';
 
 interface AspectCount {
   readonly tested: number;
@@ -47,10 +51,13 @@ export function measureCoverage(
     aspects[`${scenario}/${name}`] =
       example === null ? { tested: 1, untested: 0 } : { tested: 0, untested: 1, example };
   };
-  for (const { name, verdict, notJudged, sentence, because } of properties) {
-    if (name !== COVERAGE && !isConsistencyLevel(name)) continue;
+  for (const property of properties) {
+    const { name, verdict, notJudged, sentence, because } = property;
     if (verdict !== 'vacuous' && verdict !== 'holds') continue;
     const reasons = verdict === 'vacuous' ? [sentence, ...because] : null;
+    if (isUserInvariant(property))
+      count(name, isSometimes(property) && notJudged !== undefined ? [NEVER_TRUE] : reasons);
+    if (!hasAspects(name)) continue;
     count(name, reasons);
     if (name === COVERAGE)
       for (const { name: aspect, gap } of checkServiceCoverage(result.world) ?? [])
@@ -62,6 +69,10 @@ export function measureCoverage(
   if (summary === null) return { aspects };
   const { responses, unanswered, failedConnections } = summary;
   return { aspects, requests: { responses, unanswered, failedConnections } };
+}
+
+function hasAspects(property: string): boolean {
+  return property === COVERAGE || isConsistencyLevel(property);
 }
 
 function hasSuccess({ operations }: RunResult): boolean {
@@ -107,7 +118,9 @@ export function listCoverageGaps({ aspects = {} }: CoverageTally): CoverageGap[]
   const gaps = new Map<string, CoverageGap>();
   for (const key of Object.keys(aspects).sort((x, y) => (x < y ? -1 : 1))) {
     const { tested, untested, example } = aspects[key]!;
-    const name = key.split('/', 2).join('/');
+    // The name of an invariant may contain a slash.
+    const [scenario = '', property = ''] = key.split('/');
+    const name = hasAspects(property) ? `${scenario}/${property}` : key;
     if (tested === 0 && example !== undefined && !gaps.has(name))
       gaps.set(name, { name, runs: untested, ...example });
   }

@@ -1,4 +1,5 @@
 import type { Scenario } from '../../scenario/scenario.ts';
+import { withoutLine } from './signature.ts';
 
 /**
  * A failure that a campaign ignores, because a corpus entry has `"expected": "violated"` for it.
@@ -18,7 +19,9 @@ export function isKnown(
   { protocol, bug }: Pick<Scenario, 'protocol' | 'bug'>,
   signature: string,
 ): boolean {
+  // Earlier releases stored no line.
+  const signatures = [signature, withoutLine(signature)];
   return known.some(
-    (one) => one.signature === signature && one.protocol === protocol.name && one.bug === bug,
+    (one) => signatures.includes(one.signature) && one.protocol === protocol.name && one.bug === bug,
   );
 }

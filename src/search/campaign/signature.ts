@@ -1,5 +1,6 @@
 import { CONSISTENCIES } from '../../checker/consistency/lattice/consistency.ts';
-import { LIVENESS } from '../../scenario/checks/property-names.ts';
+import { LIVENESS, NO_EXCEPTIONS } from '../../scenario/checks/property-names.ts';
+import { isUserInvariant } from '../../scenario/invariants/verdicts.ts';
 import { isFailure, type PropertyResult, type RunResult } from '../../scenario/run/run-result.ts';
 import { compareText } from '../../util/text/compare.ts';
 
@@ -60,6 +61,16 @@ export function listViolationsByPriority(result: RunResult): Failure[] {
   const failures = listFailures(result).filter(({ violated }) => violated);
   const failed = new Set(failures.map(({ property }) => property));
   return [...failures, ...listViolations(result).filter(({ property }) => !failed.has(property))];
+}
+
+/** Whether the failure is one of the user's `invariants`. None of them causes another to fail. */
+export function isIndependent({ properties }: RunResult, { property }: Pick<Failure, 'property'>): boolean {
+  return properties.some((one) => one.name === property && isUserInvariant(one));
+}
+
+/** Removes the line from the signature of a client's exception, because any edit may move it. */
+export function withoutLine(signature: string): string {
+  return signature.startsWith(NO_EXCEPTIONS) ? signature.replace(/ at line \d+$/, '') : signature;
 }
 
 /**

@@ -6,7 +6,7 @@ import { addMetrics, mergeMetrics, type MetricTallies } from './metric-tally.ts'
 import { isKnown, type KnownFailure } from './known-failure.ts';
 import { addLimits, mergeLimits, type LimitTally } from './limit-tally.ts';
 import type { RunReport } from './seed-runner.ts';
-import type { Failure } from './signature.ts';
+import { isIndependent, type Failure } from './signature.ts';
 
 /** The failures of one scenario that share a signature. */
 export interface Bucket {
@@ -174,10 +174,12 @@ export function addReport(
     isKnown(known, result.scenario, signature);
   for (const failure of violations.filter(isExpected))
     addBucket((tally.known ??= {}), createBucket(scenario, report, failure));
-  const unexpected = violations.find((failure) => !isExpected(failure));
-  if (unexpected !== undefined) {
+  const unexpected = violations.filter((failure) => !isExpected(failure));
+  if (unexpected.length > 0) {
     tally.failed += 1;
-    addBucket(tally.buckets, createBucket(scenario, report, unexpected));
+    for (const failure of unexpected)
+      if (failure === unexpected[0] || isIndependent(result, failure))
+        addBucket(tally.buckets, createBucket(scenario, report, failure));
   } else if (undecided !== undefined) {
     tally.inconclusive += 1;
     const { name, sentence } = undecided;

@@ -21,7 +21,7 @@ export function createClientProcess<Api>(
   machines: Machines,
   env: NodeEnv,
   body: (api: Api, open: (file: string) => unknown) => unknown,
-  createApi: (http: HttpClient) => Api,
+  createApi: (http: HttpClient, load: (name: string) => unknown) => Api,
 ): NodeProgram {
   const activity = getActivity(machines.tcp.machineOf(env.id));
   return startServiceProcess(machines, env, {
@@ -46,7 +46,7 @@ export function createClientProcess<Api>(
       const nowMs = (): number => EPOCH_MS + Math.floor(env.wallUs() / 1_000);
       const http = createHttpClient({ load, activity, resolve, advise, abandon, nowMs });
       try {
-        await body(createApi(http), open);
+        await body(createApi(http, load), open);
       } finally {
         activity.hasFinished = true;
       }

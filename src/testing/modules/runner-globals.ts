@@ -2,7 +2,7 @@ import { createRequire } from 'node:module';
 
 import { overrideRequire } from '../../node-internals/host/module-loading.ts';
 import { createSimTest } from '../sim-test.ts';
-import { group, ignored } from './runner-stand-ins.ts';
+import { group, ignored, ignoredExpect } from './runner-stand-ins.ts';
 
 /** The globals that test runners provide in addition to `describe` and `expect`. */
 const IGNORED = ['test', 'it', 'beforeAll', 'beforeEach', 'afterAll', 'afterEach', 'jest', 'vi'];
@@ -47,7 +47,7 @@ function loadExpect(require: NodeJS.Require): unknown {
   try {
     return (require('expect') as { readonly expect: unknown }).expect;
   } catch {
-    return ignored;
+    return ignoredExpect;
   }
 }
 

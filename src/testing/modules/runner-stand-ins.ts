@@ -1,11 +1,21 @@
 // Stubs for a test runner's functions, used while a file is loaded only to collect its `simTest`s.
 
+import { ignoredAssertions } from '../../util/ignored-assertions.ts';
+
 type Anything = (...parts: unknown[]) => unknown;
 
 /** A no-op that supports any call and property access: `test`, `test.each(...)`, `beforeAll`. */
 export const ignored: Anything = new Proxy(() => undefined, {
   get: (_target, key) => (key === 'then' || typeof key === 'symbol' ? undefined : ignored),
   apply: () => ignored,
+});
+
+/** Like {@link ignored}, but counts its calls. */
+export const ignoredExpect: Anything = new Proxy(ignored, {
+  apply: () => {
+    ignoredAssertions.count += 1;
+    return ignored;
+  },
 });
 
 /**

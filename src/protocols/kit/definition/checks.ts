@@ -64,6 +64,11 @@ export interface InvariantDefinition {
   readonly atEnd?: true;
   /** It is checked from this phase on, and skipped in a run that does not reach the phase. */
   readonly from?: RunPhase;
+  /**
+   * It is one of a simulation's `invariants`, which no monitor reports.
+   * @internal
+   */
+  readonly isAsync?: true;
 }
 
 /** A violation of an invariant, with the evidence. */

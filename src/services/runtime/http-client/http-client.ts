@@ -60,7 +60,7 @@ export function createHttpClient(context: ClientContext): HttpClient {
     const createMethod = (method: string) =>
       function sendRequest(...args: unknown[]): Promise<HttpAnswer> {
         const request = validate(method, () => parseRequest(method, args, defaults));
-        if (request === null) return new Promise(() => undefined);
+        if (request === null || context.activity.isClosing) return new Promise(() => undefined);
         const site = {};
         Error.captureStackTrace(site, sendRequest);
         return send(method.toUpperCase(), request, site);
@@ -134,7 +134,7 @@ function createSender({
         fail(error);
       }, timeoutMs ?? DEFAULT_TIMEOUT_MS);
       target.on('error', (error: NodeJS.ErrnoException) => {
-        if (!isConnected) activity.unsent.push({ peer: node, method, path, status: null });
+        if (!isConnected) activity.recordUnsent(node, method, path);
         if (error.code === 'ECONNREFUSED') error.message += advise(url);
         fail(error);
       });

@@ -1,3 +1,4 @@
+import { registerEndpoint } from '../endpoints.ts';
 import type { Server } from '../server.ts';
 import { HttpServer, type HttpOptions, type HttpRecord } from './http-server.ts';
 import { matchRoute, ROUTE, type HttpRoutes } from './routes.ts';
@@ -32,6 +33,7 @@ export function http(
   const server: Server = ({ tcp }, env) => {
     // The first incarnation marks the start of a new run.
     if (env.incarnation === 1) requests.length = 0;
+    registerEndpoint(env, { kind: 'http', routes: Object.keys(routes), requests });
     return new HttpServer(tcp, env, routes, settings, requests);
   };
   // A request that a wildcard handled can also be selected by its own method and path.

@@ -1,3 +1,4 @@
+import { registerEndpoint } from '../endpoints.ts';
 import type { Server } from '../server.ts';
 import { MongodbServer, type MongodbOptions } from './mongodb-server.ts';
 
@@ -8,5 +9,8 @@ export type { MongodbOptions } from './mongodb-server.ts';
  * with one member.
  */
 export function mongodb({ replicaSet = 'rs0', port = 27_017 }: MongodbOptions = {}): Server {
-  return ({ tcp }, env) => new MongodbServer(tcp, env, { replicaSet, port });
+  return ({ tcp }, env) => {
+registerEndpoint(env, { kind: 'mongodb', port });
+return new MongodbServer(tcp, env, { replicaSet, port });
+};
 }

@@ -1,4 +1,5 @@
 import type { SimulatedTcp } from '../../../sim/tcp/simulated-tcp.ts';
+import { registerEndpoint } from '../endpoints.ts';
 import type { Server } from '../server.ts';
 import { EnginePool } from '../steps/engine-pool.ts';
 import { readSchema } from '../steps/schema.ts';
@@ -28,6 +29,8 @@ export function mysql({ schema = '', database = 'test', port = 3306 }: MysqlOpti
   const programs = findPrograms();
   const sql = readSchema(schema);
   const start = () => startServer(programs, database, sql);
-  return ({ tcp }, env) =>
-    new MysqlServer(tcp, env, port, engines.acquire(tcp, env, `${database}\n${sql}`, start));
+  return ({ tcp }, env) => {
+    registerEndpoint(env, { kind: 'mysql', port, database });
+    return new MysqlServer(tcp, env, port, engines.acquire(tcp, env, `${database}\n${sql}`, start));
+  };
 }

@@ -1,4 +1,5 @@
 import type { SimulatedTcp } from '../../../sim/tcp/simulated-tcp.ts';
+import { registerEndpoint } from '../endpoints.ts';
 import type { Server } from '../server.ts';
 import type { DatabaseEngine } from '../steps/engine.ts';
 import { EnginePool } from '../steps/engine-pool.ts';
@@ -21,8 +22,10 @@ export function postgres({
   const settings = { password: password ?? null, port };
   const sql = readSchema(schema);
   const { kind, start } = server === false ? pglite(sql) : real(server, sql);
-  return ({ tcp }, env) =>
-    new PostgresServer(tcp, env, settings, engines.acquire(tcp, env, `${kind}\n${sql}`, start));
+  return ({ tcp }, env) => {
+    registerEndpoint(env, { kind: 'postgres', ...settings });
+    return new PostgresServer(tcp, env, settings, engines.acquire(tcp, env, `${kind}\n${sql}`, start));
+  };
 }
 
 interface Startable {

@@ -1,3 +1,4 @@
+import { registerEndpoint } from '../endpoints.ts';
 import type { Server } from '../server.ts';
 import type { RedisServerOptions } from './options.ts';
 import { RedisServer } from './redis-server.ts';
@@ -11,5 +12,8 @@ export function redis({
   port = 6379,
 }: RedisServerOptions = {}): Server {
   const settings = { persistence, password: password ?? null, port };
-  return ({ tcp }, env) => new RedisServer(tcp, env, settings);
+  return ({ tcp }, env) => {
+registerEndpoint(env, { kind: 'redis', ...settings });
+return new RedisServer(tcp, env, settings);
+};
 }

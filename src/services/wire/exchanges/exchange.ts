@@ -9,6 +9,23 @@ export interface Exchange {
   status: number | null;
   /** Present on gRPC calls that have ended. 0 means OK. */
   grpcStatus?: number;
+  /** The simulation event in which the request was sent. Present if messages are kept. */
+  event?: number;
+  /** A reader fills in the messages only if its `onRequest` callback has created this one. */
+  request?: HttpMessage;
+  response?: HttpMessage;
+}
+
+/** The content of a request or a response, as far as it has been transferred. */
+export interface HttpMessage {
+  /** The names are in lower case. */
+  readonly headers: Record<string, string>;
+  readonly chunks: Buffer[];
+  isComplete: boolean;
+}
+
+export function createMessage(): HttpMessage {
+  return { headers: {}, chunks: [], isComplete: false };
 }
 
 /** Extracts the exchanges from the bytes of one connection, as its client sees them. */

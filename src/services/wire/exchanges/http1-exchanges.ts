@@ -1,6 +1,6 @@
 // Node's HTTP parser is not used because it is a private API, and this reader needs only a few
 // headers.
-import type { Exchange, ExchangeReader } from './exchange.ts';
+import { createMessage, type Exchange, type ExchangeReader, type HttpMessage } from './exchange.ts';
 
 const REQUEST_LINE = /^([A-Z-]+) (\S+) HTTP\/1\.[01]\r\n/;
 const STATUS_LINE = /^HTTP\/1\.[01] (\d{3})/;
@@ -38,9 +38,10 @@ export class Http1Exchanges implements ExchangeReader {
   #readRequest(head: string): BodyLength {
     const [, method, path] = REQUEST_LINE.exec(head) ?? [];
     if (method === undefined || path === undefined) return Infinity;
-    const exchange = { method, path, status: null };
+    const exchange: Exchange = { method, path, status: null };
     this.#pending.push(exchange);
     this.#onRequest(exchange);
+    this.#requests.message = exchange.request;
     return parseBodyLength(head) ?? 0;
   }
 
@@ -51,6 +52,8 @@ export class Http1Exchanges implements ExchangeReader {
     const exchange = this.#pending.shift();
     if (exchange === undefined) return Infinity;
     exchange.status = status;
+    if (exchange.request !== undefined)
+      this.#responses.message = exchange.response = createMessage();
     this.#isUpgraded = status === 101 || (exchange.method === 'CONNECT' && status < 300);
     if (this.#isUpgraded) return Infinity;
     if (exchange.method === 'HEAD' || status === 204 || status === 304) return 0;
@@ -69,6 +72,8 @@ function parseBodyLength(head: string): BodyLength | null {
  * resemble a head.
  */
 class MessageSplitter {
+  /** If `onHead` sets this, the headers and the body of that message are stored in it. */
+  message: HttpMessage | undefined;
   readonly #onHead: (head: string) => BodyLength;
   #expects: 'head' | 'chunk-size' | 'trailer' = 'head';
   #skipBytes = 0;
@@ -86,7 +91,9 @@ class MessageSplitter {
     let rest = this.#rest.length === 0 ? bytes : Buffer.concat([this.#rest, bytes]);
     for (;;) {
       const skipped = Math.min(this.#skipBytes, rest.length);
+      if (skipped > 0) this.#keep(rest.subarray(0, skipped));
       this.#skipBytes -= skipped;
+      if (this.message !== undefined) this.message.isComplete = this.#isComplete();
       rest = rest.subarray(skipped);
       const delimiter = this.#expects === 'head' ? '\r\n\r\n' : '\r\n';
       const end = rest.indexOf(delimiter);
@@ -99,9 +106,30 @@ class MessageSplitter {
     this.#rest = Buffer.from(rest);
   }
 
+  /** A body without a length ends with the connection, so any part of it may be the whole. */
+  #isComplete(): boolean {
+    return !this.isInBody || this.#skipBytes === Infinity;
+  }
+
+  #keep(bytes: Buffer): void {
+    const length = this.#skipBytes - (this.#expects === 'chunk-size' ? '\r\n'.length : 0);
+    this.message?.chunks.push(Buffer.from(bytes.subarray(0, Math.max(0, length))));
+  }
+
+  #keepHeaders(head: string): void {
+    const headers = this.message?.headers;
+    if (headers === undefined) return;
+    for (const [, name = '', value = ''] of head.matchAll(/\r\n([^:\r]+):[ \t]*([^\r]*)/g)) {
+      const key = name.toLowerCase();
+      headers[key] = Object.hasOwn(headers, key) ? `${headers[key]!}, ${value}` : value;
+    }
+  }
+
   #read(text: string): void {
     if (this.#expects === 'head') {
+      this.message = undefined;
       const length = this.#onHead(text);
+      this.#keepHeaders(text);
       if (length === 'chunked') this.#expects = 'chunk-size';
       else this.#skipBytes = length;
     } else if (this.#expects === 'chunk-size') {

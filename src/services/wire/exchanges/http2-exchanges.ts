@@ -1,6 +1,6 @@
 import { FLAG, FRAME, FrameReader, stripPadding, type Frame } from '../http2/frames.ts';
 import { CompressionError, HeaderDecoder } from '../http2/header-codec.ts';
-import type { Exchange, ExchangeReader } from './exchange.ts';
+import { createMessage, type Exchange, type ExchangeReader, type HttpMessage } from './exchange.ts';
 
 const PRIORITY_BYTES = 5;
 const PROMISED_STREAM_BYTES = 4;
@@ -19,15 +19,18 @@ export class Http2Exchanges implements ExchangeReader {
     this.#requests = new HeaderStream((stream, headers) => {
       const method = headers.get(':method');
       if (method === undefined) return;
-      const exchange = { method, path: headers.get(':path') ?? '', status: null };
+      const exchange: Exchange = { method, path: headers.get(':path') ?? '', status: null };
       this.#open.set(stream, exchange);
       onRequest(exchange);
+      keepHeaders(exchange.request, headers);
     });
     this.#responses = new HeaderStream((stream, headers) => {
       const exchange = this.#open.get(stream);
       if (exchange === undefined) return;
       const status = Number(headers.get(':status'));
       if (status >= 200) exchange.status = status;
+      if (exchange.request !== undefined && exchange.status !== null)
+        keepHeaders((exchange.response ??= createMessage()), headers);
       if (headers.has('grpc-status')) exchange.grpcStatus = Number(headers.get('grpc-status'));
     });
   }
@@ -37,17 +40,33 @@ export class Http2Exchanges implements ExchangeReader {
   }
 
   sent(bytes: Buffer): void {
-    for (const { type, stream } of this.#requests.push(bytes))
-      if (type === FRAME.reset) this.#open.delete(stream);
+    for (const frame of this.#requests.push(bytes)) {
+      keepData(this.#open.get(frame.stream)?.request, frame);
+      if (frame.type === FRAME.reset) this.#open.delete(frame.stream);
+    }
   }
 
   received(bytes: Buffer): void {
-    for (const { type, flags, stream } of this.#responses.push(bytes)) {
-      const canEnd = type === FRAME.data || type === FRAME.headers;
-      if (type === FRAME.reset || (canEnd && (flags & FLAG.endStream) !== 0))
-        this.#open.delete(stream);
+    for (const frame of this.#responses.push(bytes)) {
+      keepData(this.#open.get(frame.stream)?.response, frame);
+      if (frame.type === FRAME.reset || endsStream(frame)) this.#open.delete(frame.stream);
     }
   }
+}
+
+function endsStream({ type, flags }: Frame): boolean {
+  return (type === FRAME.data || type === FRAME.headers) && (flags & FLAG.endStream) !== 0;
+}
+
+function keepHeaders(message: HttpMessage | undefined, headers: Headers): void {
+  if (message === undefined) return;
+  for (const [name, value] of headers) if (!name.startsWith(':')) message.headers[name] = value;
+}
+
+function keepData(message: HttpMessage | undefined, frame: Frame): void {
+  if (message === undefined) return;
+  if (frame.type === FRAME.data) message.chunks.push(stripPadding(frame) ?? Buffer.alloc(0));
+  message.isComplete ||= endsStream(frame);
 }
 
 /** Decodes the header blocks in one direction of a connection. */
