@@ -4,6 +4,7 @@ import { findPrograms } from '../scenario/compile/node-source.ts';
 import { instantiateRules } from '../scenario/spec/define-simulation.ts';
 import type { Rule, Rules, RunningSimulation } from '../scenario/spec/rules.ts';
 import { SIMULATION_DEFAULTS } from '../scenario/spec/program-spec.ts';
+import { assertSynchronous, checkRules } from '../scenario/spec/synchronous-rules.ts';
 import type { SimulatedRun } from '../scenario/run/simulate.ts';
 import { parseDurationUs, SIGNED_DURATION_PATTERN } from '../scenario/spec/units.ts';
 import type { UnsupportedFeatureError } from '../scenario/run/unsupported-feature-error.ts';
@@ -228,6 +229,7 @@ export class SimWorld implements RunningSimulation {
   }
 
   #catchErrors(name: string, holds: Rule): Rule {
+    checkRules({ [name]: holds });
     return (sim) => {
       try {
         return holds(sim);
@@ -243,7 +245,9 @@ export class SimWorld implements RunningSimulation {
    * exercised. If added before {@link run}, it is evaluated after every event, and otherwise
    * immediately.
    */
-  sometimes(name: string, reached: () => boolean): void {
+  sometimes(name: string, condition: () => boolean): void {
+    checkRules({ [name]: condition });
+    const reached = (): boolean => assertSynchronous(name, condition());
     if (this.result === null) {
       this.goals.set(name, false);
       this.#conditions.push([name, reached]);

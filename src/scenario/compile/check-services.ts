@@ -13,6 +13,7 @@ export const SERVICE_OPTION_KEYS: KeySet<ServiceOptions> = {
   setup: true,
   client: true,
   clients: true,
+  invariants: true,
   expectedStatuses: true,
 };
 const SERVICE_KEYS: KeySet<Service> = {

@@ -11,7 +11,7 @@ import { parseDurationUs } from '../spec/units.ts';
 import type { Checker } from './attempt.ts';
 import { listResponses } from './client-responses.ts';
 import type { InvariantContext } from './options.ts';
-import { parseChecks, type Check } from './parse-checks.ts';
+import { parseChecks, type Check, type CheckSource } from './parse-checks.ts';
 import { runChecks } from './run-checks.ts';
 import { findInvariantRun, registerChecks } from './run-state.ts';
 import { checkSharedVariables } from './shared-variables.ts';
@@ -19,14 +19,6 @@ import { createStubReaders } from './stub-requests.ts';
 
 type Load = (name: string) => unknown;
 type ClientTools = Queries & Pick<InvariantContext, 'wait'>;
-
-/** Where the checks are defined: in the options, in the clients file, or in both. */
-export interface CheckSource {
-  readonly checks: readonly Check[];
-  readonly file: string | null;
-  /** The names of the `always` and `eventually` rules. */
-  readonly ruleNames: readonly string[];
-}
 
 /** Registers the checks for this run, and makes the client keep its responses for them. */
 export function prepareClient(env: NodeEnv, checks: readonly Check[]): void {
@@ -40,7 +32,10 @@ export function prepareClient(env: NodeEnv, checks: readonly Check[]): void {
  * Returns the checks of the options and of the clients file.
  * @throws TypeError
  */
-export function collectChecks({ checks, file, ruleNames }: CheckSource, exported: unknown): Check[] {
+export function collectChecks(
+  { checks, file, ruleNames }: CheckSource,
+  exported: unknown,
+): Check[] {
   const { client, invariants = {} } = exported as Readonly<Record<string, unknown>>;
   const own = parseChecks(invariants, [...ruleNames, ...checks.map(({ name }) => name)]);
   checkSharedVariables(file!, client, own);
@@ -72,7 +67,11 @@ export function createClientTools(
 }
 
 /** Returns the process that evaluates the checks, or null if the node should run a client. */
-export function createChecker(env: NodeEnv, source: CheckSource, data: () => unknown): NodeProgram | null {
+export function createChecker(
+  env: NodeEnv,
+  source: CheckSource,
+  data: () => unknown,
+): NodeProgram | null {
   const machines = getMachines(env);
   const { tcp } = machines;
   const { simulation } = tcp;
@@ -96,7 +95,8 @@ export function createChecker(env: NodeEnv, source: CheckSource, data: () => unk
       ...createStubReaders(tcp, onMissing),
       http,
       data: data(),
-      responses: (route = '*') => listResponses(ServiceActivity.find(simulation)!, route, onMissing),
+      responses: (route = '*') =>
+        listResponses(ServiceActivity.find(simulation)!, route, onMissing),
     }),
   }));
 }

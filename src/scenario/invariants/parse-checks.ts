@@ -1,7 +1,12 @@
-import { displayName, PROPERTY_ALIASES } from '../../util/aliases.ts';
+import { displayName } from '../../util/aliases.ts';
 import { checkKeys, describeValue } from '../../util/check-keys.ts';
-import { DECLARABLE_PROPERTIES, FULLY_SIMULATED } from '../checks/property-names.ts';
+import {
+  DECLARABLE_PROPERTIES,
+  FULLY_SIMULATED,
+  resolvePropertyName,
+} from '../checks/property-names.ts';
 import { SERVICE_INVARIANTS } from '../checks/services/service-monitor.ts';
+import type { Rules } from '../spec/rules.ts';
 import { DURATION_PATTERN, parseDurationUs } from '../spec/units.ts';
 import type { InvariantCheck } from './options.ts';
 
@@ -16,6 +21,14 @@ export interface Check {
   readonly withinUs: number;
 }
 
+/** Where the checks are defined: in the options, in the clients file, or in both. */
+export interface CheckSource {
+  readonly checks: readonly Check[];
+  readonly file: string | null;
+  /** The names of the `always` and `eventually` rules. */
+  readonly ruleNames: readonly string[];
+}
+
 const KEYS: Readonly<Record<CheckKind, object>> = {
   atEnd: { atEnd: true, after: true, within: true },
   eventually: { eventually: true, within: true },
@@ -25,34 +38,49 @@ const ALWAYS_ADVICE = 'an async check cannot run after every event: use atEnd';
 /** Together they cover BullMQ's default time to run the job of a dead worker again. */
 const DEFAULTS = { after: '30s', within: '60s' } as const;
 
+/** @throws TypeError */
+export function createCheckSource(
+  options: { readonly invariants?: unknown; readonly always?: Rules; readonly eventually?: Rules },
+  file: string | null,
+): CheckSource {
+  const { invariants = {}, always, eventually } = options;
+  const ruleNames = [always, eventually].flatMap((rules = {}) => Object.keys(rules));
+  return { checks: parseChecks(invariants, ruleNames), file, ruleNames };
+}
+
 /**
  * @param takenNames The names of the `always` and `eventually` rules.
  * @throws TypeError
  */
-export function parseChecks(invariants: unknown, takenNames: readonly string[] = []): Check[] {
+export function parseChecks(invariants: unknown, takenNames: readonly string[]): Check[] {
   if (typeof invariants !== 'object' || invariants === null || Array.isArray(invariants))
     throw new TypeError(
       `invariants: expected checks by name, such as { 'stock is never negative': async ({ sql }) => { ... } }, got ${describeValue(invariants)}`,
     );
-  const builtIn = [
-    ...DECLARABLE_PROPERTIES,
-    ...SERVICE_INVARIANTS.map(({ name }) => name),
-    ...Object.keys(PROPERTY_ALIASES),
-    FULLY_SIMULATED,
-    'expectations',
-  ];
   return Object.entries(invariants).map(([name, invariant]) => {
     const where = `invariants[${JSON.stringify(name)}]`;
     if (name.trim() === '') throw new TypeError(`${where}: an invariant needs a name`);
-    if (takenNames.includes(name) || builtIn.includes(name) || displayName(name) !== name)
+    if (takenNames.includes(name) || isBuiltInProperty(name))
       throw new TypeError(`${where}: another property has this name: rename the invariant`);
     return parseCheck(where, name, invariant);
   });
 }
 
+export function isBuiltInProperty(name: string): boolean {
+  const names = [...DECLARABLE_PROPERTIES, ...SERVICE_INVARIANTS.map((one) => one.name)];
+  return [...names, ...names.map(displayName), FULLY_SIMULATED, 'expectations'].includes(
+    resolvePropertyName(name),
+  );
+}
+
 function parseCheck(where: string, name: string, invariant: unknown): Check {
   const written = typeof invariant === 'function' ? { atEnd: invariant } : invariant;
-  checkKeys(where, written, { ...KEYS.atEnd, ...KEYS.eventually, ...KEYS.sometimes }, { always: ALWAYS_ADVICE });
+  checkKeys(
+    where,
+    written,
+    { ...KEYS.atEnd, ...KEYS.eventually, ...KEYS.sometimes },
+    { always: ALWAYS_ADVICE },
+  );
   const options = written as Readonly<Record<string, unknown>>;
   const [kind, other] = (Object.keys(KEYS) as CheckKind[]).filter((key) => key in options);
   if (kind === undefined || other !== undefined)

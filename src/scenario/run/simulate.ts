@@ -17,6 +17,7 @@ import {
   type EntryPoint,
 } from '../spec/program-spec.ts';
 import type { SimulationSpec } from '../spec/simulation-spec.ts';
+import { checkRules } from '../spec/synchronous-rules.ts';
 import { getOutcome, type RunResult } from './run-result.ts';
 import { runScenario, runScenarioAsync, type RunOptions } from './run.ts';
 import type { Scenario } from '../scenario.ts';
@@ -61,6 +62,7 @@ const SIMULATE: EntryPoint = {
   advice: {
     model: 'pass the model to evaluate(run, { model })',
     services: 'use simTest() or simulation() to run services',
+    invariants: 'they query services, so use simTest() or simulation()',
     seeds: 'simulate() runs one `seed`: use simTest() for many',
     sometimes: 'it spans many seeds: call sim.sometimes() in a simTest()',
   },
@@ -136,7 +138,7 @@ function compileOptions(options: SimulateOptions): Scenario {
   const { nodes, clients = [], always = {}, eventually = {} } = options;
   checkKeys('simulate(): nodes', nodes, nodes);
   const createRules = (): Record<string, Rule> => {
-    const rules = Object.entries(typeof always === 'function' ? always() : always);
+    const rules = Object.entries(checkRules(typeof always === 'function' ? always() : always));
     return Object.fromEntries(
       rules.map(([name, holds]) => [name, (sim) => holds(addMapView(sim))]),
     );

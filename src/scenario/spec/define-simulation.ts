@@ -37,6 +37,8 @@ import {
   type MonitoredNodes,
 } from '../checks/services/service-monitor.ts';
 import { CHECK_ALIASES, toStoredKeys } from '../../util/aliases.ts';
+import { listInvariantDefinitions } from '../invariants/definitions.ts';
+import { assertSynchronous, checkRules } from './synchronous-rules.ts';
 import { toStoredNames } from './stored-names.ts';
 import {
   createServiceNodes,
@@ -110,7 +112,7 @@ const SIMULATION: EntryPoint = {
   keys: DEFINITION_KEYS,
   advice: {
     seeds: 'pass --seeds to `splitbrain fuzz`',
-    sometimes: 'it spans many seeds: call sim.sometimes() in a simTest()',
+    sometimes: 'write invariants: { name: { sometimes: check } }',
   },
   olderKeys: [],
 };
@@ -171,8 +173,10 @@ export function createSimulation(
   }
   const complete = { ...SIMULATION_DEFAULTS, ...spec } as CompleteSpec;
   const document = createDocument(definition, complete, problems);
+  const nodesProtocol = createNodesProtocol(definition);
   const protocol = {
-    ...createNodesProtocol(definition),
+    ...nodesProtocol,
+    invariants: [...listInvariantDefinitions(definition, document), ...nodesProtocol.invariants],
     withoutModel: () => chooseFallback(written),
   };
   // A services file may also have `require` and `properties`, whose names depend on the protocol.
@@ -299,7 +303,7 @@ function withPlanted(nodes: NodeSources, { nodes: planted }: PlantedNodes): Node
 }
 
 export function instantiateRules(rules: Rules = {}): Readonly<Record<string, Rule>> {
-  return typeof rules === 'function' ? rules() : rules;
+  return checkRules(typeof rules === 'function' ? rules() : rules);
 }
 
 /** Evaluates the rules of a simulation during one run. */
@@ -386,6 +390,7 @@ export class RuleMonitor implements RunningSimulation {
     return Object.entries(rules).flatMap(([invariant, rule]) => {
       const result = rule(this);
       if (result === true) return [];
+      assertSynchronous(invariant, result);
       const sentence = result === false ? `the rule "${invariant}" returned false` : result;
       return [{ invariant, sentence, because: [], nodes: [] }];
     });

@@ -1,6 +1,7 @@
 import { relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
+import type { Queries } from '../../services/queries/queries.ts';
 import type { Machines } from '../../services/runtime/machines.ts';
 import type { HttpClient } from '../../services/runtime/service-client.ts';
 import type { Recorder } from '../../protocols/kit/protocol.ts';
@@ -17,8 +18,9 @@ import { ServiceActivity, type ServiceSetup } from '../checks/services/service-a
 import type { StartOptions } from '../command/resolve-command.ts';
 import { describeOmissions, resolveServiceCommand } from '../command/service-command.ts';
 import type { Kernel, MonitoredNodes } from '../checks/services/service-monitor.ts';
+import type { Invariants } from '../invariants/options.ts';
+import { createCheckSource, type CheckSource } from '../invariants/parse-checks.ts';
 import type { LifecycleOptions } from '../lifecycle/options.ts';
-import { parseDurationUs } from './units.ts';
 import { UnsupportedFeatureError } from '../run/unsupported-feature-error.ts';
 
 /** An unmodified Node.js program that runs in the simulation. */
@@ -30,7 +32,7 @@ export interface Service extends StartOptions, LifecycleOptions {
 }
 
 /** The argument of a `client` function, for sending requests and recording their results. */
-export interface ServiceClient {
+export interface ServiceClient extends Queries {
   /** The index of this client, starting at 0. */
   readonly id: number;
   readonly http: HttpClient;
@@ -44,7 +46,7 @@ export interface ServiceClient {
 }
 
 /** The argument of the `setup` function. */
-export type SetupContext = Pick<ServiceClient, 'http' | 'wait'>;
+export type SetupContext = Pick<ServiceClient, 'http' | 'wait' | keyof Queries>;
 
 /** The services of a simulation and their clients. */
 export interface ServiceOptions {
@@ -71,6 +73,18 @@ export interface ServiceOptions {
    */
   readonly clients?: number | readonly string[] | ClientFile;
   /**
+   * Async checks by name, which can query the servers and see the requests of stubs and clients.
+   * They run after the faults have ended and the clients have stopped.
+   *
+   * @example
+   * invariants: {
+   *   'stock is never negative': async ({ sql }) => {
+   *     assert.deepEqual(await sql('db', 'select * from products where stock < 0'), []);
+   *   },
+   * }
+   */
+  readonly invariants?: Invariants;
+  /**
    * HTTP statuses of 400 and above that the test expects, such as `[409]`. They count as success.
    */
   readonly expectedStatuses?: readonly number[];
@@ -90,6 +104,8 @@ export interface ServiceNodes {
   readonly clients: readonly string[];
   /** The nodes for the service monitor. It is missing if there are no services. */
   readonly watched?: MonitoredNodes;
+  /** Where the invariants are defined. */
+  readonly checkSource?: CheckSource;
 }
 
 const CLIENT = 'client';
@@ -97,6 +113,7 @@ const CLIENT = 'client';
 type ServiceRuntime = typeof import('../../services/runtime/index.ts');
 
 let runtime: ServiceRuntime | null = null;
+let checker: typeof import('../invariants/checker.ts') | null = null;
 // This state is per thread, like the module cache.
 const loading: Promise<void>[] = [];
 
@@ -124,6 +141,9 @@ function loadRuntime(): void {
   loading.push(
     import('../../services/runtime/index.ts').then((loaded) => {
       runtime = loaded;
+    }, rejectRuntime),
+    import('../invariants/checker.ts').then((loaded) => {
+      checker = loaded;
     }, rejectRuntime),
   );
 }
@@ -163,16 +183,19 @@ export function createServerBuilder(name: string, options: object): NodeBuilder 
 export function createServiceNodes(options: ServiceOptions): ServiceNodes {
   checkServices(options);
   const { services = {}, nodes = {} } = options;
-  const { client, clients } = resolveClients(options);
+  const checkSource = createCheckSource(options, findClientFile(options));
+  const { client: ownClient, clients } = resolveClients(options, checkSource);
+  const count = typeof clients === 'number' ? clients : 1;
+  // The invariants run on the node of the first client, so they need one.
+  const needsNode = checkSource.checks.length > 0 && (ownClient === undefined || count === 0);
+  const client = needsNode ? () => Promise.resolve() : ownClient;
+  const clientCount = needsNode ? 1 : count;
   const names = [...Object.keys(services), ...Object.keys(nodes)];
-  const taken =
-    client === undefined
-      ? undefined
-      : findClientCollision(names, typeof clients === 'number' ? clients : 1);
+  const taken = client === undefined ? undefined : findClientCollision(names, clientCount);
   if (taken !== undefined)
     throw new TypeError(`"${taken}" is reserved for a client: rename the service`);
   if (Object.keys(services).length > 0 || client !== undefined) loadRuntime();
-  const setup = createSetup(options, client !== undefined);
+  const setup = createSetup(options, client !== undefined && !needsNode);
   const started = Object.entries(services).map(([name, source]) => {
     if (typeof source === 'function')
       return [name, 'members' in source ? ([source, source.members] as const) : source] as const;
@@ -185,10 +208,7 @@ export function createServiceNodes(options: ServiceOptions): ServiceNodes {
     client === undefined
       ? {}
       : {
-          [CLIENT]: [
-            createClientBuilder(client, setup),
-            typeof clients === 'number' ? clients : 1,
-          ] as const,
+          [CLIENT]: [createClientBuilder(client, setup, checkSource), clientCount] as const,
         };
   const clientNames = [
     ...(typeof clients === 'number' ? [] : clients),
@@ -199,6 +219,7 @@ export function createServiceNodes(options: ServiceOptions): ServiceNodes {
     ...(watched === null ? {} : { watched }),
     nodes: { ...(Object.fromEntries(started) as NodeSources), ...nodes, ...clientNodes },
     clients: clientNames,
+    checkSource,
   };
 }
 
@@ -258,27 +279,35 @@ export function getKernel(env: NodeEnv): Kernel {
   return { tcp: tcp.machineOf(env.id), files: files.machineOf(env.id) };
 }
 
-type Body = (client: ServiceClient, open: (file: string) => unknown) => Promise<void>;
+type Body = (client: ServiceClient, open: (file: string) => unknown, env: NodeEnv) => Promise<void>;
+
+function findClientFile({ clients }: ServiceOptions): string | null {
+  return typeof clients === 'object' && 'entry' in clients ? resolveEntry(clients.entry) : null;
+}
 
 /** Resolves the client code, which is a function or a file that exports one. */
-function resolveClients({ client, clients = client === undefined ? [] : 1 }: ServiceOptions): {
+function resolveClients(
+  { client, clients = client === undefined ? [] : 1 }: ServiceOptions,
+  checkSource: CheckSource,
+): {
   readonly client?: Body;
   readonly clients: number | readonly string[];
 } {
   if (typeof clients === 'object' && 'entry' in clients) {
     const { entry, count = 1 } = clients;
-    return { client: loadClientFile(resolveEntry(entry)), clients: count };
+    return { client: loadClientFile(resolveEntry(entry), checkSource), clients: count };
   }
-  return client === undefined ? { clients } : { client, clients };
+  return client === undefined ? { clients } : { client: (context) => client(context), clients };
 }
 
 /**
  * Loads the file inside the simulated client, so the modules that it imports also use simulated
  * time.
  */
-function loadClientFile(file: string): Body {
-  return async (context, open) => {
+function loadClientFile(file: string, checkSource: CheckSource): Body {
+  return async (context, open, env) => {
     const exported = (await open(file)) as { readonly client?: unknown };
+    checker!.prepareClient(env, checker!.collectChecks(checkSource, exported));
     if (typeof exported.client !== 'function')
       throw new TypeError(
         `${relative(process.cwd(), file)} does not export a function \`client\`: add \`export async function client({ http, record, wait }) { ... }\``,
@@ -311,14 +340,23 @@ function createServiceBuilder(name: string, service: Service, setup: ServiceSetu
   };
 }
 
-function createClientBuilder(body: Body, setup: ServiceSetup): NodeBuilder {
-  return (env, record) =>
-    runtime!.createClientProcess(registerNode(env, 'client', setup), env, body, (http) => ({
-      id: Number(env.name.slice(CLIENT.length)) - 1,
-      http,
-      record,
-      data: undefined,
-      wait: (time) =>
-        env.sleepAsync(typeof time === 'number' ? time * 1_000 : parseDurationUs(time)),
-    }));
+function createClientBuilder(body: Body, setup: ServiceSetup, checks: CheckSource): NodeBuilder {
+  return (env, record) => {
+    const program = checker!.createChecker(env, checks, () => undefined);
+    if (program !== null) return program;
+    const machines = registerNode(env, 'client', setup);
+    checker!.prepareClient(env, checks.checks);
+    return runtime!.createClientProcess<ServiceClient>(
+      machines,
+      env,
+      (context, open) => body(context, open, env),
+      (http, load) => ({
+        ...checker!.createClientTools(env, load),
+        id: Number(env.name.slice(CLIENT.length)) - 1,
+        http,
+        record,
+        data: undefined,
+      }),
+    );
+  };
 }

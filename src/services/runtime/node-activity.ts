@@ -2,7 +2,7 @@ import type { ConnectionObserver, TcpEnd } from '../../sim/tcp/tcp-end.ts';
 import type { TcpMachine } from '../../sim/tcp/tcp-machine.ts';
 import { LIBUV_PROBES } from '../../sim/tcp/tcp-options.ts';
 import { ConnectionReader } from '../wire/exchanges/connection-reader.ts';
-import type { Exchange } from '../wire/exchanges/exchange.ts';
+import { createMessage, type Exchange } from '../wire/exchanges/exchange.ts';
 
 /** Time for which a client waits on a dead connection before its first TCP keep-alive probe. */
 const PROBE_DELAY_US = 1_000_000;
@@ -25,10 +25,24 @@ export class OutboundConnection implements ConnectionObserver {
   #reader: ConnectionReader | null;
   readonly #isClient: boolean;
 
-  constructor(end: TcpEnd, isClient: boolean, readsRequests: boolean) {
+  constructor(
+    end: TcpEnd,
+    isClient: boolean,
+    readsRequests: boolean,
+    onExchange: (exchange: Exchange) => void,
+  ) {
     this.end = end;
     this.#isClient = isClient;
-    this.#reader = readsRequests ? new ConnectionReader((one) => this.exchanges.push(one)) : null;
+    const onRequest = (exchange: Exchange): void => {
+      this.exchanges.push(exchange);
+      onExchange(exchange);
+    };
+    this.#reader = readsRequests ? new ConnectionReader(onRequest) : null;
+  }
+
+  /** Whether an HTTP response is outstanding. */
+  get isWaiting(): boolean {
+    return this.#reader?.isWaiting ?? false;
   }
 
   /** Whether it has carried data in a protocol other than HTTP. */
@@ -58,7 +72,7 @@ export class OutboundConnection implements ConnectionObserver {
    * error, whichever HTTP library the client uses. A service has to set its own timeouts.
    */
   peerLost(): void {
-    if (this.#isClient && this.#reader?.isWaiting === true)
+    if (this.#isClient && this.isWaiting)
       this.end.keepAlive({ idleUs: PROBE_DELAY_US, ...LIBUV_PROBES });
   }
 }
@@ -76,12 +90,27 @@ export class NodeActivity {
   readonly exits: ProcessExitRecord[] = [];
   /** The client's function has returned or thrown. */
   hasFinished = false;
+  /** The client may send no further requests, because the invariants are about to be checked. */
+  isClosing = false;
+  /** Whether to store the headers and bodies of requests and responses. */
+  keepsMessages = false;
   /** Reset when a new process starts. */
   lastLogLine: string | null = null;
   #isStopping = false;
 
   constructor(machine: TcpMachine) {
     this.machine = machine;
+  }
+
+  /** Whether an HTTP response is outstanding on a connection that is still open. */
+  get isWaiting(): boolean {
+    const open = new Set(this.machine.outgoingConnections);
+    return this.connections.some(({ end, isWaiting }) => isWaiting && open.has(end));
+  }
+
+  recordUnsent(peer: number, method: string, path: string): void {
+    const event = this.machine.host.simulation.trace.events;
+    this.unsent.push({ peer, method, path, status: null, event });
   }
 
   recordStart(): void {
@@ -125,7 +154,16 @@ export class NodeActivity {
    */
   observe(role: 'client' | 'service', readsRequests: boolean): void {
     this.machine.createObserver = (end) => {
-      const connection = new OutboundConnection(end, role === 'client', readsRequests);
+      const connection = new OutboundConnection(
+        end,
+        role === 'client',
+        readsRequests,
+        (exchange) => {
+          if (!this.keepsMessages) return;
+          exchange.request = createMessage();
+          exchange.event = this.machine.host.simulation.trace.events;
+        },
+      );
       this.connections.push(connection);
       return connection;
     };
@@ -133,6 +171,12 @@ export class NodeActivity {
 }
 
 const activities = new WeakMap<TcpMachine, NodeActivity>();
+
+/** Starts a new record for the node. Those who hold the old one see no further activity. */
+export function resetActivity(machine: TcpMachine): NodeActivity {
+  activities.delete(machine);
+  return getActivity(machine);
+}
 
 export function getActivity(machine: TcpMachine): NodeActivity {
   let activity = activities.get(machine);

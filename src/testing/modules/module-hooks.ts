@@ -37,7 +37,7 @@ const RUNNERS: Readonly<Record<string, string>> = {
   'node:test': "export * from 'node:test'; export default ignored;",
   '@jest/globals':
     "import own from 'expect'; export const { expect } = own; export { ignored as jest };",
-  'bun:test': 'export { ignored as expect, ignored as mock, ignored as spyOn };',
+  'bun:test': 'export { ignoredExpect as expect, ignored as mock, ignored as spyOn };',
 };
 
 /** The URLs of this package's entry points, indexed by import specifier. */
@@ -114,7 +114,7 @@ export const load: LoadHook = async (url, context, next) => {
  */
 function createRunnerStub(runner: string): string {
   return [
-    `import { group, ignored } from ${JSON.stringify(entryUrls['stand-ins'])};`,
+    `import { group, ignored, ignoredExpect } from ${JSON.stringify(entryUrls['stand-ins'])};`,
     `export { ${IGNORED.map((name) => `ignored as ${name}`).join(', ')} };`,
     'export { group as describe, group as suite };',
     RUNNERS[runner],

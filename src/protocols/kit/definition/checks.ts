@@ -66,7 +66,6 @@ export interface InvariantDefinition {
   readonly from?: RunPhase;
   /**
    * It is one of a simulation's `invariants`, which no monitor reports.
-   * @internal
    */
   readonly isAsync?: true;
 }

@@ -99,6 +99,7 @@ const INVARIANT: Shape<InvariantDefinition> = {
   source: 'string',
   atEnd: 'boolean?',
   from: 'string?',
+  isAsync: 'boolean?',
 };
 
 const METRIC: Shape<MetricDefinition> = {
