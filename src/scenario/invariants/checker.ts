@@ -96,7 +96,7 @@ export function createChecker(
       http,
       data: data(),
       responses: (route = '*') =>
-        listResponses(ServiceActivity.find(simulation)!, route, onMissing),
+        listResponses(ServiceActivity.find(simulation)!, load('zlib') as never, route, onMissing),
     }),
   }));
 }

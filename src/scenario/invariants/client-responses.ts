@@ -1,4 +1,4 @@
-import { brotliDecompressSync, gunzipSync, inflateSync } from 'node:zlib';
+import type * as nodeZlib from 'node:zlib';
 
 import { matchRoute } from '../../services/servers/http/routes.ts';
 import type { Exchange, HttpMessage } from '../../services/wire/exchanges/exchange.ts';
@@ -6,15 +6,20 @@ import type { ServiceActivity } from '../checks/services/service-activity.ts';
 import type { ClientResponse } from './options.ts';
 import { checkRoute } from './stub-requests.ts';
 
-const DECOMPRESSORS: Readonly<Record<string, (bytes: Buffer) => Buffer>> = {
-  gzip: gunzipSync,
-  deflate: inflateSync,
-  br: brotliDecompressSync,
+type Zlib = typeof nodeZlib;
+
+const DECOMPRESSORS: Readonly<
+  Record<string, 'gunzipSync' | 'inflateSync' | 'brotliDecompressSync'>
+> = {
+  gzip: 'gunzipSync',
+  deflate: 'inflateSync',
+  br: 'brotliDecompressSync',
 };
 
 /** Lists the clients' requests to a route, in the order in which they were sent or failed. */
 export function listResponses(
   { clients, simulation }: ServiceActivity,
+  zlib: Zlib,
   route: string,
   onMissing: (message: string) => void,
 ): ClientResponse[] {
@@ -38,8 +43,8 @@ export function listResponses(
       path,
       params,
       query: Object.fromEntries(new URLSearchParams(search)),
-      request: { headers: request?.headers ?? {}, body: parseBody(request) },
-      ...readResponse(exchange, isSent),
+      request: { headers: request?.headers ?? {}, body: parseBody(request, zlib) },
+      ...readResponse(exchange, isSent, zlib),
     };
   });
   if (responses.length === 0) onMissing(`no client sent ${route === '*' ? 'a request' : route}`);
@@ -50,23 +55,32 @@ export function listResponses(
 function readResponse(
   { status, response }: Exchange,
   isSent: boolean,
+  zlib: Zlib,
 ): Pick<ClientResponse, 'outcome' | 'ok' | 'status' | 'headers' | 'body'> {
   if (status === null || response?.isComplete !== true) {
     const outcome = isSent ? 'no response' : 'not sent';
     return { outcome, ok: false, status: undefined, headers: {}, body: undefined };
   }
   const ok = status >= 200 && status < 300;
-  return { outcome: 'answered', ok, status, headers: response.headers, body: parseBody(response) };
+  return {
+    outcome: 'answered',
+    ok,
+    status,
+    headers: response.headers,
+    body: parseBody(response, zlib),
+  };
 }
 
-function parseBody(message: HttpMessage | undefined): unknown {
+function parseBody(message: HttpMessage | undefined, zlib: Zlib): unknown {
   if (message === undefined) return undefined;
   const { 'content-type': type = 'json', 'content-encoding': encoding = '' } = message.headers;
   const bytes = Buffer.concat(message.chunks);
   let text = bytes.toString();
   try {
-    text = DECOMPRESSORS[encoding]?.(bytes).toString() ?? text;
-    if (type.includes('x-www-form-urlencoded')) return Object.fromEntries(new URLSearchParams(text));
+    const decompress = DECOMPRESSORS[encoding];
+    if (decompress !== undefined) text = zlib[decompress](bytes).toString();
+    if (type.includes('x-www-form-urlencoded'))
+      return Object.fromEntries(new URLSearchParams(text));
     return /\bjson\b/.test(type) ? JSON.parse(text) : text;
   } catch {
     return text;

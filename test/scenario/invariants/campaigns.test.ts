@@ -1,0 +1,88 @@
+import { describe, expect, test } from 'vitest';
+
+import type { Invariants } from '../../../src/scenario/invariants/options.ts';
+import {
+  simulation,
+  type SimulationDefinition,
+} from '../../../src/scenario/spec/define-simulation.ts';
+import { waitForServices } from '../../../src/scenario/spec/services.ts';
+import { runCampaign } from '../../../src/search/campaign/campaign.ts';
+import { parseSeeds } from '../../../src/search/campaign/seeds.ts';
+import { listBuckets } from '../../../src/search/campaign/tally.ts';
+import { evaluateCampaign } from '../../../src/search/campaign/verdict.ts';
+import { createSimTest } from '../../../src/testing/sim-test.ts';
+import { chargedOnce, createShop, orderOnce } from './shop.ts';
+
+async function fuzz(definition: Partial<SimulationDefinition>) {
+  const { scenario, protocol } = simulation({ name: 'shop', ...createShop(), ...definition });
+  await waitForServices();
+  const subjects = [{ document: scenario, file: 'shop', protocols: { shop: protocol } }];
+  const result = await runCampaign({ subjects, seeds: parseSeeds('3'), workers: 0 });
+  const buckets = listBuckets(result.tally).map(({ signature }) => signature);
+  return { ...evaluateCampaign(result, false), buckets };
+}
+
+/** Returns the error message of the test, or null if it passed. */
+async function runTest(invariants: Invariants): Promise<string | null> {
+  let run = (): Promise<void> => Promise.resolve();
+  const simTest = createSimTest(
+    (_name, body) => (run = body),
+    ({ error }) => error.message,
+    {},
+  );
+  const options = { ...createShop(), client: orderOnce, invariants, seeds: 2, shrink: false };
+  simTest('shop', options, async (sim) => void (await sim.run()));
+  return run().then(
+    () => null,
+    ({ message }: Error) => message,
+  );
+}
+
+/** Returns a condition that is true in the runs of the first seed that it sees. */
+function createRareCondition(): () => boolean {
+  let first: number | undefined;
+  return () => {
+    const value = Math.random();
+    return value === (first ??= value);
+  };
+}
+
+describe('a campaign', () => {
+  test('has a bucket for each invariant, also if they fail together', async () => {
+    const invariants = { first: () => false, second: () => false, chargedOnce };
+    const { buckets } = await fuzz({ client: orderOnce, invariants });
+    expect(buckets.toSorted()).toEqual(['first', 'second']);
+  });
+
+  test('has a bucket for each line at which a client throws', async () => {
+    const isRare = createRareCondition();
+    const { buckets } = await fuzz({
+      client() {
+        if (isRare()) throw new Error('negative stock');
+        throw new Error('double charge');
+      },
+    });
+    expect(buckets).toHaveLength(2);
+  });
+
+  test('needs each `sometimes` check to be true in one run', async () => {
+    const { verdict, reasons } = await fuzz({
+      client: orderOnce,
+      invariants: {
+        rare: { sometimes: createRareCondition() },
+        'POST /orders fails': { sometimes: ({ responses }) => responses().some(({ ok }) => !ok) },
+      },
+    });
+    expect(verdict).toBe('inconclusive');
+    expect(reasons).toEqual([expect.stringContaining('shop/POST /orders fails ')]);
+  });
+});
+
+test.for([
+  ['passes', { chargedOnce, rare: { sometimes: createRareCondition() } }, null],
+  ['fails', { stock: () => 'oversold' }, 'oversold'],
+  ['reports a broken check', { broken: ({ data }) => data.id }, 'INCONCLUSIVE'],
+  ['reports an unmet `sometimes`', { never: { sometimes: () => false } }, '"never"'],
+] satisfies [string, Invariants, string | null][])('simTest %s', async ([, invariants, text]) => {
+  expect(await runTest(invariants)).toEqual(text && expect.stringContaining(text));
+});

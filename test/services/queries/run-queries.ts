@@ -1,0 +1,19 @@
+import type { Queries } from '../../../src/services/queries/queries.ts';
+import type { ServiceOptions } from '../../../src/scenario/spec/services.ts';
+import { runServices } from '../../scenario/run-services.ts';
+
+/** Runs the steps in one client, and returns the result or the error message of each. */
+export async function runQueries(
+  services: NonNullable<ServiceOptions['services']>,
+  steps: (queries: Queries) => readonly (() => Promise<unknown>)[],
+): Promise<unknown[]> {
+  const results: unknown[] = [];
+  await runServices({
+    services,
+    async client(queries) {
+      for (const step of steps(queries))
+        results.push(await step().catch(({ message }: Error) => message));
+    },
+  });
+  return results;
+}
