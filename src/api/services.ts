@@ -31,6 +31,7 @@ export type {
   HttpRequest,
   HttpRoutes,
 } from '../services/servers/http/index.ts';
+import { registerServer } from '../scenario/lifecycle/server-states.ts';
 export type { KafkaServerOptions } from '../services/servers/kafka/index.ts';
 export type { MongodbOptions } from '../services/servers/mongodb/index.ts';
 export type { MysqlOptions } from '../services/servers/mysql/index.ts';
@@ -63,7 +64,7 @@ function toNodeBuilder(server: Server): NodeBuilder {
  */
 export function redis(options: RedisServerOptions = {}): NodeBuilder {
   checkServerOptions('redis', options);
-  return toNodeBuilder(redisServer(options));
+  return registerServer(toNodeBuilder(redisServer(options)), 'redis', options);
 }
 
 /**
@@ -74,7 +75,7 @@ export function redis(options: RedisServerOptions = {}): NodeBuilder {
  */
 export function postgres(options: PostgresOptions = {}): NodeBuilder {
   checkServerOptions('postgres', options);
-  return toNodeBuilder(postgresServer(options));
+  return registerServer(toNodeBuilder(postgresServer(options)), 'postgres', options);
 }
 
 /**
@@ -85,7 +86,7 @@ export function postgres(options: PostgresOptions = {}): NodeBuilder {
  */
 export function mysql(options: MysqlOptions = {}): NodeBuilder {
   checkServerOptions('mysql', options);
-  return createServerBuilder('mysql', options);
+  return registerServer(createServerBuilder('mysql', options), 'mysql', options);
 }
 
 /**
@@ -96,7 +97,7 @@ export function mysql(options: MysqlOptions = {}): NodeBuilder {
  */
 export function mongodb(options: MongodbOptions = {}): NodeBuilder {
   checkServerOptions('mongodb', options);
-  return toNodeBuilder(mongodbServer(options));
+  return registerServer(toNodeBuilder(mongodbServer(options)), 'mongodb', options);
 }
 
 /**
@@ -131,7 +132,7 @@ export function gateway(options: GatewayOptions): NodeBuilder {
  */
 export function kafka(options: KafkaServerOptions = {}): NodeBuilder {
   checkServerOptions('kafka', options);
-  return createServerBuilder('kafka', options);
+  return registerServer(createServerBuilder('kafka', options), 'kafka', options);
 }
 
 /**

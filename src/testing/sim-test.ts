@@ -43,6 +43,7 @@ import {
   type RegisterTest,
   type SeedOptions,
 } from './runner.ts';
+import { SetupError } from '../scenario/lifecycle/setup-error.ts';
 
 /**
  * The options of `simTest()`: the code under test, the seeds, and a {@link SimulationSpec}.
@@ -226,7 +227,8 @@ async function runSeed(
   const { packages } = verify;
   let first = await runAttempt(test, seed, packages.prepare);
   // A rerun would hang for just as long and end in the same way.
-  if (first.error instanceof EndlessEventError) return { text: first.error.message, thrown: null };
+  if (first.error instanceof EndlessEventError || first.error instanceof SetupError)
+    return { text: first.error.message, thrown: null };
   const { limit } = first.world;
   if (limit !== null)
     return { text: `? INCONCLUSIVE  ${name}, seed ${seed}: ${limit.message}`, thrown: null };

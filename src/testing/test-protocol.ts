@@ -33,7 +33,7 @@ export function createTestProtocol(
   rules: readonly string[],
   begin: (seed: string) => TestRun,
 ): ProtocolDefinition<unknown, RuleMonitor> {
-  const { nodes, watched, model, promises } = options;
+  const { nodes, watched, plan, model, promises } = options;
   const names = listNodeNames(nodes);
   const runs = new WeakMap<RuleMonitor, TestRun>();
   return {
@@ -43,6 +43,7 @@ export function createTestProtocol(
       ...(model === undefined ? {} : { model }),
       ...(promises === undefined ? {} : { promises }),
       ...(watched === undefined ? {} : { watched }),
+      ...(plan === undefined ? {} : { plan }),
     }),
     invariants: [
       ...rules.map((rule) => ({ name: rule, statement: rule, source: name })),
@@ -81,6 +82,7 @@ export function createTestProtocol(
         report,
         nowUs,
         watched,
+        plan?.setupNodes,
       );
       runs.set(watch, run);
       return watch;

@@ -13,6 +13,7 @@ const FILE_ERRORS: readonly string[] = [
   'TextError',
   'ModuleError',
   'NotInstalledError',
+  'SetupError',
 ];
 
 /** Prints an error and returns its exit code. */

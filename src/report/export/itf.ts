@@ -102,7 +102,7 @@ function observeEvents(
     take(
       [
         `"event":${bigint(event)}`,
-        `"nowUs":${bigint(simulation.nowUs)}`,
+        `"nowUs":${bigint(simulation.elapsedUs)}`,
         `"action":${JSON.stringify(describeRow(run.result.trace.row(first), run.names).trim())}`,
         `"status":{"#map":${JSON.stringify(statuses)}}`,
         `"role":{"#map":${named(roles)}}`,

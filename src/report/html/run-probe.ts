@@ -105,14 +105,14 @@ export class RunProbe {
   }
 
   #recordClock(node: number): void {
-    const { nowUs, hosts } = this.#world!.simulation;
+    const { nowUs, elapsedUs, hosts } = this.#world!.simulation;
     const { clock } = hosts[node]!;
     const reading = clock.wallUs(nowUs);
     const offsetUs = reading - nowUs;
     const driftPpm = clock.wallUs(nowUs + DRIFT_BASE_US) - reading - DRIFT_BASE_US;
     const before = this.clocks.findLast((point) => point.node === node);
     if (before === undefined && offsetUs === 0 && driftPpm === 0) return;
-    this.clocks.push({ node, timeUs: nowUs, offsetUs, driftPpm });
+    this.clocks.push({ node, timeUs: elapsedUs, offsetUs, driftPpm });
   }
 }
 

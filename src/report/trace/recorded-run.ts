@@ -81,7 +81,7 @@ export function observeRun(world: World, clocks: ClockChange[], states: StateLog
     states!.note(
       node,
       trace.events,
-      simulation.nowUs,
+      simulation.elapsedUs,
       role,
       down ? 'down' : view.describe(program),
     );
@@ -89,8 +89,8 @@ export function observeRun(world: World, clocks: ClockChange[], states: StateLog
   const noteClock = (node: number): void => {
     const { clock } = hosts[node]!;
     const { events: event } = trace;
-    const timeUs = simulation.nowUs;
-    const offsetUs = clock.wallUs(timeUs) - timeUs;
+    const { nowUs, elapsedUs: timeUs } = simulation;
+    const offsetUs = clock.wallUs(nowUs) - nowUs;
     clocks.push({ node, event, timeUs, offsetUs, offRate: !clock.nominal });
   };
   for (const { id, clock } of hosts) if (clock.wallUs(0) !== 0 || !clock.nominal) noteClock(id);

@@ -150,18 +150,21 @@ export function checkExceptions(
     : crash;
   return {
     verdict: 'violated',
-    ...renderViolation({ ...summary, kind: describeThrowSite(error) + (isClient(node) ? describeLine(error) : '') }, [
-      ...listUserFrames(error).map((frame) => because(STACK_FRAME, fact`${frame}`)),
-      because('thrown at', fact`At event ${event}, ${formatDuration(timeUs)} into the run.`),
-      ...(CONNECTION_ERROR.test(String((error as NodeJS.ErrnoException).code))
-        ? [
-            because(
-              'unanswered',
-              fact`Any fault can make a request fail or time out. Handle this error.`,
-            ),
-          ]
-        : []),
-    ]),
+    ...renderViolation(
+      { ...summary, kind: describeThrowSite(error) + (isClient(node) ? describeLine(error) : '') },
+      [
+        ...listUserFrames(error).map((frame) => because(STACK_FRAME, fact`${frame}`)),
+        because('thrown at', fact`At event ${event}, ${formatDuration(timeUs)} into the run.`),
+        ...(CONNECTION_ERROR.test(String((error as NodeJS.ErrnoException).code))
+          ? [
+              because(
+                'unanswered',
+                fact`Any fault can make a request fail or time out. Handle this error.`,
+              ),
+            ]
+          : []),
+      ],
+    ),
     nodes: [nameOf(node)],
     event,
   };
@@ -197,7 +200,7 @@ const CONNECTION_ERROR = /^E(?:CONN|HOST|NET|PIPE|TIMEDOUT)/;
  * Returns the stack frames of user code and of the functions that it called. The simulator's frames
  * below them do not help to find the bug.
  */
-function listUserFrames({ stack = '' }: Error): string[] {
+export function listUserFrames({ stack = '' }: Error): string[] {
   const all = stack.split('\n').filter((line) => /^\s+at /.test(line));
   const lastUserFrame = all.findLastIndex(
     (frame) => !NODE_JS_FRAME.test(frame) && !isInternalFrame(frame),

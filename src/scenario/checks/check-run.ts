@@ -54,7 +54,6 @@ export function checkRun(
   truncated: boolean,
 ): PropertyResult[] {
   const { scenario } = world;
-  for (const note of listServiceNotes(world)) world.simulation.limits.note(note);
   const levels = checkHistoryLevels(world, history);
   const linearizable = levels.find(([name]) => name === LINEARIZABLE)?.[1] ?? null;
   const findings: Findings = [
@@ -77,11 +76,14 @@ export function checkRun(
     // With a planted bug, `bug-acts` is added later, after the control run.
     ...(scenario.bug === null ? [[BUG_ACTS, null] as const] : []),
   ];
-  return toProperties(scenario, [
+  const properties = toProperties(scenario, [
     ...findings,
     [COVERAGE, checkCoverage(world, history, hasViolation(findings))],
     [EXPECTATIONS_MET, checkRequirements(world, history)],
   ]);
+  const reports = properties.map(({ sentence }) => sentence);
+  for (const note of listServiceNotes(world, reports)) world.simulation.limits.note(note);
+  return properties;
 }
 
 function checkInvariants(world: World): Findings {
@@ -218,7 +220,7 @@ function explainStop({ simulation, scenario }: World): string {
   const { events } = simulation.trace;
   if (events < scenario.maxEvents)
     return `the run was stopped at event ${events}, as requested, before its liveness phase ended.`;
-  const reached = `the run reached its event limit at event ${events}, ${formatDuration(simulation.nowUs)} into its ${formatDuration(scenario.durationUs)}.`;
+  const reached = `the run reached its event limit at event ${events}, ${formatDuration(simulation.elapsedUs)} into its ${formatDuration(scenario.durationUs)}.`;
   const perSecond = Math.round(events / Math.max(simulation.nowUs / 1_000_000, 1e-6));
   return `${reached} Either a node never becomes idle (${perSecond} events per virtual second: look for a zero-length timer or a message loop), or maxEvents is too low for this scenario.`;
 }

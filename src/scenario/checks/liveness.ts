@@ -49,7 +49,9 @@ export class LivenessPhase {
     this.begun = true;
     this.#begunUs = simulation.nowUs;
     simulation.control(simulation.nowUs + this.boundUs, 'end of liveness phase', () => {
-      if (!this.#settled) this.#expire();
+      this.#afterRestarts(() => {
+        if (!this.#settled) this.#expire();
+      });
     });
     this.#readAll(() => {
       this.#finish();
@@ -108,7 +110,8 @@ export class LivenessPhase {
   /** Waits for the protocol's pending work, which must finish within the same bound. */
   #whenFinished(then: () => void): void {
     const { simulation } = this.#world;
-    if (this.#world.unfinished().length === 0) then();
+    const isRecovering = this.#world.supervisor?.isRecovering === true;
+    if (!isRecovering && this.#world.unfinished().length === 0) then();
     else
       simulation.control(simulation.nowUs + POLL_INTERVAL_US, 'unfinished work', () => {
         this.#whenFinished(then);
@@ -139,6 +142,13 @@ export class LivenessPhase {
     this.#whenFinished(() => {
       finishRun(this.#world);
     });
+  }
+
+  /** Extends the bound while it is too early to tell a recovery from a crash loop. */
+  #afterRestarts(then: () => void): void {
+    const { supervisor } = this.#world;
+    if (supervisor === null || this.#settled) then();
+    else supervisor.awaitRecovery(then);
   }
 
   #expire(): void {

@@ -75,6 +75,20 @@ export function checkSize({ services = {}, clients }: ServiceOptions): void {
       throw new RangeError(
         `services.${name}.replicas: expected at most ${MAX_SERVERS} replicas, got ${source.replicas}`,
       );
+  const total = Object.values(services).reduce(
+    (sum: number, source) => sum + countNodes(source),
+    0,
+  );
+  if (total > MAX_SERVERS)
+    throw new RangeError(
+      `services: expected at most ${MAX_SERVERS} services, counting each replica and member, got ${total}: lower \`replicas\` or \`members\``,
+    );
+}
+
+function countNodes(source: object): number {
+  if (Array.isArray(source)) return source[1] as number;
+  const { replicas, members } = source as { readonly replicas?: number; readonly members?: number };
+  return replicas ?? members ?? 1;
 }
 
 function checkService(where: string, service: Service): void {

@@ -34,6 +34,7 @@ import { isMapping, YamlSource, type Path } from '../spec/yaml-source.ts';
 import { parseDurationUs } from '../spec/units.ts';
 import { toStoredNames } from '../spec/stored-names.ts';
 import { displayName } from '../../util/aliases.ts';
+import { omitSetupNodes } from '../lifecycle/plan.ts';
 
 const DEFAULT_MAX_EVENTS = 1_000_000;
 /** Matches a simulation module: `queue.sim.js`, or `queue.sim.js:two-workers`. */
@@ -202,10 +203,12 @@ class Compilation {
     const script = file.script ?? [];
     const stepIds = script.map((step, index) => step.id ?? `op${index + 1}`);
     const entries = file.faults ?? [];
+    const targets = omitSetupNodes(protocol, servers);
     const known: Names = {
-      servers,
+      servers: targets,
       clients,
-      linked: protocol.asksItself === true ? [...servers, ...clients] : servers,
+      setupNodes: servers.filter((name) => !targets.includes(name)),
+      linked: protocol.asksItself === true ? [...targets, ...clients] : targets,
       faultIds: entries.map((fault) => fault.id),
       lastingFaultIds: entries
         .filter((fault) => fault.for === undefined && fault.until === undefined)

@@ -6,6 +6,7 @@ import { generateSchedule } from '../../sim/faults/nemesis.ts';
 import { findMissingTopology } from '../../sim/faults/required-topology.ts';
 import type { Scenario } from '../scenario.ts';
 import { displayName } from '../../util/aliases.ts';
+import { omitSetupNodes } from '../lifecycle/plan.ts';
 
 /**
  * Returns the scenario's scheduled faults, followed by the random faults generated from the seed.
@@ -40,10 +41,11 @@ export function createFaultSchedule(scenario: Scenario, simulation: Simulation):
  * user will miss.
  */
 function omitImpossibleKinds(
-  { servers, clients, protocol, config }: Scenario,
+  { servers: allServers, clients, protocol, config }: Scenario,
   { profile, hasOwnWeights }: NonNullable<Scenario['nemesis']>,
   { limits }: Simulation,
 ): readonly NemesisKind[] {
+  const servers = omitSetupNodes(protocol, allServers);
   const linked = servers.length + (protocol.asksItself === true ? clients.length : 0);
   const isIndependent = protocol.hasIndependentServers?.(config) ?? false;
   const size = { servers: servers.length, linked, isIndependent };

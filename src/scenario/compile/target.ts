@@ -8,6 +8,8 @@ import type { Path } from '../spec/yaml-source.ts';
 export interface Names {
   readonly servers: readonly string[];
   readonly clients: readonly string[];
+  /** The nodes that have finished before the first fault, such as jobs. They are not in `servers`. */
+  readonly setupNodes: readonly string[];
   /** The nodes that a partition splits: the servers, and clients that are ordinary nodes. */
   readonly linked: readonly string[];
   readonly faultIds: readonly string[];
@@ -47,6 +49,15 @@ export function compileTarget(
   const { servers, clients } = names;
   const all = [...servers, ...clients];
   const targetPath = [...path, key];
+  const job = [entry].flat().find((name) => names.setupNodes.includes(name));
+  if (job !== undefined) {
+    problems.add(
+      targetPath,
+      `${job} runs only during set-up, which ends before the first fault`,
+      'choose a service that keeps running',
+    );
+    return { kind: 'nodes', names: [] };
+  }
   if (Array.isArray(entry)) {
     for (const [index, name] of entry.entries())
       if (!all.includes(name))

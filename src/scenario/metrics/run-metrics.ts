@@ -79,7 +79,7 @@ function omitOverridden<T extends { readonly name: string }>(
 /** Extracts the inputs of the store metrics from a run. */
 export function createStoreRun(world: World, history: History): StoreRun {
   const { scenario, simulation, servers, network } = world;
-  const endUs = simulation.nowUs;
+  const endUs = simulation.elapsedUs;
   const workloadEndUs = Math.min(scenario.durationUs, endUs);
   const recorders = listRecordingNodes(scenario);
   const { hosts } = simulation;

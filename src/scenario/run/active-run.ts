@@ -4,7 +4,9 @@ import type { Trace } from '../../sim/engine/trace.ts';
 import { applyLimits } from '../checks/simulator-limits.ts';
 import { checkRun } from '../checks/check-run.ts';
 import { LivenessPhase } from '../checks/liveness.ts';
+import { listSetupHints } from '../checks/services/service-notes.ts';
 import { finishRun } from '../invariants/phase.ts';
+import { createSetupError } from '../lifecycle/setup-error.ts';
 import { MeasuredRun } from '../metrics/run-metrics.ts';
 import type { RunResult } from './run-result.ts';
 import type { RunOptions } from './run.ts';
@@ -40,8 +42,10 @@ export class ActiveRun {
       scenario.livenessUs === null
         ? null
         : new LivenessPhase(world, scenario.livenessUs, scenario.idleUs);
-    world.simulation.control(scenario.durationUs, 'heal', () => {
-      this.#heal();
+    world.whenStarted(() => {
+      world.simulation.control(world.simulation.nowUs + scenario.durationUs, 'heal', () => {
+        this.#heal();
+      });
     });
   }
 
@@ -62,7 +66,10 @@ export class ActiveRun {
     return this.#world.simulation.trace;
   }
 
-  /** Runs until the total number of events reaches `events`. Returns true if the run has ended. */
+  /**
+   * Runs until the total number of events reaches `events`. Returns true if the run has ended.
+   * @throws SetupError
+   */
   advance(events: number): boolean {
     const { simulation } = this.#world;
     const maxEvents = Math.min(this.#maxEvents, events);
@@ -71,6 +78,10 @@ export class ActiveRun {
     } catch (error) {
       throw addRunLocation(error, this.#world, this.#options.seed);
     }
+    const problem = this.#world.supervisor?.problem ?? null;
+    // A service that used an unsupported feature makes the run inconclusive instead.
+    if (problem !== null && simulation.limits.rejectedAt === null)
+      throw createSetupError(problem, this.#options.seed, listSetupHints(simulation));
     return (
       simulation.stopped ||
       simulation.queue.size === 0 ||

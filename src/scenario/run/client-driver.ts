@@ -167,7 +167,7 @@ export class ClientDriver {
       process,
       outcome.type,
       outcome.value,
-      simulation.nowUs,
+      simulation.elapsedUs,
       outcome.error ?? undefined,
     );
     if (outcome.place !== undefined) this.#history.putAt(index, outcome.place);
@@ -257,7 +257,7 @@ export class ClientDriver {
       operation.f,
       operation.key ?? undefined,
       recordedValue,
-      simulation.nowUs,
+      simulation.elapsedUs,
     );
     this.#listener.onInvoke(this.host, job.id, operation, invocation.process, recordedValue);
     return invocation;

@@ -37,6 +37,9 @@ import {
   type QuorumCore,
 } from '../compile/quorum-core.ts';
 import { formatCompletion } from './key-events.ts';
+import { getLifecycle } from '../lifecycle/plan.ts';
+import { prepareJobs } from '../lifecycle/prepared-jobs.ts';
+import { Supervisor } from '../lifecycle/supervisor.ts';
 import { OpenWorkload } from './open-workload.ts';
 import { RoleTracker } from '../compile/role-tracker.ts';
 import { LINEARIZABLE } from '../checks/property-names.ts';
@@ -119,7 +122,10 @@ export class World {
   readonly quorumWatch: QuorumMonitor | null;
   /** Tracks which server handled each request. Null unless the store metrics need it. */
   readonly partners?: RequestPeers | null;
+  /** Starts and restarts services. Null if the simulation has no lifecycle options. */
+  readonly supervisor: Supervisor | null;
   readonly #hub: TriggerHub;
+  readonly #onStart: (() => void)[] = [];
   #openWorkload: OpenWorkload | null = null;
   /** The driver of each node that can record operations: the clients, and self-driven servers. */
   readonly #driversByNode = new Map<NodeId, ClientDriver>();
@@ -133,7 +139,7 @@ export class World {
     this.history = new HistoryBuilder(undefined, new ValueTable(model !== null || !verdictsOnly));
     this.required = new RequirementMonitor(scenario.required, () => ({
       event: this.simulation.trace.events,
-      timeUs: this.simulation.nowUs,
+      timeUs: this.simulation.elapsedUs,
     }));
     const causes = options.invariants && scenario.protocol.asksForCauses === true;
     const simulation = new Simulation({
@@ -178,15 +184,44 @@ export class World {
     );
     this.#hub = new TriggerHub((node) => simulation.nameOf(node));
     this.quorumWatch = this.#createQuorumMonitor();
+    this.supervisor = this.#createSupervisor();
     this.#observe();
     this.#setClocks();
     this.schedule = options.schedule ?? createFaultSchedule(scenario, simulation);
     this.core = selectQuorumCore(scenario, options.seed);
     this.faults = new FaultEngine(this.#createFaultWorld(), this.#hub, this.schedule);
-    for (const host of simulation.hosts) simulation.start(host.id, 0);
-    this.faults.arm();
-    this.#scheduleScript();
-    this.#scheduleWorkload(shared);
+    this.whenStarted(() => {
+      this.faults.prepare();
+      const waiting =
+        this.supervisor === null ? simulation.hosts : this.drivers.map(({ host }) => host);
+      for (const host of waiting) simulation.start(host.id);
+      this.faults.arm();
+      this.#scheduleScript();
+      this.#scheduleWorkload(shared);
+    });
+  }
+
+  /** Calls `action` at the end of set-up, or now if there is none. Call it before the first event. */
+  whenStarted(action: () => void): void {
+    if (this.supervisor === null) action();
+    else this.#onStart.push(action);
+  }
+
+  #createSupervisor(): Supervisor | null {
+    const { scenario, simulation } = this;
+    const lifecycle = getLifecycle(scenario.protocol);
+    if (lifecycle === null) return null;
+    const prepared = prepareJobs(lifecycle);
+    for (const host of simulation.hosts) prepared.states.get(host.name)?.restore(host, this.disks);
+    for (const note of prepared.notes) simulation.limits.note(note);
+    return new Supervisor(simulation, lifecycle, {
+      clients: scenario.clients,
+      prepared,
+      hasFaultActed: () => this.faults.reports().some(({ effect }) => effect > 0),
+      onReady: () => {
+        for (const action of this.#onStart) action();
+      },
+    });
   }
 
   #createMonitor(): unknown {
@@ -199,7 +234,7 @@ export class World {
       (violation) => {
         this.#reportViolation(violation);
       },
-      () => simulation.nowUs,
+      () => simulation.elapsedUs,
       simulation.streams.seed,
     );
   }
@@ -213,7 +248,7 @@ export class World {
       sentence: violation.sentence,
       because: violation.because,
       event: simulation.trace.events,
-      timeUs: simulation.nowUs,
+      timeUs: simulation.elapsedUs,
     });
     // An expected violation does not stop the run, because the scenario demonstrates its
     // consequences.
@@ -281,11 +316,11 @@ export class World {
   /** Returns the data of the finished run. */
   ended(): EndedRun {
     const { simulation, history, faults } = this;
-    const { trace, nowUs, failures } = simulation;
+    const { trace, elapsedUs, failures } = simulation;
     return {
       hash: trace.hash(),
       events: trace.events,
-      virtualUs: nowUs,
+      virtualUs: elapsedUs,
       history: history.build(),
       failures,
       faults: faults.reports(),
@@ -420,7 +455,7 @@ export class World {
   #observe(): void {
     const hub = this.#hub;
     const roles = this.roles;
-    const { simulation, required, quorumWatch, monitor, partners } = this;
+    const { simulation, required, quorumWatch, monitor, partners, supervisor } = this;
     const { protocol } = this.scenario;
     const hasEventHook = monitor !== null && protocol.onEvent !== undefined;
     const hasRequiredEvents = this.scenario.required.events.length > 0;
@@ -433,6 +468,7 @@ export class World {
       },
       onSend: (from, to, message) => {
         hub.onSend(from, to, message);
+        supervisor?.onSend(from);
         partners?.onMessage(from, to);
         if (hasRequiredEvents)
           required.onMessage('sent', nameOf(from), nameOf(to), message.type, message);
@@ -446,13 +482,16 @@ export class World {
       },
       onEvent: (event) => {
         hub.onEvent(event);
+        supervisor?.onEvent();
         if (hasEventHook) protocol.onEvent!(monitor);
         if (quorumWatch !== null && !this.faults.healed) quorumWatch.onEvent(simulation.nowUs);
       },
       onNodeChange: (node, change) => {
         if (this.monitor !== null)
           this.scenario.protocol.onNodeChange?.(this.monitor, node, change);
-        if (change === 'crash') this.#driversByNode.get(node)?.onCrash();
+        if (change !== 'crash') return;
+        this.#driversByNode.get(node)?.onCrash();
+        supervisor?.onCrash(node);
       },
       onLog: (node, text) => {
         this.logs.push({ event: simulation.trace.events, node, text });
@@ -469,8 +508,10 @@ export class World {
   }
 
   #createFaultWorld(): FaultWorld {
-    const { simulation, network, disks, servers, scenario } = this;
+    const { simulation, network, disks, scenario } = this;
     const { view } = scenario.protocol;
+    const setupNodes = getLifecycle(scenario.protocol)?.setupNodes ?? [];
+    const isTarget = (node: NodeId): boolean => !setupNodes.includes(simulation.nameOf(node));
     const queryView = <T>(node: NodeId, member: 'role' | 'rank', down: T): T => {
       const { program, status } = simulation.hosts[node]!;
       return program === null || status === 'down' ? down : (view[member](program) as T);
@@ -479,10 +520,10 @@ export class World {
       simulation,
       network,
       disks,
-      servers,
+      servers: this.servers.filter(isTarget),
       clients: this.drivers.map((driver) => driver.host.id),
       ...(scenario.protocol.asksItself === true
-        ? { linked: simulation.hosts.map(({ id }) => id) }
+        ? { linked: simulation.hosts.map(({ id }) => id).filter(isTarget) }
         : {}),
       roleOf: (node) => this.roles?.roleOf(node) ?? queryView(node, 'role', ''),
       rankOf: (node) => this.roles?.rankOf(node) ?? queryView(node, 'rank', -1),
@@ -549,6 +590,7 @@ export class World {
    */
   heal(): void {
     const { core, scenario, servers, simulation } = this;
+    this.supervisor?.onHeal();
     if (core === null) {
       this.faults.heal();
       this.enter('healed');
@@ -557,7 +599,7 @@ export class World {
     const clients = this.drivers.map((driver) => driver.host.id);
     this.faults.healAmong(
       listHealedNodes(core, scenario, servers, clients),
-      createPermanentFaults(core, simulation.nowUs),
+      createPermanentFaults(core, simulation.elapsedUs),
     );
   }
 

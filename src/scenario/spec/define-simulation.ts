@@ -11,7 +11,7 @@ import type {
 } from '../../protocols/kit/protocol.ts';
 import type { NodeEnv, NodeId, NodeProgram } from '../../sim/engine/env.ts';
 import { checkKeys, type KeySet } from '../../util/check-keys.ts';
-import { checkSize, SERVICE_OPTION_KEYS } from '../compile/check-services.ts';
+import { SERVICE_OPTION_KEYS } from '../compile/check-services.ts';
 import {
   listClientNames,
   createBuilders,
@@ -38,6 +38,7 @@ import {
 } from '../checks/services/service-monitor.ts';
 import { CHECK_ALIASES, toStoredKeys } from '../../util/aliases.ts';
 import { listInvariantDefinitions } from '../invariants/definitions.ts';
+import { withLifecycle } from '../lifecycle/plan.ts';
 import { assertSynchronous, checkRules } from './synchronous-rules.ts';
 import { toStoredNames } from './stored-names.ts';
 import {
@@ -165,7 +166,6 @@ export function createSimulation(
   spec: WrittenSpec,
   problems: Problems,
 ): SimulationModule {
-  checkSize(written);
   const definition = { ...written, ...createServiceNodes(written) };
   for (const [id, bug] of Object.entries(written.bugs ?? {})) {
     checkKeys(`simulation(): bugs.${id}`, bug, BUG_KEYS);
@@ -214,6 +214,7 @@ export function createNodesProtocol(
     model = null,
     promises,
     watched,
+    plan,
   } = definition;
   const rules = [always, eventually].flatMap((some) => Object.keys(instantiateRules(some)));
   const correct = createBuilders(nodes);
@@ -237,7 +238,7 @@ export function createNodesProtocol(
     monitor?.onStart(env, name, program);
     return program;
   };
-  return defineProtocol<unknown, RuleMonitor>({
+  const protocol = defineProtocol<unknown, RuleMonitor>({
     name,
     asksItself: true,
     watchdog: createServiceWatchdog,
@@ -245,7 +246,7 @@ export function createNodesProtocol(
     model,
     ...(promises === undefined ? {} : { promises: () => promises }),
     createMonitor: (_servers, _config, _nameOf, report, nowUs) =>
-      new RuleMonitor(definition, names, report, nowUs, watched),
+      new RuleMonitor(definition, names, report, nowUs, watched, plan?.setupNodes),
     createServer: createProgram,
     createClient: (context) => Object.assign(createProgram(context), { perform: () => undefined }),
     onEvent: (monitor) => {
@@ -265,7 +266,7 @@ export function createNodesProtocol(
       ...rules.map((rule) => ({ name: rule, statement: rule, source: name })),
       ...(watched === undefined ? [] : SERVICE_INVARIANTS),
     ],
-    fixedNodes: listRequiredNodes(nodes),
+    fixedNodes: [...listRequiredNodes(nodes), ...(plan?.setupNodes ?? [])],
     bugs: Object.entries(bugs).map(([id, { mutation = id }]) => ({
       id,
       mutation,
@@ -275,6 +276,9 @@ export function createNodesProtocol(
       rarity: 'medium',
     })),
   });
+  if (plan === undefined) return protocol;
+  const replaced = Object.values(bugs).flatMap((bug) => Object.keys(bug.nodes));
+  return withLifecycle(protocol, plan, nodes, replaced);
 }
 
 /**
@@ -319,6 +323,8 @@ export class RuleMonitor implements RunningSimulation {
   readonly #nameOf = new Map<NodeId, string>();
   readonly #report: ReportViolation;
   readonly #nowUs: () => number;
+  /** Nodes such as jobs, which may not start in this run at all. */
+  readonly #setupNodes: readonly string[];
   #healedUs = -1;
   /** Rules are evaluated only after every node has started once. */
   #allStarted = false;
@@ -329,7 +335,9 @@ export class RuleMonitor implements RunningSimulation {
     report: ReportViolation,
     nowUs: () => number,
     watched?: MonitoredNodes,
+    setupNodes: readonly string[] = [],
   ) {
+    this.#setupNodes = setupNodes;
     this.services = watched === undefined ? null : new ServiceMonitor(watched);
     this.#always = instantiateRules(always);
     this.#eventually = instantiateRules(eventually);
@@ -349,9 +357,10 @@ export class RuleMonitor implements RunningSimulation {
   onStart(env: NodeEnv, name: string, program: NodeProgram): void {
     const { id, nodeCount } = env;
     this.services?.onStart(env, getKernel(env));
+    if (this.#setupNodes.includes(name)) return;
     this.#nameOf.set(id, name);
     this.#change(name, program);
-    this.#allStarted = this.#nameOf.size === nodeCount;
+    this.#allStarted = this.#nameOf.size === nodeCount - this.#setupNodes.length;
   }
 
   onCrash(node: NodeId): void {

@@ -37,10 +37,9 @@ export class Problems {
     this.warnings.push(this.#createProblem(path, message, fix, key));
   }
 
-  /** Returns the file and the line of a key, or null if the source has no lines. */
-  locate(path: Path, key: string): { readonly file: string; readonly line: number } | null {
-    const { line } = this.#createProblem(path, '', '', key);
-    return line === 0 ? null : { file: this.#file, line };
+  /** Returns the file and the line of a key. The line is 0 if the source has no lines. */
+  locate(path: Path, key: string): { readonly file: string; readonly line: number } {
+    return { file: this.#file, line: this.#createProblem(path, '', '', key).line };
   }
 
   #createProblem(path: Path, message: string, fix: string, key?: string): ScenarioProblem {

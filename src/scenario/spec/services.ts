@@ -9,7 +9,7 @@ import { SERVERS } from '../../services/servers/catalogue.ts';
 import type { Server } from '../../services/servers/server.ts';
 import type { NodeEnv } from '../../sim/engine/env.ts';
 import type { Watchdog } from '../../sim/engine/ports.ts';
-import { checkServices } from '../compile/check-services.ts';
+import { checkServices, checkSize } from '../compile/check-services.ts';
 import { compileServiceHosts } from '../compile/hosts.ts';
 import { withMembers } from '../compile/node-source.ts';
 import type { NodeBuilder, NodeSource, NodeSources } from '../compile/node-source.ts';
@@ -21,6 +21,15 @@ import type { Kernel, MonitoredNodes } from '../checks/services/service-monitor.
 import type { Invariants } from '../invariants/options.ts';
 import { createCheckSource, type CheckSource } from '../invariants/parse-checks.ts';
 import type { LifecycleOptions } from '../lifecycle/options.ts';
+import { createLifecyclePlan, createProbeNodes, type LifecyclePlan } from '../lifecycle/plan.ts';
+import { registerServer } from '../lifecycle/server-states.ts';
+import { getSetupData, isSetupRequested } from '../lifecycle/setup-data.ts';
+import {
+  findSetupExport,
+  findSetupHook,
+  runSetupHook,
+  type SetupHook,
+} from '../lifecycle/setup-hook.ts';
 import { UnsupportedFeatureError } from '../run/unsupported-feature-error.ts';
 
 /** An unmodified Node.js program that runs in the simulation. */
@@ -46,7 +55,7 @@ export interface ServiceClient extends Queries {
 }
 
 /** The argument of the `setup` function. */
-export type SetupContext = Pick<ServiceClient, 'http' | 'wait' | keyof Queries>;
+export type SetupContext = Pick<ServiceClient, 'http' | 'record' | 'wait' | keyof Queries>;
 
 /** The services of a simulation and their clients. */
 export interface ServiceOptions {
@@ -104,6 +113,8 @@ export interface ServiceNodes {
   readonly clients: readonly string[];
   /** The nodes for the service monitor. It is missing if there are no services. */
   readonly watched?: MonitoredNodes;
+  /** The start order and restart policies. It is missing if no lifecycle option is used. */
+  readonly plan?: LifecyclePlan;
   /** Where the invariants are defined. */
   readonly checkSource?: CheckSource;
 }
@@ -173,6 +184,7 @@ export function createServerBuilder(name: string, options: object): NodeBuilder 
     const machines = runtime!.getMachines(env);
     return server!(machines, env, (start) => runtime!.startServiceProcess(machines, env, start));
   };
+  registerServer(builder, name, options);
   if (SERVERS[name]!.hasRoutes === true)
     Object.defineProperty(builder, 'requests', {
       get: () => (server as { readonly requests?: unknown } | null)?.requests ?? [],
@@ -182,12 +194,16 @@ export function createServerBuilder(name: string, options: object): NodeBuilder 
 
 export function createServiceNodes(options: ServiceOptions): ServiceNodes {
   checkServices(options);
+  checkSize(options);
   const { services = {}, nodes = {} } = options;
-  const checkSource = createCheckSource(options, findClientFile(options));
+  const clientFile = findClientFile(options);
+  const checkSource = createCheckSource(options, clientFile);
+  const hook = findSetupHook(options, clientFile);
   const { client: ownClient, clients } = resolveClients(options, checkSource);
   const count = typeof clients === 'number' ? clients : 1;
-  // The invariants run on the node of the first client, so they need one.
-  const needsNode = checkSource.checks.length > 0 && (ownClient === undefined || count === 0);
+  // `setup` and the invariants run on the node of the first client, so they need one.
+  const needsNode =
+    (hook !== null || checkSource.checks.length > 0) && (ownClient === undefined || count === 0);
   const client = needsNode ? () => Promise.resolve() : ownClient;
   const clientCount = needsNode ? 1 : count;
   const names = [...Object.keys(services), ...Object.keys(nodes)];
@@ -208,16 +224,22 @@ export function createServiceNodes(options: ServiceOptions): ServiceNodes {
     client === undefined
       ? {}
       : {
-          [CLIENT]: [createClientBuilder(client, setup, checkSource), clientCount] as const,
+          [CLIENT]: [createClientBuilder(client, setup, checkSource, hook), clientCount] as const,
         };
   const clientNames = [
     ...(typeof clients === 'number' ? [] : clients),
     ...(client === undefined ? [] : [CLIENT]),
   ];
-  const watched = listMonitoredNodes(services, clientNames);
+  const watched = listMonitoredNodes(services, needsNode ? clientNames.slice(0, -1) : clientNames);
+  const serviceNodes = Object.fromEntries(started) as NodeSources;
+  const plan = createLifecyclePlan(options, serviceNodes, hook?.origin ?? null);
+  const probeNodes = createProbeNodes(options, plan, (name, check) =>
+    createServiceBuilder(name, check, setup),
+  );
   return {
     ...(watched === null ? {} : { watched }),
-    nodes: { ...(Object.fromEntries(started) as NodeSources), ...nodes, ...clientNodes },
+    ...(plan === null ? {} : { plan }),
+    nodes: { ...probeNodes, ...serviceNodes, ...nodes, ...clientNodes },
     clients: clientNames,
     checkSource,
   };
@@ -253,7 +275,7 @@ function listMonitoredNodes(
   clients: readonly string[],
 ): MonitoredNodes | null {
   const programs = Object.entries(services).flatMap(([name, source]) => {
-    if (typeof source === 'function' || isCounted(source)) return [];
+    if (typeof source === 'function' || isCounted(source) || source.job === true) return [];
     const { replicas } = source;
     if (replicas === undefined) return [name];
     return Array.from({ length: replicas }, (_, index) => `${name}${index + 1}`);
@@ -305,9 +327,14 @@ function resolveClients(
  * time.
  */
 function loadClientFile(file: string, checkSource: CheckSource): Body {
+  const isSetupVisible = findSetupExport(file) !== null;
   return async (context, open, env) => {
-    const exported = (await open(file)) as { readonly client?: unknown };
+    const exported = (await open(file)) as Readonly<Partial<Record<'client' | 'setup', unknown>>>;
     checker!.prepareClient(env, checker!.collectChecks(checkSource, exported));
+    if (typeof exported.setup === 'function' && !isSetupVisible)
+      throw new TypeError(
+        `${relative(process.cwd(), file)} exports \`setup\` in a way that is not visible before the file runs: write \`export { setup }\` in this file`,
+      );
     if (typeof exported.client !== 'function')
       throw new TypeError(
         `${relative(process.cwd(), file)} does not export a function \`client\`: add \`export async function client({ http, record, wait }) { ... }\``,
@@ -334,28 +361,38 @@ function createServiceBuilder(name: string, service: Service, setup: ServiceSetu
   const notes = describeOmissions(name, command);
   return (node) => {
     const machines = registerNode(node, 'service', setup);
+    runtime!.getActivity(machines.tcp.machineOf(node.id)).awaitedText = service.ready?.log;
     for (const message of notes)
       machines.tcp.simulation.limits.note({ kind: 'ignored-setting', message });
     return runtime!.startCommand(machines, node, command.plan);
   };
 }
 
-function createClientBuilder(body: Body, setup: ServiceSetup, checks: CheckSource): NodeBuilder {
+function createClientBuilder(
+  body: Body,
+  setup: ServiceSetup,
+  checks: CheckSource,
+  hook: SetupHook | null,
+): NodeBuilder {
   return (env, record) => {
-    const program = checker!.createChecker(env, checks, () => undefined);
+    const { simulation } = runtime!.getMachines(env).tcp;
+    const program = checker!.createChecker(env, checks, () => getSetupData(simulation));
     if (program !== null) return program;
     const machines = registerNode(env, 'client', setup);
     checker!.prepareClient(env, checks.checks);
     return runtime!.createClientProcess<ServiceClient>(
       machines,
       env,
-      (context, open) => body(context, open, env),
+      (context, open) =>
+        isSetupRequested(simulation)
+          ? runSetupHook(hook!, simulation, context, open)
+          : body(context, open, env),
       (http, load) => ({
         ...checker!.createClientTools(env, load),
         id: Number(env.name.slice(CLIENT.length)) - 1,
         http,
         record,
-        data: undefined,
+        data: getSetupData(simulation),
       }),
     );
   };

@@ -71,7 +71,9 @@ export function generateDocument(subject: Subject, seed: string, plan: RunPlan):
   if (plan.strategy === 'guided')
     return new Lineages(subject, plan.swarm, plan.invariants).getDocument(seed);
   const generated = applySwarm(subject, seed, plan.swarm);
-  return plan.strategy === 'pct' ? priorityDocument(generated, seed) : generated;
+  return plan.strategy === 'pct'
+    ? priorityDocument(generated, seed, subject.protocols[generated.protocol])
+    : generated;
 }
 
 /**

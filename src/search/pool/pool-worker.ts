@@ -3,12 +3,14 @@ import { workerUrl } from '../../util/package-paths.ts';
 import { isOutOfHeap } from './heap-monitor.ts';
 import { startWorker } from './start-worker.ts';
 import type { OnPart, Task, TaskContext } from './tasks.ts';
+import { SetupError } from '../../scenario/lifecycle/setup-error.ts';
 
 export type WorkerReply =
   | { readonly part: unknown }
   | { readonly done: true }
   /** The heap is nearly full. The worker stopped after its last part and takes no further task. */
   | { readonly isFull: true }
+  | { readonly setupError: string }
   | { readonly error: string };
 
 /**
@@ -62,6 +64,7 @@ export class PoolWorker {
       if ('part' in reply) this.#job?.onPart(reply.part);
       else if ('done' in reply) this.#takeJob()?.resolve('done');
       else if ('error' in reply) this.#takeJob()?.reject(new Error(reply.error));
+      else if ('setupError' in reply) this.#takeJob()?.reject(new SetupError(reply.setupError));
       else {
         cause = 'retired';
         void thread.terminate();

@@ -10,6 +10,7 @@ import { SeedRunner, type RunPlan } from '../campaign/seed-runner.ts';
 import { PairCoverage } from '../campaign/pair-coverage.ts';
 import { addError, addReport, addUndecided, emptyTally, type Tally } from '../campaign/tally.ts';
 import { HeapMonitor } from './heap-monitor.ts';
+import { SetupError } from '../../scenario/lifecycle/setup-error.ts';
 
 /** A batch of seeds. Every scenario runs with each seed, in order. */
 export interface SeedsTask {
@@ -121,6 +122,8 @@ export class TaskPerformer {
         addReport(tally, name, step.value, this.#context.plan.known);
         this.#pairCoverage.addNew(tally, step.value);
       } catch (error) {
+        // The other seeds would only repeat this message.
+        if (error instanceof SetupError) throw error;
         addThrown(tally, name, seed, error as Error);
       }
     }

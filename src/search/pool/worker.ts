@@ -7,6 +7,7 @@ import type { RunPlan } from '../campaign/seed-runner.ts';
 import { loadUserModule } from '../../testing/modules/user-modules.ts';
 import type { WorkerReply } from './pool-worker.ts';
 import { BLOCKING_STEP, TaskPerformer, type Task } from './tasks.ts';
+import { SetupError } from '../../scenario/lifecycle/setup-error.ts';
 
 const { subjects, plan, modules } = workerData as {
   subjects: readonly Omit<Subject, 'protocols'>[];
@@ -35,6 +36,7 @@ async function perform(task: Task): Promise<WorkerReply> {
 
 port.on('message', (task: Task) => {
   perform(task).then(reply, (error: unknown) => {
-    reply({ error: (error as Error).stack ?? String(error) });
+    if (error instanceof SetupError) reply({ setupError: error.message });
+    else reply({ error: (error as Error).stack ?? String(error) });
   });
 });

@@ -4,6 +4,7 @@ import { parseDurationUs, writeDuration } from '../../scenario/spec/units.ts';
 import { nodeNames, type ScenarioDocument } from '../documents/document.ts';
 import { withFaults, type Pass } from './passes.ts';
 import type { Trials } from './trials.ts';
+import { omitSetupNodes } from '../../scenario/lifecycle/plan.ts';
 
 /**
  * Times are rounded to these multiples, coarsest first, because `300ms` is easier to read than
@@ -16,7 +17,7 @@ export const nameTargets: Pass = (document, trials) => {
   const trial = trials.run(document);
   if (trial === null) return document;
   const reports = new Map(trial.result.faults.map((report) => [report.id, report]));
-  const servers = nodeNames(document.topology.servers, 'n');
+  const servers = omitSetupNodes(trials.protocol, nodeNames(document.topology.servers, 'n'));
   // If the nodes have no leader role, `leader` selects the busiest node, so it is replaced too.
   const randomTarget =
     trial.result.world.roles?.areDeclared === false

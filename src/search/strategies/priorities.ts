@@ -5,6 +5,8 @@ import { NEMESIS_PROFILES, type NemesisKind } from '../../sim/faults/nemesis-pro
 import { nodeNames, type ScenarioDocument } from '../documents/document.ts';
 import { omit } from '../documents/omit.ts';
 import { withPortableRequire } from './portable-require.ts';
+import type { ProtocolDefinition } from '../../protocols/kit/protocol.ts';
+import { omitSetupNodes } from '../../scenario/lifecycle/plan.ts';
 
 /**
  * The number of priority change points per run. PCT targets bugs whose depth is at most this plus
@@ -22,9 +24,14 @@ const ORDERING_KINDS: readonly NemesisKind[] = ['drop', 'delay', 'duplicate', 'r
  * priority drops at each of a few random times. PCT's probability bound does not carry over, but
  * its bias towards a few long-lasting ordering decisions does.
  */
-export function priorityDocument(document: ScenarioDocument, seed: string): ScenarioDocument {
+export function priorityDocument(
+  document: ScenarioDocument,
+  seed: string,
+  protocol?: ProtocolDefinition,
+): ScenarioDocument {
   const stream = new RandomStream(seed, 'campaign/pct/priorities');
-  const servers = nodeNames(document.topology.servers, 'n');
+  const all = nodeNames(document.topology.servers, 'n');
+  const servers = protocol === undefined ? all : omitSetupNodes(protocol, all);
   const durationMs = Math.floor(parseDurationUs(document.duration) / 1_000);
   const changes = Array.from({ length: CHANGE_POINTS }, () =>
     stream.between(1, durationMs - 1),

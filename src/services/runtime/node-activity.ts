@@ -1,3 +1,5 @@
+import { stripVTControlCharacters } from 'node:util';
+
 import type { ConnectionObserver, TcpEnd } from '../../sim/tcp/tcp-end.ts';
 import type { TcpMachine } from '../../sim/tcp/tcp-machine.ts';
 import { LIBUV_PROBES } from '../../sim/tcp/tcp-options.ts';
@@ -6,6 +8,7 @@ import { createMessage, type Exchange } from '../wire/exchanges/exchange.ts';
 
 /** Time for which a client waits on a dead connection before its first TCP keep-alive probe. */
 const PROBE_DELAY_US = 1_000_000;
+const MAX_TAIL_LINES = 15;
 
 /** A process exit that was not caused by an injected kill or stop. */
 export interface ProcessExitRecord {
@@ -15,6 +18,9 @@ export interface ProcessExitRecord {
   readonly atUs: number;
   readonly event: number;
   readonly lastLogLine: string | null;
+  isRestartedByPolicy?: boolean;
+  /** The uncaught exception that ended the process, if its restart policy makes it acceptable. */
+  toleratedError?: Error;
 }
 
 /** A connection that a process opened, or tried to open. */
@@ -96,6 +102,13 @@ export class NodeActivity {
   keepsMessages = false;
   /** Reset when a new process starts. */
   lastLogLine: string | null = null;
+  /** The last lines of output, across restarts. */
+  readonly logTail: string[] = [];
+  /** The text that the service's health check waits for. */
+  awaitedText: string | undefined;
+  hasLoggedAwaitedText = false;
+  /** The true time at which the current process started. */
+  startedUs = 0;
   #isStopping = false;
 
   constructor(machine: TcpMachine) {
@@ -116,6 +129,8 @@ export class NodeActivity {
   recordStart(): void {
     this.hasFinished = false;
     this.lastLogLine = null;
+    this.hasLoggedAwaitedText = false;
+    this.startedUs = this.machine.nowUs;
     this.#isStopping = false;
   }
 
@@ -129,6 +144,9 @@ export class NodeActivity {
    * informative than the first line.
    */
   recordLogLine(line: string): void {
+    if (line.trim() !== '' && this.logTail.push(line) > MAX_TAIL_LINES) this.logTail.shift();
+    if (this.awaitedText !== undefined)
+      this.hasLoggedAwaitedText ||= stripVTControlCharacters(line).includes(this.awaitedText);
     const isContinuation = /^\s/.test(line) || !/[\p{L}\p{N}]/u.test(line);
     if (line.trim() !== '' && (!isContinuation || this.lastLogLine === null))
       this.lastLogLine = line.trim();
@@ -136,13 +154,13 @@ export class NodeActivity {
 
   recordExit(code: number): void {
     if (this.#isStopping) return;
-    const { incarnation, boots, nowUs: atUs, simulation } = this.machine.host;
+    const { incarnation, boots, nowUs, simulation } = this.machine.host;
     const { lastLogLine } = this;
     this.exits.push({
       incarnation,
       isAfterRestart: boots > 1,
       code,
-      atUs,
+      atUs: simulation.toElapsedUs(nowUs),
       event: simulation.trace.events,
       lastLogLine,
     });

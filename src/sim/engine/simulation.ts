@@ -90,6 +90,11 @@ export class Simulation {
    * The true virtual time in microseconds. Nodes can only read their own clocks, which may differ.
    */
   nowUs = 0;
+  /**
+   * The time from which schedules and reports count: the end of set-up, and Infinity until then. It
+   * is 0 in a simulation without set-up.
+   */
+  originUs = 0;
   transport: Transport = noTransport;
   disks: DiskProvider = noDisks;
   /** Optional hooks that observe the run. */
@@ -99,7 +104,7 @@ export class Simulation {
   /** The unsupported features that this run has used. */
   readonly limits: SimulatorLimits = new SimulatorLimits(() => ({
     event: this.trace.events,
-    timeUs: this.nowUs,
+    timeUs: this.elapsedUs,
   }));
   /** Whether an event settled a promise whose continuation must run before the next event. */
   asyncWoken = false;
@@ -176,6 +181,22 @@ export class Simulation {
     const host = new NodeHost(this, this.hosts.length, name, factory);
     this.hosts.push(host);
     return host;
+  }
+
+  /** The current time as schedules and reports count it. It is 0 during set-up. */
+  get elapsedUs(): number {
+    return this.toElapsedUs(this.nowUs);
+  }
+
+  /** Converts a true virtual time to the time since {@link originUs}. */
+  toElapsedUs(atUs: number): number {
+    return Math.max(0, atUs - this.originUs);
+  }
+
+  /** Sets {@link originUs}. */
+  setOrigin(originUs: number): void {
+    this.originUs = originUs;
+    Trace.setOrigin(this.trace, originUs);
   }
 
   /** Returns the name of the node with this id. */
@@ -298,7 +319,7 @@ export class Simulation {
       node: host.id,
       incarnation: host.incarnation,
       event: this.trace.events,
-      timeUs: this.nowUs,
+      timeUs: this.elapsedUs,
       error,
     };
     this.failures.push(failure);

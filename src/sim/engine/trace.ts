@@ -107,6 +107,7 @@ export class Trace {
   #chunkRow = 0;
   #dispatchRow = 0;
   #dispatchCause = -1;
+  #originUs = 0;
   #h1 = 0x243f6a88 | 0;
   #h2 = 0x85a308d3 | 0;
   readonly #checkpoints: number[] = [];
@@ -166,7 +167,7 @@ export class Trace {
     if (chunk === null || this.#chunkRow === chunk.event.length) chunk = this.#allocateChunk(chunk);
     const row = this.#chunkRow++;
     chunk.event[row] = this.events;
-    chunk.timeUs[row] = timeUs;
+    chunk.timeUs[row] = Math.max(0, timeUs - this.#originUs);
     chunk.kind[row] = kind;
     chunk.node[row] = node;
     chunk.peer[row] = peer;
@@ -273,6 +274,14 @@ export class Trace {
   static forgetPayloads(trace: Trace, before: number): void {
     trace.#payloads?.fill(undefined, trace.#releasedUntil, before);
     trace.#releasedUntil = Math.max(trace.#releasedUntil, before);
+  }
+
+  /**
+   * Makes stored rows count their time from `originUs`. Static for the same reason as
+   * {@link forgetPayloads}.
+   */
+  static setOrigin(trace: Trace, originUs: number): void {
+    trace.#originUs = originUs;
   }
 
   /**

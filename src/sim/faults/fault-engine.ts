@@ -32,7 +32,7 @@ interface RunningFault {
 /**
  * Executes a fault schedule, counts the effects of each fault, and heals all faults at the end.
  *
- * Construct it before the nodes start and call {@link arm} afterwards. That way a link that is cut
+ * Call {@link prepare} before the nodes start and {@link arm} afterwards. That way a link that is cut
  * at time 0 blocks the first message, while a node that is killed at time 0 has already started.
  * @internal
  */
@@ -50,17 +50,21 @@ export class FaultEngine {
     this.#world = world;
     this.#hub = hub;
     this.#faults = schedule.map(createPendingFault);
-    for (const { action } of schedule) {
+  }
+
+  /** Schedules the backups that faults need, and the network faults that start at time 0. */
+  prepare(): void {
+    for (const { action } of this.#faults.map(({ fault }) => fault)) {
       const before = getFaultDefinition(action.kind).before?.(action);
       if (before !== undefined)
         this.at(before, before.label, () => {
-          before.act(world);
+          before.act(this.#world);
         });
     }
     this.#schedule(this.#faults.filter(({ fault }) => isInitialNetworkFault(fault)));
   }
 
-  /** Schedules the faults that the constructor did not schedule. */
+  /** Schedules the faults that {@link prepare} did not schedule. */
   arm(): void {
     this.#schedule(this.#faults.filter(({ fault }) => !isInitialNetworkFault(fault)));
   }
@@ -76,7 +80,7 @@ export class FaultEngine {
   at(moment: Moment, label: string, action: () => void): void {
     const { simulation } = this.#world;
     if ('atUs' in moment) {
-      simulation.control(moment.atUs, label, action);
+      simulation.control(simulation.originUs + moment.atUs, label, action);
       return;
     }
     this.#hub.wait(moment.when, () => {
@@ -136,8 +140,9 @@ export class FaultEngine {
     this.#start(running);
     const { fault } = running;
     if (fault.end === null) return;
-    const { nowUs } = this.#world.simulation;
-    const end: Moment = 'forUs' in fault.end ? { atUs: nowUs + fault.end.forUs } : fault.end.until;
+    const { elapsedUs } = this.#world.simulation;
+    const end: Moment =
+      'forUs' in fault.end ? { atUs: elapsedUs + fault.end.forUs } : fault.end.until;
     this.at(end, `end of fault ${fault.id}`, () => {
       if (!this.healed) this.#end(running);
     });
@@ -148,7 +153,7 @@ export class FaultEngine {
     const { fault, effect } = running;
     running.state = 'active';
     this.active += 1;
-    running.startUs = simulation.nowUs;
+    running.startUs = simulation.elapsedUs;
     running.startEvent = simulation.trace.events;
     const row = new FaultBegun(fault);
     simulation.record(FAULT_START, -1, -1, 0, simulation.digester.ofString(fault.id), row);
@@ -171,7 +176,7 @@ export class FaultEngine {
     const { simulation } = this.#world;
     running.state = 'ended';
     this.active -= 1;
-    running.endUs = simulation.nowUs;
+    running.endUs = simulation.elapsedUs;
     const { fault } = running;
     simulation.record(FAULT_END, -1, -1, 0, simulation.digester.ofString(fault.id), fault);
     running.begun?.end();

@@ -353,13 +353,13 @@ export class Network implements Transport {
 
   /** Drops all messages on a directed link, including those in flight. `effect` counts them. */
   cut(from: NodeId, to: NodeId, effect: EffectCounter): void {
-    this.cuts?.push({ timeUs: this.#simulation.nowUs, from, to, isCut: true });
+    this.cuts?.push({ timeUs: this.#simulation.elapsedUs, from, to, isCut: true });
     this.#change(from, to, (link) => link.cuts.push(effect));
   }
 
   /** Heals the cut that was made with the same `effect`. */
   uncut(from: NodeId, to: NodeId, effect: EffectCounter): void {
-    this.cuts?.push({ timeUs: this.#simulation.nowUs, from, to, isCut: false });
+    this.cuts?.push({ timeUs: this.#simulation.elapsedUs, from, to, isCut: false });
     this.#change(from, to, (link) => {
       removeItem(link.cuts, effect);
     });

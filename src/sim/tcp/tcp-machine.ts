@@ -39,6 +39,8 @@ export class TcpMachine implements SocketFaults {
   createObserver: ((end: TcpEnd) => ConnectionObserver) | null = null;
   /** Called when a connection is refused because nothing listens on its port. */
   onRefused: ((from: NodeId, port: number) => void) | null = null;
+  /** The machine that loopback addresses lead to. A health check uses that of its service. */
+  localhost: TcpMachine = this;
   readonly #dnsFailures = new Set<EffectCounter>();
   /**
    * The incarnation at the last power loss. The machine is off from then until its next boot, and
@@ -148,14 +150,14 @@ export class TcpMachine implements SocketFaults {
   /** Opens a connection. A `localPort` of 0 picks a free port. */
   connect(address: string, port: number, owner: SocketOwner, localPort = 0): TcpEnd {
     const published =
-      isLoopback(address) && !this.ports.includes(port)
-        ? this.#dependencies.hostTable.forward(port, this.host)
+      isLoopback(address) && !this.localhost.ports.includes(port)
+        ? this.#dependencies.hostTable.forward(port, this.localhost.host)
         : null;
     if (published !== null) {
       const destination = this.#dependencies.addressOf(published.node.id);
       return this.connect(destination, published.port, owner, localPort);
     }
-    const peer = isLoopback(address) ? this.host.id : this.#dependencies.nodeAt(address);
+    const peer = isLoopback(address) ? this.localhost.host.id : this.#dependencies.nodeAt(address);
     const route = {
       connection: this.#dependencies.nextConnection(),
       fromClient: true,

@@ -84,6 +84,7 @@ export function faultWorld(settings: FaultWorldSettings): FaultedWorld {
     rankOf: () => 1,
   };
   const faults = new FaultEngine(world, hub, settings.schedule);
+  faults.prepare();
   faults.arm();
   return {
     ...built,

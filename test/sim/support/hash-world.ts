@@ -97,6 +97,7 @@ export function runHashWorld(
     simulation.streams.get('faults/nemesis/schedule'),
   );
   const faults = new FaultEngine(world, hub, fixedSchedule ?? drawn);
+  faults.prepare();
   faults.arm();
   simulation.control(1_200_000, 'heal', () => {
     faults.heal();

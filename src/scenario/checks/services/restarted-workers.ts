@@ -20,6 +20,7 @@ export function listExitsAfterRestart({ world, properties, failures }: RunResult
   return exits.filter(
     (exit) =>
       exit.isFinal &&
+      exit.isRestartedByPolicy !== true &&
       exit.isAfterRestart &&
       exits.every((other) => other === exit || other.node !== exit.node) &&
       failures.every(({ node }) => world.simulation.nameOf(node) !== exit.node),
@@ -34,7 +35,7 @@ export function checkExitsAfterRestart(
   exits: readonly NodeExit[],
   { simulation, scenario }: World,
 ): PropertyResult | null {
-  if (simulation.nowUs < scenario.durationUs) return null;
+  if (simulation.elapsedUs < scenario.durationUs) return null;
   const survivors = [...ServiceActivity.find(simulation)!.services.values()]
     .filter((service) => findFinalExit(service) === undefined)
     .map(({ machine }) => machine.host.name);

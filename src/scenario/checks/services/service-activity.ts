@@ -94,6 +94,16 @@ export class ServiceActivity {
     };
   }
 
+  /** Discards the record of jobs and of `setup`, whose requests and exits are not part of the test. */
+  forgetSetup(setupNodes: readonly string[]): void {
+    for (const { id, name } of this.simulation.hosts) {
+      if (setupNodes.includes(name)) this.services.delete(id);
+      this.tcp.machineOf(id).responseCount = 0;
+    }
+    for (const { connections, unsent, hung } of this.clients.values())
+      for (const list of [connections, unsent, hung]) list.length = 0;
+  }
+
   listUnfinishedClients(): string[] {
     return [...this.clients.values()]
       .filter((client) => !client.hasFinished && findFinalExit(client) === undefined)

@@ -76,14 +76,18 @@ function hasAttempts(traffic: Traffic): boolean {
 /** Without requests, only the exit code shows that a worker or a script did not do its job. */
 function checkExits({ services }: ServiceActivity): CoverageCheck[] {
   const all = [...services.values()];
-  const hasFailed = (node: NodeActivity): boolean => (findFinalExit(node)?.code ?? 0) !== 0;
+  const hasFailed = (node: NodeActivity): boolean => {
+    const exit = findFinalExit(node);
+    return exit !== undefined && exit.code !== 0 && exit.isRestartedByPolicy !== true;
+  };
   const getService = ({ machine }: NodeActivity): string => machine.host.name.replace(/\d+$/, '');
   const dead = all.find((node) =>
     all.every((other) => getService(other) !== getService(node) || hasFailed(other)),
   );
   if (dead === undefined) return [{ name: 'services', gap: null }];
   const { name } = dead.machine.host;
-  const reason = `${name} exited with code ${findFinalExit(dead)!.code}, so it was not tested.`;
+  const { code, lastLogLine } = findFinalExit(dead)!;
+  const reason = `${name} exited with code ${code}, so it was not tested.${quoteLogLine(lastLogLine)}`;
   const advice = [`Check why ${name} exits. A service gets only the variables under its \`env\`.`];
   return [{ name: 'services', gap: { reason, advice } }];
 }

@@ -18,6 +18,8 @@ import type { TcpEnd } from '../../../sim/tcp/tcp-end.ts';
 import type { TcpMachine } from '../../../sim/tcp/tcp-machine.ts';
 import { because, fact, type Fact } from '../../../checker/verdict/fact.ts';
 import { findDuplicateEffect, type HandledRequest } from './duplicate-effects.ts';
+import { describeFailedRestarts } from './failed-restarts.ts';
+import { Restarter } from '../../lifecycle/restarter.ts';
 import { findFinalExit, ServiceActivity } from './service-activity.ts';
 import { quoteLogLine } from './service-notes.ts';
 import { formatDuration } from '../../spec/units.ts';
@@ -111,7 +113,21 @@ export class ServiceMonitor {
    * Returns the services that have not recovered since the heal, and the requests that still hang.
    */
   unfinished(healedUs: number): InvariantViolation[] {
-    return [...this.#listUnrecovered(), ...this.#listHungRequests(healedUs)];
+    return [
+      ...this.#listFailedRestarts(healedUs),
+      ...this.#listUnrecovered(),
+      ...this.#listHungRequests(healedUs),
+    ];
+  }
+
+  /** Lists the services whose restart policy does not bring them back. */
+  #listFailedRestarts(healedUs: number): InvariantViolation[] {
+    return [...this.#machines.values()].flatMap(({ host }) => {
+      const message = describeFailedRestarts(host, healedUs);
+      return message === null
+        ? []
+        : [this.#createViolation(SERVICE_RECOVERS, message, [], [host.id])];
+    });
   }
 
   #listUnrecovered(): InvariantViolation[] {
@@ -120,6 +136,7 @@ export class ServiceMonitor {
       const missing = ports.filter((port) => !now.includes(port));
       const isRecovered = missing.length === 0 && now.length > 0;
       if (isRecovered || !this.#nodes.programs.has(host.name)) return [];
+      if (Restarter.find(host)?.isRecovering === true) return [];
       // The `no-exceptions` property already reports this crash.
       if (host.simulation.failures.some((failure) => failure.node === node)) return [];
       const message =
@@ -133,7 +150,7 @@ export class ServiceMonitor {
   }
 
   #listHungRequests(healedUs: number): InvariantViolation[] {
-    const nowUs = this.#simulation?.nowUs ?? 0;
+    const nowUs = this.#simulation?.elapsedUs ?? 0;
     const all = [...this.#machines.values()].flatMap((machine) => this.#listPending(machine));
     const late = all.filter(
       ({ sinceUs }) => sinceUs <= healedUs || nowUs - sinceUs > HANG_THRESHOLD_US,
@@ -165,7 +182,7 @@ export class ServiceMonitor {
       const isDelivered =
         hung.includes(end) || (this.#machines.get(end.peer)?.serves(end) ?? false);
       if (request === null || (!isDelivered && !isProgram)) return [];
-      const { sinceUs } = end.pendingRequest!;
+      const sinceUs = machine.host.simulation.toElapsedUs(end.pendingRequest!.sinceUs);
       return [{ from: machine.host.id, to: end.peer, request, sinceUs }];
     });
   }
@@ -183,11 +200,11 @@ export class ServiceMonitor {
     const asked = machine?.lastRequest ?? null;
     const called = this.#files.get(node)?.lastCall ?? null;
     if (called !== null && called.atUs > (asked?.atUs ?? -1))
-      return fact`The last action of ${name} was the file system call ${called.name}, at ${formatDuration(called.atUs)}.`;
+      return fact`The last action of ${name} was the file system call ${called.name}, at ${this.#formatTime(called.atUs)}.`;
     if (asked === null) return fact`${name} has sent no requests.`;
     const summary =
       sniffProtocol(Buffer.from(asked.bytes).toString())?.summary ?? 'unknown protocol';
-    return fact`The last action of ${name} was a request to ${this.#nameOf(asked.peer)} (${summary}), at ${formatDuration(asked.atUs)}.`;
+    return fact`The last action of ${name} was a request to ${this.#nameOf(asked.peer)} (${summary}), at ${this.#formatTime(asked.atUs)}.`;
   }
 
   /** Counts the responses, which shows the user that a run without faults did something. */
@@ -244,6 +261,10 @@ export class ServiceMonitor {
     return [];
   }
 
+  #formatTime(atUs: number): string {
+    return formatDuration(this.#simulation!.toElapsedUs(atUs));
+  }
+
   #nameOf(node: NodeId): string {
     return this.#simulation!.nameOf(node);
   }
@@ -263,7 +284,7 @@ function describeExit({ id, name, simulation }: TcpMachine['host']): Fact {
   const activity = ServiceActivity.find(simulation)?.services.get(id);
   const exit = activity && findFinalExit(activity);
   if (exit === undefined) return fact`${name} is down and was not restarted`;
-  return fact`${name} exited with code ${exit.code} at ${formatDuration(exit.atUs)} and was not restarted.${quoteLogLine(exit.lastLogLine)}`;
+  return fact`${name} exited with code ${exit.code} at ${formatDuration(exit.atUs)}${exit.isRestartedByPolicy === true ? ', and its restart is still pending' : ' and was not restarted'}.${quoteLogLine(exit.lastLogLine)}`;
 }
 
 function parsePendingRequest({ pendingRequest: pendingRequest }: TcpEnd): string | null {

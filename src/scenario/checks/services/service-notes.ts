@@ -1,43 +1,81 @@
-import type { NodeActivity } from '../../../services/runtime/node-activity.ts';
+import type { NodeActivity, ProcessExitRecord } from '../../../services/runtime/node-activity.ts';
 import type { RunNote } from '../../../sim/engine/limits.ts';
 import type { RunResult } from '../../run/run-result.ts';
-import { ServiceActivity } from './service-activity.ts';
+import { ServiceActivity, type NodeExit } from './service-activity.ts';
 import type { World } from '../../run/world.ts';
+import type { Simulation } from '../../../sim/engine/simulation.ts';
 
 const UNFINISHED_CLIENTS = 'unfinished-clients';
 const MAX_NAMED_CLIENTS = 8;
 const MAX_LOG_LINE_LENGTH = 200;
 
-/** The notes contain no times or counts, so that a campaign can add up equal ones. */
-export function listServiceNotes({ simulation, scenario }: World): RunNote[] {
+/**
+ * The notes contain no times or counts, so that a campaign can add up equal ones.
+ * @param reports The messages of the run's properties. An exit that they report gets no note.
+ */
+export function listServiceNotes(
+  { simulation, scenario }: World,
+  reports: readonly string[],
+): RunNote[] {
   const activity = ServiceActivity.find(simulation);
   if (activity === null) return [];
   // A run that stopped early cuts off every client.
-  const isComplete = simulation.nowUs >= scenario.durationUs;
+  const isComplete = simulation.elapsedUs >= scenario.durationUs;
   return [
-    ...listExitNotes(activity),
+    ...listExitNotes(activity, reports),
     ...[...activity.services.values()].flatMap((node) => listLocalhostNotes(activity, node)),
     ...listUnknownHostNotes(activity),
     ...(isComplete ? listUnfinishedNotes(activity) : []),
   ];
 }
 
-function listExitNotes(activity: ServiceActivity): RunNote[] {
+/** Returns what the simulator noticed during a set-up that failed. */
+export function listSetupHints(simulation: Simulation): string[] {
+  const activity = ServiceActivity.find(simulation);
+  const local =
+    activity === null
+      ? []
+      : [...activity.services.values()].flatMap((node) => listLocalhostNotes(activity, node));
+  return [...new Set([...simulation.limits.notes, ...local].map(({ message }) => message))];
+}
+
+function listExitNotes(activity: ServiceActivity, reports: readonly string[]): RunNote[] {
   const [crash] = activity.simulation.failures;
   // The `no-exceptions` property reports the first crash in more detail.
   const exits = activity.listExits(activity.services).filter(({ event }) => event !== crash?.event);
   const lastExits = new Map(exits.map((exit) => [exit.node, exit]));
-  return [...lastExits.values()].map(({ node, code, isFinal, lastLogLine }) => ({
-    kind: 'service-exited',
-    message: `${node} exited with code ${code}${isFinal ? ' and was not restarted' : ''}.${quoteLogLine(lastLogLine)}`,
-  }));
+  return [...lastExits.values()]
+    .filter((exit) => !reports.some((report) => report.startsWith(`${exit.node} exited with code`)))
+    .map((exit) => ({ kind: 'service-exited', message: describeExit(exit) }));
+}
+
+function describeExit(exit: NodeExit): string {
+  const { node, code, isFinal, isRestartedByPolicy } = exit;
+  const outcome =
+    isRestartedByPolicy === true
+      ? ' and was restarted by its policy'
+      : isFinal
+        ? ' and was not restarted'
+        : '';
+  return `${node} exited with code ${code}${outcome}.${quoteCause(exit)}`;
+}
+
+/** Like {@link quoteLogLine}, but prefers the exception that ended the process. */
+export function quoteCause({
+  toleratedError: error,
+  lastLogLine,
+}: Pick<ProcessExitRecord, 'toleratedError' | 'lastLogLine'>): string {
+  if (error === undefined) return quoteLogLine(lastLogLine);
+  return ` Uncaught exception: ${shorten(`${error.name}: ${error.message}`.split('\n')[0]!)}`;
 }
 
 /** Returns a sentence with a leading space, or an empty string if the service logged nothing. */
 export function quoteLogLine(line: string | null): string {
-  if (line === null) return '';
-  const isLong = line.length > MAX_LOG_LINE_LENGTH;
-  return ` Last log line: ${isLong ? `${line.slice(0, MAX_LOG_LINE_LENGTH)}...` : line}`;
+  return line === null ? '' : ` Last log line: ${shorten(line)}`;
+}
+
+function shorten(line: string): string {
+  return line.length > MAX_LOG_LINE_LENGTH ? `${line.slice(0, MAX_LOG_LINE_LENGTH)}...` : line;
 }
 
 /** A URL copied from a developer's .env file points at the service's own machine. */

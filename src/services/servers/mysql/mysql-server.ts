@@ -8,6 +8,7 @@ import { ANY_ADDRESS } from '../../../sim/tcp/tcp-machine.ts';
 import { Connection } from '../connection.ts';
 import type { DatabaseEngine } from '../steps/engine.ts';
 import { type DatabaseClient, QueryScheduler } from '../steps/query-scheduler.ts';
+import { findInitialState, SavedDatabase } from '../steps/saved-databases.ts';
 import { TLS_ADVICE } from '../unsupported.ts';
 import { buildHandshake } from './login.ts';
 import { COMMANDS, errorPacket, getPacketType, PacketReader, TLS_CAPABILITY } from './packets.ts';
@@ -52,12 +53,21 @@ export class MysqlServer implements NodeProgram {
 
   onStart(): void {
     if (this.#env.incarnation === 1)
-      this.#engine.begin(this.#env.random('mysql').below(0x1_0000_0000), this.#scheduler.nowUs());
+      this.#engine.begin(
+        this.#env.random('mysql').below(0x1_0000_0000),
+        this.#scheduler.nowUs(),
+        findInitialState(this.#env)?.slot,
+      );
     else this.#engine.crash(this.#scheduler.nowUs());
     const endpoint = { address: ANY_ADDRESS, port: this.#port };
     this.#tcp.machineOf(this.#env.id).listen(endpoint, BACKLOG, (end) => {
       this.#accept(end);
     });
+  }
+
+  /** Ends the server's part in this simulation, and returns its committed data. */
+  save(): SavedDatabase {
+    return new SavedDatabase(this.#engine, this.#scheduler.nowUs());
   }
 
   onTimer(name: string): void {

@@ -9,6 +9,7 @@ import { ANY_ADDRESS } from '../../../sim/tcp/tcp-machine.ts';
 import { Connection } from '../connection.ts';
 import type { DatabaseEngine } from '../steps/engine.ts';
 import { type DatabaseClient, QueryScheduler } from '../steps/query-scheduler.ts';
+import { findInitialState, SavedDatabase } from '../steps/saved-databases.ts';
 import {
   errorResponse,
   int32,
@@ -98,12 +99,18 @@ export class PostgresServer implements NodeProgram {
       this.#engine.begin(
         this.#env.random('postgres').below(0x1_0000_0000),
         this.#scheduler.nowUs(),
+        findInitialState(this.#env)?.slot,
       );
     else this.#engine.crash(this.#scheduler.nowUs());
     const endpoint = { address: ANY_ADDRESS, port: this.#settings.port };
     this.#tcp.machineOf(this.#env.id).listen(endpoint, BACKLOG, (end) => {
       this.#accept(end);
     });
+  }
+
+  /** Ends the server's part in this simulation, and returns its committed data. */
+  save(): SavedDatabase {
+    return new SavedDatabase(this.#engine, this.#scheduler.nowUs());
   }
 
   onTimer(name: string): void {
@@ -199,7 +206,7 @@ export class PostgresServer implements NodeProgram {
     const timer = `${TLS_TIMER}${client.id}`;
     const declined = this.#declinedTls.get(timer);
     if (declined === undefined) return;
-    declined.untilUs = this.#tcp.simulation.nowUs;
+    declined.untilUs = this.#tcp.simulation.elapsedUs;
     this.#declinedTls.delete(timer);
     this.#env.cancelTimer(timer);
   }

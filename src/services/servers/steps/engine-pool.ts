@@ -1,5 +1,6 @@
 import type { NodeEnv } from '../../../sim/engine/env.ts';
 import type { DatabaseEngine } from './engine.ts';
+import { canUseEngine } from './saved-databases.ts';
 
 interface PoolEntry {
   readonly engine: DatabaseEngine;
@@ -31,7 +32,7 @@ export class EnginePool<Run extends object> {
       throw new Error(
         "another simulation took over this simulation's database. Run simulations that use a database one at a time",
       );
-    const free = candidates.find((entry) => entry.run !== known);
+    const free = candidates.find((entry) => entry.run !== known && canUseEngine(env, entry.engine));
     if (free !== undefined) {
       Object.assign(free, { run: known, node: env.name });
       return free.engine;

@@ -14,8 +14,10 @@ export interface EngineResponse {
 /** The database engine behind a simulated server. Calls to it take no simulated time. */
 export interface DatabaseEngine {
   readonly version: string;
-  /** Starts a run by resetting the database to its initial schema. */
-  begin(seed: number, nowUs: number): void;
+  /** Starts a run by resetting the database to its initial schema, or to a saved state. */
+  begin(seed: number, nowUs: number, slot?: number): void;
+  /** Ends a run and keeps its committed data under this number. */
+  save(slot: number, nowUs: number): void;
   /** Simulates a crash: drops all connections and rolls back uncommitted transactions. */
   crash(nowUs: number): void;
   open(connection: number, nowUs: number): void;

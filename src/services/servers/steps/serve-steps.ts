@@ -11,7 +11,13 @@ export interface Step {
 }
 
 export type ServerCall =
-  | { readonly call: 'begin'; readonly seed: number; readonly nowUs: number }
+  | {
+      readonly call: 'begin';
+      readonly seed: number;
+      readonly nowUs: number;
+      readonly slot: number | undefined;
+    }
+  | { readonly call: 'save'; readonly slot: number }
   | { readonly call: 'open' | 'close'; readonly connection: number; readonly nowUs: number }
   | { readonly call: 'crash' }
   | { readonly call: 'cancel'; readonly connection: number }
@@ -38,7 +44,8 @@ export interface ServerSteps {
 export function serveSteps<Start extends { readonly call: 'start' }>(
   /** Returns the server's version. */
   prepare: (request: Start) => Promise<string>,
-  begin: (seed: number) => Promise<ServerSteps>,
+  begin: (seed: number, slot: number | undefined) => Promise<ServerSteps>,
+  save: (slot: number) => Promise<void>,
 ): void {
   let steps: ServerSteps | null = null;
   serveThread(async (request: ServerCall | Start) => {
@@ -47,8 +54,12 @@ export function serveSteps<Start extends { readonly call: 'start' }>(
         return prepare(request);
       case 'begin':
         steps?.end();
-        steps = await begin(request.seed);
+        steps = await begin(request.seed, request.slot);
         return steps.start();
+      case 'save':
+        steps!.end();
+        steps = null;
+        return save(request.slot);
       case 'open':
         return steps!.open(request.connection, request.nowUs);
       case 'run':

@@ -16,9 +16,14 @@ export class ServerEngine implements DatabaseEngine {
     this.version = version;
   }
 
-  begin(seed: number, nowUs: number): void {
-    this.#call({ call: 'begin', seed, nowUs });
+  begin(seed: number, nowUs: number, slot?: number): void {
+    this.#call({ call: 'begin', seed, nowUs, slot });
     this.#waits = new Map();
+  }
+
+  save(slot: number): void {
+    this.crash();
+    this.#call({ call: 'save', slot });
   }
 
   crash(): void {

@@ -234,6 +234,7 @@ export class World {
       hub,
       schedule,
     );
+    engine.prepare();
     engine.arm();
     return engine;
   }

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, renameSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
@@ -72,12 +72,24 @@ export class EmbeddedServer {
    * Restarts from a copy of the prepared data, including its auto-increment counters. Returns the
    * socket path.
    */
-  async restart(): Promise<string> {
+  async restart(slot?: number): Promise<string> {
     await this.#program.stop('KILL');
     const data = join(this.#folder, 'data');
     rmSync(data, { recursive: true, force: true });
-    execFileSync('cp', ['-a', join(this.#folder, 'first'), data]);
+    execFileSync('cp', [
+      '-a',
+      join(this.#folder, slot === undefined ? 'first' : `saved-${slot}`),
+      data,
+    ]);
     return this.#start(data);
+  }
+
+  /** Shuts down cleanly and keeps the data for {@link restart}. */
+  async save(slot: number): Promise<void> {
+    await this.#program.stop('QUIT');
+    const saved = join(this.#folder, `saved-${slot}`);
+    rmSync(saved, { recursive: true, force: true });
+    renameSync(join(this.#folder, 'data'), saved);
   }
 
   async #start(data: string): Promise<string> {

@@ -17,5 +17,6 @@ serveSteps(
     server = new EmbeddedServer(programs);
     return server.prepare(database, schema);
   },
-  async (seed) => new MariadbStepper(await server!.restart(), seed),
+  async (seed, slot) => new MariadbStepper(await server!.restart(slot), seed),
+  (slot) => server!.save(slot),
 );

@@ -64,10 +64,15 @@ export class PgliteEngine implements DatabaseEngine {
     return this.#isInTransaction;
   }
 
-  begin(seed: number, nowUs: number): void {
-    this.#call({ call: 'reset', seed, nowUs });
+  begin(seed: number, nowUs: number, slot?: number): void {
+    this.#call({ call: 'reset', seed, nowUs, slot });
     this.#reset();
     this.#query(`select setseed(${seed / 0x1_0000_0000})`, nowUs);
+  }
+
+  save(slot: number, nowUs: number): void {
+    this.crash(nowUs);
+    this.#call({ call: 'save', slot });
   }
 
   crash(nowUs: number): void {

@@ -37,9 +37,9 @@ export class PgliteLimits implements WaitObserver {
   }
 
   onResponse(client: DatabaseClient, bytes: Buffer): void {
-    const { limits, nowUs } = this.#host.simulation;
+    const { limits, elapsedUs } = this.#host.simulation;
     const wait = this.#waits.get(client.id);
-    if (wait !== undefined) wait.untilUs = nowUs;
+    if (wait !== undefined) wait.untilUs = elapsedUs;
     this.#waits.delete(client.id);
     const error = splitMessages(bytes).find((one) => getMessageType(one) === 'E');
     const extension = MISSING_EXTENSION.exec(error?.toString() ?? '')?.[1];

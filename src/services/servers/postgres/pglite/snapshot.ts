@@ -59,7 +59,8 @@ export class PgliteSnapshot {
     this.#trackWrites();
   }
 
-  restore(): void {
+  /** @param isLatest False if another snapshot was taken or restored since this one. */
+  restore(isLatest: boolean): void {
     const { HEAPU8, FS } = this.#module;
     const memory = Buffer.from(HEAPU8.buffer);
     const saved = this.#memory;
@@ -73,7 +74,8 @@ export class PgliteSnapshot {
     for (const [node, { own, contents }] of this.#files) {
       const now = node.contents;
       const isFile = ArrayBuffer.isView(contents);
-      const isSame = isFile && !this.#written.has(node) && node.usedBytes === own.usedBytes;
+      const isSame =
+        isLatest && isFile && !this.#written.has(node) && node.usedBytes === own.usedBytes;
       Object.assign(node, own);
       if (isSame) node.contents = now!;
       else if (isFile) node.contents = contents.slice();
@@ -124,6 +126,8 @@ export class PgliteSnapshot {
 
   #trackWrites(): void {
     const watched = new Set<object>();
+    // The wrappers outlive this snapshot, so they must not keep it in memory.
+    const written = this.#written;
     for (const { own } of this.#files.values()) {
       const calls = own.stream_ops;
       if (calls == null || watched.has(calls)) continue;
@@ -132,7 +136,7 @@ export class PgliteSnapshot {
         const call = calls[name] as Call | undefined;
         if (call === undefined) continue;
         calls[name] = (...args: unknown[]) => {
-          this.#written.add((args[0] as { node?: unknown }).node ?? args[0]);
+          written.add((args[0] as { node?: unknown }).node ?? args[0]);
           return call(...args);
         };
       }

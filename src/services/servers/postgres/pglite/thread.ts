@@ -21,8 +21,14 @@ export type PgliteCall =
       readonly cache: string;
       readonly schema: string;
     }
-  /** Restores the database to its state just after the schema was loaded. */
-  | { readonly call: 'reset'; readonly seed: number; readonly nowUs: number }
+  /** Restores the database to its state just after the schema was loaded, or to a saved one. */
+  | {
+      readonly call: 'reset';
+      readonly seed: number;
+      readonly nowUs: number;
+      readonly slot: number | undefined;
+    }
+  | { readonly call: 'save'; readonly slot: number }
   | { readonly call: 'run'; readonly bytes: Uint8Array; readonly nowUs: number };
 
 export interface PgliteResponse {
@@ -47,7 +53,9 @@ const LIBRARIES = ['uuid-ossp', 'pgcrypto', 'citext', 'pg_trgm', 'hstore'];
 
 const globals = new SimulatedGlobals(EPOCH_MS);
 let database: Pglite | null = null;
-let snapshot: PgliteSnapshot | null = null;
+/** The saved states by slot. The state after the schema has no slot. */
+const snapshots = new Map<number | undefined, PgliteSnapshot>();
+let latest: PgliteSnapshot | null = null;
 
 async function start({
   package: file,
@@ -73,7 +81,7 @@ async function start({
       throw new Error(`postgres({ schema }): ${(error as Error).message}`);
     });
   const [shown] = await database.exec('show server_version');
-  snapshot = new PgliteSnapshot(database.mod);
+  save(undefined);
   return shown!.rows[0]!['server_version']!;
 }
 
@@ -105,6 +113,20 @@ async function initialise(
   renameSync(unfinished, cache);
 }
 
+function save(slot: number | undefined): void {
+  latest = new PgliteSnapshot(database!.mod);
+  snapshots.set(slot, latest);
+}
+
+function reset({ seed, nowUs, slot }: PgliteCall & { call: 'reset' }): void {
+  const snapshot = snapshots.get(slot)!;
+  snapshot.restore(snapshot === latest);
+  latest = snapshot;
+  globals.seed(seed);
+  globals.startBatch(nowUs);
+  snapshot.drainRandomBuffer(() => globals.fills);
+}
+
 function run(bytes: Uint8Array, nowUs: number): PgliteResponse {
   globals.startBatch(nowUs);
   const response = database!.execProtocolRawSync(bytes);
@@ -116,10 +138,10 @@ serveThread((request: PgliteCall) => {
     case 'start':
       return start(request);
     case 'reset':
-      snapshot!.restore();
-      globals.seed(request.seed);
-      globals.startBatch(request.nowUs);
-      snapshot!.drainRandomBuffer(() => globals.fills);
+      reset(request);
+      return undefined;
+    case 'save':
+      save(request.slot);
       return undefined;
     case 'run':
       return run(request.bytes, request.nowUs);

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { chownSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { chownSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Interface } from 'node:readline';
@@ -82,12 +82,24 @@ export class EmbeddedServer {
   }
 
   /** Restarts from a copy of the prepared data, including its sequences. */
-  async restart(): Promise<RunningServer> {
+  async restart(slot?: number): Promise<RunningServer> {
     await this.#program.stop('QUIT');
     const data = join(this.#folder, 'data');
     rmSync(data, { recursive: true, force: true });
-    execFileSync('cp', ['-a', join(this.#folder, 'first'), data]);
+    execFileSync('cp', [
+      '-a',
+      join(this.#folder, slot === undefined ? 'first' : `saved-${slot}`),
+      data,
+    ]);
     return this.#start(data);
+  }
+
+  /** Shuts down cleanly and keeps the data for {@link restart}. */
+  async save(slot: number): Promise<void> {
+    await this.#program.stop('INT');
+    const saved = join(this.#folder, `saved-${slot}`);
+    rmSync(saved, { recursive: true, force: true });
+    renameSync(join(this.#folder, 'data'), saved);
   }
 
   #chown(folder: string): void {

@@ -16,5 +16,6 @@ serveSteps(
     server = new EmbeddedServer(programs);
     return server.prepare(schema);
   },
-  async (seed) => new PostgresStepper(await server!.restart(), seed),
+  async (seed, slot) => new PostgresStepper(await server!.restart(slot), seed),
+  (slot) => server!.save(slot),
 );

@@ -1,0 +1,4 @@
+require('node:http').get('http://localhost:3000/health', ({ statusCode }) => {
+  console.log(`status ${statusCode}`);
+  process.exit(statusCode === 200 ? 0 : 1);
+});
