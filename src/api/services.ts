@@ -2,6 +2,7 @@
 
 import { getMachines } from '../services/runtime/machines.ts';
 import type { NodeBuilder } from '../scenario/compile/node-source.ts';
+import { registerServer } from '../scenario/lifecycle/server-states.ts';
 import { createServerBuilder } from '../scenario/spec/services.ts';
 import { checkRoutes, checkServerOptions } from '../services/servers/check-options.ts';
 import type { EtcdServerOptions } from '../services/servers/etcd/index.ts';
@@ -31,7 +32,6 @@ export type {
   HttpRequest,
   HttpRoutes,
 } from '../services/servers/http/index.ts';
-import { registerServer } from '../scenario/lifecycle/server-states.ts';
 export type { KafkaServerOptions } from '../services/servers/kafka/index.ts';
 export type { MongodbOptions } from '../services/servers/mongodb/index.ts';
 export type { MysqlOptions } from '../services/servers/mysql/index.ts';
@@ -86,7 +86,7 @@ export function postgres(options: PostgresOptions = {}): NodeBuilder {
  */
 export function mysql(options: MysqlOptions = {}): NodeBuilder {
   checkServerOptions('mysql', options);
-  return registerServer(createServerBuilder('mysql', options), 'mysql', options);
+  return createServerBuilder('mysql', options);
 }
 
 /**
@@ -132,7 +132,7 @@ export function gateway(options: GatewayOptions): NodeBuilder {
  */
 export function kafka(options: KafkaServerOptions = {}): NodeBuilder {
   checkServerOptions('kafka', options);
-  return registerServer(createServerBuilder('kafka', options), 'kafka', options);
+  return createServerBuilder('kafka', options);
 }
 
 /**
