@@ -7,6 +7,7 @@ import { Argument, Command, Option } from 'commander';
 
 import { CONSISTENCIES } from '../checker/consistency/lattice/consistency.ts';
 import { MODEL_TABLE } from '../checker/model-table.ts';
+import { listDefaultScenarios } from './inputs/default-scenarios.ts';
 import { mayNeedCode } from './inputs/module-argument.ts';
 import type { Shell } from './completion.ts';
 import type { BenchOptions } from './commands/bench.ts';
@@ -71,7 +72,9 @@ export function createProgram(setExit: SetExit): Command {
       // `merge` only combines results, so it needs none of the user's code.
       if (command.name() === 'merge') return;
       const runsCorpus = ['verify', 'prune'].includes(command.name());
-      const args = runsCorpus ? [command.opts<{ readonly dir: string }>().dir] : command.args;
+      const usesDefault = ['run', 'fuzz'].includes(command.name()) && command.args.length === 0;
+      const named = usesDefault ? listDefaultScenarios() : command.args;
+      const args = runsCorpus ? [command.opts<{ readonly dir: string }>().dir] : named;
       const { protocol } = program.opts<{ readonly protocol: readonly string[] }>();
       // `check` reads recorded histories, so the user's scenarios are irrelevant to it.
       if (command.name() === 'check' && protocol.length === 0) return;
@@ -116,7 +119,10 @@ function addRun(program: Command, setExit: SetExit): void {
   program
     .command('run')
     .description('Run each scenario once and print the results of its checks.')
-    .argument('<scenario...>', 'scenario names, patterns (raft/*), files or folders')
+    .argument(
+      '[scenario...]',
+      'scenario names, patterns (raft/*), files or folders (default: splitbrain.sim.js and scenarios/)',
+    )
     .addOption(seedOption())
     .addOption(setOption())
     .addOption(jsonOption())

@@ -46,7 +46,7 @@ import {
   printCiCommand,
 } from '../io/output.ts';
 import { ProgressPrinter } from '../io/progress.ts';
-import { PROJECT_SCENARIOS, listYamlFiles } from '../runs/service-files.ts';
+import { withDefaultScenarios } from '../inputs/default-scenarios.ts';
 import { appendSummary, writeResolved, writeOutputFile } from '../runs/scenario-files.ts';
 import { packageVersion } from '../../report/package-version.ts';
 import { EventStream } from '../io/event-stream.ts';
@@ -86,18 +86,9 @@ export interface FuzzOptions {
 
 const DEFAULT_SEEDS = '100';
 
-/** Falls back to the project's `scenarios/` folder if no scenario is named. */
-function withDefaultNames(names: readonly string[]): readonly string[] {
-  if (names.length > 0) return names;
-  if (listYamlFiles(PROJECT_SCENARIOS).length > 0) return [PROJECT_SCENARIOS];
-  throw new CommandError(
-    `no scenario was named and ${PROJECT_SCENARIOS}/ contains none. Create one for your service with \`splitbrain init ./server.js\`, or see the built-in ones with \`splitbrain list\``,
-  );
-}
-
 /** Implements `splitbrain fuzz`, which runs a campaign. Returns the exit code. */
 export async function fuzz(names: readonly string[], options: FuzzOptions): Promise<number> {
-  const entries = withChanges(selectScenarios(withDefaultNames(names)), options.set);
+  const entries = withChanges(selectScenarios(withDefaultScenarios(names)), options.set);
   const subjects = entries.map(({ file }) => readSubject(readText(file), file));
   if (options.json !== true)
     for (const { document, file, protocols } of subjects) {

@@ -13,6 +13,7 @@ import { CommandError, exitFor, formatSummary } from '../io/exit-codes.ts';
 import { isBundled, loadScenario, readText, selectScenarios } from '../inputs/find-scenarios.ts';
 import { print, printLines, getStdoutStyle, printStderr } from '../io/output.ts';
 import { ProgressPrinter } from '../io/progress.ts';
+import { withDefaultScenarios } from '../inputs/default-scenarios.ts';
 import { readEach } from '../inputs/read-each.ts';
 import { writeRunFolder } from '../runs/run-folder.ts';
 import { catchSignals } from '../io/signals.ts';
@@ -36,7 +37,7 @@ export async function run(names: readonly string[], options: RunCommandOptions):
   let writeError: CommandError | null = null;
   // Read every file first, so that mistakes are reported immediately.
   const { read: scenarios, codes } = readEach(
-    withChanges(selectScenarios(names), options.set),
+    withChanges(selectScenarios(withDefaultScenarios(names)), options.set),
     ({ file }) => loadScenario(file),
   );
   if (scenarios.length === 0) return Math.max(...codes);

@@ -46,7 +46,7 @@ function addFuzz(program: Command, setExit: SetExit): void {
     )
     .argument(
       '[scenario...]',
-      'scenario names, patterns (raft/*), files or folders (default: scenarios/)',
+      'scenario names, patterns (raft/*), files or folders (default: splitbrain.sim.js and scenarios/)',
     )
     .option(
       '--seeds <seeds>',

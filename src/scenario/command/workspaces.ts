@@ -8,10 +8,10 @@ import { getKind, listAncestors, readManifest, readText } from './project-files.
 /** Returns the directory of the workspace with this package name or path. */
 export function findWorkspace(selector: string, cwd: string): string {
   const root = listAncestors(cwd).find((folder) => listPatterns(folder).length > 0) ?? cwd;
-  const workspaces = listPatterns(root)
-    .flatMap((pattern) => expandPattern(root, pattern.split('/')))
-    .filter((folder) => getKind(join(folder, 'package.json')) === 'file')
-    .map((folder) => ({ folder, name: readManifest(folder).name ?? '' }));
+  const workspaces = listWorkspaces(root).map((folder) => ({
+    folder,
+    name: readManifest(folder).name ?? '',
+  }));
   const found =
     workspaces.find(({ folder, name }) => name === selector || folder === resolve(cwd, selector)) ??
     // pnpm allows the scope to be left out.
@@ -24,6 +24,13 @@ export function findWorkspace(selector: string, cwd: string): string {
       ? 'List it under "workspaces" in package.json.'
       : `Name one workspace: ${suggest(selector, names)}`,
   );
+}
+
+/** Returns the directories of the workspaces that the package in `root` declares. */
+export function listWorkspaces(root: string): string[] {
+  return listPatterns(root)
+    .flatMap((pattern) => expandPattern(root, pattern.split('/')))
+    .filter((folder) => getKind(join(folder, 'package.json')) === 'file');
 }
 
 function listPatterns(folder: string): readonly string[] {

@@ -30,7 +30,7 @@ export function createClientProcess<Api>(
       const ports = new Map<string, number>();
       const choice = env.random('replicas');
       const resolve = (target: string, path: string): Destination => {
-        const [service, portText] = target.split(':') as [string, string?];
+        const [service, portText] = followPublishedPort(machines, target);
         const { id, name } = pickReplica(machines, service, choice, activity);
         if (portText === undefined)
           ports.set(name, machines.tcp.machineOf(id).ports[0] ?? ports.get(name) ?? HTTP_PORT);
@@ -74,6 +74,13 @@ function getPortHint({ tcp }: Machines, url: string): string {
   return `: ${host.name} listens ${where}, not on ${target}`;
 }
 
+/** Splits `service:port`. A published port on `localhost` stands for its destination. */
+function followPublishedPort({ tcp }: Machines, target: string): [string, string | undefined] {
+  const [host, port] = target.split(':') as [string, string?];
+  const published = host === 'localhost' ? tcp.hostTable.findPublished(Number(port)) : undefined;
+  return published === undefined ? [host, port] : [published.service, String(published.port)];
+}
+
 /** Returns the node with this name, or a random one of its numbered replicas. */
 function pickReplica(
   { tcp }: Machines,
@@ -84,7 +91,8 @@ function pickReplica(
   const { hosts } = tcp.simulation;
   const exactMatch = hosts.find(({ name }) => name === service);
   if (exactMatch !== undefined) return exactMatch;
-  const replicas = hosts.filter(({ name }) => matchesNodeName(name, service));
+  const numbered = hosts.filter(({ name }) => matchesNodeName(name, service));
+  const replicas = numbered.length > 0 ? numbered : tcp.hostTable.findNodes(service);
   if (replicas.length > 0) return choice.pick(replicas);
   activity.unknownHosts.add(service);
   throw new Error(

@@ -115,7 +115,7 @@ function createSender({
         response.on('end', () => {
           timers.clearTimeout(timer);
           try {
-            resolve(parseResponse(response, Buffer.concat(parts), zlib));
+            resolve({ method, path, ...parseResponse(response, Buffer.concat(parts), zlib) });
           } catch (error) {
             fail(error as Error);
           }

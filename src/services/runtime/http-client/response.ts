@@ -15,7 +15,7 @@ export function parseResponse(
   { statusCode = 0, headers }: nodeHttp.IncomingMessage,
   bytes: Buffer,
   zlib: typeof nodeZlib,
-): HttpAnswer {
+): Omit<HttpAnswer, 'method' | 'path'> {
   const packed = headers['content-encoding'] as keyof typeof DECOMPRESSORS | undefined;
   const unpack = packed === undefined ? undefined : DECOMPRESSORS[packed];
   const text = (unpack === undefined ? bytes : zlib[unpack](bytes)).toString();

@@ -1,5 +1,8 @@
 /** The response that `HttpClient` returns. A status of 400 or above does not reject. */
 export interface HttpAnswer {
+  /** The method and path of the request, for error messages. */
+  readonly method: string;
+  readonly path: string;
   readonly status: number;
   /** Response headers, with lower-case names. */
   readonly headers: Readonly<Record<string, string>>;
