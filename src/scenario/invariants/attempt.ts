@@ -51,7 +51,8 @@ export async function attemptCheck(check: Check, checker: Checker): Promise<Atte
   const verdict = await evaluate(check, tracked, calls, checker);
   const last = calls.at(-1);
   const isEmpty = verdict.result === 'passed' && missing.length > 0;
-  const hints = verdict.result === 'passed' ? [] : missing.map((message) => `Note that ${message}.`);
+  const hints =
+    verdict.result === 'passed' ? [] : missing.map((message) => `Note that ${message}.`);
   return {
     frames: listUserFrames(last ?? {}),
     ...verdict,
@@ -72,7 +73,9 @@ async function evaluate(
   });
   const ignoredBefore = ignoredAssertions.count;
   try {
-    const value = await Promise.race([check.run(context), timeout]);
+    // A method call would add `[as run]` to the user's stack frame.
+    const { run } = check;
+    const value = await Promise.race([run(context), timeout]);
     const pending = calls.find(({ isPending }) => isPending);
     if (value === TIMED_OUT) return fault(`it did not finish within ${TIMEOUT_MS / 1_000} s.`);
     if (pending !== undefined)
@@ -119,19 +122,34 @@ function interpretError(error: unknown): Verdict {
   // The errors of `http` have the caller's stack, and look like the user's own otherwise.
   if (!isFailedAssertion(error, true) || REQUEST_ERROR.test(message))
     return { ...fault(`${error.name}: ${message}`), details: [], ...place };
-  const values = describeValues(error);
-  return { result: 'failed', message, ...place, ...(values.length > 0 && { details: values }) };
+  const values = formatComparison(error);
+  if (values === null) return { result: 'failed', message, ...place };
+  const [actual, expected] = values;
+  // A custom message replaces the values, and campaigns show only the message.
+  const isCustom = (error as { generatedMessage?: boolean }).generatedMessage === false;
+  return isCustom && !message.includes('\n')
+    ? {
+        result: 'failed',
+        message: `${message} (actual: ${actual}, expected: ${expected})`,
+        ...place,
+      }
+    : {
+        result: 'failed',
+        message,
+        ...place,
+        details: [`Actual: ${actual}`, `Expected: ${expected}`],
+      };
 }
 
 const REQUEST_ERROR = /^(?:GET|POST|PUT|PATCH|DELETE) \S+ \/\S*: /;
 
-function describeValues(error: object): string[] {
+function formatComparison(error: object): [actual: string, expected: string] | null {
   const source = ('matcherResult' in error ? error.matcherResult : error) as object;
   const { actual, expected, operator } = Object(source) as Readonly<Record<string, unknown>>;
   // The values of `assert.ok` and `assert.fail` say nothing.
-  if ((actual ?? expected) === undefined || (operator === '==' && expected === true)) return [];
+  if ((actual ?? expected) === undefined || (operator === '==' && expected === true)) return null;
   const relation = /^not|^!/.test(String(operator)) ? 'anything but ' : '';
-  return [`Actual: ${formatValue(actual)}`, `Expected: ${relation}${formatValue(expected)}`];
+  return [formatValue(actual), relation + formatValue(expected)];
 }
 
 /** Without compared values, what the check read last is the best evidence. */
@@ -142,7 +160,12 @@ function describeLastCall(call: Call | undefined): string[] {
 }
 
 function formatValue(value: unknown): string {
-  const text = inspect(value, { breakLength: Infinity, compact: true, depth: 3, maxArrayLength: 10 });
+  const text = inspect(value, {
+    breakLength: Infinity,
+    compact: true,
+    depth: 3,
+    maxArrayLength: 10,
+  });
   return text.length > MAX_VALUE_LENGTH ? `${text.slice(0, MAX_VALUE_LENGTH)}...` : text;
 }
 

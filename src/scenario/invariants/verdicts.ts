@@ -49,10 +49,11 @@ function explainMissing({ monitor, endedAtViolation, simulation, scenario }: Wor
 
 function toResult({ name, kind, withinUs }: Check, outcome: Outcome): CheckResult {
   const { result, message, details, frames, event } = outcome;
+  const place = formatPlace(frames);
   if (result === 'error')
     return {
       verdict: 'inconclusive',
-      sentence: `the invariant could not be evaluated${formatPlace(frames)}: ${message}`,
+      sentence: `${place}the invariant could not be evaluated: ${message}`,
       because: details,
     };
   if (result === 'passed' || (result === 'empty' && kind === 'sometimes'))
@@ -60,10 +61,13 @@ function toResult({ name, kind, withinUs }: Check, outcome: Outcome): CheckResul
   if (kind === 'sometimes')
     return { verdict: 'holds', notJudged: 'it was not true in this run, but may be in another' };
   if (result === 'empty')
-    return { verdict: 'vacuous', sentence: `it had nothing to check${formatPlace(frames)}: ${message}.` };
+    return {
+      verdict: 'vacuous',
+      sentence: `${place}the invariant had nothing to check: ${message}.`,
+    };
   const [first, last] = [formatDuration(outcome.firstUs), formatDuration(outcome.lastUs)];
   const reasons = [
-    ...frames.map((frame) => because(STACK_FRAME, fact`${frame}`)),
+    ...(frames.length > 1 ? frames : []).map((frame) => because(STACK_FRAME, fact`${frame}`)),
     ...details.map((detail) => because('values', fact`${detail}`)),
     because(
       'attempts',
@@ -74,7 +78,7 @@ function toResult({ name, kind, withinUs }: Check, outcome: Outcome): CheckResul
   ];
   return {
     verdict: 'violated',
-    ...renderViolation({ ...fact`${message}`, kind: name }, reasons),
+    ...renderViolation({ ...fact`${place}${message}`, kind: name }, reasons),
     event,
   };
 }
@@ -82,5 +86,5 @@ function toResult({ name, kind, withinUs }: Check, outcome: Outcome): CheckResul
 /** Campaigns show only the sentence, so it has to name the line. */
 function formatPlace([frame = '']: readonly string[]): string {
   const place = /([^\s(/\\]+:\d+):\d+\)?$/.exec(frame)?.[1];
-  return place === undefined ? '' : ` at ${place}`;
+  return place === undefined ? '' : `${place}: `;
 }

@@ -12,6 +12,8 @@ const HOST_WORK =
  */
 const UNAVAILABLE_FRAMES: readonly NodeJS.CallSite[] = [];
 
+const MIN_FRAMES = 10;
+
 /** Returns the stack frames of the callers of `callee`, innermost first. */
 export function captureCallerFrames(callee: Callee, limit?: number): readonly NodeJS.CallSite[] {
   const { stackTraceLimit } = Error;
@@ -24,7 +26,8 @@ export function captureCallerFrames(callee: Callee, limit?: number): readonly No
     return '';
   };
   Error.prepareStackTrace = capture;
-  if (limit !== undefined) Error.stackTraceLimit = limit;
+  // `assert` sets the limit to 0 while it reads the source of a failed assertion.
+  Error.stackTraceLimit = limit ?? Math.max(stackTraceLimit, MIN_FRAMES);
   try {
     const at: { stack?: string } = {};
     Error.captureStackTrace(at, callee);

@@ -37,9 +37,8 @@ describe('at the end', () => {
 
   test('a failure has the message, the values and the line', async () => {
     const { sentence, because } = await check(chargedOnce, { REPEAT_MS: '500' });
-    expect(sentence).toMatch(/^charges/);
-    expect(because[0]).toMatch(/shop\.ts:\d+/);
-    expect(because).toEqual(expect.arrayContaining(['Actual: 2', 'Expected: 1']));
+    expect(sentence).toMatch(/^shop\.ts:\d+: charges/);
+    expect([sentence, ...because].join(' ')).toMatch(/actual: 2.*expected: 1/is);
   });
 
   test('`after` and `within` set the times', async () => {
