@@ -1,3 +1,4 @@
+import { isUserInvariant } from '../../scenario/invariants/verdicts.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { clip, PLAIN } from '../text/format.ts';
 import { formatTimeline } from '../text/timeline.ts';
@@ -25,16 +26,17 @@ export function formatViolationCauses(
   const run = recordRun(scenario, { seed });
   const row = findViolationRow(run);
   if (row < 0) return [];
+  const violation = findMainViolation(run.result.properties)!;
   const why = traceCausalChain(run, row);
-  if (why.steps.length >= MIN_STEPS)
+  // The chain of an async invariant has only its own attempts.
+  if (why.steps.length >= MIN_STEPS && !isUserInvariant(violation))
     return [
       '  Causal chain (most recent first)',
       ...[...formatCausalChain(run, why, { style: PLAIN, width, whole: false })]
         .slice(0, MAX_LINES)
         .map((line) => (line.startsWith(' ') ? line : `  ${line}`)),
     ];
-  const { sentence: message } = findMainViolation(run.result.properties)!;
-  const mentions = formatMentions(run, message, width);
+  const mentions = formatMentions(run, violation.sentence, width);
   if (mentions.length > 0) return mentions;
   const lines = [...formatTimeline(run.result, PLAIN, Infinity)]
     .slice(-MAX_LINES)

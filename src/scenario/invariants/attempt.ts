@@ -116,7 +116,10 @@ function isNothing(value: unknown): boolean {
 function interpretError(error: unknown): Verdict {
   if (!isError(error))
     return { result: 'failed', message: typeof error === 'string' ? error : formatValue(error) };
-  const message = stripVTControlCharacters(error.message).trim();
+  // Summaries show only the first lines, so the source of `assert(condition)` moves up.
+  const message = stripVTControlCharacters(error.message)
+    .replace(/(?<=falsy value:)\s+/, ' ')
+    .trim();
   const frames = listUserFrames(error);
   const place = frames.length > 0 && { frames };
   // The errors of `http` have the caller's stack, and look like the user's own otherwise.

@@ -38,13 +38,13 @@ const hasPassed = ({ result }: Pick<Outcome, 'result'>): boolean =>
 
 async function repeatUntilPassed(check: Check, checker: Checker): Promise<Outcome> {
   const { simulation } = checker;
-  const firstUs = simulation.nowUs;
+  const firstUs = simulation.elapsedUs;
   let pauseUs = check.kind === 'sometimes' ? check.withinUs : FIRST_RETRY_US;
   let isLast = check.withinUs === 0;
   for (let attempts = 1; ; attempts += 1) {
-    const lastUs = simulation.nowUs;
+    const lastUs = simulation.elapsedUs;
     const attempt = await attemptCheck(check, checker);
-    const leftUs = firstUs + check.withinUs - simulation.nowUs;
+    const leftUs = firstUs + check.withinUs - simulation.elapsedUs;
     if (hasPassed(attempt) || isLast || leftUs <= 0)
       return { ...attempt, attempts, firstUs, lastUs, event: simulation.trace.events };
     isLast = pauseUs >= leftUs;
