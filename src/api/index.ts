@@ -97,7 +97,18 @@ export type {
   SimulationDefinition,
 } from '../scenario/spec/define-simulation.ts';
 export type { Queries, Row } from '../services/queries/queries.ts';
-export type { ClientResponse, EffectOptions, Invariant, InvariantCheck, InvariantContext, Invariants, StubRequest } from '../scenario/invariants/options.ts';
+export type {
+  ClientResponse,
+  EffectOptions,
+  Invariant,
+  InvariantCheck,
+  InvariantContext,
+  Invariants,
+  StubRequest,
+} from '../scenario/invariants/options.ts';
+export type { VolumeSource } from '../scenario/compile/volumes.ts';
+export type { ComposeServiceOptions } from '../scenario/compose/expand-compose.ts';
+export type { ComposeOptions } from '../scenario/compose/options.ts';
 export type { Rule, Rules, RunningSimulation } from '../scenario/spec/rules.ts';
 export type {
   Service,

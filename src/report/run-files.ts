@@ -5,6 +5,7 @@ import { isAbsolute, join } from 'node:path';
 import { writeAtomically } from '../search/campaign/atomic-write.ts';
 import { makeFolder } from '../search/campaign/make-folder.ts';
 import { writeJsonl } from '../history/formats/write-jsonl.ts';
+import { getUsedHostVariables } from '../scenario/compose/host-environment.ts';
 import { listRecordingNodes } from '../scenario/run/client-names.ts';
 import { getOutcome, type RunResult } from '../scenario/run/run-result.ts';
 import { isInside, realPath } from '../util/text/paths.ts';
@@ -32,6 +33,8 @@ export interface RunRecord {
   readonly outcome: string;
   /** The user modules that define the scenario's protocol. */
   readonly modules?: readonly string[];
+  /** The variables of the shell that Compose files used. A replay sees only these. */
+  readonly hostEnv?: Readonly<Record<string, string>> | undefined;
   /** The client names. Process `i` of the history is client `i % clients.length`. */
   readonly clients?: readonly string[];
   readonly checkpoints: RunResult['checkpoints'];
@@ -60,6 +63,7 @@ export function writeRunFiles(
     scheduleDigest: hashJson(result.schedule),
     outcome: getOutcome(result.properties),
     modules: modules.map(toStoredPath),
+    hostEnv: getUsedHostVariables(),
     clients: listRecordingNodes(scenario),
     checkpoints: result.checkpoints,
     run: serializeRun(result),

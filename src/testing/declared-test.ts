@@ -1,12 +1,13 @@
 import type { ParsedSpec } from '../scenario/spec/program-spec.ts';
 import type { ServiceNodes } from '../scenario/spec/services.ts';
+import type { Expanded } from '../scenario/compose/expand-compose.ts';
 import type { SimTestOptions } from './sim-test.ts';
 import type { SimWorld } from './sim-world.ts';
 
 /** The arguments of a `simTest` call. */
 export interface DeclaredTest extends Pick<ParsedSpec, 'spec' | 'numeric'> {
   readonly name: string;
-  readonly options: Omit<SimTestOptions, keyof ServiceNodes> & ServiceNodes;
+  readonly options: Omit<Expanded<SimTestOptions>, keyof ServiceNodes> & ServiceNodes;
   readonly body: (sim: SimWorld) => Promise<void>;
 }
 

@@ -5,17 +5,14 @@ import type { ModelName } from '../checker/model-table.ts';
 import type { Model } from '../checker/models/model.ts';
 import type { KeySet } from '../util/check-keys.ts';
 import { SERVICE_OPTION_KEYS } from '../scenario/compile/check-services.ts';
+import { expandCompose, type ComposeServiceOptions } from '../scenario/compose/expand-compose.ts';
 import { PackageCache } from '../scenario/run/package-cache.ts';
 import type { MonitoredNodes } from '../scenario/checks/services/service-monitor.ts';
 import type { OlderSpec } from '../scenario/spec/older-spellings.ts';
 import type { Rules } from '../scenario/spec/rules.ts';
 import { parseSpec, type EntryPoint } from '../scenario/spec/program-spec.ts';
 import type { SimulationSpec } from '../scenario/spec/simulation-spec.ts';
-import {
-  createServiceNodes,
-  waitForServices,
-  type ServiceOptions,
-} from '../scenario/spec/services.ts';
+import { createServiceNodes, waitForServices } from '../scenario/spec/services.ts';
 import { EndlessEventError } from '../sim/engine/limits.ts';
 import { firstDivergence } from '../sim/engine/divergence.ts';
 import { onNextMacrotask } from '../sim/engine/promise-jobs.ts';
@@ -67,7 +64,11 @@ import { SetupError } from '../scenario/lifecycle/setup-error.ts';
  * ```
  */
 export interface SimTestOptions
-  extends Omit<SimulationSpec, keyof OlderSpec | 'seed'>, OlderSpec, ServiceOptions, SeedOptions {
+  extends
+    Omit<SimulationSpec, keyof OlderSpec | 'seed'>,
+    OlderSpec,
+    ComposeServiceOptions,
+    SeedOptions {
   /** Runs only this seed, instead of `seeds`. */
   readonly seed?: string | number | undefined;
   /** Rules that must hold after every event. The body can add more with `sim.always()`. */
@@ -127,10 +128,10 @@ function declareTest(
   body: DeclaredTest['body'],
 ): DeclaredTest {
   const { spec, numeric, problems } = parseSpec(SIM_TEST, options);
-  const stored = toStoredDefinition(options, problems);
+  const stored = expandCompose(toStoredDefinition(options, problems), problems);
   const test = {
     name,
-    options: { ...stored, ...createServiceNodes(options) },
+    options: { ...stored, ...createServiceNodes(stored, stored.notes) },
     spec,
     numeric,
     body,

@@ -4,6 +4,8 @@ import { join } from 'node:path';
 import { ModuleError } from '../../testing/modules/import-file.ts';
 import { loadUserModule } from '../../testing/modules/user-modules.ts';
 import { loadProtocolFile } from '../../testing/modules/protocol-file.ts';
+import type { RunRecord } from '../../report/run-files.ts';
+import { restoreHostVariables } from '../../scenario/compose/host-environment.ts';
 import { ScenarioError } from '../../scenario/spec/scenario-error.ts';
 import { readTextFile } from '../../util/text/decode-text.ts';
 import { resolveCodeFile } from './module-argument.ts';
@@ -57,7 +59,7 @@ function isFileError(error: unknown): error is Error {
 }
 
 /**
- * Lists the modules that a recorded run or campaign used.
+ * Lists the modules that a recorded run or campaign used, and restores a run's host variables.
  * @throws CommandError if a run's module is missing.
  */
 function listRecordedModules(argument: string, protocols: readonly string[]): readonly string[] {
@@ -69,7 +71,9 @@ function listRecordedModules(argument: string, protocols: readonly string[]): re
   let modules: readonly string[];
   try {
     const text = readTextFile(join(folder, 'run.json'));
-    ({ modules = [] } = JSON.parse(text) as { readonly modules?: readonly string[] });
+    const record = JSON.parse(text) as Partial<RunRecord>;
+    modules = record.modules ?? [];
+    if (record.hostEnv !== undefined) restoreHostVariables(record.hostEnv);
   } catch {
     // This is not a valid run folder. The command reports that later if it needs one.
     return [];

@@ -10,19 +10,13 @@ import { resolveCommand, type StartOptions } from './resolve-command.ts';
 
 /** Makes the paths absolute, and reports a command that cannot be simulated at its line. */
 export function readStartOptions(
-  { entry, command, cwd, env = {}, envFile, argv }: ProgramEntry,
+  written: ProgramEntry,
   folder: string,
   path: Path,
   problems: Problems,
 ): StartOptions {
-  const options = {
-    entry,
-    command,
-    argv,
-    cwd: cwd === undefined && command === undefined ? undefined : resolve(folder, cwd ?? '.'),
-    env: Object.fromEntries(Object.entries(env).map(([name, value]) => [name, String(value)])),
-    envFile: [envFile ?? []].flat().map((file) => resolve(folder, file)),
-  };
+  const { entry, command, cwd = command === undefined ? undefined : '.' } = written;
+  const options = resolveStartPaths({ ...written, cwd }, folder);
   try {
     if (entry === undefined && command === undefined)
       problems.add(path, 'nothing to start', 'add `entry` (a file) or `command`');
@@ -35,13 +29,34 @@ export function readStartOptions(
   return options;
 }
 
+/** Makes the paths absolute, without checking the command. */
+export function resolveStartPaths(
+  { entry, command, cwd, env = {}, envFile, argv }: ProgramEntry,
+  folder: string,
+): StartOptions {
+  const texts = Object.entries(env).map(
+    ([name, value]) => [name, value === null ? null : String(value)] as const,
+  );
+  return {
+    entry,
+    command,
+    argv,
+    cwd: cwd && resolve(folder, cwd),
+    env: Object.fromEntries(texts),
+    envFile: envFile && [envFile].flat().map((file) => resolve(folder, file)),
+  };
+}
+
 /** Rewrites the paths for a copy of the file in another directory. */
 export function relocateStartOptions(
   written: Readonly<Record<string, unknown>>,
   relocate: (path: unknown) => unknown,
+  hasCompose: boolean,
 ): Record<string, unknown> {
   const moved: Record<string, unknown> =
-    'command' in written ? { ...written, cwd: written['cwd'] ?? '.' } : { ...written };
+    'command' in written && !hasCompose
+      ? { ...written, cwd: written['cwd'] ?? '.' }
+      : { ...written };
   for (const key of ['entry', 'cwd', 'envFile'].filter((name) => name in moved)) {
     const value = moved[key];
     // A path to the new directory itself would be empty.

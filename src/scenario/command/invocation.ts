@@ -7,6 +7,8 @@ export type Variables = Readonly<Record<string, string>>;
 export interface Invocation {
   readonly cwd: string;
   readonly env: Variables;
+  /** The variables whose default value is not set. */
+  readonly unset: readonly string[];
   /** The number of programs above this one. */
   readonly depth: number;
   /** Collects the flags and variables that have no effect in a simulation. */

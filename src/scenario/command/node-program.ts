@@ -102,7 +102,15 @@ export function createStart(
   const get = (flag: string): string[] =>
     all.filter(([name]) => name === flag).map(([, value]) => value);
   const preloads = { require: get('--require'), import: get('--import') };
-  return { entry, argv, env, cwd, preloads, conditions: get('--conditions') };
+  return {
+    entry,
+    argv,
+    env,
+    unset: invocation.unset,
+    cwd,
+    preloads,
+    conditions: get('--conditions'),
+  };
 }
 
 function readEnvFiles(flags: Flags, cwd: string): Variables {

@@ -29,8 +29,8 @@ export interface StartOptions {
   readonly command?: string | readonly string[] | undefined;
   /** The directory in which the service starts. Defaults to the working directory. */
   readonly cwd?: string | URL | undefined;
-  /** Environment variables. The host's are not inherited. */
-  readonly env?: Readonly<Record<string, string>> | undefined;
+  /** Environment variables. The host's are not inherited. `null` removes a default, such as `NODE_ENV`. */
+  readonly env?: Readonly<Record<string, string | null>> | undefined;
   /** Files of environment variables, such as `.env`. Later files win, and {@link env} wins over all. */
   readonly envFile?: string | URL | readonly (string | URL)[] | undefined;
   /** Arguments for the entry file, or further arguments for the command. */
@@ -53,13 +53,16 @@ export function resolveCommand(options: StartOptions): ResolvedCommand {
   const fromFiles = atKey('envFile', () =>
     [envFile].flat().flatMap((file) => Object.entries(readEnvFile(toPath(file)))),
   );
-  const written = Object.entries<unknown>(env).filter(([, value]) => value !== undefined);
+  const written = Object.entries<unknown>(env).filter(
+    ([, value]) => value !== undefined && value !== null,
+  );
   const invocation: Invocation = {
     cwd: atKey('cwd', () => (options.cwd === undefined ? process.cwd() : checkFolder(toPath(cwd)))),
     env: Object.fromEntries([
       ...fromFiles,
       ...written.map(([name, value]) => [name, String(value)]),
     ]) as Variables,
+    unset: Object.keys(env).filter((name) => env[name] === null),
     depth: 0,
     ignored: new Set(),
     skipped: new Set(),

@@ -1,6 +1,6 @@
 import { dirname, resolve } from 'node:path';
 
-import { DEFAULT_ENV } from '../../services/runtime/command/command-plan.ts';
+import { getDefaultEnv } from '../../services/runtime/command/command-plan.ts';
 import { CommandError } from './command-error.ts';
 import type { Invocation } from './invocation.ts';
 import type { ShellNode, Word, WordPart } from './shell-syntax.ts';
@@ -14,8 +14,13 @@ export class ShellState {
   readonly flags: Set<string>;
   readonly #values: Map<string, string>;
   readonly #exported: Set<string>;
+  readonly #unset: readonly string[];
 
-  constructor({ cwd, env }: Pick<Invocation, 'cwd' | 'env'>, args: readonly string[]) {
+  constructor(
+    { cwd, env, unset }: Pick<Invocation, 'cwd' | 'env' | 'unset'>,
+    args: readonly string[],
+  ) {
+    this.#unset = unset;
     this.cwd = cwd;
     this.args = args;
     this.flags = new Set();
@@ -33,7 +38,7 @@ export class ShellState {
   }
 
   copy(): ShellState {
-    const copy = new ShellState(this, this.args);
+    const copy = new ShellState({ cwd: this.cwd, env: this.env, unset: this.#unset }, this.args);
     for (const [name, value] of this.#values) copy.#values.set(name, value);
     for (const flag of this.flags) copy.flags.add(flag);
     return copy;
@@ -78,7 +83,7 @@ export class ShellState {
     if (name === '@' || name === '*') return this.args.slice(1).join(' ');
     if (name === '#') return String(this.args.length - 1);
     if (name === 'PWD') return this.cwd;
-    return this.#values.get(name) ?? new Map(Object.entries(DEFAULT_ENV)).get(name);
+    return this.#values.get(name) ?? new Map(Object.entries(getDefaultEnv(this.#unset))).get(name);
   }
 
   #expandPart(part: WordPart): string {

@@ -6,7 +6,8 @@ import type { ClientFile, Service, ServiceOptions } from '../spec/services.ts';
 export const MAX_SERVERS = 64;
 export const MAX_CLIENTS = 512;
 
-export const SERVICE_OPTION_KEYS: KeySet<ServiceOptions> = {
+export const SERVICE_OPTION_KEYS: KeySet<ServiceOptions & { compose: unknown }> = {
+  compose: true,
   services: true,
   nodes: true,
   hosts: true,
@@ -24,6 +25,7 @@ const SERVICE_KEYS: KeySet<Service> = {
   replicas: true,
   env: true,
   argv: true,
+  volumes: true,
   ...LIFECYCLE_KEYS,
 };
 const CLIENT_FILE_KEYS: KeySet<ClientFile> = { entry: true, count: true };

@@ -90,10 +90,15 @@ function parseAddress(text: unknown): { host: string; port: number | undefined }
   return { host, port };
 }
 
-/** Returns the names of the nodes of a service, a server or a node. */
-function listMembers(name: string, source: object): string[] {
+/** Returns the number of replicas or members, or undefined for one node without a number. */
+export function countMembers(source: object): number | undefined {
   const { replicas, members } = source as { readonly replicas?: number; readonly members?: number };
-  const count = Array.isArray(source) ? (source[1] as number) : (replicas ?? members);
+  return Array.isArray(source) ? (source[1] as number) : (replicas ?? members);
+}
+
+/** Returns the names of the nodes of a service, a server or a node. */
+export function listMembers(name: string, source: object): string[] {
+  const count = countMembers(source);
   return count === undefined
     ? [name]
     : Array.from({ length: count }, (_, at) => `${name}${at + 1}`);

@@ -5,11 +5,18 @@ import { suggest } from '../../util/nearest.ts';
 import { SERVERS } from '../../services/servers/catalogue.ts';
 import { ROUTE } from '../../services/servers/http/routes.ts';
 import { MAX_SERVERS } from './check-services.ts';
-import { compileServiceHosts } from './hosts.ts';
+import { compileServiceHosts, countMembers } from './hosts.ts';
+import { mapVolumePaths } from './volumes.ts';
+import { expandCompose, type ComposeServiceOptions } from '../compose/expand-compose.ts';
+import { mapComposePaths } from '../compose/options.ts';
 import { createSimulation, type SimulationModule } from '../spec/define-simulation.ts';
 import { PARSE_OPTIONS, Problems } from '../spec/problems.ts';
 import { listKeysAt } from '../spec/schema-keys.ts';
-import { readStartOptions, relocateStartOptions } from '../command/file-options.ts';
+import {
+  readStartOptions,
+  relocateStartOptions,
+  resolveStartPaths,
+} from '../command/file-options.ts';
 import { createServerBuilder, findClientCollision, type Service } from '../spec/services.ts';
 import {
   serviceSchema,
@@ -51,18 +58,37 @@ export function compileServicesFile(text: string, file: string, hasLines = true)
     UNSUPPORTED_KEY_ADVICE,
   );
   problems.throwIfAny();
-  const { name, title, services, hosts, clients, model, promises, expectedStatuses, ...spec } =
-    toStoredKeys(parsed.data!, CHECK_ALIASES, (message, fix, key) => {
-      problems.add([], message, fix, key);
-    });
-  const reader = new ServiceReader(dirname(resolve(file)), problems);
-  const written = {
-    services: reader.services(services),
-    ...(clients === undefined
-      ? {}
-      : { clients: { ...clients, entry: reader.file(clients.entry, ['clients', 'entry']) } }),
-  };
-  const nodeCount = Object.values(services).reduce((sum, entry) => sum + countNodes(entry), 0);
+  const {
+    name,
+    title,
+    compose,
+    services = {},
+    hosts,
+    clients,
+    model,
+    promises,
+    expectedStatuses,
+    ...spec
+  } = toStoredKeys(parsed.data!, CHECK_ALIASES, (message, fix, key) => {
+    problems.add([], message, fix, key);
+  });
+  const folder = dirname(resolve(file));
+  const reader = new ServiceReader(folder, problems, compose !== undefined);
+  const written = expandCompose(
+    {
+      services: reader.services(services),
+      ...withoutUndefined({
+        hosts,
+        compose: mapComposePaths(compose, (path) => resolve(folder, path)),
+      }),
+      ...(clients === undefined
+        ? {}
+        : { clients: { ...clients, entry: reader.file(clients.entry, ['clients', 'entry']) } }),
+    } as ComposeServiceOptions,
+    problems,
+  );
+  const all = written.services!;
+  const nodeCount = Object.values(all).reduce((sum, one) => sum + (countMembers(one) ?? 1), 0);
   if (nodeCount === 0 || nodeCount > MAX_SERVERS)
     problems.add(
       ['services'],
@@ -70,28 +96,19 @@ export function compileServicesFile(text: string, file: string, hasLines = true)
       nodeCount === 0 ? 'add one: api: { entry: ./server.js }' : 'lower `replicas` or `members`',
     );
   const taken =
-    clients === undefined
-      ? undefined
-      : findClientCollision(Object.keys(services), clients.count ?? 1);
+    clients === undefined ? undefined : findClientCollision(Object.keys(all), clients.count ?? 1);
   if (taken !== undefined)
     problems.add(['services', taken], `"${taken}" is reserved for a client`, 'rename the service');
   problems.throwIfAny();
-  compileServiceHosts(hosts ?? {}, written.services, ({ key, message, fix }) => {
+  compileServiceHosts(written.hosts ?? {}, all, ({ key, message, fix }) => {
     problems.add(['hosts'], message, fix, key);
   });
   problems.throwIfAny();
   const checks = { model: model === 'none' ? null : model, promises, expectedStatuses };
-  const definition = { name, ...written, ...withoutUndefined({ title, hosts, ...checks }) };
+  const definition = { name, ...written, ...withoutUndefined({ title, ...checks }) };
   const made = createSimulation(definition, spec, problems);
   const protocol = { ...made.protocol, name: chooseProtocolName(name, file) };
   return { protocol, scenario: { ...made.scenario, protocol: protocol.name } };
-}
-
-function countNodes(entry: ServiceEntry): number {
-  if (typeof entry === 'string') return 1;
-  if (isProgram(entry)) return entry.replicas ?? 1;
-  const [{ members }] = Object.values(entry) as [{ readonly members?: unknown }];
-  return typeof members === 'number' ? members : 1;
 }
 
 /** Matches the copy of `shop.yaml` that `--set` writes: `shop-4bc32617.yaml`. */
@@ -114,6 +131,7 @@ export function relocateServices(
 ): Record<string, unknown> {
   const relocate = (path: unknown): unknown =>
     typeof path === 'string' && path !== '' ? relative(to, resolve(from, path)) : path;
+  const relocatePath = (path: string): string => relative(to, resolve(from, path)) || '.';
   const relocateEntry = (written: unknown): unknown =>
     isMapping(written) && 'entry' in written
       ? { ...written, entry: relocate(written['entry']) }
@@ -122,7 +140,10 @@ export function relocateServices(
     !isMapping(written)
       ? written
       : isProgram(written)
-        ? relocateStartOptions(written, relocate)
+        ? {
+            ...relocateStartOptions(written, relocate, 'compose' in document),
+            ...withoutUndefined({ volumes: mapVolumePaths(written.volumes, relocatePath) }),
+          }
         : mapValues(written, (options, name) =>
             isMapping(options)
               ? mapValues(options, (value, key) =>
@@ -130,9 +151,10 @@ export function relocateServices(
                 )
               : options,
           );
-  const { services, clients } = document;
+  const { compose, services, clients } = document;
   return {
     ...document,
+    ...withoutUndefined({ compose: mapComposePaths(compose, relocatePath) }),
     ...(isMapping(services) ? { services: mapValues(services, relocateServer) } : {}),
     ...(clients === undefined ? {} : { clients: relocateEntry(clients) }),
   };
@@ -160,27 +182,37 @@ function withoutUndefined<Values extends object>(values: Values): object {
 class ServiceReader {
   readonly #folder: string;
   readonly #problems: Problems;
+  /** With a Compose file, an entry may be incomplete until it is merged with its service there. */
+  readonly #hasCompose: boolean;
 
-  constructor(folder: string, problems: Problems) {
+  constructor(folder: string, problems: Problems, hasCompose: boolean) {
+    this.#hasCompose = hasCompose;
     this.#folder = folder;
     this.#problems = problems;
   }
 
-  services(written: ServiceFile['services']): Record<string, Service | NodeBuilder> {
+  services(
+    written: NonNullable<ServiceFile['services']>,
+  ): Record<string, Service | NodeBuilder | null> {
     const read = Object.entries(written).map(
       ([name, entry]) => [name, this.#service(entry, ['services', name])] as const,
     );
     return Object.fromEntries(read);
   }
 
-  #service(written: ServiceEntry, path: Path): Service | NodeBuilder {
+  #service(written: ServiceEntry, path: Path): Service | NodeBuilder | null {
+    if (written === null) return null;
     if (typeof written === 'string') return createServerBuilder(written, {});
     if (isProgram(written)) {
       const { entry, replicas } = written;
       const file = entry === undefined ? undefined : this.file(entry, [...path, 'entry']);
+      const start = { ...written, entry: file };
+      const volumes = mapVolumePaths(written.volumes, (one) => resolve(this.#folder, one));
       return {
-        ...readStartOptions({ ...written, entry: file }, this.#folder, path, this.#problems),
-        ...withoutUndefined({ replicas }),
+        ...(this.#hasCompose
+          ? resolveStartPaths(start, this.#folder)
+          : readStartOptions(start, this.#folder, path, this.#problems)),
+        ...withoutUndefined({ replicas, volumes }),
         ...readLifecycleOptions(written, path, this.#problems),
       };
     }

@@ -20,6 +20,11 @@ import {
   type NodeSources,
 } from '../compile/node-source.ts';
 import { checkNodeNames, compileSpec } from '../compile/compile.ts';
+import {
+  expandCompose,
+  type ComposeServiceOptions,
+  type Expanded,
+} from '../compose/expand-compose.ts';
 import type { Problems } from './problems.ts';
 import {
   createDocument,
@@ -46,7 +51,6 @@ import {
   getKernel,
   type ClientFile,
   type ServiceNodes,
-  type ServiceOptions,
   createServiceWatchdog,
 } from './services.ts';
 import type { Rule, Rules, RunningSimulation } from './rules.ts';
@@ -65,7 +69,7 @@ export interface PlantedNodes {
 /**
  * The options of {@link simulation}: the code under test, its rules, and a {@link SimulationSpec}.
  */
-export interface SimulationDefinition extends SimulationSpec, ServiceOptions {
+export interface SimulationDefinition extends SimulationSpec, ComposeServiceOptions {
   /** The name that commands use for it: lower-case letters, digits and `-`. */
   readonly name: string;
   /** One line for lists and reports. @defaultValue the name */
@@ -145,7 +149,11 @@ export interface SimulationModule {
  */
 export function simulation(definition: SimulationDefinition): SimulationModule {
   const { spec, problems } = parseSpec(SIMULATION, definition);
-  return createSimulation(toStoredDefinition(definition, problems), spec, problems);
+  return createSimulation(
+    expandCompose(toStoredDefinition(definition, problems), problems),
+    spec,
+    problems,
+  );
 }
 
 /** Renames `consistency` to `promises`. @throws ScenarioError if the options have both. */
@@ -162,11 +170,11 @@ export function toStoredDefinition<Options extends object>(
 
 /** The part of {@link simulation} that a services file shares. `spec` has passed the schema. */
 export function createSimulation(
-  written: Omit<SimulationDefinition, keyof SimulationSpec>,
+  written: Expanded<Omit<SimulationDefinition, keyof SimulationSpec>>,
   spec: WrittenSpec,
   problems: Problems,
 ): SimulationModule {
-  const definition = { ...written, ...createServiceNodes(written) };
+  const definition = { ...written, ...createServiceNodes(written, written.notes) };
   for (const [id, bug] of Object.entries(written.bugs ?? {})) {
     checkKeys(`simulation(): bugs.${id}`, bug, BUG_KEYS);
     checkKeys(`simulation(): bugs.${id}.nodes`, bug.nodes, definition.nodes);

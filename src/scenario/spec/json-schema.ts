@@ -18,7 +18,7 @@ import { serviceSchema } from './service-schema.ts';
 export function createScenarioJsonSchema(): unknown {
   return {
     $schema: 'https://json-schema.org/draft/2020-12/schema',
-    if: { type: 'object', required: ['services'] },
+    if: { type: 'object', anyOf: [{ required: ['services'] }, { required: ['compose'] }] },
     then: toJsonSchema(serviceSchema),
     else: { ...toJsonSchema(scenarioSchema), allOf: listConfigSchemas() },
   };

@@ -3,6 +3,8 @@
  * file.
  */
 export interface ScenarioProblem {
+  /** Set if the problem is in another file than the one that was loaded. */
+  readonly file?: string;
   readonly line: number;
   readonly column: number;
   /** The path of the value: `faults[1].target`. */
@@ -32,7 +34,7 @@ export class ScenarioError extends Error {
   readonly problems: readonly ScenarioProblem[];
 
   constructor(file: string, problems: readonly ScenarioProblem[]) {
-    super(problems.map((problem) => formatProblem(file, problem)).join('\n'));
+    super(problems.map((problem) => formatProblem(problem.file ?? file, problem)).join('\n'));
     this.name = 'ScenarioError';
     this.file = file;
     this.problems = problems;

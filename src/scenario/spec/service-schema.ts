@@ -4,6 +4,8 @@ import { CONSISTENCY_LEVELS } from '../../checker/consistency/lattice/consistenc
 import { MODEL_TABLE } from '../../checker/model-table.ts';
 import { SERVERS, type OptionType } from '../../services/servers/catalogue.ts';
 import { MAX_CLIENTS, MAX_SERVERS } from '../compile/check-services.ts';
+import { VOLUME_PATTERN, VOLUME_SOURCE } from '../compile/volumes.ts';
+import { composeSchema } from '../compose/options.ts';
 import { lifecycleShape } from '../lifecycle/schema.ts';
 import { scenarioSchema } from './schema.ts';
 import { count, nodeName } from './schema-values.ts';
@@ -60,7 +62,16 @@ const ENTRY = 'expected the path of a file, relative to this one';
 const entry = z.string(ENTRY).min(1, ENTRY);
 const environment = z.record(
   z.string(),
-  z.union([z.string(), z.number(), z.boolean()], 'expected text'),
+  z.union([z.string(), z.number(), z.boolean(), z.null()], 'expected text'),
+);
+const volumeSource = z.union(
+  [
+    z.string().regex(VOLUME_PATTERN, VOLUME_SOURCE),
+    z.strictObject({ content: z.string(TEXT) }),
+    z.strictObject({ directory: z.literal(true) }),
+    z.strictObject({ link: entry }),
+  ],
+  VOLUME_SOURCE,
 );
 const COMMAND = 'expected a command, such as npm start, or a list of its words';
 const program = z.strictObject({
@@ -77,17 +88,25 @@ const program = z.strictObject({
   replicas: countUpTo(MAX_SERVERS, 'replicas')
     .describe('number of replicas; those of `api` are api1, api2, ...')
     .optional(),
-  env: environment.describe("environment variables; the host's are not inherited").optional(),
+  env: environment
+    .describe("environment variables; the host's are not inherited; null removes a default")
+    .optional(),
   envFile: z
     .union([entry, z.array(entry)], ENTRY)
     .describe('files of environment variables, relative to this file; `env` wins over them')
     .optional(),
   argv: z.array(z.string(TEXT)).describe('command-line arguments').optional(),
+  volumes: z
+    .record(z.string(), volumeSource)
+    .describe(
+      'what is mounted at each path: a shared volume (uploads) or a project path (./config:ro)',
+    )
+    .optional(),
   ...lifecycleShape,
 });
 
 const service = z
-  .union([program, z.enum(names), ...servers], SERVER)
+  .union([program, z.enum(names), ...servers, z.null()], SERVER)
   .describe(
     [
       'your own Node.js program, or a simulated server',
@@ -113,7 +132,11 @@ export const serviceSchema = z
     claim,
     source,
     tags,
-    services: z.record(nodeName, service).describe('the services and servers, by host name'),
+    compose: composeSchema.optional(),
+    services: z
+      .record(nodeName, service)
+      .describe('the services and servers, by host name; with `compose`, null removes a service')
+      .optional(),
     hosts: z
       .record(z.string(), z.string('expected a service, such as db or db:5432'))
       .describe(

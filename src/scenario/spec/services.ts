@@ -12,6 +12,7 @@ import type { Watchdog } from '../../sim/engine/ports.ts';
 import { checkServices, checkSize } from '../compile/check-services.ts';
 import { compileServiceHosts } from '../compile/hosts.ts';
 import { withMembers } from '../compile/node-source.ts';
+import { compileVolumes, type VolumeSource } from '../compile/volumes.ts';
 import type { NodeBuilder, NodeSource, NodeSources } from '../compile/node-source.ts';
 import type { HandledRequest } from '../checks/services/duplicate-effects.ts';
 import { ServiceActivity, type ServiceSetup } from '../checks/services/service-activity.ts';
@@ -38,6 +39,11 @@ export interface Service extends StartOptions, LifecycleOptions {
    * The number of replicas. Those of `api` are api1, api2, ... By default there is one node, `api`.
    */
   readonly replicas?: number;
+  /**
+   * What is mounted at each path: `{ '/data': 'uploads' }`. All nodes that mount a volume share its
+   * files.
+   */
+  readonly volumes?: Readonly<Record<string, VolumeSource>>;
 }
 
 /** The argument of a `client` function, for sending requests and recording their results. */
@@ -192,7 +198,11 @@ export function createServerBuilder(name: string, options: object): NodeBuilder 
   return withMembers(builder, options);
 }
 
-export function createServiceNodes(options: ServiceOptions): ServiceNodes {
+/** @param notes What was guessed or skipped in a Compose file, for the summary of each run. */
+export function createServiceNodes(
+  options: ServiceOptions,
+  notes: readonly string[] = [],
+): ServiceNodes {
   checkServices(options);
   checkSize(options);
   const { services = {}, nodes = {} } = options;
@@ -211,7 +221,7 @@ export function createServiceNodes(options: ServiceOptions): ServiceNodes {
   if (taken !== undefined)
     throw new TypeError(`"${taken}" is reserved for a client: rename the service`);
   if (Object.keys(services).length > 0 || client !== undefined) loadRuntime();
-  const setup = createSetup(options, client !== undefined && !needsNode);
+  const setup = createSetup(options, client !== undefined && !needsNode, notes);
   const started = Object.entries(services).map(([name, source]) => {
     if (typeof source === 'function')
       return [name, 'members' in source ? ([source, source.members] as const) : source] as const;
@@ -248,6 +258,7 @@ export function createServiceNodes(options: ServiceOptions): ServiceNodes {
 function createSetup(
   { services = {}, nodes = {}, hosts = {}, expectedStatuses = [] }: ServiceOptions,
   hasClients: boolean,
+  notes: readonly string[],
 ): ServiceSetup {
   const isErrorStatus = (status: number): boolean =>
     Number.isInteger(status) && status >= 400 && status < 600;
@@ -257,6 +268,7 @@ function createSetup(
   return {
     hasClients,
     mocks,
+    notes,
     expectedStatuses,
     hosts: compileServiceHosts(hosts, { ...services, ...nodes }),
   };
@@ -347,6 +359,8 @@ function loadClientFile(file: string, checkSource: CheckSource): Body {
 function registerNode(env: NodeEnv, role: 'client' | 'service', setup: ServiceSetup): Machines {
   const machines = runtime!.getMachines(env);
   machines.tcp.hostTable.entries = setup.hosts;
+  for (const message of setup.notes)
+    machines.tcp.simulation.limits.note({ kind: 'compose', message });
   const activity = runtime!.getActivity(machines.tcp.machineOf(env.id));
   ServiceActivity.register(machines.tcp, activity, role, setup);
   return machines;
@@ -359,8 +373,10 @@ function resolveEntry(entry: string | URL): string {
 function createServiceBuilder(name: string, service: Service, setup: ServiceSetup): NodeBuilder {
   const command = resolveServiceCommand(name, service);
   const notes = describeOmissions(name, command);
+  const mounts = compileVolumes(`services.${name}.volumes`, service.volumes);
   return (node) => {
     const machines = registerNode(node, 'service', setup);
+    machines.files.volumes.mountAll(machines.files.machineOf(node.id).system, mounts);
     runtime!.getActivity(machines.tcp.machineOf(node.id)).awaitedText = service.ready?.log;
     for (const message of notes)
       machines.tcp.simulation.limits.note({ kind: 'ignored-setting', message });

@@ -2,6 +2,7 @@
 export type FileErrorCode =
   | 'EACCES'
   | 'EBADF'
+  | 'EBUSY'
   | 'EEXIST'
   | 'EINVAL'
   | 'EIO'
@@ -12,7 +13,9 @@ export type FileErrorCode =
   | 'ENOSPC'
   | 'ENOTDIR'
   | 'ENOTEMPTY'
-  | 'EPERM';
+  | 'EPERM'
+  | 'EROFS'
+  | 'EXDEV';
 
 /**
  * An internal error without a stack trace. Errors such as ENOENT are common and stacks are

@@ -8,8 +8,9 @@ import type { FileBytes, PowerLossOptions } from './file-bytes.ts';
 import { FileError } from './file-error.ts';
 import { FileInode, FolderInode, LinkInode, type Inode } from './inode.ts';
 import { Journal, type JournalEntry } from './journal.ts';
+import type { Mount, MountTable } from './mount-table.ts';
 import { OpenFile, type OpenFlags } from './open-file.ts';
-import { resolvePath, type LastLink, type PathLocation } from './path-walk.ts';
+import { getAbsolutePath, resolvePath, type LastLink, type PathLocation } from './path-walk.ts';
 import type { ProjectFiles } from './project-files.ts';
 import { mountProject } from './project-tree.ts';
 import { areEqual, measureTreeBytes, copyTree } from './tree.ts';
@@ -67,6 +68,9 @@ export class FileSystem {
   usedBytes = 0;
   /** Whether any directory entry has been created. Until then, only the project's files exist. */
   hasCreatedEntries = false;
+  /** Restores the mounts after the tree has been replaced. */
+  onNewTree: (() => void) | null = null;
+  readonly #mounts: MountTable = new Map();
   readonly #nowUs: Clock;
   /** The true time, which determines the age of dirty pages even if the wall clock jumps. */
   readonly #ageUs: Clock;
@@ -89,13 +93,48 @@ export class FileSystem {
   // Path lookup.
 
   find(path: string, last: LastLink = 'target'): PathLocation {
-    return resolvePath(this.root, path, last);
+    const location = resolvePath(this.root, path, last, this.#mounts);
+    this.#acquire(location, location.inode);
+    return location;
   }
 
   inodeOf(path: string, last: LastLink = 'target'): Inode {
     const { inode } = this.find(path, last);
     if (inode === undefined) throw new FileError('ENOENT');
     return inode;
+  }
+
+  // Shared volumes.
+
+  /** Covers the existing inode at `path` with a file or directory of a volume. */
+  mount(path: string, source: Pick<Mount, 'volume' | 'root' | 'isReadOnly'>): void {
+    const { folder: parent, name, inode, mount } = this.find(path);
+    const covered = parent.entries.get(name)!;
+    const outer = inode === covered ? mount : mount!.outer;
+    const realPath = `${getAbsolutePath(parent, outer)!}/${name}`.replace('//', '/');
+    this.#mounts.set(covered, { ...source, path: realPath, parent, outer });
+    for (const other of source.volume.users) {
+      if (other === this) continue;
+      other.watches.peers.add(this.watches);
+      this.watches.peers.add(other.watches);
+    }
+    source.volume.users.add(this);
+  }
+
+  /**
+   * Makes another machine's changes to a volume durable before this one sees them, as the recall of
+   * an NFS delegation does. A power loss therefore never reverts what another machine has seen.
+   */
+  #acquire({ mount }: Pick<PathLocation, 'mount'>, inode: Inode | undefined): void {
+    if (mount === undefined) return;
+    const { volume } = mount;
+    const { lastUser } = volume;
+    if (lastUser !== null && lastUser !== this)
+      lastUser.#journal.commit(lastUser.#journal.written());
+    volume.lastUser = this;
+    if (inode?.kind !== 'file') return;
+    for (const other of volume.users)
+      if (other !== this && other.#dirty.delete(inode)) inode.bytes.markDurable(inode.bytes.seal());
   }
 
   // File I/O.
@@ -108,13 +147,14 @@ export class FileSystem {
     let { inode } = location;
     if (inode === undefined) {
       if (!flags.creates) throw new FileError('ENOENT');
-      inode = new FileInode(this.#nextInode(), mode, this.#nowUs());
+      inode = new FileInode(this.nextInode(), mode, this.#nowUs());
       this.#link(location, inode);
     } else {
       if (flags.creates && flags.isExclusive) throw new FileError('EEXIST');
       if (inode.kind === 'link') throw new FileError('ELOOP');
       if (inode.kind === 'folder' && (flags.writes || flags.creates)) throw new FileError('EISDIR');
       if (inode.kind !== 'folder' && flags.isFolder) throw new FileError('ENOTDIR');
+      if (flags.writes) checkWritable(location);
       if (flags.truncates && inode.kind === 'file' && flags.writes) this.resize(inode, 0, location);
     }
     return new OpenFile(inode, flags, location);
@@ -128,6 +168,7 @@ export class FileSystem {
     if (!open.flags.reads) throw new FileError('EBADF');
     const { inode } = open;
     if (inode.kind !== 'file') throw new FileError('EISDIR');
+    this.#acquire(open.location, inode);
     const from = position ?? open.position;
     const bytes = from < inode.bytes.size ? inode.bytes.read(from, from + length) : EMPTY;
     if (position === null) open.position += bytes.length;
@@ -138,6 +179,7 @@ export class FileSystem {
   write(open: OpenFile, bytes: Uint8Array, position: number | null): number {
     const { inode, flags } = open;
     if (!flags.writes || inode.kind !== 'file') throw new FileError('EBADF');
+    this.#acquire(open.location, inode);
     const from = flags.appends ? inode.bytes.size : (position ?? open.position);
     this.#allocate(from + bytes.length - inode.bytes.size);
     inode.bytes.write(bytes, from, this.#ageUs());
@@ -149,6 +191,7 @@ export class FileSystem {
   resize(inode: Inode, size: number, location: PathLocation): void {
     if (inode.kind === 'folder') throw new FileError('EISDIR');
     if (inode.kind === 'link') throw new FileError('EINVAL');
+    this.#acquire(location, inode);
     const before = inode.bytes.size;
     if (size !== before) {
       this.#allocate(size - before);
@@ -185,7 +228,7 @@ export class FileSystem {
   makeFolder(path: string, mode: number): void {
     const location = this.find(path, 'name');
     if (location.inode !== undefined) throw new FileError('EEXIST');
-    const folder = new FolderInode(this.#nextInode(), mode, this.#nowUs(), location.folder);
+    const folder = new FolderInode(this.nextInode(), mode, this.#nowUs(), location.folder);
     this.#link(location, folder);
   }
 
@@ -194,7 +237,7 @@ export class FileSystem {
     const location = this.find(path, 'name');
     if (location.inode !== undefined) throw new FileError('EEXIST');
     if (location.namesFolder) throw new FileError('ENOENT');
-    this.#link(location, new LinkInode(this.#nextInode(), target, this.#nowUs()));
+    this.#link(location, new LinkInode(this.nextInode(), target, this.#nowUs()));
   }
 
   /** Creates a hard link. */
@@ -202,6 +245,7 @@ export class FileSystem {
     const inode = this.inodeOf(from, 'link');
     const location = this.find(to, 'name');
     if (location.inode !== undefined) throw new FileError('EEXIST');
+    if (this.find(from, 'link').mount !== location.mount) throw new FileError('EXDEV');
     if (inode.kind === 'folder') throw new FileError('EPERM');
     if (location.namesFolder) throw new FileError('ENOENT');
     inode.times.changedUs = this.#nowUs();
@@ -214,6 +258,7 @@ export class FileSystem {
     if (inode === undefined) throw new FileError('ENOENT');
     if (inode.kind !== 'folder') throw new FileError('ENOTDIR');
     if (location.name === '') throw new FileError(/\/\.$/.test(path) ? 'EINVAL' : 'ENOTEMPTY');
+    checkRemovable(location);
     if (inode.entries.size > 0) throw new FileError('ENOTEMPTY');
     this.#unlink(location, inode);
   }
@@ -224,6 +269,7 @@ export class FileSystem {
     if (inode === undefined) throw new FileError('ENOENT');
     if (inode.kind === 'folder') throw new FileError('EISDIR');
     if (location.namesFolder) throw new FileError('ENOTDIR');
+    checkRemovable(location);
     this.#unlink(location, inode);
   }
 
@@ -232,6 +278,9 @@ export class FileSystem {
     const { inode } = source;
     if (inode === undefined) throw new FileError('ENOENT');
     if (source.name === '') throw new FileError('EINVAL');
+    checkRemovable(source);
+    checkRemovable(target);
+    if (source.mount !== target.mount) throw new FileError('EXDEV');
     const replaced = target.inode;
     if (inode.kind === 'folder') {
       for (let at = target.folder; ; at = at.parent) {
@@ -269,6 +318,7 @@ export class FileSystem {
   }
 
   #link(location: PathLocation, inode: Inode): void {
+    checkWritable(location);
     // The parent directory may have been removed while it was a process's working directory.
     if (location.folder.links === 0) throw new FileError('ENOENT');
     this.#record(() => {
@@ -293,7 +343,11 @@ export class FileSystem {
   }
 
   /** Changes a directory entry from `before` to `after`, and updates the link counts. */
-  #set({ folder, name }: PathLocation, before: Inode | undefined, after: Inode | undefined): void {
+  #set(
+    { folder, name, mount }: PathLocation,
+    before: Inode | undefined,
+    after: Inode | undefined,
+  ): void {
     if (before?.kind === 'folder') {
       before.links -= 2;
       folder.links -= 1;
@@ -303,6 +357,7 @@ export class FileSystem {
       return;
     }
     this.hasCreatedEntries = true;
+    for (const other of mount?.volume.users ?? []) other.hasCreatedEntries = true;
     folder.entries.set(name, after);
     if (after.kind === 'folder') {
       after.links += 2;
@@ -324,8 +379,9 @@ export class FileSystem {
   change(
     inode: Inode,
     to: { readonly mode?: number; readonly uid?: number; readonly gid?: number },
-    location: Pick<PathLocation, 'folder' | 'name'>,
+    location: Pick<PathLocation, 'folder' | 'name' | 'mount'>,
   ): void {
+    checkWritable(location);
     const { mode, uid, gid } = inode;
     this.#record(() => {
       Object.assign(inode, { mode, uid, gid });
@@ -339,8 +395,9 @@ export class FileSystem {
     inode: Inode,
     accessedUs: number,
     modifiedUs: number,
-    location: Pick<PathLocation, 'folder' | 'name'>,
+    location: Pick<PathLocation, 'folder' | 'name' | 'mount'>,
   ): void {
+    checkWritable(location);
     const before = { ...inode.times };
     this.#record(() => {
       Object.assign(inode.times, before);
@@ -399,6 +456,8 @@ export class FileSystem {
     this.hasCreatedEntries = true;
     this.#journal.clear();
     this.#resetAfterReboot();
+    this.#mounts.clear();
+    this.onNewTree?.();
   }
 
   equals(root: FolderInode): boolean {
@@ -427,23 +486,37 @@ export class FileSystem {
     }
   }
 
-  #nextInode(): number {
+  skipInodes(count: number): void {
+    this.#inodes += count;
+  }
+
+  nextInode(): number {
     this.#inodes += 1;
     return this.#inodes;
   }
 
   #newRoot(): FolderInode {
-    const root = new FolderInode(this.#nextInode(), 0o755, this.#nowUs(), null);
+    const root = new FolderInode(this.nextInode(), 0o755, this.#nowUs(), null);
     root.links = 2;
-    mountProject(root, this.options.project, () => this.#nextInode());
+    mountProject(root, this.options.project, () => this.nextInode());
     if (!root.entries.has('tmp')) {
-      const folder = new FolderInode(this.#nextInode(), 0o1777, this.#nowUs(), root);
+      const folder = new FolderInode(this.nextInode(), 0o1777, this.#nowUs(), root);
       folder.links = 2;
       root.entries.set('tmp', folder);
       root.links += 1;
     }
     return root;
   }
+}
+
+function checkWritable({ mount }: Pick<PathLocation, 'mount'>): void {
+  if (mount?.isReadOnly === true) throw new FileError('EROFS');
+}
+
+function checkRemovable(location: PathLocation): void {
+  if (location.mount !== undefined && location.mount.root === location.inode)
+    throw new FileError('EBUSY');
+  checkWritable(location);
 }
 
 const EMPTY = new Uint8Array(0);

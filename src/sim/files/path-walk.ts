@@ -1,5 +1,6 @@
 import { FileError } from './file-error.ts';
 import type { FolderInode, Inode } from './inode.ts';
+import type { Mount, MountTable } from './mount-table.ts';
 
 /** The result of resolving a path: a directory, a name in it, and the inode if one exists. */
 export interface PathLocation {
@@ -9,6 +10,8 @@ export interface PathLocation {
   readonly inode: Inode | undefined;
   /** Whether the path has a trailing slash and must therefore be a directory. */
   readonly namesFolder: boolean;
+  /** The mount that the inode, or else the directory, belongs to. */
+  readonly mount?: Mount | undefined;
 }
 
 const MAX_SYMLINKS = 40;
@@ -32,41 +35,50 @@ function countUtf8Bytes(name: string): number {
 export type LastLink = 'target' | 'link' | 'name';
 
 /** Resolves an absolute path, following symbolic links. */
-export function resolvePath(root: FolderInode, path: string, last: LastLink): PathLocation {
+export function resolvePath(
+  root: FolderInode,
+  path: string,
+  last: LastLink,
+  mounts: MountTable,
+): PathLocation {
   if (path.length * 3 >= MAX_PATH_BYTES && countUtf8Bytes(path) >= MAX_PATH_BYTES)
     throw new FileError('ENAMETOOLONG');
   const waiting = splitPath(path).reverse();
   const namesFolder = /\/\.{0,2}$/.test(path) && waiting.length > 0;
   let folder = root;
+  let mount: Mount | undefined;
   let links = 0;
   while (waiting.length > 0) {
     const name = waiting.pop()!;
     if (name === '..') {
-      folder = folder.parent;
+      if (mount?.root === folder) [folder, mount] = [mount.parent, mount.outer];
+      else folder = folder.parent;
       continue;
     }
     if (name.length * 3 > MAX_NAME_BYTES && countUtf8Bytes(name) > MAX_NAME_BYTES)
       throw new FileError('ENAMETOOLONG');
-    const inode = folder.entries.get(name);
+    let inode = folder.entries.get(name);
+    const cover = mounts.size === 0 || inode === undefined ? undefined : mounts.get(inode);
+    if (cover !== undefined && cover.outer === mount) [inode, mount] = [cover.root, cover];
     const isLast = waiting.length === 0;
     const isFollowed = !isLast || last === 'target' || (last === 'link' && namesFolder);
     if (inode?.kind === 'link' && isFollowed) {
       links += 1;
       if (links > MAX_SYMLINKS) throw new FileError('ELOOP');
-      if (inode.target.startsWith('/')) folder = root;
+      if (inode.target.startsWith('/')) [folder, mount] = [root, undefined];
       waiting.push(...splitPath(inode.target).reverse());
       continue;
     }
     if (isLast) {
       if (last !== 'name' && namesFolder && inode !== undefined && inode.kind !== 'folder')
         throw new FileError('ENOTDIR');
-      return { folder, name, inode, namesFolder };
+      return { folder, name, inode, namesFolder, mount };
     }
     if (inode === undefined) throw new FileError('ENOENT');
     if (inode.kind !== 'folder') throw new FileError('ENOTDIR');
     folder = inode;
   }
-  return { folder: folder.parent, name: '', inode: folder, namesFolder: true };
+  return { folder: folder.parent, name: '', inode: folder, namesFolder: true, mount };
 }
 
 function splitPath(path: string): string[] {
@@ -74,9 +86,10 @@ function splitPath(path: string): string[] {
 }
 
 /** Returns the absolute path of a directory, or null if it has been removed. */
-export function getAbsolutePath(folder: FolderInode): string | null {
+export function getAbsolutePath(folder: FolderInode, mount?: Mount): string | null {
   const names: string[] = [];
   for (let at = folder; at.parent !== at; at = at.parent) {
+    if (at === mount?.root) return [mount.path, ...names.reverse()].join('/');
     const entry = [...at.parent.entries].find(([, inode]) => inode === at);
     if (entry === undefined) return null;
     names.push(entry[0]);

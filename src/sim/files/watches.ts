@@ -21,6 +21,12 @@ export interface Watch {
 /** The file watchers of one machine, modeled on inotify. */
 export class Watches {
   readonly #watches = new Set<Watch>();
+  /** The watchers of the machines that share a volume with this one. */
+  readonly peers = new Set<Watches>();
+
+  #listAll(): Watch[] {
+    return [this, ...this.peers].flatMap((machine) => [...machine.#watches]);
+  }
 
   add(watch: Watch): () => void {
     this.#watches.add(watch);
@@ -35,7 +41,7 @@ export class Watches {
 
   /** Reports a change of an inode's link count. Only watchers of the inode itself see this. */
   linksChanged(inode: Inode): void {
-    for (const watch of [...this.#watches]) {
+    for (const watch of this.#listAll()) {
       if (watch.inode !== inode) continue;
       if (inode.kind !== 'folder') watch.notify('change', '');
       if (inode.links > 0) continue;
@@ -56,7 +62,7 @@ export class Watches {
   ): void {
     // libuv reports every event that has IN_ISDIR as a rename.
     const change = inode?.kind === 'folder' ? 'rename' : kind;
-    for (const watch of [...this.#watches])
+    for (const watch of this.#listAll())
       if (watch.inode === inode) watch.notify(change, '');
       else if (watch.inode === folder) watch.notify(change, name);
       else if (watch.isRecursive && watch.inode.kind === 'folder') {

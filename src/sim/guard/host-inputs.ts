@@ -5,9 +5,9 @@ import { AmbientGuard } from './guard.ts';
 
 /**
  * The aspect of a path that a run used: a file's content, its type (or absence), or the names in a
- * directory.
+ * directory. For `variables`, the path ends in a pattern of environment variables: `$DEBUG_*`.
  */
-export type InputKind = 'content' | 'type' | 'listing';
+export type InputKind = 'content' | 'type' | 'listing' | 'variables';
 
 /** A real file or directory that the outcome of a run may depend on. */
 export interface HostInput {
@@ -52,6 +52,8 @@ export function takeFingerprint(kind: InputKind, path: string): string {
         return hash(readFileSync(path));
       case 'type':
         return statSync(path).isDirectory() ? 'directory' : 'file';
+      case 'variables':
+        return hash(JSON.stringify(selectVariables(process.env, path.replace(/^.*\$/s, ''))));
       case 'listing':
         return hash(
           readdirSync(path)
@@ -63,6 +65,17 @@ export function takeFingerprint(kind: InputKind, path: string): string {
   } catch {
     return MISSING;
   }
+}
+
+/** Returns the variables whose names match a pattern, in which `*` stands for any text. */
+export function selectVariables(
+  env: Readonly<Record<string, string | undefined>>,
+  pattern: string,
+): [name: string, value: string][] {
+  const escaped = pattern.replaceAll(/[^\w*]/g, '\\$&').replaceAll('*', '.*');
+  const expression = new RegExp(`^${escaped}$`);
+  const names = Object.keys(env).filter((name) => expression.test(name));
+  return names.sort().map((name) => [name, env[name]!]);
 }
 
 function hash(content: string | Uint8Array): string {

@@ -12,6 +12,8 @@ export interface ServiceSetup {
   /** Statuses of 400 and above that count as success. */
   readonly expectedStatuses: readonly number[];
   readonly hosts: HostEntries;
+  /** What was guessed or skipped in a Compose file. */
+  readonly notes: readonly string[];
 }
 
 export type Request = Exchange & { readonly peer: number };

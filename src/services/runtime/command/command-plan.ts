@@ -4,11 +4,17 @@
 /** The variables that every process has unless its service sets them. */
 export const DEFAULT_ENV = { NODE_ENV: 'production', TZ: 'UTC', HOME: '/root', PATH: '/usr/bin' };
 
+export function getDefaultEnv(unset: readonly string[] = []): Record<string, string> {
+  return Object.fromEntries(Object.entries(DEFAULT_ENV).filter(([name]) => !unset.includes(name)));
+}
+
 /** One `node` process. */
 export interface NodeStart {
   readonly entry: string;
   readonly argv: readonly string[];
   readonly env: Readonly<Record<string, string>>;
+  /** The variables whose default value is not set. */
+  readonly unset: readonly string[];
   readonly cwd: string;
   /** The modules of `--require` and `--import`, which load before the entry file. */
   readonly preloads: { readonly require: readonly string[]; readonly import: readonly string[] };

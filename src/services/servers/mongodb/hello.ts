@@ -72,7 +72,7 @@ const done: Command = { options: [], run: () => toDocument({ ok: 1 }) };
 const rejectLogin: Command = {
   options: ['mechanism', 'payload', 'options'],
   run: () => {
-    throw notSimulated('logging in (leave user and password out of the URL)');
+    throw notSimulated('a login mechanism other than SCRAM');
   },
 };
 
@@ -80,7 +80,6 @@ export const serverCommands: Readonly<Record<string, Command>> = {
   ping: done,
   endSessions: done,
   refreshSessions: done,
-  saslStart: rejectLogin,
   authenticate: rejectLogin,
   buildInfo: {
     options: [],

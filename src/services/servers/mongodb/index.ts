@@ -8,9 +8,13 @@ export type { MongodbOptions } from './mongodb-server.ts';
  * Creates a simulated MongoDB server, reachable at `mongodb://<node>:27017`. It is a replica set
  * with one member.
  */
-export function mongodb({ replicaSet = 'rs0', port = 27_017 }: MongodbOptions = {}): Server {
+export function mongodb({
+  replicaSet = 'rs0',
+  password,
+  port = 27_017,
+}: MongodbOptions = {}): Server {
   return ({ tcp }, env) => {
-registerEndpoint(env, { kind: 'mongodb', port });
-return new MongodbServer(tcp, env, { replicaSet, port });
-};
+    registerEndpoint(env, { kind: 'mongodb', port });
+    return new MongodbServer(tcp, env, { replicaSet, password: password ?? null, port });
+  };
 }

@@ -14,6 +14,7 @@ import { Cursors } from './cursors.ts';
 import { findNotSimulated, MongoFailure, notSimulated } from './errors.ts';
 import { compileFilter } from './filters.ts';
 import { buildHelloResponse, serverCommands, getAwaitUs } from './hello.ts';
+import { Logins } from './logins.ts';
 import { Journal } from './journal.ts';
 import { encodeResponse, MessageReader } from './messages.ts';
 import type { Request } from './messages.ts';
@@ -29,11 +30,15 @@ import { writingCommands } from './writing-commands.ts';
 export interface MongodbOptions {
   /** Name of the replica set, as used in `?replicaSet=`. Defaults to `rs0`. */
   readonly replicaSet?: string;
+  /** The password of every user. It is checked for clients that log in, but none has to. */
+  readonly password?: string;
   /** Port to listen on. Defaults to 27017. */
   readonly port?: number;
 }
 
-export type MongodbSettings = Required<MongodbOptions>;
+export type MongodbSettings = Required<Omit<MongodbOptions, 'password'>> & {
+  readonly password: string | null;
+};
 
 const BACKLOG = 128;
 /** Timer name prefix, followed by a number. */
@@ -58,6 +63,8 @@ const TRANSACTION_END_COMMANDS = new Set(['commitTransaction', 'abortTransaction
 /** The commands that the server supports. */
 export const MONGODB_COMMANDS: readonly string[] = [
   'hello',
+  'saslStart',
+  'saslContinue',
   ...commands.keys(),
   ...TRANSACTION_END_COMMANDS,
 ].sort((a, b) => (a < b ? -1 : 1));
@@ -84,6 +91,7 @@ export class MongodbServer implements NodeProgram {
   readonly #store = new Store();
   readonly #transactions = new Transactions(this.#store);
   readonly #cursors: Cursors;
+  readonly #logins: Logins;
   /** Writes that are blocked by an open transaction. */
   #waiting: Waiting[] = [];
   /** Pending awaitable `hello` requests, by timer name. */
@@ -96,6 +104,7 @@ export class MongodbServer implements NodeProgram {
     this.#tcp = tcp;
     this.#env = env;
     this.#settings = settings;
+    this.#logins = new Logins(settings.password);
     this.#journal = new Journal(env);
     this.#cursors = new Cursors(env.random('mongodb').below(0x7fff_ffff));
   }
@@ -282,6 +291,8 @@ export class MongodbServer implements NodeProgram {
         nowMs: this.#nowMs(),
         isLegacy: isQuery || name !== 'hello',
       });
+    if (name === 'saslStart') return this.#logins.start(body);
+    if (name === 'saslContinue') return this.#logins.continue(body);
     const command = commands.get(name);
     if (command === undefined)
       throw REAL_COMMANDS.has(name)

@@ -1,0 +1,72 @@
+import { resolve } from 'node:path';
+
+import type { MountRequest } from '../../sim/files/shared-volumes.ts';
+import { describeValue } from '../../util/check-keys.ts';
+import { isMapping } from '../spec/yaml-source.ts';
+
+/**
+ * What a service finds at a path of its file system:
+ * - `'uploads'`: the volume of that name, which all services that mount it share
+ * - `'./config'`: a file or directory of the project, shared in the same way
+ * - either of them followed by `:ro`: read-only
+ * - `{ content }`: a read-only file with this text
+ * - `{ directory: true }`: a directory on the node's own disk
+ * - `{ link }`: a symbolic link to this path
+ */
+export type VolumeSource =
+  string | { readonly content: string } | { readonly directory: true } | { readonly link: string };
+
+export const VOLUME_SOURCE =
+  "expected a volume's name such as uploads, or a path such as ./config, optionally with :ro";
+export const VOLUME_PATTERN = /^(?:([\w][\w.-]*)|([./].*?))(:ro)?$/s;
+
+/**
+ * Converts the `volumes` option of a service. Relative paths start at the working directory.
+ * @throws TypeError
+ */
+export function compileVolumes(where: string, volumes: unknown = {}): MountRequest[] {
+  if (!isMapping(volumes))
+    throw new TypeError(
+      `${where}: expected an object such as { '/data': 'uploads' }, got ${describeValue(volumes)}`,
+    );
+  const requests = Object.entries(volumes).map(([written, source]): MountRequest => {
+    const path = resolve(written);
+    if (path === '/') throw new TypeError(`${where}: nothing can be mounted at /`);
+    if (typeof source === 'string' && VOLUME_PATTERN.test(source)) {
+      const [, name, file, mode] = VOLUME_PATTERN.exec(source)!;
+      const isReadOnly = mode !== undefined;
+      return name === undefined
+        ? { kind: 'bind', path, source: resolve(file!), isReadOnly }
+        : { kind: 'volume', path, source: name, isReadOnly };
+    }
+    const [[key, value] = [], ...others] = isMapping(source) ? Object.entries(source) : [];
+    if (others.length === 0) {
+      if (key === 'directory' && value === true) return { kind: 'directory', path };
+      if (key === 'content' && typeof value === 'string')
+        return { kind: 'content', path, source: value, isReadOnly: true };
+      if (key === 'link' && typeof value === 'string')
+        return { kind: 'link', path, source: resolve(value) };
+    }
+    throw new TypeError(`${where}['${written}']: ${VOLUME_SOURCE}, got ${describeValue(source)}`);
+  });
+  // A mount may lie inside another, or behind a link.
+  const rank = ({ kind, path }: MountRequest): number =>
+    kind === 'link' ? 0 : path.split('/').length;
+  return requests.sort((a, b) => rank(a) - rank(b));
+}
+
+/** Changes each relative path in the `volumes` of a scenario file. */
+export function mapVolumePaths(volumes: unknown, change: (path: string) => string): unknown {
+  if (!isMapping(volumes)) return volumes;
+  const convert = (path: string): string =>
+    path.startsWith('/') ? path : change(path).replace(/^(?![./])/, './');
+  const convertSource = (source: unknown): unknown => {
+    if (typeof source === 'string') return source.replace(/^\..*?(?=(:ro)?$)/s, convert);
+    return isMapping(source) && typeof source['link'] === 'string'
+      ? { link: convert(source['link']) }
+      : source;
+  };
+  return Object.fromEntries(
+    Object.entries(volumes).map(([path, source]) => [convert(path), convertSource(source)]),
+  );
+}

@@ -1,0 +1,33 @@
+// A Compose file can read variables of the shell that started splitbrain. A saved run stores the
+// ones that were read, so that it replays in any shell.
+import { resolve } from 'node:path';
+
+import { recordInput, selectVariables } from '../../sim/guard/host-inputs.ts';
+
+type HostVariables = Readonly<Record<string, string>>;
+
+/** Holds the variables of a saved run as JSON. Worker threads inherit it. */
+const RECORDED = 'SPLITBRAIN_HOST_ENV';
+
+// This state is per thread, like the module cache.
+let used: HostVariables | undefined;
+
+/** Returns the host's variables whose names match a pattern, in which `*` stands for any text. */
+export function readHostVariables(patterns: readonly string[]): HostVariables {
+  const recorded = process.env[RECORDED];
+  const source = recorded === undefined ? process.env : (JSON.parse(recorded) as HostVariables);
+  for (const pattern of patterns) recordInput('variables', resolve(`$${pattern}`));
+  const found = Object.fromEntries(patterns.flatMap((pattern) => selectVariables(source, pattern)));
+  used = { ...used, ...found };
+  return found;
+}
+
+/** Returns the variables that have been read, or undefined if no Compose file has been loaded. */
+export function getUsedHostVariables(): HostVariables | undefined {
+  return used;
+}
+
+/** Makes Compose files that are read from now on see only these host variables. */
+export function restoreHostVariables(recorded: HostVariables): void {
+  process.env[RECORDED] ??= JSON.stringify(recorded);
+}

@@ -1,0 +1,240 @@
+// Overview: Reads Docker Compose files and converts them to `services` and `hosts`, without Docker.
+// `load-model.ts` parses and merges the files, `read-service.ts` converts one service to a Node.js
+// program or a simulated server, this file connects the services, and `expand-compose.ts` applies
+// the user's own `services` on top.
+
+import { dirname, join, resolve } from 'node:path';
+
+import { suggest } from '../../util/nearest.ts';
+import { findPrograms } from '../../services/servers/postgres/steps/start.ts';
+import { NotInstalledError } from '../../services/servers/server.ts';
+import type { Service } from '../spec/services.ts';
+import { rejectAt } from './compose-value.ts';
+import { listDependencies, listProfiles, selectServices } from './dependencies.ts';
+import { adviseCopying } from './env-file.ts';
+import { Findings, formatPlace, type ComposeNote, type ComposeProblem } from './findings.ts';
+import { readHostVariables } from './host-environment.ts';
+import type { ServerKind } from './images.ts';
+import type { Variables } from './interpolate.ts';
+import { loadModel, withEnvFiles, type ComposeModel } from './load-model.ts';
+import { chooseKeys } from './names.ts';
+import { getKind } from './read-input.ts';
+import { readService, type ReadService } from './read-service.ts';
+import type { ServerOptions } from './servers.ts';
+import { checkServiceKeys } from './service-keys.ts';
+import { Topology } from './topology.ts';
+
+export interface ComposeInput {
+  /** Later files override earlier ones. Their paths are relative to the first. */
+  readonly files: readonly string[];
+  readonly profiles?: readonly string[] | undefined;
+  /** Variables for interpolation. They take precedence over the host's and those of `envFiles`. */
+  readonly env?: Readonly<Record<string, string>> | undefined;
+  /** Defaults to the `.env` file next to the first file. */
+  readonly envFiles?: readonly string[] | undefined;
+  /** Defaults to `installed` if PostgreSQL is installed. */
+  readonly postgres?: 'installed' | 'pglite' | undefined;
+  /** Services that the user replaces or removes. Their notes and problems are left out. */
+  readonly replaced?: readonly string[] | undefined;
+  /** Services that the user configures, and that are therefore never skipped. */
+  readonly wanted?: readonly string[] | undefined;
+}
+
+export type ComposeService = {
+  readonly composeName: string;
+  /** `file:line` */
+  readonly origin: string;
+  /** The ports inside the container. */
+  readonly ports: readonly number[];
+} & (
+  | { readonly kind: 'program'; readonly service: Service }
+  | { readonly kind: 'server'; readonly server: ServerKind; readonly options: ServerOptions }
+);
+
+export interface ComposeProject {
+  /** By key in `services`. A service whose image is unknown is a program without a command. */
+  readonly services: Readonly<Record<string, ComposeService>>;
+  /** The keys of all services in the files, by their names there, including skipped ones. */
+  readonly keys: ReadonlyMap<string, string>;
+  readonly hosts: Readonly<Record<string, string>>;
+  /** The names of the shell's variables that the files use. */
+  readonly hostVariables: readonly string[];
+  readonly notes: readonly string[];
+  /** The same notes, with the service and the option that each is about. */
+  readonly serviceNotes: readonly (ComposeNote & { readonly service: string })[];
+  readonly unsupported: readonly ComposeProblem[];
+}
+
+const FILE_NAMES = ['compose.yaml', 'compose.yml', 'docker-compose.yml', 'docker-compose.yaml'];
+/** Each service needs a node, but tools and inactive profiles do not count. */
+const MAX_DEFINITIONS = 500;
+
+/** Returns the Compose file that `docker compose` would use in a directory. */
+export function findComposeFile(folder: string): string | null {
+  return (
+    FILE_NAMES.map((name) => join(folder, name)).find((file) => getKind(file) === 'file') ?? null
+  );
+}
+
+/** Adds the override file that `docker compose` reads together with a file of a standard name. */
+export function withOverrideFile(file: string): string[] {
+  if (!FILE_NAMES.some((name) => join(dirname(file), name) === file)) return [file];
+  const overrides = FILE_NAMES.map((name) => join(dirname(file), name.replace('.', '.override.')));
+  return [file, ...overrides.filter((override) => getKind(override) === 'file').slice(0, 1)];
+}
+
+/** @throws ScenarioError if a file is malformed. */
+export function readCompose(input: ComposeInput): ComposeProject {
+  const files = input.files.map((file) => resolve(file));
+  const folder = dirname(files[0]!);
+  const fromHost = new Set<string>();
+  const variables = withEnvFiles(
+    createVariables(input.env ?? {}, folder, fromHost),
+    input.envFiles ?? [join(folder, '.env')],
+  );
+  const model = loadModel(files, folder, variables);
+  checkModel(model, files[0]!, input.profiles ?? []);
+  const profiles = input.profiles ?? variables('COMPOSE_PROFILES')?.text.split(',') ?? [];
+  const selected = selectServices(model.services, profiles);
+  const keys = chooseKeys(
+    new Map(
+      [...model.services].map(([name, { value }]) => {
+        const replicas =
+          value.get('deploy').get('replicas').scalar().text || value.get('scale').scalar().text;
+        return [name, replicas === '' ? 1 : Number(replicas) || 2];
+      }),
+    ),
+  );
+  const isListed = (names: readonly string[] | undefined, name: string): boolean =>
+    names?.some((other) => other === name || other === keys.get(name)) === true;
+  const all = selected.map((definition) =>
+    readService(definition, model, new Findings(keys.get(definition.name)!)),
+  );
+  const topology = new Topology(all, {
+    isReplaced: (name) => isListed(input.replaced, name),
+    isWanted: (name) => isListed(input.wanted, name),
+  });
+  const services = topology.kept.map(
+    (read) => [read.container.findings.service, convert(read, topology, input)] as const,
+  );
+  const hosts = topology.listHosts();
+  const findings = all
+    .filter(({ container }) => !isListed(input.replaced, container.name))
+    .map(({ container }) => container.findings);
+  const serviceNotes = findings.flatMap(({ service, notes }) =>
+    notes.map((note) => ({ ...note, service })),
+  );
+  const inactive = [...model.services.values()].filter(
+    (definition) => !selected.includes(definition),
+  );
+  if (inactive.length > 0) {
+    const names = inactive.map(({ name }) => name).join(', ');
+    const text = `${formatPlace(inactive[0]!.value.place)}: These services are skipped, because \`compose.profiles\` lists none of their profiles: ${names}.`;
+    serviceNotes.push({ service: '', option: null, text });
+  }
+  const copyAdvice = adviseCopying(join(folder, '.env'));
+  const advise = (problem: ComposeProblem): ComposeProblem =>
+    problem.variable === undefined || copyAdvice === undefined
+      ? problem
+      : { ...problem, fix: `${copyAdvice}, or ${problem.fix}` };
+  return {
+    services: Object.fromEntries(services),
+    keys,
+    hosts,
+    hostVariables: [...fromHost],
+    notes: serviceNotes.map(({ text }) => text),
+    serviceNotes,
+    unsupported: findings.flatMap(({ problems }) => problems.map(advise)),
+  };
+}
+
+/** Adds the names of the variables that come from the shell to `fromHost`. */
+function createVariables(
+  env: Readonly<Record<string, string>>,
+  folder: string,
+  fromHost: Set<string>,
+): Variables {
+  // `docker compose` is run in the project's directory, wherever splitbrain is.
+  const known = new Map<string, string | undefined>([['PWD', folder], ...Object.entries(env)]);
+  return (name) => {
+    if (!known.has(name)) {
+      const [value] = Object.values(readHostVariables([name]));
+      known.set(name, value);
+      if (value !== undefined) fromHost.add(name);
+    }
+    const text = known.get(name);
+    return text === undefined ? undefined : { text };
+  };
+}
+
+function checkModel({ services }: ComposeModel, file: string, profiles: readonly string[]): void {
+  const place = { file, line: 1, column: 1, path: '' };
+  if (services.size === 0 || services.size > MAX_DEFINITIONS)
+    rejectAt(
+      place,
+      `expected 1 to ${MAX_DEFINITIONS} services (got ${services.size})`,
+      'check the entries under `services`',
+    );
+  for (const { name, value } of services.values()) {
+    if (!/^[\w.-]+$/.test(name))
+      value.reject('this is not a valid service name', 'use letters, digits, `.`, `_` and `-`');
+    checkServiceKeys(value);
+  }
+  const known = [...new Set([...services.values()].flatMap(({ value }) => listProfiles(value)))];
+  for (const profile of profiles)
+    if (profile !== '*' && !known.includes(profile))
+      rejectAt(
+        { ...place, line: 0 },
+        `no service has the profile "${profile}"`,
+        suggest(profile, known),
+      );
+}
+
+function convert(
+  read: ReadService,
+  topology: Topology,
+  { postgres }: ComposeInput,
+): ComposeService {
+  const { name, value } = read.container;
+  const common = {
+    composeName: name,
+    origin: formatPlace(value.place),
+    ports: [...new Set(read.ports.map(({ target }) => target))],
+  };
+  if (read.kind === 'server') {
+    const isInstalled =
+      read.server === 'postgres' &&
+      (postgres === undefined ? hasPostgres() : postgres === 'installed');
+    return {
+      ...common,
+      kind: 'server',
+      server: read.server,
+      options: { ...read.options, ...(isInstalled && { server: true }) },
+    };
+  }
+  const dependencies = listDependencies(value).flatMap(({ name: other, condition }) => {
+    const key = topology.findKey(other);
+    return key === undefined ? [] : [[key, condition] as const];
+  });
+  const { restart, ready, ...rest } = read.service;
+  const isJob = topology.isJob(read);
+  const service: Service = {
+    ...rest,
+    ...(read.replicas > 1 && { replicas: read.replicas }),
+    dependsOn: Object.fromEntries(dependencies),
+    ...(isJob ? { job: true } : ready && { ready }),
+    // A job that always restarts would never complete.
+    ...(restart !== undefined && (!isJob || restart.startsWith('on-failure')) && { restart }),
+  };
+  return { ...common, kind: 'program', service };
+}
+
+function hasPostgres(): boolean {
+  try {
+    findPrograms(true);
+    return true;
+  } catch (error) {
+    if (error instanceof NotInstalledError) return false;
+    throw error;
+  }
+}

@@ -1,0 +1,29 @@
+import { statSync } from 'node:fs';
+
+import { recordInput } from '../../sim/guard/host-inputs.ts';
+import { readTextFile } from '../../util/text/decode-text.ts';
+import { TextError } from '../../util/text/text-stream.ts';
+import { rejectAt } from './compose-value.ts';
+
+/** Returns what is at a path, and records that the simulation depends on it. */
+export function getKind(path: string): 'file' | 'folder' | null {
+  recordInput('type', path);
+  try {
+    return statSync(path).isDirectory() ? 'folder' : 'file';
+  } catch {
+    return null;
+  }
+}
+
+/** Reads a text file in any common encoding, with `\n` as its line ending. */
+export function readInput(file: string): string {
+  recordInput('content', file);
+  try {
+    return readTextFile(file).replaceAll(/\r\n?/g, '\n');
+  } catch (error) {
+    const place = { file, line: 0, column: 1, path: '' };
+    if (error instanceof TextError)
+      rejectAt({ ...place, line: error.line }, error.problem, error.fix);
+    return rejectAt(place, `cannot read the file: ${(error as Error).message}`, '');
+  }
+}

@@ -1,0 +1,131 @@
+import { FileBytes } from './file-bytes.ts';
+import { FileError } from './file-error.ts';
+import { FileSystem, type FileSystemOptions } from './file-system.ts';
+import { FileInode, FolderInode, LinkInode, type Inode } from './inode.ts';
+import { Volume } from './mount-table.ts';
+
+/** What to put at an absolute `path` of a machine. */
+export type MountRequest = { readonly path: string } & (
+  | { readonly kind: 'directory' }
+  | { readonly kind: 'link'; readonly source: string }
+  | {
+      /** `source` is the name of a volume, the path of a project file, or the text of a file. */
+      readonly kind: 'volume' | 'bind' | 'content';
+      readonly source: string;
+      readonly isReadOnly: boolean;
+    }
+);
+
+/** Each machine and volume numbers its inodes in a range of its own, so that they never collide. */
+const INODES_PER_RANGE = 10_000_000;
+
+interface Storage {
+  readonly volume: Volume;
+  /** Holds the volume's tree. It belongs to no machine, and so never loses power. */
+  readonly system: FileSystem;
+}
+
+/** The volumes of one run, and the mounts that make them visible to machines. */
+export class SharedVolumes {
+  readonly #options: FileSystemOptions;
+  /** All bind mounts share the storage with the empty name. */
+  readonly #storages = new Map<string, Storage>();
+  readonly #roots = new Map<string, Inode>();
+  #ranges = 0;
+
+  constructor(options: FileSystemOptions) {
+    this.#options = options;
+  }
+
+  /** Mounts the requests once, and again whenever a disk fault replaces the machine's tree. */
+  mountAll(system: FileSystem, requests: readonly MountRequest[]): void {
+    if (requests.length === 0 || system.onNewTree !== null) return;
+    system.skipInodes((this.#ranges += 1) * INODES_PER_RANGE);
+    system.onNewTree = () => {
+      for (const request of requests) this.#mount(system, request);
+    };
+    system.onNewTree();
+  }
+
+  #mount(system: FileSystem, request: MountRequest): void {
+    const nowUs = system.root.times.bornUs;
+    if (request.kind === 'directory') ensureInode(system, request.path);
+    else if (request.kind === 'link')
+      ensureInode(
+        system,
+        request.path,
+        () => new LinkInode(system.nextInode(), request.source, nowUs),
+      );
+    else {
+      const { kind, source, path, isReadOnly } = request;
+      const { volume, root } = this.#findSource(kind, source, path, nowUs);
+      ensureInode(
+        system,
+        path,
+        root.kind === 'folder' ? undefined : () => new FileInode(system.nextInode(), 0o644, nowUs),
+      );
+      system.mount(path, { volume, root, isReadOnly });
+    }
+  }
+
+  #findSource(
+    kind: string,
+    source: string,
+    path: string,
+    nowUs: number,
+  ): { volume: Volume; root: Inode } {
+    const { volume, system } = this.#getStorage(kind === 'volume' ? source : '', nowUs);
+    if (kind === 'content') {
+      const bytes = new TextEncoder().encode(source);
+      const root = new FileInode(
+        system.nextInode(),
+        0o444,
+        nowUs,
+        new FileBytes(bytes.length, () => bytes),
+      );
+      root.links = 1;
+      return { volume, root };
+    }
+    if (kind === 'bind') return { volume, root: ensureInode(system, source) };
+    // As in Docker, a new volume starts with the files that its first mount point covers.
+    if (!this.#roots.has(source)) this.#roots.set(source, ensureInode(system, path));
+    return { volume, root: this.#roots.get(source)! };
+  }
+
+  #getStorage(name: string, nowUs: number): Storage {
+    if (!this.#storages.has(name)) {
+      const system = new FileSystem(this.#options, { wallUs: () => nowUs, trueUs: () => 0 });
+      system.skipInodes((this.#ranges += 1) * INODES_PER_RANGE);
+      this.#storages.set(name, { volume: new Volume(), system });
+    }
+    return this.#storages.get(name)!;
+  }
+}
+
+/**
+ * Returns the inode at a path. A missing one is created with its parents, by default as a
+ * directory. This bypasses the journal, because the entries are part of the machine's image.
+ */
+function ensureInode(system: FileSystem, path: string, create?: () => Inode): Inode {
+  const parentPath = path.slice(0, path.lastIndexOf('/')) || '/';
+  if (path !== '/' && ensureInode(system, parentPath).kind !== 'folder')
+    throw new Error(`cannot mount a volume at ${path}, because ${parentPath} is a file`);
+  const { folder, name, inode } = findLoosely(system, path);
+  if (inode !== undefined) return inode;
+  const created =
+    create?.() ?? new FolderInode(system.nextInode(), 0o755, folder.times.bornUs, folder);
+  created.links = created.kind === 'folder' ? 2 : 1;
+  if (created.kind === 'folder') folder.links += 1;
+  folder.entries.set(name, created);
+  return created;
+}
+
+/** Follows a symbolic link unless it is broken. */
+function findLoosely(system: FileSystem, path: string): ReturnType<FileSystem['find']> {
+  try {
+    return system.find(path);
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error;
+    return system.find(path, 'name');
+  }
+}
