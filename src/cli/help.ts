@@ -38,7 +38,7 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
 
 export const HELP_FOOTER = `
 Examples:
-  $ splitbrain init ./server.js                  # create a scenario for your service
+  $ splitbrain init                              # write a simulation of your project
   $ splitbrain run showcase                      # run a built-in scenario
   $ splitbrain fuzz default-faults --seeds 1000  # search 1,000 seeds for failures
   $ splitbrain replay last-failed                # reproduce the latest failure

@@ -1,16 +1,29 @@
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 
 import { quoteShellArgument } from '../../report/replay-command.ts';
+import { CommandError as StartError } from '../../scenario/command/command-error.ts';
 import { CommandError } from '../io/exit-codes.ts';
 import { describeFileError } from '../io/file-error.ts';
 import { readText } from '../inputs/find-scenarios.ts';
 import { readProject, type Project, type Runner } from '../init/project.ts';
 import { generateServiceFiles } from '../init/service-files.ts';
 import { generateExampleFiles } from '../init/example-files.ts';
-import { print, printLines } from '../io/output.ts';
+import { formatFindings, type Findings } from '../init/findings.ts';
+import {
+  createSimulation,
+  findSources,
+  type ChosenFiles,
+  type ProjectSources,
+} from '../init/inspect-project.ts';
+import { PROJECT_SIMULATIONS } from '../inputs/default-scenarios.ts';
+import { getStdoutStyle, print, printLines } from '../io/output.ts';
 import { PROJECT_SCENARIOS } from '../runs/service-files.ts';
 import { formatTable } from '../../util/text/table.ts';
+
+export interface InitOptions extends ChosenFiles {
+  readonly example?: boolean;
+}
 
 const FOLDER = 'simulation';
 const INSTALLED = join('node_modules', 'splitbrain');
@@ -54,10 +67,65 @@ function findUp(path: string, from = '.'): string | null {
 }
 
 /**
- * Implements `splitbrain init`, which creates an example simulation and a test for the project's
- * test runner. It overwrites nothing.
+ * Implements `splitbrain init`, which writes a simulation of the project's services, or else an
+ * example. It overwrites nothing.
  */
-export function init(folder: string): void {
+export function init(folder: string, options: InitOptions): void {
+  if (existsSync(folder) && !statSync(folder).isDirectory())
+    throw new CommandError(
+      `${folder} is neither a folder nor a source file. Pass a Compose file with --compose, and an API description with --openapi.`,
+    );
+  try {
+    const sources = options.example === true ? null : findSources(folder, options);
+    if (sources === null) initExample(folder);
+    else initProject(sources);
+  } catch (error) {
+    if (!(error instanceof StartError)) throw error;
+    throw new CommandError(`${error.problem}. ${error.fix}`);
+  }
+}
+
+function initProject(sources: ProjectSources): void {
+  const { folder, packages, envExample } = sources;
+  // Commands that load .env cannot even be inspected without it.
+  if (envExample !== null)
+    write(join(folder, '.env'), readText(join(folder, envExample)), ` (a copy of ${envExample})`);
+  const findings: Findings = { found: [], guessed: [], skipped: [] };
+  const simulation = createSimulation(sources, findings);
+  printLines(formatFindings(findings, getStdoutStyle({}).width));
+  if (simulation === null) {
+    print(
+      'No Node.js service that can be simulated was found, so this is an example. For a single\nservice, pass its entry file: splitbrain init ./server.js\n',
+    );
+    initExample(folder);
+    return;
+  }
+  const { modules, packages: dependencies } = readProject(folder);
+  const existing = PROJECT_SIMULATIONS.find((name) => existsSync(join(folder, name)));
+  const file = existing ?? `splitbrain.sim.${modules && packages.length > 0 ? 'js' : 'mjs'}`;
+  write(join(folder, file), simulation.text);
+  const needsInstall =
+    dependencies?.includes('splitbrain') !== true && findUp(INSTALLED, folder) === null;
+  const installs = [
+    ...(needsInstall ? ['npm install --save-dev splitbrain'] : []),
+    ...simulation.installs,
+  ];
+  printNextSteps([
+    ...listFolderChange(folder),
+    ...installs.map((command) => [command, 'the simulation needs it'] as const),
+    ['npx splitbrain run', 'run one seed, and see whether the requests succeed'],
+    ['npx splitbrain fuzz', 'run 100 seeds, each with different faults'],
+    [`edit ${file}`, 'check the guesses, and add invariants for your business rules'],
+  ]);
+}
+
+function listFolderChange(folder: string): [command: string, meaning: string][] {
+  const path = relative(process.cwd(), folder);
+  return path === '' ? [] : [[`cd ${quoteShellArgument(path)}`, '']];
+}
+
+/** Writes an example simulation and a test for the project's test runner. */
+function initExample(folder: string): void {
   const project = readProject(folder);
   if (project.packages === null)
     write(join(folder, 'package.json'), `${JSON.stringify(MANIFEST, null, 2)}\n`);
@@ -75,9 +143,7 @@ export function init(folder: string): void {
       `npm install --save-dev ${missing.join(' ')}`,
       'install the missing packages',
     ]);
-  const relativeFolder = relative(process.cwd(), folder);
-  if (relativeFolder !== '') commands.unshift([`cd ${quoteShellArgument(relativeFolder)}`, '']);
-  printNextSteps(commands);
+  printNextSteps([...listFolderChange(folder), ...commands]);
 }
 
 function printNextSteps(commands: readonly (readonly [command: string, meaning: string])[]): void {
@@ -95,7 +161,7 @@ function listMissingPackages({ runner, packages }: Project): string[] {
   return needed.filter((name) => packages?.includes(name) !== true);
 }
 
-function write(path: string, text: string): void {
+function write(path: string, text: string, note = ''): void {
   const relativePath = relative(process.cwd(), path);
   if (existsSync(path)) {
     print(`kept    ${relativePath} (already exists)`);
@@ -109,5 +175,5 @@ function write(path: string, text: string): void {
       `cannot write ${relativePath}: ${describeFileError(path, error)}. Choose another folder, or free some space.`,
     );
   }
-  print(`wrote   ${relativePath}`);
+  print(`wrote   ${relativePath}${note}`);
 }

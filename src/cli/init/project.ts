@@ -1,14 +1,12 @@
-// Overview: Implements `splitbrain init`: this file inspects the user's project, and the other two
-// generate the example simulation or the service scenario.
+// Overview: Implements `splitbrain init`. For a project with services, `deployment/` finds what to
+// run, `api/` finds the requests to send, and `generate/` writes the simulation. `service-files.ts`
+// writes a scenario for a single file. For other projects, this file detects the test runner, and
+// `example-files.ts` writes an example.
 
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { z } from 'zod';
 
-import { readTextFile } from '../../util/text/decode-text.ts';
-import { TextError } from '../../util/text/text-stream.ts';
-import { CommandError } from '../io/exit-codes.ts';
-import { describeFileError } from '../io/file-error.ts';
+import { readManifest, type Manifest } from './manifest.ts';
 
 export type Runner = 'vitest' | 'jest' | 'node-test' | 'bun';
 
@@ -22,16 +20,6 @@ export interface Project {
   readonly packages: readonly string[] | null;
 }
 
-const VERSIONS = z.record(z.string(), z.unknown()).default({});
-const MANIFEST = z.object({
-  type: z.string().default('commonjs'),
-  scripts: z.record(z.string(), z.string()).default({}),
-  dependencies: VERSIONS,
-  devDependencies: VERSIONS,
-  peerDependencies: VERSIONS,
-});
-type Manifest = z.infer<typeof MANIFEST>;
-
 /** Patterns that detect each test runner in a package.json script. */
 const RUNNER_PATTERNS: Readonly<Record<Runner, RegExp>> = {
   vitest: /\bvitest\b/,
@@ -44,7 +32,7 @@ const JEST_COMPILERS = ['ts-jest', '@swc/jest', '@babel/preset-typescript', 'esb
 
 /** @throws CommandError if package.json is unreadable or invalid. */
 export function readProject(folder: string): Project {
-  const manifest = readManifest(join(folder, 'package.json'));
+  const manifest = readManifest(folder);
   if (manifest === null)
     return { runner: 'vitest', typescript: true, modules: true, packages: null };
   const { dependencies, devDependencies, peerDependencies } = manifest;
@@ -56,23 +44,6 @@ export function readProject(folder: string): Project {
     modules: manifest.type === 'module',
     packages,
   };
-}
-
-function readManifest(file: string): Manifest | null {
-  if (!existsSync(file)) return null;
-  try {
-    return MANIFEST.parse(JSON.parse(readTextFile(file)));
-  } catch (error) {
-    const problem =
-      error instanceof z.ZodError
-        ? error.issues
-            .map(({ path, message }) => `${['package', ...path].join('.')}: ${message}`)
-            .join('; ')
-        : error instanceof TextError || error instanceof SyntaxError
-          ? error.message
-          : describeFileError(file, error);
-    throw new CommandError(`${file}: ${problem}. Fix it, then try again.`);
-  }
 }
 
 function detectRunner(

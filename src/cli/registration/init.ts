@@ -1,5 +1,6 @@
-import type { Command } from 'commander';
+import { Option, type Command } from 'commander';
 
+import type { InitOptions } from '../commands/init.ts';
 import { CommandError } from '../io/exit-codes.ts';
 import { resolveCodeFile } from '../inputs/module-argument.ts';
 
@@ -9,26 +10,40 @@ export function addInit(program: Command): void {
   program
     .command('init')
     .description(
-      "Create a scenario for an existing service, or an example simulation with a test for the project's test runner.",
+      'Write a simulation of your project from its Compose file, package.json, .env and OpenAPI description. A project without services gets an example with a test for its test runner.',
     )
-    .argument('[where]', "a service's entry file, or the folder that contains package.json", '.')
+    .argument('[where]', "the project's folder, or the entry file of a single service", '.')
+    .option('--compose <file>', 'the Compose file (default: the one that docker compose reads)')
+    .option('--openapi <file>', 'the OpenAPI or Swagger file (default: found in the project)')
+    .addOption(
+      new Option('--example', 'write the example, even if the project has services').conflicts([
+        'compose',
+        'openapi',
+      ]),
+    )
     .addHelpText(
       'after',
       `
-Supports vitest, jest, node --test and bun, in TypeScript or JavaScript. Never overwrites a file.
+The example supports vitest, jest, node --test and bun, in TypeScript or JavaScript. Never overwrites a file.
 
 Examples:
-  $ splitbrain init ./server.js          # run an existing service under injected faults
-  $ splitbrain init                      # an example simulation and its test
-  $ splitbrain init packages/orders      # the same, in another package`,
+  $ splitbrain init                            # write splitbrain.sim.js for this project
+  $ splitbrain init --openapi docs/api.yaml    # take the client's requests from this file
+  $ splitbrain init ./server.js                # write a YAML scenario for a single service
+  $ splitbrain init --example packages/orders  # an example simulation and its test`,
     )
-    .action(async (target: string) => {
+    .action(async (target: string, options: InitOptions) => {
       const { init, initService } = await import('../commands/init.ts');
+      const [flag] = Object.keys(options);
+      if (SOURCE_FILE.test(target) && flag !== undefined)
+        throw new CommandError(
+          `--${flag} applies to a project: pass its folder, and not ${target}`,
+        );
       if (resolveCodeFile(target) !== null) initService(target);
       else if (SOURCE_FILE.test(target))
         throw new CommandError(
           `${target} does not exist: pass the file that you start with \`node\``,
         );
-      else init(target);
+      else init(target, options);
     });
 }

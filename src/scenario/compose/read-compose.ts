@@ -47,7 +47,7 @@ export type ComposeService = {
   /** The ports inside the container. */
   readonly ports: readonly number[];
 } & (
-  | { readonly kind: 'program'; readonly service: Service }
+  | { readonly kind: 'program'; readonly service: Service; readonly isNode: boolean }
   | { readonly kind: 'server'; readonly server: ServerKind; readonly options: ServerOptions }
 );
 
@@ -226,7 +226,7 @@ function convert(
     // A job that always restarts would never complete.
     ...(restart !== undefined && (!isJob || restart.startsWith('on-failure')) && { restart }),
   };
-  return { ...common, kind: 'program', service };
+  return { ...common, kind: 'program', service, isNode: read.kind === 'program' };
 }
 
 function hasPostgres(): boolean {

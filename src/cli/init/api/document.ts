@@ -1,0 +1,132 @@
+import { existsSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+
+import { ScenarioError } from '../../../scenario/spec/scenario-error.ts';
+import {
+  formatPath,
+  isMapping,
+  YamlSource,
+  type Path,
+} from '../../../scenario/spec/yaml-source.ts';
+import { describeValue } from '../../../util/check-keys.ts';
+import { visible } from '../../../util/text/visible.ts';
+import { readText } from '../../inputs/find-scenarios.ts';
+
+const MAX_REFERENCE_HOPS = 32;
+
+interface SourceFile {
+  readonly file: string;
+  readonly source: YamlSource;
+  /** All files of the description that have been read so far. */
+  readonly files: Map<string, SourceFile>;
+}
+
+/** A value in a YAML or JSON file. It follows `$ref`, and knows its position for error messages. */
+export class DocumentNode {
+  readonly value: unknown;
+  readonly #origin: SourceFile;
+  readonly #path: Path;
+
+  private constructor(value: unknown, origin: SourceFile, path: Path) {
+    this.value = isMapping(value) && '<<' in value ? mergeKeys(value) : value;
+    this.#origin = origin;
+    this.#path = path;
+  }
+
+  /** @throws ScenarioError or CommandError if the file is not valid YAML or JSON. */
+  static read(file: string, files: SourceFile['files'] = new Map()): DocumentNode {
+    const origin = files.get(file) ?? { file, source: new YamlSource(readText(file), file), files };
+    files.set(file, origin);
+    return new DocumentNode(origin.source.value, origin, []);
+  }
+
+  /** Identifies the value across files, to detect recursive schemas. */
+  get id(): string {
+    return JSON.stringify([this.#origin.file, ...this.#path]);
+  }
+
+  get exists(): boolean {
+    return this.value !== undefined && this.value !== null;
+  }
+
+  get text(): string | undefined {
+    return typeof this.value === 'string' ? this.value : undefined;
+  }
+
+  /** Returns the child, whose value is undefined if it is missing. */
+  get(key: string | number): DocumentNode {
+    let node = this.#getChild(key);
+    for (let hops = 0; node.#getChild('$ref').text !== undefined; hops += 1) {
+      if (hops === MAX_REFERENCE_HOPS)
+        node.fail('the reference leads back to itself', 'point $ref at a definition');
+      node = node.#getChild('$ref').#follow();
+    }
+    return node;
+  }
+
+  /** The keys of a mapping, without `x-` extensions. */
+  keys(): string[] {
+    if (!this.exists) return [];
+    if (!isMapping(this.value)) this.#failType('a mapping', 'write `key: value` pairs here');
+    return Object.keys(this.value as object).filter((key) => !key.startsWith('x-'));
+  }
+
+  items(): DocumentNode[] {
+    if (!this.exists) return [];
+    if (!Array.isArray(this.value)) this.#failType('a list', 'write a list here, such as [a, b]');
+    return (this.value as unknown[]).map((_, index) => this.get(index));
+  }
+
+  /** @throws ScenarioError */
+  fail(message: string, fix: string): never {
+    const { file, source } = this.#origin;
+    const path = visible(formatPath(this.#path));
+    throw new ScenarioError(file, [
+      { ...source.locate(this.#path), path, message: visible(message), fix },
+    ]);
+  }
+
+  #failType(expected: string, fix: string): void {
+    this.fail(`expected ${expected}, got ${describeValue(this.value).slice(0, 40)}`, fix);
+  }
+
+  #getChild(key: string | number): DocumentNode {
+    const { value } = this;
+    const has = typeof value === 'object' && value !== null && Object.hasOwn(value, key);
+    const child: unknown = has ? Reflect.get(value, key) : undefined;
+    return new DocumentNode(child, this.#origin, [...this.#path, key]);
+  }
+
+  /** Returns the target of this `$ref` value. */
+  #follow(): DocumentNode {
+    const reference = this.text!;
+    // A remote definition is never downloaded, so nothing is known about it.
+    if (/^https?:/.test(reference)) return new DocumentNode({}, this.#origin, this.#path);
+    const [name = '', pointer = ''] = reference.split('#').map(decodeOrKeep);
+    const file = name === '' ? this.#origin.file : join(dirname(this.#origin.file), name);
+    if (!existsSync(file))
+      this.fail(`${file} does not exist`, 'write the path relative to this file');
+    const target = pointer
+      .split('/')
+      .slice(1)
+      .reduce(
+        (node, key) => node.#getChild(key.replaceAll('~1', '/').replaceAll('~0', '~')),
+        DocumentNode.read(file, this.#origin.files),
+      );
+    if (target.value === undefined)
+      this.fail(`${reference} is not defined`, 'define it, or correct the reference');
+    return target;
+  }
+}
+
+function mergeKeys({ '<<': bases, ...own }: Readonly<Record<string, unknown>>): unknown {
+  return Object.assign({}, ...[bases].flat().reverse(), own);
+}
+
+function decodeOrKeep(text: string): string {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    return text;
+  }
+}

@@ -1,0 +1,47 @@
+// Overview: Describes a project's HTTP API as a list of operations with sample values. `openapi.ts`
+// reads them from an OpenAPI file, and `source-routes.ts` guesses them from the source code.
+
+export const METHODS = ['get', 'post', 'put', 'patch', 'delete'] as const;
+export type Method = (typeof METHODS)[number];
+
+export interface Parameter {
+  readonly name: string;
+  readonly place: 'path' | 'query' | 'header' | 'cookie';
+  readonly value: unknown;
+}
+
+export interface RequestBody {
+  readonly value: unknown;
+  readonly type: string;
+  /** False if the value was made from a schema. */
+  readonly isExample: boolean;
+}
+
+export interface Operation {
+  readonly method: Method;
+  /** The full path, with parameters such as `{id}`. */
+  readonly path: string;
+  /** The required parameters. */
+  readonly parameters: readonly Parameter[];
+  /** `unknown` if the operation needs a body that cannot be made up, such as a file. */
+  readonly body: RequestBody | 'unknown' | null;
+  /** The documented statuses below 500. */
+  readonly statuses: readonly number[];
+  /** Whether the description also allows client errors that it does not list. */
+  readonly allowsOtherErrors: boolean;
+  /** A sample of the body of a successful response, if it is documented. */
+  readonly response: unknown;
+  readonly isSecured: boolean;
+}
+
+/** How a request proves who sends it. `token` is anything that a login returns. */
+export type Authentication =
+  | { readonly kind: 'token' | 'basic' | 'cookie' }
+  | { readonly kind: 'key'; readonly place: 'header' | 'query'; readonly name: string };
+
+export interface Api {
+  /** The OpenAPI file, or null if the operations were guessed. */
+  readonly file: string | null;
+  readonly operations: readonly Operation[];
+  readonly authentication: Authentication | null;
+}

@@ -1,0 +1,117 @@
+// Overview: Works out what a project runs. `from-compose.ts` takes the services of a Compose file,
+// `from-scripts.ts` adds programs and jobs from package.json, and `servers.ts` and `stubs.ts` add
+// whatever their environment points to (`endpoints.ts`). This file holds the result.
+
+import { slugify } from '../../../scenario/spec/slugify.ts';
+import type { Findings } from '../findings.ts';
+import { Code, formatAccess, quote } from '../generate/code.ts';
+import type { Package } from '../manifest.ts';
+
+export type Variables = Readonly<Record<string, string>>;
+
+/** A Node.js program of the project. */
+export interface Program {
+  readonly name: string;
+  /** Relative to the project. */
+  readonly folder: string;
+  /** The script and arguments of each process that its command starts. */
+  readonly processes: readonly string[];
+  /** The variables that it sees, including those that it loads itself. */
+  readonly env: Variables;
+  /** The variables that Compose sets, or null if the program comes from package.json. */
+  readonly composeEnv: Variables | null;
+  /** The file from which it takes further variables. */
+  readonly envFile: string | null;
+  readonly isJob: boolean;
+  /** Whether it is known to listen on a port. */
+  readonly hasPort: boolean;
+}
+
+/** A value under `services` in the generated file. */
+interface Entry {
+  readonly value: unknown;
+  readonly comment?: string | undefined;
+}
+
+/** The parts of a simulation that `init` has worked out so far. */
+export class Deployment {
+  readonly folder: string;
+  readonly packages: readonly Package[];
+  readonly files: readonly string[];
+  readonly findings: Findings;
+  /** The value of the `compose` option. */
+  compose: unknown = null;
+  readonly services = new Map<string, Entry>();
+  readonly hosts = new Map<string, string>();
+  /** The names and published ports that the Compose file provides, with their services. */
+  readonly composeHosts = new Map<string, string>();
+  readonly programs: Program[] = [];
+  /** The kind of each server, by name. */
+  readonly servers = new Map<string, string>();
+  /** The options of the servers of the Compose file. */
+  readonly composeServers = new Map<string, object>();
+  /** Imported names by module, and statements, that the generated file needs. */
+  readonly imports = new Map<string, Set<string>>();
+  readonly declarations: string[] = [];
+  /** The commands that install what the simulation needs. */
+  readonly installs = new Set<string>();
+  readonly #envNames = new Map<string, string>();
+
+  constructor(
+    folder: string,
+    packages: readonly Package[],
+    files: readonly string[],
+    findings: Findings,
+  ) {
+    this.folder = folder;
+    this.packages = packages;
+    this.files = files;
+    this.findings = findings;
+  }
+
+  /** Returns the first of these packages that the project needs at run time. */
+  findDependency(names: readonly string[]): string | undefined {
+    return names.find((name) =>
+      this.packages.some(({ manifest }) => Object.hasOwn(manifest.dependencies, name)),
+    );
+  }
+
+  /** Returns an unused service name. It does not end in a digit, which would denote a replica. */
+  chooseName(wish: string): string {
+    const base = slugify(wish, 30).replace(/^[\d-]+|[\d-]+$/g, '') || 'service';
+    let name = base === 'client' ? 'client-app' : base;
+    for (let count = 1; this.services.has(name) || this.composeHosts.has(name); count += 1)
+      name = `${base}-${count}x`;
+    return name;
+  }
+
+  /** Adds options to a program, or to the override of a program of the Compose file. */
+  configure(name: string, options: Readonly<Record<string, unknown>>, comment?: string): void {
+    const old = this.services.get(name);
+    const value = { ...(old?.value as object | undefined), ...options } as Record<string, unknown>;
+    const env = {
+      ...(old?.value as { env?: object } | undefined)?.env,
+      ...(options['env'] as object | undefined),
+    };
+    value['env'] = Object.keys(env).length === 0 ? undefined : env;
+    if (Object.values(value).some((one) => one !== undefined))
+      this.services.set(name, { value, comment: comment ?? old?.comment });
+  }
+
+  addImports(module: string, ...names: readonly string[]): void {
+    this.imports.set(module, new Set([...(this.imports.get(module) ?? []), ...names]));
+  }
+
+  /** Returns an expression that reads a variable from its file, so that no secret is copied. */
+  readVariable(file: string, variable: string): Code {
+    let name = this.#envNames.get(file);
+    if (name === undefined) {
+      name = this.#envNames.size === 0 ? 'env' : `env${this.#envNames.size + 1}`;
+      this.#envNames.set(file, name);
+      this.addImports('node:fs', 'readFileSync');
+      this.addImports('node:util', 'parseEnv');
+      this.declarations.push(`const ${name} = parseEnv(readFileSync(${quote(file)}, 'utf8'));`);
+    }
+    return new Code(formatAccess(name, [variable]));
+  }
+}

@@ -1,0 +1,78 @@
+import { existsSync, statSync } from 'node:fs';
+import { join, posix } from 'node:path';
+
+import { readEnvFile } from '../../../scenario/command/project-files.ts';
+import type { Deployment, Variables } from './deployment.ts';
+
+const EXAMPLES = [
+  '.env.example',
+  '.env.sample',
+  '.env.template',
+  '.env.dist',
+  '.env.defaults',
+  'example.env',
+  'env.example',
+];
+const NAMES = ['.env', '.env.development', '.env.local', ...EXAMPLES];
+/** Long enough for the libraries that require 32 characters. */
+export const PLACEHOLDER = 'a-placeholder-for-simulations-only';
+
+/** The variables of one package. */
+export interface Environment {
+  /** Relative to the project. */
+  readonly file: string | null;
+  /** With references such as `${PORT}` expanded. */
+  readonly variables: Variables;
+  readonly hasReferences: boolean;
+  /** The values that a simulation needs in place of those in the file. */
+  readonly overrides: Variables;
+}
+
+const isFile = (path: string): boolean =>
+  statSync(path, { throwIfNoEntry: false })?.isFile() === true;
+
+/** Returns the example from which a missing `.env` is usually copied. */
+export function findEnvExample(folder: string): string | undefined {
+  return existsSync(join(folder, '.env'))
+    ? undefined
+    : EXAMPLES.find((name) => isFile(join(folder, name)));
+}
+
+/** Reads the environment file of a package, or else that of the project. */
+export function readEnvironment({ folder }: Deployment, packageFolder: string): Environment {
+  const file = [packageFolder, '.']
+    .flatMap((parent) => NAMES.map((name) => posix.join(parent, name)))
+    .find((path) => isFile(join(folder, path)));
+  if (file === undefined) return { file: null, variables: {}, hasReferences: false, overrides: {} };
+  const raw = readEnvFile(join(folder, file));
+  const variables: Record<string, string> = {};
+  const overrides: Record<string, string> = {};
+  for (const [name, value] of Object.entries(raw)) {
+    variables[name] = value.replace(
+      /\$\{(\w+)\}/g,
+      (whole, other: string) => variables[other] ?? raw[other] ?? whole,
+    );
+    if (value === '' && /^(?!.*(CLIENT|APP_SECRET|ACCESS_KEY)).*SECRET/.test(name))
+      overrides[name] = PLACEHOLDER;
+    else if (name === 'TZ' && value !== 'UTC') overrides[name] = 'UTC';
+    // A package that expands references never sees them in an example, whose values are not secret.
+    else if (variables[name] !== value && EXAMPLES.includes(posix.basename(file)))
+      overrides[name] = variables[name];
+  }
+  const hasReferences = Object.keys(raw).some((name) => raw[name] !== variables[name]);
+  return { file, variables, hasReferences, overrides };
+}
+
+/** Lists what was changed or assumed about a program's environment. */
+export function reportEnvironment(
+  { findings }: Deployment,
+  { file, overrides }: Environment,
+): void {
+  if (file === null) return;
+  if (posix.basename(file) !== '.env')
+    findings.guessed.push(`${file} provides the variables, because there is no .env.`);
+  const filled = Object.keys(overrides).filter((name) => overrides[name] === PLACEHOLDER);
+  if (filled.length > 0)
+    findings.guessed.push(`A placeholder for ${filled.join(', ')}, which ${file} leaves empty.`);
+  if ('TZ' in overrides) findings.skipped.push(`TZ in ${file}: simulated machines use UTC.`);
+}

@@ -1,0 +1,211 @@
+import { dirname, join, relative } from 'node:path';
+
+import type { ComposeProblem } from '../../../scenario/compose/findings.ts';
+import {
+  readCompose,
+  withOverrideFile,
+  type ComposeProject,
+  type ComposeService,
+} from '../../../scenario/compose/read-compose.ts';
+import { Call } from '../generate/code.ts';
+import type { Deployment, Variables } from './deployment.ts';
+import { PLACEHOLDER, readEnvironment, reportEnvironment } from './environment.ts';
+import { chooseStart, findSourceCommand, listStartCommands, tryStart } from './start-commands.ts';
+
+type ComposeProgram = ComposeService & { readonly kind: 'program' };
+
+export const API_NAME = /(^|[-_])(api|app|server|backend|web|gateway)([-_]|$)/;
+/** The value that replaces each option of a Compose service if it cannot be simulated. */
+const NEUTRAL: Readonly<Record<string, unknown>> = {
+  ready: { timeout: '2m' },
+  restart: 'always',
+  replicas: 2,
+  volumes: {},
+  envFile: [],
+};
+
+/**
+ * Adds the services of a Compose file, with overrides for the parts that cannot be simulated.
+ * @returns The `dependsOn` option of each of its programs.
+ */
+export function addCompose(deployment: Deployment, file: string): Map<string, object> {
+  const { findings } = deployment;
+  const project = loadProject(deployment, file);
+  const dependencies = new Map<string, object>();
+  // The most likely name is the first to claim the start script of its package.
+  const services = Object.entries(project.services).sort(
+    ([one], [other]) => Number(API_NAME.test(other)) - Number(API_NAME.test(one)),
+  );
+  for (const [name, service] of services) {
+    const problems = project.unsupported.filter((problem) => problem.service === name);
+    if (service.kind === 'server') addServer(deployment, name, service, problems);
+    else if (addProgram(deployment, name, service, problems))
+      dependencies.set(name, service.service.dependsOn ?? {});
+  }
+  const isKept = (name: string): boolean => deployment.services.get(name)?.value !== null;
+  const kept = Object.entries(project.services).filter(([name]) => isKept(name));
+  for (const [name] of kept) deployment.composeHosts.set(name.toLowerCase(), name);
+  for (const [host, target] of Object.entries(project.hosts))
+    if (isKept(target.split(':')[0]!)) deployment.composeHosts.set(host, target.split(':')[0]!);
+  findings.found.unshift([
+    file,
+    kept.map(([name, service]) => describe(name, service)).join(', ') ||
+      'no service that can be simulated',
+  ]);
+  const notes = project.serviceNotes.filter(
+    ({ service, option }) => isKept(service) && option !== 'command',
+  );
+  for (const { text } of notes)
+    (text.includes(' is skipped') ? findings.skipped : findings.guessed).push(text);
+  return dependencies;
+}
+
+/** Reads the file, with a placeholder for each variable that nothing sets. */
+function loadProject(deployment: Deployment, file: string): ComposeProject {
+  const { folder, findings } = deployment;
+  const found = readEnvironment(deployment, dirname(file)).file;
+  const envFile = found === null || found === join(dirname(file), '.env') ? undefined : found;
+  const input = {
+    files: withOverrideFile(join(folder, file)),
+    envFiles: envFile === undefined ? undefined : [join(folder, envFile)],
+  };
+  const first = readCompose(input);
+  const unset = [...new Set(first.unsupported.flatMap(({ variable }) => variable ?? []))];
+  const env = Object.fromEntries(
+    unset.map((name, index) => [name, name.includes('PORT') ? String(3_000 + index) : PLACEHOLDER]),
+  );
+  if (unset.length > 0)
+    findings.guessed.push(
+      `A placeholder for ${unset.join(', ')}, which ${file} uses and nothing sets.`,
+    );
+  const isPlain = envFile === undefined && unset.length === 0;
+  deployment.compose = isPlain
+    ? file
+    : { file, envFile, env: unset.length === 0 ? undefined : env };
+  return unset.length === 0 ? first : readCompose({ ...input, env });
+}
+
+function describe(name: string, service: ComposeService): string {
+  if (service.kind === 'server')
+    return name.includes(service.server) ? name : `${name} (${service.server})`;
+  const { job, replicas } = service.service;
+  return job === true
+    ? `${name} (job)`
+    : replicas === undefined
+      ? name
+      : `${name} (${replicas} replicas)`;
+}
+
+function addServer(
+  deployment: Deployment,
+  name: string,
+  service: ComposeService & { readonly kind: 'server' },
+  [problem]: readonly ComposeProblem[],
+): void {
+  const { server, options } = service;
+  const isDuplicate = problem !== undefined && [...deployment.servers.values()].includes(server);
+  if (!isDuplicate) deployment.servers.set(name, server);
+  deployment.composeServers.set(name, options);
+  if (problem === undefined) return;
+  // The password is left out, because it may come from `.env`. The server then accepts any.
+  const value = isDuplicate ? null : new Call(server, { ...options, password: undefined });
+  override(
+    deployment,
+    name,
+    value,
+    problem,
+    isDuplicate ? 'is left out' : `is replaced with a plain ${server}()`,
+  );
+}
+
+function override(
+  deployment: Deployment,
+  name: string,
+  value: unknown,
+  { origin, message }: ComposeProblem,
+  result: string,
+): void {
+  deployment.services.set(name, { value, comment: `${origin}: ${message}` });
+  deployment.findings.skipped.push(`${origin}: ${message}, so ${name} ${result}.`);
+}
+
+/** Returns false if the program had to be left out. */
+function addProgram(
+  deployment: Deployment,
+  name: string,
+  program: ComposeProgram,
+  problems: readonly ComposeProblem[],
+): boolean {
+  const { folder, findings } = deployment;
+  const { service } = program;
+  const cwd = relative(folder, String(service.cwd ?? folder)).replaceAll('\\', '/') || '.';
+  const changes: Record<string, unknown> = {};
+  const removed: Record<string, null> = {};
+  for (const problem of problems) {
+    const { option } = problem;
+    if (option?.startsWith('env.') === true) removed[option.slice('env.'.length)] = null;
+    else if (option !== null)
+      changes[option] =
+        option === 'command' ? findCommand(deployment, program, cwd, problem) : NEUTRAL[option];
+    if (option !== null && (option.startsWith('env.') || changes[option] !== undefined)) continue;
+    override(deployment, name, null, problem, 'is left out');
+    return false;
+  }
+  for (const { origin, message, option } of problems)
+    if (option === 'command')
+      findings.guessed.push(
+        `${name} starts with \`${String(changes['command'])}\` (${origin}: ${message}).`,
+      );
+    else
+      findings.skipped.push(`${origin}: ${message}, so \`${option!}\` of ${name} is overridden.`);
+  const composeEnv: Variables = Object.fromEntries(
+    Object.entries({ ...service.env, ...removed }).filter(
+      (entry): entry is [string, string] => entry[1] !== null,
+    ),
+  );
+  const start = tryStart(folder, { ...service, ...changes, env: composeEnv });
+  const environment = readEnvironment(deployment, cwd);
+  // The image would contain the developer's .env, which the project's example stands in for.
+  const envFile = environment.file?.endsWith('.env') === false ? environment.file : undefined;
+  const overrides = Object.entries(environment.overrides).filter(
+    ([variable]) => !composeEnv[variable] && !(variable in removed),
+  );
+  reportEnvironment(deployment, environment);
+  const comment = problems.map(({ origin, message }) => `${origin}: ${message}`)[0];
+  deployment.configure(
+    name,
+    { ...changes, envFile, env: { ...Object.fromEntries(overrides), ...removed } },
+    comment,
+  );
+  deployment.programs.push({
+    name,
+    folder: cwd,
+    processes: typeof start === 'string' ? [] : start.processes,
+    env: { ...environment.variables, ...(typeof start === 'string' ? composeEnv : start.env) },
+    composeEnv,
+    envFile: environment.file,
+    isJob: service.job === true,
+    hasPort: program.ports.length > 0 || service.ready?.http !== undefined,
+  });
+  return true;
+}
+
+/** Finds another way to start a Node.js program whose own command cannot be simulated. */
+function findCommand(
+  deployment: Deployment,
+  { isNode, service }: ComposeProgram,
+  cwd: string,
+  { message }: ComposeProblem,
+): string | undefined {
+  const { folder, packages, programs } = deployment;
+  if (!isNode) return undefined;
+  const source = findSourceCommand(join(folder, cwd), message);
+  if (source !== undefined || service.job === true) return source;
+  const pack = packages.find((one) => one.folder === cwd);
+  const commands = pack === undefined ? ['npm start', 'npm run dev'] : listStartCommands(pack);
+  const start = chooseStart(folder, cwd, commands, {});
+  if (start === null || typeof start === 'string') return undefined;
+  return programs.some(({ processes }) => processes.at(-1) === start.processes.at(-1))
+    ? undefined
+    : start.command;
+}

@@ -1,0 +1,239 @@
+import { posix } from 'node:path';
+
+import { findPrograms as findMariadb } from '../../../services/servers/mysql/steps/start.ts';
+import { findPglite } from '../../../services/servers/postgres/pglite/start.ts';
+import { findPrograms as findPostgres } from '../../../services/servers/postgres/steps/start.ts';
+import { NotInstalledError } from '../../../services/servers/server.ts';
+import { Call, Code, joinText, quote } from '../generate/code.ts';
+import type { Deployment } from './deployment.ts';
+import { findService, isMappable, listEndpoints, nameService, type Endpoint } from './endpoints.ts';
+
+interface ServerKind {
+  readonly name: string;
+  readonly port: number;
+  /** Matches its URL schemes and the names of its variables. */
+  readonly pattern: RegExp;
+  readonly clients: readonly string[];
+  readonly isDatabase?: true;
+}
+
+const KINDS: readonly ServerKind[] = [
+  {
+    name: 'postgres',
+    port: 5432,
+    pattern: /postgres|(^|_)PG/i,
+    clients: ['pg', 'postgres', 'pg-promise', 'slonik', '@prisma/adapter-pg', 'pg-boss'],
+    isDatabase: true,
+  },
+  {
+    name: 'mysql',
+    port: 3306,
+    pattern: /mysql|mariadb/i,
+    clients: ['mysql2', 'mysql', 'mariadb'],
+    isDatabase: true,
+  },
+  {
+    name: 'mongodb',
+    port: 27017,
+    pattern: /mongo/i,
+    clients: ['mongoose', 'mongodb'],
+    isDatabase: true,
+  },
+  {
+    name: 'redis',
+    port: 6379,
+    pattern: /redis|valkey/i,
+    clients: ['ioredis', 'redis', 'bullmq', 'bull', 'iovalkey', '@keyv/redis'],
+  },
+  {
+    name: 'rabbitmq',
+    port: 5672,
+    pattern: /amqp|rabbit/i,
+    clients: ['amqplib', 'amqp-connection-manager'],
+  },
+  { name: 'kafka', port: 9092, pattern: /kafka/i, clients: ['kafkajs'] },
+  { name: 'etcd', port: 2379, pattern: /etcd/i, clients: ['etcd3'] },
+  { name: 'zookeeper', port: 2181, pattern: /zookeeper|^ZK_/i, clients: ['node-zookeeper-client'] },
+];
+const DATABASE_VARIABLE = /(^|_)(DB|DATABASE|TYPEORM)_/;
+const TLS = /^(rediss|amqps|mongodb\+srv):|[?&](ssl|tls)(mode)?=(?!disable|false)/;
+const MIGRATION_FILE = /^(.*?(?:^|\/)(?:migrations|drizzle))\/(?!.*(?:down|undo)\.sql$).*\.sql$/;
+
+/** Adds a server for each address in the environment, and for each client library without one. */
+export function addServers(deployment: Deployment): void {
+  const { findings, servers } = deployment;
+  const replaced = new Map<string, string>();
+  for (const endpoint of listEndpoints(deployment)) {
+    const kind = findKind(deployment, endpoint);
+    if (kind !== undefined) connect(deployment, endpoint, kind, replaced);
+  }
+  for (const kind of KINDS) {
+    const client = deployment.findDependency(kind.clients);
+    const present = KINDS.filter(({ name }) => [...servers.values()].includes(name));
+    const isCovered = present.some(
+      (other) => other === kind || (other.isDatabase && kind.isDatabase),
+    );
+    if (
+      client === undefined ||
+      isCovered ||
+      findService(deployment, 'localhost', kind.port) !== undefined
+    )
+      continue;
+    const name = deployment.chooseName(kind.name);
+    createServer(deployment, name, kind, {}, `For the ${client} package.`);
+    deployment.hosts.set(`localhost:${kind.port}`, name);
+    findings.guessed.push(`${client} connects to a ${kind.name} server at localhost:${kind.port}.`);
+  }
+}
+
+export function findKind(
+  deployment: Deployment,
+  { url, variable, port }: Endpoint,
+): ServerKind | undefined {
+  if (url !== null)
+    return KINDS.find(
+      ({ name, pattern }) =>
+        pattern.test(url.protocol) || (name === 'etcd' && pattern.test(variable)),
+    );
+  const named =
+    KINDS.find(({ pattern }) => pattern.test(variable)) ?? KINDS.find((kind) => kind.port === port);
+  if (named !== undefined || !DATABASE_VARIABLE.test(variable)) return named;
+  return KINDS.find(
+    ({ isDatabase, clients }) => isDatabase && deployment.findDependency(clients) !== undefined,
+  );
+}
+
+/** @param replaced The servers that stand in for addresses that cannot be used as they are. */
+function connect(
+  deployment: Deployment,
+  endpoint: Endpoint,
+  kind: ServerKind,
+  replaced: Map<string, string>,
+): void {
+  const { program, variable, url, host, port = kind.port } = endpoint;
+  const { findings, servers } = deployment;
+  const known = findService(deployment, host, port);
+  if (known !== undefined) return;
+  const source = program.envFile ?? 'package.json';
+  // A server of the Compose file may be meant, although it does not publish this port.
+  const existing = [...servers].find(
+    ([name, other]) => other === kind.name && !deployment.services.has(name),
+  )?.[0];
+  const needsOverride =
+    TLS.test(url?.href ?? '') ||
+    !isMappable(host) ||
+    (existing !== undefined && host !== 'localhost' && port !== kind.port);
+  const address = `${host}:${port}`;
+  const name = replaced.get(address) ?? existing ?? nameService(deployment, host, kind.name);
+  if (!servers.has(name)) {
+    const options = {
+      ...(host !== 'localhost' &&
+        port !== kind.port &&
+        (url === null || !needsOverride) && { port }),
+      ...(kind.name === 'mysql' && { database: findDatabaseName(endpoint) }),
+      ...(kind.name === 'redis' &&
+        !needsOverride && { password: findPassword(deployment, endpoint) }),
+    };
+    createServer(deployment, name, kind, options, `For ${variable}.`);
+    findings.found.push([source, `${variable} needs a ${kind.name} server`]);
+  }
+  if (needsOverride) {
+    replaced.set(address, name);
+    const scheme = url?.protocol.replace(/(?<=redis|amqp)s|\+srv/, '');
+    const user = kind.name === 'postgres' || kind.name === 'mysql' ? 'user@' : '';
+    const value = url === null ? name : `${scheme!}//${user}${name}${url.pathname}`;
+    deployment.configure(program.name, { env: { [variable]: value } });
+    findings.guessed.push(
+      `${variable} is replaced with ${value}, because a simulation cannot use its address.`,
+    );
+  } else if (host === 'localhost')
+    deployment.hosts.set(address, port === kind.port ? name : `${name}:${kind.port}`);
+  else if (host !== name) deployment.hosts.set(host, name);
+}
+
+function findDatabaseName({ url, variable, program: { env } }: Endpoint): string | undefined {
+  if (url !== null) return url.pathname.slice(1) || undefined;
+  const prefix = variable.replace(/[A-Z]+$/, '');
+  return ['DATABASE', 'NAME', 'DB'].map((end) => env[prefix + end]).find(Boolean);
+}
+
+/** Redis refuses a password unless it has one. */
+function findPassword(
+  deployment: Deployment,
+  { url, variable, program: { env, envFile } }: Endpoint,
+): unknown {
+  if (envFile === null) return undefined;
+  if (url !== null && url.password !== '')
+    return new Code(
+      `decodeURIComponent(new URL(${deployment.readVariable(envFile, variable).text}).password)`,
+    );
+  return env['REDIS_PASSWORD'] ? deployment.readVariable(envFile, 'REDIS_PASSWORD') : undefined;
+}
+
+function createServer(
+  deployment: Deployment,
+  name: string,
+  kind: ServerKind,
+  options: object,
+  comment: string,
+): void {
+  const all = {
+    ...options,
+    ...(kind.name === 'postgres' && isInstalled(() => findPostgres(true)) && { server: true }),
+  };
+  const args = Object.values(all).some((value) => value !== undefined) ? [all] : [];
+  deployment.servers.set(name, kind.name);
+  deployment.services.set(name, { value: new Call(kind.name, ...args), comment });
+}
+
+/** Passes the project's SQL migrations to its database, for a migration tool that cannot run. */
+export function addSchema(deployment: Deployment): void {
+  const [name, kind] =
+    [...deployment.servers].find(([, one]) => one === 'postgres' || one === 'mysql') ?? [];
+  const folder = deployment.files
+    .map((file) => MIGRATION_FILE.exec(file)?.[1])
+    .find((one) => one !== undefined);
+  if (name === undefined || folder === undefined) return;
+  const old = deployment.services.get(name)?.value;
+  const inherited =
+    old instanceof Call ? (old.args[0] as object | undefined) : deployment.composeServers.get(name);
+  const value = new Call(kind!, { ...inherited, password: undefined, schema: new Code('schema') });
+  deployment.services.set(name, { value, comment: 'Starts with the migrations applied.' });
+  deployment.addImports('node:fs', 'readdirSync', 'readFileSync');
+  const path = joinText(posix.join(folder, '/'), new Code('file')) as Code;
+  deployment.declarations.push(`const schema = readdirSync(${quote(folder)}, { recursive: true })
+  .filter((file) => /(?<!down|undo)\\.sql$/.test(file))
+  .sort()
+  .map((file) => readFileSync(${path.text}, 'utf8'))
+  .join('\\n');`);
+  deployment.findings.guessed.push(`${name} starts with the SQL files in ${folder} applied.`);
+}
+
+/** Reports which engines will run the SQL databases, and what has to be installed. */
+export function checkEngines({ servers, findings, installs }: Deployment): void {
+  const kinds = [...servers.values()];
+  if (kinds.includes('mysql') && !isInstalled(findMariadb))
+    installs.add('sudo apt-get install mariadb-server');
+  if (!kinds.includes('postgres')) return;
+  if (isInstalled(() => findPostgres(true))) {
+    findings.found.push([
+      'this machine',
+      'PostgreSQL is installed, so transactions run concurrently',
+    ]);
+    return;
+  }
+  findings.skipped.push(
+    'Races between transactions: PostgreSQL is not installed, and PGlite runs one at a time.',
+  );
+  if (!isInstalled(findPglite)) installs.add('npm install --save-dev @electric-sql/pglite');
+}
+
+function isInstalled(find: () => unknown): boolean {
+  try {
+    find();
+    return true;
+  } catch (error) {
+    if (error instanceof NotInstalledError) return false;
+    throw error;
+  }
+}

@@ -1,0 +1,103 @@
+import { Call } from '../generate/code.ts';
+import type { Deployment } from './deployment.ts';
+import {
+  findService,
+  isMappable,
+  listEndpoints,
+  nameService,
+  parsePort,
+  type Endpoint,
+} from './endpoints.ts';
+import { findKind } from './servers.ts';
+
+/** Vendor SDKs whose host is fixed, so that it appears in no variable. */
+const SDK_HOSTS: Readonly<Record<string, string>> = {
+  stripe: 'api.stripe.com',
+  '@sendgrid/mail': 'api.sendgrid.com',
+  resend: 'api.resend.com',
+  postmark: 'api.postmarkapp.com',
+  'mailgun.js': 'api.mailgun.net',
+  twilio: 'api.twilio.com',
+  '@slack/web-api': 'slack.com',
+  openai: 'api.openai.com',
+  '@anthropic-ai/sdk': 'api.anthropic.com',
+};
+/** URLs that a service puts into links and headers, and does not call. */
+const OWN_URL =
+  /CORS|ORIGIN|FRONTEND|CALLBACK|REDIRECT|PUBLIC|DOMAIN|AUDIENCE|^(VITE|REACT_APP)_|^(APP|BASE|SITE|WEB|CLIENT|SERVER|BACKEND|HOST|NEXTAUTH)(_BASE)?_UR[LI]$|^URL$/;
+
+/** Adds a mock for each HTTP API that the programs call, and connects the programs to each other. */
+export function addStubs(deployment: Deployment): void {
+  for (const endpoint of listEndpoints(deployment)) {
+    const { url, variable, host, port } = endpoint;
+    if (findKind(deployment, endpoint) !== undefined || OWN_URL.test(variable)) continue;
+    if (url?.protocol === 'http:' || url?.protocol === 'https:') connect(deployment, endpoint, url);
+    else if (
+      /SMTP|MAIL/i.test(`${variable} ${url?.protocol ?? ''}`) &&
+      findService(deployment, host, port ?? 0) === undefined
+    )
+      deployment.findings.skipped.push(
+        `${variable}: mail servers are not simulated, so sending mail fails.`,
+      );
+  }
+  for (const [sdk, host] of Object.entries(SDK_HOSTS)) {
+    if (
+      deployment.findDependency([sdk]) === undefined ||
+      findService(deployment, host, 443) !== undefined
+    )
+      continue;
+    const name = deployment.chooseName(host.split('.').at(-2)!);
+    createStub(deployment, name, `the ${sdk} package`, host);
+    deployment.hosts.set(host, name);
+  }
+}
+
+function connect(
+  deployment: Deployment,
+  { program, variable, host, port: written }: Endpoint,
+  url: URL,
+): void {
+  const port = written ?? (url.protocol === 'https:' ? 443 : 80);
+  if (findService(deployment, host, port) !== undefined) return;
+  const isLocal = host === 'localhost';
+  const owners = isLocal
+    ? deployment.programs.filter(
+        ({ env, hasPort }) => hasPort && (parsePort(env['PORT']) ?? 3_000) === port,
+      )
+    : [];
+  if (owners.length > 0) {
+    if (!owners.includes(program)) deployment.hosts.set(`localhost:${port}`, owners[0]!.name);
+    return;
+  }
+  const name = nameService(
+    deployment,
+    host,
+    variable.replace(/(_(API|BASE|SERVICE))*_(UR[LI]|ENDPOINT|HOST|DSN)$/, ''),
+  );
+  const hasOwnPort = !isLocal && port !== 80 && port !== 443;
+  createStub(deployment, name, variable, url.host, hasOwnPort ? port : undefined);
+  if (isLocal) deployment.hosts.set(`localhost:${port}`, `${name}:80`);
+  else if (!isMappable(host)) {
+    const value = `${url.protocol}//${name}${hasOwnPort ? `:${port}` : ''}${url.pathname.replace(/\/$/, '')}`;
+    for (const other of deployment.programs.filter(
+      ({ env }) => env[variable] === program.env[variable],
+    ))
+      deployment.configure(other.name, { env: { [variable]: value } });
+  } else if (host !== name) deployment.hosts.set(host, name);
+}
+
+function createStub(
+  deployment: Deployment,
+  name: string,
+  user: string,
+  host: string,
+  port?: number,
+): void {
+  const routes = { '*': { status: 200, body: {} } };
+  const value = new Call('http', routes, { lostResponseRate: 0.05, port });
+  const comment = `A mock for ${user}. Add routes such as 'POST /v1/items' for real responses.`;
+  deployment.services.set(name, { value, comment });
+  deployment.findings.guessed.push(
+    `${name} mocks ${host} (${user}). It responds 200 {} to every request, and loses 5% of the responses.`,
+  );
+}

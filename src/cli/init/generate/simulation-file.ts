@@ -1,0 +1,153 @@
+// Overview: Generates the simulation that `init` writes for a project. This file assembles it,
+// `client.ts` and `login.ts` turn the API's operations into requests, and `code.ts` prints and
+// escapes values.
+
+import type { Api } from '../api/operation.ts';
+import type { Deployment, Program } from '../deployment/deployment.ts';
+import { generateClient, type ClientCode } from './client.ts';
+import { Call, type Code, formatComment, formatKey, formatValue, quote } from './code.ts';
+import { generateSetup } from './login.ts';
+import { createRequest } from './requests.ts';
+
+const CHECK = `/** Asserts that the status is one of \`statuses\`, and returns the body of a successful response. */
+async function check(request, statuses) {
+  const response = await request.catch(() => null);
+  // Faults can prevent a response, cause a server error or a timeout, or expire a token.
+  if (response === null || response.status >= 500 || [401, 408, 429].includes(response.status))
+    return null;
+  const { method, path, status, body } = response;
+  assert(statuses.includes(status), \`\${method} \${path} responded \${status}, not \${statuses}\`);
+  return status < 300 ? body : null;
+}`;
+
+const REJECTED = `// The service may refuse a request whose values are guessed. Remove this from those you have checked.
+const REJECTED = [400, 403, 404, 409, 422];
+`;
+
+export function generateSimulation(
+  name: string,
+  deployment: Deployment,
+  program: Program,
+  api: Api,
+): string {
+  const { compose, services, hosts, findings } = deployment;
+  const { name: target, env, envFile } = program;
+  const readVariable = (variable: string): Code => deployment.readVariable(envFile!, variable);
+  const variables = envFile === null ? {} : env;
+  const setup = generateSetup(api, { service: target, variables, readVariable }, findings);
+  const client = generateClient(api, target, setup === null ? 'http' : 'user', findings);
+  const body = [
+    `  name: ${quote(name)},`,
+    ...(compose === null ? [] : formatValue(compose, '  ', 'compose: ', ',')),
+    ...(services.size === 0 ? [] : ['  services: {', ...formatServices(deployment), '  },']),
+    ...(hosts.size === 0 ? [] : formatValue(Object.fromEntries(hosts), '  ', 'hosts: ', ',')),
+    '',
+    ...(setup === null
+      ? []
+      : [
+          '  // Runs once, when the services are ready and before the faults. Its result is `data`.',
+          `  async setup(${setup.sendsRequests ? '{ http }' : ''}) {`,
+          ...setup.lines,
+          '  },',
+          '',
+        ]),
+    ...formatClient(client, setup !== null),
+    '',
+    ...formatInvariants(client, deployment, target, setup !== null),
+    '',
+    '  // Each seed injects other crashes, power losses, partitions, disk errors and clock jumps.',
+    "  faults: 'default',",
+    "  duration: '10s',",
+  ];
+  return [
+    '// Written by `splitbrain init`. See node_modules/splitbrain/docs/guides/projects.md.',
+    ...formatImports(deployment),
+    '',
+    ...deployment.declarations.flatMap((lines) => [lines, '']),
+    ...(client.usesRejected ? [REJECTED] : []),
+    'export default simulation({',
+    ...body,
+    '});',
+    '',
+    CHECK,
+    '',
+  ].join('\n');
+}
+
+function formatImports({ services, imports }: Deployment): string[] {
+  const calls = [...services.values()].flatMap(({ value }) =>
+    value instanceof Call ? [value.callee] : [],
+  );
+  const all: (readonly [string, ReadonlySet<string>])[] = [
+    ...imports,
+    ['splitbrain', new Set(['simulation'])],
+    ['splitbrain/services', new Set(calls)],
+  ];
+  return [
+    "import assert from 'node:assert';",
+    ...all
+      .filter(([, names]) => names.size > 0)
+      .map(([module, names]) => `import { ${[...names].sort().join(', ')} } from '${module}';`),
+  ];
+}
+
+function formatServices({ services }: Deployment): string[] {
+  return [...services].flatMap(([name, { value, comment }]) => [
+    ...(comment === undefined ? [] : formatComment(comment, '    ')),
+    ...formatValue(value, '    ', `${formatKey(name)}: `, ','),
+  ]);
+}
+
+function formatClient({ lines, usesNumber }: ClientCode, hasData: boolean): string[] {
+  const context = [usesNumber && 'id', 'http', hasData && 'data', 'wait'].filter(Boolean);
+  return [
+    '  // Each client sends these requests in simulated time, while faults are injected.',
+    '  clients: 3,',
+    `  async client({ ${context.join(', ')} }) {`,
+    ...(hasData
+      ? ['    const user = http.with({ headers: data.headers, cookies: data.cookies });']
+      : []),
+    '    for (let round = 1; round <= 8; round += 1) {',
+    '      await wait(Math.random() * 2000);',
+    ...(usesNumber ? ['      const n = id * 100 + round;'] : []),
+    ...lines,
+    '    }',
+    '  },',
+  ];
+}
+
+function formatInvariants(
+  { probe }: ClientCode,
+  deployment: Deployment,
+  target: string,
+  hasData: boolean,
+): string[] {
+  const lines = [
+    '  // Checked after the faults have ended. Add the rules of your business here.',
+    '  invariants: {',
+  ];
+  if (probe !== null) {
+    const request = createRequest(hasData ? 'user' : 'http', target, probe);
+    lines.push(
+      "    'the API works again': {",
+      `      async eventually({ http${hasData ? ', data' : ''} }) {`,
+      ...(hasData
+        ? ['        const user = http.with({ headers: data.headers, cookies: data.cookies });']
+        : []),
+      ...formatValue(request, '        ', 'const { status } = await ', ';'),
+      '        assert(status < 500, `the status is ${status}`);',
+      '      },',
+      "      within: '60s',",
+      '    },',
+    );
+  }
+  const [database] =
+    [...deployment.servers].find(([, kind]) => kind === 'postgres' || kind === 'mysql') ?? [];
+  if (database !== undefined)
+    lines.push(
+      "    // 'no balance is negative': async ({ sql }) => {",
+      `    //   assert.deepEqual(await sql(${quote(database)}, 'select * from accounts where balance < 0'), []);`,
+      '    // },',
+    );
+  return [...lines, '  },'];
+}

@@ -1,0 +1,129 @@
+import { basename, join, posix, relative, resolve } from 'node:path';
+
+import { findComposeFile } from '../../scenario/compose/read-compose.ts';
+import { slugify } from '../../scenario/spec/slugify.ts';
+import { PROTOCOLS } from '../../scenario/registry.ts';
+import { readText } from '../inputs/find-scenarios.ts';
+import { findOpenApiFiles, readOpenApi } from './api/openapi.ts';
+import type { Api } from './api/operation.ts';
+import { guessApi } from './api/source-routes.ts';
+import { Deployment, type Program } from './deployment/deployment.ts';
+import { findEnvExample } from './deployment/environment.ts';
+import { addCompose, API_NAME } from './deployment/from-compose.ts';
+import { addJobs, addPrograms, isService, orderPrograms } from './deployment/from-scripts.ts';
+import { addSchema, addServers, checkEngines } from './deployment/servers.ts';
+import { addStubs } from './deployment/stubs.ts';
+import type { Findings } from './findings.ts';
+import { generateSimulation } from './generate/simulation-file.ts';
+import { listPackages, type Package } from './manifest.ts';
+import { listProjectFiles } from './project-files.ts';
+
+/** The files that the user has named, relative to the working directory. */
+export interface ChosenFiles {
+  readonly compose?: string | undefined;
+  readonly openapi?: string | undefined;
+}
+
+/** The files that describe a project with services. */
+export interface ProjectSources {
+  readonly folder: string;
+  readonly packages: readonly Package[];
+  readonly files: readonly string[];
+  /** Relative to the project. */
+  readonly composeFile: string | null;
+  readonly api: Api | null;
+  /** The example to copy first, if the project cannot start without a `.env` that it lacks. */
+  readonly envExample: string | null;
+}
+
+const OTHER_COMPOSE_FILE =
+  /^(?:(?:docker|deploy|infra)\/(?:docker-)?compose|(?:docker-)?compose[.-](?:dev|development|local))\.ya?ml$/;
+const NEEDS_ENV_FILE = /--env-file[= ](?:\.\/)?\.env(?![.\w])|\benv-cmd\b|\benv_file\b/;
+
+/** Returns null if the folder has neither a Compose file nor a package that looks like a service. */
+export function findSources(folder: string, chosen: ChosenFiles): ProjectSources | null {
+  const packages = listPackages(folder);
+  const standard = chosen.compose ?? findComposeFile(folder);
+  const isChosen = standard !== null || chosen.openapi !== undefined;
+  if (!isChosen && !packages.some((pack) => isService(folder, pack))) return null;
+  const files = listProjectFiles(folder);
+  const composeFile =
+    standard === null
+      ? (files.find((file) => OTHER_COMPOSE_FILE.test(file)) ?? null)
+      : toRelative(folder, standard);
+  const [described] = findOpenApiFiles(folder, files);
+  const openapi = chosen.openapi ?? (described === undefined ? undefined : join(folder, described));
+  const api =
+    openapi === undefined ? null : { ...readOpenApi(openapi), file: toRelative(folder, openapi) };
+  const texts = [
+    composeFile === null ? '' : readText(join(folder, composeFile)),
+    ...Object.values(packages[0]?.manifest.scripts ?? {}),
+  ];
+  const envExample = texts.some((text) => NEEDS_ENV_FILE.test(text))
+    ? (findEnvExample(folder) ?? null)
+    : null;
+  return { folder, packages, files, composeFile, api, envExample };
+}
+
+function toRelative(folder: string, file: string): string {
+  return relative(folder, file).replaceAll('\\', '/');
+}
+
+/** Returns the text of the simulation, or null if the project has no program that can run in one. */
+export function createSimulation(
+  { folder, packages, files, composeFile, api }: ProjectSources,
+  findings: Findings,
+): { readonly text: string; readonly installs: readonly string[] } | null {
+  const deployment = new Deployment(resolve(folder), packages, files, findings);
+  const dependencies =
+    composeFile === null ? new Map<string, object>() : addCompose(deployment, composeFile);
+  if (deployment.programs.every(({ isJob }) => isJob)) addPrograms(deployment);
+  if (deployment.programs.every(({ isJob }) => isJob)) return null;
+  const needsSchema = addJobs(deployment);
+  addServers(deployment);
+  if (needsSchema) addSchema(deployment);
+  addStubs(deployment);
+  orderPrograms(deployment, dependencies);
+  checkEngines(deployment);
+  const target = chooseTarget(deployment, api);
+  const sourceFolder = findPackageFolder(target, packages);
+  const operations =
+    api ??
+    guessApi(
+      folder,
+      files.filter((file) => sourceFolder === '.' || file.startsWith(`${sourceFolder}/`)),
+    );
+  const text = generateSimulation(chooseName(folder, packages), deployment, target, operations);
+  return { text, installs: [...deployment.installs] };
+}
+
+/** Returns the folder of the workspace that contains a program's entry file. */
+function findPackageFolder({ folder, processes }: Program, packages: readonly Package[]): string {
+  return (
+    packages.findLast((pack) => processes.at(-1)?.startsWith(`${pack.folder}/`))?.folder ?? folder
+  );
+}
+
+/** Chooses the program that the clients call. */
+function chooseTarget({ programs, packages, findings }: Deployment, api: Api | null): Program {
+  const isDescribed = (program: Program): boolean => {
+    const folder = findPackageFolder(program, packages);
+    return folder !== '.' && api?.file?.startsWith(posix.join(folder, '/')) === true;
+  };
+  const score = (program: Program): number =>
+    8 * Number(isDescribed(program)) +
+    4 * Number(/api|backend|gateway/.test(program.name)) +
+    2 * Number(program.hasPort) +
+    Number(API_NAME.test(program.name));
+  const [target, next] = programs
+    .filter(({ isJob }) => !isJob)
+    .sort((one, other) => score(other) - score(one));
+  if (next?.hasPort === true) findings.guessed.push(`The clients call ${target!.name}.`);
+  return target!;
+}
+
+function chooseName(folder: string, packages: readonly Package[]): string {
+  const written = packages[0]?.manifest.name || basename(resolve(folder));
+  const name = slugify(written.replace(/^@.*\//, ''), 40) || 'project';
+  return Object.hasOwn(PROTOCOLS, name) ? `${name}-project` : name;
+}
