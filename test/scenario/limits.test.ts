@@ -30,9 +30,9 @@ function rejectIn(env: NodeEnv): void {
 
 describe('an unsupported feature', () => {
   test.each([
-    ['worker-at-start', 'worker_threads.Worker at test/scenario/programs/limits.cjs:15'],
-    ['worker-caught', 'worker_threads.Worker'],
-    ['worker-then-crash', 'worker_threads.Worker'],
+    ['worker-at-start', 'child_process.fork at test/scenario/programs/limits.cjs:14'],
+    ['worker-caught', 'child_process.fork'],
+    ['worker-then-crash', 'child_process.fork'],
     ['spawn-unhandled', 'child_process.spawn (convert)'],
     ['exec-then-crash', 'child_process.execSync (git)'],
   ])('makes the run inconclusive and is not blamed on the service: %s', async (mode, text) => {
@@ -53,7 +53,7 @@ describe('an unsupported feature', () => {
     });
     expect(getOutcome(result.properties)).toBe('failed');
     expect(summarize(result)).toEqual(matchMessage('other', 'Error: a bug'));
-    expect(summarize(result)).toContain('api uses worker_threads.Worker');
+    expect(summarize(result)).toContain('api uses child_process.fork');
   });
 
   test.each([

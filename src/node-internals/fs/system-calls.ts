@@ -27,6 +27,8 @@ export interface FileProcess {
 export interface FileContext {
   readonly files: MachineFiles;
   readonly env: NodeEnv;
+  /** The open files, if the process's threads share them. */
+  readonly descriptors?: Map<number, OpenFile>;
   readonly onMove?: (reset: () => void) => void;
 }
 
@@ -46,11 +48,12 @@ const EXT4_MAGIC = 0xef53;
 export class SystemCalls {
   readonly user: FileProcess;
   readonly #context: FileContext;
-  readonly #open = new Map<number, OpenFile>();
+  readonly #open: Map<number, OpenFile>;
 
   constructor(context: FileContext, user: FileProcess) {
     this.#context = context;
     this.user = user;
+    this.#open = context.descriptors ?? new Map<number, OpenFile>();
     context.onMove?.(() => {
       this.#open.clear();
     });

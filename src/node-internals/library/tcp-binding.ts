@@ -177,6 +177,7 @@ export function createTcpBindings(
     override writeBuffer(existingRequest: Request | null, bytes: Uint8Array): number | Request {
       state[STATE.kBytesWritten] = bytes.length;
       state[STATE.kLastWriteWasAsync] = 0;
+      if (context.hasEnded) return getErrorNumber('EPIPE');
       const taken =
         this.#end?.write(bytes, context.callSites?.now() ?? this.#requestLine) ?? 'EPIPE';
       if (typeof taken === 'string') return getErrorNumber(taken);

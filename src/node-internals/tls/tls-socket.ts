@@ -216,6 +216,8 @@ export function defineTlsSocket(dependencies: TlsSocketDependencies): TlsSocketC
     }
 
     #handle(message: HandshakeMessage): void {
+      // http2-wrapper connects a client to itself, only to obtain a class.
+      if (message.type === 'client-hello' && this.#options.isServer !== true) return;
       if (message.type === 'client-hello') this.#selectContext(message);
       else if (message.type === 'server-hello') this.#finishAsClient(message);
       else if (message.type === 'finished') this.#finishAsServer(message);

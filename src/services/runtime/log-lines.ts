@@ -5,9 +5,11 @@ import { Trace } from '../../sim/engine/trace.ts';
 
 /** Adds a line to the node's log and to the trace. */
 export function printLine(host: NodeHost, env: NodeEnv, line: string): void {
+  const { simulation } = host;
+  // A blocked process may exit before simulated time has caught up with the line.
+  const isLogged = simulation.trace.level === 'full' && host.env === env;
   host.whenThere(() => {
-    env.log(() => line);
-    const { simulation } = host;
+    if (isLogged) simulation.observer?.onLog?.(env.id, line);
     Trace.recordUnhashed(simulation.trace, {
       timeUs: simulation.nowUs,
       kind: PRINT,

@@ -2,6 +2,7 @@ import type { NodeEnv } from '../../sim/engine/env.ts';
 import { IncarnationEnv } from '../../sim/engine/node-env.ts';
 import type { NodeHost } from '../../sim/engine/node-host.ts';
 import type { MachineFiles } from '../../sim/files/machine-files.ts';
+import type { OpenFile } from '../../sim/files/open-file.ts';
 import type { SimulatedTcp } from '../../sim/tcp/simulated-tcp.ts';
 import type { TcpMachine } from '../../sim/tcp/tcp-machine.ts';
 import type { CallSiteTracker } from './call-site-tracker.ts';
@@ -13,11 +14,15 @@ import type { Machines } from './machines.ts';
  * every use, because a pooled process can be moved to another run.
  */
 export class ProcessContext {
+  machines!: Machines;
   env!: NodeEnv;
   host!: NodeHost;
   network!: SimulatedTcp;
   tcp!: TcpMachine;
   files!: MachineFiles;
+  readonly descriptors: Map<number, OpenFile> = new Map();
+  /** Collects the ticks that come due while the main thread waits for a worker. Otherwise null. */
+  heldTicks: (() => void)[] | null = null;
   /** Null if call sites are not tracked in this run. */
   callSites!: CallSiteTracker | null;
   /** Called with a host name or address that does not exist in the simulation. */
@@ -29,6 +34,7 @@ export class ProcessContext {
   }
 
   moveTo(machines: Machines, env: NodeEnv): void {
+    this.machines = machines;
     this.env = env;
     this.host = IncarnationEnv.hostOf(env);
     this.network = machines.tcp;

@@ -28,6 +28,8 @@ import { SharedRealm } from './shared-realm.ts';
 import { rejectFeature } from './built-ins/unsupported-apis.ts';
 import { checkRuntimeAfterFailure } from './self-test/run-self-test.ts';
 import { ProcessContext } from './process-context.ts';
+import { ThreadGroup } from './worker-threads/thread-group.ts';
+import type { ThreadStart } from './worker-threads/worker-module.ts';
 
 /** A Node.js program and its start configuration. */
 export interface ServiceStart extends Partial<NodeStart> {
@@ -56,13 +58,17 @@ export class ServiceProcess implements NodeProgram {
   readonly #graph: ModuleGraph;
   readonly #lines: LogLines;
   readonly #isolation: ProcessIsolation;
+  readonly #threads: ThreadGroup;
+  /** Undefined unless this is the program of a worker thread. */
+  readonly #thread: ThreadStart | undefined;
   /** Advice for each external host that the process tried to reach. */
   readonly #advice = new Map<string, string>();
   #main: ServiceStart['main'];
   #lifecycle!: ProcessLifecycle;
 
-  constructor(machines: Machines, env: NodeEnv, { entry, main, ...start }: ServiceStart) {
-    const context = new ProcessContext(machines, env);
+  constructor(machines: Machines, env: NodeEnv, { entry, main, ...start }: ServiceStart, thread?: ThreadStart) {
+    const context = thread?.context ?? new ProcessContext(machines, env);
+    this.#thread = thread;
     this.#context = context;
     const isolation = new ProcessIsolation(context, {
       process: () => this.process,
@@ -80,7 +86,9 @@ export class ServiceProcess implements NodeProgram {
       if (!context.hasEnded) getActivity(context.tcp).recordLogLine(line);
       this.#print(line);
     });
+    const print = thread?.print ?? this.#lines.print;
     const clocks = new Clocks(context);
+    this.#threads = thread?.group ?? new ThreadGroup(context, clocks);
     const rng = new ProcessRng(context);
     const {
       process: simulatedProcess,
@@ -97,7 +105,7 @@ export class ServiceProcess implements NodeProgram {
         pid: 100 + env.incarnation,
         nextTick: createNextTick(context),
         loadAddOn: (file) => isolation.addOns.load(file),
-        print: this.#lines.print,
+        print,
         exit: (code) => this.#lifecycle.exit(code),
         signal: (name) => {
           this.#lifecycle.signal(name);
@@ -120,7 +128,12 @@ export class ServiceProcess implements NodeProgram {
       process: simulatedProcess,
       clocks,
       chance: rng,
-      print: this.#lines.print,
+      print,
+      workers: {
+        group: this.#threads,
+        thread,
+        createProgram: (worker, own) => new ServiceProcess(machines, env, { ...start, ...worker }, own),
+      },
       createModule: (name) => isolation.createModule(name),
       undici: (source, file) => this.#evaluate(source, file),
       fail: (error) => {
@@ -131,6 +144,7 @@ export class ServiceProcess implements NodeProgram {
       clocks,
       chance: rng,
       process: simulatedProcess,
+      atomics: this.#builtIns.atomics,
       timers: this.#builtIns.load('timers'),
       performance: this.#builtIns.load('perf_hooks')['performance'],
       console: this.#builtIns.load('console'),
@@ -162,7 +176,7 @@ export class ServiceProcess implements NodeProgram {
 
   /** Returns false if state from this run would leak into the next one. */
   get isReusable(): boolean {
-    return this.#isolation.isReusable && !this.#builtIns.hasSubscribers();
+    return this.#threads.startedCount === 0 && this.#isolation.isReusable && !this.#builtIns.hasSubscribers();
   }
 
   /**
@@ -190,6 +204,7 @@ export class ServiceProcess implements NodeProgram {
       host,
       process: this.process,
       capture: this.#capture,
+      threads: this.#thread === undefined ? this.#threads : null,
       // A client function keeps its process alive until the run ends.
       isBusy: () => this.#main !== undefined || loop.isAlive || timers.hasRef,
       later: (name, callback) => {
@@ -250,6 +265,7 @@ export class ServiceProcess implements NodeProgram {
             (file) => this.#graph.start(file),
           ),
         );
+      else if (this.#thread?.source != null) this.#evaluate(this.#thread.source, this.#entry);
       else this.#startScript();
     });
   }

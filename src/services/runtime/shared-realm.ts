@@ -75,11 +75,11 @@ export class SharedRealm implements Realm {
     if (this.#assignedNames.has(name)) return;
     this.#assignedNames.add(name);
     const watched = SHARED_OBJECTS.get(serviceGlobal)!;
-    this.#active.uninstall();
-    this.#active.drop(watched, name);
-    redirectAssigned(this.#replacements, name);
-    watched.isSuspect = true;
-    watched.resetBaseline();
-    this.#active.install();
+    this.#active.withoutPatches(() => {
+      this.#active.drop(watched, name);
+      redirectAssigned(this.#replacements, name);
+      watched.isSuspect = true;
+      watched.resetBaseline();
+    });
   }
 }

@@ -80,6 +80,12 @@ export class NodeHost {
   onUncaught?:
     ((error: unknown, origin: UncaughtOrigin, promise?: unknown) => boolean) | undefined =
     undefined;
+  /**
+   * Sees every error first, because it may belong to a worker thread. Returns true if it is handled.
+   * @internal
+   */
+  interceptError?:
+    ((error: unknown, origin: UncaughtOrigin, promise?: unknown) => boolean) | undefined = undefined;
   /** Called after each socket or file event, once its ticks and promise jobs have run. */
   onQuiet?: (() => void) | undefined = undefined;
   /**
@@ -211,6 +217,7 @@ export class NodeHost {
   #beginIncarnation(): IncarnationEnv {
     this.incarnation += 1;
     this.onQuiet = undefined;
+    this.interceptError = undefined;
     this.loop = undefined;
     this.timers = new NamedTimers(this);
     this.tasks = new TaskRunner(this);
@@ -415,6 +422,7 @@ export class NodeHost {
    */
   fail(error: unknown, origin: UncaughtOrigin = 'uncaughtException', promise?: unknown): void {
     if (error instanceof AmbientAccessError) throw error;
+    if (this.interceptError?.(error, origin, promise) === true) return;
     if (error instanceof ProcessExit) {
       // The exception only unwinds the stack of a process that has already been replaced.
       if (!this.#hasReplacedProcess) this.crash('exit', error.message);

@@ -1,6 +1,5 @@
 // Reaches a limit of the simulator in the way that argv[2] names.
-const { execSync, spawn } = require('node:child_process');
-const { Worker } = require('node:worker_threads');
+const { execSync, fork, spawn } = require('node:child_process');
 
 const attempt = (action) => {
   try {
@@ -12,7 +11,7 @@ const attempt = (action) => {
 const crash = () => {
   throw new Error('a bug of the service');
 };
-const startWorker = () => new Worker('./job.js');
+const startWorker = () => fork('./job.js');
 const readRevision = () => execSync('git rev-parse HEAD');
 const at = (ms, action) => setTimeout(action, ms);
 

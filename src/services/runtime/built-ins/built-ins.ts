@@ -12,7 +12,8 @@ import type { EventLoop } from '../../../node-internals/library/event-loop.ts';
 import { LibraryModules } from '../../../node-internals/library/library-modules.ts';
 import type { TimersBinding } from '../../../node-internals/library/timers-binding.ts';
 import { createQueueMicrotask } from '../isolation/job-queues.ts';
-import { defineMessagePorts } from '../globals/message-ports.ts';
+import { createAtomics } from '../globals/atomics.ts';
+import { createWorkerExports, type WorkerDeps } from '../worker-threads/worker-module.ts';
 import { createOsModule } from './os.ts';
 import { createClusterModule } from './cluster.ts';
 import { createPerfHooks } from './perf-hooks.ts';
@@ -30,6 +31,7 @@ interface BuiltInDeps {
   readonly process: NodeJS.Process;
   readonly clocks: Clocks;
   readonly chance: ProcessRng;
+  readonly workers: WorkerDeps;
   readonly print: (descriptor: number, bytes: Uint8Array) => void;
   /** Reports an uncaught exception. */
   readonly fail: (error: unknown) => void;
@@ -45,6 +47,7 @@ const hostRequire = createRequire(import.meta.url);
 export class BuiltIns {
   readonly timers: TimersBinding;
   readonly loop: EventLoop;
+  readonly atomics: Atomics;
   readonly queueMicrotask: typeof queueMicrotask;
   /** Whether any diagnostics channel of the process has a subscriber. */
   readonly hasSubscribers: () => boolean;
@@ -95,11 +98,17 @@ export class BuiltIns {
       child_process: () => createChildProcessModule(later, refusals),
       worker_threads: () =>
         extendHostModule('worker_threads', {
-          ...defineMessagePorts(loop),
+          ...createWorkerExports({
+            ...deps.workers,
+            context,
+            loop,
+            process,
+            print: deps.print,
+            refuse: refusals.replace('worker_threads.Worker with stdin or a data: URL'),
+          }),
           BroadcastChannel: defineBroadcastChannel(loop, (begin) => {
             context.onReuse(begin);
           }),
-          Worker: refusals.replace('worker_threads.Worker'),
         }),
       cluster: () => createClusterModule(process, refusals.replace('cluster.fork')),
       dgram: () =>
@@ -118,6 +127,8 @@ export class BuiltIns {
         return deps.createModule('async_hooks');
       },
     };
+    const setTimer = this.load('timers')['setTimeout'] as typeof setTimeout;
+    this.atomics = createAtomics({ context, group: deps.workers.group, clocks, setTimer, later });
   }
 
   load(name: string): Exports {

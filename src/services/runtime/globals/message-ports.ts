@@ -1,9 +1,10 @@
 import { MessagePort as HostPort } from 'node:worker_threads';
 
 import type { EventLoop } from '../../../node-internals/library/event-loop.ts';
+import { ENDPOINTS, packMessage, type Endpoint, type PackedMessage, type Transfer } from './message-clone.ts';
 
 /** A message port. It queues incoming messages until it is started. */
-interface Port extends EventTarget {
+interface Port extends NodeTarget {
   postMessage(value: unknown, transfer?: Transfer): void;
   start(): void;
   close(): void;
@@ -11,13 +12,14 @@ interface Port extends EventTarget {
   unref(): void;
   hasRef(): boolean;
 }
-type Transfer = readonly unknown[] | { readonly transfer?: readonly unknown[] };
 type Listening = Parameters<EventTarget['addEventListener']>;
 
-interface Ports {
+export interface Ports {
   readonly MessageChannel: new () => { readonly port1: Port; readonly port2: Port };
   readonly MessagePort: new () => Port;
   readonly receiveMessageOnPort: (port: unknown) => { readonly message: unknown } | undefined;
+  /** Returns the value of a message, with ports of this thread for the transferred ones. */
+  readonly unpack: (message: PackedMessage) => unknown;
 }
 
 /**
@@ -25,85 +27,111 @@ interface Ports {
  */
 interface NodeTarget extends EventTarget {
   emit(type: string, value?: unknown): boolean;
+  on(type: string, listener: (value: unknown) => void): this;
   listenerCount(type: string): number;
 }
 const NodeEventTarget = Object.getPrototypeOf(HostPort) as new () => NodeTarget;
 
-/**
- * Defines `MessageChannel` for use within one process. Each message is delivered in a separate
- * event.
- */
+/** Defines `MessageChannel` for one thread. Each message is delivered in a separate event. */
 export function defineMessagePorts(loop: EventLoop): Ports {
-  const construction = { isAllowed: false };
+  const construction: { endpoint: Endpoint | null } = { endpoint: null };
+  const createPort = (endpoint: Endpoint): MessagePort => {
+    construction.endpoint = endpoint;
+    return new MessagePort();
+  };
+  const unpack = ({ root, ports }: PackedMessage): unknown => {
+    for (const [endpoint, places] of ports) {
+      const port = createPort(endpoint);
+      for (const place of places) place(port);
+    }
+    return root.value;
+  };
 
   class MessagePort extends NodeEventTarget implements Port {
-    /** The other end of the channel, or null once the port is closed. */
-    #other: MessagePort | null = null;
-    #waiting: unknown[] = [];
-    #moves = loop.reuseCount;
+    #endpoint: Endpoint;
+    #reuseCount = loop.reuseCount;
     readonly #task = loop.task();
     #isStarted = false;
     #isListening = false;
 
     constructor() {
-      if (!construction.isAllowed)
+      const { endpoint } = construction;
+      if (endpoint === null)
         throw Object.assign(new TypeError('Illegal constructor'), {
           code: 'ERR_CONSTRUCT_CALL_INVALID',
         });
+      construction.endpoint = null;
       super();
+      this.#endpoint = endpoint;
       this.#task.unref();
       this.#task.begin();
-    }
-
-    static join(one: MessagePort, other: MessagePort): void {
-      one.#other = other;
-      other.#other = one;
+      ENDPOINTS.set(this, endpoint);
+      const onClose = (): void => {
+        loop.scheduleCallback('close', () => {
+          this.#task.end();
+          this.emit('close');
+        });
+      };
+      endpoint.owner = {
+        onClose,
+        getInbox: () => this.#getInbox(),
+        onMessage: () => {
+          if (this.#isStarted) this.#deliverOne();
+        },
+        onTransfer: () => {
+          this.#endpoint = createEndpoint();
+          ENDPOINTS.set(this, this.#endpoint);
+          onClose();
+        },
+      };
+      // The other end was closed while this one was in transit.
+      if (endpoint.other === null)
+        loop.scheduleCallback('close', onClose);
     }
 
     static take(port: MessagePort): { readonly message: unknown } | undefined {
-      const waiting = port.#inbox();
-      return waiting.length === 0 ? undefined : { message: waiting.shift() };
+      const message = port.#getInbox().shift();
+      return message === undefined ? undefined : { message: unpack(message) };
     }
 
-    postMessage(value: unknown, transfer: Transfer = []): void {
-      const message = cloneMessage(value, transfer);
-      const other = this.#other;
-      if (other === null) return;
-      other.#inbox().push(message);
-      if (other.#isStarted) other.#deliverOne();
+    postMessage(value: unknown, transfer?: Transfer | null): void {
+      const message = packMessage(value, transfer ?? []);
+      const { other } = this.#endpoint;
+      if (other === null || loop.hasExited) return;
+      (other.owner?.getInbox() ?? other.inbox).push(message);
+      other.owner?.onMessage();
     }
 
     /** A package may hold a port across runs, so messages from an earlier run are discarded. */
-    #inbox(): unknown[] {
-      if (this.#moves !== loop.reuseCount) this.#waiting = [];
-      this.#moves = loop.reuseCount;
-      return this.#waiting;
+    #getInbox(): PackedMessage[] {
+      if (this.#reuseCount !== loop.reuseCount) this.#endpoint.inbox.length = 0;
+      this.#reuseCount = loop.reuseCount;
+      return this.#endpoint.inbox;
     }
 
     #deliverOne(): void {
       loop.scheduleCallback('message', () => {
-        if (!this.#isStarted || this.#waiting.length === 0) return;
-        this.emit('message', this.#waiting.shift());
+        const received = this.#isStarted ? MessagePort.take(this) : undefined;
+        if (received === undefined) return;
+        this.emit('message', received.message);
         this.#updateListening();
       });
     }
 
     start(): void {
-      if (this.#isStarted || this.#other === null) return;
+      if (this.#isStarted) return;
       this.#isStarted = true;
-      for (let left = this.#inbox().length; left > 0; left -= 1) this.#deliverOne();
+      for (let left = this.#getInbox().length; left > 0; left -= 1) this.#deliverOne();
     }
 
     close(): void {
-      const other = this.#other;
+      const { other, inbox } = this.#endpoint;
       if (other === null) return;
-      for (const port of [this, other]) port.#other = null;
-      this.#waiting.length = 0;
-      for (const port of [this, other])
-        loop.scheduleCallback('close', () => {
-          port.#task.end();
-          port.emit('close');
-        });
+      inbox.length = 0;
+      for (const endpoint of [this.#endpoint, other]) {
+        endpoint.other = null;
+        endpoint.owner?.onClose();
+      }
     }
 
     ref(): void {
@@ -150,14 +178,11 @@ export function defineMessagePorts(loop: EventLoop): Ports {
     readonly port2: MessagePort;
 
     constructor() {
-      construction.isAllowed = true;
-      try {
-        this.port1 = new MessagePort();
-        this.port2 = new MessagePort();
-      } finally {
-        construction.isAllowed = false;
-      }
-      MessagePort.join(this.port1, this.port2);
+      const [one, other] = [createEndpoint(), createEndpoint()];
+      one.other = other;
+      other.other = one;
+      this.port1 = createPort(one);
+      this.port2 = createPort(other);
     }
   }
   const receiveMessageOnPort = (port: unknown): { readonly message: unknown } | undefined => {
@@ -166,13 +191,9 @@ export function defineMessagePorts(loop: EventLoop): Ports {
       code: 'ERR_INVALID_ARG_TYPE',
     });
   };
-  return { MessageChannel, MessagePort, receiveMessageOnPort };
+  return { MessageChannel, MessagePort, receiveMessageOnPort, unpack };
 }
 
-/** Returns the structured clone that the receiver gets. */
-function cloneMessage(value: unknown, transfer: Transfer): unknown {
-  const list = Array.isArray(transfer)
-    ? (transfer as unknown[])
-    : (transfer as { readonly transfer?: unknown[] }).transfer;
-  return structuredClone(value, { transfer: (list ?? []) as ArrayBuffer[] });
+function createEndpoint(): Endpoint {
+  return { inbox: [], other: null, owner: null };
 }

@@ -1,7 +1,6 @@
 // Overview: Deterministic replacements for the globals of a simulated process. Clocks follow
 // virtual time, randomness comes from the seed, and asynchronous work becomes simulation events.
 
-import { createAtomics } from './atomics.ts';
 import { createDateClass, type Clocks } from './clocks.ts';
 import { getBlobClasses } from './blobs.ts';
 import { defineCompressionStreams } from './compression-streams.ts';
@@ -31,6 +30,7 @@ const CHANNELS = ['MessageChannel', 'MessagePort', 'BroadcastChannel'] as const;
 export interface GlobalDeps {
   readonly clocks: Clocks;
   readonly chance: ProcessRng;
+  readonly atomics: Atomics;
   readonly process: NodeJS.Process;
   readonly timers: Values;
   readonly performance: unknown;
@@ -57,7 +57,7 @@ export function createProcessGlobals(deps: GlobalDeps): Values {
     process,
     Date: createDateClass(clocks),
     Math: createMath(deps.chance),
-    Atomics: createAtomics(clocks, timers['setTimeout'] as typeof setTimeout),
+    Atomics: deps.atomics,
     // reflect-metadata adds a dozen properties here, too many to swap at every event.
     Reflect: withOverrides(Reflect, {}),
     performance: deps.performance,

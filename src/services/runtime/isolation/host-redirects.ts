@@ -123,6 +123,8 @@ export function redirectHost(replacements: Replacements): void {
 }
 
 const hostProcess = serviceGlobal.process;
+/** The promises that got a handler after their rejection was reported as unhandled. */
+export const handledLate: WeakSet<object> = new WeakSet();
 
 /**
  * Redirects the properties that `path.resolve`, `util.parseArgs`, color detection and listener
@@ -143,6 +145,7 @@ function redirectHostProcess(replacements: Replacements): void {
   };
   replacements.setValue(hostProcess, 'emitWarning', emitWarning);
   const forwardHandled = (promise: Promise<unknown>): void => {
+    handledLate.add(promise);
     (AmbientGuard.programGlobals as typeof globalThis | null)?.process.emit(
       'rejectionHandled',
       promise,

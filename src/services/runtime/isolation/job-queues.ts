@@ -9,7 +9,8 @@ type Callback = (...args: unknown[]) => unknown;
 /** `process.nextTick`, whose callbacks are dropped once the process has ended. */
 export function createNextTick(context: ProcessContext): typeof process.nextTick {
   const run = (callback: Callback, args: unknown[]): void => {
-    if (!context.hasEnded) callback(...args);
+    if (context.heldTicks !== null) context.heldTicks.push(run.bind(null, callback, args));
+    else if (!context.hasEnded) callback(...args);
   };
   return function nextTick(callback, ...args: unknown[]) {
     // The host throws the error for an invalid callback.

@@ -47,6 +47,23 @@ export class RealmPatches {
   }
 
   install(): void {
+    this.#apply();
+    this.owner.onActivate?.();
+  }
+
+  uninstall(): void {
+    this.owner.onDeactivate?.();
+    this.#remove();
+  }
+
+  /** The process stays active, so its running code keeps its `AsyncLocalStorage` values. */
+  withoutPatches(work: () => void): void {
+    this.#remove();
+    work();
+    this.#apply();
+  }
+
+  #apply(): void {
     for (const patch of this.#patches) patch.target.apply(patch);
     if (this.#settings !== null) writeSettings(this.#settings);
     this.#replacedConstructors = this.classProxies.map((proxy) => {
@@ -55,11 +72,9 @@ export class RealmPatches {
       Reflect.set(prototype, 'constructor', proxy);
       return [prototype, constructor];
     });
-    this.owner.onActivate?.();
   }
 
-  uninstall(): void {
-    this.owner.onDeactivate?.();
+  #remove(): void {
     for (const [prototype, constructor] of this.#replacedConstructors)
       Reflect.set(prototype, 'constructor', constructor);
     const patches: Patch[] = [];

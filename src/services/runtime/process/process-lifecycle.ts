@@ -3,6 +3,7 @@ import { constants } from 'node:os';
 import type { NodeHost, UncaughtOrigin } from '../../../sim/engine/node-host.ts';
 import { ProcessExit } from '../../../sim/engine/ports.ts';
 import { drainMicrotasks } from '../../../sim/engine/microtasks.ts';
+import type { ThreadGroup } from '../worker-threads/thread-group.ts';
 import type { ExceptionCapture } from './exception-capture.ts';
 import { toExitStatus } from './process-object.ts';
 
@@ -25,6 +26,8 @@ export interface LifecycleDeps {
   readonly host: NodeHost;
   readonly process: NodeJS.Process;
   readonly capture: ExceptionCapture;
+  /** Null in a worker thread. */
+  readonly threads: ThreadGroup | null;
   /** Returns true if pending work keeps the event loop alive. */
   readonly isBusy: () => boolean;
   /** Runs a callback in a separate event. */
@@ -77,13 +80,25 @@ export class ProcessLifecycle {
   #emitExit(code: number): void {
     if (this.#isExiting || this.#hasEnded) return;
     this.#isExiting = true;
-    this.#emit('exit', code);
+    const { process, threads } = this.#deps;
+    if (threads === null || threads.startedCount === 0) this.#emit('exit', code);
+    else
+      for (const listener of process.rawListeners('exit'))
+        threads.runExitListener(() => {
+          Reflect.apply(listener, process, [code]);
+        });
   }
 
   #end(code: number, signal = ''): void {
     if (this.#hasEnded) return;
-    this.exitCode = code;
-    if (!this.#deps.onEnd(null)) this.#deps.host.crash('exit', `${signal}exit code ${code}`);
+    const { host, threads, onEnd } = this.#deps;
+    const end = (): void => {
+      if (this.#hasEnded) return;
+      this.exitCode = code;
+      if (!onEnd(null)) host.crash('exit', `${signal}exit code ${code}`);
+    };
+    if (threads === null) end();
+    else threads.endProcess(end);
   }
 
   /** Delivers a signal to the process. */

@@ -1,7 +1,7 @@
 const { Worker } = require('node:worker_threads');
 
 for (const start of [
-  () => new Worker(__filename),
+  () => new Worker(__filename, { stdin: true }),
   () => require('node:dgram').createSocket('udp4'),
   () => require('node:child_process').fork(__filename),
 ]) {

@@ -1,0 +1,208 @@
+import { EventEmitter } from 'node:events';
+import { isAbsolute, resolve } from 'node:path';
+import { PassThrough } from 'node:stream';
+import { fileURLToPath } from 'node:url';
+import { SHARE_ENV, type WorkerOptions } from 'node:worker_threads';
+
+import type { EventLoop } from '../../../node-internals/library/event-loop.ts';
+import { ProcessExit } from '../../../sim/engine/ports.ts';
+import { findCaller } from '../caller.ts';
+import type { NodeStart } from '../command/command-plan.ts';
+import { packMessage, type PackedMessage } from '../globals/message-clone.ts';
+import { defineMessagePorts, type Ports } from '../globals/message-ports.ts';
+import type { ProcessContext } from '../process-context.ts';
+import type { ThreadGroup } from './thread-group.ts';
+import type { ThreadProgram, WorkerThread } from './worker-thread.ts';
+
+type Print = (descriptor: number, bytes: Uint8Array) => void;
+
+/** A preload that sets up tracing or logging would otherwise start further workers. */
+const NO_PRELOADS = { require: [], import: [] };
+
+/** What distinguishes the program of a worker from that of a process. */
+export interface ThreadStart {
+  readonly context: ProcessContext;
+  readonly group: ThreadGroup;
+  readonly print: Print;
+  /** The code of a worker with `eval: true`. */
+  readonly source: string | null;
+  /** Holds the exports of `node:worker_threads` that differ in a worker, such as `workerData`. */
+  readonly exports: PackedMessage;
+}
+
+export interface WorkerDeps {
+  readonly group: ThreadGroup;
+  /** Undefined in the main thread. */
+  readonly thread: ThreadStart | undefined;
+  readonly createProgram: (
+    start: Omit<NodeStart, 'conditions'>,
+    thread: ThreadStart,
+  ) => ThreadProgram;
+}
+
+interface ModuleDeps extends WorkerDeps {
+  readonly context: ProcessContext;
+  readonly loop: EventLoop;
+  readonly process: NodeJS.Process;
+  readonly print: Print;
+  /** Throws the error for a kind of worker that is not simulated. */
+  readonly refuse: () => never;
+}
+
+/** Creates the exports of `node:worker_threads` that depend on the thread. */
+export function createWorkerExports(deps: ModuleDeps): Record<string, unknown> {
+  const { unpack, ...ports } = defineMessagePorts(deps.loop);
+  const { environment = new Map<unknown, unknown>(), ...own } = (
+    deps.thread === undefined ? {} : unpack(deps.thread.exports)
+  ) as { readonly environment?: Map<unknown, unknown> };
+  return {
+    ...ports,
+    // The host's values differ in a campaign, which runs in a real worker.
+    isMainThread: true,
+    threadId: 0,
+    parentPort: null,
+    workerData: null,
+    resourceLimits: {},
+    ...own,
+    Worker: defineWorker(deps, ports.MessageChannel, environment),
+    getEnvironmentData: (key: unknown) => environment.get(key),
+    setEnvironmentData: (key: unknown, value: unknown) => {
+      if (value === undefined) environment.delete(key);
+      else environment.set(key, value);
+    },
+  };
+}
+
+function defineWorker(
+  deps: ModuleDeps,
+  MessageChannel: Ports['MessageChannel'],
+  environment: ReadonlyMap<unknown, unknown>,
+): unknown {
+  const { context, group, loop, process } = deps;
+
+  return class Worker extends EventEmitter {
+    threadId: number;
+    readonly stdin = null;
+    readonly stdout = new PassThrough();
+    readonly stderr = new PassThrough();
+    readonly resourceLimits = {};
+    readonly #thread: WorkerThread;
+    readonly #port: InstanceType<Ports['MessagePort']>;
+    readonly #task = loop.task();
+
+    constructor(script: string | URL, options: WorkerOptions = {}) {
+      super();
+      if (context.hasEnded) throw new ProcessExit('the process has ended');
+      if (options.stdin === true || String(script).startsWith('data:')) deps.refuse();
+      const isEval = options.eval === true;
+      const cwd = process.cwd();
+      const entry = isEval ? resolve(cwd, '[worker eval]') : resolveScript(script, cwd);
+      const { port1, port2 } = new MessageChannel();
+      this.threadId = group.startedCount + 1;
+      const { workerData } = options as { readonly workerData?: unknown };
+      const exports = packMessage(
+        { isMainThread: false, threadId: this.threadId, parentPort: port2, workerData, environment },
+        [port2, ...(options.transferList ?? [])],
+      );
+      noteLimits(context, options);
+      this.#port = port1;
+      this.#forwardMessages();
+      this.#task.begin();
+      const thread = group.add((exitCode, uncaught) => {
+        this.#reportExit(exitCode, uncaught);
+      });
+      this.#thread = thread;
+      const print: Print = (descriptor, bytes) => {
+        const name = descriptor === 1 ? 'stdout' : 'stderr';
+        const copy = Buffer.from(bytes);
+        if (options[name] !== true) deps.print(descriptor, bytes);
+        else loop.scheduleCallback(name, () => this[name].write(copy));
+      };
+      const variables = Object.entries(typeof options.env === 'object' ? options.env : process.env);
+      const env = Object.fromEntries(variables.map(([name, value]) => [name, String(value)]));
+      const argv = options.argv?.map(String) ?? [];
+      const source = isEval ? String(script) : null;
+      thread.schedule('worker start', context.host.nowUs, () => {
+        if (context.hasEnded) return;
+        const start = { context: thread.context, group, print, source, exports };
+        const program = deps.createProgram({ entry, argv, env, cwd, preloads: NO_PRELOADS }, start);
+        thread.program = program;
+        // Signals go to the whole process.
+        Object.assign(program.process, { kill: process.kill.bind(process) });
+        if (options.env === SHARE_ENV) program.process.env = process.env;
+        loop.scheduleCallback('worker online', () => this.emit('online'));
+        void program.onStart?.();
+      });
+    }
+
+    /** As in Node.js, a `message` listener keeps the parent alive, unless `unref` follows it. */
+    #forwardMessages(): void {
+      const port = this.#port;
+      port.on('message', (message) => this.emit('message', message));
+      port.unref();
+      this.on('newListener', (name) => {
+        if (name === 'message' && this.listenerCount(name) === 0) port.ref();
+      });
+      this.on('removeListener', (name) => {
+        if (name === 'message' && this.listenerCount(name) === 0) port.unref();
+      });
+    }
+
+    #reportExit(exitCode: number, uncaught: { readonly error: unknown } | null): void {
+      if (uncaught !== null)
+        loop.scheduleCallback('worker error', () => this.emit('error', uncaught.error));
+      loop.scheduleCallback('worker exit', () => {
+        this.#task.end();
+        this.#port.close();
+        this.stdout.end();
+        this.stderr.end();
+        this.threadId = -1;
+        this.emit('exit', exitCode);
+      });
+    }
+
+    postMessage(...args: Parameters<InstanceType<Ports['MessagePort']>['postMessage']>): void {
+      this.#port.postMessage(...args);
+    }
+
+    terminate(): Promise<number | undefined> {
+      if (this.threadId === -1) return Promise.resolve(undefined);
+      loop.scheduleCallback('worker terminate', () => {
+        this.#thread.end(1);
+      });
+      return new Promise((resolve) => this.once('exit', resolve));
+    }
+
+    ref(): void {
+      this.#task.ref();
+      this.#port.ref();
+    }
+
+    unref(): void {
+      this.#task.unref();
+      this.#port.unref();
+    }
+  };
+}
+
+function resolveScript(script: string | URL, cwd: string): string {
+  if (typeof script !== 'string') return fileURLToPath(script);
+  if (isAbsolute(script) || /^\.\.?[\\/]/.test(script)) return resolve(cwd, script);
+  const message = `The worker script or module filename must be an absolute path or a relative path starting with './' or '../'. Received ${JSON.stringify(script)}`;
+  throw Object.assign(new TypeError(message), { code: 'ERR_WORKER_PATH' });
+}
+
+function noteLimits({ host }: ProcessContext, { execArgv, resourceLimits }: WorkerOptions): void {
+  const { name, simulation } = host;
+  // The threads of a log transport share nothing but their queue.
+  if (findCaller().packageName !== 'thread-stream')
+    simulation.limits.note({
+      kind: 'worker-threads',
+      message: `${name} starts a worker thread. Threads take turns between callbacks in the simulation, so races on shared memory are not tested.`,
+    });
+  if ((execArgv?.length ?? 0) > 0 || Object.keys(resourceLimits ?? {}).length > 0)
+    simulation.limits.note({
+      kind: 'worker-options',
+      message: `${name} passes execArgv or resourceLimits to a worker thread. They have no effect in the simulation.`,
+    });
+}
