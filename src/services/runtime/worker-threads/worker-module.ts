@@ -35,7 +35,7 @@ export interface WorkerDeps {
   /** Undefined in the main thread. */
   readonly thread: ThreadStart | undefined;
   readonly createProgram: (
-    start: Omit<NodeStart, 'conditions'>,
+    start: Pick<NodeStart, 'entry' | 'argv' | 'env' | 'cwd' | 'preloads'>,
     thread: ThreadStart,
   ) => ThreadProgram;
 }
@@ -101,7 +101,13 @@ function defineWorker(
       this.threadId = group.startedCount + 1;
       const { workerData } = options as { readonly workerData?: unknown };
       const exports = packMessage(
-        { isMainThread: false, threadId: this.threadId, parentPort: port2, workerData, environment },
+        {
+          isMainThread: false,
+          threadId: this.threadId,
+          parentPort: port2,
+          workerData,
+          environment,
+        },
         [port2, ...(options.transferList ?? [])],
       );
       noteLimits(context, options);
