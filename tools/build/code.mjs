@@ -13,7 +13,7 @@ import { API_ENTRIES, COMMONJS_ENTRIES } from './entries.mjs';
 const CHUNKS = [
   ['util', /src[\\/]util[\\/]/],
   ['sucrase', /node_modules[\\/]sucrase[\\/]/],
-  ['typescript', /modules[\\/]typescript[\\/]transpiler\.ts$/],
+  ['typescript', /modules[\\/].*[\\/](?:transpiler|source-map)\.ts$/],
   ['cli-start', /src[\\/](?:cli[\\/]io[\\/](?:output|exit-codes)|report[\\/]package-version)\.ts$/],
   ['cli-options', /src[\\/]cli[\\/]program\.ts$/],
   ['checker', /src[\\/](?:checker|history|cli[\\/]commands[\\/]check)\b/],

@@ -6,7 +6,7 @@ import {
   type NodeBuilder,
   type NodeSources,
 } from '../compile/node-source.ts';
-import type { Service, ServiceOptions } from '../spec/services.ts';
+import type { Service, ServiceOptions, ServiceNodes } from '../spec/services.ts';
 import { checkLifecycle, listDependencies } from './check-lifecycle.ts';
 import { createProbeBuilder, PROBE_NODE } from './command-probes.ts';
 import type { LifecycleOptions, ServiceOrigin } from './options.ts';
@@ -26,6 +26,7 @@ export interface PlannedService extends LifecycleOptions {
 
 /** The start order and the restart policies of a simulation. */
 export interface LifecyclePlan {
+  readonly programs?: ServiceNodes['programs'];
   readonly services: readonly PlannedService[];
   /** The nodes that run only during set-up. Faults never select them. */
   readonly setupNodes: readonly string[];

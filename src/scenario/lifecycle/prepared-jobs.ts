@@ -7,7 +7,7 @@ import { Simulation } from '../../sim/engine/simulation.ts';
 import { Network } from '../../sim/network/network.ts';
 import { DiskArray } from '../../sim/storage/disk-array.ts';
 import { DEFAULT_DISK, DEFAULT_LINK } from '../compile/network.ts';
-import { createServiceWatchdog } from '../spec/services.ts';
+import { createServiceWatchdog, getServiceRuntime } from '../spec/services.ts';
 import { findDependencies, type Lifecycle, type PlannedService } from './plan.ts';
 import { isRestorable, saveDatabase, saveDisk, type NodeState } from './server-states.ts';
 import { Supervisor } from './supervisor.ts';
@@ -53,7 +53,7 @@ function isIndependentJob(lifecycle: Lifecycle, service: PlannedService): boolea
 
 /** Any failure only disables the reuse. The run then repeats the jobs and reports it. */
 function runJobs(lifecycle: Lifecycle, jobs: readonly PlannedService[]): PreparedJobs {
-  const { builders } = lifecycle;
+  const { builders, programs = [] } = lifecycle;
   const servers = lifecycle.services.filter(({ nodes }) =>
     nodes.every((node) => isRestorable(builders[node])),
   );
@@ -61,10 +61,13 @@ function runJobs(lifecycle: Lifecycle, jobs: readonly PlannedService[]): Prepare
   const simulation = new Simulation({ seed: SEED, hashContents: false });
   const { hosts, limits } = simulation;
   for (const name of lifecycle.nodes)
-    simulation.addNode(name, (env) => builders[name]!(env, undefined as never));
+    simulation.addNode(name, (env) => {
+      getServiceRuntime()!.declarePrograms(env, programs);
+      return builders[name]!(env, undefined as never);
+    });
   new Network(simulation, { profile: DEFAULT_LINK });
   const disks = new DiskArray(simulation, DEFAULT_DISK);
-  simulation.watchdog = createServiceWatchdog();
+  simulation.watchdog = createServiceWatchdog(programs);
   limits.onReject = simulation.stop.bind(simulation);
   const contacted = new Set<number>();
   const progress = { isComplete: false };

@@ -52,6 +52,7 @@ import {
   type ClientFile,
   type ServiceNodes,
   createServiceWatchdog,
+  getServiceRuntime,
 } from './services.ts';
 import type { Rule, Rules, RunningSimulation } from './rules.ts';
 
@@ -223,6 +224,7 @@ export function createNodesProtocol(
     promises,
     watched,
     plan,
+    programs = [],
   } = definition;
   const rules = [always, eventually].flatMap((some) => Object.keys(instantiateRules(some)));
   const correct = createBuilders(nodes);
@@ -242,6 +244,7 @@ export function createNodesProtocol(
     const findByPosition = (): string => clients[env.id - servers.length] ?? names[env.id]!;
     const name = names.includes(env.name) ? env.name : findByPosition();
     const builders = planted.get(bug ?? '') ?? correct;
+    if (programs.length > 0) getServiceRuntime()?.declarePrograms(env, programs);
     const program = builders[name]!(env, record!);
     monitor?.onStart(env, name, program);
     return program;
@@ -249,7 +252,7 @@ export function createNodesProtocol(
   const protocol = defineProtocol<unknown, RuleMonitor>({
     name,
     asksItself: true,
-    watchdog: createServiceWatchdog,
+    watchdog: () => createServiceWatchdog(programs),
     operations: [],
     model,
     ...(promises === undefined ? {} : { promises: () => promises }),

@@ -8,6 +8,7 @@ import type { Recorder } from '../../protocols/kit/protocol.ts';
 import { SERVERS } from '../../services/servers/catalogue.ts';
 import type { Server } from '../../services/servers/server.ts';
 import type { NodeEnv } from '../../sim/engine/env.ts';
+import type { ProgramSource } from '../../services/runtime/process/process-sources.ts';
 import type { Watchdog } from '../../sim/engine/ports.ts';
 import { checkServices, checkSize } from '../compile/check-services.ts';
 import { compileServiceHosts } from '../compile/hosts.ts';
@@ -121,6 +122,8 @@ export interface ServiceNodes {
   readonly watched?: MonitoredNodes;
   /** The start order and restart policies. It is missing if no lifecycle option is used. */
   readonly plan?: LifecyclePlan;
+  /** The Node.js programs that the nodes may start. */
+  readonly programs?: readonly ProgramSource[];
   /** Where the invariants are defined. */
   readonly checkSource?: CheckSource;
 }
@@ -148,8 +151,10 @@ export function getServiceRuntime(): ServiceRuntime | null {
 
 /**
  * Creates the watchdog for a new run, or returns null if the service runtime has not been loaded.
+ * The programs are compiled first, so that the compiler's time does not count.
  */
-export function createServiceWatchdog(): Watchdog | null {
+export function createServiceWatchdog(programs: readonly ProgramSource[]): Watchdog | null {
+  runtime?.precompilePrograms(programs);
   return runtime?.createServiceWatchdog() ?? null;
 }
 
@@ -222,12 +227,13 @@ export function createServiceNodes(
     throw new TypeError(`"${taken}" is reserved for a client: rename the service`);
   if (Object.keys(services).length > 0 || client !== undefined) loadRuntime();
   const setup = createSetup(options, client !== undefined && !needsNode, notes);
+  const programs: ProgramSource[] = clientFile === null ? [] : [{ entry: clientFile }];
   const started = Object.entries(services).map(([name, source]) => {
     if (typeof source === 'function')
       return [name, 'members' in source ? ([source, source.members] as const) : source] as const;
     if (isCounted(source)) return [name, source];
     const { replicas } = source;
-    const node = createServiceBuilder(name, source, setup);
+    const node = createServiceBuilder(name, source, setup, programs);
     return [name, replicas === undefined ? node : ([node, replicas] as const)];
   });
   const clientNodes =
@@ -244,13 +250,14 @@ export function createServiceNodes(
   const serviceNodes = Object.fromEntries(started) as NodeSources;
   const plan = createLifecyclePlan(options, serviceNodes, hook?.origin ?? null);
   const probeNodes = createProbeNodes(options, plan, (name, check) =>
-    createServiceBuilder(name, check, setup),
+    createServiceBuilder(name, check, setup, programs),
   );
   return {
     ...(watched === null ? {} : { watched }),
-    ...(plan === null ? {} : { plan }),
+    ...(plan === null ? {} : { plan: { ...plan, programs } }),
     nodes: { ...probeNodes, ...serviceNodes, ...nodes, ...clientNodes },
     clients: clientNames,
+    programs,
     checkSource,
   };
 }
@@ -370,8 +377,15 @@ function resolveEntry(entry: string | URL): string {
   return entry instanceof URL ? fileURLToPath(entry) : resolve(entry);
 }
 
-function createServiceBuilder(name: string, service: Service, setup: ServiceSetup): NodeBuilder {
+/** Also adds the service's processes to `programs`. */
+function createServiceBuilder(
+  name: string,
+  service: Service,
+  setup: ServiceSetup,
+  programs: ProgramSource[],
+): NodeBuilder {
   const command = resolveServiceCommand(name, service);
+  programs.push(...command.processes);
   const notes = describeOmissions(name, command);
   const mounts = compileVolumes(`services.${name}.volumes`, service.volumes);
   return (node) => {

@@ -3,6 +3,7 @@ import { relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 import { isInternalFile, packagePath } from '../../util/package-paths.ts';
+import { locateFrame } from './modules/source-maps/script-map.ts';
 
 /**
  * The limit is high because many Node.js and package frames can lie between a socket call and the
@@ -44,15 +45,35 @@ export class CallSiteTracker {
   }
 
   #formatFrame(frame: NodeJS.CallSite): string | null {
-    const file = frame.getFileName();
-    if (file == null || file.startsWith('node:')) return null;
-    let text = this.#texts.get(file);
+    const place = findPlace(frame);
+    if (place === null) return null;
+    let text = this.#texts.get(place.file);
     if (text === undefined) {
-      text = formatUserFile(file.startsWith('file:') ? fileURLToPath(file) : file);
-      this.#texts.set(file, text);
+      text = formatUserFile(place.file);
+      this.#texts.set(place.file, text);
     }
-    return text === null ? null : `${text}:${frame.getLineNumber() ?? 1}`;
+    return text === null ? null : `${text}:${place.line}`;
   }
+}
+
+/** Returns the source file and line of a frame, or null for a frame of Node.js or V8. */
+export function findPlace(
+  frame: NodeJS.CallSite,
+): { readonly file: string; readonly line: number } | null {
+  const source = locateFrame(frame);
+  if (source !== null) return { file: source.file, line: source.line + 1 };
+  const name = frame.getFileName();
+  if (name == null || name.startsWith('node:')) return null;
+  return { file: toPath(name), line: frame.getLineNumber() ?? 1 };
+}
+
+/** Converting a URL is slow, and every asynchronous resource has dozens of frames. */
+const pathsByUrl = new Map<string, string>();
+
+function toPath(name: string): string {
+  if (!name.startsWith('file:')) return name;
+  if (!pathsByUrl.has(name)) pathsByUrl.set(name, fileURLToPath(name));
+  return pathsByUrl.get(name)!;
 }
 
 /** Returns the display path of a user's file, or null for a file of a package or of splitbrain. */

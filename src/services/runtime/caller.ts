@@ -1,7 +1,5 @@
-import { fileURLToPath } from 'node:url';
-
 import { isInternalFile } from '../../util/package-paths.ts';
-import { captureFrames, formatUserFile } from './call-site-tracker.ts';
+import { captureFrames, findPlace, formatUserFile } from './call-site-tracker.ts';
 
 export interface Caller {
   /** The innermost line of the user's own code, such as `src/jobs.js:12`. */
@@ -16,12 +14,12 @@ const PACKAGE_NAME = /.*node_modules\/((?:@[^/]+\/)?[^/]+)/;
 export function findCaller(): Caller {
   let packageName: string | null = null;
   for (const frame of captureFrames()) {
-    const name = frame.getFileName();
-    if (name == null || name.startsWith('node:')) continue;
-    const path = name.startsWith('file:') ? fileURLToPath(name) : name;
+    const place = findPlace(frame);
+    if (place === null) continue;
+    const path = place.file;
     if (isInternalFile(path)) continue;
     const file = formatUserFile(path);
-    if (file !== null) return { line: `${file}:${frame.getLineNumber() ?? 1}`, packageName };
+    if (file !== null) return { line: `${file}:${place.line}`, packageName };
     packageName ??= PACKAGE_NAME.exec(path.replaceAll('\\', '/'))?.[1] ?? null;
   }
   return { line: null, packageName };

@@ -8,9 +8,10 @@
  */
 
 export { ProcessPool } from './process-pool.ts';
-export { attachProcessPool, getMachines } from './machines.ts';
+export { attachProcessPool, declarePrograms, getMachines } from './machines.ts';
 export { getActivity } from './node-activity.ts';
 export { createClientProcess } from './service-client.ts';
 export { startCommand } from './command/command-runner.ts';
+export { precompilePrograms } from './process/process-sources.ts';
 export { startServiceProcess } from './service-process.ts';
 export { createServiceWatchdog } from './watchdog.ts';

@@ -10,6 +10,7 @@ import { CallSiteTracker } from './call-site-tracker.ts';
 import { PortableStacks } from './portable-stacks.ts';
 import { listProjectFolders } from './project-folders.ts';
 import { SharedRealm } from './shared-realm.ts';
+import type { ProgramSource } from './process/process-sources.ts';
 import type { ProcessPool } from './process-pool.ts';
 
 /** The simulated TCP stack and file systems that all processes of a run share. */
@@ -24,6 +25,12 @@ export interface Machines {
 
 const machines = new WeakMap<Simulation, Machines>();
 const pools = new WeakMap<Simulation, ProcessPool>();
+const programs = new WeakMap<Simulation, readonly ProgramSource[]>();
+
+/** Makes the directories of these programs readable. Call it before the first process boots. */
+export function declarePrograms(env: NodeEnv, sources: readonly ProgramSource[]): void {
+  programs.set(IncarnationEnv.hostOf(env).simulation, sources);
+}
 
 /** Attaches a process pool. Call it before the first process of the simulation boots. */
 export function attachProcessPool(simulation: Simulation, pool: ProcessPool): void {
@@ -50,7 +57,7 @@ export function getMachines(env: NodeEnv): Machines {
   const created = {
     tcp: new SimulatedTcp(simulation),
     files: new SimulatedFiles(simulation, disks, {
-      project: createHostProject(listProjectFolders(process.cwd())),
+      project: createHostProject(listProjectFolders(process.cwd(), programs.get(simulation) ?? [])),
     }),
     pool: pools.get(simulation) ?? null,
     callSites: simulation.trace.level === 'full' ? new CallSiteTracker() : null,

@@ -1,9 +1,11 @@
 import { realpathSync } from 'node:fs';
-import { dirname, isAbsolute, relative, sep } from 'node:path';
+import { basename, dirname, isAbsolute, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 import { AmbientGuard } from '../../sim/guard/guard.ts';
 import { isInternalFile } from '../../util/package-paths.ts';
+import { locateFrame } from './modules/source-maps/script-map.ts';
+import type { Position } from './modules/source-maps/text-lines.ts';
 
 type Formatter = (error: Error, sites: NodeJS.CallSite[]) => unknown;
 
@@ -15,7 +17,8 @@ const formatted = new WeakMap<object, { readonly portable: string; readonly full
 /**
  * Makes `error.stack` the same for a service in every directory and under every command. Services
  * send stacks in responses and store them in queues and files, where their bytes change the run.
- * Frames of splitbrain and Node.js are omitted, and paths are relative to the entry file.
+ * Frames of splitbrain and Node.js are omitted, and paths are relative to the entry file. Frames of
+ * the user's files follow source maps.
  */
 export class PortableStacks {
   #hostFormatter: Formatter | undefined;
@@ -48,13 +51,19 @@ export class PortableStacks {
   readonly #format: Formatter = (error, sites) => {
     const { programGlobals } = AmbientGuard;
     const directory = programGlobals === null ? undefined : entryDirectories.get(programGlobals);
-    if (directory === undefined)
-      return this.#hostFormatter?.(error, sites) ?? formatHeader(error) + formatFrames(sites);
+    const full = formatFrames(sites.map(formatFullSite));
+    if (directory === undefined) {
+      // The host's formatter would apply its own maps, which do not fit a simulated script.
+      const formatter = sites.some((site) => locateFrame(site) !== null)
+        ? undefined
+        : this.#hostFormatter;
+      return formatter?.(error, sites) ?? formatHeader(error) + full;
+    }
     // Some packages find their own file by parsing `new Error().stack`, so an error without a
     // message keeps its absolute paths.
     const base = error.message ? directory : null;
     const portable = formatFrames(serviceSites(sites).map((site) => formatSite(site, base)));
-    formatted.set(error, { portable, full: formatFrames(sites) });
+    formatted.set(error, { portable, full });
     return formatHeader(error) + portable;
   };
 }
@@ -105,16 +114,43 @@ function isServiceFile(file: string | null): boolean {
   return file !== null && isAbsolute(file) && !isInternalFile(file);
 }
 
+/** Formats a frame with the absolute path of its source. */
+function formatFullSite(site: NodeJS.CallSite): string {
+  const source = locateFrame(site);
+  if (source === null) return formatAt(site, site.getFileName());
+  return formatAt(
+    site,
+    source.file === getFilePath(site) ? site.getFileName() : source.file,
+    source,
+  );
+}
+
 /** Makes paths relative to `base`, or leaves them absolute if `base` is null. */
 function formatSite(site: NodeJS.CallSite, base: string | null): string {
-  const text = (site as { toString(): string }).toString();
-  const file = getFilePath(site);
-  if (base === null) return text;
+  const ownFile = getFilePath(site);
+  const source = locateFrame(site);
+  if (base === null)
+    return formatAt(site, site.getFileName(), source?.file === ownFile ? source : null);
   // The origin of evaluated code also contains a path.
-  if (file === null) return text.replace(/eval at .*, (?=<anonymous>)/, '');
+  if (ownFile === null) return formatAt(site, null).replace(/eval at .*, (?=<anonymous>)/, '');
+  const file = source?.file ?? ownFile;
   // The location of a package depends on the package manager.
   const packageAt = file.lastIndexOf(`${sep}node_modules${sep}`);
-  const path = packageAt < 0 ? relative(base, file) : file.slice(packageAt + 1);
-  const shown = site.getScriptNameOrSourceURL() ?? file;
-  return text.replace(shown, () => path.replaceAll(sep, '/'));
+  let path = packageAt < 0 ? relative(base, file) : file.slice(packageAt + 1);
+  if (source?.isPinned === true && packageAt < 0) path = basename(file);
+  return formatAt(site, path.replaceAll(sep, '/'), source);
+}
+
+/** Formats a frame as V8 does, with another file name and optionally another position. */
+function formatAt(
+  site: NodeJS.CallSite,
+  file: string | null | undefined,
+  position: Position | null = null,
+): string {
+  const text = (site as { toString(): string }).toString();
+  if (file == null) return text;
+  const own = `:${site.getLineNumber()}:${site.getColumnNumber()}`;
+  const shown = (site.getScriptNameOrSourceURL() ?? file) + own;
+  const suffix = position === null ? own : `:${position.line + 1}:${position.column + 1}`;
+  return text.replace(shown, () => file + suffix);
 }

@@ -1,26 +1,54 @@
 import { readdirSync } from 'node:fs';
+import { homedir, tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 
 import { AmbientGuard } from '../../sim/guard/guard.ts';
 import { isInside } from '../../util/text/paths.ts';
-import { DISK, isInstalled, listPackageFolders } from './modules/typescript/source-files.ts';
+import {
+  DISK,
+  isInstalled,
+  listAncestors,
+  listPackageFolders,
+} from './modules/typescript/source-files.ts';
 import { findWorkspaceRoot } from './modules/workspaces.ts';
+import type { ProgramSource } from './process/process-sources.ts';
 
-/** By working directory. Like module sources, they are read once in each thread. */
+/** By working directory and programs. Like module sources, they are read once in each thread. */
 const known = new Map<string, readonly string[]>();
 
 /**
- * Returns the real directories that services can read: the working directory, its workspace, and
- * every place from which a package can be loaded. None is inside another.
+ * Returns the real directories that services can read: the working directories, the programs'
+ * packages, their workspaces, and every place from which a package can be loaded. None is inside
+ * another.
  */
-export function listProjectFolders(cwd: string): readonly string[] {
-  let folders = known.get(cwd);
-  folders ??= AmbientGuard.runUnguarded(() => findFolders(cwd));
-  known.set(cwd, folders);
+export function listProjectFolders(
+  cwd: string,
+  programs: readonly ProgramSource[],
+): readonly string[] {
+  const key = JSON.stringify([cwd, programs.map((program) => [program.entry, program.cwd])]);
+  let folders = known.get(key);
+  folders ??= AmbientGuard.runUnguarded(() =>
+    findFolders(cwd, programs.flatMap(listProgramFolders)),
+  );
+  known.set(key, folders);
   return folders;
 }
 
-function findFolders(cwd: string): string[] {
+function listProgramFolders({ entry, cwd }: ProgramSource): string[] {
+  const scope = listAncestors(dirname(entry)).find(
+    (folder) => DISK.kind(join(folder, 'package.json')) === 'file',
+  );
+  return [cwd, scope]
+    .filter((folder) => folder !== undefined && DISK.kind(folder) === 'folder')
+    .flatMap((folder) => [folder!, DISK.realPath(folder!)]);
+}
+
+/** Directories such as these hold much more than the project, and change all the time. */
+function isShared(folder: string): boolean {
+  return dirname(folder) === folder || folder === homedir() || folder === tmpdir();
+}
+
+function findFolders(cwd: string, programFolders: readonly string[]): string[] {
   const folders: string[] = [];
   const searched = new Set<string>();
   const add = (folder: string): void => {
@@ -42,8 +70,9 @@ function findFolders(cwd: string): string[] {
       );
   };
   add(cwd);
-  const root = findWorkspaceRoot(DISK, cwd);
-  if (root !== null && dirname(root) !== root) add(root);
+  for (const start of [cwd, ...programFolders])
+    for (const folder of [start, findWorkspaceRoot(DISK, start)])
+      if (folder !== null && !isShared(folder)) add(folder);
   return folders.filter((folder) => !folders.some((other) => isInside(other, folder)));
 }
 

@@ -9,13 +9,15 @@ import type { Watchdog } from '../../sim/engine/ports.ts';
 import { runPromiseJobs } from '../../sim/engine/promise-jobs.ts';
 import { leaveContexts } from '../../sim/engine/microtasks.ts';
 import type { Simulation } from '../../sim/engine/simulation.ts';
+import { CpuShare, readCpuMs } from './cpu-share.ts';
 import { clearProcessPool } from './machines.ts';
+import { isInspectorOpen } from './modules/source-maps/script-annotations.ts';
 
-/** Length of one time slice of a run. All times in this file are real time. */
+/** Length of one time slice of a run, in real time. */
 const SLICE_MS = 1_000;
 const DEFAULT_LIMIT_MS = 30_000;
 /** The longest timeout that a host timer supports. */
-const MAX_LIMIT_MS = 2 ** 31 - 1 - SLICE_MS;
+const MAX_TIMEOUT_MS = 2 ** 31 - 1;
 const LIMIT_VARIABLE = 'SPLITBRAIN_EVENT_SECONDS';
 
 /** The global key under which the script below finds the function to call. */
@@ -25,11 +27,15 @@ const script = new Script(`globalThis[Symbol.for(${JSON.stringify(WORK.descripti
 const scriptGlobal = new Script('globalThis').runInThisContext() as typeof globalThis;
 const TIMED_OUT = 'ERR_SCRIPT_EXECUTION_TIMEOUT';
 const now = performance.now.bind(performance);
+const share = CpuShare.measureSoFar();
 
 /**
  * Aborts a service that never returns to the event loop, as in `for (;;);`. Arming a timeout costs
  * as much as many events, so one timeout covers a whole time slice, which normally ends long before
  * the limit. Real time therefore affects only runs that would never finish.
+ *
+ * The limit is in CPU time. Node.js can only interrupt a script after a real time that is fixed in
+ * advance, so the limit is converted at the share of a CPU that the thread has been getting.
  */
 class ServiceWatchdog implements Watchdog {
   readonly #limitMs: number;
@@ -44,13 +50,22 @@ class ServiceWatchdog implements Watchdog {
   }
 
   watch(simulation: Simulation, runSlice: () => boolean): boolean {
+    const sliceMs = Math.min(SLICE_MS, this.#limitMs);
+    const startMs = now();
+    this.#sliceEndMs = startMs + sliceMs;
+    // A pause at a breakpoint may last for any time.
+    if (isInspectorOpen()) return runSlice();
     const outside = executionAsyncId();
     const restore = AmbientGuard.saveState();
-    const sliceMs = Math.min(SLICE_MS, this.#limitMs);
-    this.#sliceEndMs = now() + sliceMs;
-    const done = runWithTimeout(this.#limitMs + sliceMs, runSlice);
+    const startCpuMs = readCpuMs();
+    const timeoutMs = Math.min(Math.ceil(share.toRealMs(this.#limitMs + sliceMs)), MAX_TIMEOUT_MS);
+    const done = runWithTimeout(timeoutMs, runSlice);
+    const cpuMs = readCpuMs() - startCpuMs;
+    share.add(cpuMs, now() - startMs);
     if (done !== null) return done.value;
-    const error = new EndlessEventError(formatTimeoutMessage(simulation, this.#limitMs));
+    const error = new EndlessEventError(
+      formatTimeoutMessage(simulation, this.#limitMs, cpuMs, timeoutMs),
+    );
     // The aborted code did not run its `finally` blocks, so clean up here.
     leaveContexts(outside);
     dropJobs(simulation, outside);
@@ -64,9 +79,7 @@ class ServiceWatchdog implements Watchdog {
 export function createServiceWatchdog(): Watchdog | null {
   if ('bun' in process.versions) return null;
   const requestedMs = Number(process.env[LIMIT_VARIABLE]) * 1_000;
-  return new ServiceWatchdog(
-    requestedMs >= 1 ? Math.min(Math.ceil(requestedMs), MAX_LIMIT_MS) : DEFAULT_LIMIT_MS,
-  );
+  return new ServiceWatchdog(requestedMs >= 1 ? Math.ceil(requestedMs) : DEFAULT_LIMIT_MS);
 }
 
 /** Returns null if `work` exceeded the limit and was aborted. */
@@ -108,16 +121,22 @@ function dropJobs({ hosts }: Simulation, outside: number): void {
   });
 }
 
-function formatTimeoutMessage(simulation: Simulation, limitMs: number): string {
+function formatTimeoutMessage(
+  simulation: Simulation,
+  limitMs: number,
+  cpuMs: number,
+  realMs: number,
+): string {
   const { hosts, lastEvent, nowUs } = simulation;
   const globals = AmbientGuard.programGlobals;
   const acting = hosts.find(({ ownGlobals }) => globals !== null && ownGlobals === globals);
   const name = acting?.name ?? hosts[lastEvent.node]?.name ?? 'a node';
   const seconds = limitMs / 1_000;
-  return (
-    `${name} timed out during ${describeEvent(lastEvent)} at ${(nowUs / 1_000_000).toFixed(3)} s: it ran for ${seconds} s of real time without returning to the event loop. ` +
-    `Check for an infinite loop. If the computation is just slow, raise the limit with ${LIMIT_VARIABLE}=${Math.ceil(seconds * 4)}.`
-  );
+  const cause =
+    cpuMs >= limitMs
+      ? `it used more than ${seconds} s of CPU time without returning to the event loop. Check for an infinite loop. If the computation is just slow`
+      : `it did not return to the event loop for ${(realMs / 1_000).toFixed(1)} s, although it used less than the limit of ${seconds} s of CPU time. Check for a blocking call. If the machine was just busy or suspended`;
+  return `${name} timed out during ${describeEvent(lastEvent)} at ${(nowUs / 1_000_000).toFixed(3)} s: ${cause}, raise the limit with ${LIMIT_VARIABLE}=${Math.ceil(seconds * 4)}.`;
 }
 
 function describeEvent({ kind, name }: Simulation['lastEvent']): string {

@@ -10,6 +10,7 @@ import {
   isInstalled,
 } from '../../services/runtime/modules/typescript/source-files.ts';
 import { Transpiler } from '../../services/runtime/modules/typescript/transpiler.ts';
+import { formatMapComment } from '../../services/runtime/modules/source-maps/source-map.ts';
 import { readTextFile } from '../../util/text/decode-text.ts';
 
 const TYPED = /\.([cm]?)tsx?$/;
@@ -102,10 +103,12 @@ export const load: LoadHook = async (url, context, next) => {
   const source = readTextFile(file);
   const format: ModuleFormat =
     typed[1] === 'm' || (typed[1] !== 'c' && MODULE_SYNTAX.test(source)) ? 'module' : 'commonjs';
-  const { code } = transpiler.transpile(file, source);
-  if (format === 'module') return { format, source: code, shortCircuit: true };
+  const { code, getMap } = transpiler.transpile(file, source);
+  const map = { ...(JSON.parse(getMap()) as object), sources: [url], sourcesContent: [source] };
+  if (format === 'module')
+    return { format, source: code + formatMapComment(map), shortCircuit: true };
   const required = transform(code, { transforms: ['imports'], disableESTransforms: true });
-  return { format, source: required.code, shortCircuit: true };
+  return { format, source: required.code + formatMapComment(map), shortCircuit: true };
 };
 
 /**

@@ -1,7 +1,7 @@
 import vm from 'node:vm';
 
 import { withOverrides } from '../built-ins/with-overrides.ts';
-import { markServiceScript } from '../modules/source-unit.ts';
+import { markServiceScript } from '../modules/service-script.ts';
 import type { Boundary } from './boundary.ts';
 import { pinDefaultLocale } from './default-locale.ts';
 import { Replacements } from './replacements.ts';

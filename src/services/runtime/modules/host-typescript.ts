@@ -9,12 +9,16 @@ import type { TsConfig } from './typescript/tsconfig.ts';
 
 /** The TypeScript support of a module graph. It may use the host's disk during a run. */
 export class HostTypeScript {
+  /** The `tsconfig.json` for all files. If null, each file uses the nearest one. */
+  readonly configPath: string | null;
   readonly #transpiler: Transpiler;
 
-  constructor(files: SourceFiles) {
-    this.#transpiler = new Transpiler(files, (path) => {
+  constructor(files: SourceFiles, configPath: string | null) {
+    this.configPath = configPath;
+    const onInput = (path: string): void => {
       recordInput('content', path);
-    });
+    };
+    this.#transpiler = new Transpiler(files, onInput, configPath);
   }
 
   transpile(path: string, text: string): Transpiled {

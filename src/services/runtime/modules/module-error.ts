@@ -41,7 +41,8 @@ export function syntaxErrorAt(
 ): SyntaxError {
   const error = new SyntaxError(message);
   const shown = text.split('\n', line)[line - 1] ?? '';
-  error.stack = `${file}:${line}\n${shown}\n${' '.repeat(column)}^\n\n${error.stack ?? ''}`;
+  const place = `${file}:${line}`;
+  error.stack = `${place}\n${shown}\n${' '.repeat(column)}^\n\n${String(error)}\n    at ${place}:${column + 1}`;
   return error;
 }
 

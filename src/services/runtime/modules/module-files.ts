@@ -18,7 +18,18 @@ export class HostFiles implements ModuleFiles {
   readonly #texts = new Map<string, string>();
   readonly #realPaths = new Map<string, string>();
   readonly found = new Map<string, string | null>();
-  readonly typescript: HostTypeScript = new HostTypeScript(this);
+  readonly #typescript = new Map<string | null, HostTypeScript>();
+
+  get typescript(): HostTypeScript {
+    return this.getTypeScript(null);
+  }
+
+  /** Returns the TypeScript support for processes that name this config, or that name none. */
+  getTypeScript(configPath: string | null): HostTypeScript {
+    if (!this.#typescript.has(configPath))
+      this.#typescript.set(configPath, new HostTypeScript(this, configPath));
+    return this.#typescript.get(configPath)!;
+  }
 
   kind(path: string): 'file' | 'folder' | null {
     let kind = this.#kinds.get(path);

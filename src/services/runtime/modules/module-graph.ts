@@ -194,7 +194,7 @@ export class ModuleGraph {
 
   #compile(path: string, text: string): SourceUnit {
     const format = getSourceFormat(path, this.#resolver.packages.findScope(dirname(path)));
-    const code = isTypeScript(path) ? this.#files.typescript.transpile(path, text).code : text;
-    return this.#compiler.compile(path, code, format);
+    const transpiled = isTypeScript(path) ? this.#files.typescript.transpile(path, text) : null;
+    return this.#compiler.compile(path, text, format, transpiled);
   }
 }

@@ -46,7 +46,7 @@ export class Resolver {
   constructor(files: ModuleFiles, conditions: readonly string[] = []) {
     this.#importConditions = new Set(['import', ...CONDITIONS, ...conditions]);
     this.#requireConditions = new Set(['require', ...CONDITIONS, ...conditions]);
-    this.#cacheKey = conditions.join();
+    this.#cacheKey = [files.typescript.configPath, ...conditions].join();
     this.#files = files;
     this.packages = new Packages(files);
   }

@@ -1,8 +1,9 @@
-import { Script, compileFunction } from 'node:vm';
+import { compileFunction } from 'node:vm';
 import { pathToFileURL } from 'node:url';
 
 import { ContentCache } from './content-cache.ts';
 import type { PackageJson } from './package-json.ts';
+import { createScript, type ModuleSource, getScriptMode } from './service-script.ts';
 import { BodyRewriter } from './syntax/rewrite-body.ts';
 import { Edits } from './syntax/edits.ts';
 import {
@@ -12,7 +13,7 @@ import {
   parseProgram,
   rewriteEsModule,
 } from './syntax/es-module.ts';
-import { isTypeScript } from './typescript/source-files.ts';
+import type { Transpiled } from './typescript/transpiler.ts';
 
 /**
  * The module format, from the file extension or `package.json`. `detect` infers it from the syntax.
@@ -71,41 +72,74 @@ export class Compiler {
     return compiler;
   }
 
-  /** The text of a TypeScript file must already be transpiled. */
-  compile(path: string, text: string, format: SourceFormat): SourceUnit {
-    return this.#units.get(`${format} ${path}`, text, () => {
-      const source = text.replace(/^\uFEFF/, '');
-      if (isTypeScript(path)) return this.#typed(path, source, format);
-      if (format === 'module') return this.#module(path, rewriteEsModule(source, path), 'module');
+  /** `transpiled` is the JavaScript of a TypeScript file. */
+  compile(
+    path: string,
+    text: string,
+    format: SourceFormat,
+    transpiled: Transpiled | null,
+  ): SourceUnit {
+    const mode = getScriptMode(path);
+    const content = transpiled === null ? text : text + transpiled.code;
+    return this.#units.get(`${format} ${mode} ${path}`, content, () => {
+      const code = transpiled?.code ?? text.replace(/^\uFEFF/, '');
+      const source = { path, code, mode, getMap: transpiled?.getMap ?? null };
+      if (format === 'module') return this.#module(source, rewriteEsModule(code, path), 'module');
+      if (transpiled !== null) return this.#typed(source, format);
       try {
-        return this.#commonJs(path, source);
+        return this.#commonJs(source);
       } catch (error) {
         // As in Node.js, a file that fails to parse as CommonJS may be an ES module if its package
         // has no "type".
         const syntax =
-          format === 'detect' && MODULE_SYNTAX.test(source) ? tryParseEsModule(source, path) : null;
+          format === 'detect' && MODULE_SYNTAX.test(code) ? tryParseEsModule(code, path) : null;
         if (syntax === null) throw error;
-        return this.#module(path, syntax, 'module');
+        return this.#module(source, syntax, 'module');
       }
     });
   }
 
-  #typed(path: string, source: string, format: SourceFormat): SourceUnit {
-    if (format === 'module') return this.#module(path, rewriteEsModule(source, path), 'module');
-    const syntax = MODULE_SYNTAX.test(source) ? rewriteEsModule(source, path, true) : null;
-    if (syntax === null || !isModuleSyntax(syntax)) return this.#commonJs(path, source);
+  #typed(source: ModuleSource, format: SourceFormat): SourceUnit {
+    const { path, code } = source;
+    const syntax = MODULE_SYNTAX.test(code) ? rewriteEsModule(code, path, true) : null;
+    if (syntax === null || !isModuleSyntax(syntax)) return this.#commonJs(source);
     return syntax.hasTopLevelAwait || (format === 'detect' && syntax.usesImportMeta)
-      ? this.#module(path, rewriteEsModule(source, path), 'module')
-      : this.#module(path, syntax, 'typed');
+      ? this.#module(source, rewriteEsModule(code, path), 'module')
+      : this.#module(source, syntax, 'typed');
   }
 
-  #module(path: string, syntax: EsModuleSyntax, format: 'module' | 'typed'): SourceUnit {
+  #module(source: ModuleSource, syntax: EsModuleSyntax, format: 'module' | 'typed'): SourceUnit {
     const { setter, importCall, importMeta, awaitedLoop } = syntax.helperNames;
-    const wrapper = format === 'typed' ? `return function(${COMMONJS_PARAMETERS.join()}){` : '';
-    const head = `(function(${[...this.#globals, setter, importCall, importMeta, awaitedLoop].join()}){${this.#setterFor(syntax.code, setter)}${wrapper}return (`;
-    const code = `${head}${syntax.code})${wrapper === '' ? '' : '}'}})`;
-    const filename = format === 'typed' ? path : pathToFileURL(path).href;
-    return { format, syntax, bind: run(code, filename, head.length + syntax.shift) };
+    const isTyped = format === 'typed';
+    const outer = this.#open(source, setter, [importCall, importMeta, awaitedLoop]);
+    const wrapper = isTyped ? `return function(${COMMONJS_PARAMETERS.join()}){` : '';
+    let generator = syntax.code.slice(0, syntax.headLength);
+    let scope = '';
+    if (source.mode === 'debugger') {
+      // The code reads `stock_1.take`, so the debugger's console needs another way to find `take`.
+      const imports = `${setter}_imports`;
+      const getters = [...syntax.importAccesses].map(
+        ([name, read]) => `get ${name}(){return ${read}}`,
+      );
+      scope = `const ${imports}={__proto__:null},${imports}_add=({}).constructor.setPrototypeOf;with(${imports})`;
+      generator += `${imports}_add(${imports},{__proto__:null,${getters.join()}});`;
+    }
+    const bind = createScript(source, {
+      filename: isTyped ? source.path : pathToFileURL(source.path).href,
+      head: `${outer}${wrapper}${scope}return (${generator}`,
+      body: syntax.code.slice(syntax.headLength, -'\n}'.length),
+      tail: `\n})${isTyped ? '}' : ''}})`,
+      shifts: syntax.shifts,
+    });
+    return { format, syntax, bind };
+  }
+
+  /** Generates the start of the function that receives the process's globals. */
+  #open({ code, mode }: ModuleSource, setter: string, helpers: readonly string[]): string {
+    // V8 discards the parameters that no inner function uses, even for a debugger.
+    const retained = mode === 'debugger' ? `()=>[${this.#globals.join()}];` : '';
+    const parameters = [...this.#globals, setter, ...helpers].join();
+    return `(function(${parameters}){${retained}${this.#setterFor(code, setter)}`;
   }
 
   /**
@@ -119,54 +153,40 @@ export class Compiler {
     return `${setter}((name,value)=>{switch(name){${cases.join('')}}});`;
   }
 
-  #commonJs(path: string, text: string): SourceUnit {
-    const source = text.replace(/^#!/, '//');
-    const helperNames = pickHelperNames(source);
-    const callsImport = IMPORT_CALL.test(source) && IMPORT_CALL.test(source.replace(COMMENTS, ''));
-    const body = callsImport ? rewriteImportCalls(source, path) : source;
-    const head = `(function(${[...this.#globals, helperNames.setter, helperNames.importCall].join()}){${this.#setterFor(source, helperNames.setter)}return (function(${COMMONJS_PARAMETERS.join()}){`;
+  #commonJs(source: ModuleSource): SourceUnit {
+    const { path } = source;
+    const code = source.code.replace(/^#!/, '//');
+    const { setter, importCall } = pickHelperNames(code);
+    const callsImport = IMPORT_CALL.test(code) && IMPORT_CALL.test(code.replace(COMMENTS, ''));
+    const edits = callsImport ? rewriteImportCalls(code, path) : null;
     try {
-      return {
-        format: 'commonjs',
-        syntax: null,
-        bind: run(`${head}${body}\n})})`, path, head.length),
-      };
+      const bind = createScript(source, {
+        filename: path,
+        head: `${this.#open(source, setter, [importCall])}return (function(${COMMONJS_PARAMETERS.join()}){`,
+        body: edits?.toString() ?? code,
+        tail: '\n})})',
+        shifts: edits?.listShifts() ?? [],
+      });
+      return { format: 'commonjs', syntax: null, bind };
     } catch (error) {
       // Recompile without the wrapper, so that V8 reports the syntax error as it would in Node.js.
-      compileFunction(source, COMMONJS_PARAMETERS, { filename: path });
+      compileFunction(code, COMMONJS_PARAMETERS, { filename: path });
       throw error;
     }
   }
 }
 
-/** The names of all scripts that were compiled for a simulated process. */
-const serviceScripts = new Set<unknown>();
-
-export function markServiceScript(filename: string): void {
-  serviceScripts.add(filename);
-}
-
-export function isServiceScript(filename: string | null | undefined): boolean {
-  return serviceScripts.has(filename);
-}
-
-function run(code: string, filename: string, shift: number): SourceUnit['bind'] {
-  markServiceScript(filename);
-  const script = new Script(code, { filename, columnOffset: -shift });
-  return script.runInThisContext() as SourceUnit['bind'];
-}
-
 /** Rewrites `import()` in CommonJS code to call the process's loader. */
-function rewriteImportCalls(source: string, path: string): string {
+function rewriteImportCalls(source: string, path: string): Edits | null {
   const edits = new Edits(source);
   try {
     const program = parseProgram(source, path, 'script');
     const rewriter = new BodyRewriter(edits, pickHelperNames(source), new Map());
     for (const node of program.body) rewriter.visit(node);
   } catch {
-    return source; // V8 reports the syntax error when it compiles the source.
+    return null; // V8 reports the syntax error when it compiles the source.
   }
-  return edits.toString();
+  return edits;
 }
 
 function tryParseEsModule(source: string, path: string): EsModuleSyntax | null {

@@ -1,22 +1,67 @@
+import { resolve } from 'node:path';
+
 import { AmbientGuard } from '../../../sim/guard/guard.ts';
 import { FileError } from '../../../sim/files/file-error.ts';
 import type { Inode } from '../../../sim/files/inode.ts';
 import { createSystemError } from '../../../node-internals/fs/system-error.ts';
 import { HostFiles, type ModuleFiles } from '../modules/module-files.ts';
+import { precompile } from '../modules/precompile.ts';
 import type { ProcessContext } from '../process-context.ts';
 
 /** Shared by all processes in this thread, so that each source file is read once. */
 const project = new HostFiles();
+
+/** The variables through which tsx, ts-node and SWC take another `tsconfig.json`. */
+const CONFIG_VARIABLES = ['TSX_TSCONFIG_PATH', 'TS_NODE_PROJECT', 'SWC_NODE_PROJECT'];
+
+/** The start settings that decide how a process's files are found and compiled. */
+interface SourceSettings {
+  readonly cwd?: string | undefined;
+  readonly env?: Readonly<Record<string, string | undefined>> | undefined;
+  readonly conditions?: readonly string[] | undefined;
+}
+
+/** A program that a run may start. */
+export interface ProgramSource extends SourceSettings {
+  readonly entry: string;
+}
+
+const precompiled = new Set<string>();
+
+/** Compiles the TypeScript of these programs, once in each thread. */
+export function precompilePrograms(programs: readonly ProgramSource[]): void {
+  for (const program of programs) {
+    const { entry, conditions = [] } = program;
+    const configPath = findExplicitConfig(program);
+    const key = JSON.stringify([entry, configPath, conditions]);
+    if (precompiled.has(key)) continue;
+    precompiled.add(key);
+    const files: ModuleFiles = {
+      kind: (path) => project.kind(path),
+      read: (path) => project.read(path),
+      realPath: (path) => project.realPath(path),
+      found: undefined,
+      typescript: project.getTypeScript(configPath),
+    };
+    precompile(files, entry, conditions);
+  }
+}
+
+function findExplicitConfig({ cwd = '.', env }: SourceSettings): string | null {
+  const path = CONFIG_VARIABLES.map((name) => env?.[name]).find(Boolean);
+  return path === undefined ? null : resolve(cwd, path);
+}
 
 /**
  * The files that a process can load modules from: the project's files on the host, and files
  * written to its simulated disk.
  */
 export class ProcessSources implements ModuleFiles {
-  readonly typescript: ModuleFiles['typescript'] = project.typescript;
+  readonly typescript: ModuleFiles['typescript'];
   readonly #context: ProcessContext;
 
-  constructor(context: ProcessContext) {
+  constructor(context: ProcessContext, start: SourceSettings = {}) {
+    this.typescript = project.getTypeScript(findExplicitConfig(start));
     this.#context = context;
   }
 

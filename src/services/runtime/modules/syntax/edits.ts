@@ -4,6 +4,14 @@ interface Edit {
   readonly text: string;
 }
 
+/** Text that an edit put in place of a range with another length. */
+export interface Shift {
+  readonly start: number;
+  readonly end: number;
+  readonly originalStart: number;
+  readonly originalEnd: number;
+}
+
 /**
  * Collects edits to a text, by offsets in the original. Edits at the same offset apply in the order
  * in which they were made.
@@ -43,6 +51,19 @@ export class Edits {
     const inside = this.#edits.filter((edit) => edit.start >= start && edit.end <= end);
     this.#edits = this.#edits.filter((edit) => !inside.includes(edit));
     return applyEdits(this.#source, inside, start, end);
+  }
+
+  /** Returns the edits that move the text after them, in order. */
+  listShifts(): Shift[] {
+    let growth = 0;
+    return this.#edits
+      .filter(({ start, end, text }) => text.length !== end - start)
+      .sort((a, b) => a.start - b.start)
+      .map(({ start: originalStart, end: originalEnd, text }) => {
+        const start = originalStart + growth;
+        growth += text.length - (originalEnd - originalStart);
+        return { start, end: start + text.length, originalStart, originalEnd };
+      });
   }
 
   toString(): string {

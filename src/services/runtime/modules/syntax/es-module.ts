@@ -15,7 +15,7 @@ import {
 
 import { syntaxErrorAt } from '../module-error.ts';
 import { patternNames } from './declared-names.ts';
-import { Edits } from './edits.ts';
+import { Edits, type Shift } from './edits.ts';
 import { BodyRewriter, type HelperNames } from './rewrite-body.ts';
 
 /** A module that this module imports. */
@@ -43,7 +43,10 @@ export interface EsModuleSyntax {
    */
   readonly code: string;
   /** Number of generated characters before the file's first column. */
-  readonly shift: number;
+  readonly headLength: number;
+  readonly shifts: readonly Shift[];
+  /** The expression that replaces each imported name. */
+  readonly importAccesses: ReadonlyMap<string, string>;
   /** In source order. The generator takes one namespace for each. */
   readonly requests: readonly ModuleRequest[];
   /** Imported names, which are checked before anything runs. */
@@ -173,10 +176,13 @@ class ModuleRewriter {
         });
       } else rewriter.visit(node);
     }
-    return this.#emit(rewriter);
+    return this.#emit(rewriter, readers);
   }
 
-  #emit({ hasTopLevelAwait, usesImportMeta }: BodyRewriter): EsModuleSyntax {
+  #emit(
+    { hasTopLevelAwait, usesImportMeta }: BodyRewriter,
+    importAccesses: ReadonlyMap<string, string>,
+  ): EsModuleSyntax {
     const localExports: string[] = [];
     const getters: string[] = [];
     for (const [name, local] of this.#exports) {
@@ -190,7 +196,9 @@ class ModuleRewriter {
     const start = `function*(${parameters}){'use strict';yield{__proto__:null,${getters.join(',')}};`;
     return {
       code: `${start}${this.#edits.toString().replace(/^#!/, '//')}\n}`,
-      shift: start.length,
+      headLength: start.length,
+      shifts: this.#edits.listShifts(),
+      importAccesses,
       requests: this.#requests.map(({ specifier, type }) => ({ specifier, type })),
       imports: this.#imports,
       exports: localExports,

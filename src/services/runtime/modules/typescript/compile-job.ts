@@ -37,6 +37,7 @@ export interface Project {
 /** The input of the compiler process. */
 export interface CompileJob {
   readonly project: Project;
+  readonly explicitConfigPath: string | null;
   /** The file that is needed now. */
   readonly path: string;
   readonly source: string;

@@ -76,10 +76,10 @@ function listSourceFiles(folder: string, outDir: string | null): string[] {
  * service may need later, and the declarations of global types.
  */
 function readSources(
-  { project, path, source }: CompileJob,
+  { project, explicitConfigPath, path, source }: CompileJob,
   earlier: readonly string[],
 ): Map<string, string> {
-  const configs = new TsConfigs(DISK);
+  const configs = new TsConfigs(DISK, explicitConfigPath);
   const sources = new Map<string, string>();
   for (const file of [...listSourceFiles(project.folder, project.outDir), ...earlier].sort()) {
     if (DISK.kind(file) !== 'file' || (configs.find(file)?.path ?? null) !== project.configPath)

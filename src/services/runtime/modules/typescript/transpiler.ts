@@ -46,10 +46,14 @@ export class Transpiler {
   readonly #compilations = new Map<string, Compilation>();
 
   /** `onInput` receives the project's files that the compiler read. */
-  constructor(files: SourceFiles, onInput: (path: string) => void) {
+  constructor(
+    files: SourceFiles,
+    onInput: (path: string) => void,
+    configPath: string | null = null,
+  ) {
     this.#files = files;
     this.#onInput = onInput;
-    this.configs = new TsConfigs(files);
+    this.configs = new TsConfigs(files, configPath);
   }
 
   /** Returns the file that `paths` or `baseUrl` of a config give to a bare specifier, or null. */
@@ -93,7 +97,12 @@ export class Transpiler {
         // The project's compiler may know newer syntax, and it explains errors better.
       }
       const project = describeProject(this.#files, path, config, compiler);
-      return this.#compile({ project, path, source });
+      return this.#compile({
+        project,
+        explicitConfigPath: this.configs.explicitPath,
+        path,
+        source,
+      });
     });
   }
 
@@ -111,7 +120,10 @@ export class Transpiler {
       for (const input of Object.keys(compilation.inputs))
         if (!isInstalled(input) && !input.endsWith(sep) && isTypeScript(input))
           this.#onInput(input);
-      output = findOutput(compilation, path, source) ?? { code: '', map: '{"mappings":""}' };
+      output = findOutput(compilation, path, source) ?? {
+        code: '',
+        map: '{"sources":[],"mappings":""}',
+      };
     }
     if ('problem' in output) throw sourceError(path, source, output, SYNTAX_FIX);
     const { code, map } = output;

@@ -27,17 +27,22 @@ interface Layer {
 
 /** Finds and caches the `tsconfig.json` files of a project. */
 export class TsConfigs {
+  readonly explicitPath: string | null;
   readonly #files: SourceFiles;
   readonly #nearest = new Map<string, TsConfig | null>();
   readonly #loaded = new Map<string, TsConfig>();
 
-  constructor(files: SourceFiles) {
+  /** `explicitPath` applies to all of the project's files, as with `tsx --tsconfig`. */
+  constructor(files: SourceFiles, explicitPath: string | null = null) {
     this.#files = files;
+    this.explicitPath = explicitPath;
   }
 
   /** Returns the nearest config, or the one among its `references` that includes the file. */
   find(file: string): TsConfig | null {
-    const nearest = isInstalled(file) ? null : this.findNearest(dirname(file));
+    if (isInstalled(file)) return null;
+    if (this.explicitPath !== null) return this.#load(this.explicitPath);
+    const nearest = this.findNearest(dirname(file));
     if (nearest === null || includes(nearest, file)) return nearest;
     const referenced = nearest.references.map((path) => this.#load(path));
     return referenced.find((config) => includes(config, file)) ?? nearest;
