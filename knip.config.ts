@@ -24,6 +24,7 @@ export default {
     'test/**/{clients,programs,services,life,visits}/*.{js,mjs}',
     'test/packages/*.sim.js',
     'test/scenario/programs/verdicts/*.mjs',
+    'test/scenario/compose/project/*/*.mjs',
     'test/services/runtime/{http2,net}/run-case.ts',
     // Scripts that have no npm script.
     'tools/compat/record.mjs',

@@ -5,6 +5,7 @@ import {
   formatScenarioArgument,
 } from '../../report/reproduce.ts';
 import { quoteShellArgument } from '../../report/replay-command.ts';
+import { getUsedHostVariables } from '../../scenario/compose/host-environment.ts';
 import { runScenario } from '../../scenario/run/run.ts';
 import type { RunResult } from '../../scenario/run/run-result.ts';
 import type { OpenedRun } from './open-run.ts';
@@ -52,6 +53,8 @@ function describeLikelyChange({
   const hasUserCode = listScenarioModules(scenario).length > 0;
   if (hasUserCode && nodeVersion !== process.version)
     return `The run is deterministic, so either your code changed or Node.js behaves differently: it was recorded on ${nodeVersion}, this is ${process.version}.`;
+  if (hasUserCode && getUsedHostVariables() !== undefined)
+    return 'The run is deterministic, so your code, its scenario or a variable that it reads from the shell has changed.';
   return hasUserCode
     ? 'The run is deterministic, so your code or its scenario has changed.'
     : 'The run is deterministic, so splitbrain or the recorded files have changed.';

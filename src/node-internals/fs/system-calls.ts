@@ -85,8 +85,8 @@ export class SystemCalls {
     this.files.beforeChange(this.env, [change, short.join(' -> ')].join(' ').trimEnd());
   }
 
-  #beforeFileChange(change: string, { location: { folder, name } }: OpenFile): void {
-    const parent = getAbsolutePath(folder) ?? '';
+  #beforeFileChange(change: string, { location: { folder, name, mount } }: OpenFile): void {
+    const parent = getAbsolutePath(folder, mount) ?? '';
     this.beforeChange(change, `${parent === '/' ? '' : parent}/${name}`);
   }
 
@@ -345,9 +345,10 @@ export class SystemCalls {
   /** Returns the canonical path, with all symbolic links resolved. */
   realPath(path: FilePath): string {
     return this.call('realpath', [path], () => {
-      const { folder, name, inode } = this.find(path);
-      if (inode.kind === 'folder') return getAbsolutePath(inode)!;
-      const parent = getAbsolutePath(folder)!;
+      const { folder, name, inode, mount } = this.find(path);
+      if (inode === mount?.root) return mount.path;
+      if (inode.kind === 'folder') return getAbsolutePath(inode, mount)!;
+      const parent = getAbsolutePath(folder, mount)!;
       return parent === '/' ? `/${name}` : `${parent}/${name}`;
     });
   }

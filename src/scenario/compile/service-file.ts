@@ -50,6 +50,7 @@ const UNSUPPORTED_KEY_ADVICE: Readonly<Record<string, string>> = {
 export function compileServicesFile(text: string, file: string, hasLines = true): SimulationModule {
   const source = new YamlSource(text, file);
   const problems = new Problems(file, source, hasLines);
+  rejectComposeFile(source.value, problems);
   const parsed = serviceSchema.safeParse(source.value, PARSE_OPTIONS);
   const issues = parsed.error?.issues ?? [];
   problems.addSchemaIssues(
@@ -109,6 +110,19 @@ export function compileServicesFile(text: string, file: string, hasLines = true)
   const made = createSimulation(definition, spec, problems);
   const protocol = { ...made.protocol, name: chooseProtocolName(name, file) };
   return { protocol, scenario: { ...made.scenario, protocol: protocol.name } };
+}
+
+/** A Compose file also has the key `services`, and would give an error for nearly every line. */
+function rejectComposeFile(document: unknown, problems: Problems): void {
+  if (!isMapping(document) || 'duration' in document || !isMapping(document['services'])) return;
+  const services = Object.values(document['services']);
+  if (!services.some((one) => isMapping(one) && ('image' in one || 'build' in one))) return;
+  problems.add(
+    [],
+    'this is a Docker Compose file, not a scenario',
+    'run `npx splitbrain init`, or name this file in the `compose` option of a simulation',
+  );
+  problems.throwIfAny();
 }
 
 /** Matches the copy of `shop.yaml` that `--set` writes: `shop-4bc32617.yaml`. */

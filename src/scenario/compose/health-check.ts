@@ -59,11 +59,7 @@ function convertTest(
   const script = form === 'CMD' ? getShellScript(words) : words.join(' ');
   const line = script === null ? words.join(' ') : expandShellVariables(script, container.plainEnv);
   if (/^\s*(\S*\/)?(node|npm|yarn|pnpm|npx|tsx)\s/.test(line)) {
-    const isInline = /\s(-e|--eval|-p)\s/.test(line);
-    // A script that only requests a fixed URL does not need a process of its own.
-    const request =
-      isInline && !/[+`]|process\.env/.test(line) ? findRequest(line, container) : null;
-    if (request !== null) return request;
+    if (/\s(-e|--eval|-p)\s/.test(line)) return findInlineRequest(line, container);
     if (script === null) return { command: words.map((word) => paths.rewrite(word)) };
     return { command: paths.rewrite(script.replace(/\s*\|\|\s*exit \d+\s*$/, '')) };
   }
@@ -76,6 +72,23 @@ function convertTest(
   // Without --fail, curl succeeds for any status.
   const acceptsErrors = /\bcurl\s/.test(line) && !/\s(-[a-zA-Z]*f|--fail)|\bgrep\b/.test(line);
   return request !== null && acceptsErrors ? { port: request.port } : request;
+}
+
+/** Finds the request of a script such as `node -e "fetch('http://localhost:' + process.env.PORT)"`. */
+function findInlineRequest(script: string, container: Container): ReadyCheck | null {
+  const { plainEnv } = container;
+  const line = script
+    .replaceAll(
+      /process\.env\.(\w+)(?:\s*(?:\|\||\?\?)\s*['"]?(\d+)['"]?)?/g,
+      (_all, name: string, fallback = '?') => plainEnv[name] ?? String(fallback),
+    )
+    .replaceAll(/\$\{(\d+)\}|['"]\s*\+\s*\(?(\d+)\)?(?:\s*\+\s*['"])?/g, '$1$2')
+    .replaceAll('`', "'");
+  const [port, path = '/'] = [/\bport:\s*['"]?(\d+)/, /\bpath:\s*['"](\/[^\s'"]*)/].map(
+    (option) => option.exec(line)?.[1],
+  );
+  if (port !== undefined && /\bhttp\b/.test(line)) return { http: path, port: Number(port) };
+  return findRequest(line, container);
 }
 
 function findRequest(line: string, { name }: Container): ReadyCheck | null {

@@ -6,7 +6,7 @@ import { AmbientGuard } from '../../sim/guard/guard.ts';
 import { IncarnationEnv } from '../../sim/engine/node-env.ts';
 import { drainMicrotasks } from '../../sim/engine/microtasks.ts';
 import { BuiltIns } from './built-ins/built-ins.ts';
-import { DEFAULT_ENV, type NodeStart } from './command/command-plan.ts';
+import { getDefaultEnv, type NodeStart } from './command/command-plan.ts';
 import { ProcessRng } from './globals/random.ts';
 import { Clocks } from './globals/clocks.ts';
 import { createNextTick } from './isolation/job-queues.ts';
@@ -66,7 +66,12 @@ export class ServiceProcess implements NodeProgram {
   #main: ServiceStart['main'];
   #lifecycle!: ProcessLifecycle;
 
-  constructor(machines: Machines, env: NodeEnv, { entry, main, ...start }: ServiceStart, thread?: ThreadStart) {
+  constructor(
+    machines: Machines,
+    env: NodeEnv,
+    { entry, main, ...start }: ServiceStart,
+    thread?: ThreadStart,
+  ) {
     const context = thread?.context ?? new ProcessContext(machines, env);
     this.#thread = thread;
     this.#context = context;
@@ -97,7 +102,7 @@ export class ServiceProcess implements NodeProgram {
     } = createProcessObject(
       {
         argv: ['/usr/local/bin/node', entry, ...(start.argv ?? [])],
-        env: { ...DEFAULT_ENV, ...start.env },
+        env: { ...getDefaultEnv(start.unset), ...start.env },
         cwd: start.cwd ?? process.cwd(),
       },
       {
@@ -132,7 +137,8 @@ export class ServiceProcess implements NodeProgram {
       workers: {
         group: this.#threads,
         thread,
-        createProgram: (worker, own) => new ServiceProcess(machines, env, { ...start, ...worker }, own),
+        createProgram: (worker, own) =>
+          new ServiceProcess(machines, env, { ...start, ...worker }, own),
       },
       createModule: (name) => isolation.createModule(name),
       undici: (source, file) => this.#evaluate(source, file),
@@ -176,7 +182,11 @@ export class ServiceProcess implements NodeProgram {
 
   /** Returns false if state from this run would leak into the next one. */
   get isReusable(): boolean {
-    return this.#threads.startedCount === 0 && this.#isolation.isReusable && !this.#builtIns.hasSubscribers();
+    return (
+      this.#threads.startedCount === 0 &&
+      this.#isolation.isReusable &&
+      !this.#builtIns.hasSubscribers()
+    );
   }
 
   /**

@@ -70,6 +70,8 @@ export class FileSystem {
   hasCreatedEntries = false;
   /** Restores the mounts after the tree has been replaced. */
   onNewTree: (() => void) | null = null;
+  /** The project path behind each bind mount that may contain modules, by mount point. */
+  readonly moduleSources = new Map<string, string>();
   readonly #mounts: MountTable = new Map();
   readonly #nowUs: Clock;
   /** The true time, which determines the age of dirty pages even if the wall clock jumps. */
@@ -154,7 +156,7 @@ export class FileSystem {
       if (inode.kind === 'link') throw new FileError('ELOOP');
       if (inode.kind === 'folder' && (flags.writes || flags.creates)) throw new FileError('EISDIR');
       if (inode.kind !== 'folder' && flags.isFolder) throw new FileError('ENOTDIR');
-      if (flags.writes) checkWritable(location);
+      if (flags.writes) beginChange(location);
       if (flags.truncates && inode.kind === 'file' && flags.writes) this.resize(inode, 0, location);
     }
     return new OpenFile(inode, flags, location);
@@ -258,7 +260,7 @@ export class FileSystem {
     if (inode === undefined) throw new FileError('ENOENT');
     if (inode.kind !== 'folder') throw new FileError('ENOTDIR');
     if (location.name === '') throw new FileError(/\/\.$/.test(path) ? 'EINVAL' : 'ENOTEMPTY');
-    checkRemovable(location);
+    beginRemoval(location);
     if (inode.entries.size > 0) throw new FileError('ENOTEMPTY');
     this.#unlink(location, inode);
   }
@@ -269,7 +271,7 @@ export class FileSystem {
     if (inode === undefined) throw new FileError('ENOENT');
     if (inode.kind === 'folder') throw new FileError('EISDIR');
     if (location.namesFolder) throw new FileError('ENOTDIR');
-    checkRemovable(location);
+    beginRemoval(location);
     this.#unlink(location, inode);
   }
 
@@ -278,8 +280,8 @@ export class FileSystem {
     const { inode } = source;
     if (inode === undefined) throw new FileError('ENOENT');
     if (source.name === '') throw new FileError('EINVAL');
-    checkRemovable(source);
-    checkRemovable(target);
+    beginRemoval(source);
+    beginRemoval(target);
     if (source.mount !== target.mount) throw new FileError('EXDEV');
     const replaced = target.inode;
     if (inode.kind === 'folder') {
@@ -318,7 +320,7 @@ export class FileSystem {
   }
 
   #link(location: PathLocation, inode: Inode): void {
-    checkWritable(location);
+    beginChange(location);
     // The parent directory may have been removed while it was a process's working directory.
     if (location.folder.links === 0) throw new FileError('ENOENT');
     this.#record(() => {
@@ -381,7 +383,7 @@ export class FileSystem {
     to: { readonly mode?: number; readonly uid?: number; readonly gid?: number },
     location: Pick<PathLocation, 'folder' | 'name' | 'mount'>,
   ): void {
-    checkWritable(location);
+    beginChange(location);
     const { mode, uid, gid } = inode;
     this.#record(() => {
       Object.assign(inode, { mode, uid, gid });
@@ -397,7 +399,7 @@ export class FileSystem {
     modifiedUs: number,
     location: Pick<PathLocation, 'folder' | 'name' | 'mount'>,
   ): void {
-    checkWritable(location);
+    beginChange(location);
     const before = { ...inode.times };
     this.#record(() => {
       Object.assign(inode.times, before);
@@ -509,14 +511,17 @@ export class FileSystem {
   }
 }
 
-function checkWritable({ mount }: Pick<PathLocation, 'mount'>): void {
-  if (mount?.isReadOnly === true) throw new FileError('EROFS');
+/** Call this before every change. */
+function beginChange({ mount }: Pick<PathLocation, 'mount'>): void {
+  if (mount === undefined) return;
+  if (mount.isReadOnly) throw new FileError('EROFS');
+  mount.volume.isChanged = true;
 }
 
-function checkRemovable(location: PathLocation): void {
+function beginRemoval(location: PathLocation): void {
   if (location.mount !== undefined && location.mount.root === location.inode)
     throw new FileError('EBUSY');
-  checkWritable(location);
+  beginChange(location);
 }
 
 const EMPTY = new Uint8Array(0);

@@ -4,6 +4,7 @@ import type { FolderInode, Inode } from './inode.ts';
 /** Storage that several machines mount. */
 export class Volume {
   readonly users = new Set<FileSystem>();
+  isChanged = false;
   /** Only this file system can have changes to the volume's directories that are not yet durable. */
   lastUser: FileSystem | null = null;
 }

@@ -37,6 +37,11 @@ export class SharedVolumes {
     this.#options = options;
   }
 
+  /** Whether a process has changed a volume, or opened a file on it for writing. */
+  get isChanged(): boolean {
+    return [...this.#storages.values()].some(({ volume }) => volume.isChanged);
+  }
+
   /** Mounts the requests once, and again whenever a disk fault replaces the machine's tree. */
   mountAll(system: FileSystem, requests: readonly MountRequest[]): void {
     if (requests.length === 0 || system.onNewTree !== null) return;
@@ -65,6 +70,9 @@ export class SharedVolumes {
         root.kind === 'folder' ? undefined : () => new FileInode(system.nextInode(), 0o644, nowUs),
       );
       system.mount(path, { volume, root, isReadOnly });
+      const mayHaveModules = root.kind === 'folder' || /\.([cm]?[jt]s|json)$/.test(path);
+      if (kind === 'bind' && source !== path && mayHaveModules)
+        system.moduleSources.set(path, source);
     }
   }
 

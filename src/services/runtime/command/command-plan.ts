@@ -2,7 +2,7 @@
 // and paths already resolved. `command-runner.ts` starts its processes one after the other.
 
 /** The variables that every process has unless its service sets them. */
-export const DEFAULT_ENV = { NODE_ENV: 'production', TZ: 'UTC', HOME: '/root', PATH: '/usr/bin' };
+const DEFAULT_ENV = { NODE_ENV: 'production', TZ: 'UTC', HOME: '/root', PATH: '/usr/bin' };
 
 export function getDefaultEnv(unset: readonly string[] = []): Record<string, string> {
   return Object.fromEntries(Object.entries(DEFAULT_ENV).filter(([name]) => !unset.includes(name)));

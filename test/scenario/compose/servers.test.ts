@@ -1,0 +1,196 @@
+import { describe, expect, it } from 'vitest';
+
+import { readProject, type Files } from './read-project.ts';
+
+const readServer = (keys: string, files: Files = {}) =>
+  readProject(`services:\n  db: { ${keys} }\n`, files);
+
+describe('the image of a server', () => {
+  it.each([
+    ['docker.io/library/postgres:16@sha256:00', 'postgres'],
+    ['localhost:5000/bitnami/postgresql', 'postgres'],
+    ['postgis/postgis', 'postgres'],
+    ['timescale/timescaledb-ha', 'postgres'],
+    ['pgvector/pgvector:pg16', 'postgres'],
+    ['valkey/valkey', 'redis'],
+    ['mariadb', 'mysql'],
+    ['mongo:8', 'mongodb'],
+    ['rabbitmq:4-management', 'rabbitmq'],
+    ['confluentinc/cp-kafka', 'kafka'],
+    ['redpandadata/redpanda', 'kafka'],
+    ['quay.io/coreos/etcd', 'etcd'],
+    ['zookeeper', 'zookeeper'],
+  ])('%s runs as %s', (image, server) => {
+    expect(readServer(`image: '${image}'`).services['db']).toMatchObject({
+      kind: 'server',
+      server,
+    });
+  });
+
+  it.each([
+    ['image: redis', { persistence: 'snapshots' }],
+    ['image: redis, environment: [REDIS_PASSWORD=a]', { persistence: 'snapshots' }],
+    [
+      'image: redis, command: --appendonly yes --port 7000',
+      { persistence: 'everysec', port: 7000 },
+    ],
+    [
+      'image: redis, command: [redis-server, --save, "", --loglevel warning]',
+      { persistence: 'none' },
+    ],
+    [
+      "image: redis, environment: [P=a], command: [sh, -c, 'exec redis-server --requirepass $$P']",
+      { persistence: 'snapshots', password: 'a' },
+    ],
+    [
+      "image: redis, command: redis-server /etc/r.conf --port 2, volumes: ['./r.conf:/etc/r.conf']",
+      { persistence: 'always', port: 2 },
+    ],
+    [
+      'image: bitnami/redis, environment: [REDIS_PASSWORD=a]',
+      { persistence: 'everysec', password: 'a' },
+    ],
+    [
+      'image: postgres, environment: [POSTGRES_PASSWORD=a], command: -c log_statement=all -p 5433',
+      { password: 'a', port: 5433 },
+    ],
+    ['image: postgres, environment: [POSTGRES_PASSWORD=a, POSTGRES_HOST_AUTH_METHOD=trust]', {}],
+    [
+      "image: postgres, environment: [POSTGRES_PASSWORD_FILE=/p], volumes: ['./secret:/p']",
+      { password: 'hidden' },
+    ],
+    [
+      'image: postgres, environment: [POSTGRES_USER=shop]',
+      { schema: 'create role "shop" superuser login;\n' },
+    ],
+    ['image: mariadb, environment: [MARIADB_DATABASE=shop]', { database: 'shop' }],
+    [
+      'image: mongo, command: mongod --replSet a --bind_ip_all, environment: [MONGO_INITDB_ROOT_PASSWORD=b]',
+      { replicaSet: 'a', password: 'b' },
+    ],
+    [
+      'image: rabbitmq, environment: [RABBITMQ_DEFAULT_PASS=a, RABBITMQ_DEFAULT_VHOST=/]',
+      { password: 'a' },
+    ],
+    ['image: etcd, command: etcd --listen-client-urls=http://0.0.0.0:4001', { port: 4001 }],
+    ['image: cp-zookeeper, environment: [ZOOKEEPER_CLIENT_PORT=2182]', { port: 2182 }],
+  ])('has the settings of { %s }', (keys, options) => {
+    const project = readServer(keys, {
+      'r.conf': '# AOF\nappendonly yes\nappendfsync always\nport 1\n',
+      secret: 'hidden\n',
+    });
+    expect([project.options(), project.notes, project.problems]).toEqual([options, [], []]);
+  });
+
+  it.each([
+    ['image: redis, command: --replicaof a 1', 'replicaof'],
+    ['image: redis, command: redis-cli ping', 'redis-cli'],
+    ['image: redis, scale: 2', 'no replicas'],
+    [
+      'image: postgres, command: postgres -c default_transaction_isolation=serializable',
+      'isolation',
+    ],
+    ['image: mariadb, command: --transaction-isolation=READ-COMMITTED', 'isolation'],
+    ['image: rabbitmq, environment: [RABBITMQ_DEFAULT_VHOST=shop]', 'VHOST'],
+    ['image: kafka, environment: [KAFKA_NUM_PARTITIONS=3]', 'PARTITIONS'],
+    ["image: kafka, environment: ['KAFKA_ADVERTISED_LISTENERS=SASL_SSL://db:9093']", 'SASL'],
+  ])('cannot be simulated with { %s }', (keys, phrase) => {
+    expect(readServer(keys).problems).toEqual([
+      expect.stringMatching(`^compose.yaml:2 .*${phrase}`),
+    ]);
+  });
+
+  it('notes other settings', () => {
+    const { notes } = readServer(
+      "image: postgres, command: -c max_connections=5, volumes: ['./a:/etc/postgresql.conf']",
+    );
+    expect(notes).toEqual([expect.stringContaining('max_connections, /etc/postgresql.conf')]);
+  });
+
+  it('uses the installed PostgreSQL on request', () => {
+    const project = readProject(
+      'services:\n  db: { image: postgres }',
+      {},
+      { postgres: 'installed' },
+    );
+    expect(project.options()).toEqual({ server: true });
+  });
+});
+
+describe('init scripts', () => {
+  const mount = "volumes: ['./init:/docker-entrypoint-initdb.d']";
+
+  it('run in order, without the syntax of psql', () => {
+    const { schema } = readServer(`image: postgres, ${mount}`, {
+      'init/2.sql': "COPY t (a, b) FROM stdin;\nit's\t\\N\n\\\\c\tx\\ty\n\\.\n",
+      'init/1.sql': 'CREATE DATABASE shop;\n\\c shop\ncreate table t (a text, b text) -- end',
+      'init/notes.md': 'text',
+    }).options();
+    expect(String(schema).trim().split('\n')).toEqual([
+      'create table t (a text, b text) -- end',
+      ';',
+      "insert into t (a, b) overriding system value values ('it''s', null),",
+      "('\\c', 'x\ty');",
+    ]);
+  });
+
+  it('may be copied into an image, and may change the delimiter', () => {
+    const { schema } = readServer('build: .', {
+      Dockerfile: 'FROM mariadb\nCOPY *.sql /docker-entrypoint-initdb.d/',
+      'a.sql': 'DELIMITER //\nbegin a; end//\nDELIMITER ;\n',
+    }).options();
+    expect(String(schema).trim()).toBe('begin a; end;');
+  });
+
+  it.each([
+    ['postgres', 'a.sh', 'psql', 1],
+    ['postgres', 'a.sql', '\n\\i other.sql', 2],
+    ['postgres', 'a.sql', '\\c one\n\\c two', 2],
+    ['mongo', 'a.js', 'db.a.insertOne({})', 1],
+  ])('are reported if %s cannot run %s: %j', (image, name, text, line) => {
+    const { problems } = readServer(`image: ${image}, ${mount}`, { [`init/${name}`]: text });
+    expect(problems).toEqual([expect.stringMatching(`^init/${name}:${line} `)]);
+  });
+});
+
+describe('several servers', () => {
+  it('forward published ports to the one Kafka listener, which needs no ZooKeeper', () => {
+    const project = readProject(`
+services:
+  zk: { image: zookeeper }
+  db:
+    image: cp-kafka
+    depends_on: [zk]
+    ports: ['9092:9092']
+    environment: ['KAFKA_ADVERTISED_LISTENERS=HOST://localhost:9092,PLAINTEXT://db:29092']
+`);
+    expect([Object.keys(project.services), project.options()]).toEqual([['db'], { port: 29_092 }]);
+    expect(project.hosts['localhost:9092']).toBe('db:29092');
+  });
+
+  it('form an etcd cluster', () => {
+    const member = '{ image: etcd, environment: [ETCD_INITIAL_CLUSTER=a] }';
+    const project = readProject(
+      `services:\n  a: ${member}\n  b: ${member}\n  api: { build: ., depends_on: [b] }`,
+    );
+    expect([project.options('a'), project.hosts['b'], project.program().dependsOn]).toEqual([
+      { members: 2 },
+      'a2',
+      { a: 'started' },
+    ]);
+  });
+
+  it('cannot form a Kafka cluster', () => {
+    const { problems } = readProject('services:\n  a: { image: kafka }\n  b: { image: kafka }');
+    expect(problems).toEqual([expect.stringMatching(/^compose.yaml:3 .*cluster with a/)]);
+  });
+
+  it('do not merge the databases of two programs', () => {
+    const program = (name: string): string =>
+      `  ${name}: { build: ., environment: ['URL=postgres://u:p@db/${name}'] }\n`;
+    const { problems } = readProject(
+      `services:\n  db: { image: postgres }\n${program('a')}${program('b')}`,
+    );
+    expect(problems).toEqual([expect.stringContaining('databases a and b')]);
+  });
+});
