@@ -1,3 +1,4 @@
+import { takeCoverage } from 'node:v8';
 import { parentPort, workerData } from 'node:worker_threads';
 
 import { PROTOCOLS } from '../../scenario/registry.ts';
@@ -26,12 +27,17 @@ const reply = (message: WorkerReply): void => {
 };
 
 async function perform(task: Task): Promise<WorkerReply> {
-  for (const part of performer.perform(task)) {
-    if (part === undefined || part === BLOCKING_STEP) continue;
-    reply({ part });
-    if (performer.heap.isHigh() && (await performer.heap.isNearlyFull())) return { isFull: true };
+  try {
+    for (const part of performer.perform(task)) {
+      if (part === undefined || part === BLOCKING_STEP) continue;
+      reply({ part });
+      if (performer.heap.isHigh() && (await performer.heap.isNearlyFull())) return { isFull: true };
+    }
+    return { done: true };
+  } finally {
+    // A worker is killed when the campaign ends, so Node.js would not write its coverage for c8.
+    if (process.env['NODE_V8_COVERAGE']) takeCoverage();
   }
-  return { done: true };
 }
 
 port.on('message', (task: Task) => {

@@ -170,7 +170,7 @@ export class ServiceProcess implements NodeProgram {
     this.#graph = new ModuleGraph({
       globals,
       builtin: (name) => this.#builtIns.load(name),
-      files: new ProcessSources(context),
+      files: new ProcessSources(context, start),
       conditions: start.conditions,
       packages: this.#packages,
       addOns: isolation.addOns,

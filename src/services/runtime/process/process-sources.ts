@@ -60,7 +60,7 @@ export class ProcessSources implements ModuleFiles {
   readonly typescript: ModuleFiles['typescript'];
   readonly #context: ProcessContext;
 
-  constructor(context: ProcessContext, start: SourceSettings = {}) {
+  constructor(context: ProcessContext, start: SourceSettings) {
     this.typescript = project.getTypeScript(findExplicitConfig(start));
     this.#context = context;
   }
