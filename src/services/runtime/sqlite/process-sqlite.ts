@@ -3,6 +3,8 @@
 // replacements, and `engine/` has the SQLite library that they share.
 
 import { createBetterSqlite3AddOn } from './drivers/better-sqlite3/add-on.ts';
+import { createLibsqlAddOn } from './drivers/libsql.ts';
+import { createNodeSqliteModule } from './drivers/node-sqlite/module.ts';
 import { createSqlite3AddOn } from './drivers/sqlite3/add-on.ts';
 import { Vfs } from './engine/vfs.ts';
 import type { SqliteDeps, SqliteHost } from './host.ts';
@@ -30,6 +32,7 @@ const SUBSTITUTIONS: readonly Substitution[] = [
   },
   { pattern: /\/better-sqlite3\/lib\/[^/]+\n.*\.node$/, create: createBetterSqlite3AddOn },
   { pattern: /\/sqlite3\/lib\/sqlite3\.js\n.*sqlite3-binding/, create: createSqlite3AddOn },
+  { pattern: /\n@libsql\/(?:linux|darwin|win32)-[\w-]+$/, create: createLibsqlAddOn },
   // A bundled application loads the add-on itself. Forks with encryption use the same file names.
   { pattern: /^(?![^]*cipher).*\n.*\bbetter_sqlite3\.node$/, create: createBetterSqlite3AddOn },
   { pattern: /^(?![^]*cipher).*\n.*\bnode_sqlite3\.node$/, create: createSqlite3AddOn },
@@ -40,8 +43,6 @@ const MAY_BE_SUBSTITUTED = /binding|\.node$|^@libsql\//;
 
 /** The SQLite drivers of one process. */
 export class ProcessSqlite {
-  /** False once a package has kept a connection from an earlier run. */
-  isReusable = true;
   readonly #host: SqliteHost;
   readonly #addOns = new Map<CreateAddOn, object>();
   #vfs: Vfs | null = null;
@@ -50,15 +51,20 @@ export class ProcessSqlite {
     const host: SqliteHost = { ...deps, getVfs: () => (this.#vfs ??= new Vfs(host)) };
     this.#host = host;
     deps.context.onReuse(() => {
-      this.#vfs?.engine.dispose(() => {
-        this.isReusable = false;
-        return deps.boundary.reject(
+      // If a package has kept a connection, the rejection makes the run repeat in a new process.
+      this.#vfs?.engine.dispose(() =>
+        deps.boundary.reject(
           'a SQLite connection of an earlier run',
           'Open the database in the code of the service, not while a package loads.',
-        );
-      });
+        ),
+      );
       this.#vfs = null;
     });
+  }
+
+  /** Creates the `node:sqlite` module. */
+  createModule(): object {
+    return createNodeSqliteModule(this.#host);
   }
 
   /** Returns what `require(request)` yields in `parentFile`, or undefined if it is not replaced. */

@@ -11,7 +11,7 @@ type NumberFunction =
   | `create_${'function_v2' | 'module_v2' | 'window_function'}`
   | `db_${'filename' | 'name'}`
   | `result_${'blob' | 'double' | 'error' | 'int64' | 'null' | 'text'}`
-  | `stmt_${'readonly' | 'status'}`
+  | 'stmt_readonly'
   | '_wasm_db_config_pii'
   | '_wasm_vtab_config'
   | 'aggregate_context'

@@ -15,7 +15,8 @@ export interface Driver extends DriverPragmas {
   readonly doubleQuotedStrings: boolean;
   /** Matches the modules and functions that the driver has, and the engine lacks. */
   readonly extensions: RegExp;
-  readonly createError: (code: number, message: string) => Error;
+  /** `code` is an extended result code, and `codeText` is its standard message. */
+  readonly createError: (code: number, message: string, codeText?: string) => Error;
 }
 
 const [FREE_ON_CLOSE, RESIZEABLE, READ_ONLY_IMAGE] = [1, 2, 4];
@@ -183,12 +184,17 @@ export class Connection {
     const message = engine.readText(c.sqlite3_errmsg(this.pointer));
     const missing = findMissingFeature(message, sql, driver.extensions);
     if (missing !== null) this.reject(missing.feature, missing.advice);
-    return driver.createError(c.sqlite3_extended_errcode(this.pointer), message);
+    const code = c.sqlite3_extended_errcode(this.pointer);
+    return driver.createError(code, message, this.#describeCode(code));
   }
 
   /** Returns an error with the standard message of its code. */
   createPlainError(code: number): Error {
-    return this.driver.createError(code, this.engine.readText(this.c.sqlite3_errstr(code)));
+    return this.driver.createError(code, this.#describeCode(code), this.#describeCode(code));
+  }
+
+  #describeCode(code: number): string {
+    return this.engine.readText(this.c.sqlite3_errstr(code));
   }
 
   reject(feature: string, advice: string): never {

@@ -1,8 +1,9 @@
-// User-defined SQL functions. See https://sqlite.org/appfunc.html.
+// User-defined SQL functions and authorizers. See https://sqlite.org/appfunc.html.
 
 import type { SqlValue } from './c-api.ts';
 import type { Connection } from './connection.ts';
 import type { Engine } from './engine.ts';
+import { OK } from './result-codes.ts';
 import { readArguments, writeValue } from './values.ts';
 
 export type UserFunction = (...args: unknown[]) => unknown;
@@ -33,6 +34,7 @@ interface Group {
 }
 
 const [UTF8, DETERMINISTIC, DIRECT_ONLY] = [1, 0x800, 0x80000];
+const DENY = 1;
 
 export function defineFunction(
   connection: Connection,
@@ -87,6 +89,20 @@ export function defineAggregate(
   const window = inverse === null ? [0, 0] : [addResult(false), addStep(inverse)];
   const callbacks = [addStep(step), addResult(true), ...window];
   register(connection, options, c.sqlite3_create_window_function, callbacks);
+}
+
+/** Lets `authorize` allow or deny each action of a statement that is being compiled. */
+export function setAuthorizer(
+  connection: Connection,
+  authorize: ((action: number, ...names: (string | null)[]) => number) | null,
+): void {
+  const { engine, c, pointer, defaults } = connection;
+  const call = (_: number, action: number, ...names: number[]): number => {
+    if (defaults.isRunning) return OK;
+    const texts = names.map((name) => engine.readOptionalText(name));
+    return engine.runCallback(() => authorize!(action, ...texts), DENY);
+  };
+  c.sqlite3_set_authorizer(pointer, authorize === null ? 0 : engine.addFunction('iiiiiii', call), 0);
 }
 
 function register(

@@ -9,7 +9,6 @@ export const FULL = 13;
 export const CANTOPEN = 14;
 export const CONSTRAINT = 19;
 export const MISUSE = 21;
-export const RANGE = 25;
 export const ROW = 100;
 export const DONE = 101;
 

@@ -1,0 +1,249 @@
+import { OPEN, type SqlValue } from '../../engine/c-api.ts';
+import { Connection } from '../../engine/connection.ts';
+import {
+  defineAggregate,
+  defineFunction,
+  setAuthorizer,
+  type FunctionOptions,
+} from '../../engine/functions.ts';
+import { EXTENSION_ADVICE } from '../../engine/missing-features.ts';
+import { toSqlValue } from '../../engine/values.ts';
+import type { SqliteHost } from '../../host.ts';
+import {
+  createStateError,
+  createTypeError,
+  NODE_SQLITE,
+  Options,
+  readBoolean,
+  readBytes,
+  readFunction,
+  readPath,
+  readString,
+  toJavaScript,
+} from './arguments.ts';
+import { applyChangeset, type SessionClass } from './session.ts';
+import type { StatementClass, StatementSettings } from './statement.ts';
+import { SQLTagStore } from './tag-store.ts';
+
+const DEFAULT_SETTINGS: StatementSettings = {
+  readBigInts: false,
+  returnArrays: false,
+  allowBareNamedParameters: true,
+  allowUnknownNamedParameters: false,
+};
+
+/** The run-time limits, in the order of their ids. */
+const LIMITS = (
+  'length sqlLength column exprDepth compoundSelect vdbeOp functionArg attach likePatternLength ' +
+  'variableNumber triggerDepth'
+).split(' ');
+const MAX_LIMIT = 2 ** 31 - 1;
+const DEFAULT_TAG_CAPACITY = 1_000;
+
+const connections = new WeakMap<object, Connection | null>();
+
+export function getConnection(database: unknown): Connection {
+  const connection = connections.get(database as object);
+  if (connection === undefined) throw createTypeError('sourceDb', 'an object');
+  if (connection === null) throw createStateError('database is not open');
+  return connection;
+}
+
+export function defineDatabaseClass(
+  host: SqliteHost,
+  { StatementSync, Session }: { StatementSync: StatementClass; Session: SessionClass },
+): object {
+  return class DatabaseSync {
+    readonly #connect: () => Connection;
+    readonly #settings: StatementSettings;
+    readonly #allowsExtensions: boolean;
+
+    constructor(path: unknown, given?: unknown) {
+      const name = readPath(path, 'path');
+      const options = new Options(given);
+      this.#connect = readConnectOptions(host, name, options);
+      this.#settings = readSettings(options, DEFAULT_SETTINGS);
+      this.#allowsExtensions = options.boolean('allowExtension') ?? false;
+      connections.set(this, (options.boolean('open') ?? true) ? this.#connect() : null);
+    }
+
+    get [Symbol.for('sqlite-type')](): string {
+      return 'node:sqlite';
+    }
+
+    get isOpen(): boolean {
+      return connections.get(this) !== null;
+    }
+
+    get isTransaction(): boolean {
+      return getConnection(this).isInTransaction;
+    }
+
+    get limits(): object {
+      const accessors = LIMITS.map((name, id): [string, PropertyDescriptor] => {
+        const change = (value: number): number => changeLimit(getConnection(this), id, value);
+        return [name, { enumerable: true, get: () => change(-1), set: change }];
+      });
+      return Object.defineProperties({}, Object.fromEntries(accessors));
+    }
+
+    open(): void {
+      if (this.isOpen) throw createStateError('database is already open');
+      connections.set(this, this.#connect());
+    }
+
+    close(): void {
+      getConnection(this).close();
+      connections.set(this, null);
+    }
+
+    [Symbol.dispose](): void {
+      if (this.isOpen) this.close();
+    }
+
+    prepare(sql: unknown, options?: unknown): InstanceType<StatementClass> {
+      const connection = getConnection(this);
+      const settings = readSettings(new Options(options), this.#settings);
+      const { statement } = connection.prepare(readString(sql, 'sql'));
+      return new StatementSync(connection, statement, settings);
+    }
+
+    exec(sql: unknown): void {
+      getConnection(this).createScript(readString(sql, 'sql'))();
+    }
+
+    location(schema: unknown = 'main'): string | null {
+      return getConnection(this).findPath(readString(schema, 'dbName'));
+    }
+
+    function(name: unknown, ...args: unknown[]): void {
+      const connection = getConnection(this);
+      const options = new Options(args.length > 1 ? args.shift() : undefined);
+      const implementation = readFunction(args[0], 'function');
+      const declared = readFunctionOptions(name, options, implementation.length);
+      defineFunction(connection, declared, implementation);
+    }
+
+    aggregate(name: unknown, given: unknown): void {
+      const connection = getConnection(this);
+      const options = new Options(given);
+      const start = options.get('start');
+      if (start === undefined)
+        throw createTypeError('options.start', 'a function or a primitive value');
+      const step = readFunction(options.get('step'), 'options.step');
+      const [inverse = null, result = null] = ['inverse', 'result'].map((key) =>
+        options.function(key),
+      );
+      const argumentCount = Math.max(step.length, inverse?.length ?? 0, 1) - 1;
+      const declared = readFunctionOptions(name, options, argumentCount);
+      defineAggregate(connection, declared, { start, step, inverse, result });
+    }
+
+    createTagStore(capacity = DEFAULT_TAG_CAPACITY): SQLTagStore {
+      getConnection(this);
+      return new SQLTagStore(this, capacity);
+    }
+
+    createSession(options?: unknown): object {
+      return new Session(getConnection(this), new Options(options));
+    }
+
+    applyChangeset(changeset: unknown, options?: unknown): boolean {
+      const connection = getConnection(this);
+      return applyChangeset(connection, readBytes(changeset, 'changeset'), new Options(options));
+    }
+
+    serialize(schema: unknown = 'main'): Uint8Array {
+      return new Uint8Array(getConnection(this).serialize(readString(schema, 'dbName')).buffer);
+    }
+
+    deserialize(image: unknown, options?: unknown): void {
+      const schema = new Options(options).string('dbName') ?? 'main';
+      getConnection(this).deserialize(schema, readBytes(image, 'buffer'), false);
+    }
+
+    setAuthorizer(callback: unknown): void {
+      const authorize = callback === null ? null : readFunction(callback, 'callback');
+      setAuthorizer(getConnection(this), authorize && ((...args) => checkVerdict(authorize(...args))));
+    }
+
+    enableDefensive(isOn: unknown): void {
+      getConnection(this).configure('DEFENSIVE', readBoolean(isOn, 'active'));
+    }
+
+    enableLoadExtension(isOn: unknown): void {
+      if (readBoolean(isOn, 'allow') && !this.#allowsExtensions)
+        throw createStateError(
+          'Cannot enable extension loading because it was disabled at database creation.',
+        );
+    }
+
+    loadExtension(): never {
+      if (!this.#allowsExtensions) throw createStateError('extension loading is not allowed');
+      return getConnection(this).reject('loadExtension()', EXTENSION_ADVICE);
+    }
+  };
+}
+
+/** Validates the options, and returns a function that opens the database with them. */
+function readConnectOptions(host: SqliteHost, path: string, options: Options): () => Connection {
+  const flags = options.boolean('readOnly') === true ? OPEN.READONLY : OPEN.READWRITE | OPEN.CREATE;
+  const driver = {
+    ...NODE_SQLITE,
+    foreignKeys: options.boolean('enableForeignKeyConstraints') ?? true,
+    doubleQuotedStrings: options.boolean('enableDoubleQuotedStringLiterals') ?? false,
+  };
+  const timeoutMs = options.integer('timeout') ?? 0;
+  const isDefensive = options.boolean('defensive') ?? Number.parseInt(process.versions.node) >= 24;
+  const limits = new Options(options.get('limits'), 'options.limits');
+  return () => {
+    const connection = new Connection(host, driver, path, flags | OPEN.URI);
+    connection.setBusyTimeout(timeoutMs);
+    connection.configure('DEFENSIVE', isDefensive);
+    for (const [id, name] of LIMITS.entries()) changeLimit(connection, id, limits.integer(name) ?? -1);
+    return connection;
+  };
+}
+
+/** Returns the previous limit. A negative value changes nothing. */
+function changeLimit({ c, pointer }: Connection, id: number, value: number): number {
+  return c.sqlite3_limit(pointer, id, Math.min(value, MAX_LIMIT));
+}
+
+function readSettings(options: Options, defaults: StatementSettings): StatementSettings {
+  const settings = { ...defaults };
+  for (const name of Object.keys(settings) as (keyof StatementSettings)[])
+    settings[name] = options.boolean(name) ?? defaults[name];
+  return settings;
+}
+
+function readFunctionOptions(name: unknown, options: Options, argumentCount: number): FunctionOptions {
+  const usesBigInts = options.boolean('useBigIntArguments') ?? false;
+  return {
+    name: readString(name, 'name'),
+    argumentCount: options.boolean('varargs') === true ? -1 : argumentCount,
+    isDeterministic: options.boolean('deterministic') ?? false,
+    isDirectOnly: options.boolean('directOnly') ?? false,
+    convertArgument: (value) => toJavaScript(value, usesBigInts),
+    convertResult,
+  };
+}
+
+function convertResult(result: unknown): SqlValue {
+  const value = toSqlValue(result ?? null);
+  if (value !== undefined) return value;
+  const unconvertible =
+    result instanceof Promise
+      ? 'Asynchronous user-defined functions are not supported'
+      : 'Returned JavaScript value cannot be converted to a SQLite value';
+  const message = typeof result === 'bigint' ? 'BigInt value is too large for SQLite' : unconvertible;
+  throw NODE_SQLITE.createError(1, message, 'SQL logic error');
+}
+
+function checkVerdict(verdict: unknown): number {
+  if (!Number.isInteger(verdict))
+    throw new TypeError('Authorizer callback must return an integer authorization code');
+  if (![0, 1, 2].includes(verdict as number))
+    throw new RangeError('Authorizer callback returned a invalid authorization code');
+  return verdict as number;
+}
