@@ -197,7 +197,7 @@ function start({ connection, statement }: Query, parameters: unknown): Statement
   if (statement === null) throw LIBSQL.createError(OK, 'not an error');
   statement.reset();
   for (const [index, name] of statement.parameterNames.entries()) {
-    const key = Array.isArray(parameters) ? index : name?.slice(1);
+    const key: number | string | undefined = Array.isArray(parameters) ? index : name?.slice(1);
     if (key !== undefined && (key in parameters || typeof key === 'string'))
       statement.bind(index + 1, convertParameter(Reflect.get(parameters, key)));
   }
