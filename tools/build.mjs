@@ -41,13 +41,14 @@ if (existsSync(join(root, 'src'))) {
   const { buildCode } = await import('./build/code.mjs');
   const { collectNotices } = await import('./build/licences.mjs');
   const { buildPages } = await import('./build/pages.mjs');
+  const { copySqlite } = await import('./build/sqlite.mjs');
   rmSync(dist, { recursive: true, force: true });
   // The compiler takes most of the build's time, and few tests need declarations.
   if (!process.argv.includes('--no-types')) {
     const { buildDeclarations } = await import('./build/declarations.mjs');
     await buildDeclarations(root);
   }
-  const moduleIds = [...(await buildCode(root)), ...(await buildPages(root))];
+  const moduleIds = [...(await buildCode(root)), ...(await buildPages(root)), copySqlite(root)];
   writeFileSync(
     join(dist, 'LICENCES.txt'),
     `${collectNotices(moduleIds)}

@@ -69,6 +69,11 @@ export function programPath(name: keyof typeof PROGRAM_SOURCES): string {
   );
 }
 
+/** The build copies this file from `@sqlite.org/sqlite-wasm`. */
+export function sqliteWasmPath(): string {
+  return packagePath('dist/sqlite3.wasm');
+}
+
 /** Whether the absolute path belongs to the running code of splitbrain. Examples do not. */
 export function isInternalFile(path: string): boolean {
   return path.startsWith(CODE_PATH);

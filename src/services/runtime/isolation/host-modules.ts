@@ -6,7 +6,6 @@ import type util from 'node:util';
 
 import { withOverrides } from '../built-ins/with-overrides.ts';
 import type { Boundary } from './boundary.ts';
-import { createSqliteModule } from './sqlite.ts';
 
 type Exports = Record<string, unknown>;
 
@@ -76,7 +75,7 @@ export class HostModules {
   }
 
   create(name: string): unknown {
-    const { boundary, load } = this.#deps;
+    const { load } = this.#deps;
     switch (name) {
       case 'sys':
         return load('util');
@@ -95,8 +94,6 @@ export class HostModules {
         return this.#createTty();
       case 'sea':
         return copyHostModule(name, { isSea: () => false });
-      case 'sqlite':
-        return createSqliteModule(loadHost(name), boundary);
       case 'repl':
         // Loading the host's module would install `domain` for all processes.
         return { Recoverable: SyntaxError, ...this.#reject(name, ['start', 'REPLServer'], REMOVE) };

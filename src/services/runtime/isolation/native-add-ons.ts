@@ -1,11 +1,11 @@
 import { createRequire } from 'node:module';
 import { basename } from 'node:path';
 
-import type { AddOnLoader, CommonJsModule } from '../modules/loader-interfaces.ts';
+import type { AddOnLoader } from '../modules/loader-interfaces.ts';
 import { wrapHashAddOn, type HashDeps } from '../password-hashes/hash-add-on.ts';
 import { findHashFunctions } from '../password-hashes/packages.ts';
+import type { ProcessSqlite } from '../sqlite/process-sqlite.ts';
 import type { Boundary } from './boundary.ts';
-import { restrictToMemory, SQLITE_ADVICE, type DatabaseClass } from './sqlite.ts';
 import type { ThreadWork } from './thread-work.ts';
 
 type Exports = Record<string, unknown>;
@@ -16,8 +16,6 @@ interface StorageDriver {
   /** Matches the add-on's path, starting at its package name. */
   readonly path: RegExp;
   readonly advice: string;
-  /** Matches the exports that open a database. Defaults to every function. */
-  readonly openers?: RegExp;
 }
 
 const storeAdvice = (alternative: string): string =>
@@ -25,30 +23,15 @@ const storeAdvice = (alternative: string): string =>
 
 const STORAGE_DRIVERS: readonly StorageDriver[] = [
   {
-    name: 'better-sqlite3',
-    path: /better[-_]sqlite3/,
-    advice: SQLITE_ADVICE,
-    openers: /^Database$/,
+    name: 'a native SQLite add-on',
+    path: /sqlite|libsql|sqlcipher|tursodatabase/,
+    advice: storeAdvice('better-sqlite3, sqlite3, libsql or node:sqlite, or '),
   },
-  { name: 'libsql', path: /libsql/, advice: SQLITE_ADVICE, openers: /open|connect|^database$/i },
-  { name: 'sqlite3', path: /sqlite|sqlcipher|tursodatabase/, advice: SQLITE_ADVICE },
   { name: 'classic-level', path: /classic[-_]level/, advice: storeAdvice('memory-level, or ') },
   { name: 'leveldown', path: /leveldown/, advice: storeAdvice('memdown, or ') },
   { name: 'lmdb', path: /lmdb/, advice: storeAdvice('') },
   { name: 'rocksdb', path: /rocksdb/, advice: storeAdvice('') },
   { name: 'duckdb', path: /duckdb/, advice: storeAdvice('') },
-];
-
-/** The files that export the `Database` class of a driver that can work in memory. */
-const MEMORY_ENTRIES: readonly (readonly [RegExp, { name: string; hasFunctions: boolean }])[] = [
-  [
-    /[\\/]better-sqlite3[^\\/]*[\\/]lib[\\/](?:index|\w+-(?:x64|arm64))\.js$/,
-    { name: 'better-sqlite3', hasFunctions: true },
-  ],
-  [
-    /[\\/]node_modules[\\/]libsql[\\/](?:index|promise)\.js$/,
-    { name: 'libsql', hasFunctions: false },
-  ],
 ];
 
 const IN_PACKAGE = /^.*\/node_modules\/((?:@[^/]+\/)?[^/]+)\//;
@@ -58,10 +41,10 @@ export class NativeAddOns implements AddOnLoader {
   readonly #boundary: Boundary;
   readonly #hashDeps: HashDeps;
   readonly #threadWork: ThreadWork;
-  /** True while a driver opens a database that is known to be in memory. */
-  #isOpeningInMemory = false;
+  readonly #sqlite: ProcessSqlite;
 
-  constructor(boundary: Boundary, hashDeps: HashDeps, threadWork: ThreadWork) {
+  constructor(boundary: Boundary, hashDeps: HashDeps, threadWork: ThreadWork, sqlite: ProcessSqlite) {
+    this.#sqlite = sqlite;
     this.#threadWork = threadWork;
     this.#hashDeps = hashDeps;
     this.#boundary = boundary;
@@ -70,7 +53,7 @@ export class NativeAddOns implements AddOnLoader {
   load(file: string): unknown {
     const name = IN_PACKAGE.exec(file.replaceAll('\\', '/'))?.[1] ?? basename(file);
     const driver = STORAGE_DRIVERS.find(({ path }) => path.test(`${name}/${basename(file)}`));
-    if (driver !== undefined && driver.openers === undefined)
+    if (driver !== undefined)
       return this.#loadUnusable(file, driver);
     const addOn = loadOnHost(file);
     const hashFunctions = findHashFunctions(name);
@@ -78,31 +61,13 @@ export class NativeAddOns implements AddOnLoader {
       return wrapHashAddOn(file, addOn as object, hashFunctions, this.#hashDeps);
     this.#boundary.note(
       'native-add-on',
-      `The native add-on ${driver?.name ?? name} runs outside the simulation: faults do not reach it, and it can use the real disk, clock and randomness.`,
+      `The native add-on ${name} runs outside the simulation: faults do not reach it, and it can use the real disk, clock and randomness.`,
     );
-    return driver === undefined
-      ? this.#threadWork.watch(name, addOn)
-      : this.#restrict(addOn as Exports, driver);
+    return this.#threadWork.watch(name, addOn);
   }
 
-  /** Restricts a SQLite driver to memory. */
-  adapt(file: string, module: CommonJsModule): void {
-    const driver = MEMORY_ENTRIES.find(([path]) => path.test(file))?.[1];
-    if (driver === undefined || typeof module.exports !== 'function') return;
-    const exported = module.exports as DatabaseClass;
-    const open = <T>(construct: () => T): T => {
-      this.#isOpeningInMemory = true;
-      try {
-        return construct();
-      } finally {
-        this.#isOpeningInMemory = false;
-      }
-    };
-    // The add-on throws the error class of the first process that used it.
-    const { SqliteError } = exported as { readonly SqliteError?: object };
-    if (SqliteError !== undefined && !Object.hasOwn(SqliteError, Symbol.hasInstance))
-      Object.defineProperty(SqliteError, Symbol.hasInstance, { value: isSqliteError });
-    module.exports = restrictToMemory(exported, { ...driver, open }, this.#boundary);
+  substitute(request: string, parentFile: string): unknown {
+    return this.#sqlite.substitute(request, parentFile);
   }
 
   /**
@@ -117,31 +82,15 @@ export class NativeAddOns implements AddOnLoader {
     }
   }
 
-  #restrict(addOn: Exports, { name, advice, openers = /./ }: StorageDriver): object {
-    const check = (): void => {
-      if (!this.#isOpeningInMemory) this.#boundary.reject(name, advice);
-    };
-    const handler: ProxyHandler<() => unknown> = {
-      apply: (target, self, args) => {
-        check();
-        return Reflect.apply(target, self, args) as unknown;
-      },
-      construct: (target, args) => {
-        check();
-        return Reflect.construct(target, args) as object;
-      },
-    };
+  #restrict(addOn: Exports, { name, advice }: StorageDriver): object {
+    const reject = (): never => this.#boundary.reject(name, advice);
+    const handler: ProxyHandler<object> = { apply: reject, construct: reject };
     const entries = Object.getOwnPropertyNames(addOn).map((key) => {
       const value = addOn[key];
-      const isOpener = typeof value === 'function' && openers.test(key);
-      return [key, isOpener ? new Proxy(value as () => unknown, handler) : value];
+      return [key, typeof value === 'function' ? new Proxy(value, handler) : value];
     });
     return Object.fromEntries(entries) as object;
   }
-}
-
-function isSqliteError(value: unknown): boolean {
-  return value instanceof Error && value.name === 'SqliteError';
 }
 
 function loadOnHost(file: string): unknown {

@@ -5,6 +5,8 @@ import { AmbientGuard } from '../../../sim/guard/guard.ts';
 import { rejectFeature } from '../built-ins/unsupported-apis.ts';
 import { SharedRealm } from '../shared-realm.ts';
 import type { ProcessContext } from '../process-context.ts';
+import type { SqliteDeps } from '../sqlite/host.ts';
+import { ProcessSqlite } from '../sqlite/process-sqlite.ts';
 import { ProcessHooks } from './async-hooks.ts';
 import type { Boundary } from './boundary.ts';
 import { createDomainModule } from './domain.ts';
@@ -16,7 +18,7 @@ import { createVmModule } from './vm.ts';
 
 type Exports = Record<string, unknown>;
 
-export interface IsolationDeps {
+export interface IsolationDeps extends Pick<SqliteDeps, 'clocks' | 'loop'> {
   readonly process: () => NodeJS.Process;
   readonly globals: () => object;
   /** Returns a built-in module of the process. */
@@ -34,6 +36,7 @@ export class ProcessIsolation implements Boundary {
   readonly #patches: RealmPatches;
   readonly #hooks: ProcessHooks;
   readonly #hostModules: HostModules;
+  readonly #sqlite: ProcessSqlite;
   /** Maps each note's message to its kind. */
   readonly #notes = new Map<string, string>();
   #usesDomains = false;
@@ -47,7 +50,8 @@ export class ProcessIsolation implements Boundary {
       return Buffer.from(Array.from({ length: size }, () => stream.below(256)));
     };
     this.threadWork = new ThreadWork((feature, advice) => rejectFeature(context, feature, advice));
-    this.addOns = new NativeAddOns(this, { later: deps.later, randomBytes }, this.threadWork);
+    this.#sqlite = new ProcessSqlite({ ...deps, context, boundary: this });
+    this.addOns = new NativeAddOns(this, { later: deps.later, randomBytes }, this.threadWork, this.#sqlite);
     const hooks = new ProcessHooks(
       () => !context.hasEnded && AmbientGuard.programGlobals === deps.globals(),
     );
@@ -113,6 +117,8 @@ export class ProcessIsolation implements Boundary {
         return this.#hooks.createAsyncHooksModule();
       case 'domain':
         return createDomainModule(() => (this.#usesDomains = true));
+      case 'sqlite':
+        return this.#sqlite.createModule();
       case 'vm':
         return createVmModule({
           boundary: this,

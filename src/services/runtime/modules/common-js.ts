@@ -87,6 +87,8 @@ export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
 
     static _load(request: string, parent?: CommonJsModule | null, isMain = false): unknown {
       if (request.startsWith('node:')) return deps.builtin(request.slice(5));
+      const substitute = deps.addOns.substitute(request, parent?.filename ?? '');
+      if (substitute !== undefined) return substitute;
       const filename = Module._resolveFilename(request, parent, isMain);
       const cached = Module._cache[filename];
       const isPackage =
@@ -185,7 +187,6 @@ export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
       this.paths = Module._nodeModulePaths(dirname(filename));
       const extension = extname(filename);
       (Module._extensions[extension] ?? Module._extensions['.js']!)(this, filename);
-      deps.addOns.adapt(filename, this);
       this.loaded = true;
     }
 

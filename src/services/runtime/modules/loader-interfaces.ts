@@ -43,6 +43,6 @@ export interface EsModuleSide {
 export interface AddOnLoader {
   /** Returns the exports of a `.node` file. */
   load(file: string): unknown;
-  /** Called after any CommonJS file has run. May replace its exports. */
-  adapt(file: string, module: CommonJsModule): void;
+  /** Returns the replacement for a request that leads to an add-on, or undefined if it has none. */
+  substitute(request: string, parentFile: string): unknown;
 }

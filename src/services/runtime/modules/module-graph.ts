@@ -44,7 +44,7 @@ const NO_ADD_ONS: AddOnLoader = {
   load: (file) => {
     throw moduleError('ERR_DLOPEN_DISABLED', `Cannot load the native add-on ${file}`);
   },
-  adapt: () => undefined,
+  substitute: () => undefined,
 };
 
 const IDENTIFIER = /^[\p{ID_Start}$_][\p{ID_Continue}$]*$/u;
