@@ -9,9 +9,9 @@ show('WAL', () => [get('pragma journal_mode = wal'), get('pragma synchronous')])
 show('state', () => [db.isOpen, db.isTransaction, db.location().endsWith('/app.db'), db.location('temp')]);
 db.exec('create table t (id integer primary key, a text unique)');
 const insert = db.prepare('insert into t (a) values (?)');
-show('run', () => [insert.run('x'), insert.run('y'), insert.expandedSQL, insert.sourceSQL]);
+show('run', () => [insert.run('x').changes, insert.run('y').lastInsertRowid, insert.expandedSQL, insert.sourceSQL]);
 show('unique', () => insert.run('x'));
-show('run with rows', () => db.prepare("insert into t (a) values ('r') returning a").run());
+show('run with rows', () => db.prepare("insert into t (a) values ('r') returning a").run().changes);
 for (const args of [
   ['select "x"'],
   ['select typeof(?) a, typeof(?) b, ? c', 1, 2n, Buffer.from('a')],
