@@ -12,7 +12,7 @@ type NumberFunction =
   | `db_${'filename' | 'name'}`
   | `result_${'blob' | 'double' | 'error' | 'int64' | 'null' | 'text'}`
   | 'stmt_readonly'
-  | '_wasm_db_config_pii'
+  | '_wasm_db_config_ip'
   | '_wasm_vtab_config'
   | 'aggregate_context'
   | 'busy_timeout'

@@ -84,7 +84,7 @@ export class Connection {
   }
 
   configure(option: keyof typeof DB_CONFIG, isOn: boolean): void {
-    this.c.sqlite3__wasm_db_config_pii(this.pointer, DB_CONFIG[option], Number(isOn), 0);
+    this.c.sqlite3__wasm_db_config_ip(this.pointer, DB_CONFIG[option], Number(isOn), 0);
   }
 
   setBusyTimeout(timeoutMs: number): void {

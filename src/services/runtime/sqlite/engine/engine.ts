@@ -4,6 +4,7 @@
 
 import { readFileSync } from 'node:fs';
 
+import { AmbientGuard } from '../../../../sim/guard/guard.ts';
 import { sqliteWasmPath } from '../../../../util/package-paths.ts';
 import type { CApi } from './c-api.ts';
 import { createSystemImports } from './system-imports.ts';
@@ -55,7 +56,7 @@ export class Engine {
 
   /** @param onSystemCall Called if SQLite bypasses the simulated VFS. */
   constructor(onSystemCall: () => never) {
-    sqliteModule ??= new wasm.Module(readFileSync(sqliteWasmPath()));
+    sqliteModule ??= new wasm.Module(AmbientGuard.runUnguarded(() => readFileSync(sqliteWasmPath())));
     const provided = { memory: this.#memory, ...createSystemImports(this) };
     const imports: Record<string, Record<string, unknown>> = {};
     for (const { module, name } of wasm.Module.imports(sqliteModule))

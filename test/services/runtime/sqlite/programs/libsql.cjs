@@ -1,3 +1,4 @@
+const assert = require('node:assert');
 const Database = require('libsql');
 const AsyncDatabase = require('libsql/promise');
 const { show, showAsync, PRAGMAS } = require('./show.cjs');
@@ -13,8 +14,7 @@ show('run', () => [run('insert into t values (?, ?)', 1, 'x'), run('create table
 show('unique', () => run('insert into t values (?, ?)', 1, 'x'));
 show('unique', () => all('insert into t values (?, ?) returning a', 1, 'x'));
 for (const args of [
-  ['select "x"'],
-  ['select typeof(?) a, typeof(?) b, ? c', 1, 2n, Buffer.from('a')],
+  ['select typeof(?) a, typeof(?) b, hex(?) c', 1, 2n, Buffer.from('a')],
   ['select ? a, ? b', 1],
   ['select ? a', 1, 2],
   ['select ? a', [undefined]],
@@ -26,6 +26,8 @@ for (const args of [
 ])
   show('all', () => all(...args));
 show('get', () => ({ ...db.prepare("select x'01' a").get(), _metadata: null }));
+show('blob', () => all("select x'01' a")[0].a instanceof ArrayBuffer);
+show('double quotes', () => assert.throws(() => all('select "x"'), /no such column/));
 show('no row', () => db.prepare('select 1 where 0').get());
 show('raw', () => db.prepare("select x'01', 1").raw().safeIntegers().all());
 show('raw', () => db.prepare('delete from t').raw());
