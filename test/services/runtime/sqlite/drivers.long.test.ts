@@ -16,7 +16,7 @@ const read = (name: string): string => readFileSync(join(programs, name), 'utf8'
 async function runSimulated(name: string): Promise<string> {
   const { lines, crashes, messages, notes } = await runProject(
     { app: read(`${name}.cjs`) },
-    { untilMs: 60_000, packages: PACKAGES, files: { 'show.cjs': read('show.cjs') } },
+    { packages: PACKAGES, files: { 'show.cjs': read('show.cjs') } },
   );
   expect([...crashes, ...messages, ...notes]).toEqual([]);
   return lines.map((line) => `${line.slice('app '.length)}\n`).join('');

@@ -191,7 +191,11 @@ export class Vfs {
       return OK;
     };
     const mapIndex = (file: VfsFile, region: number, _: number, creates: number, out: number): void => {
-      const index = this.#walIndexes.get(file.inode) ?? new WalIndex(file.inode, engine, this.#owner);
+      // Once this machine has looked at a file of a volume, no power loss elsewhere can revert it.
+      const lookAtFiles = (): void => {
+        for (const suffix of ['', '-wal']) calls.getKind(file.path + suffix);
+      };
+      const index = this.#walIndexes.get(file.inode) ?? new WalIndex(file.inode, engine, this.#owner, lookAtFiles);
       this.#walIndexes.set(file.inode, index);
       index.users.add(file);
       engine.writeInt(out, index.map(region, creates !== 0));

@@ -6,6 +6,8 @@ import type { Engine } from './engine.ts';
 import type { LockOwner } from './locks.ts';
 
 const REGION_BYTES = 32_768;
+/** Both copies of the index header. If they are invalid, SQLite rebuilds the index. */
+const HEADER_BYTES = 96;
 
 interface SharedIndex {
   readonly copies: Set<WalIndex>;
@@ -21,10 +23,13 @@ export class WalIndex {
   readonly #engine: Engine;
   readonly #owner: LockOwner;
   readonly #shared: SharedIndex;
+  readonly #onTakeOver: () => void;
   readonly #regions: number[] = [];
   #finalContents: Uint8Array[] | null = null;
 
-  constructor(inode: object, engine: Engine, owner: LockOwner) {
+  /** @param onTakeOver Called when the process learns of another process's changes. */
+  constructor(inode: object, engine: Engine, owner: LockOwner, onTakeOver: () => void) {
+    this.#onTakeOver = onTakeOver;
     this.#engine = engine;
     this.#owner = owner;
     const known = indexesByInode.get(inode);
@@ -47,9 +52,13 @@ export class WalIndex {
     const { mostRecent } = this.#shared;
     if (mostRecent === this) return;
     this.#shared.mostRecent = this;
-    for (const [region, contents] of (mostRecent === null ? [] : mostRecent.#read()).entries()) {
+    if (mostRecent === null) return;
+    this.#onTakeOver();
+    for (const [region, contents] of mostRecent.#read().entries()) {
       const address = this.map(region, true);
       this.#engine.bytes.set(contents, address);
+      // A power loss of the other machine may have undone frames that its index lists.
+      if (region === 0 && !mostRecent.#owner.isAlive) this.#engine.view(address, HEADER_BYTES).fill(0);
     }
   }
 

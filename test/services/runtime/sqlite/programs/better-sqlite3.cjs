@@ -8,7 +8,7 @@ const value = (sql, ...args) => db.prepare(sql).pluck().get(...args);
 
 show('defaults', () => PRAGMAS.map((name) => simple(db, name)));
 show('properties', () => [db.name, db.open, db.memory, db.readonly, db.inTransaction]);
-show('WAL', () => [simple(db, 'journal_mode = wal'), simple(db, 'synchronous')]);
+show('WAL', () => ['journal_mode = wal', 'user_version', 'synchronous'].map((name) => simple(db, name)));
 show('reopened WAL', () => simple(new Database('app.db'), 'synchronous'));
 show('explicit FULL', () => {
   const other = new Database('full.db').exec('PRAGMA synchronous=FULL; PRAGMA journal_mode=WAL');
