@@ -75,7 +75,10 @@ export class ServiceProcess implements NodeProgram {
     const context = thread?.context ?? new ProcessContext(machines, env);
     this.#thread = thread;
     this.#context = context;
+    const clocks = new Clocks(context);
     const isolation = new ProcessIsolation(context, {
+      clocks,
+      loop: () => this.#builtIns.loop,
       process: () => this.process,
       globals: () => this.#globals,
       load: (name) => this.#builtIns.load(name),
@@ -92,7 +95,6 @@ export class ServiceProcess implements NodeProgram {
       this.#print(line);
     });
     const print = thread?.print ?? this.#lines.print;
-    const clocks = new Clocks(context);
     this.#threads = thread?.group ?? new ThreadGroup(context, clocks);
     const rng = new ProcessRng(context);
     const {
