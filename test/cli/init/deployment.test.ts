@@ -1,0 +1,121 @@
+import { expect, test } from 'vitest';
+
+import { findSources } from '../../../src/cli/init/inspect-project.ts';
+import { createProject, generate, MINIMAL, SERVER, type Files } from './project-folder.ts';
+
+const DOCKERFILE = 'FROM node:22\nWORKDIR /app\nCOPY . .\n';
+const withManifest = (fields: object, files: Files = {}): Files => ({
+  ...MINIMAL,
+  'package.json': { scripts: { start: 'node server.js' }, ...fields },
+  ...files,
+});
+
+test.each<[string, Files]>([
+  ['a library', { 'package.json': { main: 'index.js', devDependencies: { express: '5' } }, 'index.js': '' }],
+  ['a front end', { 'package.json': { scripts: { dev: 'vite' }, dependencies: { react: '19' } } }],
+])('%s has no services', (_, files) => {
+  expect(findSources(createProject(files), {})).toBeNull();
+});
+
+test.each<[string, ...string[]]>([
+  ['CACHE=redis://localhost:46379', 'redis: redis()', "'localhost:46379': 'redis:6379'"],
+  ['REDIS_URL=redis://:hunter2@cache', 'cache: redis({ password: decodeURIComponent(new URL(env.REDIS_URL)'],
+  ['MONGO=mongodb+srv://a:hunter2@x.example.com/shop?w=1', "MONGO: 'mongodb://mongodb/shop'", 'mongodb: mongodb()'],
+  ['DB_HOST=db.example.com\nDB_PORT=3306\nDB_NAME=shop', "mysql({ database: 'shop' })", "'db.example.com': 'mysql'"],
+  ['KAFKA_BROKERS=127.0.0.1:9092,other:9092', "'localhost:9092': 'kafka'"],
+  ['P=5673\nQUEUE=amqp://localhost:${P}', "'localhost:5673': 'rabbitmq:5672'"],
+  ['PAY_API_URL=https://key:hunter2@pay.example.com/v1', "pay: http({ '*'", "'pay.example.com': 'pay'"],
+  ['TAX_URL=http://localhost:4010', "'localhost:4010': 'tax:80'"],
+  ['TAX_URL=http://192.0.2.1:81/v1', "TAX_URL: 'http://tax:81/v1'", 'port: 81'],
+  ['JWT_SECRET=\nTZ=Europe/Paris', "JWT_SECRET: 'a-placeholder", "TZ: 'UTC'"],
+])('provides what %j points to, without copying a password', (env, ...parts) => {
+  const { code } = generate({ ...MINIMAL, '.env': env });
+  for (const part of parts) expect(code).toContain(part);
+  expect(code).not.toContain('hunter2');
+});
+
+test('does not mock the URLs of the service itself, or of tests', () => {
+  const env = 'PORT=4000\nAPI=http://localhost:4000\nCORS_ORIGIN=https://example.com\nTEST_DB=redis://localhost';
+  expect(generate({ ...MINIMAL, '.env': env }).code).not.toContain('splitbrain/services');
+});
+
+test('adds servers and mocks for the client libraries that no variable configures', () => {
+  const { code } = generate(withManifest({ dependencies: { ioredis: '5', stripe: '1' } }));
+  expect(code).toContain("hosts: { 'localhost:6379': 'redis', 'api.stripe.com': 'stripe' }");
+});
+
+test('runs the migration and the seed script in order, then the API and the worker', () => {
+  const scripts = { start: 'node dist/main.js', worker: 'node worker.js', 'db:migrate': 'node up.js', 'db:seed': 'node seed.js' };
+  const files = { 'src/main.ts': SERVER, 'worker.js': '', 'up.js': '', 'seed.js': '', '.env.example': 'DB=mongodb://localhost' };
+  const { code } = generate({ 'package.json': { scripts }, ...files });
+  expect(code).toMatch(/api: \{ command: 'node src\/main.ts', envFile: '.env.example'[^}]*dependsOn: \['seed'\]/);
+  expect(code).toMatch(/worker: \{ command: 'npm run worker'/);
+  expect(code).toMatch(/db:migrate'[^}]*job: true, dependsOn: \['mongodb'\].*db:seed'[^}]*dependsOn: \['migrate'\]/);
+});
+
+test('applies the SQL files of a migration tool that cannot be simulated', () => {
+  const scripts = { start: 'node server.js', migrate: 'prisma migrate deploy' };
+  const files = { '.env': 'DB=postgres://localhost/a', 'prisma/migrations/1/migration.sql': '' };
+  const { code, skipped } = generate(withManifest({ scripts }, files));
+  expect(code).toMatch(/readdirSync\('prisma\/migrations'.*postgres\(\{.*schema/);
+  expect(skipped.join()).toContain('prisma migrate');
+});
+
+test('starts the services among the workspaces, and connects them to each other', () => {
+  const service = (name: string, env: string): Files => ({
+    [`apps/${name}/package.json`]: { scripts: { start: 'node server.js' } },
+    [`apps/${name}/server.js`]: SERVER,
+    [`apps/${name}/.env`]: env,
+  });
+  const { code } = generate({
+    'package.json': { workspaces: ['apps/*'], scripts: { start: 'turbo start' } },
+    'apps/ui/package.json': { scripts: { dev: 'vite' } },
+    ...service('api', 'STOCK_URL=http://localhost:4000'),
+    ...service('stock', 'PORT=4000'),
+  });
+  expect(code.match(/cwd: '[^']*'/g)).toEqual(["cwd: 'apps/api'", "cwd: 'apps/stock'"]);
+  expect(code).toContain("hosts: { 'localhost:4000': 'stock' }");
+  expect(code).toContain("http.get('api', '/')");
+});
+
+test('adds the program to a Compose file that has only servers', () => {
+  const compose = "services:\n  cache: { image: redis, ports: ['${CACHE_PORT}:6379'] }";
+  const { code } = generate({ ...MINIMAL, 'compose.yaml': compose, '.env.example': 'CACHE_PORT=7000\nCACHE=redis://localhost:7000' });
+  expect(code).toContain("compose: { file: 'compose.yaml', envFile: '.env.example' }");
+  expect(code).toMatch(/services: \{ api: \{[^}]*dependsOn: \['cache'\] \} \}, clients/);
+});
+
+test('overrides the parts of a Compose file that cannot be simulated', () => {
+  const compose = `services:
+  app:
+    build: .
+    environment: { SEARCH_URL: 'http://search:9200', DB: 'mongodb://a:\${DB_PASSWORD}@db', TOKEN: '\${UNSET_TOKEN}' }
+    depends_on: [search, ml, db]
+  worker: { build: ., command: node dist/worker.js }
+  db: { image: mongo }
+  search: { image: elasticsearch }
+  ml: { image: python }`;
+  const scripts = { start: 'node server.js', migrate: 'node up.js' };
+  const files = { 'compose.yaml': compose, Dockerfile: DOCKERFILE, 'src/worker.ts': '', 'up.js': '', '.env': 'DB_PASSWORD=hunter2' };
+  const { code } = generate(withManifest({ scripts }, files));
+  for (const part of [
+    "env: { UNSET_TOKEN: 'a-placeholder",
+    "app: { command: 'npm start'",
+    "worker: { command: 'node src/worker.ts'",
+    'search: http(',
+    'port: 9200',
+    'ml: null',
+    'DB: `mongodb://a:${env.DB_PASSWORD}@db`',
+  ])
+    expect(code).toContain(part);
+});
+
+test.each<[Files, string]>([
+  [{ 'package.json': '{\n  "name": "a",\n  "scripts": { "start": },\n  "main": "a"\n}' }, 'package.json:3: '],
+  [{ 'package.json': '{\n  "name": "a"\n  "main": "a"\n}' }, 'package.json:3: '],
+  [{ 'package.json': '{\n  "scripts": {\n    "start": 1\n  }\n}' }, 'package.json:3: '],
+  [{ 'package.json': '{\n  "workspaces": "a"\n}' }, 'package.json:2: '],
+  [{ 'package.json': { workspaces: ['a'] }, 'a/package.json': '\n[]' }, 'a/package.json:2: '],
+])('reports an invalid package.json with its line: %j', (files, place) => {
+  expect(() => findSources(createProject(files), {})).toThrow(place);
+});

@@ -1,0 +1,48 @@
+import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { parse } from 'acorn';
+import { onTestFinished } from 'vitest';
+
+import type { Findings } from '../../../src/cli/init/findings.ts';
+import { createSimulation, findSources } from '../../../src/cli/init/inspect-project.ts';
+
+/** File contents by path. An object is written as JSON. */
+export type Files = Readonly<Record<string, string | Uint8Array | object>>;
+
+export const SERVER = "require('node:http').createServer().listen(3000);\n";
+/** The smallest project that has a service. */
+export const MINIMAL: Files = {
+  'package.json': { name: 'demo', scripts: { start: 'node server.js' } },
+  'server.js': SERVER,
+};
+
+export function writeFiles(folder: string, files: Files): void {
+  for (const [name, content] of Object.entries(files)) {
+    const isRaw = typeof content === 'string' || content instanceof Uint8Array;
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), isRaw ? content : JSON.stringify(content, null, 2));
+  }
+}
+
+export function createProject(files: Files): string {
+  const folder = realpathSync(mkdtempSync(join(tmpdir(), 'splitbrain-init-')));
+  onTestFinished(() => {
+    rmSync(folder, { recursive: true });
+  });
+  writeFiles(folder, files);
+  return folder;
+}
+
+/** Generates a project's simulation. `code` is its text without comments, on one line. */
+export function generate(files: Files): Findings & { readonly text: string; readonly code: string } {
+  const findings: Findings = { found: [], guessed: [], skipped: [] };
+  const { text } = createSimulation(findSources(createProject(files), {})!, findings)!;
+  parse(text, { ecmaVersion: 'latest', sourceType: 'module' });
+  const code = text
+    .replace(/^ *\/\/.*\n/gm, '')
+    .replace(/,\n *([)\]])|(?<=[([])\n */g, '$1')
+    .replace(/,\n *\}/g, ' }')
+    .replace(/\n+ */g, ' ');
+  return { ...findings, text, code };
+}
