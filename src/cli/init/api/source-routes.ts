@@ -3,8 +3,7 @@ import { join, posix } from 'node:path';
 import { readTextFile } from '../../../util/text/decode-text.ts';
 import { JSON_TYPE } from './openapi.ts';
 import type { Api, Method, Operation } from './operation.ts';
-import { guessValue } from './sample-values.ts';
-import { findBodyFields, type Fields } from './source-bodies.ts';
+import { guessBody } from './source-bodies.ts';
 
 const SOURCE_FILE = /(?<!\.(?:d|test|spec|sim|config|min))\.[cm]?[jt]s$/;
 const MAX_SOURCE_FILES = 2_000;
@@ -50,7 +49,7 @@ export function guessApi(folder: string, files: readonly string[]): Api {
     return routes.map(({ method, path, index }, position) => {
       const handler = text.slice(index, routes[position + 1]?.index);
       const full = posix.join('/', findPrefix(file), path).replace(/(?<=.)\/$/, '');
-      return toOperation(method.toLowerCase() as Method, full, () => findBodyFields(handler, all));
+      return toOperation(method.toLowerCase() as Method, full, () => guessBody(handler, all));
     });
   });
   const unique = new Map(operations.map((one) => [`${one.method} ${one.path}`, one]));
@@ -58,7 +57,7 @@ export function guessApi(folder: string, files: readonly string[]): Api {
 }
 
 /** Returns a file without its comment lines, or nothing if it is not text. */
-function readCode(file: string): string {
+export function readCode(file: string): string {
   try {
     return readTextFile(file).replace(/^[ \t]*(\/\/|\/?\*).*$/gm, '');
   } catch {
@@ -140,19 +139,17 @@ function resolveImport(sources: Sources, from: string, router: string): string |
   );
 }
 
-function toOperation(method: Method, route: string, findFields: () => Fields): Operation {
+function toOperation(method: Method, route: string, findBody: () => unknown): Operation {
   const path = route.replace(/:(\w+)(\([^)]*\))?\??/g, '{$1}');
   const names = [...path.matchAll(/\{(\w+)\}/g)].map(([, name]) => name!);
   const hasBody = method !== 'get' && method !== 'delete';
-  const entries = (hasBody ? findFields() : []).map(
-    ([name, type]) => [name, guessValue(name, type)] as const,
-  );
-  const body = { value: Object.fromEntries(entries), type: JSON_TYPE, isExample: false };
+  const value = hasBody ? findBody() : null;
+  const body = value === null ? 'unknown' : { value, type: JSON_TYPE, isExample: false };
   return {
     method,
     path,
     parameters: names.map((name) => ({ name, place: 'path', value: 1 })),
-    body: hasBody ? (entries.length > 0 ? body : 'unknown') : null,
+    body: hasBody ? body : null,
     statuses: [],
     allowsOtherErrors: true,
     response: undefined,

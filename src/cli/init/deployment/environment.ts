@@ -1,19 +1,14 @@
-import { existsSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join, posix } from 'node:path';
 
 import { readEnvFile } from '../../../scenario/command/project-files.ts';
+import { findComposeFile } from '../../../scenario/compose/read-compose.ts';
+import { readText } from '../../inputs/find-scenarios.ts';
 import type { Deployment, Variables } from './deployment.ts';
 
-const EXAMPLES = [
-  '.env.example',
-  '.env.sample',
-  '.env.template',
-  '.env.dist',
-  '.env.defaults',
-  'example.env',
-  'env.example',
-];
-const NAMES = ['.env', '.env.development', '.env.local', ...EXAMPLES];
+const NAMES = ['.env', '.env.development', '.env.local'];
+const EXAMPLE =
+  /^\.?env[.-](example|sample|template|dist|defaults?)(-\w+)?$|^\.?(example|sample)\.env$/;
 /** Long enough for the libraries that require 32 characters. */
 export const PLACEHOLDER = 'a-placeholder-for-simulations-only';
 
@@ -31,17 +26,33 @@ export interface Environment {
 const isFile = (path: string): boolean =>
   statSync(path, { throwIfNoEntry: false })?.isFile() === true;
 
+/** Of several examples, the one that fits the Compose file best comes first. */
+function listExamples(folder: string): string[] {
+  const names = existsSync(folder) ? readdirSync(folder).sort() : [];
+  const examples = names.filter((name) => EXAMPLE.test(name) && isFile(join(folder, name)));
+  const compose = examples.length > 1 ? findComposeFile(folder) : null;
+  if (compose === null) return examples;
+  const used = [...readText(compose).matchAll(/\$\{(\w+)|^ {2}([\w-]+):/gm)].map(
+    ([, variable, service]) => variable ?? `=${service!}`,
+  );
+  const count = (name: string): number => {
+    const text = readText(join(folder, name));
+    return used.filter((word) => text.includes(word)).length;
+  };
+  return examples.sort((one, other) => count(other) - count(one));
+}
+
 /** Returns the example from which a missing `.env` is usually copied. */
 export function findEnvExample(folder: string): string | undefined {
-  return existsSync(join(folder, '.env'))
-    ? undefined
-    : EXAMPLES.find((name) => isFile(join(folder, name)));
+  return existsSync(join(folder, '.env')) ? undefined : listExamples(folder)[0];
 }
 
 /** Reads the environment file of a package, or else that of the project. */
 export function readEnvironment({ folder }: Deployment, packageFolder: string): Environment {
   const file = [packageFolder, '.']
-    .flatMap((parent) => NAMES.map((name) => posix.join(parent, name)))
+    .flatMap((parent) =>
+      [...NAMES, ...listExamples(join(folder, parent))].map((name) => posix.join(parent, name)),
+    )
     .find((path) => isFile(join(folder, path)));
   if (file === undefined) return { file: null, variables: {}, hasReferences: false, overrides: {} };
   const raw = readEnvFile(join(folder, file));
@@ -56,7 +67,7 @@ export function readEnvironment({ folder }: Deployment, packageFolder: string): 
       overrides[name] = PLACEHOLDER;
     else if (name === 'TZ' && value !== 'UTC') overrides[name] = 'UTC';
     // A package that expands references never sees them in an example, whose values are not secret.
-    else if (variables[name] !== value && EXAMPLES.includes(posix.basename(file)))
+    else if (variables[name] !== value && EXAMPLE.test(posix.basename(file)))
       overrides[name] = variables[name];
   }
   const hasReferences = Object.keys(raw).some((name) => raw[name] !== variables[name]);

@@ -69,11 +69,19 @@ function loadProject(deployment: Deployment, file: string): ComposeProject {
     files: withOverrideFile(join(folder, file)),
     envFiles: envFile === undefined ? undefined : [join(folder, envFile)],
   };
-  const first = readCompose(input);
-  const unset = [...new Set(first.unsupported.flatMap(({ variable }) => variable ?? []))];
-  const env = Object.fromEntries(
-    unset.map((name, index) => [name, name.includes('PORT') ? String(3_000 + index) : PLACEHOLDER]),
-  );
+  const env: Record<string, string> = {};
+  const listUnset = ({ unsupported }: ComposeProject): string[] =>
+    unsupported.flatMap(({ variable }) =>
+      variable === undefined || variable in env ? [] : variable,
+    );
+  let project = readCompose(input);
+  // One unset variable can hide the next.
+  while (listUnset(project).length > 0) {
+    for (const name of listUnset(project))
+      env[name] ??= name.includes('PORT') ? String(3_000 + Object.keys(env).length) : PLACEHOLDER;
+    project = readCompose({ ...input, env });
+  }
+  const unset = Object.keys(env);
   if (unset.length > 0)
     findings.guessed.push(
       `A placeholder for ${unset.join(', ')}, which ${file} uses and nothing sets.`,
@@ -82,7 +90,7 @@ function loadProject(deployment: Deployment, file: string): ComposeProject {
   deployment.compose = isPlain
     ? file
     : { file, envFile, env: unset.length === 0 ? undefined : env };
-  return unset.length === 0 ? first : readCompose({ ...input, env });
+  return project;
 }
 
 function describe(name: string, service: ComposeService): string {

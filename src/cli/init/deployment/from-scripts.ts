@@ -14,7 +14,7 @@ import {
   type Start,
 } from './start-commands.ts';
 
-export const WEB_FRAMEWORKS: readonly string[] = [
+const WEB_FRAMEWORKS: readonly string[] = [
   'express',
   'fastify',
   'koa',
@@ -214,7 +214,9 @@ export function addJobs(deployment: Deployment): boolean {
       ...createOptions(deployment, pack, start, environment),
       job: true,
     });
-    deployment.configure(name, { env: copyComposeEnv(deployment, model, environment) });
+    deployment.configure(name, {
+      env: { ...copyComposeEnv(deployment, model, environment), ...enableJob(kind, environment) },
+    });
     programs.push({
       ...model,
       name,
@@ -226,6 +228,15 @@ export function addJobs(deployment: Deployment): boolean {
     });
   }
   return needsSchema;
+}
+
+/** Turns on switches such as `ALLOW_SEED=false`, which protect a real database from the script. */
+function enableJob(kind: string, { variables }: Environment): Variables {
+  const pattern = new RegExp(`^(CAN|ALLOW|ENABLE|RUN)_.*${kind.slice(0, 6).toUpperCase()}`);
+  const switches = Object.entries(variables).filter(
+    ([name, value]) => pattern.test(name) && /^(0|false)$/.test(value),
+  );
+  return Object.fromEntries(switches.map(([name, value]) => [name, value === '0' ? '1' : 'true']));
 }
 
 /** Gives a job the variables that Compose gives a service, without copying secrets from `.env`. */

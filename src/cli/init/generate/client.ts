@@ -10,8 +10,9 @@ const MAX_COMMENTED_REQUESTS = 3;
 const INDENT = '      ';
 const ACCOUNT =
   /(^|[/_-])(auth|oauth2?|log-?(in|out)|sign-?(in|out|up)|register|sessions?|tokens?|password|refresh|verify)([/_-]|$)/i;
+/** Monitoring, documentation, and requests that need a file or a signature. */
 const OPERATIONS =
-  /(^|\/)(health\w*(-check)?|ready\w?|live\w*|ping|metrics|docs?|api-docs|swagger[^/]*|openapi[^/]*|webhooks?)(\/|$)/i;
+  /(^|\/)(health\w*(-check)?|ready\w?|live\w*|ping|metrics|docs?|api-docs|swagger[^/]*|openapi[^/]*|webhooks?|uploads?|downloads?)(\/|$)/i;
 /** Changing or deleting the user who is logged in would fail all later requests. */
 const OWN_USER = /\/(me|user|account|profile)\/?$/;
 const ROOT: Operation = {
@@ -182,7 +183,7 @@ function mayBeRejected({ method, path, parameters, allowsOtherErrors }: Operatio
 }
 
 function listStatuses(operation: Operation): unknown[] {
-  const usual = operation.method === 'get' ? [200, 204, 302] : [200, 201, 202, 204];
+  const usual = operation.method === 'get' ? [200, 204, 301, 302] : [200, 201, 202, 204, 302, 303];
   const statuses = operation.statuses.length > 0 ? operation.statuses : usual;
   return [...statuses, ...(mayBeRejected(operation) ? [new Code('...REJECTED')] : [])];
 }

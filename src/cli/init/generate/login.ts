@@ -1,5 +1,6 @@
 import type { Api, Authentication, Operation, RequestBody } from '../api/operation.ts';
 import { findField, isRecord, replaceUniqueText } from '../api/sample-values.ts';
+import type { SeedUser } from '../api/seed-user.ts';
 import type { Findings } from '../findings.ts';
 import { Code, formatAccess, formatValue, joinText } from './code.ts';
 import { createRequest, type Target } from './requests.ts';
@@ -7,16 +8,18 @@ import { createRequest, type Target } from './requests.ts';
 const LOGIN = /(log-?in|sign-?in|sessions?|token|auth|authenticate)\/?$/i;
 const REGISTER = /(register|registration|sign-?up|users?|accounts?)\/?$/i;
 const TOKEN_FIELDS = [/^access_?token$/i, /^(token|jwt)$/i, /^(?!refresh|csrf).*token$/i];
-/** For a response that is not documented. */
-const USUAL_TOKEN = 'body.token ?? body.accessToken ?? body.access_token ?? body.data?.token';
+/** Finds a token at any depth of a response that is not documented. */
+const USUAL_TOKEN = String.raw`/"(?:access_?token|token|jwt)":"([^"]+)"/i.exec(JSON.stringify(login.body))?.[1]`;
 
 type WithBody = Omit<Operation, 'body'> & { readonly body: RequestBody };
 
-/** The body of `setup`, which returns the options that authenticate a request. */
+/** The body of `setup`, which returns the options that authenticate a request as `auth`. */
 export interface Setup {
   readonly lines: readonly string[];
   /** False if it only returns a fixed key. */
   readonly sendsRequests: boolean;
+  /** Whether it continues without `auth` if the login fails. */
+  readonly mayFail: boolean;
 }
 
 /** Returns null if the API needs no credentials, or if nothing shows how to get them. */
@@ -53,7 +56,7 @@ export function generateSetup(api: Api, target: Target, findings: Findings): Set
       : authentication.kind === 'cookie'
         ? { cookies: { session: value } }
         : { headers: createHeader(authentication, value) };
-  return { lines: formatValue(options, '    ', 'return ', ';'), sendsRequests: false };
+  return { lines: formatReturn(options), sendsRequests: false, mayFail: false };
 }
 
 function findKeyVariable({ variables }: Target): string | undefined {
@@ -81,7 +84,14 @@ function generateLogin(
 ): Setup {
   const fix = (value: unknown): unknown =>
     replaceUniqueText(value, ({ prefix, suffix }) => `${prefix}0${suffix}`);
-  const [credentials, user] = [fix(login.body.value), fix(register?.body.value)];
+  const { seedUser } = target;
+  const isSeeded =
+    !login.body.isExample &&
+    seedUser !== null &&
+    findField(login.body.value, (key) => key === 'email') !== null;
+  const isKnown = login.body.isExample || isSeeded;
+  const credentials = isSeeded ? withUser(fix(login.body.value), seedUser) : fix(login.body.value);
+  const user = fix(register?.body.value);
   const lines: string[] = [];
   const send = (operation: WithBody, value: unknown, before: string): void => {
     const request = createRequest('http', target.service, {
@@ -92,28 +102,36 @@ function generateLogin(
   };
   if (register !== undefined) {
     lines.push('    // The user may already exist, so only the login is checked.');
-    send(register, login.body.isExample ? adopt(user, credentials) : user, 'await ');
+    send(register, isKnown ? adopt(user, credentials) : user, 'await ');
   }
-  const canSucceed = login.body.isExample || register !== undefined;
+  const canSucceed = isKnown || register !== undefined;
   if (!canSucceed)
     lines.push('    // Replace these credentials with those of a user in your seed data.');
-  send(
-    login,
-    login.body.isExample ? credentials : adopt(credentials, user),
-    'const login = await ',
+  send(login, isKnown ? credentials : adopt(credentials, user), 'const login = await ');
+  // If a guess is wrong, the public part of the API is still worth testing.
+  const mayFail = api.file === null || !login.body.isExample;
+  lines.push(
+    mayFail
+      ? '    if (login.status >= 400) return {};'
+      : '    assert(login.status < 400, `login failed: ${login.status} ${JSON.stringify(login.body)}`);',
   );
-  // With guessed credentials, the public part of the API is still worth testing.
-  if (canSucceed && api.file !== null)
-    lines.push(
-      '    assert(login.status < 400, `login failed: ${login.status} ${JSON.stringify(login.body)}`);',
-    );
-  else lines.push('    if (login.status >= 400) return {};');
+  const source = isSeeded ? seedUser.file : register && `POST ${register.path}`;
+  const how = `POST ${login.path}${source === undefined ? '' : `, as a user from ${source}`}`;
   if (!canSucceed)
-    findings.skipped.push(`Credentials for POST ${login.path}: put those of a user in \`setup\`.`);
-  const how = register === undefined ? '' : ` as a user from POST ${register.path}`;
-  if (api.file === null) findings.guessed.push(`Clients log in with POST ${login.path}${how}.`);
-  else if (canSucceed) findings.found.push([api.file, `login with POST ${login.path}${how}`]);
-  return { lines: [...lines, ...returnCredentials(login, api, findings)], sendsRequests: true };
+    findings.skipped.push(`Credentials for ${how}: put those of a user in \`setup\`.`);
+  else if (mayFail) findings.guessed.push(`Clients log in with ${how}.`);
+  else findings.found.push([api.file, `login with ${how}`]);
+  lines.push(...returnCredentials(login, api, findings));
+  return { lines, sendsRequests: true, mayFail };
+}
+
+/** Puts a user's credentials into a body, which may wrap them in an object such as `user`. */
+function withUser(body: unknown, { email, password }: SeedUser): unknown {
+  const path = findField(body, (key) => key === 'email')!.slice(0, -1);
+  return adopt(
+    body,
+    path.reduceRight<unknown>((inner, key) => ({ [key]: inner }), { email, password }),
+  );
 }
 
 /** Replaces the fields of `target` with those of `source` that have the same name. */
@@ -131,22 +149,25 @@ function adopt(target: unknown, source: unknown): unknown {
 function returnCredentials(login: Operation, api: Api, findings: Findings): string[] {
   const { authentication } = api;
   const cookies = new Code('login.cookies');
-  if (authentication?.kind === 'cookie') return formatValue({ cookies }, '    ', 'return ', ';');
+  if (authentication?.kind === 'cookie') return formatReturn({ cookies });
   const path = TOKEN_FIELDS.map((pattern) =>
     findField(login.response, (key) => pattern.test(key)),
   ).find((found) => found !== null);
   if (path !== undefined) {
     const headers = createHeader(authentication, new Code(formatAccess('login.body', path)));
-    return formatValue({ headers }, '    ', 'return ', ';');
+    return formatReturn({ headers });
   }
   findings.guessed.push('The login returns a cookie, or a field such as `token` or `accessToken`.');
   const headers = createHeader(authentication, new Code('token'));
   return [
-    '    const { body } = login;',
     `    const token = ${USUAL_TOKEN};`,
-    '    if (token === undefined) return { cookies: login.cookies };',
-    ...formatValue({ headers }, '    ', 'return ', ';'),
+    '    if (token === undefined) return { auth: { cookies: login.cookies } };',
+    ...formatReturn({ headers }),
   ];
+}
+
+function formatReturn(auth: object): string[] {
+  return formatValue({ auth }, '    ', 'return ', ';');
 }
 
 function createHeader(authentication: Authentication | null, value: string | Code): object {

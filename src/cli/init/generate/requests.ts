@@ -1,11 +1,13 @@
 import { JSON_TYPE } from '../api/openapi.ts';
 import type { Operation, Parameter } from '../api/operation.ts';
 import { replaceUniqueText } from '../api/sample-values.ts';
+import type { SeedUser } from '../api/seed-user.ts';
 import { Call, Code, joinText } from './code.ts';
 
 /** The service that the generated client calls. */
 export interface Target {
   readonly service: string;
+  readonly seedUser: SeedUser | null;
   /** The variables of the project's environment file. */
   readonly variables: Readonly<Record<string, string>>;
   /** Returns the expression that reads one of them, so that no secret is copied. */

@@ -3,10 +3,11 @@
 // escapes values.
 
 import type { Api } from '../api/operation.ts';
+import { findSeedUser } from '../api/seed-user.ts';
 import type { Deployment, Program } from '../deployment/deployment.ts';
 import { generateClient, type ClientCode } from './client.ts';
 import { Call, type Code, formatComment, formatKey, formatValue, quote } from './code.ts';
-import { generateSetup } from './login.ts';
+import { generateSetup, type Setup } from './login.ts';
 import { createRequest } from './requests.ts';
 
 const CHECK = `/** Asserts that the status is one of \`statuses\`, and returns the body of a successful response. */
@@ -20,7 +21,7 @@ async function check(request, statuses) {
   return status < 300 ? body : null;
 }`;
 
-const REJECTED = `// The service may refuse a request whose values are guessed. Remove this from those you have checked.
+const REJECTED = `// The service may refuse guessed values. Remove this from each request that you have checked.
 const REJECTED = [400, 403, 404, 409, 422];
 `;
 
@@ -34,7 +35,12 @@ export function generateSimulation(
   const { name: target, env, envFile } = program;
   const readVariable = (variable: string): Code => deployment.readVariable(envFile!, variable);
   const variables = envFile === null ? {} : env;
-  const setup = generateSetup(api, { service: target, variables, readVariable }, findings);
+  const seedUser = findSeedUser(deployment.folder, deployment.files);
+  const setup = generateSetup(
+    api,
+    { service: target, seedUser, variables, readVariable },
+    findings,
+  );
   const client = generateClient(api, target, setup === null ? 'http' : 'user', findings);
   const body = [
     `  name: ${quote(name)},`,
@@ -51,9 +57,9 @@ export function generateSimulation(
           '  },',
           '',
         ]),
-    ...formatClient(client, setup !== null),
+    ...formatClient(client, setup),
     '',
-    ...formatInvariants(client, deployment, target, setup !== null),
+    ...formatInvariants(client, deployment, target, setup),
     '',
     '  // Each seed injects other crashes, power losses, partitions, disk errors and clock jumps.',
     "  faults: 'default',",
@@ -98,17 +104,16 @@ function formatServices({ services }: Deployment): string[] {
   ]);
 }
 
-function formatClient({ lines, usesNumber }: ClientCode, hasData: boolean): string[] {
+function formatClient({ lines, usesNumber }: ClientCode, setup: Setup | null): string[] {
+  const hasData = setup !== null;
   const context = [usesNumber && 'id', 'http', hasData && 'data', 'wait'].filter(Boolean);
   return [
     '  // Each client sends these requests in simulated time, while faults are injected.',
     '  clients: 3,',
     `  async client({ ${context.join(', ')} }) {`,
-    ...(hasData
-      ? ['    const user = http.with({ headers: data.headers, cookies: data.cookies });']
-      : []),
+    ...formatUser(setup, '    '),
     '    for (let round = 1; round <= 8; round += 1) {',
-    '      await wait(Math.random() * 2000);',
+    '      await wait(Math.random() * 1500);',
     ...(usesNumber ? ['      const n = id * 100 + round;'] : []),
     ...lines,
     '    }',
@@ -116,24 +121,32 @@ function formatClient({ lines, usesNumber }: ClientCode, hasData: boolean): stri
   ];
 }
 
+function formatUser(setup: Setup | null, indent: string): string[] {
+  if (setup === null) return [];
+  return [`${indent}const user = http.with(data.auth${setup.mayFail ? ' ?? {}' : ''});`];
+}
+
 function formatInvariants(
   { probe }: ClientCode,
   deployment: Deployment,
   target: string,
-  hasData: boolean,
+  setup: Setup | null,
 ): string[] {
+  const hasData = setup !== null;
   const lines = [
     '  // Checked after the faults have ended. Add the rules of your business here.',
     '  invariants: {',
   ];
+  if (setup?.mayFail === true)
+    lines.push(
+      "    'the login in setup succeeds': { sometimes: ({ data }) => data.auth !== undefined },",
+    );
   if (probe !== null) {
     const request = createRequest(hasData ? 'user' : 'http', target, probe);
     lines.push(
       "    'the API works again': {",
       `      async eventually({ http${hasData ? ', data' : ''} }) {`,
-      ...(hasData
-        ? ['        const user = http.with({ headers: data.headers, cookies: data.cookies });']
-        : []),
+      ...formatUser(setup, '        '),
       ...formatValue(request, '        ', 'const { status } = await ', ';'),
       '        assert(status < 500, `the status is ${status}`);',
       '      },',

@@ -68,7 +68,7 @@ function adviseOnResponse(
   if (grpcStatus !== undefined || status! >= 500)
     return `${summary} Check its \`env\` and the services that it depends on.${quoteLogLine(services.get(peer)?.lastLogLine ?? null)}`;
   const part = [401, 403].includes(status!)
-    ? 'credentials (fetch can send headers)'
+    ? 'credentials (the `headers` and `cookies` options)'
     : [404, 405].includes(status!)
       ? 'method and path'
       : 'body and parameters';
