@@ -1,7 +1,11 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+
 import { describe, expect, it } from 'vitest';
 
 import { simulation } from '../../src/scenario/spec/define-simulation.ts';
 import type { Service } from '../../src/scenario/spec/services.ts';
+import { writeProject } from './compose/read-project.ts';
 import { runServices } from './run-services.ts';
 import type { Definition } from './service-runs.ts';
 
@@ -103,6 +107,16 @@ describe('a volume', () => {
       ['a', 'writeFile', '/own/f', ''],
     ];
     expect(await perform(steps, {}, volumes)).toEqual(['EROFS', 'é', 'EROFS', 'ok']);
+  });
+
+  it('may be a real file outside the project, which is never modified', async () => {
+    const folder = writeProject({ a: 'real' });
+    const steps: Step[] = [
+      ['a', 'appendFile', '/data/a', '!'],
+      ['a', 'readFile', '/data/a', 'utf8'],
+    ];
+    expect(await perform(steps, {}, { '/data': folder })).toEqual(['ok', 'real!']);
+    expect(readFileSync(join(folder, 'a'), 'utf8')).toBe('real');
   });
 
   it.each([[['a']], [{ '/a': 'b:rw' }], [{ '/a': { size: 1 } }], [{ '/': 'a' }]])(

@@ -98,6 +98,8 @@ function runJobs(lifecycle: Lifecycle, jobs: readonly PlannedService[]): Prepare
   };
   simulation.run({ maxEvents: MAX_EVENTS });
   if (!progress.isComplete || !isClean(simulation)) return NO_JOBS;
+  // Files on shared volumes are not part of a saved state.
+  if (getServiceRuntime()!.hasChangedVolumes(simulation)) return NO_JOBS;
   simulation.run({ untilUs: simulation.nowUs + SETTLE_US });
   const changed = hosts.filter(({ id, name }) => contacted.has(id) && isRestorable(builders[name]));
   const databases = new Map(changed.map((host) => [host, saveDatabase(host)]));

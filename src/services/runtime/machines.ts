@@ -38,6 +38,10 @@ export function attachProcessPool(simulation: Simulation, pool: ProcessPool): vo
   pools.set(simulation, pool);
 }
 
+export function hasChangedVolumes(simulation: Simulation): boolean {
+  return machines.get(simulation)?.files.volumes.isChanged === true;
+}
+
 /** Discards the pool after an aborted run, whose processes cannot be reused. */
 export function clearProcessPool(simulation: Simulation): void {
   pools.get(simulation)?.clear();

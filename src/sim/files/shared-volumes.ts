@@ -28,7 +28,7 @@ interface Storage {
 /** The volumes of one run, and the mounts that make them visible to machines. */
 export class SharedVolumes {
   readonly #options: FileSystemOptions;
-  /** All bind mounts share the storage with the empty name. */
+  /** By the name of a volume, or by an outer directory. The project itself has the empty name. */
   readonly #storages = new Map<string, Storage>();
   readonly #roots = new Map<string, Inode>();
   #ranges = 0;
@@ -82,7 +82,10 @@ export class SharedVolumes {
     path: string,
     nowUs: number,
   ): { volume: Volume; root: Inode } {
-    const { volume, system } = this.#getStorage(kind === 'volume' ? source : '', nowUs);
+    const { volume, system } = this.#getStorage(
+      kind === 'volume' ? source : kind === 'bind' ? this.#findOuterFolder(source) : '',
+      nowUs,
+    );
     if (kind === 'content') {
       const bytes = new TextEncoder().encode(source);
       const root = new FileInode(
@@ -100,9 +103,24 @@ export class SharedVolumes {
     return { volume, root: this.#roots.get(source)! };
   }
 
+  /** Returns the directory of a real file that machines cannot read otherwise, or an empty string. */
+  #findOuterFolder(source: string): string {
+    const { project } = this.#options;
+    if (project.folders.some((folder) => `${source}/`.startsWith(`${folder}/`))) return '';
+    try {
+      project.statOf(source);
+      return source.slice(0, source.lastIndexOf('/'));
+    } catch {
+      return ''; // As in Docker, a missing source becomes an empty directory.
+    }
+  }
+
   #getStorage(name: string, nowUs: number): Storage {
     if (!this.#storages.has(name)) {
-      const system = new FileSystem(this.#options, { wallUs: () => nowUs, trueUs: () => 0 });
+      const { project } = this.#options;
+      const folders = name.startsWith('/') ? [name] : project.folders;
+      const options = { ...this.#options, project: { ...project, folders } };
+      const system = new FileSystem(options, { wallUs: () => nowUs, trueUs: () => 0 });
       system.skipInodes((this.#ranges += 1) * INODES_PER_RANGE);
       this.#storages.set(name, { volume: new Volume(), system });
     }

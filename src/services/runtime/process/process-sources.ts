@@ -70,19 +70,29 @@ export class ProcessSources implements ModuleFiles {
    * files of its own.
    */
   get found(): Map<string, string | null> | undefined {
-    return this.#context.files.system.hasCreatedEntries ? undefined : project.found;
+    const { hasCreatedEntries, moduleSources } = this.#context.files.system;
+    return hasCreatedEntries || moduleSources.size > 0 ? undefined : project.found;
+  }
+
+  /** Follows bind mounts, of which the innermost comes last. */
+  #toHostPath(path: string): string {
+    let found = path;
+    for (const [point, source] of this.#context.files.system.moduleSources)
+      if (path === point || path.startsWith(`${point}/`)) found = source + path.slice(point.length);
+    return found;
   }
 
   kind(path: string): 'file' | 'folder' | null {
-    const kind = AmbientGuard.runUnguarded(() => project.kind(path));
+    const kind = AmbientGuard.runUnguarded(() => project.kind(this.#toHostPath(path)));
     if (kind !== null) return kind;
     const written = this.#findWritten(path);
     return written === null ? null : written.kind === 'folder' ? 'folder' : 'file';
   }
 
   read(path: string): string {
-    if (AmbientGuard.runUnguarded(() => project.kind(path)) !== null)
-      return AmbientGuard.runUnguarded(() => project.read(path));
+    const onHost = this.#toHostPath(path);
+    if (AmbientGuard.runUnguarded(() => project.kind(onHost)) !== null)
+      return AmbientGuard.runUnguarded(() => project.read(onHost));
     const written = this.#findWritten(path);
     if (written?.kind !== 'file') throw createSystemError('ENOENT', 'open', [path]);
     return Buffer.from(written.bytes.read(0, written.bytes.size)).toString();
