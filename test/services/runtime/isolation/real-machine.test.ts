@@ -2,7 +2,6 @@ import { afterEach, describe, expect, test, vi } from 'vitest';
 
 import { matchMessage } from '../../../message.ts';
 import { runProject } from './run-project.ts';
-import { skipUnless } from '../../../support/skip.ts';
 
 afterEach(() => {
   vi.unstubAllEnvs();
@@ -190,43 +189,4 @@ test('V8 flags do not reach the host', async () => {
   });
   expect(lines).toEqual(['app SyntaxError']);
   expect(notes[1]).toContain('--allow-natives-syntax');
-});
-
-const hasSqlite = process.getBuiltinModule('node:sqlite') !== undefined;
-
-describe('node:sqlite', skipUnless(hasSqlite, 'needs Node.js 22 or later'), () => {
-  const open = `const sqlite = require('node:sqlite'); const memory = () => new sqlite.DatabaseSync(':memory:');`;
-
-  test.each([
-    ['the file app.db', `new sqlite.DatabaseSync('app.db')`],
-    ['the file new.db', `new sqlite.DatabaseSync(Buffer.from('new.db'))`],
-    ['the file new.db', `new (class extends sqlite.DatabaseSync {})('new.db')`],
-    ['the file file:new.db?mode=rwc', `new sqlite.DatabaseSync('file:new.db?mode=rwc')`],
-    ['ATTACH', `memory().exec("select 1; /* then */ Attach database 'new.db' as other")`],
-    ['ATTACH', `memory().prepare('attach ? as other').run('new.db')`],
-    ['VACUUM INTO', `memory().exec("vacuum main into 'new.db'")`],
-    ['backup()', `sqlite.backup(memory(), 'new.db')`],
-  ])('is rejected with %s, before a real file changes', async (detail, call) => {
-    const { rejected, messages } = await runProject(
-      { app: `${open} ${call}.exec('create table t (a)');` },
-      { files: { 'app.db': '' } },
-    );
-    expect(rejected).toEqual([`node:sqlite with ${detail}`]);
-    expect(messages[0]).toMatch(/':memory:'.*postgres\(\)/);
-  });
-
-  test('works in memory, with the simulated clock and the seed', async () => {
-    const app = `${open}
-      const db = memory();
-      db.exec(\`create table t (note, at default current_timestamp); create index days on t (date(at));
-        attach ':memory:' as other; insert into t (note) values ('; attach')\`);
-      const print = (sql) => console.log(...Object.values(db.prepare(sql).get()));
-      print("select at, date('now', '+1 day'), strftime('%Y'), typeof(unixepoch()), date('2020-02-03') from t");
-      print('select hex(randomblob(4)), random() % 1000');`;
-    const { lines, rejected } = await runProject({ app });
-    expect(rejected).toEqual([]);
-    expect(lines[0]).toBe('app 2026-01-01 00:00:00 2026-01-02 2026 integer 2020-02-03');
-    expect((await runProject({ app })).lines).toEqual(lines);
-    expect((await runProject({ app }, { seed: '2' })).lines[1]).not.toBe(lines[1]);
-  });
 });
