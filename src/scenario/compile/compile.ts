@@ -34,7 +34,7 @@ import { isMapping, YamlSource, type Path } from '../spec/yaml-source.ts';
 import { parseDurationUs } from '../spec/units.ts';
 import { toStoredNames } from '../spec/stored-names.ts';
 import { displayName } from '../../util/aliases.ts';
-import { omitSetupNodes } from '../lifecycle/plan.ts';
+import { omitSetupNodes } from '../lifecycle/supervision.ts';
 
 const DEFAULT_MAX_EVENTS = 1_000_000;
 /** Matches a simulation module: `queue.sim.js`, or `queue.sim.js:two-workers`. */

@@ -6,7 +6,7 @@ import { generateSchedule } from '../../sim/faults/nemesis.ts';
 import { findMissingTopology } from '../../sim/faults/required-topology.ts';
 import type { Scenario } from '../scenario.ts';
 import { displayName } from '../../util/aliases.ts';
-import { omitSetupNodes } from '../lifecycle/plan.ts';
+import { omitSetupNodes } from '../lifecycle/supervision.ts';
 
 /**
  * Returns the scenario's scheduled faults, followed by the random faults generated from the seed.

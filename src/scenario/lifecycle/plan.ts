@@ -1,7 +1,6 @@
-import type { ProtocolDefinition } from '../../protocols/kit/protocol.ts';
 import { resolveServiceCommand } from '../command/service-command.ts';
 import {
-  createBuilders,
+  
   listNodeNames,
   type NodeBuilder,
   type NodeSources,
@@ -32,13 +31,6 @@ export interface LifecyclePlan {
   readonly setupNodes: readonly string[];
   /** The place of the `setup` function, or null if there is none. */
   readonly hook: ServiceOrigin | null;
-}
-
-/** A plan with all nodes of its simulation. */
-export interface Lifecycle extends LifecyclePlan {
-  readonly nodes: readonly string[];
-  /** The builders of the nodes that are the same in every run: no planted bug replaces them. */
-  readonly builders: Readonly<Record<string, NodeBuilder>>;
 }
 
 /**
@@ -119,27 +111,4 @@ function pickOptions({ dependsOn, ready, job, restart, origin }: Service): Lifec
 export function findDependencies(plan: LifecyclePlan, service: PlannedService): PlannedService[] {
   const names = listDependencies(service).map(([name]) => name);
   return plan.services.filter(({ name }) => names.includes(name));
-}
-
-/** @param replaced The entries of `nodes` that planted bugs replace. */
-export function withLifecycle<Protocol extends object>(
-  protocol: Protocol,
-  plan: LifecyclePlan,
-  nodes: NodeSources,
-  replaced: readonly string[],
-): Protocol & { readonly lifecycle: Lifecycle } {
-  const fixed = Object.entries(nodes).filter(([name]) => !replaced.includes(name));
-  const builders = createBuilders(Object.fromEntries(fixed));
-  return { ...protocol, lifecycle: { ...plan, nodes: listNodeNames(nodes), builders } };
-}
-
-/** Returns null for a protocol, and for a simulation without lifecycle options. */
-export function getLifecycle(protocol: ProtocolDefinition): Lifecycle | null {
-  return (protocol as { readonly lifecycle?: Lifecycle }).lifecycle ?? null;
-}
-
-/** Leaves out the nodes that run only during set-up. */
-export function omitSetupNodes(protocol: ProtocolDefinition, nodes: readonly string[]): string[] {
-  const setupNodes = getLifecycle(protocol)?.setupNodes ?? [];
-  return nodes.filter((node) => !setupNodes.includes(node));
 }

@@ -7,8 +7,9 @@ import { Simulation } from '../../sim/engine/simulation.ts';
 import { Network } from '../../sim/network/network.ts';
 import { DiskArray } from '../../sim/storage/disk-array.ts';
 import { DEFAULT_DISK, DEFAULT_LINK } from '../compile/network.ts';
+import type { NodeBuilder } from '../compile/node-source.ts';
 import { createServiceWatchdog, getServiceRuntime } from '../spec/services.ts';
-import { findDependencies, type Lifecycle, type PlannedService } from './plan.ts';
+import { findDependencies, type LifecyclePlan, type PlannedService } from './plan.ts';
 import { isRestorable, saveDatabase, saveDisk, type NodeState } from './server-states.ts';
 import { Supervisor } from './supervisor.ts';
 
@@ -17,8 +18,15 @@ const MAX_EVENTS = 5_000_000;
 /** The time that servers get to handle the last requests, and again to shut down. */
 const SETTLE_US = 1_000_000;
 
+/** A plan with all nodes of its simulation. */
+interface Lifecycle extends LifecyclePlan {
+  readonly nodes: readonly string[];
+  /** The builders of the nodes that are the same in every run: no planted bug replaces them. */
+  readonly builders: Readonly<Record<string, NodeBuilder>>;
+}
+
 /** The result of the jobs that ran before the simulation. */
-export interface PreparedJobs {
+interface PreparedJobs {
   readonly jobs: readonly string[];
   /** The simulated time at which a run continues, so that no stored timestamp is in its future. */
   readonly endUs: number;
@@ -26,7 +34,7 @@ export interface PreparedJobs {
   readonly notes: readonly RunNote[];
 }
 
-export const NO_JOBS: PreparedJobs = { jobs: [], endUs: 0, states: new Map(), notes: [] };
+const NO_JOBS: PreparedJobs = { jobs: [], endUs: 0, states: new Map(), notes: [] };
 
 const results = new WeakMap<object, PreparedJobs>();
 

@@ -5,7 +5,7 @@ import type { ServiceOrigin } from './options.ts';
 import { getPlace } from './origin.ts';
 import type { PlannedService } from './plan.ts';
 import { Restarter } from './restarter.ts';
-import type { SetupProblem } from './setup-error.ts';
+import type { SetupProblem } from './setup-problem.ts';
 
 /** The end of a process that no fault caused. */
 export interface ProcessEnd {

@@ -7,7 +7,7 @@ import { listDependencies } from './check-lifecycle.ts';
 import type { DependencyCondition } from './options.ts';
 import type { PlannedService } from './plan.ts';
 import { Readiness, type Attempt } from './readiness.ts';
-import type { SetupProblem } from './setup-error.ts';
+import type { SetupProblem } from './setup-problem.ts';
 import { describeEarlyExit, describeTimeout, type ProcessEnd } from './start-up-problems.ts';
 
 const DEFAULT_TIMEOUT = '2m';

@@ -7,13 +7,14 @@
 import type { NodeHost } from '../../sim/engine/node-host.ts';
 import type { Simulation } from '../../sim/engine/simulation.ts';
 import { findFinalExit, ServiceActivity } from '../checks/services/service-activity.ts';
+import { listSetupHints } from '../checks/services/service-notes.ts';
 import { parseDurationUs } from '../spec/units.ts';
 import { CommandProbes, PROBE_NODE } from './command-probes.ts';
 import { isCausedByOutage } from './outage.ts';
 import type { LifecyclePlan } from './plan.ts';
 import { Restarter } from './restarter.ts';
 import { requestSetup } from './setup-data.ts';
-import type { SetupProblem } from './setup-error.ts';
+import { createSetupError, type SetupProblem } from './setup-problem.ts';
 import { describeHookFailure, type ProcessEnd } from './start-up-problems.ts';
 import { StartUp } from './start-up.ts';
 
@@ -35,14 +36,13 @@ export interface SupervisorOptions {
 
 /** Starts and restarts the services of one run. */
 export class Supervisor {
-  /** The reason why the set-up failed, or null. */
-  problem: SetupProblem | null = null;
   readonly #simulation: Simulation;
   readonly #plan: LifecyclePlan;
   readonly #options: SupervisorOptions;
   readonly #startUp: StartUp;
   readonly #probes: CommandProbes | null;
   readonly #restarters: Restarter[] = [];
+  #problem: SetupProblem | null = null;
   #phase: 'services' | 'hook' | 'after hook' | 'test' = 'services';
 
   constructor(simulation: Simulation, plan: LifecyclePlan, options: SupervisorOptions) {
@@ -77,12 +77,20 @@ export class Supervisor {
     return this.#restarters.some(({ isRecovering }) => isRecovering);
   }
 
+  /** @throws SetupError if the set-up has failed. */
+  throwIfFailed(): void {
+    const simulation = this.#simulation;
+    // A service that used an unsupported feature makes the run inconclusive instead.
+    if (this.#problem !== null && simulation.limits.rejectedAt === null)
+      throw createSetupError(this.#problem, simulation.streams.seed, listSetupHints(simulation));
+  }
+
   onSend(node: number): void {
     if (this.#phase !== 'test') this.#startUp.onSend(node);
   }
 
   onEvent(): void {
-    if (this.#phase === 'test' || this.problem !== null) return;
+    if (this.#phase === 'test' || this.#problem !== null) return;
     if (!this.#startUp.advance() || this.#phase === 'hook') return;
     if (this.#phase === 'services' && this.#plan.hook !== null) this.#runHook();
     else this.#endSetup();
@@ -185,7 +193,7 @@ export class Supervisor {
   }
 
   #fail(problem: SetupProblem): void {
-    this.problem ??= problem;
+    this.#problem ??= problem;
     this.#simulation.stop();
   }
 }

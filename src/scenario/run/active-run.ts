@@ -4,9 +4,7 @@ import type { Trace } from '../../sim/engine/trace.ts';
 import { applyLimits } from '../checks/simulator-limits.ts';
 import { checkRun } from '../checks/check-run.ts';
 import { LivenessPhase } from '../checks/liveness.ts';
-import { listSetupHints } from '../checks/services/service-notes.ts';
 import { finishRun } from '../invariants/phase.ts';
-import { createSetupError } from '../lifecycle/setup-error.ts';
 import { MeasuredRun } from '../metrics/run-metrics.ts';
 import type { RunResult } from './run-result.ts';
 import type { RunOptions } from './run.ts';
@@ -78,10 +76,7 @@ export class ActiveRun {
     } catch (error) {
       throw addRunLocation(error, this.#world, this.#options.seed);
     }
-    const problem = this.#world.supervisor?.problem ?? null;
-    // A service that used an unsupported feature makes the run inconclusive instead.
-    if (problem !== null && simulation.limits.rejectedAt === null)
-      throw createSetupError(problem, this.#options.seed, listSetupHints(simulation));
+    this.#world.supervisor?.throwIfFailed();
     return (
       simulation.stopped ||
       simulation.queue.size === 0 ||

@@ -37,9 +37,8 @@ import {
   type QuorumCore,
 } from '../compile/quorum-core.ts';
 import { formatCompletion } from './key-events.ts';
-import { getLifecycle } from '../lifecycle/plan.ts';
-import { prepareJobs } from '../lifecycle/prepared-jobs.ts';
-import { Supervisor } from '../lifecycle/supervisor.ts';
+import { getSupervision } from '../lifecycle/supervision.ts';
+import type { Supervisor } from '../lifecycle/supervisor.ts';
 import { OpenWorkload } from './open-workload.ts';
 import { RoleTracker } from '../compile/role-tracker.ts';
 import { LINEARIZABLE } from '../checks/property-names.ts';
@@ -209,14 +208,10 @@ export class World {
 
   #createSupervisor(): Supervisor | null {
     const { scenario, simulation } = this;
-    const lifecycle = getLifecycle(scenario.protocol);
-    if (lifecycle === null) return null;
-    const prepared = prepareJobs(lifecycle);
-    for (const host of simulation.hosts) prepared.states.get(host.name)?.restore(host, this.disks);
-    for (const note of prepared.notes) simulation.limits.note(note);
-    return new Supervisor(simulation, lifecycle, {
+    const supervision = getSupervision(scenario.protocol);
+    if (supervision === null) return null;
+    return supervision.supervise(simulation, this.disks, {
       clients: scenario.clients,
-      prepared,
       hasFaultActed: () => this.faults.reports().some(({ effect }) => effect > 0),
       onReady: () => {
         for (const action of this.#onStart) action();
@@ -510,7 +505,7 @@ export class World {
   #createFaultWorld(): FaultWorld {
     const { simulation, network, disks, scenario } = this;
     const { view } = scenario.protocol;
-    const setupNodes = getLifecycle(scenario.protocol)?.setupNodes ?? [];
+    const setupNodes = getSupervision(scenario.protocol)?.setupNodes ?? [];
     const isTarget = (node: NodeId): boolean => !setupNodes.includes(simulation.nameOf(node));
     const queryView = <T>(node: NodeId, member: 'role' | 'rank', down: T): T => {
       const { program, status } = simulation.hosts[node]!;

@@ -43,7 +43,7 @@ import {
 } from '../checks/services/service-monitor.ts';
 import { CHECK_ALIASES, toStoredKeys } from '../../util/aliases.ts';
 import { listInvariantDefinitions } from '../invariants/definitions.ts';
-import { withLifecycle } from '../lifecycle/plan.ts';
+import { createSupervision } from '../lifecycle/create-supervision.ts';
 import { assertSynchronous, checkRules } from './synchronous-rules.ts';
 import { toStoredNames } from './stored-names.ts';
 import {
@@ -289,7 +289,7 @@ export function createNodesProtocol(
   });
   if (plan === undefined) return protocol;
   const replaced = Object.values(bugs).flatMap((bug) => Object.keys(bug.nodes));
-  return withLifecycle(protocol, plan, nodes, replaced);
+  return Object.assign(protocol, { supervision: createSupervision(plan, nodes, replaced) });
 }
 
 /**

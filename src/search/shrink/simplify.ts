@@ -4,7 +4,7 @@ import { parseDurationUs, writeDuration } from '../../scenario/spec/units.ts';
 import { nodeNames, type ScenarioDocument } from '../documents/document.ts';
 import { withFaults, type Pass } from './passes.ts';
 import type { Trials } from './trials.ts';
-import { omitSetupNodes } from '../../scenario/lifecycle/plan.ts';
+import { omitSetupNodes } from '../../scenario/lifecycle/supervision.ts';
 
 /**
  * Times are rounded to these multiples, coarsest first, because `300ms` is easier to read than

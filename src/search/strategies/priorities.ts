@@ -6,7 +6,7 @@ import { nodeNames, type ScenarioDocument } from '../documents/document.ts';
 import { omit } from '../documents/omit.ts';
 import { withPortableRequire } from './portable-require.ts';
 import type { ProtocolDefinition } from '../../protocols/kit/protocol.ts';
-import { omitSetupNodes } from '../../scenario/lifecycle/plan.ts';
+import { omitSetupNodes } from '../../scenario/lifecycle/supervision.ts';
 
 /**
  * The number of priority change points per run. PCT targets bugs whose depth is at most this plus
