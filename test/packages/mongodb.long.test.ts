@@ -11,13 +11,13 @@ import { serviceWorld, type ServiceWorld } from '../services/runtime/service-wor
 
 const project = import.meta.dirname;
 
-function worldWith(program: string, concern = {}): ServiceWorld {
+function worldWith(program: string, concern = {}, server = mongodb()): ServiceWorld {
   const env = { MONGODB_URL: 'mongodb://db:27017/test', CONCERN: JSON.stringify(concern) };
   return serviceWorld({
     project,
     guard: false,
     disk: { syncLatency: { kind: 'constant', us: 2_000 }, unsynced: 'none' },
-    servers: { db: mongodb() },
+    servers: { db: server },
     services: { app: { entry: join(project, 'programs', program), env } },
   });
 }
@@ -30,6 +30,12 @@ test('the driver gets the same responses as from a real server', async () => {
   await world.simulation.runAsync({ untilUs: 20_000_000 });
   const real = readFileSync(join(project, 'programs/mongodb-tour.txt'), 'utf8');
   expect(linesOf(world)).toEqual(real.trimEnd().split('\n'));
+});
+
+test('the driver logs in only with the right password', async () => {
+  const world = worldWith('mongodb-login.cjs', {}, mongodb({ password: 'secret' }));
+  await world.simulation.runAsync({ untilUs: 5_000_000 });
+  expect(linesOf(world)).toEqual(['0 AuthenticationFailed', '0 AuthenticationFailed']);
 });
 
 test('common mongoose operations work', async () => {
