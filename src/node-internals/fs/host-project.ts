@@ -17,7 +17,8 @@ export function createHostProject(folders: readonly string[]): ProjectFiles {
       runUnguarded(() =>
         readdirSync(folder, { withFileTypes: true })
           .filter((entry) => entry.isFile() || entry.isDirectory() || entry.isSymbolicLink())
-          // Build caches, including splitbrain's own, come and go and must not change a run.
+          // Saved runs and build caches come and go, and must not change a run.
+          .filter(({ name }) => name !== '.splitbrain')
           .filter(({ name }) => name !== '.cache' || basename(folder) !== 'node_modules')
           .map((entry) => ({
             name: entry.name,

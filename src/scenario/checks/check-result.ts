@@ -153,6 +153,7 @@ export function checkExceptions(
     ...renderViolation(
       { ...summary, kind: describeThrowSite(error) + (isClient(node) ? describeLine(error) : '') },
       [
+        ...listCauses(error).map((cause) => because('caused by', fact`Caused by ${cause}`)),
         ...listUserFrames(error).map((frame) => because(STACK_FRAME, fact`${frame}`)),
         because('thrown at', fact`At event ${event}, ${formatDuration(timeUs)} into the run.`),
         ...(CONNECTION_ERROR.test(String((error as NodeJS.ErrnoException).code))
@@ -168,6 +169,20 @@ export function checkExceptions(
     nodes: [nameOf(node)],
     event,
   };
+}
+
+/** The number of nested causes to print. It also ends a chain that is a cycle. */
+const MAX_CAUSES = 3;
+
+/** Describes the `cause` chain of an error, which has the real reason for `fetch failed`. */
+function listCauses(error: Error): string[] {
+  const causes: string[] = [];
+  let { cause } = error;
+  while (cause instanceof Error && causes.length < MAX_CAUSES) {
+    causes.push(`${cause.name}: ${cause.message}`);
+    cause = cause.cause;
+  }
+  return causes;
 }
 
 /**
@@ -218,5 +233,9 @@ export function listUserFrames({ stack = '' }: Error): string[] {
   const userFrames = frames
     .slice(0, boundary < 0 ? undefined : boundary)
     .filter((frame) => simulator === null || !frame.includes(simulator));
-  return userFrames.slice(0, MAX_FRAMES).map((line) => line.trim());
+  // The frames of the module loader and of simulated bindings would crowd out the user's.
+  const outside = userFrames.filter((frame) => !isInternalFrame(frame));
+  return (outside.length > 0 ? outside : userFrames)
+    .slice(0, MAX_FRAMES)
+    .map((line) => line.trim());
 }

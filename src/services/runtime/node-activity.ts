@@ -149,7 +149,7 @@ export class NodeActivity {
       this.hasLoggedAwaitedText ||= stripVTControlCharacters(line).includes(this.awaitedText);
     const isContinuation = /^\s/.test(line) || !/[\p{L}\p{N}]/u.test(line);
     if (line.trim() !== '' && (!isContinuation || this.lastLogLine === null))
-      this.lastLogLine = line.trim();
+      this.lastLogLine = stripVTControlCharacters(line).trim();
   }
 
   recordExit(code: number): void {

@@ -501,15 +501,22 @@ export class FileSystem {
     const root = new FolderInode(this.nextInode(), 0o755, this.#nowUs(), null);
     root.links = 2;
     mountProject(root, this.options.project, () => this.nextInode());
-    if (!root.entries.has('tmp')) {
-      const folder = new FolderInode(this.nextInode(), 0o1777, this.#nowUs(), root);
+    for (const [name, mode] of SYSTEM_FOLDERS) {
+      if (root.entries.has(name)) continue;
+      const folder = new FolderInode(this.nextInode(), mode, this.#nowUs(), root);
       folder.links = 2;
-      root.entries.set('tmp', folder);
+      root.entries.set(name, folder);
       root.links += 1;
     }
     return root;
   }
 }
+
+/** The temporary folder and the home folder, which programs expect to exist. */
+const SYSTEM_FOLDERS = [
+  ['tmp', 0o1777],
+  ['root', 0o700],
+] as const;
 
 /** Call this before every change. */
 function beginChange({ mount }: Pick<PathLocation, 'mount'>): void {

@@ -12,6 +12,7 @@ import { format, inspect, parseEnv } from 'node:util';
 import type { Clocks } from '../globals/clocks.ts';
 import { createEmitWarning } from './emit-warning.ts';
 import { ExceptionCapture } from './exception-capture.ts';
+import { getLegacyBinding } from './legacy-binding.ts';
 import { RELEASE_PROPERTIES, createSystemInfo } from './system-info.ts';
 
 export interface ProcessStart {
@@ -121,7 +122,8 @@ export function createProcessObject(start: ProcessStart, deps: ProcessDeps): Pro
       const bare = name.replace(/^node:/, '');
       return isBuiltin(name) ? deps.builtIn(bare) : undefined;
     },
-    binding: (name: string) => deps.binding(name),
+    binding: (name: string) =>
+      getLegacyBinding(name, deps.binding.bind(deps), deps.reject.bind(deps)),
     ...capture.api,
     loadEnvFile: (path: nodeFs.PathLike = '.env') => {
       for (const [name, value] of Object.entries(parseEnv(fs().readFileSync(path, 'utf8'))))
