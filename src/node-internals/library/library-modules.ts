@@ -34,9 +34,13 @@ export interface LibraryParts {
 interface Dispatching {
   getGlobalDispatcher(): { readonly constructor: new () => object };
   setGlobalDispatcher(dispatcher: object): void;
+  resetTimers(): void;
 }
 
 const UNDICI = 'internal/deps/undici/undici';
+/** undici keeps its own list of timeouts, which belong to the connections of one run. */
+const EXPORT_RESET =
+  "\nmodule.exports.resetTimers = () => typeof require_timers === 'function' && require_timers().reset?.();";
 const MODULES =
   /^(?:diagnostics_channel|timers|zlib|net|dns|http|https|http2|_http_\w+)(?:\/promises)?$/;
 /** Bindings that programs may load, and that are the same in all processes. */
@@ -125,10 +129,14 @@ export class LibraryModules {
   /** Loads the implementation of `fetch`. */
   loadUndici(): Exports {
     if (this.#undici !== null) return this.#undici;
-    this.#undici = this.#parts.evaluate(readLibraryFile(UNDICI), `node:${UNDICI}.cjs`);
+    this.#undici = this.#parts.evaluate(
+      readLibraryFile(UNDICI) + EXPORT_RESET,
+      `node:${UNDICI}.cjs`,
+    );
     const dispatching = this.#undici as unknown as Dispatching;
     const Dispatcher = dispatching.getGlobalDispatcher().constructor;
     this.#useNewDispatcher = () => {
+      dispatching.resetTimers();
       dispatching.setGlobalDispatcher(new Dispatcher());
     };
     return this.#undici;

@@ -4,6 +4,11 @@ import { getServiceRuntime } from '../spec/services.ts';
 
 /** The number of cached runs that are compared with a fresh run before the cache is trusted. */
 const MIN_COMPARISONS = 3;
+/**
+ * Resetting the variables of packages usually makes a cached run exact, but some packages only work
+ * without it. So the cache is tried both ways.
+ */
+const MAX_MISMATCHES = 2;
 
 /**
  * Keeps npm packages loaded between the runs of a thread, because loading takes most of a short
@@ -12,20 +17,20 @@ const MIN_COMPARISONS = 3;
  */
 export class PackageCache {
   #processes: ProcessPool | null = null;
-  #isTrusted = true;
+  #mismatches = 0;
   #comparisons = 0;
 
   /** Call this before the first event of a run. */
   readonly prepare = ({ simulation }: { readonly simulation: Simulation }): void => {
     const runtime = getServiceRuntime();
-    if (runtime === null || !this.#isTrusted) return;
-    this.#processes ??= new runtime.ProcessPool();
+    if (runtime === null || this.#mismatches >= MAX_MISMATCHES) return;
+    this.#processes ??= new runtime.ProcessPool(this.#mismatches === 0);
     runtime.attachProcessPool(simulation, this.#processes);
   };
 
   /** True if the last prepared run reused the packages of an earlier one. */
   get isUsed(): boolean {
-    return this.#isTrusted && this.#processes?.isReused === true;
+    return this.#processes?.isReused === true;
   }
 
   /** True if the last run must be compared with a fresh one, even if it passed. */
@@ -33,9 +38,11 @@ export class PackageCache {
     return this.isUsed && this.#comparisons < MIN_COMPARISONS;
   }
 
-  /** Records the result of a comparison. A mismatch disables the cache. */
+  /** Records the result of a comparison. A mismatch discards the cached processes. */
   recordComparison(areEqual: boolean): void {
-    this.#comparisons += 1;
-    this.#isTrusted &&= areEqual;
+    this.#comparisons = areEqual ? this.#comparisons + 1 : 0;
+    if (areEqual) return;
+    this.#mismatches += 1;
+    this.#processes = null;
   }
 }

@@ -1,16 +1,25 @@
 import type { ProcessRng } from './globals/random.ts';
 import type { PackageLoads } from './modules/loader-interfaces.ts';
+import type { ModuleVariable } from './modules/module-variables.ts';
 import { isInstalled } from './modules/typescript/source-files.ts';
 
 /** Matches the root of a package, such as `/app/node_modules/@scope/name/`. */
 const PACKAGE_ROOT = /^.*[\\/]node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+[\\/]/;
 
 type Listener = (...args: unknown[]) => void;
+type Values = Map<ModuleVariable, unknown>;
+
+/** What loading one file did, including the files that it loaded in turn. */
+interface LoadEffects {
+  /** The number of random values consumed. */
+  readonly draws: number;
+  /** The new values of variables of files that were already loaded. */
+  readonly assigned: Values;
+}
 
 /**
  * Records the side effects that installed packages have while they load: `process` listeners, new
- * globals and random numbers consumed. A reused process replays these effects and retains nothing
- * else from earlier runs.
+ * globals, assigned variables and random numbers consumed. A reused process replays these effects.
  */
 export class PackageSideEffects implements PackageLoads {
   /**
@@ -25,8 +34,12 @@ export class PackageSideEffects implements PackageLoads {
   readonly #initialGlobals: PropertyDescriptorMap;
   readonly #added: PropertyDescriptorMap = {};
   readonly #listeners: (readonly [name: string, listener: Listener])[] = [];
-  /** Number of random values that each package consumed while loading. */
-  readonly #draws = new Map<string, number>();
+  readonly #effects = new Map<string, LoadEffects>();
+  /** The top-level variables of packages, with their values after loading. */
+  readonly #variables: Values = new Map();
+  /** The variables of the files that are loading now. Null if no package is loading. */
+  #loading: ModuleVariable[] | null = null;
+  #resetsVariables = true;
   /** The packages that have been required since the process last started. */
   readonly #required = new Set<string>();
 
@@ -42,13 +55,28 @@ export class PackageSideEffects implements PackageLoads {
     return isInstalled(path) && (this.#program === null || !path.startsWith(this.#program));
   }
 
+  get isLoading(): boolean {
+    return this.#loading !== null;
+  }
+
   load(path: string, work: () => void): void {
     const { stream } = this.#rng;
     const { draws } = stream;
     const listeners = this.#listListeners();
     const globals = new Set(Reflect.ownKeys(this.#globals));
-    work();
-    this.#draws.set(path, stream.draws - draws);
+    const values = readValues([...this.#variables.keys()]);
+    const created: ModuleVariable[] = [];
+    this.#loading = created;
+    try {
+      work();
+    } finally {
+      this.#loading = null;
+      this.track(created);
+    }
+    const assigned = [...readValues([...values.keys()])].filter(
+      ([variable, value]) => !Object.is(value, values.get(variable)),
+    );
+    this.#effects.set(path, { draws: stream.draws - draws, assigned: new Map(assigned) });
     this.#required.add(path);
     const before = new Set(listeners.map(([, listener]) => listener));
     this.#listeners.push(...this.#listListeners().filter(([, listener]) => !before.has(listener)));
@@ -57,21 +85,33 @@ export class PackageSideEffects implements PackageLoads {
         this.#added[key] = Reflect.getOwnPropertyDescriptor(this.#globals, key)!;
   }
 
-  request(path: string): void {
-    if (this.#required.has(path)) return;
-    this.#required.add(path);
-    for (let draws = this.#draws.get(path) ?? 0; draws > 0; draws -= 1) this.#rng.stream.below(1);
+  track(variables: readonly ModuleVariable[]): void {
+    if (this.#loading !== null) this.#loading.push(...variables);
+    else
+      for (const [variable, value] of readValues(variables)) this.#variables.set(variable, value);
   }
 
-  /** Restores the globals and listeners when the process is reused. */
-  start(): void {
+  request(path: string): void {
+    const effects = this.#effects.get(path);
+    if (effects === undefined || this.#required.has(path)) return;
+    this.#required.add(path);
+    for (let { draws } = effects; draws > 0; draws -= 1) this.#rng.stream.below(1);
+    if (this.#resetsVariables) writeValues(effects.assigned);
+  }
+
+  /** Restores the variables, globals and listeners when the process is reused. */
+  start(resetsVariables: boolean): void {
     this.#required.clear();
+    this.#resetsVariables = resetsVariables;
+    if (resetsVariables) writeValues(this.#variables);
     const retained = { ...this.#initialGlobals, ...this.#added };
     for (const key of Reflect.ownKeys(this.#globals))
       if (!(key in retained)) Reflect.deleteProperty(this.#globals, key);
     for (const key of Reflect.ownKeys(retained)) {
       const now = Reflect.getOwnPropertyDescriptor(this.#globals, key);
       const { [key as string]: before } = retained;
+      // `fetch` keeps its connection pool in such a property, and has just replaced it.
+      if (now?.configurable === false) continue;
       if (now === undefined || now.value !== before!.value || now.get !== before!.get)
         Object.defineProperty(this.#globals, key, before!);
     }
@@ -87,4 +127,20 @@ export class PackageSideEffects implements PackageLoads {
           .map((listener) => [name as string, listener as Listener] as const),
       );
   }
+}
+
+function readValues(variables: readonly ModuleVariable[]): Values {
+  const values: Values = new Map();
+  for (const variable of variables)
+    try {
+      values.set(variable, variable[0]());
+    } catch {
+      // The name only looked like a top-level variable.
+    }
+  return values;
+}
+
+/** Leaves unchanged variables alone, because some of them are constants. */
+function writeValues(values: Values): void {
+  for (const [[read, write], value] of values) if (!Object.is(read(), value)) write(value);
 }

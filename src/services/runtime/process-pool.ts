@@ -28,6 +28,13 @@ export class ProcessPool {
   /** True if the current run uses a process from an earlier run. */
   isReused = false;
 
+  /** Whether the top-level variables of packages are reset before a process is reused. */
+  readonly resetsVariables: boolean;
+
+  constructor(resetsVariables: boolean) {
+    this.resetsVariables = resetsVariables;
+  }
+
   /** Starts the next run and returns the previous run's processes to the pool. */
   beginRun(): void {
     for (const [key, pooled] of this.#running)

@@ -201,7 +201,7 @@ export class ServiceProcess implements NodeProgram {
     this.onExit = undefined;
     this.#resetProcess();
     this.#graph.unloadUserModules();
-    this.#packages.start();
+    this.#packages.start(machines.pool!.resetsVariables);
     this.#attach();
     return this;
   }

@@ -22,8 +22,25 @@ const TIDY = `
   process.on('SIGTERM', () => process.exit(0));
   exports.token = Math.random();
   exports.loads = () => globalThis.loads;`;
-/** A package that keeps state across the processes that use it. */
-const COUNTER = `let served = 0; exports.next = () => (served += 1);`;
+/** A package that keeps state in an object, where it outlives a run. */
+const COUNTER = `const state = { served: 0 }; exports.next = () => (state.served += 1);`;
+/** A package that draws random numbers in batches, as ID generators do. */
+const BATCHES = `
+let left = 0, calls = 0;
+const text = \`
+var missing = 0;
+missing += 1\`;
+export function id() {
+  if (left-- === 0) for (; left < 4; left += 1) Math.random();
+  return ++calls;
+}`;
+/** A package whose variables must not be reset, because it defines a property only once. */
+const ONCE = `let isDefined = false;
+exports.get = () => {
+  if (!isDefined) Object.defineProperty(exports, 'value', { value: {} });
+  isDefined = true;
+  return exports.value;
+};`;
 
 const server = (answer: string): string => `
   const { createServer } = require('node:http');
@@ -36,6 +53,17 @@ let folder: string;
 const files = {
   'node_modules/tidy/index.js': TIDY,
   'node_modules/counter/index.js': COUNTER,
+  'node_modules/batches/package.json': '{ "type": "module" }',
+  'node_modules/batches/index.js': BATCHES,
+  'node_modules/framework/index.js': `exports.own = require('batches').id();`,
+  'node_modules/once/index.js': ONCE,
+  'batches.js': `import('batches').then(async ({ id }) => {
+    id();
+    const { own } = await import('framework');${server('[own, id(), Math.random()]')}});`,
+  'once.js': `const { get } = require('once');${server('get()')}`,
+  'fetching.js': `const { createServer } = require('node:http');
+    const inner = createServer((request, response) => response.end('1')).listen(4000, '127.0.0.1');
+    fetch('http://127.0.0.1:4000').then((response) => response.text());${server('1').replace(/const \{ create.*/, '')}`,
   'tidy.js': `const tidy = require('tidy');${server(
     `[mine, tidy.loads(), typeof globalThis.tidy, process.listenerCount('SIGTERM'), Math.random()]`,
   )}`,
@@ -100,7 +128,7 @@ function search(runs: SearchRuns, scenario: Scenario, options: RunOptions): Prom
   });
 }
 
-test.each(['tidy', 'counter'])(
+test.each(['tidy', 'counter', 'once'])(
   'pooled runs equal runs with fresh processes, even if a package keeps state: %s',
   async (entry) => {
     const scenario = await scenarioWith(entry);
@@ -114,7 +142,23 @@ test.each(['tidy', 'counter'])(
   },
 );
 
-test('packages stay loaded after the first run, until a comparison with a fresh run fails', async () => {
+test.each(['batches', 'fetching'])(
+  'a reused process is exact without a comparison: %s',
+  async (entry) => {
+    const scenario = await scenarioWith(entry);
+    const packages = new PackageCache();
+    for (const seed of seeds.slice(0, 4)) {
+      const fresh = await onNextMacrotask(() => runScenario(scenario, { seed }));
+      const pooled = await onNextMacrotask(() =>
+        runScenario(scenario, { seed, prepare: packages.prepare }),
+      );
+      expect([pooled.hash, pooled.failures]).toEqual([fresh.hash, []]);
+    }
+    expect(packages.isUsed).toBe(true);
+  },
+);
+
+test('packages stay loaded after the first run, until two comparisons with a fresh run fail', async () => {
   const scenario = await scenarioWith('tidy');
   const packages = new PackageCache();
   const usedIn = (seed: string): Promise<boolean> =>
@@ -128,6 +172,9 @@ test('packages stay loaded after the first run, until a comparison with a fresh 
   expect(await usedIn('3')).toBe(true);
   packages.recordComparison(false);
   expect(await usedIn('4')).toBe(false);
+  expect(await usedIn('5')).toBe(true);
+  packages.recordComparison(false);
+  expect([await usedIn('6'), await usedIn('7')]).toEqual([false, false]);
 });
 
 test.each(['patching', 'subscribing'])(

@@ -11,7 +11,7 @@ import type {
 } from './loader-interfaces.ts';
 import { moduleError } from './module-error.ts';
 import type { ModuleFiles } from './module-files.ts';
-import type { SetGlobal, SourceUnit } from './source-unit.ts';
+import type { RegisterFile, SourceUnit } from './source-unit.ts';
 import { builtinName, type Resolver } from './resolver.ts';
 import { linkTypeScriptModule } from './typed-commonjs.ts';
 
@@ -34,7 +34,7 @@ export interface CommonJsDeps {
   readonly files: ModuleFiles;
   readonly resolver: Resolver;
   readonly globals: readonly unknown[];
-  readonly registerSetter: (path: string) => (setter: SetGlobal) => void;
+  readonly registerSetter: (path: string) => RegisterFile;
   readonly esModules: EsModuleSide;
   readonly packages: PackageLoads | undefined;
   readonly addOns: AddOnLoader;
@@ -91,8 +91,7 @@ export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
       if (substitute !== undefined) return substitute;
       const filename = Module._resolveFilename(request, parent, isMain);
       const cached = Module._cache[filename];
-      const isPackage =
-        deps.packages?.has(filename) === true && !deps.packages.has(parent?.filename ?? '');
+      const isPackage = deps.packages?.isLoading === false && deps.packages.has(filename);
       if (cached !== undefined) {
         if (isPackage) deps.packages.request(filename);
         if (parent != null && !parent.children.includes(cached)) parent.children.push(cached);

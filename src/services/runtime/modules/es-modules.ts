@@ -4,20 +4,21 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { AwaitedLoop } from './awaited-loop.ts';
 import { findCommonJsExports } from './common-js-names.ts';
 import { Evaluator } from './evaluate.ts';
-import type { CommonJsSide, EsModuleSide } from './loader-interfaces.ts';
+import type { CommonJsSide, EsModuleSide, PackageLoads } from './loader-interfaces.ts';
 import { moduleError, syntaxErrorAt } from './module-error.ts';
 import type { ModuleFiles } from './module-files.ts';
 import { type ModuleRecord, ValueRecord } from './module-record.ts';
 import type { Resolver } from './resolver.ts';
 import { type BodyFunction, SourceRecord } from './source-record.ts';
-import type { SetGlobal, SourceUnit } from './source-unit.ts';
+import type { RegisterFile, SourceUnit } from './source-unit.ts';
 import { isTypeScript } from './typescript/source-files.ts';
 
 export interface EsModuleDeps {
   readonly files: ModuleFiles;
   readonly resolver: Resolver;
   readonly globals: readonly unknown[];
-  readonly registerSetter: (path: string) => (setter: SetGlobal) => void;
+  readonly registerSetter: (path: string) => RegisterFile;
+  readonly packages: PackageLoads | undefined;
   readonly commonJs: CommonJsSide;
   getUnit(path: string): SourceUnit;
 }
@@ -32,10 +33,11 @@ const HAS_MODULE_EXPORTS_NAME = Number.parseInt(process.versions.node) >= 23;
 export class EsModules implements EsModuleSide {
   readonly #deps: EsModuleDeps;
   readonly #records = new Map<string, ModuleRecord>();
-  readonly #evaluator = new Evaluator();
+  readonly #evaluator: Evaluator;
 
   constructor(deps: EsModuleDeps) {
     this.#deps = deps;
+    this.#evaluator = new Evaluator(deps.packages);
   }
 
   /** Implements `import()`. It never evaluates a module synchronously. */

@@ -1,3 +1,6 @@
+import { fileURLToPath } from 'node:url';
+
+import type { PackageLoads } from './loader-interfaces.ts';
 import type { ModuleRecord } from './module-record.ts';
 import { type Completion, SourceRecord } from './source-record.ts';
 
@@ -6,7 +9,12 @@ import { type Completion, SourceRecord } from './source-record.ts';
  * module runs after its imports, and waits for those that use top-level await.
  */
 export class Evaluator {
+  readonly #packages: PackageLoads | undefined;
   #asyncCount = 0;
+
+  constructor(packages: PackageLoads | undefined) {
+    this.#packages = packages;
+  }
 
   /**
    * Evaluates a linked module and rethrows its error. Returns a promise if evaluation is
@@ -14,7 +22,7 @@ export class Evaluator {
    */
   evaluate(record: ModuleRecord): Promise<void> | null {
     if (!(record instanceof SourceRecord)) {
-      record.run();
+      this.#visit(record, [], 0);
       return null;
     }
     const root = record.status === 'new' ? record : record.cycleRoot;
@@ -34,7 +42,23 @@ export class Evaluator {
     return root.completion.promise;
   }
 
+  /** Reports the outermost file of each package, whose side effects a reused process replays. */
   #visit(record: ModuleRecord, stack: SourceRecord[], index: number): number {
+    const packages = this.#packages;
+    if (packages?.isLoading !== false || !record.url.startsWith('file:'))
+      return this.#run(record, stack, index);
+    const path = fileURLToPath(record.url);
+    packages.request(path);
+    const isNew = record instanceof SourceRecord && record.status === 'new';
+    if (!isNew || !packages.has(path)) return this.#run(record, stack, index);
+    let next = index;
+    packages.load(path, () => {
+      next = this.#run(record, stack, index);
+    });
+    return next;
+  }
+
+  #run(record: ModuleRecord, stack: SourceRecord[], index: number): number {
     if (!(record instanceof SourceRecord)) {
       record.run();
       return index;

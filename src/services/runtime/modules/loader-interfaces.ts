@@ -1,3 +1,5 @@
+import type { ModuleVariable } from './module-variables.ts';
+
 /** The `module` object that CommonJS code sees. */
 export interface CommonJsModule {
   id: string;
@@ -22,13 +24,16 @@ export interface CommonJsSide {
 
 /**
  * Observes the loading of installed packages, so that their load-time side effects can be replayed
- * in a reused process. `request` is called when user code requires a package that is already
- * loaded.
+ * in a reused process. `request` is called for a file that may already be loaded. Neither it nor
+ * `load` is called while another package is loading.
  */
 export interface PackageLoads {
   /** Returns true if the file belongs to an installed package and not to the program itself. */
   has(path: string): boolean;
+  readonly isLoading: boolean;
   load(path: string, work: () => void): void;
+  /** Receives the top-level variables of a package's file, after its code has run. */
+  track(variables: readonly ModuleVariable[]): void;
   request(path: string): void;
 }
 

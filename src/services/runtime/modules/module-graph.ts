@@ -9,7 +9,13 @@ import type { AddOnLoader, PackageLoads } from './loader-interfaces.ts';
 import { moduleError } from './module-error.ts';
 import { HostFiles, type ModuleFiles } from './module-files.ts';
 import { Resolver } from './resolver.ts';
-import { Compiler, type SetGlobal, type SourceUnit, getSourceFormat } from './source-unit.ts';
+import {
+  Compiler,
+  type RegisterFile,
+  type SetGlobal,
+  type SourceUnit,
+  getSourceFormat,
+} from './source-unit.ts';
 import { isTypeScript } from './typescript/source-files.ts';
 
 /** The environment that a process provides to its modules. */
@@ -81,10 +87,12 @@ export class ModuleGraph {
       files: this.#files,
       resolver: this.#resolver,
       globals: this.#globals,
-      registerSetter: (path: string) => {
+      packages: environment.packages,
+      registerSetter: (path: string): RegisterFile => {
         environment.onLoad?.();
-        return (set: SetGlobal) => {
-          this.#setters.push({ path, set });
+        return (set, variables = []) => {
+          if (set !== null) this.#setters.push({ path, set });
+          else if (this.#packages?.has(path) === true) this.#packages.track(variables);
         };
       },
     };
@@ -96,7 +104,6 @@ export class ModuleGraph {
     this.#commonJs = createCommonJsLoader({
       ...shared,
       esModules: graph,
-      packages: environment.packages,
       addOns: environment.addOns ?? NO_ADD_ONS,
       builtin: (name) => (name === 'module' ? this.#commonJs.Module : environment.builtin(name)),
       compile: (path, text) => this.#compile(path, text),

@@ -2,6 +2,7 @@ import { compileFunction } from 'node:vm';
 import { pathToFileURL } from 'node:url';
 
 import { ContentCache } from './content-cache.ts';
+import { exposeVariables, type ModuleVariable } from './module-variables.ts';
 import type { PackageJson } from './package-json.ts';
 import { createScript, type ModuleSource, getScriptMode } from './service-script.ts';
 import { BodyRewriter } from './syntax/rewrite-body.ts';
@@ -29,7 +30,7 @@ export interface SourceUnit {
   readonly format: 'commonjs' | 'module' | 'typed';
   readonly syntax: EsModuleSyntax | null;
   /**
-   * Takes the process's globals, a callback that receives the file's `SetGlobal`, and then the
+   * Takes the process's globals, a {@link RegisterFile}, and then the
    * implementations of `import()`, `import.meta` and `for await`.
    */
   readonly bind: (...values: unknown[]) => (...wrapper: never[]) => unknown;
@@ -37,6 +38,8 @@ export interface SourceUnit {
 
 /** Changes the value of one of a file's injected globals. */
 export type SetGlobal = (name: string, value: unknown) => void;
+/** Receives a file's `SetGlobal` before its code runs, and a package's variables afterward. */
+export type RegisterFile = (set: SetGlobal | null, variables?: readonly ModuleVariable[]) => void;
 
 /**
  * Programs do not reassign these globals, and V8 optimizes code that uses them better without a
@@ -128,7 +131,7 @@ export class Compiler {
       filename: isTyped ? source.path : pathToFileURL(source.path).href,
       head: `${outer}${wrapper}${scope}return (${generator}`,
       body: syntax.code.slice(syntax.headLength, -'\n}'.length),
-      tail: `\n})${isTyped ? '}' : ''}})`,
+      tail: `\n${exposeVariables(source, setter)}})${isTyped ? '}' : ''}})`,
       shifts: syntax.shifts,
     });
     return { format, syntax, bind };
@@ -164,7 +167,7 @@ export class Compiler {
         filename: path,
         head: `${this.#open(source, setter, [importCall])}return (function(${COMMONJS_PARAMETERS.join()}){`,
         body: edits?.toString() ?? code,
-        tail: '\n})})',
+        tail: `\n${exposeVariables(source, setter)}})})`,
         shifts: edits?.listShifts() ?? [],
       });
       return { format: 'commonjs', syntax: null, bind };

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Interface } from 'node:readline';
 
+import { restoreDirectory } from '../../steps/restore-directory.ts';
 import { SupervisedProgram } from '../../steps/supervised-program.ts';
 import { RealSession } from './real-session.ts';
 import { HOST_FUNCTIONS, withSimulatedTime } from './simulated-functions.ts';
@@ -43,6 +44,8 @@ export class EmbeddedServer {
   /** PostgreSQL refuses to run as root. */
   readonly #user: { readonly uid?: number; readonly gid?: number };
   readonly #program = new SupervisedProgram();
+  /** The directory that the running server's data was copied from. */
+  #source: string | null = null;
 
   constructor(programs: string) {
     this.#programs = programs;
@@ -85,12 +88,10 @@ export class EmbeddedServer {
   async restart(slot?: number): Promise<RunningServer> {
     await this.#program.stop('QUIT');
     const data = join(this.#folder, 'data');
-    rmSync(data, { recursive: true, force: true });
-    execFileSync('cp', [
-      '-a',
-      join(this.#folder, slot === undefined ? 'first' : `saved-${slot}`),
-      data,
-    ]);
+    const source = join(this.#folder, slot === undefined ? 'first' : `saved-${slot}`);
+    if (source !== this.#source) rmSync(data, { recursive: true, force: true });
+    this.#source = source;
+    restoreDirectory(source, data, this.#user);
     return this.#start(data);
   }
 
