@@ -32,6 +32,8 @@ export interface ClientCode {
   /** Whether the requests use `n`, a number that differs in each round. */
   readonly usesNumber: boolean;
   readonly usesRejected: boolean;
+  /** Whether the statuses of a request are not documented. */
+  readonly usesUsual: boolean;
   /** A read that must work after the faults, if the API has one. */
   readonly probe: Operation | null;
 }
@@ -90,7 +92,8 @@ export function generateClient(
   return {
     lines,
     usesNumber: sent.some(hasUniqueText),
-    usesRejected: sent.some(mayBeRejected),
+    usesRejected: sent.some((one) => one.statuses.length > 0 && mayBeRejected(one)),
+    usesUsual: sent.some(({ statuses }) => statuses.length === 0),
     probe:
       reads.find(({ path }) => !path.includes('{') && !/^(\/api)?(\/v\d+)?\/?$/.test(path)) ??
       reads[0] ??
@@ -182,10 +185,9 @@ function mayBeRejected({ method, path, parameters, allowsOtherErrors }: Operatio
   return allowsOtherErrors || method !== 'get' || parameters.length > 0 || path.includes('{');
 }
 
-function listStatuses(operation: Operation): unknown[] {
-  const usual = operation.method === 'get' ? [200, 204, 301, 302] : [200, 201, 202, 204, 302, 303];
-  const statuses = operation.statuses.length > 0 ? operation.statuses : usual;
-  return [...statuses, ...(mayBeRejected(operation) ? [new Code('...REJECTED')] : [])];
+function listStatuses(operation: Operation): unknown {
+  if (operation.statuses.length === 0) return new Code('USUAL');
+  return [...operation.statuses, ...(mayBeRejected(operation) ? [new Code('...REJECTED')] : [])];
 }
 
 function hasUniqueText({ body }: Operation): boolean {

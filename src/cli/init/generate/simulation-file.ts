@@ -25,6 +25,10 @@ const REJECTED = `// The service may refuse guessed values. Remove this from eac
 const REJECTED = [400, 403, 404, 409, 422];
 `;
 
+const USUAL = `// The requests are guessed. Replace this with the statuses that you expect from each.
+const USUAL = [200, 201, 202, 204, 301, 302, 303, 400, 403, 404, 409, 422];
+`;
+
 export function generateSimulation(
   name: string,
   deployment: Deployment,
@@ -71,6 +75,7 @@ export function generateSimulation(
     '',
     ...deployment.declarations.flatMap((lines) => [lines, '']),
     ...(client.usesRejected ? [REJECTED] : []),
+    ...(client.usesUsual ? [USUAL] : []),
     'export default simulation({',
     ...body,
     '});',
@@ -147,8 +152,8 @@ function formatInvariants(
       "    'the API works again': {",
       `      async eventually({ http${hasData ? ', data' : ''} }) {`,
       ...formatUser(setup, '        '),
-      ...formatValue(request, '        ', 'const { status } = await ', ';'),
-      '        assert(status < 500, `the status is ${status}`);',
+      ...formatValue(request, '        ', 'const response = await ', '.catch(() => null);'),
+      '        assert(response?.status < 500, response ? `status ${response.status}` : \'no response\');',
       '      },',
       "      within: '60s',",
       '    },',
