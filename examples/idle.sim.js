@@ -15,8 +15,8 @@ function shopWith(name, server) {
     async client({ http, wait }) {
       for (let visit = 1; visit <= 5; visit += 1) {
         await wait('1975ms');
-        const { body } = await http.get('shop', '/').catch(() => ({ body: 'no answer' }));
-        if (body === 'ECONNRESET') lost += 1;
+        const response = await http.get('shop', '/').catch(() => null);
+        if (response?.status === 502 && response.body === 'ECONNRESET') lost += 1;
       }
     },
     faults: { profile: 'default', until: '8s' },

@@ -5,7 +5,8 @@ async function client({ http, wait }) {
   await wait('500ms');
   const order = await http.post('shop', '/orders', 'book').catch(() => null);
   await wait('5s'); // virtual time; the faults end at 2 s
-  const { body } = await http.get('shop', '/orders');
+  const { status, body } = await http.get('shop', '/orders');
+  assert.equal(status, 200);
   if (order?.status === 201) assert(body.includes('book'), 'the shop lost an accepted order');
 }
 

@@ -18,7 +18,6 @@ services:
   worker:
     build: .
     command: npm run start:worker
-    restart: always
     environment:
       <<: *database
       PAYMENTS_URL: https://api.payments.example
