@@ -1,10 +1,11 @@
 // A node runs one process at a time, so the command of a health check runs on a node of its own,
-// whose `localhost` leads to the service.
+// which shares the service's `localhost` and files.
 
+import type { Machines } from '../../services/runtime/machines.ts';
+import type { NodeEnv } from '../../sim/engine/env.ts';
 import { IncarnationEnv } from '../../sim/engine/node-env.ts';
 import type { NodeHost } from '../../sim/engine/node-host.ts';
 import type { NodeBuilder } from '../compile/node-source.ts';
-import { ServiceActivity } from '../checks/services/service-activity.ts';
 import type { Attempt } from './readiness.ts';
 
 export const PROBE_NODE = 'health-check';
@@ -18,11 +19,15 @@ interface Probe {
 const running = new WeakMap<NodeHost, Probe>();
 
 /** @param commands The builder of each service's health check, by service name. */
-export function createProbeBuilder(commands: ReadonlyMap<string, NodeBuilder>): NodeBuilder {
+export function createProbeBuilder(
+  commands: ReadonlyMap<string, NodeBuilder>,
+  getMachines: (env: NodeEnv) => Machines,
+): NodeBuilder {
   return (env, record) => {
     const host = IncarnationEnv.hostOf(env);
     const { service, target } = running.get(host)!;
-    const { tcp } = ServiceActivity.find(host.simulation)!;
+    const { tcp, files } = getMachines(env);
+    files.machineOf(host.id).system = files.machineOf(target.id).system;
     tcp.machineOf(host.id).localhost = tcp.machineOf(target.id);
     return commands.get(service)!(env, record);
   };

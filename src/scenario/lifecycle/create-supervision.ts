@@ -1,3 +1,4 @@
+import { initialVolumes } from '../../sim/files/shared-volumes.ts';
 import { createBuilders, listNodeNames, type NodeSources } from '../compile/node-source.ts';
 import type { LifecyclePlan } from './plan.ts';
 import { prepareJobs } from './prepared-jobs.ts';
@@ -18,6 +19,7 @@ export function createSupervision(
     supervise(simulation, disks, options) {
       const prepared = prepareJobs(lifecycle);
       for (const host of simulation.hosts) prepared.states.get(host.name)?.restore(host, disks);
+      if (prepared.volumes !== undefined) initialVolumes.set(simulation, prepared.volumes);
       for (const note of prepared.notes) simulation.limits.note(note);
       return new Supervisor(simulation, plan, { ...options, prepared });
     },

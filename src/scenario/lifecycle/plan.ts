@@ -1,10 +1,7 @@
+import type { Machines } from '../../services/runtime/machines.ts';
+import type { NodeEnv } from '../../sim/engine/env.ts';
 import { resolveServiceCommand } from '../command/service-command.ts';
-import {
-  
-  listNodeNames,
-  type NodeBuilder,
-  type NodeSources,
-} from '../compile/node-source.ts';
+import { listNodeNames, type NodeBuilder, type NodeSources } from '../compile/node-source.ts';
 import type { Service, ServiceOptions, ServiceNodes } from '../spec/services.ts';
 import { checkLifecycle, listDependencies } from './check-lifecycle.ts';
 import { createProbeBuilder, PROBE_NODE } from './command-probes.ts';
@@ -88,6 +85,7 @@ export function createProbeNodes(
   { services = {}, nodes = {} }: ServiceOptions,
   plan: LifecyclePlan | null,
   build: (name: string, service: Service) => NodeBuilder,
+  getMachines: (env: NodeEnv) => Machines,
 ): NodeSources {
   const commands = (plan?.services ?? []).flatMap(({ name, ready = {}, origin }) => {
     if (ready.command === undefined) return [];
@@ -99,7 +97,7 @@ export function createProbeNodes(
   if (commands.length === 0) return {};
   if (PROBE_NODE in services || PROBE_NODE in nodes)
     throw new TypeError(`"${PROBE_NODE}" is reserved for \`ready.command\`: rename the service`);
-  return { [PROBE_NODE]: createProbeBuilder(new Map(commands)) };
+  return { [PROBE_NODE]: createProbeBuilder(new Map(commands), getMachines) };
 }
 
 function pickOptions({ dependsOn, ready, job, restart, origin }: Service): LifecycleOptions {

@@ -4,6 +4,7 @@
 
 import type { RunNote } from '../../sim/engine/limits.ts';
 import { Simulation } from '../../sim/engine/simulation.ts';
+import type { SavedVolumes } from '../../sim/files/shared-volumes.ts';
 import { Network } from '../../sim/network/network.ts';
 import { DiskArray } from '../../sim/storage/disk-array.ts';
 import { DEFAULT_DISK, DEFAULT_LINK } from '../compile/network.ts';
@@ -31,6 +32,7 @@ interface PreparedJobs {
   /** The simulated time at which a run continues, so that no stored timestamp is in its future. */
   readonly endUs: number;
   readonly states: ReadonlyMap<string, NodeState>;
+  readonly volumes?: SavedVolumes | undefined;
   readonly notes: readonly RunNote[];
 }
 
@@ -106,8 +108,6 @@ function runJobs(lifecycle: Lifecycle, jobs: readonly PlannedService[]): Prepare
   };
   simulation.run({ maxEvents: MAX_EVENTS });
   if (!progress.isComplete || !isClean(simulation)) return NO_JOBS;
-  // Files on shared volumes are not part of a saved state.
-  if (getServiceRuntime()!.hasChangedVolumes(simulation)) return NO_JOBS;
   simulation.run({ untilUs: simulation.nowUs + SETTLE_US });
   const changed = hosts.filter(({ id, name }) => contacted.has(id) && isRestorable(builders[name]));
   const databases = new Map(changed.map((host) => [host, saveDatabase(host)]));
@@ -123,6 +123,7 @@ function runJobs(lifecycle: Lifecycle, jobs: readonly PlannedService[]): Prepare
     states: new Map(
       changed.map((host) => [host.name, databases.get(host) ?? saveDisk(host, disks)]),
     ),
+    volumes: getServiceRuntime()!.saveVolumes(simulation),
     notes: limits.notes,
   };
 }

@@ -249,8 +249,11 @@ export function createServiceNodes(
   const watched = listMonitoredNodes(services, needsNode ? clientNames.slice(0, -1) : clientNames);
   const serviceNodes = Object.fromEntries(started) as NodeSources;
   const plan = createLifecyclePlan(options, serviceNodes, hook?.origin ?? null);
-  const probeNodes = createProbeNodes(options, plan, (name, check) =>
-    createServiceBuilder(name, check, setup, programs),
+  const probeNodes = createProbeNodes(
+    options,
+    plan,
+    (name, check) => createServiceBuilder(name, check, setup, programs),
+    (env) => runtime!.getMachines(env),
   );
   return {
     ...(watched === null ? {} : { watched }),

@@ -2,6 +2,7 @@ import type { NodeEnv } from '../../sim/engine/env.ts';
 import { IncarnationEnv } from '../../sim/engine/node-env.ts';
 import type { Realm } from '../../sim/guard/run-guard.ts';
 import type { Simulation } from '../../sim/engine/simulation.ts';
+import type { SavedVolumes } from '../../sim/files/shared-volumes.ts';
 import { SimulatedFiles } from '../../sim/files/simulated-files.ts';
 import { DiskArray } from '../../sim/storage/disk-array.ts';
 import { SimulatedTcp } from '../../sim/tcp/simulated-tcp.ts';
@@ -38,8 +39,9 @@ export function attachProcessPool(simulation: Simulation, pool: ProcessPool): vo
   pools.set(simulation, pool);
 }
 
-export function hasChangedVolumes(simulation: Simulation): boolean {
-  return machines.get(simulation)?.files.volumes.isChanged === true;
+/** Call this when the simulation has ended. */
+export function saveVolumes(simulation: Simulation): SavedVolumes | undefined {
+  return machines.get(simulation)?.files.volumes.save();
 }
 
 /** Discards the pool after an aborted run, whose processes cannot be reused. */

@@ -62,11 +62,17 @@ function abandonRequest({ tcp }: Machines, activity: NodeActivity, port: number 
   if (tcp.machineOf(end.peer).isSilentOn(end)) activity.hung.push(end);
 }
 
-/** After ECONNREFUSED from a running service, returns a hint that lists the ports it listens on. */
+/** After ECONNREFUSED, returns a hint: the service has exited, or it listens on other ports. */
 function getPortHint({ tcp }: Machines, url: string): string {
   const { hostname, port } = new URL(url);
   const host = tcp.simulation.hosts.find(({ name }) => name.toLowerCase() === hostname);
-  if (host === undefined || host.program === null) return '';
+  if (host === undefined) return '';
+  const exit = getActivity(tcp.machineOf(host.id)).exits.at(-1);
+  if (exit?.incarnation === host.incarnation && exit.isRestartedByPolicy !== true) {
+    const log = exit.lastLogLine === null ? '' : ` Last log line: ${exit.lastLogLine}`;
+    return `: ${host.name} exited with code ${exit.code} and was not restarted.${log}`;
+  }
+  if (host.program === null) return '';
   const { ports } = tcp.machineOf(host.id);
   const target = port === '' ? HTTP_PORT : Number(port);
   if (ports.includes(target)) return '';

@@ -31,7 +31,8 @@ export interface FileDependencies {
  * outlive processes.
  */
 export class MachineFiles {
-  readonly system: FileSystem;
+  /** The node that runs health checks replaces it with that of the service. */
+  system: FileSystem;
   readonly host: NodeHost;
   readonly #world: FileDependencies;
   readonly #latency: RandomStream;

@@ -1,8 +1,10 @@
+import type { Simulation } from '../engine/simulation.ts';
 import { FileBytes } from './file-bytes.ts';
 import { FileError } from './file-error.ts';
 import { FileSystem, type FileSystemOptions } from './file-system.ts';
 import { FileInode, FolderInode, LinkInode, type Inode } from './inode.ts';
 import { Volume } from './mount-table.ts';
+import { overlayTree } from './tree.ts';
 
 /** What to put at an absolute `path` of a machine. */
 export type MountRequest = { readonly path: string } & (
@@ -25,21 +27,37 @@ interface Storage {
   readonly system: FileSystem;
 }
 
+/** The changed volumes of a simulation that has ended. */
+export interface SavedVolumes {
+  readonly trees: ReadonlyMap<string, FolderInode>;
+  readonly rootPaths: ReadonlyMap<string, string>;
+}
+
+/** The volumes that a simulation starts with. Set them before its first event. */
+export const initialVolumes = new WeakMap<Simulation, SavedVolumes>();
+
 /** The volumes of one run, and the mounts that make them visible to machines. */
 export class SharedVolumes {
   readonly #options: FileSystemOptions;
   /** By the name of a volume, or by an outer directory. The project itself has the empty name. */
   readonly #storages = new Map<string, Storage>();
   readonly #roots = new Map<string, Inode>();
+  /** The path of each named volume in its storage. */
+  readonly #rootPaths: Map<string, string>;
+  readonly #saved: SavedVolumes | undefined;
   #ranges = 0;
 
-  constructor(options: FileSystemOptions) {
+  constructor(options: FileSystemOptions, saved?: SavedVolumes) {
     this.#options = options;
+    this.#saved = saved;
+    this.#rootPaths = new Map(saved?.rootPaths);
   }
 
-  /** Whether a process has changed a volume, or opened a file on it for writing. */
-  get isChanged(): boolean {
-    return [...this.#storages.values()].some(({ volume }) => volume.isChanged);
+  /** The result shares the files, so call this only when the simulation has ended. */
+  save(): SavedVolumes {
+    const changed = [...this.#storages].filter(([, { volume }]) => volume.isChanged);
+    const trees = new Map(changed.map(([name, { system }]) => [name, system.root]));
+    return { trees, rootPaths: this.#rootPaths };
   }
 
   /** Mounts the requests once, and again whenever a disk fault replaces the machine's tree. */
@@ -70,6 +88,7 @@ export class SharedVolumes {
         root.kind === 'folder' ? undefined : () => new FileInode(system.nextInode(), 0o644, nowUs),
       );
       system.mount(path, { volume, root, isReadOnly });
+      system.hasCreatedEntries ||= volume.isChanged;
       const mayHaveModules = root.kind === 'folder' || /\.([cm]?[jt]s|json)$/.test(path);
       if (kind === 'bind' && source !== path && mayHaveModules)
         system.moduleSources.set(path, source);
@@ -99,7 +118,9 @@ export class SharedVolumes {
     }
     if (kind === 'bind') return { volume, root: ensureInode(system, source) };
     // As in Docker, a new volume starts with the files that its first mount point covers.
-    if (!this.#roots.has(source)) this.#roots.set(source, ensureInode(system, path));
+    if (!this.#rootPaths.has(source)) this.#rootPaths.set(source, path);
+    if (!this.#roots.has(source))
+      this.#roots.set(source, ensureInode(system, this.#rootPaths.get(source)!));
     return { volume, root: this.#roots.get(source)! };
   }
 
@@ -122,7 +143,11 @@ export class SharedVolumes {
       const options = { ...this.#options, project: { ...project, folders } };
       const system = new FileSystem(options, { wallUs: () => nowUs, trueUs: () => 0 });
       system.skipInodes((this.#ranges += 1) * INODES_PER_RANGE);
-      this.#storages.set(name, { volume: new Volume(), system });
+      const volume = new Volume();
+      const saved = this.#saved?.trees.get(name);
+      if (saved !== undefined) overlayTree(system.root, saved, () => system.nextInode());
+      volume.isChanged = saved !== undefined;
+      this.#storages.set(name, { volume, system });
     }
     return this.#storages.get(name)!;
   }

@@ -22,8 +22,39 @@ export function copyTree(
   return copy;
 }
 
-function copyLeaf(inode: FileInode | LinkInode): Inode {
-  const { number, mode, times } = inode;
+/**
+ * Makes a directory equal to one from another file system with the same project files. Project
+ * directories that `source` has not loaded stay unloaded.
+ */
+export function overlayTree(
+  target: FolderInode,
+  source: FolderInode,
+  nextInode: () => number,
+  copies = new Map<Inode, Inode>(),
+): void {
+  const existing = new Map([...target.entries]);
+  target.entries.clear();
+  for (const [name, inode] of source.entries) {
+    const old = existing.get(name);
+    if (inode.kind !== 'folder') {
+      copies.set(inode, copies.get(inode) ?? copyLeaf(inode, nextInode()));
+      target.entries.set(name, copies.get(inode)!);
+      continue;
+    }
+    const folder =
+      old?.kind === 'folder' ? old : new FolderInode(nextInode(), 0, inode.times.bornUs, target);
+    // A directory that is new here was created or moved, so its own entries are needed.
+    const isUntouched = folder === old && inode.loadedEntries === null;
+    if (isUntouched) copyAttributes(inode, folder);
+    else overlayTree(folder, inode, nextInode, copies);
+    folder.mode = inode.mode;
+    target.entries.set(name, folder);
+  }
+  copyAttributes(source, target);
+}
+
+function copyLeaf(inode: FileInode | LinkInode, number = inode.number): Inode {
+  const { mode, times } = inode;
   const copy =
     inode.kind === 'file'
       ? new FileInode(number, mode, times.bornUs, inode.bytes.copy())

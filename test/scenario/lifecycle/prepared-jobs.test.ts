@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { http, redis } from '../../../src/api/services.ts';
 import type { RunResult } from '../../../src/scenario/run/run-result.ts';
 import type { Definition } from '../service-runs.ts';
-import { app, define, job, listProblems, run, runSeed } from './support.ts';
+import { app, define, job, listProblems, PROGRAMS, run, runSeed } from './support.ts';
 
 const countStarts = ({ world }: RunResult): number =>
   world.simulation.hosts.find(({ name }) => name === 'seed')!.boots;
@@ -34,6 +34,25 @@ describe('jobs', () => {
       expect(second.hash).toBe(alone.hash);
     },
   );
+
+  it.each([
+    ['a volume', 'files', /^seed 0\./],
+    ['a project folder', PROGRAMS, /^app\.cjs,clients\.mjs,.*seed.* 0\./],
+  ])('leave their files in %s for every seed', async (_, source, expected) => {
+    const seen: unknown[] = [];
+    const volumes = { '/data': source };
+    const subject = await define({
+      services: {
+        seed: job({ volumes }, { FOLDER: '/data' }),
+        api: app({ volumes, dependsOn: ['seed'] }),
+      },
+      client: async ({ http }) => void seen.push((await http.get('api', '/files')).body),
+    });
+    await runSeed(subject, '1');
+    expect(countStarts(await runSeed(subject, '2'))).toBe(0);
+    expect(seen[0]).toMatch(expected);
+    expect(seen[1]).toBe(seen[0]);
+  });
 
   it('run in each run if the server does not persist', async () => {
     const seen: unknown[] = [];

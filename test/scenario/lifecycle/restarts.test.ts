@@ -6,7 +6,7 @@ import { SERVICE_RECOVERS } from '../../../src/scenario/checks/services/service-
 import { summarizeServices } from '../../../src/scenario/checks/services/service-summary.ts';
 import type { RestartPolicy } from '../../../src/scenario/lifecycle/options.ts';
 import type { RunResult } from '../../../src/scenario/run/run-result.ts';
-import { app, callApi, listProblems, run } from './support.ts';
+import { app, callApi, listProblems, PROGRAMS, run } from './support.ts';
 
 const listNotes = ({ notes }: RunResult): string => notes.map(({ message }) => message).join('\n');
 
@@ -93,5 +93,12 @@ describe('a restart policy', () => {
 it('reports an exit without a policy once', async () => {
   const result = await runRequest('/exit', 'no');
   expect(listProblems(result)[SERVICE_RECOVERS]).toContain('code 3');
+  expect(result.notes).toEqual([]);
+});
+
+it('names the exit of a service in the error of its client', async () => {
+  const api = { entry: `${PROGRAMS}job.cjs`, env: { EXIT: '2' } };
+  const result = await run({ services: { api }, client: callApi });
+  expect(listProblems(result)[NO_EXCEPTIONS]).toContain('code 2');
   expect(result.notes).toEqual([]);
 });

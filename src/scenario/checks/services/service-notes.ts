@@ -45,7 +45,9 @@ function listExitNotes(activity: ServiceActivity, reports: readonly string[]): R
   const exits = activity.listExits(activity.services).filter(({ event }) => event !== crash?.event);
   const lastExits = new Map(exits.map((exit) => [exit.node, exit]));
   return [...lastExits.values()]
-    .filter((exit) => !reports.some((report) => report.startsWith(`${exit.node} exited with code`)))
+    .filter(
+      (exit) => !reports.some((report) => ` ${report}`.includes(` ${exit.node} exited with code`)),
+    )
     .map((exit) => ({ kind: 'service-exited', message: describeExit(exit) }));
 }
 

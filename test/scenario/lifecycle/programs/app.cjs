@@ -1,5 +1,5 @@
 // A service whose start-up and failures are set by environment variables.
-const { existsSync, writeFileSync } = require('node:fs');
+const { existsSync, readdirSync, readFileSync, writeFileSync } = require('node:fs');
 const { createServer } = require('node:http');
 const { connect } = require('node:net');
 
@@ -12,6 +12,12 @@ function listen() {
   createServer((request, response) => {
     if (request.url === '/exit') process.exit(3);
     if (request.url === '/throw') throw new Error('bad order');
+    if (request.url === '/files') {
+      const rows = readFileSync('/data/seed/rows', 'utf8');
+      writeFileSync('/data/seed/rows', 'from a run');
+      response.end(`${readdirSync('/data').sort()} ${rows}`);
+      return;
+    }
     if (request.url === '/missing') response.statusCode = 404;
     if (request.url === '/health' && Date.now() - startMs < HEALTHY_MS) response.statusCode = 503;
     response.end(JSON.stringify({ startMs, nowMs: Date.now() }));
