@@ -2,7 +2,7 @@ import type { Untested, VacuousCause } from '../../checker/verdict/untested.ts';
 import type { Verdict } from '../../checker/verdict/verdict.ts';
 import { OK, type History } from '../../history/history.ts';
 import type { NodeFailure } from '../../sim/engine/ports.ts';
-import { because, fact, renderViolation } from '../../checker/verdict/fact.ts';
+import { because, fact, renderViolation, type Fact } from '../../checker/verdict/fact.ts';
 import { isInternalFrame } from '../../util/package-paths.ts';
 import { STACK_FRAME, type PropertyResult, type PropertyVerdict } from '../run/run-result.ts';
 import type { Declared } from '../scenario.ts';
@@ -183,6 +183,14 @@ function listCauses(error: Error): string[] {
     cause = cause.cause;
   }
   return causes;
+}
+
+function adviseOnConnection({ code, message }: NodeJS.ErrnoException): Fact[] {
+  if (!CONNECTION_ERROR.test(String(code))) return [];
+  const advice = message.includes(' and was not restarted.')
+    ? fact`If the service relies on a start order or a supervisor, set its \`dependsOn\` or \`restart\`.`
+    : fact`Any fault can make a request fail or time out. Handle this error.`;
+  return [because('unanswered', advice)];
 }
 
 /**

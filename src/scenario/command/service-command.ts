@@ -17,7 +17,8 @@ export function resolveServiceCommand(
     if (!(error instanceof CommandError)) throw error;
     const { origin } = service;
     const line = (error.key === 'command' ? origin?.lines?.command : undefined) ?? origin?.line;
-    const place = origin === undefined ? '' : `${showPath(origin.file)}:${line}: `;
+    const place =
+      origin === undefined ? '' : `${showPath(origin.file)}${line === 0 ? '' : `:${line}`}: `;
     const key = error.key === 'env' ? `env.${error.variable}` : error.key;
     throw new TypeError(`${place}services.${name}.${key}: ${error.problem}. ${error.fix}`, {
       cause: error,
