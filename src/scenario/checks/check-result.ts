@@ -156,14 +156,7 @@ export function checkExceptions(
         ...listCauses(error).map((cause) => because('caused by', fact`Caused by ${cause}`)),
         ...listUserFrames(error).map((frame) => because(STACK_FRAME, fact`${frame}`)),
         because('thrown at', fact`At event ${event}, ${formatDuration(timeUs)} into the run.`),
-        ...(CONNECTION_ERROR.test(String((error as NodeJS.ErrnoException).code))
-          ? [
-              because(
-                'unanswered',
-                fact`Any fault can make a request fail or time out. Handle this error.`,
-              ),
-            ]
-          : []),
+        ...adviseOnConnection(error),
       ],
     ),
     nodes: [nameOf(node)],
@@ -175,7 +168,7 @@ export function checkExceptions(
 const MAX_CAUSES = 3;
 
 /** Describes the `cause` chain of an error, which has the real reason for `fetch failed`. */
-function listCauses(error: Error): string[] {
+export function listCauses(error: Error): string[] {
   const causes: string[] = [];
   let { cause } = error;
   while (cause instanceof Error && causes.length < MAX_CAUSES) {

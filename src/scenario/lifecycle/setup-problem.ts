@@ -1,7 +1,7 @@
 import { stripVTControlCharacters } from 'node:util';
 
 import { visible } from '../../util/text/visible.ts';
-import { listUserFrames } from '../checks/check-result.ts';
+import { listCauses, listUserFrames } from '../checks/check-result.ts';
 import type { Place } from './origin.ts';
 import { SetupError } from './setup-error.ts';
 
@@ -40,12 +40,10 @@ export function createSetupError(
   return new SetupError(lines.join('\n'));
 }
 
-/** Includes the cause, because a wrapper such as `fetch failed` says little by itself. */
 function formatError(error: Error): string[] {
-  const cause = (error.cause as Partial<Error> | null | undefined)?.message;
   return [
     ...`${error.name}: ${error.message}`.split('\n').slice(0, MAX_ERROR_LINES),
-    ...(typeof cause === 'string' && cause !== '' ? [`cause: ${cause}`] : []),
+    ...listCauses(error).map((cause) => `Caused by ${cause}`),
     ...listUserFrames(error).map((frame) => `  ${frame}`),
   ].map((line) => `    ${formatLine(line)}`);
 }
