@@ -20,7 +20,7 @@ beforeAll(() => {
   workshop.write('probe.YAML', scenario('probe'));
   workshop.write(
     'sometimes.cjs',
-    "require('./probe.cjs'); if (Math.random() < 0.5) require('cluster').fork();",
+    "require('./probe.cjs'); if (Math.random() < 0.5) require('vm').measureMemory();",
   );
   workshop.write('sometimes.yaml', scenario('sometimes'));
 });
@@ -51,7 +51,7 @@ test('a campaign in which some seeds reach a limit exits with 2, and every outpu
   expect(result.passed).toBeGreaterThan(0);
   expect(result).toMatchObject({
     failed: 0,
-    unsupported: [{ feature: 'cluster.fork', runs: result.inconclusive }],
+    unsupported: [{ feature: 'vm.measureMemory', runs: result.inconclusive }],
     notes: [{ kind: 'unsupported-call', runs: 8 }],
   });
 
@@ -59,7 +59,7 @@ test('a campaign in which some seeds reach a limit exits with 2, and every outpu
   const merged = workshop.spawned(['merge', 'fuzz.json', '--junit', 'junit.xml']);
   expect(merged.code).toBe(2);
   for (const text of [merged.stdout, readFileSync(workshop.path('junit.xml'), 'utf8')]) {
-    expect(text).toContain('cluster.fork');
+    expect(text).toContain('vm.measureMemory');
     expect(text).toContain('Note: api uses dgram.createSocket');
   }
 });
@@ -68,9 +68,9 @@ test('a pinned failure is not reported as fixed when its run stops at a limit', 
   workshop.write('pinned.yaml', scenario('pinned'));
   workshop.write('pinned.cjs', "setTimeout(() => { throw new Error('bug'); }, 100);");
   expect(workshop.spawned(['corpus', 'add', 'pinned.yaml', '--expect', 'holds']).code).toBe(0);
-  workshop.write('pinned.cjs', "require('cluster').fork();");
+  workshop.write('pinned.cjs', "require('vm').measureMemory();");
   const { code, stdout } = workshop.spawned(['corpus', 'verify']);
-  expect(stdout).toEqual(matchMessage('api', 'cluster.fork'));
+  expect(stdout).toEqual(matchMessage('api', 'vm.measureMemory'));
   expect(code).toBe(2);
 });
 

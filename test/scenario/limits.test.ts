@@ -30,9 +30,9 @@ function rejectIn(env: NodeEnv): void {
 
 describe('an unsupported feature', () => {
   test.each([
-    ['worker-at-start', 'child_process.fork at test/scenario/programs/limits.cjs:14'],
-    ['worker-caught', 'child_process.fork'],
-    ['worker-then-crash', 'child_process.fork'],
+    ['udp-at-start', 'dgram.createSocket at test/scenario/programs/limits.cjs:15'],
+    ['udp-caught', 'dgram.createSocket'],
+    ['udp-then-crash', 'dgram.createSocket'],
     ['spawn-unhandled', 'child_process.spawn (convert)'],
     ['exec-then-crash', 'child_process.execSync (git)'],
   ])('makes the run inconclusive and is not blamed on the service: %s', async (mode, text) => {
@@ -48,12 +48,12 @@ describe('an unsupported feature', () => {
 
   test('does not hide a crash that came before it', async () => {
     const result = await runServices({
-      services: { api: service('worker-caught'), other: service('crash-early') },
+      services: { api: service('udp-caught'), other: service('crash-early') },
       duration: '1s',
     });
     expect(getOutcome(result.properties)).toBe('failed');
     expect(summarize(result)).toEqual(matchMessage('other', 'Error: a bug'));
-    expect(summarize(result)).toContain('api uses child_process.fork');
+    expect(summarize(result)).toContain('api uses dgram.createSocket');
   });
 
   test.each([

@@ -29,7 +29,7 @@ import { rejectFeature } from './built-ins/unsupported-apis.ts';
 import { checkRuntimeAfterFailure } from './self-test/run-self-test.ts';
 import { ProcessContext } from './process-context.ts';
 import { ThreadGroup } from './worker-threads/thread-group.ts';
-import type { ThreadStart } from './worker-threads/worker-module.ts';
+import type { ThreadStart } from './worker-threads/child-program.ts';
 
 /** A Node.js program and its start configuration. */
 export interface ServiceStart extends Partial<NodeStart> {
@@ -59,7 +59,7 @@ export class ServiceProcess implements NodeProgram {
   readonly #lines: LogLines;
   readonly #isolation: ProcessIsolation;
   readonly #threads: ThreadGroup;
-  /** Undefined unless this is the program of a worker thread. */
+  /** Undefined unless this is the program of a worker thread or a forked process. */
   readonly #thread: ThreadStart | undefined;
   /** Advice for each external host that the process tried to reach. */
   readonly #advice = new Map<string, string>();
@@ -216,7 +216,7 @@ export class ServiceProcess implements NodeProgram {
       host,
       process: this.process,
       capture: this.#capture,
-      threads: this.#thread === undefined ? this.#threads : null,
+      threads: this.#thread?.group === undefined ? this.#threads : null,
       // A client function keeps its process alive until the run ends.
       isBusy: () => this.#main !== undefined || loop.isAlive || timers.hasRef,
       later: (name, callback) => {
@@ -277,7 +277,7 @@ export class ServiceProcess implements NodeProgram {
             (file) => this.#graph.start(file),
           ),
         );
-      else if (this.#thread?.source != null) this.#evaluate(this.#thread.source, this.#entry);
+      else if (this.#thread?.source !== undefined) this.#evaluate(this.#thread.source, this.#entry);
       else this.#startScript();
     });
   }

@@ -1,5 +1,6 @@
 // Reaches a limit of the simulator in the way that argv[2] names.
-const { execSync, fork, spawn } = require('node:child_process');
+const { execSync, spawn } = require('node:child_process');
+const { createSocket } = require('node:dgram');
 
 const attempt = (action) => {
   try {
@@ -11,15 +12,15 @@ const attempt = (action) => {
 const crash = () => {
   throw new Error('a bug of the service');
 };
-const startWorker = () => fork('./job.js');
+const openSocket = () => createSocket('udp4');
 const readRevision = () => execSync('git rev-parse HEAD');
 const at = (ms, action) => setTimeout(action, ms);
 
 setInterval(() => {}, 60_000);
 ({
-  'worker-at-start': startWorker,
-  'worker-caught': () => at(100, () => attempt(startWorker)),
-  'worker-then-crash': () => at(100, () => [attempt(startWorker), crash()]),
+  'udp-at-start': openSocket,
+  'udp-caught': () => at(100, () => attempt(openSocket)),
+  'udp-then-crash': () => at(100, () => [attempt(openSocket), crash()]),
   'crash-early': () => at(50, crash),
   probe: () => attempt(readRevision),
   'probe-then-crash': () => [attempt(readRevision), at(100, crash)],

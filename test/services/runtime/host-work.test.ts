@@ -41,9 +41,9 @@ test("a service's http, fetch, net, dns and WebSocket calls open no real socket"
   expect(opened).toEqual([]);
 });
 
-test('a native add-on that uses threads is rejected, naming the service, the package and an alternative', async () => {
+test('a package that starts a real thread is rejected, naming the service and the package', async () => {
   const project = mkdtempSync(join(tmpdir(), 'native-'));
-  const folder = join(project, 'node_modules', 'bcrypt');
+  const folder = join(project, 'node_modules', 'hasher');
   mkdirSync(folder, { recursive: true });
   const file = join(folder, 'index.js');
   writeFileSync(file, 'exports.hash = (inThread) => inThread("text", "salt", 8, () => {});');
@@ -59,9 +59,10 @@ test('a native add-on that uses threads is rejected, naming the service, the pac
         },
       },
     });
-    await expect(simulation.runAsync({ untilUs: 1_000_000 })).rejects.toThrow(
-      matchMessage('login', 'bcrypt', 'bcryptjs'),
-    );
+    await simulation.runAsync({ untilUs: 1_000_000 });
+    expect(simulation.limits.unsupported.map(({ message }) => message)).toEqual([
+      matchMessage('login', 'hasher'),
+    ]);
   } finally {
     rmSync(project, { recursive: true });
   }

@@ -13,7 +13,9 @@ import { LibraryModules } from '../../../node-internals/library/library-modules.
 import type { TimersBinding } from '../../../node-internals/library/timers-binding.ts';
 import { createQueueMicrotask } from '../isolation/job-queues.ts';
 import { createAtomics } from '../globals/atomics.ts';
-import { createWorkerExports, type WorkerDeps } from '../worker-threads/worker-module.ts';
+import type { WorkerDeps } from '../worker-threads/child-program.ts';
+import { createFork } from './fork.ts';
+import { createWorkerExports } from '../worker-threads/worker-module.ts';
 import { createOsModule } from './os.ts';
 import { createClusterModule } from './cluster.ts';
 import { createPerfHooks } from './perf-hooks.ts';
@@ -86,6 +88,8 @@ export class BuiltIns {
       loop.scheduleCallback(name, callback);
     };
     const refusals = new UnsupportedApis(context);
+    const childDeps = { ...deps.workers, context, loop, process, print: deps.print };
+    const fork = createFork(childDeps, () => this.load('worker_threads') as never);
     this.#factories = {
       fs,
       'fs/promises': () => this.load('fs')['promises'],
@@ -95,22 +99,18 @@ export class BuiltIns {
       crypto: () => createCryptoModule(context, rng, clocks, later),
       perf_hooks: () => createPerfHooks(context, clocks, loop),
       os: () => createOsModule(context, clocks),
-      child_process: () => createChildProcessModule(later, refusals),
+      child_process: () => createChildProcessModule(later, refusals, fork),
       worker_threads: () =>
         extendHostModule('worker_threads', {
           ...createWorkerExports({
-            ...deps.workers,
-            context,
-            loop,
-            process,
-            print: deps.print,
+            ...childDeps,
             refuse: refusals.replace('worker_threads.Worker with stdin or a data: URL'),
           }),
           BroadcastChannel: defineBroadcastChannel(loop, (begin) => {
             context.onReuse(begin);
           }),
         }),
-      cluster: () => createClusterModule(process, refusals.replace('cluster.fork')),
+      cluster: () => createClusterModule(process, fork, later),
       dgram: () =>
         extendHostModule('dgram', {
           createSocket: refusals.replace('dgram.createSocket'),

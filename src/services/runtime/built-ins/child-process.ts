@@ -3,6 +3,7 @@ import { EventEmitter } from 'node:events';
 import { PassThrough } from 'node:stream';
 import { promisify } from 'node:util';
 
+import type { Fork } from './fork.ts';
 import { withOverrides } from './with-overrides.ts';
 import type { UnsupportedApis } from './unsupported-apis.ts';
 
@@ -23,11 +24,12 @@ function toArguments(callArgs: unknown): readonly unknown[] {
 
 /**
  * Creates a `child_process` module for a machine with no other programs installed: every spawn
- * fails with ENOENT.
+ * fails with ENOENT. Only `fork` starts a process.
  */
 export function createChildProcessModule(
   later: Later,
   refusals: UnsupportedApis,
+  fork: Fork,
 ): typeof hostChildProcess {
   const report = (api: string, file: string, args: readonly unknown[]): Error => {
     const error = createNotFoundError(api.endsWith('Sync') ? 'spawnSync' : 'spawn', file, args);
@@ -91,7 +93,10 @@ export function createChildProcessModule(
   });
   return withOverrides(hostChildProcess, {
     spawn: (file: string, ...rest: unknown[]) => start('spawn', file, ...rest),
-    fork: refusals.replace('child_process.fork'),
+    fork: (script: string | URL, ...rest: unknown[]) => {
+      const options = rest.find((one) => one != null && !Array.isArray(one)) ?? {};
+      return fork(script, toArguments(rest[0]), options).child;
+    },
     execFile,
     exec,
     spawnSync,

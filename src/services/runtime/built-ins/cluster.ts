@@ -1,36 +1,185 @@
+import type { ClusterSettings } from 'node:cluster';
 import { EventEmitter } from 'node:events';
+import type { AddressInfo, Server } from 'node:net';
+
+import type { WorkerThread } from '../worker-threads/worker-thread.ts';
+import type { Fork, ForkedProcess, IpcEnd } from './fork.ts';
+
+type Later = (name: string, callback: () => void) => void;
+
+/** A worker as its primary sees it, or as it sees itself. */
+class Worker extends EventEmitter {
+  readonly id: number;
+  readonly process: Partial<ForkedProcess> & EventEmitter;
+  state = 'none';
+  exitedAfterDisconnect: boolean | undefined = undefined;
+
+  constructor(id: number, process: Worker['process']) {
+    super();
+    this.id = id;
+    this.process = process;
+  }
+
+  /** A replica that acts as a worker has no primary, and its messages go nowhere. */
+  send(...args: unknown[]): boolean {
+    return this.process.send?.(...args) ?? true;
+  }
+
+  isConnected(): boolean {
+    return this.process.connected ?? true;
+  }
+
+  isDead(): boolean {
+    return this.state === 'dead';
+  }
+}
 
 /**
  * Creates the `cluster` module. A process is a worker if NODE_UNIQUE_ID is set, as a real primary
  * would set it.
  */
-export function createClusterModule(process: NodeJS.Process, fork: () => never): object {
+export function createClusterModule(process: NodeJS.Process, fork: Fork, later: Later): object {
   const id = process.env['NODE_UNIQUE_ID'];
   const isWorker = id !== undefined;
-  const worker = isWorker
-    ? Object.assign(new EventEmitter(), {
-        id: Number(id),
-        process,
-        exitedAfterDisconnect: undefined,
-        isConnected: () => true,
-        isDead: () => false,
-        send: () => true,
-      })
-    : undefined;
-  return Object.assign(new EventEmitter(), {
+  const workers: Record<number, Worker & { disconnect(): unknown }> = {};
+  let lastId = 0;
+
+  const setupPrimary = (settings: ClusterSettings = {}): void => {
+    const defaults = { exec: process.argv[1], args: process.argv.slice(2), silent: false };
+    cluster.settings = { ...defaults, ...cluster.settings, ...settings };
+    later('cluster setup', () => cluster.emit('setup', cluster.settings));
+  };
+  const forkWorker = (env: NodeJS.ProcessEnv = {}): Worker => {
+    if (cluster.settings.exec === undefined) setupPrimary();
+    const { exec = '', args = [], ...options } = cluster.settings;
+    lastId += 1;
+    const report = (name: string, ...details: unknown[]): void => {
+      worker.state = name;
+      worker.emit(name, ...details);
+      cluster.emit(name, worker, ...details);
+    };
+    let leave = (): void => undefined;
+    const { child, thread } = fork(
+      exec,
+      args,
+      { ...options, env: { ...process.env, ...env, NODE_UNIQUE_ID: String(lastId) } },
+      (own, ownThread) => {
+        later('worker online', () => {
+          report('online');
+        });
+        leave = joinCluster(own, ownThread, {
+          onListening: (address) => {
+            later('worker listening', () => {
+              report('listening', address);
+            });
+          },
+          onLeave: () => (worker.exitedAfterDisconnect = true),
+        });
+      },
+    );
+    const kill = (signal?: string): void => {
+      child.kill(signal);
+    };
+    const disconnect = (): Worker => {
+      worker.exitedAfterDisconnect = true;
+      thread.schedule('disconnect', thread.context.host.nowUs, () => {
+        leave();
+      });
+      return worker;
+    };
+    const worker = Object.assign(new Worker(lastId, child), { kill, destroy: kill, disconnect });
+    workers[worker.id] = worker;
+    child.on('error', (error) => worker.emit('error', error));
+    child.on('message', (message) => {
+      worker.emit('message', message);
+      cluster.emit('message', worker, message);
+    });
+    child.on('disconnect', () => {
+      worker.exitedAfterDisconnect ??= false;
+      report('disconnect');
+    });
+    child.on('exit', (code, signal) => {
+      Reflect.deleteProperty(workers, worker.id);
+      worker.state = 'dead';
+      worker.emit('exit', code, signal);
+      cluster.emit('exit', worker, code, signal);
+    });
+    process.nextTick(() => cluster.emit('fork', worker));
+    return worker;
+  };
+  const disconnectAll = (done: () => void = () => undefined): void => {
+    const connected = Object.values(workers).filter((worker) => worker.isConnected());
+    const waits = connected.map((worker) => EventEmitter.once(worker, 'disconnect'));
+    for (const worker of connected) worker.disconnect();
+    void Promise.all(waits).then(() => {
+      done();
+    });
+  };
+
+  const cluster = Object.assign(new EventEmitter(), {
     isWorker,
     isMaster: !isWorker,
     isPrimary: !isWorker,
-    worker,
-    Worker: EventEmitter,
-    workers: {},
-    settings: {},
+    worker: isWorker ? new Worker(Number(id), process as never) : undefined,
+    Worker,
+    workers,
+    settings: {} as ClusterSettings,
     SCHED_NONE: 1,
     SCHED_RR: 2,
     schedulingPolicy: 2,
-    setupPrimary: () => undefined,
-    setupMaster: () => undefined,
-    disconnect: (done?: () => void) => done?.(),
-    fork,
+    setupPrimary,
+    setupMaster: setupPrimary,
+    disconnect: disconnectAll,
+    fork: forkWorker,
   });
+  return cluster;
+}
+
+/**
+ * Makes a forked process a cluster worker. Returns the function that closes its servers and then
+ * disconnects it.
+ */
+function joinCluster(
+  process: NodeJS.Process,
+  thread: WorkerThread,
+  primary: { onListening(address: object): void; onLeave(): void },
+): () => void {
+  const ipc = process as unknown as IpcEnd;
+  const { worker } = process.getBuiltinModule('node:cluster') as unknown as { worker: Worker };
+  const { prototype } = process.getBuiltinModule('node:net').Server;
+  const listen = Reflect.get(prototype, 'listen') as (...args: unknown[]) => Server;
+  const servers = new Set<Server>();
+  delete process.env['NODE_UNIQUE_ID'];
+  thread.sharesPorts = true;
+  prototype.listen = function (this: Server, ...args: unknown[]) {
+    this.once('listening', () => {
+      servers.add(this);
+      const { address, port, family } = this.address() as AddressInfo;
+      primary.onListening({ address, port, addressType: family === 'IPv6' ? 6 : 4 });
+    });
+    return listen.apply(this, args);
+  };
+  const leave = (): void => {
+    worker.exitedAfterDisconnect = true;
+    primary.onLeave();
+    const closed = [...servers].map((server) => new Promise((resolve) => server.close(resolve)));
+    void Promise.all(closed).then(() => {
+      ipc.disconnect();
+    });
+  };
+  const kill = (): void => {
+    worker.once('disconnect', () => process.exit(0));
+    leave();
+  };
+  Object.assign(worker, { state: 'online', disconnect: leave, kill, destroy: kill });
+  // A listener on `process` would consume the messages that wait for the worker's own.
+  worker.on('newListener', (name) => {
+    if (name === 'message' && worker.listenerCount(name) === 0)
+      ipc.on(name, (message) => worker.emit(name, message));
+  });
+  ipc.once('disconnect', () => {
+    worker.emit('disconnect');
+    if (worker.exitedAfterDisconnect !== true) process.exit(0);
+  });
+  return leave;
 }

@@ -4,10 +4,8 @@ import type { ProcessContext } from '../process-context.ts';
 
 /** Suggested alternatives for the APIs that a simulated process cannot use. */
 const ADVICE = {
-  'worker_threads.Worker with stdin or a data: URL': 'Start the worker from a file, and send its input with postMessage.',
-  'child_process.fork': 'Run that file as a separate service.',
-  'cluster.fork':
-    'Use `replicas` instead, and set NODE_UNIQUE_ID in `env` so that each replica acts as a worker.',
+  'worker_threads.Worker with stdin or a data: URL':
+    'Start the worker from a file, and send its input with postMessage.',
   'dgram.createSocket': 'Only TCP is simulated: use net or http.',
   'dgram.Socket': 'Only TCP is simulated: use net or http.',
 } as const;

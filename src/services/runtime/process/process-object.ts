@@ -209,7 +209,7 @@ export function toExitStatus(code: unknown): number {
   return Number(code ?? 0) & 0xff;
 }
 
-function getSignalName(signal: string | number): string {
+export function getSignalName(signal: string | number): string {
   const found = Object.entries(osSignals).find(([name, number]) => [name, number].includes(signal));
   if (found !== undefined) return found[0];
   const error = new TypeError(`Unknown signal: ${signal}`);

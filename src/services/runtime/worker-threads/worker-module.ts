@@ -4,47 +4,15 @@ import { PassThrough } from 'node:stream';
 import { fileURLToPath } from 'node:url';
 import { SHARE_ENV, type WorkerOptions } from 'node:worker_threads';
 
-import type { EventLoop } from '../../../node-internals/library/event-loop.ts';
 import { ProcessExit } from '../../../sim/engine/ports.ts';
 import { findCaller } from '../caller.ts';
-import type { NodeStart } from '../command/command-plan.ts';
-import { packMessage, type PackedMessage } from '../globals/message-clone.ts';
+import { packMessage } from '../globals/message-clone.ts';
 import { defineMessagePorts, type Ports } from '../globals/message-ports.ts';
 import type { ProcessContext } from '../process-context.ts';
-import type { ThreadGroup } from './thread-group.ts';
-import type { ThreadProgram, WorkerThread } from './worker-thread.ts';
+import { createChildPrint, NO_PRELOADS, toEnv, type ChildDeps } from './child-program.ts';
+import type { WorkerThread } from './worker-thread.ts';
 
-type Print = (descriptor: number, bytes: Uint8Array) => void;
-
-/** A preload that sets up tracing or logging would otherwise start further workers. */
-const NO_PRELOADS = { require: [], import: [] };
-
-/** What distinguishes the program of a worker from that of a process. */
-export interface ThreadStart {
-  readonly context: ProcessContext;
-  readonly group: ThreadGroup;
-  readonly print: Print;
-  /** The code of a worker with `eval: true`. */
-  readonly source: string | null;
-  /** Holds the exports of `node:worker_threads` that differ in a worker, such as `workerData`. */
-  readonly exports: PackedMessage;
-}
-
-export interface WorkerDeps {
-  readonly group: ThreadGroup;
-  /** Undefined in the main thread. */
-  readonly thread: ThreadStart | undefined;
-  readonly createProgram: (
-    start: Pick<NodeStart, 'entry' | 'argv' | 'env' | 'cwd' | 'preloads'>,
-    thread: ThreadStart,
-  ) => ThreadProgram;
-}
-
-interface ModuleDeps extends WorkerDeps {
-  readonly context: ProcessContext;
-  readonly loop: EventLoop;
-  readonly process: NodeJS.Process;
-  readonly print: Print;
+interface ModuleDeps extends ChildDeps {
   /** Throws the error for a kind of worker that is not simulated. */
   readonly refuse: () => never;
 }
@@ -52,9 +20,10 @@ interface ModuleDeps extends WorkerDeps {
 /** Creates the exports of `node:worker_threads` that depend on the thread. */
 export function createWorkerExports(deps: ModuleDeps): Record<string, unknown> {
   const { unpack, ...ports } = defineMessagePorts(deps.loop);
-  const { environment = new Map<unknown, unknown>(), ...own } = (
-    deps.thread === undefined ? {} : unpack(deps.thread.exports)
-  ) as { readonly environment?: Map<unknown, unknown> };
+  const { environment = new Map<unknown, unknown>(), ...own } = (deps.thread?.connect(
+    unpack,
+    deps.process,
+  ) ?? {}) as { readonly environment?: Map<unknown, unknown> };
   return {
     ...ports,
     // The host's values differ in a campaign, which runs in a real worker.
@@ -96,7 +65,7 @@ function defineWorker(
       if (options.stdin === true || String(script).startsWith('data:')) deps.refuse();
       const isEval = options.eval === true;
       const cwd = process.cwd();
-      const entry = isEval ? resolve(cwd, '[worker eval]') : resolveScript(script, cwd);
+      const entry = isEval ? resolve(cwd, '[worker eval].cjs') : resolveScript(script, cwd);
       const { port1, port2 } = new MessageChannel();
       this.threadId = group.startedCount + 1;
       const { workerData } = options as { readonly workerData?: unknown };
@@ -118,23 +87,21 @@ function defineWorker(
         this.#reportExit(exitCode, uncaught);
       });
       this.#thread = thread;
-      const print: Print = (descriptor, bytes) => {
-        const name = descriptor === 1 ? 'stdout' : 'stderr';
-        const copy = Buffer.from(bytes);
-        if (options[name] !== true) deps.print(descriptor, bytes);
-        else loop.scheduleCallback(name, () => this[name].write(copy));
-      };
-      const variables = Object.entries(typeof options.env === 'object' ? options.env : process.env);
-      const env = Object.fromEntries(variables.map(([name, value]) => [name, String(value)]));
+      const print = createChildPrint(deps, {
+        stdout: options.stdout === true ? this.stdout : null,
+        stderr: options.stderr === true ? this.stderr : null,
+      });
+      const env = toEnv(typeof options.env === 'object' ? options.env : process.env);
       const argv = options.argv?.map(String) ?? [];
-      const source = isEval ? String(script) : null;
+      const source = isEval ? String(script) : undefined;
       thread.schedule('worker start', context.host.nowUs, () => {
         if (context.hasEnded) return;
-        const start = { context: thread.context, group, print, source, exports };
+        const connect = (unpack: Ports['unpack']): object => unpack(exports) as object;
+        const start = { context: thread.context, group, print, source, connect };
         const program = deps.createProgram({ entry, argv, env, cwd, preloads: NO_PRELOADS }, start);
         thread.program = program;
         // Signals go to the whole process.
-        Object.assign(program.process, { kill: process.kill.bind(process) });
+        Object.assign(program.process, { pid: process.pid, kill: process.kill.bind(process) });
         if (options.env === SHARE_ENV) program.process.env = process.env;
         loop.scheduleCallback('worker online', () => this.emit('online'));
         void program.onStart?.();

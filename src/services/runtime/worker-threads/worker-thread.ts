@@ -35,12 +35,14 @@ type OnEnd = (exitCode: number, uncaught: { readonly error: unknown } | null) =>
 
 /**
  * Runs a second program on the node of a process. The program sees the machine through views that
- * turn its timers, I/O, errors and exit into those of a thread.
+ * turn its timers, I/O, errors and exit into those of a thread. A forked process runs this way too.
  */
 export class WorkerThread {
   readonly context: ProcessContext;
   /** Null until the thread has started. */
   program: ThreadProgram | null = null;
+  /** True for a cluster worker, which may listen on the same port as the other workers. */
+  sharesPorts = false;
   readonly #scheduler: ThreadScheduler;
   readonly #processEnv: NodeEnv;
   readonly #onEnd: OnEnd;
@@ -55,7 +57,7 @@ export class WorkerThread {
     this.#onEnd = onEnd;
     scheduler.threads.add(this);
     const env = this.#viewEnv(main.env);
-    this.context = Object.assign(new ProcessContext(main.machines, main.env), {
+    this.context = Object.assign(new ProcessContext(main.machines, main.tcp.host.env!), {
       env,
       host: this.#viewHost(main.host, env),
       tcp: this.#viewTcp(main.tcp),
@@ -105,6 +107,7 @@ export class WorkerThread {
 
   fail(error: unknown, origin: UncaughtOrigin = 'uncaughtException', promise?: unknown): void {
     if (error instanceof ProcessExit || !this.isRunning) return;
+    if (this.context.host.interceptError?.(error, origin, promise) === true) return;
     if (this.context.host.onUncaught?.(error, origin, promise) !== true)
       this.end(this.program?.exitCode ?? 1, { error });
   }
@@ -124,6 +127,7 @@ export class WorkerThread {
       ownGlobals: undefined,
       onUncaught: undefined,
       onQuiet: undefined,
+      interceptError: undefined,
       loop: undefined,
       get env() {
         return isRunning() ? (env as NodeHost['env']) : null;
@@ -150,10 +154,11 @@ export class WorkerThread {
         this.end(this.program?.exitCode ?? 1);
       },
       compute: (forUs) => {
+        if (forUs <= 0) return;
         host.simulation.limits.tolerate({
           node: host.name,
           feature: 'a blocked worker thread',
-          message: `A worker thread of ${host.name} sleeps or polls the clock, which also blocks the main thread in the simulation. Wait with a timer instead.`,
+          message: `A worker thread or forked process of ${host.name} sleeps or polls the clock, which blocks the whole service in the simulation. Wait with a timer instead.`,
         });
         host.compute(forUs);
       },
@@ -192,12 +197,16 @@ export class WorkerThread {
       },
       connect: (...args) => adopt(tcp.connect(...args)),
       listen: (options, backlog, onConnection) => {
-        const listener = tcp.listen(options, backlog, (end) => {
-          this.#runEvent(() => {
-            onConnection(end);
-          });
-          adopt(end);
-        });
+        const listener = tcp.listen(
+          this.sharesPorts ? { ...options, reusePort: true } : options,
+          backlog,
+          (end) => {
+            this.#runEvent(() => {
+              onConnection(end);
+            });
+            adopt(end);
+          },
+        );
         if (!this.isRunning) listener?.close();
         else if (listener !== null) this.#listeners.add(listener);
         return listener;

@@ -111,7 +111,7 @@ describe('evaluated code', () => {
   });
 
   test('reports import() as unsupported instead of crashing', async () => {
-    const { rejected } = await runProject({ app: `Function('return import("node:fs")')();` });
+    const { rejected } = await runProject({ app: `Function('return im' + 'port("node:fs")')();` });
     expect(rejected).toEqual([matchMessage('import()')]);
   });
 });

@@ -3,7 +3,7 @@ const { Worker } = require('node:worker_threads');
 for (const start of [
   () => new Worker(__filename, { stdin: true }),
   () => require('node:dgram').createSocket('udp4'),
-  () => require('node:child_process').fork(__filename),
+  () => require('node:child_process').fork(__filename, { execPath: 'python' }),
 ]) {
   try {
     start();

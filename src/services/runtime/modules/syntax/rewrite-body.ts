@@ -6,6 +6,7 @@ import type {
   Function as FunctionNode,
   Identifier,
   LabeledStatement,
+  NewExpression,
   Node,
 } from 'acorn';
 
@@ -21,6 +22,8 @@ export interface HelperNames {
 }
 
 type Children = Readonly<Record<string, unknown>>;
+
+const IMPORT_CALL = /(?<![.\w$])import\(/;
 
 /**
  * Rewrites the module syntax in a module's body: references to imported names, `import()`,
@@ -124,7 +127,12 @@ export class BodyRewriter {
         this.visit(node.expression);
         return;
       case 'CallExpression':
+        this.#evaluatedImports(node);
         this.#call(node);
+        return;
+      case 'NewExpression':
+        this.#evaluatedImports(node);
+        this.#children(node);
         return;
       case 'TaggedTemplateExpression':
         if (node.tag.type === 'Identifier') this.#callee(node.tag);
@@ -201,6 +209,25 @@ export class BodyRewriter {
     for (const argument of node.arguments) this.visit(argument);
   }
 
+  /**
+   * Packages hide `import()` from compilers in a string, as in `new Function('x', 'return import(x)')`.
+   * Such code must use the process's loader too.
+   */
+  #evaluatedImports(node: CallExpression | NewExpression): void {
+    const { callee } = node;
+    if (callee.type !== 'Identifier' || (callee.name !== 'Function' && callee.name !== 'eval'))
+      return;
+    const code = node.arguments.at(-1);
+    const isPlain =
+      callee.start - node.start === (node.type === 'NewExpression' ? 'new '.length : 0);
+    if (code === undefined || !isPlain || !IMPORT_CALL.test(getLiteralText(code))) return;
+    const { importCall } = this.#helperNames;
+    const redirect = `.replace(${String(IMPORT_CALL)}g,()=>'${importCall}(')`;
+    const compile = `((...a)=>Function('${importCall}',...a.slice(0,-1),a.at(-1)${redirect}).bind(void 0,${importCall}))`;
+    if (callee.name === 'eval') this.#edits.insert(code.end, redirect);
+    else this.#edits.replace(node.start, callee.end, `${this.#separator(node)}${compile}`);
+  }
+
   /** Calls an imported function without `this`, like any plain function. */
   #callee(node: Identifier): void {
     const reader = this.#findImportAccess(node);
@@ -259,6 +286,11 @@ export class BodyRewriter {
       `}}catch(error){yield* ${loop}.fail(error)}finally{yield* ${loop}.end()}}`,
     );
   }
+}
+
+function getLiteralText(node: AnyNode): string {
+  if (node.type === 'TemplateLiteral') return node.quasis.map(({ value }) => value.raw).join(' ');
+  return node.type === 'Literal' && typeof node.value === 'string' ? node.value : '';
 }
 
 const isNode = (value: unknown): value is AnyNode =>
