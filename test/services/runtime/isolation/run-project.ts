@@ -10,7 +10,7 @@ import { serviceWorld } from '../service-world.ts';
 
 export interface ProjectOptions {
   /** Additional project files, by path. */
-  readonly files?: Readonly<Record<string, string>>;
+  readonly files?: Readonly<Record<string, string | Uint8Array>>;
   /** Linked as the project's `node_modules`. */
   readonly packages?: string;
   readonly seed?: string;
