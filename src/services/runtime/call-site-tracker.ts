@@ -56,14 +56,14 @@ export class CallSiteTracker {
   }
 }
 
-/** Returns the source file and line of a frame, or null for a frame of Node.js or V8. */
+/** Returns the source file and line of a frame, or null for a frame of Node.js, V8 or WebAssembly. */
 export function findPlace(
   frame: NodeJS.CallSite,
 ): { readonly file: string; readonly line: number } | null {
   const source = locateFrame(frame);
   if (source !== null) return { file: source.file, line: source.line + 1 };
   const name = frame.getFileName();
-  if (name == null || name.startsWith('node:')) return null;
+  if (name == null || name.startsWith('node:') || name.startsWith('wasm:')) return null;
   return { file: toPath(name), line: frame.getLineNumber() ?? 1 };
 }
 

@@ -43,17 +43,20 @@ test('waiting sqlite3 connections can occupy every thread, as in Node.js', async
   expect((await run(app(4))).lines).toContain('app SQLITE_BUSY');
 });
 
-test.each(['delete', 'wal'])('a kill undoes a transaction and frees its locks: %s', async (mode) => {
-  const app = `
+test.each(['delete', 'wal'])(
+  'a kill undoes a transaction and frees its locks: %s',
+  async (mode) => {
+    const app = `
     const db = new Database('app.db', { timeout: 0 });
     db.exec('pragma journal_mode = ${mode}; pragma cache_size = 1; create table if not exists t (a)');
     db.exec('insert into t values (1)');
     print(db, 'select count(*), (select * from pragma_integrity_check) from t');
     db.exec('begin exclusive; insert into t values (zeroblob(99999))');
     setInterval(() => db, 1000);`;
-  const { lines } = await run(app, { prepare: restartBy('process-kill') });
-  expect(lines).toEqual(['app 1 ok', 'app 2 ok']);
-});
+    const { lines } = await run(app, { prepare: restartBy('process-kill') });
+    expect(lines).toEqual(['app 1 ok', 'app 2 ok']);
+  },
+);
 
 test('each node has its own copy of a database in the project, which never changes', async () => {
   const created = await run(
@@ -90,6 +93,7 @@ describe('an unsupported feature', () => {
     ['loadExtension()', `new Database().loadExtension('vec')`],
     ['loadExtension()', `new sqlite3.Database('').loadExtension('vec')`],
     ['module fts4', `new Database().exec('create virtual table t using fts4(a)')`],
+    ['module fts3', `new sqlite3.Database('').run('create virtual table t using fts3(a)')`],
     ['LIMIT in', `new Database().exec('create table t (a); delete from t limit 1')`],
     ['file descriptor', `new Database(3, { journalFd: 4 })`],
     ['remote database', `${libsql}('app.db', { syncUrl: 'libsql://db.example.test' })`],
@@ -103,7 +107,9 @@ describe('an unsupported feature', () => {
   });
 
   test('is an ordinary error if the real driver lacks it too', async () => {
-    const { lines, rejected } = await run(`attempt(() => new Database().exec('select vector32(1)'))`);
+    const { lines, rejected } = await run(
+      `attempt(() => new Database().exec('select vector32(1)'))`,
+    );
     expect({ lines, rejected }).toEqual({ lines: ['app SQLITE_ERROR 0'], rejected: [] });
   });
 });

@@ -58,6 +58,7 @@ export function defineDatabaseClass(host: SqliteHost, pool: ThreadPool): object 
 
     exec(sql: unknown, given?: unknown): this {
       if (typeof sql !== 'string') throw new TypeError('Argument 0 must be a string');
+      this.#scheduler.checkSql(sql);
       let script: (() => void) | undefined;
       return this.#runExclusive('exec', readCallback(given, 1), () => {
         script ??= this.#connection.createScript(sql);
@@ -184,7 +185,13 @@ function installHooks(
       ]);
     else if (detail === c.sqlite3_sql(statement)) onEvent('trace', () => [expand(statement)]);
   };
-  const update = (_: number, action: number, schema: number, table: number, rowid: bigint): void => {
+  const update = (
+    _: number,
+    action: number,
+    schema: number,
+    table: number,
+    rowid: bigint,
+  ): void => {
     const names = [schema, table].map((name) => engine.readText(name));
     onEvent('change', () => [ACTION_NAMES[action]!.toLowerCase(), ...names, Number(rowid)]);
   };

@@ -1,6 +1,7 @@
 // The queues that decide when the calls of a database, and of its statements and backups, start.
 
 import type { Connection } from '../../engine/connection.ts';
+import { findMissingFeature } from '../../engine/missing-features.ts';
 import { MISUSE } from '../../engine/result-codes.ts';
 import type { SqliteHost } from '../../host.ts';
 import type { Outcome, ThreadPool } from '../../thread-pool.ts';
@@ -48,7 +49,11 @@ export class Scheduler {
     return this.connection?.isOpen === false;
   }
 
-  schedule(mode: 'exclusive' | 'parallel', callback: Callback | undefined, start: () => void): void {
+  schedule(
+    mode: 'exclusive' | 'parallel',
+    callback: Callback | undefined,
+    start: () => void,
+  ): void {
     const isExclusive = mode === 'exclusive' || this.isSerialized;
     if (this.#isClosed)
       report(this.#database, callback, SQLITE3.createError(MISUSE, 'Database is closed'));
@@ -74,6 +79,15 @@ export class Scheduler {
       start();
       if (this.#isLocked) return;
     }
+  }
+
+  /** Rejects SQL that the engine cannot run, while the user's line is still on the stack. */
+  checkSql(sql: string): void {
+    const module = /\bcreate\s+virtual\s+table\s[^;(]*\busing\s+(\w+)/i.exec(sql)?.[1];
+    if (module === undefined) return;
+    const missing = findMissingFeature(`no such module: ${module}`, sql, SQLITE3.extensions);
+    if (missing !== null)
+      this.host.boundary.reject(`sqlite3 with ${missing.feature}`, missing.advice);
   }
 
   runJob<T>(name: string, work: () => T, done: (outcome: Outcome<T>) => void): void {

@@ -27,6 +27,7 @@ export function defineStatementClass(): object {
       if (typeof sql !== 'string') throw new TypeError('SQL query expected');
       if (callback !== undefined && typeof callback !== 'function')
         throw new TypeError('Callback expected');
+      this.#scheduler.checkSql(sql);
       Object.defineProperty(this, 'sql', { value: sql });
       this.#calls = new CallSequence(this.#scheduler, this, 'Statement is already finalized');
       this.#calls.initialize('prepare', callback as Callback | undefined, () => {
@@ -59,7 +60,8 @@ export function defineStatementClass(): object {
         this.#restart(parameters);
         this.#step();
         const { lastInsertRowid, changes } = this.#scheduler.connection!;
-        if (callback !== undefined) Object.assign(this, { lastID: Number(lastInsertRowid), changes });
+        if (callback !== undefined)
+          Object.assign(this, { lastID: Number(lastInsertRowid), changes });
         return [];
       });
     }
