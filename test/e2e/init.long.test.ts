@@ -2,6 +2,7 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 
 import { matchMessage } from '../message.ts';
+import { writeFiles } from '../cli/init/project-folder.ts';
 import { Workshop } from './cli.ts';
 
 let shop: Workshop;
@@ -80,4 +81,38 @@ it('`fuzz` reports a service that never responds', async () => {
   await shop.cli(['init', './mute.js']);
   const { stdout } = shop.spawned(['fuzz', '--seeds', '2', '--workers', '0']);
   expect(stdout).toEqual(matchMessage('run'));
+});
+
+/** Needs a token, and responds to a new note with the status in `CREATED`. */
+const NOTES = {
+  'package.json': { name: 'notes', scripts: { start: 'node --env-file=.env server.ts' } },
+  '.env.example': 'CREATED=201\nAUDIT_URL=https://audit.example.com\n',
+  'server.ts': `require('node:http').createServer(async (request: any, response: any) => {
+    if (!process.features.typescript) process.exit(1);
+    if (request.url === '/login') return response.end('{ "data": { "accessToken": "t" } }');
+    if (request.headers.authorization !== 'Bearer t') return response.writeHead(401).end();
+    if (request.method === 'GET') return response.end('[]');
+    const audit = await fetch(process.env.AUDIT_URL!, { signal: AbortSignal.timeout(1000) }).catch(() => null);
+    response.writeHead(audit?.ok ? Number(process.env.CREATED) : 503).end();
+  }).listen(3000);`,
+  'openapi.yaml': `openapi: 3.0.0
+paths:
+  /login:
+    post: { requestBody: { content: { application/json: { example: { password: a } } } } }
+  /notes:
+    get: { responses: { 200: {} } }
+    post: { responses: { 201: {} } }`,
+};
+
+it('writes a simulation of a project that runs without edits, and checks the statuses', async () => {
+  writeFiles(shop.folder, NOTES);
+  const { stdout } = await shop.cli(['init']);
+  expect(stdout).toMatchSnapshot();
+  expect(shop.spawned(['fuzz', '--seeds', '3', '--workers', '0']).stdout).toContain(
+    '3 passed, 0 failed',
+  );
+  shop.write('.env', 'CREATED=200\nAUDIT_URL=https://audit.example.com\n');
+  expect(shop.spawned(['run']).stdout).toContain('responded 200, not 201');
+  expect((await shop.cli(['init'])).stdout).toContain('kept    splitbrain.sim.mjs');
+  expect((await shop.cli(['init', '--example'])).stdout).toContain('simulation/order-numbers');
 });

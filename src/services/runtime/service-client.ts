@@ -27,16 +27,15 @@ export function createClientProcess<Api>(
   return startServiceProcess(machines, env, {
     entry: `${process.cwd()}/${env.name}`,
     main: async (load, open) => {
-      const ports = new Map<string, number>();
       const choice = env.random('replicas');
       const resolve = (target: string, path: string): Destination => {
         const [service, portText] = followPublishedPort(machines, target);
         const { id, name } = pickReplica(machines, service, choice, activity);
-        if (portText === undefined)
-          ports.set(name, machines.tcp.machineOf(id).ports[0] ?? ports.get(name) ?? HTTP_PORT);
+        const { ports, lastPort } = machines.tcp.machineOf(id);
+        const port = portText ?? ports[0] ?? lastPort ?? HTTP_PORT;
         return {
           node: id,
-          url: new URL(path, `http://${name}:${portText ?? ports.get(name)!}`).href,
+          url: new URL(path, `http://${name}:${port}`).href,
         };
       };
       const advise = (url: string): string => getPortHint(machines, url);

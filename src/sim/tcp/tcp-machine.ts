@@ -37,6 +37,8 @@ export class TcpMachine implements SocketFaults {
   acceptedConnections = 0;
   /** Creates an observer for each connection that the process opens. */
   createObserver: ((end: TcpEnd) => ConnectionObserver) | null = null;
+  /** The first port that the latest listening process opened. It is kept while the node is down. */
+  lastPort: number | null = null;
   /** Called when a connection is refused because nothing listens on its port. */
   onRefused: ((from: NodeId, port: number) => void) | null = null;
   /** The machine that loopback addresses lead to. A health check uses that of its service. */
@@ -127,6 +129,7 @@ export class TcpMachine implements SocketFaults {
     if (this.#listeners.some((other) => other.conflictsWith(listener))) return null;
     // Promise jobs of a process that has just ended still run, and must leave nothing behind.
     if (!this.host.isDown) this.#listeners.push(listener);
+    this.lastPort = this.#listeners[0]?.port ?? this.lastPort;
     return listener;
   }
 

@@ -144,6 +144,9 @@ export function createProcessObject(start: ProcessStart, deps: ProcessDeps): Pro
     stderr: outputStream(2, deps),
   };
   for (const name of RELEASE_PROPERTIES) members[name] = process[name];
+  // Packages such as @fastify/autoload load .ts files only if the runtime says that it can.
+  if (/\.[cm]?tsx?$/.test(start.argv[1] ?? ''))
+    members['features'] = { ...process.features, typescript: 'transform' };
   for (const name of NEWER) if (!(name in process)) Reflect.deleteProperty(members, name);
   Object.defineProperties(self, Object.getOwnPropertyDescriptors(members));
   Object.defineProperty(self, Symbol.toStringTag, { value: 'process', writable: true });

@@ -74,6 +74,21 @@ test('a timeout rejects the request and closes its connection', async () => {
   expect(seen).toMatchObject(['ETIMEDOUT', 250, { aborted: 1 }]);
 });
 
+test('a first request to a service that is down goes to the port on which it listened', async () => {
+  let message = '';
+  await runServices({
+    services: { api: createService('echo.mjs') },
+    hosts: { 'localhost:8080': 'api:3000', 'shop.test': 'api' },
+    faults: [{ id: 'f1', kind: 'kill', target: 'api', at: '50ms', for: '1s' }],
+    async client({ http, wait }) {
+      await wait('100ms');
+      for (const name of ['api', 'shop.test', 'localhost:8080'])
+        message += await http.get(name, '/').then(String, String);
+    },
+  });
+  expect(message.match(/ECONNREFUSED [\d.]+:3000/g)).toHaveLength(3);
+});
+
 test('an unknown default ends the run', async () => {
   const problems = await run(async ({ http }) => {
     await http.with({ header: {} } as never).get('api', '/');

@@ -1,0 +1,60 @@
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+
+import { BIN, requireBuild } from '../e2e/cli.ts';
+
+const ROOT = join(import.meta.dirname, '../..');
+const GUIDE = readFileSync(join(ROOT, 'docs/guides/projects.md'), 'utf8');
+const MAX_SEEDS = 8;
+
+const listBlocks = (language: string): string[] =>
+  [...GUIDE.matchAll(new RegExp(`\`\`\`${language}\\n([^]*?)\`\`\``, 'g'))].map(([, block]) =>
+    block!.trim(),
+  );
+
+it('the project guide finds both bugs of the shop, and its patches fix them', () => {
+  requireBuild();
+  // In this folder, the shop finds express and pg without an installation.
+  const parent = join(import.meta.dirname, '.cache');
+  mkdirSync(parent, { recursive: true });
+  const cwd = mkdtempSync(join(parent, 'shop-'));
+  onTestFinished(() => {
+    rmSync(cwd, { recursive: true });
+  });
+  const run = (line: string) => {
+    const script = line
+      .replace('../splitbrain', `'${ROOT}'`)
+      .replace('npx splitbrain', `'${process.execPath}' '${BIN}'`);
+    return spawnSync('bash', ['-c', script], {
+      cwd,
+      encoding: 'utf8',
+      env: { ...process.env, NO_COLOR: '1', CI: '' },
+    });
+  };
+  const commands = listBlocks('sh')
+    .flatMap((block) => block.split('\n'))
+    .map((line) => line.replace(/\s+#.*/, ''))
+    .filter((line) => !/^npm install|--open/.test(line));
+  const headings = listBlocks('text').flatMap((block) => /^✗.*/.exec(block) ?? []);
+  expect(headings).toHaveLength(2);
+  // Seeds are tried one at a time to save time. The last search repeats the last failing one.
+  let seed = 1;
+  for (const command of commands) {
+    if (!command.endsWith(' fuzz')) {
+      const { status, stdout, stderr } = run(command);
+      expect(status, `${command}\n${stdout}${stderr}`).toBe(command.includes('replay') ? 1 : 0);
+      continue;
+    }
+    const heading = headings.shift();
+    const fuzz = () => run(`${command} --seeds ${seed}..${seed} --workers 0 --no-shrink`);
+    let result = fuzz();
+    while (heading !== undefined && result.status === 0 && seed < MAX_SEEDS) {
+      seed += 1;
+      result = fuzz();
+    }
+    expect(result.stdout, result.stderr).toContain(heading ?? '1 passed, 0 failed');
+  }
+  expect(headings).toEqual([]);
+}, 300_000);
