@@ -1,4 +1,5 @@
 import type { NodeEnv } from '../../sim/engine/env.ts';
+import { IncarnationEnv } from '../../sim/engine/node-env.ts';
 import type { Machines } from './machines.ts';
 import { SharedRealm } from './shared-realm.ts';
 import { ServiceProcess, type ServiceStart } from './service-process.ts';
@@ -8,6 +9,8 @@ import { ServiceProcess, type ServiceStart } from './service-process.ts';
  * usage flat.
  */
 const MAX_STARTS = 20;
+/** A node in a crash loop would otherwise fill the pool with one process for each restart. */
+const MAX_BOOTS = 4;
 
 interface PoolEntry {
   readonly process: ServiceProcess;
@@ -51,6 +54,8 @@ export class ProcessPool {
   }
 
   start(machines: Machines, env: NodeEnv, start: ServiceStart): ServiceProcess {
+    if (IncarnationEnv.hostOf(env).boots > MAX_BOOTS)
+      return new ServiceProcess(machines, env, start);
     const { main, ...rest } = start;
     const key = JSON.stringify([env.name, env.incarnation, rest]);
     const pooled = this.#idle.get(key);

@@ -1,7 +1,7 @@
 // Overview: Runs an installed PostgreSQL deterministically, by letting only one backend make
 // progress at a time.
 
-import { writeFileSync } from 'node:fs';
+import { constants, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import type { ServerSteps, Step, StepResponse } from '../../steps/serve-steps.ts';
@@ -173,7 +173,7 @@ export class PostgresStepper implements ServerSteps {
     await this.#monitor!.query(`select pg_terminate_backend(${session.pid})`);
     this.#resume(client);
     session.close();
-    const existsQuery = `select 1 from pg_stat_activity where pid = ${session.pid}`;
+    const existsQuery = `select 1 from pg_stat_get_activity(${session.pid})`;
     while ((await this.#monitor!.value(existsQuery)) !== null);
   }
 
@@ -188,7 +188,11 @@ export class PostgresStepper implements ServerSteps {
       const rest = String(us - ms * 1_000).padStart(3, '0');
       return new Date(ms).toISOString().replace('Z', `${rest}+00`);
     });
-    writeFileSync(join(this.#server.clocks, String(session.pid)), lines.join('\n'));
+    // The length never changes. Truncating the file would make ext4 flush it to the disk.
+    const flag = constants.O_WRONLY | constants.O_CREAT;
+    writeFileSync(join(this.#server.clocks, String(session.pid)), lines.join('\n'), {
+      flag: flag as never,
+    });
   }
 }
 
