@@ -15,7 +15,7 @@ export function readStartOptions(
   path: Path,
   problems: Problems,
 ): StartOptions {
-  const { entry, command, cwd = command === undefined ? undefined : '.' } = written;
+  const { entry, command, cwd = hasCommand(written) ? '.' : undefined } = written;
   const options = resolveStartPaths({ ...written, cwd }, folder);
   try {
     if (entry === undefined && command === undefined)
@@ -27,6 +27,11 @@ export function readStartOptions(
     problems.add([...path, error.key], error.problem, error.fix, variable);
   }
   return options;
+}
+
+/** A command starts in the scenario file's directory, and so does that of a health check. */
+function hasCommand({ command, ready }: { command?: unknown; ready?: unknown }): boolean {
+  return (command ?? (ready as { command?: unknown } | undefined)?.command) !== undefined;
 }
 
 /** Makes the paths absolute, without checking the command. */
@@ -54,7 +59,7 @@ export function relocateStartOptions(
   hasCompose: boolean,
 ): Record<string, unknown> {
   const moved: Record<string, unknown> =
-    'command' in written && !hasCompose
+    hasCommand(written) && !hasCompose
       ? { ...written, cwd: written['cwd'] ?? '.' }
       : { ...written };
   for (const key of ['entry', 'cwd', 'envFile'].filter((name) => name in moved)) {

@@ -5,13 +5,15 @@ import type { ServiceOrigin } from './options.ts';
 import { CallingModule, getPlace, readLines } from './origin.ts';
 import { completeSetup } from './setup-data.ts';
 
-const COMMENTS = /\/\*[^]*?\*\/|(?<=^|\s)\/\/.*/gm;
+const COMMENTS = /(?<=^|\s)(?:\/\*[^]*?\*\/|\/\/.*)/gm;
 const SETUP_EXPORT = new RegExp(
   [
     /\bexport\s+(?:async\s+)?(?:function|const|let|var)\s+setup\b/,
     /\bexport\s*\{[^}]*\bsetup\s*[,}]/,
     /\bexports\.setup\s*=/,
-    /\bmodule\.exports\s*=\s*\{(?:[^]*?[\s,])?setup\s*[,:(}]/,
+    /\bmodule\.exports\s*=\s*\{(?:[^{}]*[\s,])?setup\s*[,:(}]/,
+    // A key of a longer object, at the indentation of the first key.
+    /\bmodule\.exports\s*=\s*\{\s*\n([ \t]+)\S(?:(?!\n\})[^])*?\n\1(?:async )?setup\s*[,:(]/,
   ]
     .map(({ source }) => source)
     .join('|'),
@@ -58,10 +60,14 @@ export async function runSetupHook(
  * text, because the file is loaded only inside a run, whose phases depend on the result.
  */
 export function findSetupExport(file: string): ServiceOrigin | null {
-  const code = readLines(file)
-    .join('\n')
-    .replaceAll(COMMENTS, (comment) => comment.replaceAll(/.+/g, ''));
+  const line = findSetupLine(readLines(file).join('\n'));
+  return line === undefined ? null : { file, line };
+}
+
+export function findSetupLine(text: string): number | undefined {
+  const code = text.replaceAll(COMMENTS, (comment) => comment.replaceAll(/.+/g, ''));
   const match = SETUP_EXPORT.exec(code);
-  if (match === null) return null;
-  return { file, line: code.slice(0, match.index + match[0].length).split('\n').length };
+  return match === null
+    ? undefined
+    : code.slice(0, match.index + match[0].length).split('\n').length;
 }

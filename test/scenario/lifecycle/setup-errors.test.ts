@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 
 import { compileServicesFile } from '../../../src/scenario/compile/service-file.ts';
 import { SetupError } from '../../../src/scenario/lifecycle/setup-error.ts';
-import { findSetupExport } from '../../../src/scenario/lifecycle/setup-hook.ts';
+import { findSetupLine } from '../../../src/scenario/lifecycle/setup-hook.ts';
 import { createServiceNodes, waitForServices } from '../../../src/scenario/spec/services.ts';
 import { DEFAULT_PLAN } from '../../../src/search/campaign/seed-runner.ts';
 import { createPool } from '../../../src/search/pool/pool.ts';
@@ -37,7 +37,7 @@ describe('the message', () => {
     ['a missing log line', `${API}ready: { log: listening, timeout: 1s }`],
     [
       'a failing command',
-      `${API}ready: { command: node check.cjs, timeout: 1s }\n  cwd: .\n  env: { HEALTHY_MS: 5000 }`,
+      `${API}ready: { command: node check.cjs, timeout: 1s }\n  env: { HEALTHY_MS: 5000 }`,
     ],
     ['a failing job', 'migrate: { entry: job.cjs, job: true, env: { EXIT: 2 } }'],
     ['a job that throws', 'migrate: { entry: job.cjs, job: true, env: { EXIT: throw } }'],
@@ -97,9 +97,17 @@ it('names the origin of a service, or else its line in the calling module', () =
   );
 });
 
-it('finds the setup of a clients file', () => {
-  expect(findSetupExport(`${PROGRAMS}clients.mjs`)?.line).toBe(1);
-  expect(findSetupExport(`${PROGRAMS}app.cjs`)).toBeNull();
+it.each([
+  ['\uFEFFexport const setup = () => 1;', 1],
+  ["const route = '/v1/*';\r\nexport { client, login as setup };\r\n/* end */", 2],
+  ['module.exports = { client, setup };', 1],
+  ['module.exports = {\n\tasync client() {\n\t},\n\tasync setup() {},\n};', 4],
+  ['// export function setup() {}', undefined],
+  ['export { setup as prepare };', undefined],
+  ['module.exports = { client };\nfunction setup() {}', undefined],
+  ['module.exports = {\n  client() {\n    setup();\n  },\n};', undefined],
+])('finds the export in %j', (text, line) => {
+  expect(findSetupLine(text)).toBe(line);
 });
 
 it('limits services and clients in every entry point', () => {

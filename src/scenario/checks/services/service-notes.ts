@@ -40,9 +40,12 @@ export function listSetupHints(simulation: Simulation): string[] {
 }
 
 function listExitNotes(activity: ServiceActivity, reports: readonly string[]): RunNote[] {
-  const [crash] = activity.simulation.failures;
-  // The `no-exceptions` property reports the first crash in more detail.
-  const exits = activity.listExits(activity.services).filter(({ event }) => event !== crash?.event);
+  const { failures } = activity.simulation;
+  // The `no-exceptions` property reports the first node that crashed in more detail.
+  const reported = failures.filter(({ node }) => node === failures[0]!.node);
+  const exits = activity
+    .listExits(activity.services)
+    .filter(({ event }) => reported.every((crash) => crash.event !== event));
   const lastExits = new Map(exits.map((exit) => [exit.node, exit]));
   return [...lastExits.values()]
     .filter(
