@@ -78,12 +78,15 @@ export function createChecker(
   const run = findInvariantRun(simulation);
   if (run?.phase !== 'checking') return null;
   // The requests of the checks must not count as requests of the clients.
-  resetActivity(tcp.machineOf(env.id)).observe('client', false);
+  const machine = tcp.machineOf(env.id);
+  const { responseCount } = machine;
+  resetActivity(machine).observe('client', false);
   const evaluate = async (checker: Checker, open: (file: string) => unknown): Promise<void> => {
     // The functions of the file's first copy belong to a process that has ended.
     const { file } = source;
     const checks = file === null ? source.checks : collectChecks(source, await open(file));
     await runChecks(checks, run, checker);
+    machine.responseCount = responseCount;
     simulation.stop();
   };
   return createClientProcess(machines, env, evaluate, (http, load) => ({

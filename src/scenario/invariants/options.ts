@@ -12,7 +12,7 @@ import type { HttpRecord } from '../../services/servers/http/index.ts';
 /** A request that an HTTP stub received. */
 export type StubRequest = Omit<HttpRecord, 'body'> & { readonly body: any };
 
-/** A request of a client or of `setup`, and its response. */
+/** A request of a client, and its response. */
 export interface ClientResponse {
   /** The node that sent the request, such as `client2`. */
   readonly client: string;

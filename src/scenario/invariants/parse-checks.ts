@@ -21,7 +21,7 @@ export interface Check {
   readonly withinUs: number;
 }
 
-/** Where the checks are defined: in the options, in the clients file, or in both. */
+/** The places that define checks: the options, the clients file, or both. */
 export interface CheckSource {
   readonly checks: readonly Check[];
   readonly file: string | null;

@@ -23,10 +23,13 @@ export function createStubReaders(
     const [method = '', path = ''] = route.split(' ');
     if (!route.includes('*') && matchRoute(stub.routes, method, path) === null)
       throw new TypeError(`${name} has no route ${route}. Use one of: ${stub.routes.join(', ')}`);
-    onMissing(`${name} received no ${route}, which is also not one of its routes`);
+    onMissing(`${name} received no ${route}, and does not list that route`);
     return found;
   };
-  return { requests, effects: (name, route, options) => selectEffects(requests(name, route), options) };
+  return {
+    requests,
+    effects: (name, route, options) => selectEffects(requests(name, route), options),
+  };
 }
 
 /** @throws TypeError */
@@ -46,7 +49,10 @@ function findStub(tcp: SimulatedTcp, name: unknown): StubEndpoint {
   throw new TypeError(`${describeValue(name)} is not an http() stub. ${fix}`);
 }
 
-function selectEffects(requests: readonly StubRequest[], options: EffectOptions = {}): StubRequest[] {
+function selectEffects(
+  requests: readonly StubRequest[],
+  options: EffectOptions = {},
+): StubRequest[] {
   checkKeys('effects()', options, { key: true });
   const { key } = options;
   const headers = typeof key === 'string' ? [key.toLowerCase()] : IDEMPOTENCY_HEADERS;

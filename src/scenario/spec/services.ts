@@ -124,7 +124,7 @@ export interface ServiceNodes {
   readonly plan?: LifecyclePlan;
   /** The Node.js programs that the nodes may start. */
   readonly programs?: readonly ProgramSource[];
-  /** Where the invariants are defined. */
+  /** The invariants, and the clients file that may export more. */
   readonly checkSource?: CheckSource;
 }
 

@@ -74,7 +74,7 @@ function formatParameter(value: unknown): string {
   if (Array.isArray(value)) return `{${value.map(formatElement).join()}}`;
   if (types.isDate(value)) return value.toISOString();
   if (types.isUint8Array(value)) return `\\x${Buffer.from(value).toString('hex')}`;
-  return typeof value === 'object' ? JSON.stringify(value) : (value as string).toString();
+  return typeof value === 'object' ? JSON.stringify(value) : (value as number).toString();
 }
 
 function formatElement(value: unknown): string {
@@ -113,17 +113,21 @@ function readColumns(body: Buffer): Column[] {
 }
 
 function findParser(oid: number): Parser {
-  const [, arrayOid, parse = String] = TYPES.find(([one, array]) => [one, array].includes(oid)) ?? [];
+  const [, arrayOid, parse = String] =
+    TYPES.find(([one, array]) => [one, array].includes(oid)) ?? [];
   return oid === arrayOid ? (text) => parseArray(text, parse) : parse;
 }
 
 function parseArray(text: string, parse: Parser): unknown {
   const open: unknown[][] = [[]];
-  for (const [token] of text.slice(text.indexOf('{')).matchAll(/"(?:[^"\\]|\\.)*"|[{}]|[^{},]+/gs)) {
+  for (const [token] of text
+    .slice(text.indexOf('{'))
+    .matchAll(/"(?:[^"\\]|\\.)*"|[{}]|[^{},]+/gs)) {
     const current = open.at(-1)!;
     if (token === '{') open.push([]);
     else if (token === '}') open.at(-2)!.push(open.pop());
-    else if (token.startsWith('"')) current.push(parse(token.slice(1, -1).replace(/\\(.)/gs, '$1')));
+    else if (token.startsWith('"'))
+      current.push(parse(token.slice(1, -1).replace(/\\(.)/gs, '$1')));
     else current.push(token === 'NULL' ? null : parse(token));
   }
   return open[0]![0];

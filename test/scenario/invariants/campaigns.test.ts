@@ -7,6 +7,7 @@ import {
 } from '../../../src/scenario/spec/define-simulation.ts';
 import { waitForServices } from '../../../src/scenario/spec/services.ts';
 import { runCampaign } from '../../../src/search/campaign/campaign.ts';
+import { isKnown } from '../../../src/search/campaign/known-failure.ts';
 import { parseSeeds } from '../../../src/search/campaign/seeds.ts';
 import { listBuckets } from '../../../src/search/campaign/tally.ts';
 import { evaluateCampaign } from '../../../src/search/campaign/verdict.ts';
@@ -63,6 +64,11 @@ describe('a campaign', () => {
       },
     });
     expect(buckets).toHaveLength(2);
+    // A corpus of an earlier release has the signature without the line.
+    const known = [{ protocol: 'shop', bug: null, signature: buckets[0]!.split(' at line')[0]! }];
+    expect(isKnown(known, { protocol: { name: 'shop' } as never, bug: null }, buckets[1]!)).toBe(
+      true,
+    );
   });
 
   test('needs each `sometimes` check to be true in one run', async () => {

@@ -176,6 +176,17 @@ test('`responses` has what the clients sent and received', async () => {
   ]);
 });
 
+test('clients pass values to invariants in `data`', async () => {
+  const { properties } = await runServices({
+    ...createShop(),
+    setup: () => ({ ids: [] }),
+    clients: 2,
+    client: ({ id, data }) => Promise.resolve(void data.ids.push(id)),
+    invariants: { both: ({ data }) => data.ids.length === 2 },
+  });
+  expect(properties[0]).toMatchObject({ name: 'both', verdict: 'holds' });
+});
+
 test('`effects` takes the idempotency key from a function', async () => {
   const rule: Invariant = ({ effects, requests }) => {
     assert.equal(requests('payments', 'POST /v1/charges').length, 2);
@@ -224,6 +235,14 @@ describe('a clients file', () => {
     const clients = { entry: locate('clients.mjs'), count };
     const { properties } = await runServices({ ...createShop(), clients });
     expect(properties[0]).toMatchObject({ name: 'there is one order', verdict });
+  });
+
+  test('may use HTTP/2', async () => {
+    const { properties } = await runServices({
+      services: { api: { entry: locate('http2-server.mjs') } },
+      clients: { entry: locate('http2-client.mjs') },
+    });
+    expect(properties[0]).toMatchObject({ name: 'echo', verdict: 'holds' });
   });
 
   test('cannot pass values to them in a variable', async () => {
