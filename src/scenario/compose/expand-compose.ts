@@ -2,7 +2,7 @@ import { dirname, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 import { suggest } from '../../util/nearest.ts';
-import { MAX_SERVERS } from '../compile/check-services.ts';
+import { checkServices, MAX_SERVERS } from '../compile/check-services.ts';
 import { countMembers, listMembers } from '../compile/hosts.ts';
 import type { DependencyCondition } from '../lifecycle/options.ts';
 import { PARSE_OPTIONS, type Problems } from '../spec/problems.ts';
@@ -13,6 +13,7 @@ import { formatFile } from './compose-value.ts';
 import type { ComposeProblem } from './findings.ts';
 import { readHostVariables } from './host-environment.ts';
 import { composeOptionsSchema, type ComposeOptions } from './options.ts';
+import { findCommandError } from './program.ts';
 import {
   findComposeFile,
   readCompose,
@@ -81,6 +82,7 @@ export function expandCompose<Options extends ComposeServiceOptions>(
   const passed = readHostVariables(passEnv);
   const services = mergeServices(project, overrides, passed, dirname(input.files[0]!));
   checkNodeCount(services, problems);
+  checkCommands(services, [...overrides.keys()], problems);
   const notes = project.serviceNotes.filter(isOpen).map(({ text }) => text);
   const fromHost = [...new Set([...project.hostVariables, ...Object.keys(passed)])];
   if (fromHost.length > 0)
@@ -264,6 +266,23 @@ function mergeProgram({ command, origin, ...original }: Service, override: Servi
     env: { ...original.env, ...defined.env },
     volumes: { ...original.volumes, ...defined.volumes },
   };
+}
+
+/** A command can be checked only after the user's options have been merged into its service. */
+function checkCommands(
+  services: Readonly<Record<string, Source>>,
+  changed: readonly string[],
+  problems: Problems,
+): void {
+  checkServices({ services });
+  for (const name of changed) {
+    const service = services[name];
+    const error = isProgram(service) ? findCommandError(service) : null;
+    const variable = error?.key === 'env' ? error.variable : undefined;
+    if (error !== null)
+      problems.add(['services', name, error.key], error.problem, error.fix, variable);
+  }
+  problems.throwIfAny();
 }
 
 function checkNodeCount(services: Readonly<Record<string, Source>>, problems: Problems): void {

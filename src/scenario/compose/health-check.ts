@@ -15,13 +15,14 @@ const MIN_TIMEOUT_SECONDS = 120;
 export function readHealthCheck(
   container: Container,
   paths: ContainerPaths,
+  canRun: (command: ReadyCheck['command']) => boolean,
 ): { readonly ready: ReadyCheck; readonly place: Place } | null {
   const section = container.value.get('healthcheck');
   const test = readTest(section.get('test')) ?? container.image.healthcheck;
   if (test === null || test.words[0] === 'NONE' || section.get('disable').flag()) return null;
   const { place } = test;
   const check = convertTest(test.words, container, paths);
-  if (check === null) {
+  if (check === null || (check.command !== undefined && !canRun(check.command))) {
     container.findings.note(
       place,
       `The health check of ${container.name} cannot be simulated, so it is ready when it listens on a port or is idle. Set \`ready\` to change that.`,

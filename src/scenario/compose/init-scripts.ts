@@ -7,13 +7,16 @@ import { recordInput } from '../../sim/guard/host-inputs.ts';
 import { UnsupportedSetting, type Place } from './compose-value.ts';
 import type { Container } from './container.ts';
 import { matchesGlob } from './dockerfile.ts';
+import { expandShellVariables } from './interpolate.ts';
 import type { ComposeMount } from './mounts.ts';
 import { getKind, readInput } from './read-input.ts';
 
 const FOLDER = '/docker-entrypoint-initdb.d';
 const SCRIPT = /\.(sql|sql\.gz|sh|js)$/;
 
-export interface InitScript {
+type Variables = Readonly<Record<string, string>>;
+
+interface InitScript {
   readonly name: string;
   readonly text: string;
   /** The first line of the script. */
@@ -59,21 +62,77 @@ function rejectScript(
   throw new UnsupportedSetting({ ...place, line }, message, fix);
 }
 
+function isTerminated(sql: string): boolean {
+  const last = sql.split('\n').findLast((line) => !/^\s*(--|$)/.test(line));
+  return last === undefined || last.trimEnd().endsWith(';');
+}
+
 /** Joins the scripts of a SQL server. `fix` says how to configure the server by hand. */
 export function joinSql(
   scripts: readonly InitScript[],
+  env: Variables,
   convert: (script: InitScript) => string,
   fix: string,
 ): string {
   return scripts
     .filter(({ name, text }) => !name.endsWith('.js') && text.trim() !== '')
     .map((script) => {
-      if (script.name.endsWith('.sh'))
-        rejectScript(script, 0, 'a shell script cannot initialize a simulated database', fix);
-      return `${convert(script).trimEnd()}\n`;
+      const text = script.name.endsWith('.sh') ? extractSql(script, env, fix) : script.text;
+      return `${convert({ ...script, text }).trimEnd()}\n`;
     })
-    .map((sql) => (/;\s*(\n\s*(--.*)?)*$/.test(sql.slice(-1_000)) ? sql : `${sql};\n`))
+    .map((sql) => (isTerminated(sql) ? sql : `${sql};\n`))
     .join('');
+}
+
+/** A call of the database's client with a here-document, as the images' documentation shows it. */
+const CLIENT_CALL =
+  /^[ \t]*(?:psql|mysql|mariadb)\b(?:.*\\\n)*.*<<-? *(['"]?)(\w+)\1.*\n([^]*?)^\s*\2[ \t]*$/gm;
+
+/** Returns the SQL of a shell script that does nothing but send it. */
+function extractSql(script: InitScript, env: Variables, fix: string): string {
+  const rest = script.text.replaceAll(CLIENT_CALL, (call) => call.replaceAll(/[^\n]/g, ' '));
+  const other = /^[ \t]*(?!set -|echo )[^\s#]/m.exec(rest);
+  if (other !== null)
+    rejectScript(
+      script,
+      other.index,
+      'an init script can only send here-documents to psql or mysql',
+      fix,
+    );
+  return [...script.text.matchAll(CLIENT_CALL)]
+    .map(([, quote, , sql]) =>
+      quote === '' ? expandShellVariables(sql!, env).replaceAll('\\`', '`') : sql!,
+    )
+    .join('');
+}
+
+/**
+ * Returns the password of the users that MongoDB's scripts create.
+ * @throws UnsupportedSetting if a script does anything else.
+ */
+export function findMongoPassword(
+  scripts: readonly InitScript[],
+  env: Variables,
+  fix: string,
+): string | undefined {
+  const passwords = new Set<string | undefined>();
+  for (const script of scripts) {
+    const text = script.name.endsWith('.sh') ? expandShellVariables(script.text, env) : script.text;
+    const found = [...text.matchAll(/\bpwd['"]?\s*:\s*(?:(['"])(.*?)\1|process\.env\.(\w+))?/g)];
+    for (const [, , literal, variable = ''] of found) passwords.add(literal ?? env[variable]);
+    const changesData =
+      /\.(insert|update|replace|save|bulk|runCommand|create(?!User))|\bload\(|mongo(import|restore)/.test(
+        text,
+      );
+    if (changesData || found.length === 0 || passwords.size > 1 || passwords.has(undefined))
+      rejectScript(
+        script,
+        0,
+        'an init script of MongoDB can only create users with one password',
+        fix,
+      );
+  }
+  return [...passwords][0];
 }
 
 const COPY_DATA = /^copy\s+([^;]+?)\s+from\s+stdin;\n([^]*?)^\\\.$/gim;

@@ -3,7 +3,7 @@ import { basename } from 'node:path';
 import { CommandError } from '../command/command-error.ts';
 import { resolveCommand } from '../command/resolve-command.ts';
 import type { VolumeSource } from '../compile/volumes.ts';
-import type { RestartPolicy } from '../lifecycle/options.ts';
+import type { ReadyCheck, RestartPolicy } from '../lifecycle/options.ts';
 import type { Service } from '../spec/services.ts';
 import { formatFile, UnsupportedSetting, type ComposeValue } from './compose-value.ts';
 import { ContainerPaths } from './container-paths.ts';
@@ -47,7 +47,12 @@ export function readProgram(
   const command = isNode
     ? findings.attempt('command', () => readCommand(container, paths))
     : undefined;
-  const health = isNode ? findings.attempt('ready', () => readHealthCheck(container, paths)) : null;
+  const start = { cwd: paths.cwd, env: readEnv(container, paths) };
+  const canRun = (check: ReadyCheck['command']): boolean =>
+    findCommandError({ ...start, command: check })?.key !== 'command';
+  const health = isNode
+    ? findings.attempt('ready', () => readHealthCheck(container, paths, canRun))
+    : null;
   const restart = findings.attempt('restart', () => readRestartPolicy(value));
   const { file, line } = value.place;
   const places = {
@@ -60,8 +65,7 @@ export function readProgram(
   );
   const service: Service = {
     ...(command && { command: command.words }),
-    cwd: paths.cwd,
-    env: readEnv(container, paths),
+    ...start,
     volumes: readVolumes(container, mounts, paths),
     ...(health && { ready: health.ready }),
     ...(restart && { restart }),
@@ -98,21 +102,28 @@ function checkCommand(
   service: Service,
   { place }: Command,
 ): void {
+  const error = findCommandError(service);
+  if (error === null) return;
+  const variable = error.key === 'env' ? env.get(error.variable ?? '') : undefined;
+  const [option, override] =
+    variable === undefined
+      ? ['command', "{ command: '...' }"]
+      : [`env.${error.variable!}`, `{ env: { ${error.variable!}: null } }`];
+  const build =
+    image.buildCommand !== null && error.message.includes('not found')
+      ? ` The Dockerfile builds with \`${image.buildCommand}\`.`
+      : '';
+  const fix = `${error.fix}${build} To change only the simulation, write ${findings.formatOverride(override)}, or remove the service with null.`;
+  findings.add(option, new UnsupportedSetting(variable?.place ?? place, error.problem, fix));
+}
+
+export function findCommandError(service: Service): CommandError | null {
   try {
     resolveCommand(service);
+    return null;
   } catch (error) {
-    if (!(error instanceof CommandError)) throw error;
-    const variable = error.key === 'env' ? env.get(error.variable ?? '') : undefined;
-    const [option, override] =
-      variable === undefined
-        ? ['command', "{ command: '...' }"]
-        : [`env.${error.variable!}`, `{ env: { ${error.variable!}: null } }`];
-    const build =
-      image.buildCommand !== null && error.message.includes('not found')
-        ? ` The Dockerfile builds with \`${image.buildCommand}\`.`
-        : '';
-    const fix = `${error.fix}${build} To change only the simulation, write ${findings.formatOverride(override)}, or remove the service with null.`;
-    findings.add(option, new UnsupportedSetting(variable?.place ?? place, error.problem, fix));
+    if (error instanceof CommandError) return error;
+    throw error;
   }
 }
 

@@ -1,9 +1,9 @@
-import { UnsupportedSetting } from './compose-value.ts';
 import type { Container } from './container.ts';
 import type { ServerKind } from './images.ts';
 import {
   convertMysqlScript,
   createPsqlConverter,
+  findMongoPassword,
   joinSql,
   listInitScripts,
 } from './init-scripts.ts';
@@ -143,7 +143,12 @@ function isBitnami({ container }: ServerSettings): boolean {
 function readPostgres(settings: ServerSettings): ServerOptions {
   const { container, mounts, fix } = settings;
   settings.unwrapFlags('c');
-  const scripts = joinSql(listInitScripts(container, mounts), createPsqlConverter(fix), fix);
+  const scripts = joinSql(
+    listInitScripts(container, mounts),
+    container.plainEnv,
+    createPsqlConverter(fix),
+    fix,
+  );
   // Scripts and migrations may name the image's user as the owner of their objects.
   const user =
     settings.getVariable('POSTGRES_USER', 'POSTGRESQL_USERNAME', 'POSTGRESQL_USER') ?? 'postgres';
@@ -212,7 +217,9 @@ function readMysql(settings: ServerSettings): ServerOptions {
       `${container.name} runs MariaDB in place of MySQL.`,
     );
   return {
-    schema: joinSql(listInitScripts(container, mounts), convertMysqlScript, fix) || undefined,
+    schema:
+      joinSql(listInitScripts(container, mounts), container.plainEnv, convertMysqlScript, fix) ||
+      undefined,
     database: settings.getVariable('MARIADB_DATABASE', 'MYSQL_DATABASE'),
     port: toPort(
       settings.getFlag('port', 'P') ??
@@ -222,21 +229,20 @@ function readMysql(settings: ServerSettings): ServerOptions {
 }
 
 function readMongodb(settings: ServerSettings): ServerOptions {
-  const [script] = listInitScripts(settings.container, settings.mounts);
-  if (script !== undefined)
-    throw new UnsupportedSetting(
-      script.place,
-      'a script cannot initialize the simulated MongoDB',
-      `write ${settings.container.findings.formatOverride("mongodb({ password: '...' })")}, and create documents in a Node.js job or in \`setup\``,
-    );
+  const { container, mounts } = settings;
+  const override = container.findings.formatOverride("mongodb({ password: '...' })");
+  const fix = `write ${override}, and create documents in a Node.js job or in \`setup\``;
+  const created = findMongoPassword(listInitScripts(container, mounts), container.plainEnv, fix);
   return {
     replicaSet: settings.getFlag('replSet') ?? settings.getVariable('MONGODB_REPLICA_SET_NAME'),
-    password: settings.getVariable(
-      'MONGO_INITDB_ROOT_PASSWORD',
-      'MONGODB_INITDB_ROOT_PASSWORD',
-      'MONGODB_PASSWORD',
-      'MONGODB_ROOT_PASSWORD',
-    ),
+    password:
+      created ??
+      settings.getVariable(
+        'MONGO_INITDB_ROOT_PASSWORD',
+        'MONGODB_INITDB_ROOT_PASSWORD',
+        'MONGODB_PASSWORD',
+        'MONGODB_ROOT_PASSWORD',
+      ),
     port: toPort(settings.getFlag('port') ?? settings.getVariable('MONGODB_PORT_NUMBER')),
   };
 }

@@ -150,7 +150,7 @@ describe('a health check', () => {
     expect(readApi('healthcheck: { disable: true }', files).program().ready).toBeUndefined();
   });
 
-  it.each(['pgrep node', 'node -e "process.exit(0)"'])(
+  it.each(['pgrep node', 'node missing.js', 'node -e "process.exit(0)"'])(
     'gets a note if it cannot be simulated: %s',
     (test) => {
       const project = readApi(`healthcheck: { test: '${test}' }`);

@@ -134,6 +134,21 @@ describe('init scripts', () => {
     ]);
   });
 
+  it('may be shell scripts with here-documents', () => {
+    const { schema } = readServer(`image: postgres, environment: [T=items], ${mount}`, {
+      'init/a.sh':
+        '#!/bin/sh\nset -e\npsql -v A=1 \\\n  -U "$U" <<-EOSQL\n\tcreate table $T ();\nEOSQL\n',
+    }).options();
+    expect(String(schema).trim()).toBe('create table items ();');
+  });
+
+  it('may create a MongoDB user', () => {
+    const { password } = readServer(`image: mongo, environment: [P=a], ${mount}`, {
+      'init/a.js': "db.createUser({ user: 'app', pwd: process.env.P });",
+    }).options();
+    expect(password).toBe('a');
+  });
+
   it('may be copied into an image, and may change the delimiter', () => {
     const { schema } = readServer('build: .', {
       Dockerfile: 'FROM mariadb\nCOPY *.sql /docker-entrypoint-initdb.d/',
@@ -143,7 +158,7 @@ describe('init scripts', () => {
   });
 
   it.each([
-    ['postgres', 'a.sh', 'psql', 1],
+    ['postgres', 'a.sh', 'set -e\ncreatedb a', 2],
     ['postgres', 'a.sql', '\n\\i other.sql', 2],
     ['postgres', 'a.sql', '\\c one\n\\c two', 2],
     ['mongo', 'a.js', 'db.a.insertOne({})', 1],

@@ -106,6 +106,7 @@ describe('a simulation of a Compose file', () => {
 
   it.each<[ComposeServiceOptions, string]>([
     [{ services: { serch: null } }, 'did you mean "search"'],
+    [{ services: { search: null, api: { command: 'node none.js' } } }, 'services.api.command'],
     [{ services: { cache: { env: {} } } }, 'redis({ ... })'],
     [{ services: { search: null, api: { replicas: 63 } } }, '(got 65)'],
     [{ compose: join(folder, 'none.yml') }, 'file not found'],
