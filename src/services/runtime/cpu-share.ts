@@ -2,6 +2,7 @@
 const WINDOW_MS = 2_000;
 /** Bounds the wait for a service that is blocked and uses no CPU time at all. */
 const MAX_SLOWDOWN = 10;
+const MAX_INITIAL_SLOWDOWN = 3;
 
 /** Captured at load time, because `process.cpuUsage` is replaced during a run. */
 const cpuUsage = (
@@ -19,10 +20,11 @@ export class CpuShare {
   #cpuMs = 0;
   #realMs = 0;
 
-  /** Starts from the thread's share since it began. */
+  /** Starts from the thread's share since it began, within a bound because it may have been idle. */
   static measureSoFar(): CpuShare {
     const share = new CpuShare();
-    share.add(readCpuMs(), performance.now());
+    const cpuMs = readCpuMs();
+    share.add(cpuMs, Math.min(performance.now(), cpuMs * MAX_INITIAL_SLOWDOWN));
     return share;
   }
 

@@ -18,6 +18,8 @@ const SLICE_MS = 1_000;
 const DEFAULT_LIMIT_MS = 30_000;
 /** The longest timeout that a host timer supports. */
 const MAX_TIMEOUT_MS = 2 ** 31 - 1;
+/** Allows for a load that rises during the slice. */
+const MARGIN = 1.2;
 const LIMIT_VARIABLE = 'SPLITBRAIN_EVENT_SECONDS';
 
 /** The global key under which the script below finds the function to call. */
@@ -58,7 +60,10 @@ class ServiceWatchdog implements Watchdog {
     const outside = executionAsyncId();
     const restore = AmbientGuard.saveState();
     const startCpuMs = readCpuMs();
-    const timeoutMs = Math.min(Math.ceil(share.toRealMs(this.#limitMs + sliceMs)), MAX_TIMEOUT_MS);
+    const timeoutMs = Math.min(
+      Math.ceil(share.toRealMs(this.#limitMs * MARGIN + sliceMs)),
+      MAX_TIMEOUT_MS,
+    );
     const done = runWithTimeout(timeoutMs, runSlice);
     const cpuMs = readCpuMs() - startCpuMs;
     share.add(cpuMs, now() - startMs);
@@ -133,8 +138,8 @@ function formatTimeoutMessage(
   const name = acting?.name ?? hosts[lastEvent.node]?.name ?? 'a node';
   const seconds = limitMs / 1_000;
   const cause =
-    cpuMs >= limitMs
-      ? `it used more than ${seconds} s of CPU time without returning to the event loop. Check for an infinite loop. If the computation is just slow`
+    cpuMs >= limitMs / 2
+      ? `it used about ${seconds} s of CPU time without returning to the event loop. Check for an infinite loop. If the computation is just slow`
       : `it did not return to the event loop for ${(realMs / 1_000).toFixed(1)} s, although it used less than the limit of ${seconds} s of CPU time. Check for a blocking call. If the machine was just busy or suspended`;
   return `${name} timed out during ${describeEvent(lastEvent)} at ${(nowUs / 1_000_000).toFixed(3)} s: ${cause}, raise the limit with ${LIMIT_VARIABLE}=${Math.ceil(seconds * 4)}.`;
 }

@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 
+import ts from 'typescript';
 import { afterAll, expect, it } from 'vitest';
 
 import { compileDocument } from '../../../src/search/documents/document.ts';
@@ -98,4 +99,51 @@ it('a crash is reported with its full stack, and the host formats stacks as befo
   const { failures } = await run(entry);
   expect(failures[0]!.error.stack).toContain(`${entry}:1:15`);
   expect(Reflect.get(Error, 'prepareStackTrace')).toBe(before);
+});
+
+const TYPED = `import { join } from 'node:path';
+interface Row { id: number }
+function load(row: Row): string { return join('a') + fail(row); }
+function fail(_: Row): never { throw new Error('no row'); }
+try { load({ id: 1 }); } catch (error) { console.log((error as Error).stack); }
+load({ id: 2 });`;
+
+/** Compiles the program to `dist/server.cjs`, with the comment that `link` makes of its map. */
+function writeCompiled(name: string, link: (map: string) => string, sourceRoot = '..'): string {
+  const { outputText, sourceMapText } = ts.transpileModule(TYPED, {
+    fileName: 'server.ts',
+    compilerOptions: { module: ts.ModuleKind.CommonJS, sourceMap: true, sourceRoot },
+  });
+  const code = outputText.replace(/(?<=sourceMappingURL=).*/, link(sourceMapText!));
+  const entry = writeProject(`${name}/dist`, code);
+  writeFileSync(`${entry}.map`, sourceMapText!);
+  return entry;
+}
+
+it.each([
+  ['an external map', () => 'server.cjs.map'],
+  ['an inline map', (map: string) => `data:application/json;base64,${btoa(map)}`],
+])('stacks of compiled code follow %s', async (name, link) => {
+  const result = await run(writeCompiled(name, link));
+  expect(logOf(result).slice(1, 3)).toEqual([
+    '    at fail (../server.ts:4:38)',
+    '    at load (../server.ts:3:54)',
+  ]);
+  expect(result.failures[0]!.error.stack).toContain(`${join(root, name, 'server.ts')}:4:38`);
+});
+
+it('stacks show no absolute path from a map, and ignore a missing map', async () => {
+  const pinned = writeCompiled('pinned', () => 'server.cjs.map', '/build/agent/src');
+  expect(logOf(await run(pinned))[1]).toBe('    at fail (server.ts:4:38)');
+  const missing = writeCompiled('missing', () => 'none.map');
+  expect(logOf(await run(missing))[1]).toMatch(/fail \(server\.cjs:/);
+});
+
+it.each(['mts', 'cts'])('stacks of a .%s file have the columns of its source', async (type) => {
+  const entry = join(dirname(writeProject(type, '')), `server.${type}`);
+  writeFileSync(entry, TYPED);
+  expect(logOf(await run(entry)).slice(1, 3)).toEqual([
+    `    at fail (server.${type}:4:38)`,
+    `    at load (server.${type}:3:54)`,
+  ]);
 });

@@ -9,11 +9,12 @@ import type {
   EsModuleSide,
   PackageLoads,
 } from './loader-interfaces.ts';
-import { moduleError } from './module-error.ts';
+import { moduleError, pointAtImport } from './module-error.ts';
 import type { ModuleFiles } from './module-files.ts';
 import type { RegisterFile, SourceUnit } from './source-unit.ts';
 import { builtinName, type Resolver } from './resolver.ts';
 import { linkTypeScriptModule } from './typed-commonjs.ts';
+import { isTypeScript } from './typescript/source-files.ts';
 
 type Handler = (module: CommonJsModule & Compiling, filename: string) => void;
 interface Compiling {
@@ -153,6 +154,9 @@ export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
       const error = new Error(
         `Cannot find module '${request}'${stack}\n${files.typescript.getNotFoundHint(request, resolve(from))}`,
       );
+      // The loader requires the imports of a TypeScript file, so no frame is in that file.
+      if (isTypeScript(from) && files.kind(from) === 'file')
+        pointAtImport(error, from, files.read(from), request);
       throw Object.assign(error, { code: 'MODULE_NOT_FOUND', requireStack });
     }
 

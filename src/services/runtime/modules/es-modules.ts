@@ -5,7 +5,7 @@ import { AwaitedLoop } from './awaited-loop.ts';
 import { findCommonJsExports } from './common-js-names.ts';
 import { Evaluator } from './evaluate.ts';
 import type { CommonJsSide, EsModuleSide, PackageLoads } from './loader-interfaces.ts';
-import { moduleError, syntaxErrorAt } from './module-error.ts';
+import { moduleError, pointAtImport } from './module-error.ts';
 import type { ModuleFiles } from './module-files.ts';
 import { type ModuleRecord, ValueRecord } from './module-record.ts';
 import type { Resolver } from './resolver.ts';
@@ -108,7 +108,7 @@ export class EsModules implements EsModuleSide {
     try {
       const record = this.#record(url, type, from, fresh, createdKeys);
       for (const each of fresh) each.instantiate(this.#bindBody(each));
-      for (const each of fresh) checkImports(each);
+      for (const each of fresh) checkImports(each, this.#deps.files);
       for (const key of createdKeys) this.#records.get(key)!.populateNamespace();
       return record;
     } catch (error) {
@@ -148,7 +148,7 @@ export class EsModules implements EsModuleSide {
     fresh.push(record);
     record.requested = unit.syntax!.requests.map((request) =>
       this.#record(
-        this.#deps.resolver.import(request.specifier, path),
+        this.#resolveStatic(request.specifier, path),
         request.type,
         path,
         fresh,
@@ -156,6 +156,16 @@ export class EsModules implements EsModuleSide {
       ),
     );
     return record;
+  }
+
+  #resolveStatic(specifier: string, from: string): string {
+    try {
+      return this.#deps.resolver.import(specifier, from);
+    } catch (error) {
+      // An invalid tsconfig.json has a place of its own.
+      if (error instanceof SyntaxError) throw error;
+      throw pointAtImport(error, from, this.#deps.files.read(from), specifier);
+    }
   }
 
   #bindBody(record: SourceRecord): BodyFunction {
@@ -256,8 +266,8 @@ export class EsModules implements EsModuleSide {
   }
 }
 
-function checkImports({ syntax, requested, url }: SourceRecord): void {
-  const check = (request: number, name: string, line: number): void => {
+function checkImports({ syntax, requested, url }: SourceRecord, files: ModuleFiles): void {
+  const check = (request: number, name: string): void => {
     const binding = name === '*' || requested[request]!.resolve(name);
     if (binding !== null && binding !== 'ambiguous') return;
     const { specifier } = syntax.requests[request]!;
@@ -265,16 +275,18 @@ function checkImports({ syntax, requested, url }: SourceRecord): void {
       binding === null
         ? `does not provide an export named '${name}'`
         : `contains conflicting star exports for name '${name}'`;
-    throw syntaxErrorAt(`The requested module '${specifier}' ${problem}`, url, '', line, 0);
+    const error = new SyntaxError(`The requested module '${specifier}' ${problem}`);
+    const path = fileURLToPath(url);
+    throw pointAtImport(error, path, files.read(path), specifier);
   };
   // A TypeScript file may re-export a type, which the file alone cannot tell from a value.
   const mayBeType = (request: number, name: string): boolean =>
     isTypeScript(url) &&
     syntax.forwarded.some((each) => each.request === request && each.imported === name);
-  for (const { request, name, line } of syntax.imports)
-    if (!mayBeType(request, name)) check(request, name, line);
+  for (const { request, name } of syntax.imports)
+    if (!mayBeType(request, name)) check(request, name);
   for (const { request, imported } of syntax.forwarded)
-    if (!mayBeType(request, imported)) check(request, imported, 1);
+    if (!mayBeType(request, imported)) check(request, imported);
 }
 
 /** Returns true if the module or any of its imports uses top-level await. */

@@ -67,3 +67,17 @@ export function sourceError(
 export function formatPath(file: string): string {
   return relative(process.cwd(), file).replaceAll('\\', '/');
 }
+
+/**
+ * Replaces an error's stack, which has only the loader's frames, with the place where a file names
+ * the specifier.
+ */
+export function pointAtImport<T>(error: T, file: string, text: string, specifier: string): T {
+  const offsets = ["'", '"'].map((quote) => text.indexOf(quote + specifier + quote));
+  const offset = offsets.find((each) => each >= 0);
+  if (offset === undefined || !(error instanceof Error)) return error;
+  const lines = text.slice(0, offset).split('\n');
+  const [header = ''] = (error.stack ?? '').split('\n    at ');
+  error.stack = `${header}\n    at ${file}:${lines.length}:${lines.at(-1)!.length + 1}`;
+  return error;
+}

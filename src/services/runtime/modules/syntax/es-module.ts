@@ -53,7 +53,6 @@ export interface EsModuleSyntax {
   readonly imports: readonly {
     readonly request: number;
     readonly name: string;
-    readonly line: number;
   }[];
   /** Names of the local exports. */
   readonly exports: readonly string[];
@@ -126,7 +125,7 @@ class ModuleRewriter {
   readonly #program: Program;
   readonly #helperNames: HelperNames;
   readonly #requests: (ModuleRequest & { readonly variable: string })[] = [];
-  readonly #imports: { request: number; name: string; line: number }[] = [];
+  readonly #imports: { request: number; name: string }[] = [];
   /** Maps the local name of each import to its origin. */
   readonly #origins = new Map<string, { readonly request: number; readonly name: string }>();
   /** Maps each exported name to its local name. */
@@ -236,7 +235,6 @@ class ModuleRewriter {
 
   #import(node: ImportDeclaration): void {
     const request = this.#request(node.source, node.attributes);
-    const line = this.#source.slice(0, node.start).split('\n').length;
     for (const specifier of node.specifiers) {
       const name =
         specifier.type === 'ImportNamespaceSpecifier'
@@ -245,7 +243,7 @@ class ModuleRewriter {
             ? 'default'
             : getName(specifier.imported);
       this.#origins.set(specifier.local.name, { request, name });
-      if (name !== '*') this.#imports.push({ request, name, line });
+      if (name !== '*') this.#imports.push({ request, name });
     }
     this.#removeDeclaration(node, request);
   }

@@ -6,7 +6,7 @@ import type { Output, Project } from './compile-job.ts';
 import { isInstalled, isTypeScript, listPackageFolders } from './source-files.ts';
 
 /** Increase this when a change to the compiler process changes its output. */
-const CACHE_VERSION = 1;
+const CACHE_VERSION = 2;
 
 /** The compiled files of a project, as the compiler process returns and stores them. */
 export interface Compilation {

@@ -41,12 +41,13 @@ async function lock(cachePath: string): Promise<() => void> {
       return unlock;
     } catch (error) {
       const { code, syscall } = error as NodeJS.ErrnoException;
-      if (code !== 'EEXIST' || syscall !== 'open') break; // The project is read-only.
+      // Any other error means that the project is read-only.
+      if (code !== 'EEXIST' || syscall !== 'open') return () => undefined;
     }
-    if (isAbandoned(path)) return unlock;
+    if (isAbandoned(path)) break;
     await sleep(LOCK_POLL_MS);
   }
-  return () => undefined;
+  return unlock;
 }
 
 function isAbandoned(lockPath: string): boolean {

@@ -7,6 +7,7 @@ import { join, parse, relative, resolve } from 'node:path';
 import type TypeScript from 'typescript';
 
 import type { Emitted, Output, Project } from './compile-job.ts';
+import { AMBIENT_ENUM } from './features.ts';
 import { isDeclarationFile } from './source-files.ts';
 
 /**
@@ -22,6 +23,7 @@ const FIXED_OPTIONS = {
   preserveConstEnums: true,
   esModuleInterop: true,
   skipLibCheck: true,
+  lib: ['es2022'],
   types: [],
 };
 
@@ -33,8 +35,10 @@ export function emitWithApi(project: Project, sources: ReadonlyMap<string, strin
     module: project.isEsModulePackage ? 'esnext' : 'commonjs',
     moduleResolution: 'Bundler' in ts.ModuleResolutionKind ? 'bundler' : 'node',
   };
-  // Decorator metadata depends on imported types. All other output depends on one file only.
-  const isIsolated = !project.options.emitDecoratorMetadata;
+  // Only decorator metadata and ambient enums depend on other files, which are slow to read.
+  const isIsolated =
+    !project.options.emitDecoratorMetadata &&
+    ![...sources.values()].some((source) => AMBIENT_ENUM.test(source));
   const { options } = ts.convertCompilerOptionsFromJson(
     {
       ...project.options,
@@ -46,6 +50,7 @@ export function emitWithApi(project: Project, sources: ReadonlyMap<string, strin
   );
   Object.assign(options, { pathsBasePath: project.folder, noCheck: true });
   const host = ts.createCompilerHost(options);
+  if ('JSDocParsingMode' in ts) host.jsDocParsingMode = ts.JSDocParsingMode.ParseNone;
   const inputs: string[] = [];
   host.readFile = (file) => {
     if (!isIsolated) inputs.push(resolve(file));

@@ -7,6 +7,8 @@ const NAMESPACE = /(?:^|[;{}])[ \t]*(?:export\s+)?(?:namespace|module)[ \t]+[\w$
 const AMBIENT_BLOCK = /\bdeclare\s+(?:global|module|namespace)\b[^{;]*\{/g;
 const VALUE_DECLARATION = /\b(?:const|let|var|function|class|enum)\s+[\w$[{*]/;
 const USING = /(?:^|[\s({;])using[ \t]+[\w$]+\s*(?:[=:]|of\b)/;
+/** Its members exist only where a compiler has replaced them with their values. */
+export const AMBIENT_ENUM = /\bdeclare\s+const\s+enum\b/;
 const CLASS = /\bclass\b/;
 
 /** Syntax that cannot run if its types are only removed. */
@@ -32,6 +34,7 @@ export function findFeature(source: string, assignsFields: boolean): Feature | n
     at('Decorators', DECORATOR.exec(code), true) ??
     at('Auto-accessors', ACCESSOR.exec(code), true) ??
     at('Namespaces that contain values', findValueNamespace(code), true) ??
+    at('Ambient const enums', AMBIENT_ENUM.exec(code), false) ??
     // A backtick in a regular expression makes the code after it look like a template literal.
     at('Decorators', /^[ \t]*@[A-Z][\w$]*\(/m.exec(source), false) ??
     at('`using` declarations', USING.exec(code), false) ??

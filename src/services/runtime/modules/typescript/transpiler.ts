@@ -147,9 +147,11 @@ function runCompiler(job: CompileJob): Compilation {
   if (status === 0) return JSON.parse(stdout) as Compilation;
   const { name, version } = job.project.compiler;
   const cause = error?.message ?? (stderr.trim().split('\n')[0] || `it was stopped by ${signal}`);
-  throw new Error(
+  const failure = new Error(
     `${name} ${version} could not compile ${formatPath(job.path)}: ${cause}. Reinstall the project's dependencies, or start the service from its built files.`,
   );
+  failure.stack = `${String(failure)}\n    at ${job.path}:1:1`;
+  throw failure;
 }
 
 /** Sucrase preserves line numbers. It can only assign class fields together with other rewrites. */

@@ -1,6 +1,6 @@
 import { dirname, isAbsolute, join, resolve, sep } from 'node:path';
 
-import { getPackageName, sourceError } from '../module-error.ts';
+import { formatPath, getPackageName, sourceError } from '../module-error.ts';
 import { isObject, parseConfigJson, toStrings } from './config-json.ts';
 import { findPackage, isInstalled, type SourceFiles } from './source-files.ts';
 
@@ -62,6 +62,8 @@ export class TsConfigs {
     let config = this.#loaded.get(path);
     if (config !== undefined) return config;
     try {
+      if (this.#files.kind(path) !== 'file')
+        throw new Error(`Cannot find ${formatPath(path)}. Check the path of the tsconfig file.`);
       config = mergeLayers(path, this.#readLayers(path, []));
     } catch (error) {
       config = { ...mergeLayers(path, []), error: error as Error };
