@@ -36,7 +36,7 @@ it('the project guide finds both bugs of the shop, and its patches fix them', ()
   const commands = listBlocks('sh')
     .flatMap((block) => block.split('\n'))
     .map((line) => line.replace(/\s+#.*/, ''))
-    .filter((line) => !/^npm install|--open/.test(line));
+    .filter((line) => !/^npm install| (show|report) /.test(line));
   const headings = listBlocks('text').flatMap((block) => /^✗.*/.exec(block) ?? []);
   expect(headings).toHaveLength(2);
   // Seeds are tried one at a time to save time. The last search repeats the last failing one.

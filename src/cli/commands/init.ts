@@ -86,7 +86,7 @@ export function init(folder: string, options: InitOptions): void {
 }
 
 function initProject(sources: ProjectSources): void {
-  const { folder, packages, envExample } = sources;
+  const { folder, envExample } = sources;
   // Commands that load .env cannot even be inspected without it.
   if (envExample !== null)
     write(join(folder, '.env'), readText(join(folder, envExample)), ` (a copy of ${envExample})`);
@@ -102,7 +102,7 @@ function initProject(sources: ProjectSources): void {
   }
   const { modules, packages: dependencies } = readProject(folder);
   const existing = PROJECT_SIMULATIONS.find((name) => existsSync(join(folder, name)));
-  const file = existing ?? `splitbrain.sim.${modules && packages.length > 0 ? 'js' : 'mjs'}`;
+  const file = existing ?? `splitbrain.sim.${modules && dependencies !== null ? 'js' : 'mjs'}`;
   write(join(folder, file), simulation.text);
   const needsInstall =
     dependencies?.includes('splitbrain') !== true && findUp(INSTALLED, folder) === null;

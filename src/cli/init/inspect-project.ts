@@ -15,7 +15,7 @@ import { addSchema, addServers, checkEngines } from './deployment/servers.ts';
 import { addStubs } from './deployment/stubs.ts';
 import type { Findings } from './findings.ts';
 import { generateSimulation } from './generate/simulation-file.ts';
-import { listPackages, type Package } from './manifest.ts';
+import { listPackages, readManifest, type Package } from './manifest.ts';
 import { listProjectFiles } from './project-files.ts';
 
 /** The files that the user has named, relative to the working directory. */
@@ -42,11 +42,12 @@ const NEEDS_ENV_FILE = /--env-file[= ](?:\.\/)?\.env(?![.\w])|\benv-cmd\b|\benv_
 
 /** Returns null if the folder has neither a Compose file nor a package that looks like a service. */
 export function findSources(folder: string, chosen: ChosenFiles): ProjectSources | null {
-  const packages = listPackages(folder);
   const standard = chosen.compose ?? findComposeFile(folder);
   const isChosen = standard !== null || chosen.openapi !== undefined;
-  if (!isChosen && !packages.some((pack) => isService(folder, pack))) return null;
+  if (!isChosen && readManifest(folder) === null) return null;
   const files = listProjectFiles(folder);
+  const packages = listPackages(folder, files, (root) => isService(folder, root));
+  if (!isChosen && !packages.some((pack) => isService(folder, pack))) return null;
   const composeFile =
     standard === null
       ? (files.find((file) => OTHER_COMPOSE_FILE.test(file)) ?? null)
@@ -123,7 +124,8 @@ function chooseTarget({ programs, packages, findings }: Deployment, api: Api | n
 }
 
 function chooseName(folder: string, packages: readonly Package[]): string {
-  const written = packages[0]?.manifest.name || basename(resolve(folder));
+  const written =
+    packages.find((pack) => pack.folder === '.')?.manifest.name || basename(resolve(folder));
   const name = slugify(written.replace(/^@.*\//, ''), 40) || 'project';
   return Object.hasOwn(PROTOCOLS, name) ? `${name}-project` : name;
 }

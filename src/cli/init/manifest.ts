@@ -8,6 +8,7 @@ import { visible } from '../../util/text/visible.ts';
 import { readText } from '../inputs/find-scenarios.ts';
 import { CommandError } from '../io/exit-codes.ts';
 
+const NESTED_PACKAGE = /^((?:(?:apps|services|packages)\/)?[^/]+)\/package\.json$/;
 const VERSIONS = z.record(z.string(), z.unknown()).default({});
 const PATTERNS = z.array(z.string());
 const MANIFEST = z.object({
@@ -46,18 +47,30 @@ export function readManifest(folder: string): Manifest | null {
   throw createError(`${file}:${line}`, `${['package', ...path].join('.')}: ${message}`);
 }
 
-/** @throws CommandError like {@link readManifest}. */
-export function listPackages(folder: string): Package[] {
-  const root = readManifest(folder);
-  if (root === null) return [];
+/**
+ * Lists the root package and its workspaces. Without workspaces, packages in folders such as
+ * `backend` and `services/orders` count, unless the root is a service itself.
+ * @throws CommandError like {@link readManifest}.
+ */
+export function listPackages(
+  folder: string,
+  files: readonly string[],
+  isService: (root: Package) => boolean,
+): Package[] {
+  const read = (path: string): Package[] => {
+    const manifest = readManifest(join(folder, path));
+    return manifest === null ? [] : [{ folder: path, manifest }];
+  };
+  const root = read('.');
   const workspaces = listWorkspaces(folder).map((path) =>
     relative(folder, path).replaceAll('\\', '/'),
   );
+  const nested = root.some(isService)
+    ? []
+    : files.flatMap((file) => NESTED_PACKAGE.exec(file)?.[1] ?? []);
   return [
-    { folder: '.', manifest: root },
-    ...workspaces
-      .filter((path) => path !== '')
-      .map((path) => ({ folder: path, manifest: readManifest(join(folder, path))! })),
+    ...root,
+    ...(workspaces.length > 0 ? workspaces : nested).filter((path) => path !== '').flatMap(read),
   ];
 }
 

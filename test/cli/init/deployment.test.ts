@@ -11,7 +11,10 @@ const withManifest = (fields: object, files: Files = {}): Files => ({
 });
 
 test.each<[string, Files]>([
-  ['a library', { 'package.json': { main: 'index.js', devDependencies: { express: '5' } }, 'index.js': '' }],
+  [
+    'a library',
+    { 'package.json': { main: 'index.js', devDependencies: { express: '5' } }, 'index.js': '' },
+  ],
   ['a front end', { 'package.json': { scripts: { dev: 'vite' }, dependencies: { react: '19' } } }],
 ])('%s has no services', (_, files) => {
   expect(findSources(createProject(files), {})).toBeNull();
@@ -19,12 +22,27 @@ test.each<[string, Files]>([
 
 test.each<[string, ...string[]]>([
   ['CACHE=redis://localhost:46379', 'redis: redis()', "'localhost:46379': 'redis:6379'"],
-  ['REDIS_URL=redis://:hunter2@cache', 'cache: redis({ password: decodeURIComponent(new URL(env.REDIS_URL)'],
-  ['MONGO=mongodb+srv://a:hunter2@x.example.com/shop?w=1', "MONGO: 'mongodb://mongodb/shop'", 'mongodb: mongodb()'],
-  ['DB_HOST=db.example.com\nDB_PORT=3306\nDB_NAME=shop', "mysql({ database: 'shop' })", "'db.example.com': 'mysql'"],
+  [
+    'REDIS_URL=redis://:hunter2@cache',
+    'cache: redis({ password: decodeURIComponent(new URL(env.REDIS_URL)',
+  ],
+  [
+    'MONGO=mongodb+srv://a:hunter2@x.example.com/shop?w=1',
+    "MONGO: 'mongodb://mongodb/shop'",
+    'mongodb: mongodb()',
+  ],
+  [
+    'DB_HOST=db.example.com\nDB_PORT=3306\nDB_NAME=shop',
+    "mysql({ database: 'shop' })",
+    "'db.example.com': 'mysql'",
+  ],
   ['KAFKA_BROKERS=127.0.0.1:9092,other:9092', "'localhost:9092': 'kafka'"],
   ['P=5673\nQUEUE=amqp://localhost:${P}', "'localhost:5673': 'rabbitmq:5672'"],
-  ['PAY_API_URL=https://key:hunter2@pay.example.com/v1', "pay: http({ '*'", "'pay.example.com': 'pay'"],
+  [
+    'PAY_API_URL=https://key:hunter2@pay.example.com/v1',
+    "pay: http({ '*'",
+    "'pay.example.com': 'pay'",
+  ],
   ['TAX_URL=http://localhost:4010', "'localhost:4010': 'tax:80'"],
   ['TAX_URL=http://192.0.2.1:81/v1', "TAX_URL: 'http://tax:81/v1'", 'port: 81'],
   ['JWT_SECRET=\nTZ=Europe/Paris', "JWT_SECRET: 'a-placeholder", "TZ: 'UTC'"],
@@ -35,7 +53,8 @@ test.each<[string, ...string[]]>([
 });
 
 test('does not mock the URLs of the service itself, or of tests', () => {
-  const env = 'PORT=4000\nAPI=http://localhost:4000\nCORS_ORIGIN=https://example.com\nTEST_DB=redis://localhost';
+  const env =
+    'PORT=4000\nAPI=http://localhost:4000\nCORS_ORIGIN=https://example.com\nTEST_DB=redis://localhost';
   expect(generate({ ...MINIMAL, '.env': env }).code).not.toContain('splitbrain/services');
 });
 
@@ -45,12 +64,27 @@ test('adds servers and mocks for the client libraries that no variable configure
 });
 
 test('runs the migration and the seed script in order, then the API and the worker', () => {
-  const scripts = { start: 'node dist/main.js', worker: 'node worker.js', 'db:migrate': 'node up.js', 'db:seed': 'node seed.js' };
-  const files = { 'src/main.ts': SERVER, 'worker.js': '', 'up.js': '', 'seed.js': '', '.env.example': 'DB=mongodb://localhost' };
+  const scripts = {
+    start: 'node dist/main.js',
+    worker: 'node worker.js',
+    'db:migrate': 'node up.js',
+    'db:seed': 'node seed.js',
+  };
+  const files = {
+    'src/main.ts': SERVER,
+    'worker.js': '',
+    'up.js': '',
+    'seed.js': '',
+    '.env.example': 'DB=mongodb://localhost',
+  };
   const { code } = generate({ 'package.json': { scripts }, ...files });
-  expect(code).toMatch(/api: \{ command: 'node src\/main.ts', envFile: '.env.example'[^}]*dependsOn: \['seed'\]/);
+  expect(code).toMatch(
+    /api: \{ command: 'node src\/main.ts', envFile: '.env.example'[^}]*dependsOn: \['seed'\]/,
+  );
   expect(code).toMatch(/worker: \{ command: 'npm run worker'/);
-  expect(code).toMatch(/db:migrate'[^}]*job: true, dependsOn: \['mongodb'\].*db:seed'[^}]*dependsOn: \['migrate'\]/);
+  expect(code).toMatch(
+    /db:migrate'[^}]*job: true, dependsOn: \['mongodb'\].*db:seed'[^}]*dependsOn: \['migrate'\]/,
+  );
 });
 
 test('applies the SQL files of a migration tool that cannot be simulated', () => {
@@ -80,9 +114,30 @@ test('starts the services among the workspaces, and connects them to each other'
 
 test('adds the program to a Compose file that has only servers', () => {
   const compose = "services:\n  cache: { image: redis, ports: ['${CACHE_PORT}:6379'] }";
-  const { code } = generate({ ...MINIMAL, 'compose.yaml': compose, '.env.example': 'CACHE_PORT=7000\nCACHE=redis://localhost:7000' });
+  const { code } = generate({
+    ...MINIMAL,
+    'compose.yaml': compose,
+    '.env.example': 'CACHE_PORT=7000\nCACHE=redis://localhost:7000',
+  });
   expect(code).toContain("compose: { file: 'compose.yaml', envFile: '.env.example' }");
   expect(code).toMatch(/services: \{ api: \{[^}]*dependsOn: \['cache'\] \} \}, clients/);
+});
+
+test('finds a package that is not a workspace, and leaves out a development server', () => {
+  const { code } = generate({
+    'compose.yaml':
+      'services:\n  backend: { build: backend }\n  ui: { build: ui, command: npx vite }',
+    'backend/Dockerfile': DOCKERFILE,
+    'backend/package.json': { scripts: { dev: 'node server.js', migrate: 'node up.js' } },
+    'backend/server.js': SERVER,
+    'backend/up.js': '',
+    'ui/Dockerfile': DOCKERFILE,
+    'ui/package.json': {},
+    'ui/node_modules/vite/bin.js': '#!/usr/bin/env node',
+    'ui/node_modules/vite/package.json': { name: 'vite', bin: 'bin.js' },
+  });
+  expect(code).toContain("backend: { command: 'npm run dev', dependsOn: ['migrate'] }, ui: null");
+  expect(code).toContain("command: 'npm run migrate', cwd: 'backend'");
 });
 
 test('overrides the parts of a Compose file that cannot be simulated', () => {
@@ -96,7 +151,13 @@ test('overrides the parts of a Compose file that cannot be simulated', () => {
   search: { image: elasticsearch }
   ml: { image: python }`;
   const scripts = { start: 'node server.js', migrate: 'node up.js' };
-  const files = { 'compose.yaml': compose, Dockerfile: DOCKERFILE, 'src/worker.ts': '', 'up.js': '', '.env': 'DB_PASSWORD=hunter2' };
+  const files = {
+    'compose.yaml': compose,
+    Dockerfile: DOCKERFILE,
+    'src/worker.ts': '',
+    'up.js': '',
+    '.env': 'DB_PASSWORD=hunter2',
+  };
   const { code } = generate(withManifest({ scripts }, files));
   for (const part of [
     "env: { UNSET_TOKEN: 'a-placeholder",
@@ -111,7 +172,10 @@ test('overrides the parts of a Compose file that cannot be simulated', () => {
 });
 
 test.each<[Files, string]>([
-  [{ 'package.json': '{\n  "name": "a",\n  "scripts": { "start": },\n  "main": "a"\n}' }, 'package.json:3: '],
+  [
+    { 'package.json': '{\n  "name": "a",\n  "scripts": { "start": },\n  "main": "a"\n}' },
+    'package.json:3: ',
+  ],
   [{ 'package.json': '{\n  "name": "a"\n  "main": "a"\n}' }, 'package.json:3: '],
   [{ 'package.json': '{\n  "scripts": {\n    "start": 1\n  }\n}' }, 'package.json:3: '],
   [{ 'package.json': '{\n  "workspaces": "a"\n}' }, 'package.json:2: '],

@@ -12,7 +12,7 @@ const MAX_SOURCE_FILES = 2_000;
 const CALL =
   /\b(?:\w*(?:app|router?|routes|server|fastify|instance)|api|r)\s*\.(get|post|put|patch|delete)(?:<[^(]*>)?\(\s*['"`](\/[^'"`$*]*)['"`]\s*,/gi;
 /** `router.route('/users').get(handler).post(handler)` in Express. */
-const CHAIN = /\.route\(\s*['"`](\/[^'"`$*]*)['"`]\s*\)([^;]*)/g;
+const CHAIN = /\.route\(\s*['"`](\/[^'"`$*]*)['"`]\s*\)(?:(?!\.route\()[^;])*/g;
 /** `{ method: 'GET', url: '/users' }` in Fastify and hapi. */
 const OBJECT =
   /method:\s*['"](GET|POST|PUT|PATCH|DELETE)['"],\s*(?:url|path):\s*['"](\/[^'"*]*)['"]/g;
@@ -70,7 +70,7 @@ function findRoutes(text: string): Route[] {
     .flatMap((pattern) => [...text.matchAll(pattern)])
     .map(({ 1: method, 2: path = '', index }) => ({ method: method!, path, index }));
   const chained = [...text.matchAll(CHAIN)].flatMap(({ 0: whole, 1: path, index }) =>
-    [...whole.split(/\.route\(/)[1]!.matchAll(/\.(get|post|put|patch|delete)\(/g)].map((call) => ({
+    [...whole.matchAll(/\.(get|post|put|patch|delete)\(/g)].map((call) => ({
       method: call[1]!,
       path: path!,
       index: index + call.index,

@@ -130,7 +130,7 @@ function override(
   deployment: Deployment,
   name: string,
   value: unknown,
-  { origin, message }: ComposeProblem,
+  { origin, message }: Pick<ComposeProblem, 'origin' | 'message'>,
   result: string,
 ): void {
   deployment.services.set(name, { value, comment: `${origin}: ${message}` });
@@ -159,6 +159,16 @@ function addProgram(
     override(deployment, name, null, problem, 'is left out');
     return false;
   }
+  const composeEnv: Variables = Object.fromEntries(
+    Object.entries({ ...service.env, ...removed }).filter(
+      (entry): entry is [string, string] => entry[1] !== null,
+    ),
+  );
+  const start = tryStart(folder, { ...service, ...changes, env: composeEnv });
+  if (typeof start === 'string') {
+    override(deployment, name, null, { origin: program.origin, message: start }, 'is left out');
+    return false;
+  }
   for (const { origin, message, option } of problems)
     if (option === 'command')
       findings.guessed.push(
@@ -166,12 +176,6 @@ function addProgram(
       );
     else
       findings.skipped.push(`${origin}: ${message}, so \`${option!}\` of ${name} is overridden.`);
-  const composeEnv: Variables = Object.fromEntries(
-    Object.entries({ ...service.env, ...removed }).filter(
-      (entry): entry is [string, string] => entry[1] !== null,
-    ),
-  );
-  const start = tryStart(folder, { ...service, ...changes, env: composeEnv });
   const environment = readEnvironment(deployment, cwd);
   // The image would contain the developer's .env, which the project's example stands in for.
   const envFile = environment.file?.endsWith('.env') === false ? environment.file : undefined;
@@ -188,8 +192,8 @@ function addProgram(
   deployment.programs.push({
     name,
     folder: cwd,
-    processes: typeof start === 'string' ? [] : start.processes,
-    env: { ...environment.variables, ...(typeof start === 'string' ? composeEnv : start.env) },
+    processes: start.processes,
+    env: { ...environment.variables, ...start.env },
     composeEnv,
     envFile: environment.file,
     isJob: service.job === true,
@@ -210,8 +214,7 @@ function findCommand(
   const source = findSourceCommand(join(folder, cwd), message);
   if (source !== undefined || service.job === true) return source;
   const pack = packages.find((one) => one.folder === cwd);
-  const commands = pack === undefined ? ['npm start', 'npm run dev'] : listStartCommands(pack);
-  const start = chooseStart(folder, cwd, commands, {});
+  const start = pack === undefined ? null : chooseStart(folder, cwd, listStartCommands(pack));
   if (start === null || typeof start === 'string') return undefined;
   return programs.some(({ processes }) => processes.at(-1) === start.processes.at(-1))
     ? undefined

@@ -75,10 +75,9 @@ function listServerFiles(folder: string, pack: Package): string[] {
 /** Adds the programs that the scripts of the packages start. */
 export function addPrograms(deployment: Deployment): void {
   const { folder, packages } = deployment;
-  const [root, ...workspaces] = packages;
-  if (root === undefined) return;
-  addRoles(deployment, root);
-  for (const pack of workspaces) {
+  const root = packages.find((pack) => pack.folder === '.');
+  if (root !== undefined) addRoles(deployment, root);
+  for (const pack of packages.filter((other) => other !== root)) {
     const commands = listStartCommands(pack);
     // A library's `dev` script is not a service.
     if (commands.includes('npm start') || isService(folder, pack))
@@ -86,7 +85,7 @@ export function addPrograms(deployment: Deployment): void {
     if (isService(folder, pack)) addRoles(deployment, pack);
   }
   const hasWorkspacePrograms = deployment.programs.some((program) => program.folder !== '.');
-  if (hasWorkspacePrograms && !isService(folder, root)) return;
+  if (root === undefined || (hasWorkspacePrograms && !isService(folder, root))) return;
   const files = listServerFiles(folder, root).map((file) => `node ${quoteWord(file)}`);
   const name = deployment.services.has('api') ? 'app' : 'api';
   const isOnlyWorkers = deployment.programs.every((program) => !program.hasPort);
@@ -118,11 +117,11 @@ function addProgram(
   const { folder, findings, programs } = deployment;
   const environment = readEnvironment(deployment, pack.folder);
   const variables = { ...environment.variables, ...environment.overrides };
-  const scripted = chooseStart(folder, pack.folder, commands, {});
+  const scripted = chooseStart(folder, pack.folder, commands);
   const start =
     typeof scripted === 'object' && scripted !== null
       ? scripted
-      : (chooseStart(folder, pack.folder, fallbacks, {}) ?? scripted);
+      : (chooseStart(folder, pack.folder, fallbacks) ?? scripted);
   const manifest = posix.join(pack.folder, 'package.json');
   if (typeof start === 'string')
     findings.skipped.push(`\`${commands[0] ?? fallbacks[0]!}\` of ${manifest}: ${start}`);
@@ -197,7 +196,7 @@ export function addJobs(deployment: Deployment): boolean {
     const pack = packages.find((one) => listScripts(one).length > 0);
     if (pack === undefined) continue;
     const commands = listScripts(pack).map(toScriptCommand);
-    const start = chooseStart(folder, pack.folder, commands, {})!;
+    const start = chooseStart(folder, pack.folder, commands)!;
     const manifest = posix.join(pack.folder, 'package.json');
     if (kind === 'migrate') needsSchema = typeof start === 'string';
     if (typeof start === 'string') {

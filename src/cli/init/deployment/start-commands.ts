@@ -34,6 +34,11 @@ export function tryStart(folder: string, options: StartOptions): Omit<Start, 'co
       .map(({ entry }) => TOOL.exec(entry)?.[1])
       .find((name) => name !== undefined);
     if (tool !== undefined) return `${tool} cannot run in a simulation`;
+    const isUnbuiltNext = ({ entry, argv, cwd }: (typeof processes)[number]): boolean =>
+      entry.includes('node_modules/next/') &&
+      (argv[0] !== 'start' || !existsSync(join(cwd, '.next', 'BUILD_ID')));
+    if (processes.some(isUnbuiltNext))
+      return 'Next.js runs only with `next start`, after `next build`';
     const missing = processes.find(({ entry }) => !existsSync(entry));
     if (missing !== undefined) return `file not found: ${relative(folder, missing.entry)}`;
     if (processes.length === 0) return 'it starts no Node.js program';
@@ -52,11 +57,10 @@ export function chooseStart(
   folder: string,
   cwd: string,
   commands: readonly string[],
-  env: Variables,
 ): Start | string | null {
   const problems: string[] = [];
   const attempt = (command: string): Start | undefined => {
-    const result = tryStart(folder, { command, cwd: join(folder, cwd), env });
+    const result = tryStart(folder, { command, cwd: join(folder, cwd) });
     if (typeof result !== 'string') return { command, ...result };
     problems.push(result);
     return undefined;
