@@ -24,6 +24,7 @@ export function createClientProcess<Api>(
   createApi: (http: HttpClient, load: (name: string) => unknown) => Api,
 ): NodeProgram {
   const activity = getActivity(machines.tcp.machineOf(env.id));
+  machines.tcp.hostTable.clients.add(env.id);
   return startServiceProcess(machines, env, {
     entry: `${process.cwd()}/${env.name}`,
     main: async (load, open) => {

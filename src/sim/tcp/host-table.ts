@@ -1,3 +1,4 @@
+import type { NodeId } from '../engine/env.ts';
 import type { NodeHost } from '../engine/node-host.ts';
 import type { Simulation } from '../engine/simulation.ts';
 
@@ -21,6 +22,8 @@ export interface HostEntries {
 /** Maps host names and published ports to nodes, like Docker's DNS server and port forwarding. */
 export class HostTable {
   entries: HostEntries = { names: new Map(), loopbackNames: new Set(), published: new Map() };
+  /** The nodes of the test clients. */
+  readonly clients: Set<NodeId> = new Set();
   readonly #simulation: Simulation;
 
   constructor(simulation: Simulation) {
@@ -39,6 +42,16 @@ export class HostTable {
 
   findPublished(port: number): PublishedPort | undefined {
     return this.entries.published.get(port);
+  }
+
+  /** Whether a caller counts as local to `node`: it is a test client, or the port is published. */
+  reachesLoopback(caller: NodeId, node: NodeHost, port: number): boolean {
+    return (
+      this.clients.has(caller) ||
+      [...this.entries.published.values()].some(
+        (target) => target.port === port && this.findNodes(target.service).includes(node),
+      )
+    );
   }
 
   isLoopbackName(name: string): boolean {

@@ -202,7 +202,7 @@ export class TcpMachine implements SocketFaults {
   }
 
   #onSyn(from: NodeId, route: Route): void {
-    const listener = this.#findListener(route);
+    const listener = this.#findListener(route) ?? this.#findLocalOnlyListener(from, route);
     if (listener === undefined) {
       this.onRefused?.(from, route.fromPort);
       this.send(from, new Segment('tcp-rst', route, NO_NUMBERS));
@@ -214,6 +214,17 @@ export class TcpMachine implements SocketFaults {
     this.#ends.set(getRouteKey(route), end);
     listener.addHalfOpen(end);
     end.accept();
+  }
+
+  /**
+   * A service that listens only on loopback, as Fastify does by default, is meant to be called from
+   * its own machine. Test clients and published ports stand for such callers.
+   */
+  #findLocalOnlyListener(from: NodeId, { fromPort }: Route): TcpListener | undefined {
+    const isLocalOnly = this.#listeners.every(({ address }) => isLoopback(address));
+    return isLocalOnly && this.#dependencies.hostTable.reachesLoopback(from, this.host, fromPort)
+      ? this.#listeners.find(({ port }) => port === fromPort)
+      : undefined;
   }
 
   #findListener({ serverAddress, fromPort, toPort }: Route): TcpListener | undefined {

@@ -89,6 +89,28 @@ test('a first request to a service that is down goes to the port on which it lis
   expect(message.match(/ECONNREFUSED [\d.]+:3000/g)).toHaveLength(3);
 });
 
+test.each([
+  [{}, 'refused'],
+  [{ 'localhost:8080': 'local:3000' }, 'reached'],
+])(
+  'clients reach a service on loopback, and with the hosts %j others are %s',
+  async (hosts, text) => {
+    const bodies: unknown[] = [];
+    await runServices({
+      services: {
+        api: createService('echo.mjs'),
+        local: createService('echo.mjs', { HOST: 'localhost' }),
+      },
+      hosts,
+      async client({ http, wait }) {
+        await wait('100ms');
+        bodies.push((await http.get('local', '/')).body, (await http.get('api', '/call')).body);
+      },
+    });
+    expect(bodies).toMatchObject([{ text: '' }, { text }]);
+  },
+);
+
 test('an unknown default ends the run', async () => {
   const problems = await run(async ({ http }) => {
     await http.with({ header: {} } as never).get('api', '/');
