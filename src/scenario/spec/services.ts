@@ -158,12 +158,19 @@ export function createServiceWatchdog(programs: readonly ProgramSource[]): Watch
   return runtime?.createServiceWatchdog() ?? null;
 }
 
+/** Jest fails to link two concurrent imports that share a module, so they take turns. */
+function loadNext(load: () => Promise<void>): void {
+  loading.push(Promise.allSettled(loading).then(load));
+}
+
 function loadRuntime(): void {
   if (loading.length > 0) return;
-  loading.push(
+  loadNext(() =>
     import('../../services/runtime/index.ts').then((loaded) => {
       runtime = loaded;
     }, rejectRuntime),
+  );
+  loadNext(() =>
     import('../invariants/checker.ts').then((loaded) => {
       checker = loaded;
     }, rejectRuntime),
@@ -186,7 +193,7 @@ function rejectRuntime(error: unknown): never {
 export function createServerBuilder(name: string, options: object): NodeBuilder {
   loadRuntime();
   let server: Server | null = null;
-  loading.push(
+  loadNext(() =>
     SERVERS[name]!.load().then((make) => {
       server = make(options as never);
     }),
