@@ -8,8 +8,8 @@ import { describe, expect, test } from 'vitest';
 
 import { skipUnless } from '../../../support/skip.ts';
 import { runProject } from '../isolation/run-project.ts';
-import { PACKAGES } from './packages.ts';
 
+const PACKAGES = join(import.meta.dirname, '../../../packages/node_modules');
 const programs = join(import.meta.dirname, 'programs');
 const read = (name: string): string => readFileSync(join(programs, name), 'utf8');
 

@@ -71,7 +71,12 @@ export const OPEN = {
   WAL: 0x80000,
 } as const;
 
-export const DB_CONFIG = { FOREIGN_KEYS: 1002, DEFENSIVE: 1010, DQS_DML: 1013, DQS_DDL: 1014 } as const;
+export const DB_CONFIG = {
+  FOREIGN_KEYS: 1002,
+  DEFENSIVE: 1010,
+  DQS_DML: 1013,
+  DQS_DDL: 1014,
+} as const;
 
 /** The run-time limits, in the order of their ids. */
 export const LIMIT_NAMES: readonly string[] = (
@@ -79,7 +84,7 @@ export const LIMIT_NAMES: readonly string[] = (
   'LIKE_PATTERN_LENGTH VARIABLE_NUMBER TRIGGER_DEPTH WORKER_THREADS'
 ).split(' ');
 
-/** The actions that an authorizer or update hook is told about, in the order of their codes. */
+/** The actions that authorizers and update hooks receive, in the order of their codes. */
 export const ACTION_NAMES: readonly string[] = (
   'COPY CREATE_INDEX CREATE_TABLE CREATE_TEMP_INDEX CREATE_TEMP_TABLE CREATE_TEMP_TRIGGER ' +
   'CREATE_TEMP_VIEW CREATE_TRIGGER CREATE_VIEW DELETE DROP_INDEX DROP_TABLE DROP_TEMP_INDEX ' +

@@ -3,7 +3,7 @@ import type { Statement } from '../../engine/statement.ts';
 
 const BUSY_MESSAGE = 'This database connection is busy executing a query';
 
-/** What a database of better-sqlite3 shares with its statements. */
+/** The state that a database of better-sqlite3 shares with its statements. */
 export class DatabaseState {
   readonly connection: Connection;
   usesBigInts = false;

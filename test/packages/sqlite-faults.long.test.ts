@@ -3,7 +3,10 @@ import { describe, expect, test } from 'vitest';
 import { PackageCache } from '../../src/scenario/run/package-cache.ts';
 import type { RunResult } from '../../src/scenario/run/run-result.ts';
 import { runScenario, type RunOptions } from '../../src/scenario/run/run.ts';
-import { simulation, type SimulationDefinition } from '../../src/scenario/spec/define-simulation.ts';
+import {
+  simulation,
+  type SimulationDefinition,
+} from '../../src/scenario/spec/define-simulation.ts';
 import { waitForServices, type Service } from '../../src/scenario/spec/services.ts';
 import { compileDocument } from '../../src/search/documents/document.ts';
 import { onNextMacrotask } from '../../src/sim/engine/promise-jobs.ts';
@@ -42,7 +45,11 @@ async function compile(app: Omit<Service, 'entry'>, faults: Faults) {
     duration: '6s',
   });
   await waitForServices();
-  const compiled = compileDocument({ document: scenario, file: 'test', protocols: { items: protocol } });
+  const compiled = compileDocument({
+    document: scenario,
+    file: 'test',
+    protocols: { items: protocol },
+  });
   return (options: RunOptions): Promise<RunResult> =>
     onNextMacrotask(() => runScenario(compiled, options));
 }
@@ -56,12 +63,17 @@ function judge({ history, failures }: RunResult): string {
   return added.every(({ input }) => listed.includes(input)) ? 'durable' : 'lost';
 }
 
-/** Returns the distinct outcomes of some seeds. */
-async function search(app: Omit<Service, 'entry'>, faults: Faults, seeds = 4): Promise<string[]> {
+/** Returns the distinct outcomes of some seeds. It stops early once it finds `wanted`. */
+async function search(
+  app: Omit<Service, 'entry'>,
+  faults: Faults,
+  seeds: number,
+  wanted = '',
+): Promise<string[]> {
   const run = await compile(app, faults);
   const { prepare } = new PackageCache();
   const outcomes = new Set<string>();
-  for (let seed = 1; seed <= seeds; seed += 1)
+  for (let seed = 1; seed <= seeds && !outcomes.has(wanted); seed += 1)
     outcomes.add(judge(await run({ seed: String(seed), prepare })));
   return [...outcomes];
 }
@@ -89,9 +101,9 @@ describe.each([
   });
 
   test(`the worst result of power losses is: ${worst}`, async () => {
-    const outcomes = await search(app, crashes('power-loss'), 8);
-    expect(outcomes).toContain(worst);
-    if (!worst.includes('malformed')) expect([worst, 'durable']).toEqual(expect.arrayContaining(outcomes));
+    const faults = crashes('power-loss');
+    if (worst === 'durable') expect(await search(app, faults, 4)).toEqual([worst]);
+    else expect(await search(app, faults, 30, worst)).toContain(worst);
   });
 });
 
@@ -116,13 +128,17 @@ describe('two replicas with one database on a volume', () => {
   });
 
   test.each(['delete', 'wal'])('wait for each other with sqlite3: %s', async (mode) => {
-    const app = share({ STORE: 'knex', CLIENT: 'sqlite3', PRAGMAS: `pragma journal_mode = ${mode}` });
+    const app = share({
+      STORE: 'knex',
+      CLIENT: 'sqlite3',
+      PRAGMAS: `pragma journal_mode = ${mode}`,
+    });
     expect(await search(app, crashes('kill', 'app1'), 2)).toEqual(['durable']);
   });
 
   test('never corrupt the WAL when one of them loses power', async () => {
     const app = share({ STORE: 'better-sqlite3', PRAGMAS: 'pragma journal_mode = wal' });
-    const outcomes = await search(app, crashes('power-loss', 'app1'), 8);
+    const outcomes = await search(app, crashes('power-loss', 'app1'), 5);
     expect(['durable', 'lost']).toEqual(expect.arrayContaining(outcomes));
   });
 

@@ -1,8 +1,14 @@
+import { join } from 'node:path';
+
 import { describe, expect, test } from 'vitest';
 
-import { restartBy, runProject, type ProjectOptions } from '../isolation/run-project.ts';
-import { PACKAGES } from './packages.ts';
+import {
+  restartBy,
+  runProject,
+  type ProjectOptions,
+} from '../services/runtime/isolation/run-project.ts';
 
+const PACKAGES = join(import.meta.dirname, 'node_modules');
 const PRELUDE = `
   const Database = require('better-sqlite3');
   const sqlite3 = require('sqlite3');
