@@ -11,13 +11,13 @@ import { serviceWorld, type ServiceWorld } from '../services/runtime/service-wor
 
 const project = import.meta.dirname;
 
-function worldWith(program: string, concern = {}, server = mongodb()): ServiceWorld {
+function worldWith(program: string, concern = {}): ServiceWorld {
   const env = { MONGODB_URL: 'mongodb://db:27017/test', CONCERN: JSON.stringify(concern) };
   return serviceWorld({
     project,
     guard: false,
     disk: { syncLatency: { kind: 'constant', us: 2_000 }, unsynced: 'none' },
-    servers: { db: server },
+    servers: { db: mongodb() },
     services: { app: { entry: join(project, 'programs', program), env } },
   });
 }
@@ -33,7 +33,11 @@ test('the driver gets the same responses as from a real server', async () => {
 });
 
 test('the driver logs in only with the right password', async () => {
-  const world = worldWith('mongodb-login.cjs', {}, mongodb({ password: 'secret' }));
+  const world = serviceWorld({
+    project,
+    servers: { db: mongodb({ password: 'secret' }) },
+    services: { app: { entry: join(project, 'programs/mongodb-login.cjs') } },
+  });
   await world.simulation.runAsync({ untilUs: 5_000_000 });
   expect(linesOf(world)).toEqual(['0 AuthenticationFailed', '0 AuthenticationFailed']);
 });

@@ -1,5 +1,6 @@
 import { createHash, createHmac, pbkdf2Sync } from 'node:crypto';
 
+import { AmbientGuard } from '../../../sim/guard/guard.ts';
 import { MongoFailure, notSimulated } from './errors.ts';
 import { toDocument, type Document, type Value } from './values.ts';
 
@@ -68,7 +69,10 @@ function sign(
   const secret = isLegacy
     ? createHash('md5').update(`${user}:mongo:${password}`).digest('hex')
     : password.normalize('NFKC');
-  const salted = pbkdf2Sync(secret, SALT, ITERATIONS, isLegacy ? 20 : 32, algorithm);
+  // The guard would mistake this synchronous job for real asynchronous work.
+  const salted = AmbientGuard.runUnguarded(() =>
+    pbkdf2Sync(secret, SALT, ITERATIONS, isLegacy ? 20 : 32, algorithm),
+  );
   const hmac = (key: Buffer, text: string): Buffer =>
     createHmac(algorithm, key).update(text).digest();
   const clientKey = hmac(salted, 'Client Key');
