@@ -57,6 +57,20 @@ describe('hosts', () => {
     expect(await relay(url, { services, hosts })).toEqual([expected]);
   });
 
+  it('takes precedence over numbered nodes in the HTTP client', async () => {
+    let body: unknown;
+    await runServices({
+      services,
+      hosts: { client: 'stock' },
+      duration: '1s',
+      async client({ http, wait }) {
+        await wait('100ms');
+        ({ body } = await http.get('client', '/'));
+      },
+    });
+    expect(body).toBe('stock');
+  });
+
   it('forwards a published port for clients', async () => {
     let text = '';
     await runServices({

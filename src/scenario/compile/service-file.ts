@@ -75,7 +75,7 @@ export function compileServicesFile(text: string, file: string, hasLines = true)
   });
   const folder = dirname(resolve(file));
   const reader = new ServiceReader(folder, problems, compose !== undefined);
-  const written = expandCompose(
+  const written = expandCompose<ComposeServiceOptions>(
     {
       services: reader.services(services),
       ...withoutUndefined({
@@ -85,7 +85,7 @@ export function compileServicesFile(text: string, file: string, hasLines = true)
       ...(clients === undefined
         ? {}
         : { clients: { ...clients, entry: reader.file(clients.entry, ['clients', 'entry']) } }),
-    } as ComposeServiceOptions,
+    },
     problems,
   );
   const all = written.services!;

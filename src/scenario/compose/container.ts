@@ -8,7 +8,7 @@ import type { ServiceDefinition } from './load-model.ts';
 import { getKind } from './read-input.ts';
 import { splitWords } from './words.ts';
 
-/** What Docker would run for a service: its image, and the settings that override the image's. */
+/** The container that Docker would run: a service's image, and the settings that override the image's. */
 export class Container {
   readonly name: string;
   readonly value: ComposeValue;

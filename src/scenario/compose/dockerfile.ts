@@ -15,7 +15,7 @@ export interface Command {
 /** Returns the project files from which a path in a container may come, the most likely first. */
 export type PathSource = (path: string) => readonly string[];
 
-/** What a Dockerfile says about the image that it builds. Nothing in it is executed. */
+/** The image that a Dockerfile describes. No instruction is executed. */
 export interface Image {
   /** The image in the first `FROM` of this stage's ancestry. */
   readonly base: string;

@@ -40,7 +40,7 @@ export interface ComposeServiceOptions extends Omit<ServiceOptions, 'services'> 
 /** The options with plain services. */
 export type Expanded<Options> = Omit<Options, 'compose' | 'services'> &
   Pick<ServiceOptions, 'services'> & {
-    /** What was guessed or skipped in the Compose file. */
+    /** The guesses and omissions in reading the Compose file. */
     readonly notes?: readonly string[];
   };
 

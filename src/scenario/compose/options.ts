@@ -17,7 +17,7 @@ export interface ComposeOptions {
   readonly envFile?: string | URL | undefined;
   /** Variables of the shell that every Node.js service receives, such as `['DEBUG', 'FEATURE_*']`. */
   readonly passEnv?: readonly string[] | undefined;
-  /** What runs PostgreSQL images. By default it is the installed server if there is one. */
+  /** The engine for PostgreSQL images. By default it is the installed server if there is one. */
   readonly postgres?: 'installed' | 'pglite' | undefined;
 }
 
@@ -47,7 +47,7 @@ export const composeOptionsSchema = z.strictObject(
       .optional(),
     postgres: z
       .enum(['installed', 'pglite'])
-      .describe('what runs PostgreSQL images; default: the installed server if there is one')
+      .describe('the engine for PostgreSQL images; default: the installed server if there is one')
       .optional(),
   },
   'expected the path of a Compose file, or { file, profiles, env }',

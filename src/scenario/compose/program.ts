@@ -18,7 +18,7 @@ const NODE_COMMAND = /(^|[\s/])(node|npm|npx|yarn|pnpm|tsx|ts-node|nodemon|pm2-r
 /** Bind mounts of the host's system files. Simulated machines always use UTC. */
 const HOST_CLOCK_FILE = /^\/etc\/(localtime|timezone)$/;
 
-/** Whether the container runs Node.js, judging by its image and its command. */
+/** Whether the container runs Node.js, according to its image and its command. */
 export function runsNode(container: Container): boolean {
   const { image, context, value } = container;
   if (isNodeImage(image.base)) return true;

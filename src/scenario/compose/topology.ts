@@ -5,7 +5,7 @@ import { rejectService, type ReadService } from './read-service.ts';
 
 type Server = Extract<ReadService, { kind: 'server' }>;
 
-/** What the user's `services` option does with a Compose service. */
+/** The effect of the user's `services` option on a Compose service. */
 interface Overrides {
   readonly isReplaced: (name: string) => boolean;
   readonly isWanted: (name: string) => boolean;

@@ -98,7 +98,8 @@ function pickReplica(
   const exactMatch = hosts.find(({ name }) => name === service);
   if (exactMatch !== undefined) return exactMatch;
   const numbered = hosts.filter(({ name }) => matchesNodeName(name, service));
-  const replicas = numbered.length > 0 ? numbered : tcp.hostTable.findNodes(service);
+  const named = tcp.hostTable.findNodes(service);
+  const replicas = named.length > 0 ? named : numbered;
   if (replicas.length > 0) return choice.pick(replicas);
   activity.unknownHosts.add(service);
   throw new Error(

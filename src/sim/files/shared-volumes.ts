@@ -6,7 +6,7 @@ import { FileInode, FolderInode, LinkInode, type Inode } from './inode.ts';
 import { Volume } from './mount-table.ts';
 import { overlayTree } from './tree.ts';
 
-/** What to put at an absolute `path` of a machine. */
+/** A volume, directory or link at an absolute `path` of a machine. */
 export type MountRequest = { readonly path: string } & (
   | { readonly kind: 'directory' }
   | { readonly kind: 'link'; readonly source: string }
@@ -34,6 +34,7 @@ export interface SavedVolumes {
 }
 
 /** The volumes that a simulation starts with. Set them before its first event. */
+// eslint-disable-next-line determinism/no-module-state -- its keys belong to one run
 export const initialVolumes = new WeakMap<Simulation, SavedVolumes>();
 
 /** The volumes of one run, and the mounts that make them visible to machines. */
