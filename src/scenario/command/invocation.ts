@@ -3,7 +3,7 @@ import { CommandError } from './command-error.ts';
 
 export type Variables = Readonly<Record<string, string>>;
 
-/** What a program inherits from the one that starts it. */
+/** The state that a program inherits from the one that starts it. */
 export interface Invocation {
   readonly cwd: string;
   readonly env: Variables;

@@ -96,11 +96,13 @@ class ShellParser {
 
   #list(): ShellNode {
     const items: ShellNode[] = [];
-    for (this.#skipLines(); this.#peek(LIST_END) === undefined; this.#skipLines()) {
+    this.#skipLines();
+    while (this.#peek(LIST_END) === undefined) {
       items.push(this.#andOr());
       if (this.#token(/&/y) !== undefined)
         this.#reject('a background job (&)', 'Define one service for each program.');
       if (this.#token(/[;\n]/y) === undefined) break;
+      this.#skipLines();
     }
     return { kind: 'list', items };
   }

@@ -55,7 +55,7 @@ function expandPattern(folder: string, segments: readonly string[]): string[] {
     .filter((entry) => entry.isDirectory() && !/^(?:\.|node_modules$)/.test(entry.name))
     .filter(({ name }) => name.startsWith(prefix) && name.endsWith(suffix))
     .map(({ name }) => join(folder, name))
-    .sort();
+    .sort((a, b) => (a < b ? -1 : 1));
   return segment === '**'
     ? [
         ...expandPattern(folder, rest),

@@ -9,7 +9,7 @@ const PACKAGE_ROOT = /^.*[\\/]node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+[\\/]/;
 type Listener = (...args: unknown[]) => void;
 type Values = Map<ModuleVariable, unknown>;
 
-/** What loading one file did, including the files that it loaded in turn. */
+/** The effects of loading one file, including the files that it loaded in turn. */
 interface LoadEffects {
   /** The number of random values consumed. */
   readonly draws: number;

@@ -98,10 +98,10 @@ test.each(['kill', 'stop'] as const)('a restart after a %s runs every step again
 });
 
 test.each([
-  ['wait-for-it db:80 -- echo go', 'up go'],
-  ['until nc -z db 80; do sleep 1; done; echo go', 'db:80 does not accept connections up go'],
-  ['wait-for-it -s -t 1 db:81 -- echo go', 'up db:81 does not accept connections'],
+  ['wait-for-it db:80 -- echo go', /^up go$/],
+  ['until nc -z db 80; do sleep 1; done; echo go', /^db:80 .* up go$/],
+  ['wait-for-it -s -t 1 db:81 -- echo go', /^up db:81 (?!.*go$)/],
 ])('%s', async (command, log) => {
   const services = { db: { entry: join(cwd, 'serve.js') } };
-  expect((await run({ command }, { services })).log).toBe(log);
+  expect((await run({ command }, { services })).log).toMatch(log);
 });

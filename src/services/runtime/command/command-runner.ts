@@ -66,7 +66,11 @@ function* walk(
     case 'may-fail':
       yield* walk(plan.body, progress, true);
       return;
-    default:
+    case 'node':
+    case 'echo':
+    case 'sleep':
+    case 'mkdir':
+    case 'connect':
       yield { step: plan, mayFail };
   }
 }

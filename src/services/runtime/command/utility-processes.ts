@@ -15,10 +15,10 @@ export function createUtilityStart(step: UtilityStep): ServiceStart {
   return {
     entry: `/usr/bin/${step.kind}`,
     main: (load) => {
-      const { exit, stderr } = load('process') as NodeJS.Process;
+      const own = load('process') as NodeJS.Process;
       const end = (problem?: string): void => {
-        if (problem !== undefined) stderr.write(`${problem}\n`);
-        exit(problem === undefined ? 0 : 1);
+        if (problem !== undefined) own.stderr.write(`${problem}\n`);
+        own.exit(problem === undefined ? 0 : 1);
       };
       if (step.kind === 'connect') connect(step, load, end);
       else end(makeDirectories(step, load));

@@ -1,10 +1,3 @@
-import { compileFunction } from 'node:vm';
-
-type Comparison = (
-  object: object,
-  keys: readonly PropertyKey[],
-  values: readonly unknown[],
-) => boolean;
 type Properties = ReadonlyMap<PropertyKey, PropertyDescriptor>;
 
 /** One change to a shared object. An undefined `property` means that the key was deleted. */
@@ -17,10 +10,6 @@ export interface Patch {
 // This code runs while a process's patches are in place, so it captures the original functions.
 const { defineProperty, deleteProperty, getOwnPropertyDescriptor, ownKeys } = Reflect;
 const { is, keys } = Object;
-const { stringify } = JSON;
-
-/** Short runs end before a compiled comparison would repay its compilation. */
-const CHECKS_BEFORE_COMPILING = 500;
 
 /**
  * Tracks changes to a shared object, relative to the baseline properties that a fresh process sees.
@@ -33,8 +22,6 @@ export class WatchedObject {
   #writableKeys: PropertyKey[] = [];
   #writableValues: unknown[] = [];
   #enumerableCount = 0;
-  #checks = 0;
-  #hasOtherValues: Comparison = compareValues;
 
   constructor(object: object) {
     this.#object = object as Record<PropertyKey, unknown>;
@@ -53,8 +40,6 @@ export class WatchedObject {
     this.#writableKeys = writable.map(([key]) => key);
     this.#writableValues = writable.map(([, property]) => property.value as unknown);
     this.#enumerableCount = keys(this.#object).length;
-    this.#checks = 0;
-    this.#hasOtherValues = compareValues;
   }
 
   /** Restores the baseline and appends what differed from it to `patches`. */
@@ -83,10 +68,9 @@ export class WatchedObject {
   #hasChanged(isThorough: boolean): boolean {
     const object = this.#object;
     if (this.isSuspect || keys(object).length !== this.#enumerableCount) return true;
-    this.#checks += 1;
-    if (this.#checks === CHECKS_BEFORE_COMPILING)
-      this.#hasOtherValues = compileComparison(this.#writableKeys);
-    if (this.#hasOtherValues(object, this.#writableKeys, this.#writableValues)) return true;
+    const names = this.#writableKeys;
+    for (let at = 0; at < names.length; at += 1)
+      if (!is(object[names[at]!], this.#writableValues[at])) return true;
     return isThorough && ownKeys(object).length !== this.#baseline.size;
   }
 
@@ -99,22 +83,6 @@ export class WatchedObject {
     if (property === undefined) deleteProperty(this.#object, key);
     else defineProperty(this.#object, key, property);
   }
-}
-
-const compareValues: Comparison = (object, names, values) => {
-  for (let at = 0; at < names.length; at += 1)
-    if (!is((object as Record<PropertyKey, unknown>)[names[at]!], values[at])) return true;
-  return false;
-};
-
-/** Unrolls {@link compareValues}. V8 then caches the place of each property, which is four times faster. */
-function compileComparison(names: readonly PropertyKey[]): Comparison {
-  let code = 'return false';
-  for (let at = 0; at < names.length; at += 1) {
-    const name = typeof names[at] === 'string' ? stringify(names[at]) : `names[${at}]`;
-    code += `||object[${name}]!==values[${at}]`;
-  }
-  return compileFunction(code, ['object', 'names', 'values']) as Comparison;
 }
 
 function isSame(one: PropertyDescriptor | undefined, other: PropertyDescriptor): boolean {
