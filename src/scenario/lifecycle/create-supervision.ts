@@ -1,5 +1,5 @@
-import { initialVolumes } from '../../sim/files/shared-volumes.ts';
 import { createBuilders, listNodeNames, type NodeSources } from '../compile/node-source.ts';
+import { getServiceRuntime } from '../spec/services.ts';
 import type { LifecyclePlan } from './plan.ts';
 import { prepareJobs } from './prepared-jobs.ts';
 import type { Supervision } from './supervision.ts';
@@ -19,7 +19,8 @@ export function createSupervision(
     supervise(simulation, disks, options) {
       const prepared = prepareJobs(lifecycle);
       for (const host of simulation.hosts) prepared.states.get(host.name)?.restore(host, disks);
-      if (prepared.volumes !== undefined) initialVolumes.set(simulation, prepared.volumes);
+      if (prepared.volumes !== undefined)
+        getServiceRuntime()!.restoreVolumes(simulation, prepared.volumes);
       for (const note of prepared.notes) simulation.limits.note(note);
       return new Supervisor(simulation, plan, { ...options, prepared });
     },

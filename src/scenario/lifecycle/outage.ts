@@ -14,7 +14,7 @@ const OUTAGE_WORDS =
 const MAX_CAUSE_DEPTH = 5;
 
 /** The state of a run at the moment of a crash. */
-export interface Circumstances {
+interface Circumstances {
   /** A fault has had an effect, or the services are still starting. */
   readonly isDisturbed: boolean;
   /** A node that the service connects to is down. */

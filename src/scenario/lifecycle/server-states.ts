@@ -2,7 +2,7 @@ import type { SavedDatabase } from '../../services/servers/steps/saved-databases
 import type { NodeHost } from '../../sim/engine/node-host.ts';
 import type { DiskArray } from '../../sim/storage/disk-array.ts';
 
-/** What the jobs left on one node. */
+/** The data that the jobs left on one node. */
 export interface NodeState {
   readonly isAvailable: boolean;
   /** Call this before the first event of a run. */

@@ -24,7 +24,7 @@ interface Member {
   lastEnd: ProcessEnd | null;
 }
 
-export interface StartUpOptions {
+interface StartUpOptions {
   readonly services: readonly PlannedService[];
   /** The jobs whose results the servers already have. */
   readonly completed: readonly string[];

@@ -8,7 +8,13 @@
  */
 
 export { ProcessPool } from './process-pool.ts';
-export { attachProcessPool, declarePrograms, getMachines, saveVolumes } from './machines.ts';
+export {
+  attachProcessPool,
+  declarePrograms,
+  getMachines,
+  restoreVolumes,
+  saveVolumes,
+} from './machines.ts';
 export { getActivity } from './node-activity.ts';
 export { createClientProcess } from './service-client.ts';
 export { startCommand } from './command/command-runner.ts';

@@ -25,6 +25,7 @@ export interface Machines {
 }
 
 const machines = new WeakMap<Simulation, Machines>();
+const initialVolumes = new WeakMap<Simulation, SavedVolumes>();
 const pools = new WeakMap<Simulation, ProcessPool>();
 const programs = new WeakMap<Simulation, readonly ProgramSource[]>();
 
@@ -37,6 +38,11 @@ export function declarePrograms(env: NodeEnv, sources: readonly ProgramSource[])
 export function attachProcessPool(simulation: Simulation, pool: ProcessPool): void {
   pool.beginRun();
   pools.set(simulation, pool);
+}
+
+/** Sets the volumes that a simulation starts with. Call it before the first process boots. */
+export function restoreVolumes(simulation: Simulation, saved: SavedVolumes): void {
+  initialVolumes.set(simulation, saved);
 }
 
 /** Call this when the simulation has ended. */
@@ -68,6 +74,7 @@ export function getMachines(env: NodeEnv): Machines {
     pool: pools.get(simulation) ?? null,
     callSites: simulation.trace.level === 'full' ? new CallSiteTracker() : null,
   };
+  created.files.volumes.restore(initialVolumes.get(simulation));
   machines.set(simulation, created);
   const realm = created.pool?.realm ?? new SharedRealm();
   simulation.realm = combineRealms(

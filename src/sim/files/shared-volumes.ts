@@ -1,4 +1,3 @@
-import type { Simulation } from '../engine/simulation.ts';
 import { FileBytes } from './file-bytes.ts';
 import { FileError } from './file-error.ts';
 import { FileSystem, type FileSystemOptions } from './file-system.ts';
@@ -44,12 +43,16 @@ export class SharedVolumes {
   readonly #storages = new Map<string, Storage>();
   readonly #roots = new Map<string, Inode>();
   /** The path of each named volume in its storage. */
-  readonly #rootPaths: Map<string, string>;
-  readonly #saved: SavedVolumes | undefined;
+  #rootPaths = new Map<string, string>();
+  #saved: SavedVolumes | undefined;
   #ranges = 0;
 
-  constructor(options: FileSystemOptions, saved?: SavedVolumes) {
+  constructor(options: FileSystemOptions) {
     this.#options = options;
+  }
+
+  /** Call this before the first mount. */
+  restore(saved: SavedVolumes | undefined): void {
     this.#saved = saved;
     this.#rootPaths = new Map(saved?.rootPaths);
   }

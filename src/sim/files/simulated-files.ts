@@ -6,7 +6,7 @@ import type { DiskArray } from '../storage/disk-array.ts';
 import type { FileSystemOptions } from './file-system.ts';
 import { MachineFiles, type FileDependencies } from './machine-files.ts';
 import { NO_PROJECT } from './project-files.ts';
-import { initialVolumes, SharedVolumes } from './shared-volumes.ts';
+import { SharedVolumes } from './shared-volumes.ts';
 
 const DEFAULTS: FileSystemOptions = {
   capacityBytes: 100 * 1024 * 1024 * 1024,
@@ -25,7 +25,7 @@ export class SimulatedFiles {
   constructor(simulation: Simulation, disks: DiskArray, options: Partial<FileSystemOptions> = {}) {
     const notifier = new KernelNotifier(simulation, FILE, 'file I/O');
     const world: FileDependencies = { simulation, disks, notifier: notifier };
-    this.volumes = new SharedVolumes({ ...DEFAULTS, ...options }, initialVolumes.get(simulation));
+    this.volumes = new SharedVolumes({ ...DEFAULTS, ...options });
     this.#machines = simulation.hosts.map(
       (host) => new MachineFiles(world, host, { ...DEFAULTS, ...options }),
     );
