@@ -32,7 +32,8 @@ export function getNotFoundHint(specifier: string, from: string, config: TsConfi
   // Packages probe for optional dependencies all the time, so this case must be fast.
   if (isInstalled(from)) return install;
 
-  const { '*': _, ...aliases } = config?.paths ?? {};
+  // The pattern `*` matches every package.
+  const aliases = { ...config?.paths, '*': [] };
   const [target] = matchPattern(aliases, specifier, (paths) => paths);
   if (config !== null && target !== undefined)
     return findSourceFile(DISK, target) === null

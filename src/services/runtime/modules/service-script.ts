@@ -15,7 +15,7 @@ import type { Shift } from './syntax/edits.ts';
 import { DISK, isInstalled } from './typescript/source-files.ts';
 
 /**
- * Who needs to know the source of a script. Installed packages are `unmapped`. `stacks` is enough
+ * The consumer of a script's source map. Installed packages are `unmapped`. `stacks` is enough
  * for the user's files, unless a coverage tool or a debugger is watching.
  */
 type ScriptMode = 'unmapped' | 'stacks' | 'coverage' | 'debugger';

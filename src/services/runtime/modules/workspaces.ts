@@ -1,6 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { compareText } from '../../../util/text/compare.ts';
 import { isObject, toStrings } from './typescript/config-json.ts';
 import { readManifest } from './typescript/project.ts';
 import { listAncestors, type SourceFiles } from './typescript/source-files.ts';
@@ -51,7 +52,7 @@ function listFolders(folder: string): string[] {
     return readdirSync(folder, { withFileTypes: true })
       .filter((entry) => entry.isDirectory() && !/^\.|^node_modules$/.test(entry.name))
       .map(({ name }) => name)
-      .sort();
+      .sort(compareText);
   } catch {
     return [];
   }

@@ -8,7 +8,7 @@ import type { ScriptMap } from './script-map.ts';
 import { encodeMap } from './source-map.ts';
 
 const requestedFolder = process.env['NODE_V8_COVERAGE'] ?? '';
-/** Where Node.js writes coverage for c8. */
+/** The directory in which Node.js writes coverage for c8. */
 const folder = requestedFolder === '' ? null : resolve(requestedFolder);
 const writerId = `${process.pid}-${threadId}`;
 /** An end offset beyond any file, which makes c8 apply the range before all others. */

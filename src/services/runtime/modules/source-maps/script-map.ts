@@ -16,7 +16,7 @@ export interface WrappedScript {
   /** The JavaScript before its module syntax was rewritten. */
   readonly input: string;
   readonly shifts: readonly Shift[];
-  /** What V8 adds to the columns of the first line. */
+  /** The number that V8 adds to the columns of the first line. */
   readonly columnOffset: number;
   /** Returns null if `input` is the source. */
   readonly loadLookup: () => PositionLookup | null;

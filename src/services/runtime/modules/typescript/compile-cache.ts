@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
 
+import { compareText } from '../../../../util/text/compare.ts';
 import type { Output, Project } from './compile-job.ts';
 import { isInstalled, isTypeScript, listPackageFolders } from './source-files.ts';
 
@@ -61,7 +62,7 @@ function takeFingerprint(path: string): string {
       const names = readdirSync(path).filter((name) =>
         isInstalled(path) ? !name.startsWith('.') : isTypeScript(name),
       );
-      return hashText(names.sort().join('/'));
+      return hashText(names.sort(compareText).join('/'));
     }
     if (!isInstalled(path)) return hashText(readFileSync(path));
     // Packages have thousands of declaration files, which only a package manager replaces.

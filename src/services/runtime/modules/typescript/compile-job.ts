@@ -45,7 +45,7 @@ export interface CompileJob {
 
 export type Output = { readonly code: string; readonly map: string } | SourceProblem;
 
-/** What a compiler made of a set of files. */
+/** The output of a compiler for a set of files. */
 export interface Emitted {
   readonly outputs: ReadonlyMap<string, Output>;
   /** The other files that it read. Empty if it compiled each file on its own. */

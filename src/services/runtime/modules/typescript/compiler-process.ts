@@ -7,6 +7,7 @@ import { dirname, join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 
+import { compareText } from '../../../../util/text/compare.ts';
 import {
   type Compilation,
   findOutput,
@@ -82,7 +83,9 @@ function readSources(
 ): Map<string, string> {
   const configs = new TsConfigs(DISK, explicitConfigPath);
   const sources = new Map<string, string>();
-  for (const file of [...listSourceFiles(project.folder, project.outDir), ...earlier].sort()) {
+  for (const file of [...listSourceFiles(project.folder, project.outDir), ...earlier].sort(
+    compareText,
+  )) {
     if (DISK.kind(file) !== 'file' || (configs.find(file)?.path ?? null) !== project.configPath)
       continue;
     const text = DISK.read(file).replace(/^\uFEFF/, '');
