@@ -32,10 +32,6 @@ export interface SavedVolumes {
   readonly rootPaths: ReadonlyMap<string, string>;
 }
 
-/** The volumes that a simulation starts with. Set them before its first event. */
-// eslint-disable-next-line determinism/no-module-state -- its keys belong to one run
-export const initialVolumes = new WeakMap<Simulation, SavedVolumes>();
-
 /** The volumes of one run, and the mounts that make them visible to machines. */
 export class SharedVolumes {
   readonly #options: FileSystemOptions;
