@@ -1,7 +1,7 @@
 import { symlinkSync } from 'node:fs';
 import { join, relative } from 'node:path';
 
-import { describe, expect, test } from 'vitest';
+import { afterAll, describe, expect, test } from 'vitest';
 
 import { CommandError } from '../../../src/scenario/command/command-error.ts';
 import { relocateStartOptions } from '../../../src/scenario/command/file-options.ts';
@@ -11,8 +11,11 @@ import {
 } from '../../../src/scenario/command/resolve-command.ts';
 import { compileServicesFile } from '../../../src/scenario/compile/service-file.ts';
 import { simulation } from '../../../src/scenario/spec/define-simulation.ts';
+import { waitForServices } from '../../../src/scenario/spec/services.ts';
 import { matchMessage } from '../../message.ts';
 import { createProject } from './project.ts';
+
+afterAll(waitForServices);
 
 const ENV_TEXT = '# comment\nexport A = one\nB="two\nlines"\nURL=db/${A} # note\n';
 const cwd = createProject({
