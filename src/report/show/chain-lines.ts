@@ -28,7 +28,7 @@ export function formatViolationCauses(
   if (row < 0) return [];
   const violation = findMainViolation(run.result.properties)!;
   const why = traceCausalChain(run, row);
-  // The chain of an async invariant has only its own attempts.
+  // The chain and the last events of an async invariant are only its own attempts.
   if (why.steps.length >= MIN_STEPS && !isUserInvariant(violation))
     return [
       '  Causal chain (most recent first)',
@@ -37,7 +37,7 @@ export function formatViolationCauses(
         .map((line) => (line.startsWith(' ') ? line : `  ${line}`)),
     ];
   const mentions = formatMentions(run, violation.sentence, width);
-  if (mentions.length > 0) return mentions;
+  if (mentions.length > 0 || isUserInvariant(violation)) return mentions;
   const lines = [...formatTimeline(run.result, PLAIN, Infinity)]
     .slice(-MAX_LINES)
     .map((line) => clip(line, width, PLAIN));

@@ -1,6 +1,7 @@
 import { realpathSync } from 'node:fs';
 import { basename, dirname, isAbsolute, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { runInThisContext } from 'node:vm';
 
 import { AmbientGuard } from '../../sim/guard/guard.ts';
 import { isInternalFile } from '../../util/package-paths.ts';
@@ -56,7 +57,7 @@ export class PortableStacks {
       // The host's formatter would apply its own maps, which do not fit a simulated script.
       const formatter = sites.some((site) => locateFrame(site) !== null)
         ? undefined
-        : this.#hostFormatter;
+        : (this.#hostFormatter ?? findOuterFormatter());
       return formatter?.(error, sites) ?? formatHeader(error) + full;
     }
     // Some packages find their own file by parsing `new Error().stack`, so an error without a
@@ -66,6 +67,13 @@ export class PortableStacks {
     formatted.set(error, { portable, full });
     return formatHeader(error) + portable;
   };
+}
+
+const OuterError = runInThisContext('Error') as { readonly prepareStackTrace?: Formatter };
+
+/** Jest runs tests in a `vm` context, and applies its source maps in the main one. */
+function findOuterFormatter(): Formatter | undefined {
+  return OuterError === Error ? undefined : OuterError.prepareStackTrace;
 }
 
 function realPath(file: string): string {

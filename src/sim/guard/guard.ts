@@ -177,7 +177,10 @@ export class AmbientGuard {
   static #findOverride(path: readonly string[]): unknown {
     let value: unknown = AmbientGuard.#programGlobals ?? undefined;
     for (const name of path) value = (value as Record<string, unknown> | undefined)?.[name];
-    return value;
+    // graceful-fs, which Jest's `expect` loads, reads the clock whenever the simulator closes a file.
+    const isOwnClock =
+      value === undefined && AmbientGuard.#modules?.ask === null && path.join('.') === 'Date.now';
+    return isOwnClock ? readHostClock : value;
   }
 
   install(): void {
@@ -258,6 +261,8 @@ export class AmbientGuard {
     throw error;
   }
 }
+
+const readHostClock = Date.now;
 
 /**
  * A larger stack limit, because many Node.js frames may lie between the access and the user's line.

@@ -37,7 +37,7 @@ const RUNNERS: Readonly<Record<string, string>> = {
   vitest: "export * from 'vitest';",
   'node:test': "export * from 'node:test'; export default ignored;",
   '@jest/globals':
-    "import own from 'expect'; export const { expect } = own; export { ignored as jest };",
+    "import own from 'expect'; export const expect = own.expect ?? own; export { ignored as jest };",
   'bun:test': 'export { ignoredExpect as expect, ignored as mock, ignored as spyOn };',
 };
 
