@@ -31,7 +31,6 @@ export function describeEarlyExit(
 ): SetupProblem {
   const restarts = Restarter.find(host)?.count ?? 0;
   const attempts = restarts === 0 ? '' : `, in each of ${restarts + 1} attempts`;
-  const unreached = findUnreachedPeer(host);
   const context = { place: getPlace(service.origin, 'command'), error, logs: collectLogs([host]) };
   if (code === 0)
     return {
@@ -40,9 +39,8 @@ export function describeEarlyExit(
       fix: 'keep it running, or replace `ready` with job: true if it is meant to run once',
     };
   const fix =
-    unreached === null
-      ? `correct this error${service.isProgram ? `. If it does not occur outside the simulation, check the environment variables of ${service.name}: the host's are not inherited` : ''}`
-      : `${host.name} could not connect to ${unreached}. Make it depend on that service, or give it a restart policy such as on-failure`;
+    adviseOnConnection(host) ??
+    `correct this error${service.isProgram ? `. If it does not occur outside the simulation, check the environment variables of ${service.name}: the host's are not inherited` : ''}`;
   const message =
     service.job === true
       ? `the job ${host.name} failed with exit code ${code}${attempts}`
@@ -152,10 +150,17 @@ function collectLogs(hosts: readonly NodeHost[]): SetupProblem['logs'] {
   });
 }
 
-/** Returns the other node that the program's last connection failed to reach, if there is one. */
-function findUnreachedPeer({ id, simulation }: NodeHost): string | null {
-  const last = ServiceActivity.find(simulation)?.services.get(id)?.connections.at(-1);
-  if (last === undefined || last.isOpen || last.end.peer === id) return null;
-  const peer = simulation.hosts[last.end.peer];
-  return peer === undefined ? null : `${peer.name}:${last.end.route.toPort}`;
+/** Returns null unless the program's last connection to another node failed. */
+function adviseOnConnection({ id, name, simulation }: NodeHost): string | null {
+  const activity = ServiceActivity.find(simulation);
+  const last = activity?.services.get(id)?.connections.at(-1);
+  const peer = simulation.hosts[last?.end.peer ?? -1];
+  if (last === undefined || last.isOpen || peer === undefined || peer.id === id) return null;
+  const { toPort } = last.end.route;
+  const { ports } = activity!.tcp.machineOf(peer.id);
+  const fix =
+    ports.length > 0 && !ports.includes(toPort)
+      ? `Use port ${ports[0]!}, on which ${peer.name} listens`
+      : 'Make it depend on that service, or give it a restart policy such as on-failure';
+  return `${name} could not connect to ${peer.name}:${toPort}. ${fix}`;
 }

@@ -39,6 +39,10 @@ describe('the message', () => {
       'a failing command',
       `${API}ready: { command: node check.cjs, timeout: 1s }\n  env: { HEALTHY_MS: 5000 }`,
     ],
+    [
+      'a connection to a wrong port',
+      `cache: redis\n${API}dependsOn: [cache]\n  env: { NEEDS: 'cache:1' }`,
+    ],
     ['a failing job', 'migrate: { entry: job.cjs, job: true, env: { EXIT: 2 } }'],
     ['a job that throws', 'migrate: { entry: job.cjs, job: true, env: { EXIT: throw } }'],
     ['an endless job', 'migrate: { entry: job.cjs, job: true, env: { EXIT: never } }'],
