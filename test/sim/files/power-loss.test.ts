@@ -147,7 +147,9 @@ describe('after a power loss', () => {
       for (const path of ['/a', '/b', '/c']) disk.write(path, '');
     };
     const names = (disk: Disk): string =>
-      [...disk.system.root.entries.keys()].filter((name) => name !== 'tmp').join('');
+      [...disk.system.root.entries.keys()]
+        .filter((name) => !['tmp', 'root'].includes(name))
+        .join('');
     expect(listOutcomes(setup, names)).toEqual(['', 'a', 'ab', 'abc']);
   });
 

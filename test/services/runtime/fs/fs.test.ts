@@ -49,7 +49,9 @@ test('a process can be killed between any two file changes', async () => {
       },
     });
     await simulation.runAsync();
-    const names = [...files.system.root.entries].filter(([name]) => name !== 'tmp');
+    const names = [...files.system.root.entries].filter(
+      ([name]) => !['tmp', 'root'].includes(name),
+    );
     left.add(
       names.map(([name, inode]) => `${name}:${inode.kind === 'file' && inode.bytes.size}`).join(),
     );
@@ -114,5 +116,5 @@ test('disk faults affect the files', async () => {
       simulation.start(0);
     });
   await simulation.runAsync();
-  expect(boots).toEqual(['tmp', 'boot-1,tmp', 'boot-1,tmp', 'tmp']);
+  expect(boots).toEqual(['root,tmp', 'boot-1,root,tmp', 'boot-1,root,tmp', 'root,tmp']);
 });
