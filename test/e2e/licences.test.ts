@@ -27,7 +27,7 @@ function findNotices(text: string): string[] {
   return text
     .split(/^={80}$/m)
     .filter((notice) => /copyright/i.test(notice))
-    .flatMap((notice) => /^(\S+) \d+\.\d+\.\d+$/m.exec(notice)?.[1] ?? []);
+    .flatMap((notice) => /^(\S+) \d+\.\d+\.\d+\S*$/m.exec(notice)?.[1] ?? []);
 }
 
 it('dist/LICENCES.txt has the notice of every package that the source imports', () => {
@@ -37,6 +37,8 @@ it('dist/LICENCES.txt has the notice of every package that the source imports', 
   expect(notices).toEqual(expect.arrayContaining(imported));
   // A dependency of sucrase.
   expect(notices).toContain('lines-and-columns');
+  // The build copies its binary.
+  expect(notices).toContain('@sqlite.org/sqlite-wasm');
 });
 
 it.each([

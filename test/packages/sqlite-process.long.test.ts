@@ -77,6 +77,25 @@ test('each node has its own copy of a database in the project, which never chang
   expect(lines.toSorted()).toEqual(['one seed,one', 'two seed,two']);
 });
 
+test('a worker thread shares the file, and its locks end with it', async () => {
+  const worker = `import Database from 'better-sqlite3';
+    import { parentPort } from 'node:worker_threads';
+    const db = new Database('app.db');
+    db.exec('pragma journal_mode = wal; create table t (a); insert into t values (1); begin immediate');
+    parentPort.on('message', () => db).postMessage('ready');`;
+  const { lines } = await run(
+    `const worker = new (require('node:worker_threads').Worker)('./worker.mjs');
+    worker.on('message', async () => {
+      const db = new Database('app.db', { timeout: 0 });
+      attempt(() => db.exec('insert into t values (2)'));
+      await worker.terminate();
+      print(db.exec('insert into t values (3)'), 'select group_concat(a) from t');
+    });`,
+    { files: { 'worker.mjs': worker } },
+  );
+  expect(lines).toEqual(['app SQLITE_BUSY 0', 'app 1,3']);
+});
+
 test('older releases and bundles get the add-on without building it', async () => {
   const { lines } = await runProject(
     {
