@@ -37,6 +37,9 @@ const RUNNER = `
       globalThis.log = (...values) => lines.push(values.map(word).join(' '));
       try { await import(pathToFileURL(entry).href); } catch (error) { lines.push(told(error)); }
       await settled(Number(process.argv[3]));
+      // On a busy machine, an import that the case did not await may still be reading its files.
+      while (process.getActiveResourcesInfo().some((name) => /Req|Timeout/.test(name)))
+        await new Promise(setImmediate);
       answers.push(lines);
     }
     process.stdout.write(JSON.stringify(answers));
