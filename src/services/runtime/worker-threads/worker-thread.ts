@@ -9,6 +9,8 @@ import type { TcpMachine } from '../../../sim/tcp/tcp-machine.ts';
 import { ProcessContext } from '../process-context.ts';
 import { overlay } from './overlay.ts';
 
+const MAX_HARMLESS_BLOCK_US = 100_000;
+
 /** A pending event of a thread. It runs early if the main thread blocks to wait for it. */
 export interface ThreadTask {
   readonly thread: WorkerThread;
@@ -122,6 +124,7 @@ export class WorkerThread {
   }
 
   #viewHost(host: NodeHost, env: NodeEnv): NodeHost {
+    const startUs = host.nowUs;
     const isRunning = (): boolean => this.isRunning;
     return overlay(host, {
       ownGlobals: undefined,
@@ -154,13 +157,14 @@ export class WorkerThread {
         this.end(this.program?.exitCode ?? 1);
       },
       compute: (forUs) => {
-        if (forUs <= 0) return;
+        host.compute(forUs);
+        // Loading packages reads the clock often enough to count as polling.
+        if (host.aheadUs <= MAX_HARMLESS_BLOCK_US || host.simulation.nowUs === startUs) return;
         host.simulation.limits.tolerate({
           node: host.name,
           feature: 'a blocked worker thread',
           message: `A worker thread or forked process of ${host.name} sleeps or polls the clock, which blocks the whole service in the simulation. Wait with a timer instead.`,
         });
-        host.compute(forUs);
       },
     });
   }
