@@ -10,7 +10,7 @@ type Later = (name: string, callback: () => void) => void;
 /** A worker as its primary sees it, or as it sees itself. */
 class Worker extends EventEmitter {
   readonly id: number;
-  readonly process: Partial<ForkedProcess> & EventEmitter;
+  readonly process: Partial<Pick<ForkedProcess, 'send' | 'connected'>>;
   state = 'none';
   exitedAfterDisconnect: boolean | undefined = undefined;
 
@@ -120,7 +120,7 @@ export function createClusterModule(process: NodeJS.Process, fork: Fork, later: 
     isWorker,
     isMaster: !isWorker,
     isPrimary: !isWorker,
-    worker: isWorker ? new Worker(Number(id), process as never) : undefined,
+    worker: isWorker ? new Worker(Number(id), process) : undefined,
     Worker,
     workers,
     settings: {} as ClusterSettings,
@@ -173,7 +173,7 @@ function joinCluster(
   };
   Object.assign(worker, { state: 'online', disconnect: leave, kill, destroy: kill });
   // A listener on `process` would consume the messages that wait for the worker's own.
-  worker.on('newListener', (name) => {
+  worker.on('newListener', (name: string) => {
     if (name === 'message' && worker.listenerCount(name) === 0)
       ipc.on(name, (message) => worker.emit(name, message));
   });

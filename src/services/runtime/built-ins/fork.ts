@@ -19,7 +19,7 @@ import { rejectFeature } from './unsupported-apis.ts';
 type Port = InstanceType<Ports['MessagePort']>;
 
 /** Either end of an IPC channel: a `ChildProcess`, or the child's `process`. */
-export interface IpcEnd extends EventEmitter {
+export interface IpcEnd extends NodeJS.EventEmitter {
   connected: boolean;
   send(...args: unknown[]): boolean;
   disconnect(): void;
@@ -167,7 +167,7 @@ function findPipes(
 }
 
 function connectIpc(
-  emitter: EventEmitter,
+  emitter: NodeJS.EventEmitter,
   port: Port,
   { serialization }: ForkOptions,
   reject: (feature: string, advice: string) => Error,
@@ -212,12 +212,12 @@ function connectIpc(
   });
   // As in Node.js, messages wait for the first listener, and listeners keep the process alive.
   const isIpcEvent = (name: unknown): boolean => name === 'message' || name === 'disconnect';
-  end.on('newListener', (name) => {
+  end.on('newListener', (name: string) => {
     if (name === 'message' && port.listenerCount(name) === 0)
       port.on(name, (message) => end.emit(name, message));
     if (isIpcEvent(name)) port.ref();
   });
-  end.on('removeListener', (name) => {
+  end.on('removeListener', (name: string) => {
     if (isIpcEvent(name) && end.listenerCount('message') + end.listenerCount('disconnect') === 0)
       port.unref();
   });

@@ -114,16 +114,17 @@ function createDirectPromise(isDirect: boolean): {
   const callbacks: ((result: string) => void)[] = [];
   const promise = new Promise<string>((resolve) => callbacks.push(resolve));
   const then = (onResult: (result: string) => unknown = String): Promise<unknown> =>
-    new Promise((resolve, reject: (error: unknown) => void) => {
+    new Promise((resolve, reject) => {
       callbacks.push((result) => {
         try {
           resolve(onResult(result));
         } catch (error) {
+          // eslint-disable-next-line @typescript-eslint/prefer-promise-reject-errors -- any value can be thrown
           reject(error);
         }
       });
     });
-  if (isDirect) Object.defineProperty(promise, 'then', { value: then, configurable: true });
+  if (isDirect) void Object.defineProperty(promise, 'then', { value: then, configurable: true });
   const resolve = (result: string): void => {
     Reflect.deleteProperty(promise, 'then');
     for (const callback of callbacks) callback(result);

@@ -12,7 +12,7 @@ type Print = (descriptor: number, bytes: Uint8Array) => void;
 /** A preload that sets up tracing or logging would otherwise start further workers. */
 export const NO_PRELOADS: NodeStart['preloads'] = { require: [], import: [] };
 
-/** What distinguishes a worker thread or a forked process from the main program of a node. */
+/** The start options of a worker thread or a forked process. */
 export interface ThreadStart {
   readonly context: ProcessContext;
   /** Undefined for a forked process, which has its own threads. */

@@ -113,10 +113,10 @@ function defineWorker(
       const port = this.#port;
       port.on('message', (message) => this.emit('message', message));
       port.unref();
-      this.on('newListener', (name) => {
+      this.on('newListener', (name: string) => {
         if (name === 'message' && this.listenerCount(name) === 0) port.ref();
       });
-      this.on('removeListener', (name) => {
+      this.on('removeListener', (name: string) => {
         if (name === 'message' && this.listenerCount(name) === 0) port.unref();
       });
     }
