@@ -109,6 +109,9 @@ export class BuiltIns {
           BroadcastChannel: defineBroadcastChannel(loop, (begin) => {
             context.onReuse(begin);
           }),
+          ...(deps.workers.thread?.group !== undefined && {
+            BroadcastChannel: refusals.replace('BroadcastChannel in a worker thread'),
+          }),
         }),
       cluster: () => createClusterModule(process, fork, later),
       dgram: () =>

@@ -42,6 +42,7 @@ export function createClusterModule(process: NodeJS.Process, fork: Fork, later: 
   const id = process.env['NODE_UNIQUE_ID'];
   const isWorker = id !== undefined;
   const workers: Record<number, Worker & { disconnect(): unknown }> = {};
+  const initialSettings: ClusterSettings = {};
   let lastId = 0;
 
   const setupPrimary = (settings: ClusterSettings = {}): void => {
@@ -123,7 +124,7 @@ export function createClusterModule(process: NodeJS.Process, fork: Fork, later: 
     worker: isWorker ? new Worker(Number(id), process) : undefined,
     Worker,
     workers,
-    settings: {} as ClusterSettings,
+    settings: initialSettings,
     SCHED_NONE: 1,
     SCHED_RR: 2,
     schedulingPolicy: 2,

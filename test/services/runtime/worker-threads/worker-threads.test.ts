@@ -104,6 +104,11 @@ test.each([
   expect(rejected).toEqual([expect.stringContaining(feature)]);
 });
 
+test('a broadcast that would not reach the other threads is rejected', async () => {
+  const { rejected } = await runProject({ app: `${START} start('new BroadcastChannel("jobs")')` });
+  expect(rejected).toEqual([expect.stringContaining('BroadcastChannel')]);
+});
+
 test('cluster workers share a port, and a crash is reported although the worker is replaced', async () => {
   const { lines, crashes } = await runProject({
     app: `const cluster = require('cluster');
