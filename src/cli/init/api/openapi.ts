@@ -13,7 +13,7 @@ import {
 } from './operation.ts';
 import { findExample, sampleSchema } from './sample-values.ts';
 
-export const FORM = 'application/x-www-form-urlencoded';
+const FORM = 'application/x-www-form-urlencoded';
 export const JSON_TYPE = 'application/json';
 
 const USUAL_NAME = /^(openapi|swagger)\.(ya?ml|json)$/i;
