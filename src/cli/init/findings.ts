@@ -2,7 +2,7 @@ import { wrapAfterLabel } from '../../report/text/format.ts';
 import { formatTable } from '../../util/text/table.ts';
 import { visible } from '../../util/text/visible.ts';
 
-/** What `init` tells the user about their project. */
+/** The report that `init` prints about a project. */
 export interface Findings {
   /** Facts, each with the file that states it. */
   readonly found: (readonly [file: string, text: string])[];

@@ -71,7 +71,7 @@ test('runs the migration and the seed script in order, then the API and the work
     'db:seed': 'node seed.js',
   };
   const files = {
-    'src/main.ts': SERVER,
+    'src/main.mts': SERVER,
     'worker.js': '',
     'up.js': '',
     'seed.js': '',
@@ -79,7 +79,7 @@ test('runs the migration and the seed script in order, then the API and the work
   };
   const { code } = generate({ 'package.json': { scripts }, ...files });
   expect(code).toMatch(
-    /api: \{ command: 'node src\/main.ts', envFile: '.env.example'[^}]*dependsOn: \['seed'\]/,
+    /api: \{ command: 'node src\/main.mts', envFile: '.env.example'[^}]*dependsOn: \['seed'\]/,
   );
   expect(code).toMatch(/worker: \{ command: 'npm run worker'/);
   expect(code).toMatch(
@@ -154,7 +154,7 @@ test('overrides the parts of a Compose file that cannot be simulated', () => {
   const files = {
     'compose.yaml': compose,
     Dockerfile: DOCKERFILE,
-    'src/worker.ts': '',
+    'src/worker.mts': '',
     'up.js': '',
     '.env': 'DB_PASSWORD=hunter2',
   };
@@ -162,7 +162,7 @@ test('overrides the parts of a Compose file that cannot be simulated', () => {
   for (const part of [
     "env: { UNSET_TOKEN: 'a-placeholder",
     "app: { command: 'npm start'",
-    "worker: { command: 'node src/worker.ts'",
+    "worker: { command: 'node src/worker.mts'",
     'search: http(',
     'port: 9200',
     'ml: null',

@@ -2,7 +2,7 @@ import { isMapping } from '../../../scenario/spec/yaml-source.ts';
 import type { DocumentNode } from './document.ts';
 
 /** Text with a number in the middle that differs in each request, for fields that must be unique. */
-export class UniqueText {
+class UniqueText {
   readonly prefix: string;
   readonly suffix: string;
 

@@ -34,7 +34,7 @@ function parseAddress(
   value: string,
   { env }: Program,
 ): Pick<Endpoint, 'url' | 'host' | 'port'> | null {
-  // Of several hosts, the first stands for all.
+  // The first host of a list stands for all.
   const first = value.replace(/,[^/]*/, '');
   if (first.includes('://') && URL.canParse(first)) {
     const url = new URL(first);

@@ -3,6 +3,7 @@ import { join, posix } from 'node:path';
 
 import { readEnvFile } from '../../../scenario/command/project-files.ts';
 import { findComposeFile } from '../../../scenario/compose/read-compose.ts';
+import { compareText } from '../../../util/text/compare.ts';
 import { readText } from '../../inputs/find-scenarios.ts';
 import type { Deployment, Variables } from './deployment.ts';
 
@@ -26,9 +27,9 @@ export interface Environment {
 const isFile = (path: string): boolean =>
   statSync(path, { throwIfNoEntry: false })?.isFile() === true;
 
-/** Of several examples, the one that fits the Compose file best comes first. */
+/** Lists the examples. The one that fits the Compose file best comes first. */
 function listExamples(folder: string): string[] {
-  const names = existsSync(folder) ? readdirSync(folder).sort() : [];
+  const names = existsSync(folder) ? readdirSync(folder).sort(compareText) : [];
   const examples = names.filter((name) => EXAMPLE.test(name) && isFile(join(folder, name)));
   const compose = examples.length > 1 ? findComposeFile(folder) : null;
   if (compose === null) return examples;

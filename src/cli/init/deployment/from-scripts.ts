@@ -6,6 +6,7 @@ import { joinText } from '../generate/code.ts';
 import type { Package } from '../manifest.ts';
 import type { Deployment, Program, Variables } from './deployment.ts';
 import { readEnvironment, reportEnvironment, type Environment } from './environment.ts';
+import { SERVER_CLIENTS } from './servers.ts';
 import {
   chooseStart,
   listEntryFiles,
@@ -57,7 +58,10 @@ export function isService(folder: string, pack: Package): boolean {
   const hasScript =
     listStartCommands(pack).length > 0 ||
     Object.keys(pack.manifest.scripts).some((name) => ROLE_SCRIPT.test(name));
-  return (hasFramework && hasScript) || listServerFiles(folder, pack).length > 0;
+  const isWorker =
+    Object.hasOwn(pack.manifest.scripts, 'start') &&
+    SERVER_CLIENTS.some((name) => Object.hasOwn(pack.manifest.dependencies, name));
+  return (hasFramework && hasScript) || isWorker || listServerFiles(folder, pack).length > 0;
 }
 
 function listServerFiles(folder: string, pack: Package): string[] {
@@ -130,7 +134,10 @@ function addProgram(
   const name = deployment.chooseName(wish);
   if (commands.includes(start.command))
     findings.found.push([manifest, `${name} starts with \`${start.command}\``]);
-  else findings.guessed.push(`${name} starts with \`${start.command}\`.`);
+  else
+    findings.guessed.push(
+      `${name} starts with \`${start.command}\`${typeof scripted === 'string' ? ` (${scripted})` : ''}.`,
+    );
   findings.guessed.push(
     'Programs from package.json have one replica, and restart after they exit.',
   );

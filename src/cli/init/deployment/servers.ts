@@ -55,6 +55,7 @@ const KINDS: readonly ServerKind[] = [
   { name: 'etcd', port: 2379, pattern: /etcd/i, clients: ['etcd3'] },
   { name: 'zookeeper', port: 2181, pattern: /zookeeper|^ZK_/i, clients: ['node-zookeeper-client'] },
 ];
+export const SERVER_CLIENTS: readonly string[] = KINDS.flatMap(({ clients }) => clients);
 const DATABASE_VARIABLE = /(^|_)(DB|DATABASE|TYPEORM)_/;
 const TLS = /^(rediss|amqps|mongodb\+srv):|[?&](ssl|tls)(mode)?=(?!disable|false)/;
 const MIGRATION_FILE = /^(.*?(?:^|\/)(?:migrations|drizzle))\/(?!.*(?:down|undo)\.sql$).*\.sql$/;
@@ -181,7 +182,7 @@ function createServer(
     ...options,
     ...(kind.name === 'postgres' && isInstalled(() => findPostgres(true)) && { server: true }),
   };
-  const args = Object.values(all).some((value) => value !== undefined) ? [all] : [];
+  const args = Object.values<unknown>(all).some((value) => value !== undefined) ? [all] : [];
   deployment.servers.set(name, kind.name);
   deployment.services.set(name, { value: new Call(kind.name, ...args), comment });
 }

@@ -10,7 +10,7 @@ import type { Variables } from './deployment.ts';
 const START_SCRIPTS = ['start', 'start:dev', 'dev', 'serve', 'server', 'start:prod'];
 const ENTRY_FILES = ['src', '.'].flatMap((folder) =>
   ['main', 'server', 'index', 'app'].flatMap((name) =>
-    ['ts', 'js', 'mjs'].map((end) => posix.join(folder, `${name}.${end}`)),
+    ['ts', 'js', 'mts', 'mjs', 'cjs'].map((end) => posix.join(folder, `${name}.${end}`)),
   ),
 );
 /** Development servers and other tools that do not start a service of the project. */

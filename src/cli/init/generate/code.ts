@@ -78,7 +78,7 @@ export function formatValue(value: unknown, indent: string, before = '', after =
   ];
 }
 
-export function formatInline(value: unknown): string {
+function formatInline(value: unknown): string {
   if (value instanceof Code) return value.text;
   if (typeof value === 'string') return quote(value);
   const group = toGroup(value);

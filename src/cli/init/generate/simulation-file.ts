@@ -2,6 +2,7 @@
 // `client.ts` and `login.ts` turn the API's operations into requests, and `code.ts` prints and
 // escapes values.
 
+import { compareText } from '../../../util/text/compare.ts';
 import type { Api } from '../api/operation.ts';
 import { findSeedUser } from '../api/seed-user.ts';
 import type { Deployment, Program } from '../deployment/deployment.ts';
@@ -98,7 +99,10 @@ function formatImports({ services, imports }: Deployment): string[] {
     "import assert from 'node:assert';",
     ...all
       .filter(([, names]) => names.size > 0)
-      .map(([module, names]) => `import { ${[...names].sort().join(', ')} } from '${module}';`),
+      .map(
+        ([module, names]) =>
+          `import { ${[...names].sort(compareText).join(', ')} } from '${module}';`,
+      ),
   ];
 }
 
@@ -118,7 +122,9 @@ function formatClient({ lines, usesNumber }: ClientCode, setup: Setup | null): s
     `  async client({ ${context.join(', ')} }) {`,
     ...formatUser(setup, '    '),
     '    const end = Date.now() + 7000;',
-    usesNumber ? '    for (let round = 1; Date.now() < end; round += 1) {' : '    while (Date.now() < end) {',
+    usesNumber
+      ? '    for (let round = 1; Date.now() < end; round += 1) {'
+      : '    while (Date.now() < end) {',
     '      await wait(Math.random() * 1000);',
     ...(usesNumber ? ['      const n = id * 100 + round;'] : []),
     ...lines,
@@ -154,7 +160,7 @@ function formatInvariants(
       `      async eventually({ http${hasData ? ', data' : ''} }) {`,
       ...formatUser(setup, '        '),
       ...formatValue(request, '        ', 'const response = await ', '.catch(() => null);'),
-      '        assert(response?.status < 500, response ? `status ${response.status}` : \'no response\');',
+      "        assert(response?.status < 500, response ? `status ${response.status}` : 'no response');",
       '      },',
       "      within: '60s',",
       '    },',
