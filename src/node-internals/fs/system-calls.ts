@@ -29,7 +29,7 @@ export interface FileContext {
   readonly env: NodeEnv;
   /** The open files, if the process's threads share them. */
   readonly descriptors?: Map<number, OpenFile>;
-  readonly onMove?: (reset: () => void) => void;
+  readonly onReuse?: (reset: () => void) => void;
 }
 
 /** A path as Node.js passes it to its bindings. */
@@ -54,7 +54,7 @@ export class SystemCalls {
     this.#context = context;
     this.user = user;
     this.#open = context.descriptors ?? new Map<number, OpenFile>();
-    context.onMove?.(() => {
+    context.onReuse?.(() => {
       this.#open.clear();
     });
   }
