@@ -67,6 +67,7 @@ const files = {
   'tidy.js': `const tidy = require('tidy');${server(
     `[mine, tidy.loads(), typeof globalThis.tidy, process.listenerCount('SIGTERM'), Math.random()]`,
   )}`,
+  'opening.js': `const fd = require('node:fs').openSync(__filename);${server('fd')}`,
   'counter.js': `const { next } = require('counter');${server('next()')}`,
   'patching.js': `JSON.starts = (JSON.starts ?? 0) + 1;${server('JSON.starts')}`,
   'subscribing.js': `
@@ -142,7 +143,7 @@ test.each(['tidy', 'counter', 'once'])(
   },
 );
 
-test.each(['batches', 'fetching'])(
+test.each(['batches', 'fetching', 'opening'])(
   'a reused process is exact without a comparison: %s',
   async (entry) => {
     const scenario = await scenarioWith(entry);
