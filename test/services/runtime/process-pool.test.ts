@@ -67,7 +67,7 @@ const files = {
   'tidy.js': `const tidy = require('tidy');${server(
     `[mine, tidy.loads(), typeof globalThis.tidy, process.listenerCount('SIGTERM'), Math.random()]`,
   )}`,
-  'opening.js': `const fd = require('node:fs').openSync(__filename);${server('fd')}`,
+  'opening.js': `const fd = require('node:fs').openSync('/tmp', 'r');${server('fd')}`,
   'counter.js': `const { next } = require('counter');${server('next()')}`,
   'patching.js': `JSON.starts = (JSON.starts ?? 0) + 1;${server('JSON.starts')}`,
   'subscribing.js': `
