@@ -121,10 +121,7 @@ function formatClient({ lines, usesNumber }: ClientCode, setup: Setup | null): s
     '  clients: 3,',
     `  async client({ ${context.join(', ')} }) {`,
     ...formatUser(setup, '    '),
-    '    const end = Date.now() + 7000;',
-    usesNumber
-      ? '    for (let round = 1; Date.now() < end; round += 1) {'
-      : '    while (Date.now() < end) {',
+    '    for (let round = 1; round <= 8; round += 1) {',
     '      await wait(Math.random() * 1000);',
     ...(usesNumber ? ['      const n = id * 100 + round;'] : []),
     ...lines,
