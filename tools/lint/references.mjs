@@ -18,6 +18,8 @@ const REFERENCES = [
   /\bshared\/(?!histories\b)[\w.-]+/g,
 ];
 const FILES = /(?<![\w./-])(?:docs|examples|src|test|tools)\/[\w./-]+\.(?:md|mjs|ts)\b/g;
+/** The usual entry file of a user's project, which tests and examples name. */
+const USER_ENTRY = 'src/main.ts';
 /** The end of a source file's path, such as `engine/clock.ts`. */
 const PATH_ENDS = /`((?:[\w-]+\/)+[\w-]+\.ts)`/g;
 /** Generated, installed and recorded files are not checked. */
@@ -56,7 +58,7 @@ function* lostReferences(path, text) {
     for (const { 0: words, index } of text.matchAll(pattern)) yield [index, words];
   // Repository paths and link targets must exist.
   for (const { 0: file, index } of text.matchAll(FILES))
-    if (!existsSync(join(root, file))) yield [index, file];
+    if (!existsSync(join(root, file)) && file !== USER_ENTRY) yield [index, file];
   for (const { 1: end, index } of text.matchAll(PATH_ENDS))
     if (!isEndOfPath(end)) yield [index, end];
   if (path.endsWith('.md'))

@@ -10,7 +10,7 @@ import type { Rules } from '../spec/rules.ts';
 import { DURATION_PATTERN, parseDurationUs } from '../spec/units.ts';
 import type { InvariantCheck } from './options.ts';
 
-export type CheckKind = 'atEnd' | 'eventually' | 'sometimes';
+type CheckKind = 'atEnd' | 'eventually' | 'sometimes';
 
 /** An invariant with its defaults. It is attempted from `afterUs` to `afterUs + withinUs`. */
 export interface Check {

@@ -29,7 +29,7 @@ export interface ParsedRequest extends RequestSettings {
   readonly payload: string | Uint8Array | undefined;
 }
 
-export const DEFAULT_SETTINGS: RequestSettings = { headers: {}, cookies: {}, timeoutMs: null };
+export const DEFAULT_SETTINGS: RequestSettings = { headers: {}, cookies: false, timeoutMs: null };
 
 const OPTIONS: KeySet<HttpRequestOptions> = { headers: true, cookies: true, timeout: true };
 const FORM = 'application/x-www-form-urlencoded';
@@ -118,6 +118,7 @@ function mergeCookies(
   cookies: unknown,
 ): RequestSettings['cookies'] {
   if (cookies === false) return false;
+  if (cookies === true) return defaults || {};
   const added = listEntries('cookies', cookies).map(
     ([name, value]) => [name, checkField('cookie', name, value)] as const,
   );

@@ -20,10 +20,10 @@ export interface HttpRequestOptions {
   /** Request headers. `undefined` removes a default header. */
   readonly headers?: Readonly<Record<string, string | number | undefined>>;
   /**
-   * Cookies to send in addition to those that earlier responses have set. With `false`, the request
-   * neither sends nor stores any.
+   * `true` turns on the client's cookie jar, which stores the cookies that responses set and sends
+   * them back. An object also sends these cookies. Defaults to `false`.
    */
-  readonly cookies?: Readonly<Record<string, string>> | false;
+  readonly cookies?: Readonly<Record<string, string>> | boolean;
   /**
    * The simulated time after which the client closes the connection and rejects with `ETIMEDOUT`:
    * `'2s'`, or a number of milliseconds. By default a request rejects after 30 s.

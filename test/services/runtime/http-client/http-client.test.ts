@@ -53,13 +53,22 @@ test('a request combines its own headers and cookies with the defaults', async (
 test('each client has one cookie jar for all replicas and derived clients', async () => {
   const seen: unknown[] = [];
   await run(async ({ id, http }) => {
-    const { cookies } = await http.with({ timeout: '1s' }).post('api', `/login?set=user=${id}`);
+    const { cookies } = await http.with({ cookies: true }).post('api', `/login?set=user=${id}`);
     for (let turn = 0; turn < 4; turn += 1) {
-      const { body } = await http.get('api', '/');
+      const { body } = await http.get('api', '/', { cookies: true });
       seen.push(`${id} ${cookies['user']} ${(body as { cookie: string }).cookie}`);
     }
   }, 2);
   expect([...new Set(seen)].sort()).toEqual(['0 0 user=0', '1 1 user=1']);
+});
+
+test('the cookie jar is off by default', async () => {
+  const seen: unknown[] = [];
+  await run(async ({ http }) => {
+    await http.post('api', '/login?set=user=1');
+    seen.push((await http.get('api', '/')).body);
+  });
+  expect(seen).toEqual([expect.not.objectContaining({ cookie: expect.anything() })]);
 });
 
 test('a timeout rejects the request and closes its connection', async () => {

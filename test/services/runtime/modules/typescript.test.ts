@@ -23,13 +23,13 @@ describe.each(['module', 'commonjs'])('in a package of type %s', (type) => {
       ...manifest,
       'tsconfig.json': withPaths(
         { '@/*': ['none/*', 'wrong/*'], '@/lib/*': ['none/*', 'lib/*'], exact: ['lib/a.ts'] },
-        { baseUrl: 'src' },
+        { baseUrl: 'app' },
       ),
-      'src/lib/a.ts': exporting('a'),
-      'src/wrong/lib/a.ts': exporting('wrong'),
-      'src/lib/b/index.ts': exporting('b'),
+      'app/lib/a.ts': exporting('a'),
+      'app/wrong/lib/a.ts': exporting('wrong'),
+      'app/lib/b/index.ts': exporting('b'),
       'node_modules/exact/index.js': "exports.result = 'package';",
-      'main.ts': ['@/lib/a', '@/lib/a.js', '@/lib/b', 'exact', 'lib/b', './src/lib/b']
+      'main.ts': ['@/lib/a', '@/lib/a.js', '@/lib/b', 'exact', 'lib/b', './app/lib/b']
         .map((specifier, index) => `import { result as r${index} } from '${specifier}';`)
         .join('\n')
         .concat('export const result = [r0, r1, r2, r3, r4, r5].join("");'),

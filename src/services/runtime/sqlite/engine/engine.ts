@@ -56,7 +56,9 @@ export class Engine {
 
   /** @param onSystemCall Called if SQLite bypasses the simulated VFS. */
   constructor(onSystemCall: () => never) {
-    sqliteModule ??= new wasm.Module(AmbientGuard.runUnguarded(() => readFileSync(sqliteWasmPath())));
+    sqliteModule ??= new wasm.Module(
+      AmbientGuard.runUnguarded(() => readFileSync(sqliteWasmPath())),
+    );
     const provided = { memory: this.#memory, ...createSystemImports(this) };
     const imports: Record<string, Record<string, unknown>> = {};
     for (const { module, name } of wasm.Module.imports(sqliteModule))
@@ -197,9 +199,9 @@ export class Engine {
  * function, by importing it as `e.f` and exporting it as `f`.
  */
 function compileAdapter(signature: string): object {
-  const [I32, I64, FUNCTION_TYPE, E, F] = [0x7f, 0x7e, 0x60, 0x65, 0x66];
-  const parameters = Array.from(signature.slice(1), (type) => (type === 'j' ? I64 : I32));
-  const results = signature.startsWith('v') ? [] : [I32];
+  const [INT32, INT64, FUNCTION_TYPE, E, F] = [0x7f, 0x7e, 0x60, 0x65, 0x66];
+  const parameters = Array.from(signature.slice(1), (type) => (type === 'j' ? INT64 : INT32));
+  const results = signature.startsWith('v') ? [] : [INT32];
   const withLength = (bytes: readonly number[]): number[] => [bytes.length, ...bytes];
   const types = [1, FUNCTION_TYPE, ...withLength(parameters), ...withLength(results)];
   return new wasm.Module(
