@@ -99,7 +99,7 @@ const program = z.strictObject({
   volumes: z
     .record(z.string(), volumeSource)
     .describe(
-      'what is mounted at each path: a shared volume (uploads) or a project path (./config:ro)',
+      'what is mounted at each path: a shared volume (uploads), a project path (./config:ro), or `{ content }`, `{ directory: true }` or `{ link }`',
     )
     .optional(),
   ...lifecycleShape,

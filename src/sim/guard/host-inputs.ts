@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 
+import { compareText } from '../../util/text/compare.ts';
 import { AmbientGuard } from './guard.ts';
 
 /**
@@ -75,7 +76,7 @@ export function selectVariables(
   const escaped = pattern.replaceAll(/[^\w*]/g, '\\$&').replaceAll('*', '.*');
   const expression = new RegExp(`^${escaped}$`);
   const names = Object.keys(env).filter((name) => expression.test(name));
-  return names.sort().map((name) => [name, env[name]!]);
+  return names.sort(compareText).map((name) => [name, env[name]!]);
 }
 
 function hash(content: string | Uint8Array): string {
