@@ -46,7 +46,9 @@ export class TestCoverage {
       (property) =>
         isUserInvariant(property) ||
         // Without services, the body's assertions define what the run has to achieve.
-        (property.name === COVERAGE ? 'services' in options : isConsistencyLevel(property.name) && !checksItself),
+        (property.name === COVERAGE
+          ? 'services' in options
+          : isConsistencyLevel(property.name) && !checksItself),
     );
     mergeCoverage(this.#tally, measureCoverage('test', result, properties));
     const { faults, mayMiss } = result.scenario;
@@ -68,7 +70,8 @@ export class TestCoverage {
     const [gap] = listCoverageGaps(this.#tally);
     if (gap === undefined) return this.#undecided;
     const property = gap.name.slice(gap.name.indexOf('/') + 1);
-    const subject = property === COVERAGE || isConsistencyLevel(property) ? 'the checks' : `"${property}"`;
+    const subject =
+      property === COVERAGE || isConsistencyLevel(property) ? 'the checks' : `"${property}"`;
     return `? NOT EXERCISED  ${this.#test.name}: no seed exercised ${subject}. Seed ${gap.seed}: ${gap.reason}`;
   }
 }

@@ -125,7 +125,9 @@ function formatShrinkCommand(result: CampaignResult, bucket: Bucket): string {
   const { buckets, failed } = result.tally;
   // A run that violates several invariants is in several buckets.
   const isAmbiguous = Object.values(buckets).reduce((sum, { count }) => sum + count, 0) > failed;
-  const option = isAmbiguous ? ` --signature ${quoteShellArgument(displayName(bucket.signature))}` : '';
+  const option = isAmbiguous
+    ? ` --signature ${quoteShellArgument(displayName(bucket.signature))}`
+    : '';
   return `npx splitbrain shrink ${formatRunArguments(result, bucket, projectPath)}${option}`;
 }
 

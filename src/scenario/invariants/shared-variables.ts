@@ -11,7 +11,11 @@ const CHANGE =
  * which the clients add would see it empty, and pass. This finds the direct cases in the source.
  * @throws TypeError
  */
-export function checkSharedVariables(file: string, client: unknown, checks: readonly Check[]): void {
+export function checkSharedVariables(
+  file: string,
+  client: unknown,
+  checks: readonly Check[],
+): void {
   const source = String(client);
   const changed = [...source.matchAll(CHANGE)]
     .map(([, name]) => name!)
@@ -27,12 +31,17 @@ export function checkSharedVariables(file: string, client: unknown, checks: read
 
 /** Whether a function uses the name and, as far as its text shows, does not declare it. */
 function isFree(name: string, source: string): boolean {
-  const code = source.replace(/\/\/.*|\/\*[^]*?\*\/|'(?:\\.|[^'\n])*'|"(?:\\.|[^"\n])*"|`[^`]*`/g, '""');
+  const code = source.replace(
+    /\/\/.*|\/\*[^]*?\*\/|'(?:\\.|[^'\n])*'|"(?:\\.|[^"\n])*"|`[^`]*`/g,
+    '""',
+  );
   const word = `(?<![\\w$.])${name.replaceAll('$', '\\$')}(?![\\w$])`;
   const declarations = [
     `(?:const|let|var)\\s(?:(?!\\s(?:of|in)\\s)[^=;])*${word}`,
     `${word}[^()]*\\)\\s*=>|${word}\\s*=>`,
     `(?:^|function)[^(]*\\([^)]*${word}`,
   ];
-  return new RegExp(`${word}(?!\\s*:)`).test(code) && !new RegExp(declarations.join('|')).test(code);
+  return (
+    new RegExp(`${word}(?!\\s*:)`).test(code) && !new RegExp(declarations.join('|')).test(code)
+  );
 }

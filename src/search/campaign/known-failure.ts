@@ -22,6 +22,7 @@ export function isKnown(
   // Earlier releases stored no line.
   const signatures = [signature, withoutLine(signature)];
   return known.some(
-    (one) => signatures.includes(one.signature) && one.protocol === protocol.name && one.bug === bug,
+    (one) =>
+      signatures.includes(one.signature) && one.protocol === protocol.name && one.bug === bug,
   );
 }

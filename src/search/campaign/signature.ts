@@ -64,7 +64,10 @@ export function listViolationsByPriority(result: RunResult): Failure[] {
 }
 
 /** Whether the failure is one of the user's `invariants`. None of them causes another to fail. */
-export function isIndependent({ properties }: RunResult, { property }: Pick<Failure, 'property'>): boolean {
+export function isIndependent(
+  { properties }: RunResult,
+  { property }: Pick<Failure, 'property'>,
+): boolean {
   return properties.some((one) => one.name === property && isUserInvariant(one));
 }
 

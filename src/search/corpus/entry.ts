@@ -9,7 +9,12 @@ import { runScenario } from '../../scenario/run/run.ts';
 import type { RunResult } from '../../scenario/run/run-result.ts';
 import { compileDocument, type Subject } from '../documents/document.ts';
 import { CampaignError } from '../campaign/seeds.ts';
-import { listViolationsByPriority, listFailures, listViolations, withoutLine } from '../campaign/signature.ts';
+import {
+  listViolationsByPriority,
+  listFailures,
+  listViolations,
+  withoutLine,
+} from '../campaign/signature.ts';
 import { displayName } from '../../util/aliases.ts';
 
 export const CORPUS_FORMAT = 'splitbrain-corpus/1';
@@ -122,7 +127,9 @@ export function verifyEntry(subject: Subject, recorded: Expectation): CorpusVerd
     sentence,
     result,
   });
-  const same = violations.find(({ signature }) => withoutLine(signature) === withoutLine(recorded.signature));
+  const same = violations.find(
+    ({ signature }) => withoutLine(signature) === withoutLine(recorded.signature),
+  );
   if (same !== undefined)
     return verdict('still failing', recorded.expected === 'violated', same.sentence);
   // Violations that the scenario expects were already in the recorded run, so they do not count as

@@ -92,7 +92,8 @@ function toBson(value: unknown): Value {
     return { kind: 'binData', of: `00${Buffer.from(value).toString('hex')}` };
   const { $oid, toHexString } = value as { $oid?: string; toHexString?: () => string };
   const id = $oid ?? toHexString?.call(value);
-  if (id === undefined) return new Map(Object.entries(value).map(([key, one]) => [key, toBson(one)]));
+  if (id === undefined)
+    return new Map(Object.entries(value).map(([key, one]) => [key, toBson(one)]));
   if (!OBJECT_ID.test(id)) throw new TypeError(`$oid: expected 24 hexadecimal digits, got ${id}`);
   return { kind: 'objectId', of: id };
 }

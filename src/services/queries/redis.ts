@@ -27,7 +27,9 @@ export async function queryRedis(
   }
   if (name.toUpperCase() !== 'HGETALL') return reply;
   const pairs = reply as string[];
-  return Object.fromEntries(pairs.flatMap((key, at) => (at % 2 === 0 ? [[key, pairs[at + 1]]] : [])));
+  return Object.fromEntries(
+    pairs.flatMap((key, at) => (at % 2 === 0 ? [[key, pairs[at + 1]]] : [])),
+  );
 }
 
 function encodeCommand(command: readonly unknown[]): Buffer {

@@ -13,7 +13,7 @@ export function parseExactNumber(text: string): number | string {
 /** Reads a timestamp in UTC, the time zone of every server. Values such as `infinity` stay text. */
 export function parseTimestamp(text: string): Date | string {
   const [, day, time, zone = 'Z'] = /^(\S+) ([\d:.]+)([+-][\d:]+)?$/.exec(text) ?? [];
-  const ms = Date.parse(`${day ?? ""}T${time ?? ""}${zone.length === 3 ? `${zone}:00` : zone}`);
+  const ms = Date.parse(`${day ?? ''}T${time ?? ''}${zone.length === 3 ? `${zone}:00` : zone}`);
   return Number.isNaN(ms) ? text : new Date(ms);
 }
 

@@ -3,7 +3,7 @@ import type { NodeHost } from '../../sim/engine/node-host.ts';
 import { IncarnationEnv } from '../../sim/engine/node-env.ts';
 import type { HttpRecord } from './http/http-server.ts';
 
-/** What a test needs to log in to a database. */
+/** The settings that a test needs to log in to a database. */
 export interface DatabaseEndpoint {
   readonly kind: 'postgres' | 'mysql' | 'redis' | 'mongodb';
   readonly port: number;

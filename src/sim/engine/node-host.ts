@@ -85,7 +85,8 @@ export class NodeHost {
    * @internal
    */
   interceptError?:
-    ((error: unknown, origin: UncaughtOrigin, promise?: unknown) => boolean) | undefined = undefined;
+    ((error: unknown, origin: UncaughtOrigin, promise?: unknown) => boolean) | undefined =
+    undefined;
   /** Called after each socket or file event, once its ticks and promise jobs have run. */
   onQuiet?: (() => void) | undefined = undefined;
   /**

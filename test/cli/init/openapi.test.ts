@@ -10,7 +10,11 @@ const json = (schema: object, rest: object = {}) => ({
   content: { 'application/json': { schema, ...rest } },
 });
 const ref = (name: string) => ({ $ref: `#/components/schemas/${name}` });
-const object = (properties: object) => ({ type: 'object', required: Object.keys(properties), properties });
+const object = (properties: object) => ({
+  type: 'object',
+  required: Object.keys(properties),
+  properties,
+});
 const TEXT = { type: 'string' };
 const OK = { responses: { 200: {} } };
 const withApi = (api: object, files: Files = {}) =>
@@ -20,24 +24,36 @@ const NOTES = {
   openapi: '3.0.3',
   servers: [
     { url: 'https://example.com/gateway/v1' },
-    { url: 'http://localhost:{port}/{version}/', variables: { port: { default: 1 }, version: { default: 'v1' } } },
+    {
+      url: 'http://localhost:{port}/{version}/',
+      variables: { port: { default: 1 }, version: { default: 'v1' } },
+    },
   ],
   security: [{ bearer: [] }],
   paths: {
     '/health': { get: OK },
     '/auth/register': {
-      post: { security: [], requestBody: json(object({ name: TEXT, email: TEXT, password: TEXT })), ...OK },
+      post: {
+        security: [],
+        requestBody: json(object({ name: TEXT, email: TEXT, password: TEXT })),
+        ...OK,
+      },
     },
     '/auth/login': {
       post: {
         security: [],
         requestBody: json(object({ email: TEXT, password: TEXT })),
-        responses: { 200: json(object({ data: object({ refreshToken: TEXT, accessToken: TEXT }) })) },
+        responses: {
+          200: json(object({ data: object({ refreshToken: TEXT, accessToken: TEXT }) })),
+        },
       },
     },
     '/notes/{slug}': { delete: { responses: { 204: {} } }, get: OK },
     '/notes': {
-      post: { requestBody: json(ref('Note')), responses: { 201: json(object({ note: object({ slug: TEXT }) })), 503: {} } },
+      post: {
+        requestBody: json(ref('Note')),
+        responses: { 201: json(object({ note: object({ slug: TEXT }) })), 503: {} },
+      },
       get: OK,
     },
     '/tags/{id}': { parameters: [{ name: 'id', in: 'path', example: 'a/b' }], delete: OK, get: OK },
@@ -47,7 +63,12 @@ const NOTES = {
     securitySchemes: { bearer: { type: 'http', scheme: 'bearer' } },
     schemas: {
       Base: object({ id: { type: 'integer', readOnly: true }, title: TEXT }),
-      Note: { allOf: [ref('Base'), object({ parent: ref('Note'), rank: { type: 'integer', minimum: 5 } })] },
+      Note: {
+        allOf: [
+          ref('Base'),
+          object({ parent: ref('Note'), rank: { type: 'integer', minimum: 5 } }),
+        ],
+      },
     },
   },
 };
@@ -66,31 +87,51 @@ test.each<[string, string, string | Uint8Array]>([
 });
 
 test('reads Swagger 2, with a reference to another file', () => {
-  const form = ['username', 'password'].map((name) => ({ name, in: 'formData', 'x-example': 'ada' }));
+  const form = ['username', 'password'].map((name) => ({
+    name,
+    in: 'formData',
+    'x-example': 'ada',
+  }));
   const { code } = generate({
     ...MINIMAL,
-    'docs/models.yaml': "Pet: { properties: { kind: { $ref: '#/Kind' } } }\nKind: { enum: [cat, dog] }",
+    'docs/models.yaml':
+      "Pet: { properties: { kind: { $ref: '#/Kind' } } }\nKind: { enum: [cat, dog] }",
     'docs/swagger.json': {
       swagger: '2.0',
       basePath: '/api',
       securityDefinitions: { key: { type: 'apiKey', in: 'header', name: 'X-Session' } },
       paths: {
-        '/login': { post: { parameters: form, responses: { 200: { schema: object({ token: TEXT }) } } } },
+        '/login': {
+          post: { parameters: form, responses: { 200: { schema: object({ token: TEXT }) } } },
+        },
         '/pets': {
-          post: { security: [{ key: [] }], parameters: [{ name: 'pet', in: 'body', schema: { $ref: 'models.yaml#/Pet' } }], ...OK },
-          get: { parameters: [{ name: 'limit', in: 'query', required: true, type: 'integer', default: 20 }], ...OK },
+          post: {
+            security: [{ key: [] }],
+            parameters: [{ name: 'pet', in: 'body', schema: { $ref: 'models.yaml#/Pet' } }],
+            ...OK,
+          },
+          get: {
+            parameters: [
+              { name: 'limit', in: 'query', required: true, type: 'integer', default: 20 },
+            ],
+            ...OK,
+          },
         },
       },
     },
   });
-  expect(code).toContain("{ username: 'ada', password: 'ada' }, { headers: { 'content-type': 'application/x-www-form");
+  expect(code).toContain(
+    "{ username: 'ada', password: 'ada' }, { headers: { 'content-type': 'application/x-www-form",
+  );
   expect(code).toContain("{ 'X-Session': login.body.token }");
   expect(code).toContain("post('api', '/api/pets', { kind: 'cat' })");
   expect(code).toContain("'/api/pets?limit=20'");
 });
 
 test('reads an API key from .env when the simulation runs, and does not copy it', () => {
-  const components = { securitySchemes: { key: { type: 'apiKey', in: 'header', name: 'x-api-key' } } };
+  const components = {
+    securitySchemes: { key: { type: 'apiKey', in: 'header', name: 'x-api-key' } },
+  };
   const api = { components, security: [{ key: [] }], paths: { '/items': { get: OK } } };
   const { code } = withApi(api, { '.env': 'API_KEY=top-secret' });
   expect(code).toContain("{ 'x-api-key': env.API_KEY }");
@@ -118,7 +159,12 @@ test('text from the project never becomes code', () => {
   const { text: generated } = withApi(
     {
       paths: {
-        [`/a${text.replace(/[{}]/g, '')}`]: { post: { requestBody: json({}, { example }), responses: { 201: json({}, { example: { [text]: { id: 1 } } }) } } },
+        [`/a${text.replace(/[{}]/g, '')}`]: {
+          post: {
+            requestBody: json({}, { example }),
+            responses: { 201: json({}, { example: { [text]: { id: 1 } } }) },
+          },
+        },
         [`/a${text.replace(/[{}]/g, '')}/{id}`]: { get: OK },
         [`/b${text}`]: { put: { requestBody: { content: { 'image/png': {} } }, ...OK } },
       },
@@ -126,11 +172,14 @@ test('text from the project never becomes code', () => {
     { 'package.json': { name: text, scripts: { start: 'node server.js' } } },
   );
   const values = new Set<unknown>();
-  JSON.stringify(parse(generated, { ecmaVersion: 'latest', sourceType: 'module' }), (_, node: Node | null) => {
-    if (node?.type === 'Identifier') values.add(Reflect.get(node, 'name'));
-    if (node?.type === 'Literal') values.add(Reflect.get(node, 'value'));
-    return node;
-  });
+  JSON.stringify(
+    parse(generated, { ecmaVersion: 'latest', sourceType: 'module' }),
+    (_, node: Node | null) => {
+      if (node?.type === 'Identifier') values.add(Reflect.get(node, 'name'));
+      if (node?.type === 'Literal') values.add(Reflect.get(node, 'value'));
+      return node;
+    },
+  );
   expect([values.has(text), values.has('injected')]).toEqual([true, false]);
   expect(generated).toContain("['__proto__']: 1");
 });

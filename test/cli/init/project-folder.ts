@@ -35,7 +35,9 @@ export function createProject(files: Files): string {
 }
 
 /** Generates a project's simulation. `code` is its text without comments, on one line. */
-export function generate(files: Files): Findings & { readonly text: string; readonly code: string } {
+export function generate(
+  files: Files,
+): Findings & { readonly text: string; readonly code: string } {
   const findings: Findings = { found: [], guessed: [], skipped: [] };
   const { text } = createSimulation(findSources(createProject(files), {})!, findings)!;
   parse(text, { ecmaVersion: 'latest', sourceType: 'module' });

@@ -33,7 +33,10 @@ const stores = {
     const items = sqliteTable('items', { item: text().primaryKey() });
     const db = require('drizzle-orm/better-sqlite3').drizzle(FILE);
     db.run(TABLE);
-    return { add: (item) => db.insert(items).values({ item }), list: () => db.select().from(items) };
+    return {
+      add: (item) => db.insert(items).values({ item }),
+      list: () => db.select().from(items),
+    };
   },
   async sequelize() {
     const { Sequelize, DataTypes } = require('sequelize');
@@ -49,7 +52,12 @@ const stores = {
     const { DataSource, EntitySchema } = require('typeorm');
     const columns = { item: { type: 'text', primary: true } };
     const entities = [new EntitySchema({ name: 'item', columns })];
-    const db = new DataSource({ type: 'better-sqlite3', database: FILE, entities, synchronize: true });
+    const db = new DataSource({
+      type: 'better-sqlite3',
+      database: FILE,
+      entities,
+      synchronize: true,
+    });
     const items = (await db.initialize()).getRepository('item');
     return { add: (item) => items.insert({ item }), list: () => items.find() };
   },

@@ -12,7 +12,7 @@ export interface ServiceSetup {
   /** Statuses of 400 and above that count as success. */
   readonly expectedStatuses: readonly number[];
   readonly hosts: HostEntries;
-  /** What was guessed or skipped in a Compose file. */
+  /** Notes about the guessed or skipped parts of a Compose file. */
   readonly notes: readonly string[];
 }
 

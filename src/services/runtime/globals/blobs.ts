@@ -10,7 +10,7 @@ type Method = (this: Blob) => unknown;
 const { slice, arrayBuffer } = Object.getOwnPropertyDescriptors(Blob.prototype);
 
 /** Streams a blob using only promise jobs, which is possible because its bytes are in memory. */
-function streamBlob(blob: Blob): ReadableStream<Uint8Array> {
+function streamBlob(blob: Blob): ReadableStream {
   let offset = 0;
   return new ReadableStream({
     type: 'bytes',

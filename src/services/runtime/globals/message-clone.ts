@@ -6,7 +6,12 @@ export interface Endpoint {
   /** Null once the channel is closed. */
   other: Endpoint | null;
   /** Null while the port is in transit. */
-  owner: { getInbox(): PackedMessage[]; onMessage(): void; onClose(): void; onTransfer(): void } | null;
+  owner: {
+    getInbox(): PackedMessage[];
+    onMessage(): void;
+    onClose(): void;
+    onTransfer(): void;
+  } | null;
 }
 
 /** A cloned value. The receiver creates the transferred ports and puts them in their places. */

@@ -1,7 +1,13 @@
 import { MessagePort as HostPort } from 'node:worker_threads';
 
 import type { EventLoop } from '../../../node-internals/library/event-loop.ts';
-import { ENDPOINTS, packMessage, type Endpoint, type PackedMessage, type Transfer } from './message-clone.ts';
+import {
+  ENDPOINTS,
+  packMessage,
+  type Endpoint,
+  type PackedMessage,
+  type Transfer,
+} from './message-clone.ts';
 
 /** A message port. It queues incoming messages until it is started. */
 interface Port extends NodeTarget {
@@ -85,8 +91,7 @@ export function defineMessagePorts(loop: EventLoop): Ports {
         },
       };
       // The other end was closed while this one was in transit.
-      if (endpoint.other === null)
-        loop.scheduleCallback('close', onClose);
+      if (endpoint.other === null) loop.scheduleCallback('close', onClose);
     }
 
     static take(port: MessagePort): { readonly message: unknown } | undefined {

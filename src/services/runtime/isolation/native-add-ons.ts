@@ -43,7 +43,12 @@ export class NativeAddOns implements AddOnLoader {
   readonly #threadWork: ThreadWork;
   readonly #sqlite: ProcessSqlite;
 
-  constructor(boundary: Boundary, hashDeps: HashDeps, threadWork: ThreadWork, sqlite: ProcessSqlite) {
+  constructor(
+    boundary: Boundary,
+    hashDeps: HashDeps,
+    threadWork: ThreadWork,
+    sqlite: ProcessSqlite,
+  ) {
     this.#sqlite = sqlite;
     this.#threadWork = threadWork;
     this.#hashDeps = hashDeps;
@@ -53,8 +58,7 @@ export class NativeAddOns implements AddOnLoader {
   load(file: string): unknown {
     const name = IN_PACKAGE.exec(file.replaceAll('\\', '/'))?.[1] ?? basename(file);
     const driver = STORAGE_DRIVERS.find(({ path }) => path.test(`${name}/${basename(file)}`));
-    if (driver !== undefined)
-      return this.#loadUnusable(file, driver);
+    if (driver !== undefined) return this.#loadUnusable(file, driver);
     const addOn = loadOnHost(file);
     const hashFunctions = findHashFunctions(name);
     if (hashFunctions !== undefined)

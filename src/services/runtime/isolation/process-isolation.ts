@@ -51,7 +51,12 @@ export class ProcessIsolation implements Boundary {
     };
     this.threadWork = new ThreadWork((feature, advice) => rejectFeature(context, feature, advice));
     this.#sqlite = new ProcessSqlite({ ...deps, context, boundary: this });
-    this.addOns = new NativeAddOns(this, { later: deps.later, randomBytes }, this.threadWork, this.#sqlite);
+    this.addOns = new NativeAddOns(
+      this,
+      { later: deps.later, randomBytes },
+      this.threadWork,
+      this.#sqlite,
+    );
     const hooks = new ProcessHooks(
       () => !context.hasEnded && AmbientGuard.programGlobals === deps.globals(),
     );

@@ -36,7 +36,9 @@ export function wrapHashAddOn(
 ): object {
   const overrides = Object.getOwnPropertyNames(addOn).flatMap((name) => {
     const hashFunction = functions[name.replace(SYNC_SUFFIX, '')];
-    return hashFunction === undefined ? [] : [[name, wrap(file, name, hashFunction, deps)] as const];
+    return hashFunction === undefined
+      ? []
+      : [[name, wrap(file, name, hashFunction, deps)] as const];
   });
   return withOverrides(addOn, Object.fromEntries(overrides));
 }

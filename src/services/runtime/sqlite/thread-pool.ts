@@ -36,7 +36,12 @@ export class ThreadPool {
   }
 
   /** Runs `work` in a later event. It must be safe to repeat after SQLITE_BUSY. */
-  run<T>(name: string, connection: object, work: () => T, done: (outcome: Outcome<T>) => void): void {
+  run<T>(
+    name: string,
+    connection: object,
+    work: () => T,
+    done: (outcome: Outcome<T>) => void,
+  ): void {
     const { context, loop } = this.#host;
     if (context.hasEnded) return;
     context.files.markAsyncWork();

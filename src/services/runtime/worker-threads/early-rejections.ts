@@ -20,13 +20,13 @@ export class EarlyRejections {
     this.#held = held;
     const deliver = (): void => {
       for (const [promise, reason] of held)
- if (!handledLate.has(promise as object)) host.fail(reason, 'unhandledRejection', promise);
+        if (!handledLate.has(promise as object)) host.fail(reason, 'unhandledRejection', promise);
     };
     return () => {
       if (this.#held !== held) return;
       this.#held = null;
       if (held.size > 0)
-      tcp.notify({ name: 'rejections', number: 0, shouldDeliver: () => true, deliver });
+        tcp.notify({ name: 'rejections', number: 0, shouldDeliver: () => true, deliver });
     };
   }
 }

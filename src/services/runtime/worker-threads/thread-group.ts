@@ -64,7 +64,9 @@ export class ThreadGroup implements ThreadScheduler {
     const { host } = this.main;
     const untilUs = host.nowUs + timeoutUs;
     // A switch of threads clears the `AsyncLocalStorage` values of the current resource.
-    const canDrain = new AsyncResource('AsyncResource').runInAsyncScope(() => this.#runWorkers(isWoken, untilUs));
+    const canDrain = new AsyncResource('AsyncResource').runInAsyncScope(() =>
+      this.#runWorkers(isWoken, untilUs),
+    );
     if (!canDrain && this.#exit !== 'no') this.#exit = 'unfinished';
     if (isWoken()) return;
     const hasSockets = [...this.threads].some((thread) => thread.hasSockets);

@@ -24,7 +24,12 @@ export function postgres({
   const { kind, start } = server === false ? pglite(sql) : real(server, sql);
   return ({ tcp }, env) => {
     registerEndpoint(env, { kind: 'postgres', ...settings });
-    return new PostgresServer(tcp, env, settings, engines.acquire(tcp, env, `${kind}\n${sql}`, start));
+    return new PostgresServer(
+      tcp,
+      env,
+      settings,
+      engines.acquire(tcp, env, `${kind}\n${sql}`, start),
+    );
   };
 }
 

@@ -13,7 +13,7 @@ export function redis({
 }: RedisServerOptions = {}): Server {
   const settings = { persistence, password: password ?? null, port };
   return ({ tcp }, env) => {
-registerEndpoint(env, { kind: 'redis', ...settings });
-return new RedisServer(tcp, env, settings);
-};
+    registerEndpoint(env, { kind: 'redis', ...settings });
+    return new RedisServer(tcp, env, settings);
+  };
 }

@@ -156,7 +156,8 @@ export function createLibsqlAddOn(host: SqliteHost): object {
       const { query } = this;
       for (let index = 0; index < batch.length && !this.isDone; index += 1) {
         this.isDone = !query.statement!.step();
-        if (!this.isDone) batch[index] = readRow(query, (blob) => (query.isRaw ? blob : blob.buffer));
+        if (!this.isDone)
+          batch[index] = readRow(query, (blob) => (query.isRaw ? blob : blob.buffer));
       }
     },
   };

@@ -206,7 +206,8 @@ export class Connection {
 function toEngineName(name: string, flags: number): string {
   if (!name.startsWith('file:')) return name;
   if ((flags & OPEN.URI) === 0) return `./${name}`;
-  const uri = flags & OPEN.SHAREDCACHE ? `${name}${name.includes('?') ? '&' : '?'}cache=shared` : name;
+  const uri =
+    flags & OPEN.SHAREDCACHE ? `${name}${name.includes('?') ? '&' : '?'}cache=shared` : name;
   const memoryName = SHARED_MEMORY_URI.exec(uri)?.[1];
   // The `memdb` VFS shares a database between the connections of a process.
   return memoryName === undefined ? name : `file:/${encodeURIComponent(memoryName)}?vfs=memdb`;

@@ -102,7 +102,11 @@ export function setAuthorizer(
     const texts = names.map((name) => engine.readOptionalText(name));
     return engine.runCallback(() => authorize!(action, ...texts), DENY);
   };
-  c.sqlite3_set_authorizer(pointer, authorize === null ? 0 : engine.addFunction('iiiiiii', call), 0);
+  c.sqlite3_set_authorizer(
+    pointer,
+    authorize === null ? 0 : engine.addFunction('iiiiiii', call),
+    0,
+  );
 }
 
 function register(

@@ -78,6 +78,8 @@ export class FileLock {
   }
 
   #findOthers(matches: (other: FileLock) => boolean): FileLock[] {
-    return [...this.#all].filter((other) => other !== this && other.owner.isAlive && matches(other));
+    return [...this.#all].filter(
+      (other) => other !== this && other.owner.isAlive && matches(other),
+    );
   }
 }

@@ -190,12 +190,20 @@ export class Vfs {
       engine.writeInt(out, Number(calls.findOrNull(path, 'target') !== inode));
       return OK;
     };
-    const mapIndex = (file: VfsFile, region: number, _: number, creates: number, out: number): void => {
+    const mapIndex = (
+      file: VfsFile,
+      region: number,
+      _: number,
+      creates: number,
+      out: number,
+    ): void => {
       // Once this machine has looked at a file of a volume, no power loss elsewhere can revert it.
       const lookAtFiles = (): void => {
         for (const suffix of ['', '-wal']) calls.getKind(file.path + suffix);
       };
-      const index = this.#walIndexes.get(file.inode) ?? new WalIndex(file.inode, engine, this.#owner, lookAtFiles);
+      const index =
+        this.#walIndexes.get(file.inode) ??
+        new WalIndex(file.inode, engine, this.#owner, lookAtFiles);
       this.#walIndexes.set(file.inode, index);
       index.users.add(file);
       engine.writeInt(out, index.map(region, creates !== 0));
@@ -259,7 +267,10 @@ export class Vfs {
     return isWritable ? flags : (flags & ~(OPEN.READWRITE | OPEN.CREATE)) | OPEN.READONLY;
   }
 
-  #openPath(path: string, flags: number): { path: string; descriptor: number; isWritable: boolean } {
+  #openPath(
+    path: string,
+    flags: number,
+  ): { path: string; descriptor: number; isWritable: boolean } {
     const { O_RDONLY, O_RDWR, O_CREAT } = constants;
     if (flags & OPEN.READWRITE)
       try {

@@ -54,7 +54,9 @@ export function defineModule(
       const table = createTable(
         Array.from({ length: count }, (_, n) => engine.readText(engine.readInt(values + 4 * n))),
       );
-      connection.check(engine.withCopy(table.schema, (sql) => c.sqlite3_declare_vtab(pointer, sql)));
+      connection.check(
+        engine.withCopy(table.schema, (sql) => c.sqlite3_declare_vtab(pointer, sql)),
+      );
       if (table.isDirectOnly) c.sqlite3__wasm_vtab_config(pointer, CONFIG_DIRECT_ONLY, 0);
       const address = engine.allocate(TABLE.size);
       tables.set(address, table);
@@ -79,10 +81,18 @@ export function defineModule(
       cursor.rowid += 1n;
       return OK;
     }, ERROR);
-  const filter = (address: number, plan: number, _: number, count: number, values: number): number => {
+  const filter = (
+    address: number,
+    plan: number,
+    _: number,
+    count: number,
+    values: number,
+  ): number => {
     const cursor = cursors.get(address)!;
     const given = readArguments(engine, count, values);
-    const args = cursor.table.parameters.map((_, n) => (plan & (1 << n) ? given.shift() : undefined));
+    const args = cursor.table.parameters.map((_, n) =>
+      plan & (1 << n) ? given.shift() : undefined,
+    );
     // No value equals NULL.
     cursor.rows = args.includes(null) ? [].values() : cursor.table.listRows(args);
     cursor.rowid = 0n;

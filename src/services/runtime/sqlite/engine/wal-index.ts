@@ -58,7 +58,8 @@ export class WalIndex {
       const address = this.map(region, true);
       this.#engine.bytes.set(contents, address);
       // A power loss of the other machine may have undone frames that its index lists.
-      if (region === 0 && !mostRecent.#owner.isAlive) this.#engine.view(address, HEADER_BYTES).fill(0);
+      if (region === 0 && !mostRecent.#owner.isAlive)
+        this.#engine.view(address, HEADER_BYTES).fill(0);
     }
   }
 

@@ -4,11 +4,17 @@ const { show, showAsync, PRAGMAS } = require('./show.cjs');
 
 const db = new Database('app.db');
 const simple = (connection, name) => connection.pragma(name, { simple: true });
-const value = (sql, ...args) => db.prepare(sql).pluck().get(...args);
+const value = (sql, ...args) =>
+  db
+    .prepare(sql)
+    .pluck()
+    .get(...args);
 
 show('defaults', () => PRAGMAS.map((name) => simple(db, name)));
 show('properties', () => [db.name, db.open, db.memory, db.readonly, db.inTransaction]);
-show('WAL', () => ['journal_mode = wal', 'user_version', 'synchronous'].map((name) => simple(db, name)));
+show('WAL', () =>
+  ['journal_mode = wal', 'user_version', 'synchronous'].map((name) => simple(db, name)),
+);
 show('reopened WAL', () => simple(new Database('app.db'), 'synchronous'));
 show('explicit FULL', () => {
   const other = new Database('full.db').exec('PRAGMA synchronous=FULL; PRAGMA journal_mode=WAL');
@@ -33,11 +39,18 @@ for (const sql of ['', 'select 1; select 2', 'select 1; -- done', 'selec', 7])
   show('prepare', () => db.prepare(sql).source);
 for (const args of [[{ a: 1, b: 'x' }, 3], [{ a: 1 }, 3], [3], [new Date(0), 3], [{ a: 1, b: 2 }]])
   show('named', () => db.prepare('select @a a, $b b, :a c, ? d').get(...args));
-show('types', () => [1, 1n, '', Buffer.alloc(0), undefined].map((v) => value('select typeof(?)', v)));
+show('types', () =>
+  [1, 1n, '', Buffer.alloc(0), undefined].map((v) => value('select typeof(?)', v)),
+);
 show('blob', () => value('select ?', new Uint8Array([1, 2, 3]).subarray(1)));
 
 const select = db.prepare('select id, name, age, 1 + 1 as two from users order by id');
-show('shapes', () => [select.get(), select.raw().all(), select.pluck().all(), select.expand().get()]);
+show('shapes', () => [
+  select.get(),
+  select.raw().all(),
+  select.pluck().all(),
+  select.expand().get(),
+]);
 show('bigint', () => select.expand(false).safeIntegers().all());
 show('columns', () => [select.columns(), select.reader, select.readonly, insert.reader]);
 show('no data', () => insert.get());
@@ -68,7 +81,9 @@ show('rollback', () => add('undone'));
 show('names', () => value('select group_concat(id) from users'));
 
 db.function('twice', { deterministic: true }, (n) => n * 2);
-db.function('list', { varargs: true, safeIntegers: true }, (...args) => args.map((a) => typeof a).join());
+db.function('list', { varargs: true, safeIntegers: true }, (...args) =>
+  args.map((a) => typeof a).join(),
+);
 db.function('fail', () => JSON.parse('null').x);
 db.function('invalid', () => ({}));
 db.function('reenter', () => value('select 1'));
@@ -80,7 +95,12 @@ db.table('series', {
     for (let n = from; n <= (to ?? from); n += 1) yield { n };
   },
 });
-db.table('words', (text) => ({ columns: ['word'], *rows() { yield* text.split(' ').map((word) => [word]); } }));
+db.table('words', (text) => ({
+  columns: ['word'],
+  *rows() {
+    yield* text.split(' ').map((word) => [word]);
+  },
+}));
 db.exec('create virtual table greeting using words(hello there)');
 for (const sql of [
   "twice(4), list(1, 1.5, 'a', x'00', null)",
@@ -100,7 +120,9 @@ for (const sql of [
   'length(zeroblob(20000000) || 1)',
 ])
   show(sql, () => db.prepare(`select ${sql}`).raw().all());
-db.exec("create virtual table docs using fts5(text); insert into docs values ('one two'), ('three')");
+db.exec(
+  "create virtual table docs using fts5(text); insert into docs values ('one two'), ('three')",
+);
 show('FTS5', () => value("select highlight(docs, 0, '[', ']') from docs where docs match 'two'"));
 
 show('attach', () => {
@@ -122,11 +144,19 @@ show('moved', () => {
   return moved.exec('insert into t values (1)');
 });
 show('defensive', () => db.exec('delete from docs_data'));
-show('temporary file', () => new Database('').exec('pragma temp_store = file; pragma cache_size = 1; create temp table t as select zeroblob(99999)').open);
+show(
+  'temporary file',
+  () =>
+    new Database('').exec(
+      'pragma temp_store = file; pragma cache_size = 1; create temp table t as select zeroblob(99999)',
+    ).open,
+);
 
 for (const mode of ['delete', 'wal']) {
   const [one, two] = [1, 2].map(() => new Database(`${mode}.db`, { timeout: 5 }));
-  one.exec(`pragma journal_mode = ${mode}; create table users (a); begin; insert into users values (1)`);
+  one.exec(
+    `pragma journal_mode = ${mode}; create table users (a); begin; insert into users values (1)`,
+  );
   show(`${mode}: second writer`, () => two.exec('insert into users values (2)').open);
   show(`${mode}: reader`, () => count(two.exec('begin')));
   show(`${mode}: commit`, () => one.exec('commit').inTransaction);
@@ -142,7 +172,9 @@ show('closed', () => logged.exec('select 1'));
 
 showAsync('backup', async () => {
   const progress = [];
-  const result = await db.backup('backup.db', { progress: (p) => (progress.push(p.remainingPages), 5) });
+  const result = await db.backup('backup.db', {
+    progress: (p) => (progress.push(p.remainingPages), 5),
+  });
   db.close();
   return [result, progress, count(new Database('backup.db')), fs.existsSync('delete.db-journal')];
 });

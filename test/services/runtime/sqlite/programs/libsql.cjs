@@ -33,7 +33,10 @@ show('raw', () => db.prepare("select x'01', 1").raw().safeIntegers().all());
 show('raw', () => db.prepare('delete from t').raw());
 show('empty', () => run(''));
 show('columns', () => db.prepare('select b, 1 from t').columns());
-show('batches', () => all('with n (i) as (select 1 union select i + 1 from n limit 250) select i from n').length);
+show(
+  'batches',
+  () => all('with n (i) as (select 1 union select i + 1 from n limit 250) select i from n').length,
+);
 show('transaction', () => db.transaction(() => [run('delete from t'), db.inTransaction])());
 show('missing folder', () => new Database('missing/app.db'));
 show('busy', () => {

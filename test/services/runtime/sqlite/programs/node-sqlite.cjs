@@ -6,10 +6,20 @@ const get = (sql, ...args) => db.prepare(sql).get(...args);
 
 show('defaults', () => PRAGMAS.map((name) => Object.values(get(`pragma ${name}`))[0]));
 show('WAL', () => [get('pragma journal_mode = wal'), get('pragma synchronous')]);
-show('state', () => [db.isOpen, db.isTransaction, db.location().endsWith('/app.db'), db.location('temp')]);
+show('state', () => [
+  db.isOpen,
+  db.isTransaction,
+  db.location().endsWith('/app.db'),
+  db.location('temp'),
+]);
 db.exec('create table t (id integer primary key, a text unique)');
 const insert = db.prepare('insert into t (a) values (?)');
-show('run', () => [insert.run('x').changes, insert.run('y').lastInsertRowid, insert.expandedSQL, insert.sourceSQL]);
+show('run', () => [
+  insert.run('x').changes,
+  insert.run('y').lastInsertRowid,
+  insert.expandedSQL,
+  insert.sourceSQL,
+]);
 show('unique', () => insert.run('x'));
 show('run with rows', () => db.prepare("insert into t (a) values ('r') returning a").run().changes);
 for (const args of [
@@ -39,12 +49,22 @@ show('settings', () => select.all());
 show('settings', () => select.setReadBigInts(1));
 
 db.function('twice', (n) => n * 2);
-db.function('types', { varargs: true, useBigIntArguments: true }, (...all) => all.map((a) => typeof a).join());
+db.function('types', { varargs: true, useBigIntArguments: true }, (...all) =>
+  all.map((a) => typeof a).join(),
+);
 db.function('fail', () => JSON.parse('null').x);
 db.function('invalid', () => ({}));
 db.function('nested', () => get('select 5 n').n);
 db.aggregate('total', { start: 0, step: (sum, n) => sum + n, result: String });
-for (const sql of ['twice(2)', 'twice()', "types(1, x'00')", 'fail()', 'invalid()', 'nested()', 'total(id) from t'])
+for (const sql of [
+  'twice(2)',
+  'twice()',
+  "types(1, x'00')",
+  'fail()',
+  'invalid()',
+  'nested()',
+  'total(id) from t',
+])
   show(sql, () => get(`select ${sql}`));
 
 show('options', () => {
@@ -94,7 +114,10 @@ if (Number.parseInt(process.versions.node) >= 24) {
 }
 
 showAsync('backup', async () => {
-  const pages = await backup(db, 'backup.db', { rate: 1, progress: (p) => show('progress', () => p) });
+  const pages = await backup(db, 'backup.db', {
+    rate: 1,
+    progress: (p) => show('progress', () => p),
+  });
   db.close();
   show('closed', () => select.all());
   show('closed', () => db.close());

@@ -35,7 +35,19 @@ async function main() {
   });
   await call(db, 'wait');
 
-  const values = [1, 2 ** 40, 1.5, true, 'a', null, undefined, Buffer.from('a'), new Date(5), /a/, 1n];
+  const values = [
+    1,
+    2 ** 40,
+    1.5,
+    true,
+    'a',
+    null,
+    undefined,
+    Buffer.from('a'),
+    new Date(5),
+    /a/,
+    1n,
+  ];
   for (const value of values)
     await showAsync('bind', () => call(db, 'get', 'select typeof(?1) t, ?1 v', [value]));
   for (const args of [
@@ -50,7 +62,9 @@ async function main() {
   ])
     for (const method of ['get', 'all']) await showAsync(method, () => call(db, method, ...args));
   await showAsync('map', () => call(db, 'map', 'select * from t'));
-  await showAsync('exec', () => call(db, 'exec', "insert into t values (3, 'z'); insert into u values (1)"));
+  await showAsync('exec', () =>
+    call(db, 'exec', "insert into t values (3, 'z'); insert into u values (1)"),
+  );
 
   const select = db.prepare('select id from t where id > ?', 1);
   for (const method of ['get', 'get', 'get', 'get', 'reset', 'get', 'all'])
@@ -58,7 +72,10 @@ async function main() {
   await showAsync('close too early', () => call(db, 'close'));
   await call(select, 'finalize');
   await showAsync('after finalize', () => call(select, 'get'));
-  await showAsync('error event', () => new Promise((_, reject) => db.prepare('selec').on('error', reject)));
+  await showAsync(
+    'error event',
+    () => new Promise((_, reject) => db.prepare('selec').on('error', reject)),
+  );
 
   const events = [];
   db.on('trace', (sql) => events.push(sql)).on('change', (...args) => events.push(args.join()));
@@ -69,20 +86,32 @@ async function main() {
   const other = await open('app.db');
   await call(db, 'exec', 'begin immediate');
   setTimeout(() => db.exec('commit'), 30);
-  await showAsync('waits for the lock', () => call(other, 'exec', 'insert into t (a) values (1); insert into t (a) values (2)'));
+  await showAsync('waits for the lock', () =>
+    call(other, 'exec', 'insert into t (a) values (1); insert into t (a) values (2)'),
+  );
   await call(db, 'exec', 'begin immediate');
   other.configure('busyTimeout', 20);
   await showAsync('times out', () => call(other, 'run', 'delete from t'));
   await call(db, 'exec', 'commit');
 
   const backup = db.backup('backup.db');
-  await showAsync('step', async () => [await call(backup, 'step', 1), backup.remaining, backup.pageCount]);
-  await showAsync('step', async () => [await call(backup, 'step', -1), backup.completed, backup.failed]);
+  await showAsync('step', async () => [
+    await call(backup, 'step', 1),
+    backup.remaining,
+    backup.pageCount,
+  ]);
+  await showAsync('step', async () => [
+    await call(backup, 'step', -1),
+    backup.completed,
+    backup.failed,
+  ]);
   await call(backup, 'finish');
   await showAsync('copy', async () => call(await open('backup.db'), 'all', 'select * from t'));
 
   const mode = sqlite3.OPEN_READWRITE | sqlite3.OPEN_CREATE | sqlite3.OPEN_URI;
-  const [one, two] = await Promise.all([1, 2].map(() => open('file:m?mode=memory&cache=shared', mode)));
+  const [one, two] = await Promise.all(
+    [1, 2].map(() => open('file:m?mode=memory&cache=shared', mode)),
+  );
   await call(one, 'exec', 'create table shared (a)');
   await showAsync('shared memory', () => call(two, 'all', 'select * from shared'));
   show('cached', () => sqlite3.cached.Database('c.db') === sqlite3.cached.Database('c.db'));

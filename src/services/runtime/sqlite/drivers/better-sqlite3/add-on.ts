@@ -103,7 +103,8 @@ export function createBetterSqlite3AddOn(host: SqliteHost): object {
       const state = this.#state;
       const connection = isPragma ? state.requireWritable() : state.requireIdle();
       const { statement, rest } = connection.prepare(source);
-      if (statement === null) throw new RangeError('The supplied SQL string contains no statements');
+      if (statement === null)
+        throw new RangeError('The supplied SQL string contains no statements');
       if (skipBlanks(rest) !== '') {
         statement.finalize();
         throw new RangeError('The supplied SQL string contains more than one statement');
@@ -161,7 +162,8 @@ export function createBetterSqlite3AddOn(host: SqliteHost): object {
           schema,
           parameters,
           isDirectOnly,
-          listRows: (args) => generate(...args.map((arg) => (arg === undefined ? arg : convert(arg)))),
+          listRows: (args) =>
+            generate(...args.map((arg) => (arg === undefined ? arg : convert(arg)))),
           convertResult: createResultConverter(`Virtual table module "${name}" yielded`),
         };
       });

@@ -201,7 +201,8 @@ export function defineStatementClass(): StatementClass {
     }
 
     #requireReadable(): void {
-      if (!this.reader) throw new TypeError('This statement does not return data. Use run() instead');
+      if (!this.reader)
+        throw new TypeError('This statement does not return data. Use run() instead');
       this.#state.requireIdle();
       this.#requireNotIterating();
     }

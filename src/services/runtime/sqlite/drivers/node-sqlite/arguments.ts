@@ -17,7 +17,11 @@ export const NODE_SQLITE: Driver = {
     Object.assign(createNodeError('ERR_SQLITE_ERROR', message), { errcode, errstr }),
 };
 
-export function createNodeError(code: string, message: string, Type: ErrorConstructor = Error): Error {
+export function createNodeError(
+  code: string,
+  message: string,
+  Type: ErrorConstructor = Error,
+): Error {
   return Object.assign(new Type(message), { code });
 }
 

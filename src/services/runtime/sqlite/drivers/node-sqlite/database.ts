@@ -165,7 +165,10 @@ export function defineDatabaseClass(
 
     setAuthorizer(callback: unknown): void {
       const authorize = callback === null ? null : readFunction(callback, 'callback');
-      setAuthorizer(getConnection(this), authorize && ((...args) => checkVerdict(authorize(...args))));
+      setAuthorizer(
+        getConnection(this),
+        authorize && ((...args) => checkVerdict(authorize(...args))),
+      );
     }
 
     enableDefensive(isOn: unknown): void {
@@ -201,7 +204,8 @@ function readConnectOptions(host: SqliteHost, path: string, options: Options): (
     const connection = new Connection(host, driver, path, flags | OPEN.URI);
     connection.setBusyTimeout(timeoutMs);
     connection.configure('DEFENSIVE', isDefensive);
-    for (const [id, name] of LIMITS.entries()) changeLimit(connection, id, limits.integer(name) ?? -1);
+    for (const [id, name] of LIMITS.entries())
+      changeLimit(connection, id, limits.integer(name) ?? -1);
     return connection;
   };
 }
@@ -218,7 +222,11 @@ function readSettings(options: Options, defaults: StatementSettings): StatementS
   return settings;
 }
 
-function readFunctionOptions(name: unknown, options: Options, argumentCount: number): FunctionOptions {
+function readFunctionOptions(
+  name: unknown,
+  options: Options,
+  argumentCount: number,
+): FunctionOptions {
   const usesBigInts = options.boolean('useBigIntArguments') ?? false;
   return {
     name: readString(name, 'name'),
@@ -237,7 +245,8 @@ function convertResult(result: unknown): SqlValue {
     result instanceof Promise
       ? 'Asynchronous user-defined functions are not supported'
       : 'Returned JavaScript value cannot be converted to a SQLite value';
-  const message = typeof result === 'bigint' ? 'BigInt value is too large for SQLite' : unconvertible;
+  const message =
+    typeof result === 'bigint' ? 'BigInt value is too large for SQLite' : unconvertible;
   throw NODE_SQLITE.createError(1, message, 'SQL logic error');
 }
 

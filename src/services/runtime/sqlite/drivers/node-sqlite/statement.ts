@@ -2,7 +2,13 @@ import type { SqlValue } from '../../engine/c-api.ts';
 import type { Connection } from '../../engine/connection.ts';
 import type { Statement } from '../../engine/statement.ts';
 import { fromSqlValue, toSqlValue } from '../../engine/values.ts';
-import { createNodeError, createStateError, NODE_MAJOR, readBoolean, toJavaScript } from './arguments.ts';
+import {
+  createNodeError,
+  createStateError,
+  NODE_MAJOR,
+  readBoolean,
+  toJavaScript,
+} from './arguments.ts';
 
 export interface StatementSettings {
   readBigInts: boolean;

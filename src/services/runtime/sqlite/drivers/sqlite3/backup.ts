@@ -32,7 +32,12 @@ export function defineBackupClass(): object {
       this.#calls.initialize('backup', readCallback(callback, 5), () => {
         this.failed = true;
         const own = scheduler.connection!;
-        const file = new Connection(scheduler.host, SQLITE3, filename, OPEN.READWRITE | OPEN.CREATE);
+        const file = new Connection(
+          scheduler.host,
+          SQLITE3,
+          filename,
+          OPEN.READWRITE | OPEN.CREATE,
+        );
         const [source, target] = isFileTheTarget ? [own, file] : [file, own];
         this.#active = { backup: new EngineBackup([source, sourceName], [target, destName]), file };
         own.onClose.add(this.#close);
