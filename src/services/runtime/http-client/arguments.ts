@@ -56,7 +56,7 @@ export function parseRequest(
       'a missing service name or path',
       `Pass them as two strings: http.${method}('api', '/items').`,
     );
-  const hasBody = method !== 'get' && !(method === 'delete' && isOnlyOptions(rest));
+  const hasBody = !isOnlyOptions(method, rest);
   const [body, options, ...surplus] = hasBody ? rest : [undefined, ...rest];
   const index = surplus.findIndex((value) => value !== undefined);
   if (index >= 0)
@@ -71,11 +71,13 @@ export function parseRequest(
   return { ...request, headers: { 'content-type': type, ...settings.headers }, payload };
 }
 
-function isOnlyOptions([first, second]: readonly unknown[]): boolean {
-  const keys = getTypeName(first) === 'Object' ? Object.keys(first as object) : [];
-  return (
-    second === undefined && keys.length > 0 && keys.every((key) => Object.hasOwn(OPTIONS, key))
-  );
+/** `get` and `delete` rarely have a body, so their third argument may be the options. */
+function isOnlyOptions(method: string, [first, second]: readonly unknown[]): boolean {
+  if (second !== undefined || getTypeName(first) !== 'Object') return false;
+  const keys = Object.keys(first as object);
+  const isOption = (key: string): boolean => Object.hasOwn(OPTIONS, key);
+  if (method === 'get') return keys.length === 0 || keys.some(isOption);
+  return method === 'delete' && keys.length > 0 && keys.every(isOption);
 }
 
 /**

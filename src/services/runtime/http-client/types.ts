@@ -47,11 +47,8 @@ type SendRequest = (
  * random replica and, by default, to its first listening port. Each client has its own cookie jar.
  */
 export interface HttpClient {
-  readonly get: (
-    service: string,
-    path: string,
-    options?: HttpRequestOptions,
-  ) => Promise<HttpAnswer>;
+  /** Without a body, the options may be the third argument. */
+  readonly get: SendRequest;
   readonly post: SendRequest;
   readonly put: SendRequest;
   readonly patch: SendRequest;

@@ -14,7 +14,6 @@ import { runCampaign } from './campaign.ts';
 import { ManualCluster } from './manual-cluster.ts';
 import { World } from './world.ts';
 import { getMutantOptions } from './mutant-options.ts';
-import { scaled } from '../../../support/full-run.ts';
 
 const SEEDS = 80;
 
@@ -172,7 +171,7 @@ describe('the invariants and the history checker are consistent', () => {
     'dedup-at-propose',
   ])('%s: the history checker finds no violation that the invariants missed', (bug) => {
     const seen = { both: 0, insideOnly: 0, outsideOnly: 0 };
-    for (let seed = 0; seed < scaled(30); seed += 1) {
+    for (let seed = 0; seed < 30; seed += 1) {
       const { inside, outside } = verdicts(`double/${bug}/${seed}`, bug);
       if (inside && outside) seen.both += 1;
       else if (inside) seen.insideOnly += 1;

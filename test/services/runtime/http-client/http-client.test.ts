@@ -149,7 +149,16 @@ test.each<[unknown, string]>([
   [{ cookies: { a: undefined } }, 'cookie a'],
   [{ cookies: { a: 'b; c=d' } }, 'cookie a'],
 ])('rejects the options %j', (options, part) => {
-  expect(() => parseRequest('get', ['api', '/', options], DEFAULT_SETTINGS)).toThrow(part);
+  expect(() => parseRequest('get', ['api', '/', undefined, options], DEFAULT_SETTINGS)).toThrow(
+    part,
+  );
+});
+
+test('the third argument of get is a body, unless it has an option', () => {
+  const parse = (third: object) => parseRequest('get', ['api', '/', third], DEFAULT_SETTINGS);
+  expect(parse({ query: 'a' })).toMatchObject({ payload: '{"query":"a"}' });
+  expect(parse({ timeout: '1s' })).toMatchObject({ payload: undefined, timeoutMs: 1_000 });
+  expect(() => parse({ timeout: '1s', header: {} })).toThrow('header');
 });
 
 test('the jar follows the path, domain and expiry of a cookie', () => {
