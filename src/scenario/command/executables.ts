@@ -1,10 +1,11 @@
 import { closeSync, openSync, readSync, realpathSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 
+import { listAncestors } from '../../util/ancestors.ts';
 import type { CommandPlan } from '../../services/runtime/command/command-plan.ts';
 import { CommandError } from './command-error.ts';
 import type { Invocation } from './invocation.ts';
-import { getKind, listAncestors, readManifest, readText, showPath } from './project-files.ts';
+import { getKind, readManifest, readText, showPath } from './project-files.ts';
 
 const SHEBANG_BYTES = 256;
 /** Finds the script in a wrapper that pnpm, or npm on Windows, writes in place of a link. */

@@ -1,5 +1,6 @@
 import { join, resolve } from 'node:path';
 
+import { listAncestors } from '../../util/ancestors.ts';
 import type { CommandPlan, NodeStart } from '../../services/runtime/command/command-plan.ts';
 import {
   findUnsupportedVariables,
@@ -7,14 +8,7 @@ import {
 } from '../checks/services/service-environment.ts';
 import { annotateErrors, CommandError } from './command-error.ts';
 import { parseOptions, type Invocation, type ParsedOptions, type Variables } from './invocation.ts';
-import {
-  findPackage,
-  getKind,
-  listAncestors,
-  readEnvFile,
-  readManifest,
-  showPath,
-} from './project-files.ts';
+import { findPackage, getKind, readEnvFile, readManifest, showPath } from './project-files.ts';
 
 type Flags = ParsedOptions['options'];
 

@@ -1,5 +1,6 @@
 import { join, resolve } from 'node:path';
 
+import { listAncestors } from '../../util/ancestors.ts';
 import type { CommandPlan } from '../../services/runtime/command/command-plan.ts';
 import { suggest } from '../../util/nearest.ts';
 import { CommandError } from './command-error.ts';
@@ -19,7 +20,6 @@ import {
   findPackage,
   getKind,
   getLine,
-  listAncestors,
   readManifest,
   readText,
   showPath,

@@ -1,7 +1,8 @@
 import { statSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { join, relative } from 'node:path';
 import { parseEnv } from 'node:util';
 
+import { listAncestors } from '../../util/ancestors.ts';
 import { recordInput } from '../../sim/guard/host-inputs.ts';
 import { readTextFile } from '../../util/text/decode-text.ts';
 import { toError } from '../../util/to-error.ts';
@@ -65,11 +66,6 @@ export function readManifest(folder: string): Manifest {
 
 export function getLine(text: string, offset: number): number {
   return text.slice(0, offset).split('\n').length;
-}
-
-/** Returns a directory and all directories above it, nearest first. */
-export function listAncestors(folder: string): string[] {
-  return dirname(folder) === folder ? [folder] : [folder, ...listAncestors(dirname(folder))];
 }
 
 /** Returns the nearest directory that has a `package.json`. */

@@ -1,9 +1,10 @@
 import { readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 
+import { listAncestors } from '../../util/ancestors.ts';
 import { suggest } from '../../util/nearest.ts';
 import { CommandError } from './command-error.ts';
-import { getKind, listAncestors, readManifest, readText } from './project-files.ts';
+import { getKind, readManifest, readText } from './project-files.ts';
 
 /** Returns the directory of the workspace with this package name or path. */
 export function findWorkspace(selector: string, cwd: string): string {

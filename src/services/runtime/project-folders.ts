@@ -2,14 +2,10 @@ import { readdirSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 
+import { listAncestors } from '../../util/ancestors.ts';
 import { AmbientGuard } from '../../sim/guard/guard.ts';
 import { isInside } from '../../util/text/paths.ts';
-import {
-  DISK,
-  isInstalled,
-  listAncestors,
-  listPackageFolders,
-} from './modules/typescript/source-files.ts';
+import { DISK, isInstalled, listPackageFolders } from './modules/typescript/source-files.ts';
 import { findWorkspaceRoot } from './modules/workspaces.ts';
 import type { ProgramSource } from './process/process-sources.ts';
 

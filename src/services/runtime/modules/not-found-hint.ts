@@ -1,5 +1,6 @@
 import { dirname, join, relative } from 'node:path';
 
+import { listAncestors } from '../../../util/ancestors.ts';
 import { getPackageName } from './module-error.ts';
 import { isObject } from './typescript/config-json.ts';
 import {
@@ -8,7 +9,6 @@ import {
   findSourceFile,
   getPackageRoot,
   isInstalled,
-  listAncestors,
 } from './typescript/source-files.ts';
 import { matchPattern, type TsConfig } from './typescript/tsconfig.ts';
 import { findWorkspacePackage, findWorkspaceRoot, tryReadManifest } from './workspaces.ts';

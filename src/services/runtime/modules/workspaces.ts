@@ -1,10 +1,11 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { listAncestors } from '../../../util/ancestors.ts';
 import { compareText } from '../../../util/text/compare.ts';
 import { isObject, toStrings } from './typescript/config-json.ts';
 import { readManifest } from './typescript/project.ts';
-import { listAncestors, type SourceFiles } from './typescript/source-files.ts';
+import { type SourceFiles } from './typescript/source-files.ts';
 
 /** How many directories below the root of a workspace its packages are looked for. */
 const MAX_PACKAGE_DEPTH = 3;

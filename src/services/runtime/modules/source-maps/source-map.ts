@@ -2,7 +2,8 @@ import { SourceMap, type SourceMapping, type SourceMapPayload } from 'node:modul
 import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-import { DISK, listAncestors } from '../typescript/source-files.ts';
+import { listAncestors } from '../../../../util/ancestors.ts';
+import { DISK } from '../typescript/source-files.ts';
 import type { Position } from './text-lines.ts';
 
 /** A position in a file as the user wrote it. */

@@ -1,8 +1,9 @@
 import { dirname, join } from 'node:path';
 
+import { listAncestors } from '../../../../util/ancestors.ts';
 import type { EmitOptions, InstalledCompiler, Project } from './compile-job.ts';
 import { parseConfigJson, toStrings } from './config-json.ts';
-import { findPackage, listAncestors, type SourceFiles } from './source-files.ts';
+import { findPackage, type SourceFiles } from './source-files.ts';
 import type { TsConfig } from './tsconfig.ts';
 
 /** In order of preference. Only TypeScript derives decorator metadata from imported types. */

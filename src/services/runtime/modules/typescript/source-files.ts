@@ -1,6 +1,7 @@
 import { readFileSync, realpathSync, statSync } from 'node:fs';
-import { basename, dirname, join, sep } from 'node:path';
+import { basename, join, sep } from 'node:path';
 
+import { listAncestors } from '../../../../util/ancestors.ts';
 import { decodeText } from '../../../../util/text/decode-text.ts';
 
 /** Read access to a project's files. All paths are absolute. */
@@ -47,12 +48,6 @@ export const DISK: SourceFiles = {
   },
   realPath: (path) => realpathSync(path),
 };
-
-/** Returns a directory and its ancestors, nearest first. */
-export function listAncestors(folder: string): string[] {
-  const parent = dirname(folder);
-  return parent === folder ? [folder] : [folder, ...listAncestors(parent)];
-}
 
 /** Returns the `node_modules` directories to search from a directory, nearest first. */
 export function listPackageFolders(from: string): string[] {
