@@ -131,6 +131,8 @@ export interface Scenario {
   readonly mayMiss: ReadonlySet<string>;
   readonly nemesis: {
     readonly profile: NemesisProfile;
+    /** True for `auto`, which draws faults from a baseline run and does not use `profile`. */
+    readonly isAuto?: boolean;
     /** True if the scenario lists the fault kinds itself, rather than naming a profile. */
     readonly hasOwnWeights?: boolean;
     readonly fromUs: number;

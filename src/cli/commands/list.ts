@@ -11,7 +11,11 @@ import {
 } from '../../scenario/checks/property-names.ts';
 import { PROTOCOLS } from '../../scenario/registry.ts';
 import { listMetricDefinitions, isStore } from '../../scenario/metrics/run-metrics.ts';
-import { NEMESIS_GENERATORS, NEMESIS_PROFILES } from '../../sim/faults/nemesis-profile.ts';
+import {
+  AUTO_PROFILE,
+  NEMESIS_GENERATORS,
+  NEMESIS_PROFILES,
+} from '../../sim/faults/nemesis-profile.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { print, printLines } from '../io/output.ts';
 import { PRESET_GROUPS } from '../search/presets.ts';
@@ -217,24 +221,29 @@ function listMetrics(pattern: string | undefined, json: boolean): void {
   printLines(formatTable(rows, { minWidths: [0, 0, 8] }));
 }
 
+const AUTO_DESCRIPTION =
+  'for services: outages, deploys, connection faults and slowness, aimed at their requests';
+
 function listNemesis(pattern: string | undefined, json: boolean): void {
   const [profileNames, allTypes] = [Object.keys(NEMESIS_PROFILES), [...NEMESIS_GENERATORS.keys()]];
-  const known = [...profileNames, ...allTypes];
+  const known = [AUTO_PROFILE, ...profileNames, ...allTypes];
   const filter = createFilter(pattern, 'fault profile or fault type', known);
   const profiles = filter(Object.entries(NEMESIS_PROFILES).map((one) => [one, [one[0]]]));
+  const auto = filter([[[AUTO_PROFILE, AUTO_DESCRIPTION] as const, [AUTO_PROFILE]]]);
   const types = filter(
     [...NEMESIS_GENERATORS].map(([type, { description: says }]) => [[type, says] as const, [type]]),
   );
   if (json) {
     const data = { profiles: Object.fromEntries(profiles), words: Object.fromEntries(types) };
-    print(JSON.stringify(data, null, 2));
+    print(JSON.stringify({ ...data, ...Object.fromEntries(auto) }, null, 2));
     return;
   }
   const width = measureWidest(allTypes.map(displayName));
-  if (profiles.length > 0)
+  if (profiles.length + auto.length > 0)
     print(
       'Fault profiles, for `faults: default` or `faults: { profile: default, gap: [50ms, 200ms] }`',
     );
+  for (const [name, meaning] of auto) print(`  ${alignLeft(name, width)}  ${meaning}`);
   for (const [name, { weights }] of profiles) {
     const weighted = Object.entries(weights).map(
       ([type, weight]) => `${displayName(type)} ${weight}`,

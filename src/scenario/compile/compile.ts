@@ -15,7 +15,7 @@ import { compileIdle } from './idle.ts';
 import { StartConditionCompiler } from './start-condition.ts';
 import { compileLiveness } from './liveness.ts';
 import { compileQuorumCommits } from './quorum-commits.ts';
-import { compileNemesis } from './nemesis.ts';
+import { checkAutoProfile, compileNemesis } from './nemesis.ts';
 import { compileDisk, compileNetwork, DEFAULT_DISK, DEFAULT_LINK } from './network.ts';
 import type { NumericSpec } from '../spec/older-spellings.ts';
 import { resolveDefaultProfile, splitFaults } from '../spec/split-faults.ts';
@@ -193,6 +193,7 @@ class Compilation {
     const servers = expandNames(file.topology.servers, 'n');
     const clients = expandNames(file.topology.clients ?? 0, 'c');
     const durationUs = numeric.durationUs ?? parseDurationUs(file.duration);
+    checkAutoProfile(file.nemesis, protocol.asksForCauses === true, this.#problems);
     if (durationUs === 0 && (file.workload ?? file.nemesis) !== undefined)
       this.#problems.add(
         ['duration'],

@@ -2,6 +2,7 @@ import {
   NEMESIS_KINDS,
   NEMESIS_PROFILES,
   affectsClients,
+  isAutoProfile,
   type NemesisProfile,
 } from '../../sim/faults/nemesis-profile.ts';
 import type { Problems } from '../spec/problems.ts';
@@ -32,7 +33,8 @@ export function compileNemesis(
 ): Scenario['nemesis'] {
   if (nemesis === undefined) return null;
   const entry = typeof nemesis === 'string' ? { profile: nemesis } : nemesis;
-  const base = NEMESIS_PROFILES[entry.profile ?? 'default']!;
+  const isAuto = isAutoProfile(entry);
+  const base = NEMESIS_PROFILES[isAuto ? 'services' : (entry.profile ?? 'default')]!;
   const range = (
     key: 'gap' | 'for',
     fallback: readonly [number, number],
@@ -79,5 +81,28 @@ export function compileNemesis(
       'write a later time, or omit it to continue until the end of the fault phase',
     );
   const profile = { weights, gapMinUs, gapMaxUs, forMinUs, forMaxUs };
-  return { profile, hasOwnWeights: entry.weights !== undefined, fromUs, untilUs };
+  const hasOwnWeights = entry.weights !== undefined;
+  return { profile, ...(isAuto && { isAuto }), hasOwnWeights, fromUs, untilUs };
+}
+
+/** Reports the settings that cannot be combined with the profile `auto`. */
+export function checkAutoProfile(
+  nemesis: ScenarioFile['nemesis'],
+  hasServices: boolean,
+  problems: Pick<Problems, 'add'>,
+): void {
+  if (!isAutoProfile(nemesis)) return;
+  if (!hasServices)
+    problems.add(
+      ['nemesis'],
+      'the profile `auto` needs a Node.js service, because it chooses faults from its requests',
+      'use the profile `default`',
+    );
+  for (const [key, value] of Object.entries(typeof nemesis === 'object' ? nemesis : {}))
+    if (value !== undefined && ['weights', 'gap', 'for'].includes(key))
+      problems.add(
+        ['nemesis', key],
+        'the profile `auto` chooses the kinds and durations of faults itself',
+        `remove \`${key}\`, or use the profile \`default\``,
+      );
 }

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 
 import { FAULT_DEFINITIONS, type FaultKind } from '../../sim/faults/fault-kinds.ts';
-import { NEMESIS_KINDS, NEMESIS_PROFILES } from '../../sim/faults/nemesis-profile.ts';
+import { AUTO_PROFILE, NEMESIS_KINDS, NEMESIS_PROFILES } from '../../sim/faults/nemesis-profile.ts';
 import { LEFT_STATES } from '../scenario.ts';
 import { FAULT_ALIASES, displayName } from '../../util/aliases.ts';
 import { capacitySchema } from './capacity-schema.ts';
@@ -143,11 +143,11 @@ const fault = z.strictObject({
     .optional(),
 });
 
-const profileNames = Object.keys(NEMESIS_PROFILES) as [string, ...string[]];
+const profileNames = [AUTO_PROFILE, ...Object.keys(NEMESIS_PROFILES)] as [string, ...string[]];
 const profileName = z.enum(profileNames);
 const profile = z.strictObject({
   profile: profileName
-    .describe('a built-in fault profile; see `splitbrain list --nemesis`')
+    .describe('a built-in fault profile: auto for services, or one of `splitbrain list --nemesis`')
     .optional(),
   weights: z
     .partialRecord(z.enum([...NEMESIS_KINDS, ...FAULT_ALIAS_NAMES]), weight)

@@ -1,7 +1,11 @@
 import type { FaultEntry } from '../../scenario/spec/schema.ts';
 import { parseDurationUs } from '../../scenario/spec/units.ts';
 import { RandomStream } from '../../sim/engine/random.ts';
-import { NEMESIS_PROFILES, type NemesisKind } from '../../sim/faults/nemesis-profile.ts';
+import {
+  isAutoProfile,
+  NEMESIS_PROFILES,
+  type NemesisKind,
+} from '../../sim/faults/nemesis-profile.ts';
 import { nodeNames, type ScenarioDocument } from '../documents/document.ts';
 import { omit } from '../documents/omit.ts';
 import { withPortableRequire } from './portable-require.ts';
@@ -69,6 +73,7 @@ export function priorityDocument(
 
 function withoutOrdering(nemesis: ScenarioDocument['nemesis']): ScenarioDocument['nemesis'] | null {
   if (nemesis === undefined) return null;
+  if (isAutoProfile(nemesis)) return nemesis;
   const settings = typeof nemesis === 'string' ? { profile: nemesis } : nemesis;
   const base = settings.weights ?? NEMESIS_PROFILES[settings.profile ?? 'default']!.weights;
   const weights = Object.fromEntries(

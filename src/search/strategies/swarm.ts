@@ -9,6 +9,7 @@ import type { FaultEntry, TriggerEntry } from '../../scenario/spec/schema.ts';
 import { writeDuration } from '../../scenario/spec/units.ts';
 import { RandomStream } from '../../sim/engine/random.ts';
 import {
+  isAutoProfile,
   NEMESIS_KINDS,
   NEMESIS_PROFILES,
   type NemesisKind,
@@ -187,6 +188,7 @@ function swarmNemesis(
   const { nemesis } = document;
   if (nemesis === undefined) return null;
   const settings = typeof nemesis === 'string' ? { profile: nemesis } : nemesis;
+  if (isAutoProfile(settings)) return settings;
   const profile = NEMESIS_PROFILES[settings.profile ?? 'default']!;
   const base: Weights = settings.weights ?? omitUntolerated(profile.weights, untolerated);
   const allowed = NEMESIS_KINDS.filter((kind) => (base[kind] ?? 0) > 0);

@@ -95,6 +95,16 @@ const NODES = {
   'clock-jump': 2,
 };
 
+/** The profile that chooses faults from what the services do. It has no weights. */
+export const AUTO_PROFILE = 'auto';
+
+/** Returns whether the `nemesis` of a document selects {@link AUTO_PROFILE}. */
+export function isAutoProfile(
+  nemesis: string | { readonly profile?: string | undefined } | undefined,
+): boolean {
+  return (typeof nemesis === 'string' ? nemesis : nemesis?.profile) === AUTO_PROFILE;
+}
+
 /**
  * The named profiles that scenario files can use. Every built-in protocol must tolerate `default`.
  */
