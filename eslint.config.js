@@ -29,7 +29,16 @@ const ambientGlobals = [
 ];
 
 export default defineConfig(
-  { ignores: ['**/node_modules', '**/dist', '**/coverage', '**/.splitbrain', 'gallery'] },
+  {
+    ignores: [
+      '**/node_modules',
+      '**/dist',
+      '**/coverage',
+      '**/.splitbrain',
+      '**/.cache',
+      'gallery',
+    ],
+  },
   {
     files: ['**/*.{js,mjs,cjs,ts,mts,cts}'],
     extends: [js.configs.recommended],

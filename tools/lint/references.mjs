@@ -24,6 +24,7 @@ const USER_ENTRY = 'src/main.ts';
 const PATH_ENDS = /`((?:[\w-]+\/)+[\w-]+\.ts)`/g;
 /** Generated, installed and recorded files are not checked. */
 const SKIPPED = new Set([
+  '.cache',
   '.git',
   '.splitbrain',
   'coverage',

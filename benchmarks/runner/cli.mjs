@@ -1,0 +1,133 @@
+// Drives the built command line in a project.
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { setTimeout as sleep } from 'node:timers/promises';
+
+import { BENCHMARKS } from './bugs.mjs';
+import { readCpuSeconds } from './cpu-time.mjs';
+
+const POLL_MS = 50;
+const BIN = join(BENCHMARKS, '..', 'bin', 'splitbrain.js');
+
+/** Starts a command. `output` resolves to its JSON, or to an error if it printed none. */
+function start(project, faults, args) {
+  // In CI, fuzz would run every seed twice.
+  const env = { ...process.env, FAULTS: faults, CI: '', GITHUB_ACTIONS: '' };
+  const child = spawn(process.execPath, [BIN, ...args, '--json'], {
+    cwd: project,
+    env,
+    stdio: ['ignore', 'pipe', 'pipe'],
+  });
+  const output = Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')]).then(
+    ([stdout, stderr, [code]]) =>
+      stdout.startsWith('{')
+        ? JSON.parse(stdout)
+        : new Error(
+            `splitbrain ${args[0]} exited with code ${code} in ${project}:\n${stderr}${stdout}`,
+          ),
+  );
+  return { child, output };
+}
+
+async function finish({ output }) {
+  const result = await output;
+  if (result instanceof Error) throw result;
+  return result;
+}
+
+const fuzzArguments = (runs) => [
+  'fuzz',
+  '--seeds',
+  String(runs),
+  '--workers',
+  '1',
+  '--no-shrink',
+  '--no-files',
+  '--progress',
+  'none',
+];
+
+/** Runs a whole campaign, and returns its JSON. */
+export function fuzz(project, faults, runs) {
+  return finish(start(project, faults, [...fuzzArguments(runs), '--no-state']));
+}
+
+/**
+ * Runs a campaign until `accept(bucket)` resolves to true for a failing run. Returns that bucket
+ * with the runs and CPU time up to it, or null.
+ */
+export async function fuzzUntil(project, faults, maxRuns, accept) {
+  const folder = mkdtempSync(join(tmpdir(), 'bench-bugs-'));
+  const stateFile = join(folder, 'state.jsonl');
+  const campaign = start(project, faults, [...fuzzArguments(maxRuns), '--state', stateFile]);
+  const failures = [];
+  let isRunning = true;
+  const watching = watchState(campaign, stateFile, failures).finally(() => (isRunning = false));
+  try {
+    while (isRunning || failures.length > 0) {
+      const failure = failures.shift();
+      if (failure === undefined) await sleep(POLL_MS);
+      else if (await accept(failure)) return failure;
+    }
+    await finish(campaign);
+    return null;
+  } finally {
+    campaign.child.kill('SIGINT');
+    await watching;
+    rmSync(folder, { recursive: true });
+  }
+}
+
+/**
+ * Adds each failure to `failures` as the campaign saves it. The state file has every failing run,
+ * whereas `--jsonl` reports only the first of each bucket, which may belong to another bug.
+ */
+async function watchState({ child, output }, stateFile, failures) {
+  let hasEnded = false;
+  output.then(() => (hasEnded = true));
+  let runs = 0;
+  let cpuSeconds = 0;
+  let lineCount = 1;
+  for (let isLast = false; !isLast; await sleep(POLL_MS)) {
+    isLast = hasEnded;
+    const lines = existsSync(stateFile)
+      ? readFileSync(stateFile, 'utf8').split('\n').slice(0, -1)
+      : [];
+    if (lines.length === 0 || lines.length === lineCount) continue;
+    cpuSeconds = Math.max(cpuSeconds, readCpuSeconds(child.pid));
+    // A file that has become shorter was compacted, and its first entry sums up the earlier ones.
+    for (const line of lines.slice(lines.length < lineCount ? 1 : lineCount)) {
+      const { ranges, tally } = JSON.parse(line);
+      runs = Math.max(runs, ranges.at(-1)[1]);
+      for (const bucket of Object.values(tally.buckets))
+        failures.push({ ...bucket, runs, cpuSeconds });
+    }
+    lineCount = lines.length;
+  }
+}
+
+/** Runs `run` or `replay`. `failures` lists the properties that did not pass. */
+async function runOnce(project, faults, args) {
+  const [{ hash, properties }] = (await finish(start(project, faults, args))).runs;
+  const failures = properties
+    .filter(({ verdict }) => verdict === 'violated' || verdict === 'inconclusive')
+    .map(({ name, verdict, sentence }) => ({ property: name, verdict, sentence }));
+  return { hash, failures };
+}
+
+export function run(project, faults, seed) {
+  return runOnce(project, faults, ['run', '--seed', seed]);
+}
+
+/** Repeats a run of the project `from` in the project `to`, with the same seed and schedule. */
+export async function replayElsewhere(from, to, faults, { scenario, seed }) {
+  const { hash } = await run(from, faults, seed);
+  const folder = join('.splitbrain', 'runs', scenario, `${hash.slice(0, 8)}-${seed}`);
+  const copy = join('.splitbrain', 'copied', basename(folder));
+  cpSync(join(from, folder), join(to, copy), { recursive: true });
+  return runOnce(to, faults, ['replay', copy]);
+}

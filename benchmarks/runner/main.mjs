@@ -1,0 +1,134 @@
+// `npm run bench:bugs`. See benchmarks/bugs/README.md.
+import { existsSync, writeFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import { join, resolve } from 'node:path';
+import { Command, InvalidArgumentError, Option } from 'commander';
+
+import { BENCHMARKS, listBugNames, readBug } from './bugs.mjs';
+import { checkSchedule, findBug, fuzzFixed, prepareProjects } from './measure.mjs';
+import { formatResult, formatSummary, summarize } from './report.mjs';
+
+const atLeast = (minimum) => (text) => {
+  if (!/^\d+$/.test(text) || Number(text) < minimum)
+    throw new InvalidArgumentError(`Expected a whole number of at least ${minimum}.`);
+  return Number(text);
+};
+
+const MEASURING = ['profiles', 'runs', 'fixedRuns', 'json'];
+
+const program = new Command('npm run bench:bugs --')
+  .description('Measures how soon `splitbrain fuzz` finds publicly reported bugs.')
+  .argument('[names...]', 'bugs, or the beginnings of their names (default: all)')
+  .option('--profiles <names>', 'fault profiles, separated by commas', 'auto,default')
+  .option('--runs <n>', 'runs after which a bug counts as not found', atLeast(1), 100)
+  .option('--fixed-runs <n>', 'runs of each fixed version; 0 skips them', atLeast(0), 30)
+  .option('--jobs <n>', 'bugs to measure at the same time', atLeast(1), availableParallelism())
+  .option('--json <file>', 'also write the results to this file')
+  .addOption(
+    new Option('--cache <folder>', 'where packages are installed')
+      .env('BENCH_CACHE')
+      .default(join(BENCHMARKS, '.cache'), 'benchmarks/.cache'),
+  )
+  .addOption(
+    new Option('--check', 'only verify that each scripted schedule shows its bug').conflicts(
+      MEASURING,
+    ),
+  )
+  .addOption(
+    new Option('--prepare', 'only set up the projects and print their folders').conflicts([
+      ...MEASURING,
+      'check',
+    ]),
+  )
+  .parse();
+const options = program.opts();
+
+function selectBugs(prefixes) {
+  const names = listBugNames();
+  const unknown = prefixes.find((prefix) => !names.some((name) => name.startsWith(prefix)));
+  if (unknown !== undefined)
+    program.error(`error: no bug is named ${unknown}. The bugs are: ${names.join(', ')}`);
+  try {
+    return names
+      .filter((name) => prefixes.length === 0 || prefixes.some((prefix) => name.startsWith(prefix)))
+      .map(readBug);
+  } catch (error) {
+    return program.error(`error: ${error.message}`);
+  }
+}
+
+/** Calls `action(bug, projects)` for each bug, `--jobs` at a time. An error ends only that bug. */
+async function forEachBug(
+  action,
+  onError = (bug, error) => console.log(`${bug.name}: error: ${error.message}`),
+) {
+  const queue = selectBugs(program.args);
+  const work = async () => {
+    for (let bug; (bug = queue.shift());)
+      try {
+        await action(bug, await prepareProjects(bug, resolve(options.cache)));
+      } catch (error) {
+        process.exitCode = 1;
+        onError(bug, error);
+      }
+  };
+  await Promise.all(Array.from({ length: options.jobs }, work));
+}
+
+async function check(bug, projects) {
+  const problems = await checkSchedule(bug, projects);
+  if (problems.length > 0) process.exitCode = 1;
+  console.log(`${bug.name}: ${problems.join('\n  ') || 'ok'}`);
+}
+
+async function measure() {
+  const { runs, fixedRuns, json } = options;
+  const profiles = options.profiles.split(',');
+  const results = [];
+  const add = (result) => {
+    results.push(result);
+    console.log(formatResult(result));
+    if (json === undefined) return;
+    const sorted = results.toSorted((a, b) => a.bug.localeCompare(b.bug));
+    writeFileSync(
+      json,
+      `${JSON.stringify({ runs, summary: summarizeAll(), results: sorted }, null, 2)}\n`,
+    );
+  };
+  const summarizeAll = () =>
+    profiles.map((name) =>
+      summarize(
+        name,
+        results.filter(({ profile }) => profile === name),
+      ),
+    );
+  await forEachBug(
+    async (bug, projects) => {
+      for (const profile of profiles)
+        add({
+          bug: bug.name,
+          profile,
+          ...(await findBug(bug, projects, profile, runs)),
+          fixed: await fuzzFixed(bug, projects, profile, fixedRuns),
+        });
+    },
+    // A bug that could not be measured counts as not found.
+    ({ name }, error) => {
+      const measured = results.filter(({ bug }) => bug === name).length;
+      for (const profile of profiles.slice(measured))
+        add({ bug: name, profile, found: null, error: error.message });
+    },
+  );
+  console.log('');
+  for (const summary of summarizeAll()) console.log(formatSummary(summary, options));
+}
+
+if (!existsSync(join(BENCHMARKS, '..', 'dist')))
+  program.error('error: splitbrain is not built. Run `npm run build` first.');
+if (options.prepare)
+  await forEachBug((bug, { buggy, fixed }) =>
+    console.log(`${bug.name}\n  buggy: ${buggy}\n  fixed: ${fixed ?? 'none'}`),
+  );
+else if (options.check) await forEachBug(check);
+else if (existsSync('/proc/self/stat')) await measure();
+else program.error('error: measuring CPU time needs /proc. Run the benchmark on Linux.');
