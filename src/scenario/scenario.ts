@@ -11,6 +11,7 @@ import type { Capacity } from '../sim/capacity/capacity.ts';
 import type { LinkProfile } from '../sim/network/link.ts';
 import type { DiskOptions } from '../sim/storage/disk-array.ts';
 import type { Requirements } from './checks/requirements.ts';
+import type { CheckName } from './checks/resilience/options.ts';
 import type { ScenarioProblem } from './spec/scenario-error.ts';
 
 /** The time that a correct system may need to recover after the heal. */
@@ -139,6 +140,8 @@ export interface Scenario {
     /** The latest start of a random fault. Defaults to the end of the fault phase. */
     readonly untilUs?: number;
   } | null;
+  /** The resilience checks that are on. It is missing if there are none. */
+  readonly checks?: readonly CheckName[];
   readonly requireOkDuringFaults: readonly string[];
   /** The rest of the `require` section. */
   readonly required: Requirements;

@@ -11,6 +11,7 @@ import { compileBug } from './bug.ts';
 import { compileCapacity } from './capacity.ts';
 import { compileConfig } from './config.ts';
 import { FaultCompiler } from './faults.ts';
+import { compileChecks } from './checks.ts';
 import { compileIdle } from './idle.ts';
 import { StartConditionCompiler } from './start-condition.ts';
 import { compileLiveness } from './liveness.ts';
@@ -25,6 +26,7 @@ import { TARGET_KEYWORDS, type Names } from './target.ts';
 import { findNearest, suggest } from '../../util/nearest.ts';
 import { PARSE_OPTIONS, Problems } from '../spec/problems.ts';
 import { DECLARABLE_PROPERTIES, resolvePropertyName } from '../checks/property-names.ts';
+import { listEnabledChecks } from '../checks/resilience/options.ts';
 import { computeRecoveryBound, createRecoveryContext } from './recovery-bound.ts';
 import { listMetricNames } from '../metrics/run-metrics.ts';
 import type { Declared, Scenario, ScriptStep } from '../scenario.ts';
@@ -305,6 +307,7 @@ class Compilation {
         config === null ? [] : (protocol.fatal?.(config) ?? []),
         this.#problems,
       ),
+      ...compileChecks(file, protocol.asksForCauses === true, this.#problems),
       requireOkDuringFaults: this.#compileOkDuringFaults(protocol),
       required: compileRequire(file.require ?? {}, known, this.#problems, file.liveness !== 'none'),
       declared: this.#compileDeclarations(protocol),
@@ -321,7 +324,7 @@ class Compilation {
 
   #compileDeclarations(protocol: ProtocolDefinition): Scenario['declared'] {
     const invariants = protocol.invariants.map((invariant) => invariant.name);
-    const known = [...DECLARABLE_PROPERTIES, ...invariants];
+    const known = [...DECLARABLE_PROPERTIES, ...invariants, ...listEnabledChecks(this.#file)];
     const declared: Record<string, Declared> = {};
     for (const [written, verdict] of Object.entries(this.#file.properties ?? {})) {
       const name = invariants.includes(written) ? written : resolvePropertyName(written);

@@ -70,6 +70,13 @@ export interface SimulationSpec {
    * ```
    */
   readonly faults?: WrittenScenario['faults'];
+  /**
+   * Turns the resilience checks of services on or off, all or by name: `requests-recover`,
+   * `workers-recover`, `no-resource-leaks` and `graceful-shutdown`.
+   * @defaultValue on with the fault profile `auto`, and otherwise off
+   * @example `{ 'graceful-shutdown': false }`
+   */
+  readonly checks?: WrittenScenario['checks'];
   /** @deprecated Write the profile under `faults`. */
   readonly nemesis?: WrittenScenario['nemesis'];
 }

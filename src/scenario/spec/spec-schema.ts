@@ -2,6 +2,7 @@ import { z } from 'zod';
 
 import { FAULT_DEFINITIONS, type FaultKind } from '../../sim/faults/fault-kinds.ts';
 import { AUTO_PROFILE, NEMESIS_KINDS, NEMESIS_PROFILES } from '../../sim/faults/nemesis-profile.ts';
+import { CHECK_NAMES, CHECK_STATEMENTS, type CheckName } from '../checks/resilience/options.ts';
 import { LEFT_STATES } from '../scenario.ts';
 import { FAULT_ALIASES, displayName } from '../../util/aliases.ts';
 import { capacitySchema } from './capacity-schema.ts';
@@ -200,6 +201,13 @@ const liveness = z.union(
   'expected a duration such as 5s, none, or {within?, heal?, left?, duringFaults?}',
 );
 
+const checkSwitches = Object.fromEntries(
+  CHECK_NAMES.map((name) => [
+    name,
+    z.boolean('expected true or false').describe(CHECK_STATEMENTS[name]).optional(),
+  ]),
+) as Record<CheckName, z.ZodOptional<z.ZodBoolean>>;
+
 /** The schema of each key of a `SimulationSpec`. Both kinds of scenario file include it. */
 export const specShape = {
   seed: z
@@ -274,6 +282,15 @@ export const specShape = {
     .union([faultList, profileName, profileWithList], FAULTS)
     .describe(
       'faults to inject: a list of scheduled faults, or a profile of random faults (`default`, or a mapping)',
+    )
+    .optional(),
+  checks: z
+    .union(
+      [z.boolean(), z.strictObject(checkSwitches)],
+      `expected true, false, or a mapping with true or false for some of: ${CHECK_NAMES.join(', ')}`,
+    )
+    .describe(
+      'turns the resilience checks of services on or off, all or by name; default: on with the fault profile `auto`',
     )
     .optional(),
   nemesis: z

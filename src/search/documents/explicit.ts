@@ -1,4 +1,5 @@
 import type { History, Operation } from '../../history/history.ts';
+import { withExplicitChecks } from '../../scenario/checks/resilience/options.ts';
 import type { RunResult } from '../../scenario/run/run-result.ts';
 import type { FaultEntry, StepEntry } from '../../scenario/spec/schema.ts';
 import { writeDuration } from '../../scenario/spec/units.ts';
@@ -14,7 +15,7 @@ export function withExplicitFaults(
   document: ScenarioDocument,
   schedule: RunResult['schedule'],
 ): ScenarioDocument {
-  const rest = omit(document, 'nemesis');
+  const rest = omit(withExplicitChecks(document), 'nemesis');
   if (schedule.length === 0) return rest;
   const faults = schedule.map((fault): FaultEntry => ({ ...toFaultEntry(fault), mayMiss: true }));
   return { ...rest, faults };
@@ -52,7 +53,7 @@ export function withEffectiveFaults(
   );
   const effective = result.schedule.filter(({ id }) => effectiveIds.has(id));
   return effective.length === 0
-    ? { ...omit(document, 'nemesis'), faults: [] }
+    ? { ...omit(withExplicitChecks(document), 'nemesis'), faults: [] }
     : withExplicitFaults(document, effective);
 }
 

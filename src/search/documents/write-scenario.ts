@@ -43,6 +43,7 @@ const KEY_ORDER: readonly string[] = [
   'script',
   'faults',
   'nemesis',
+  'checks',
   'require',
   'properties',
 ];

@@ -1,3 +1,4 @@
+import { withExplicitChecks } from '../../scenario/checks/resilience/options.ts';
 import type { FaultEntry } from '../../scenario/spec/schema.ts';
 import { parseDurationUs } from '../../scenario/spec/units.ts';
 import { RandomStream } from '../../sim/engine/random.ts';
@@ -65,7 +66,7 @@ export function priorityDocument(
   }
   const nemesis = withoutOrdering(document.nemesis);
   return {
-    ...omit(withPortableRequire(document), 'nemesis'),
+    ...omit(withPortableRequire(withExplicitChecks(document)), 'nemesis'),
     ...(nemesis === null ? {} : { nemesis }),
     faults: [...(document.faults ?? []), ...faults],
   };
