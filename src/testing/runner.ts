@@ -48,7 +48,10 @@ export function selectSeeds(
   if (isCi(env)) return pinned;
   const all = Array.from({ length: pinned.count }, (_, position) => pinned.at(position));
   const fresh = Array.from({ length: freshSeeds }, (_, index) => `fresh-${Date.now()}-${index}`);
-  return listedSeeds([...all, ...fresh], `${pinned.text} and ${freshSeeds} fresh`);
+  return {
+    ...pinned,
+    ...listedSeeds([...all, ...fresh], `${pinned.text} and ${freshSeeds} fresh`),
+  };
 }
 
 /**

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 
 import { readSubject, withDocument } from '../../search/documents/document.ts';
 import { withExplicitFaults } from '../../search/documents/explicit.ts';
+import { withPlannedFaults } from '../../search/documents/planned-faults.ts';
 import { recordExpectation, type Expectation, type Expected } from '../../search/corpus/entry.ts';
 import type { Strategy } from '../../search/campaign/seeds.ts';
 import { Background } from '../background/background.ts';
@@ -50,7 +51,9 @@ function addEntry(
   arg: string,
   options: CorpusAddOptions,
 ): Expectation & { readonly added: string } {
-  const opened = openFailure(arg, options);
+  const failure = openFailure(arg, options);
+  const planned = withPlannedFaults(failure.subject, failure.seed, failure.schedule);
+  const opened = planned === null ? failure : { ...planned, schedule: null };
   const { seed } = opened;
   const plain = withExplicitFaults(opened.subject.document, opened.schedule ?? []);
   const document = opened.schedule === null ? opened.subject.document : plain;
@@ -63,7 +66,7 @@ function addEntry(
   const scenarioFile = join(options.dir, `${name}.yaml`);
   const expectFile = join(options.dir, `${name}.expect.json`);
   const before = existsSync(expectFile) ? readExpectation({ expectFile }) : null;
-  const isGenerated = options.swarm === true || options.strategy !== 'random';
+  const isGenerated = options.swarm === true || options.strategy !== 'random' || planned !== null;
   const keepsText =
     arg.endsWith('.yaml') &&
     existsSync(arg) &&

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { readSubject, type Subject } from '../../search/documents/document.ts';
 import { runCampaign, type CampaignResult } from '../../search/campaign/campaign.ts';
 import { compareCampaigns } from '../../search/campaign/compare.ts';
+import { resolveStrategy } from '../../search/campaign/planned-runs.ts';
 import { readTally } from '../../search/campaign/campaign-state.ts';
 import {
   endlessSeeds,
@@ -128,6 +129,10 @@ export async function fuzz(names: readonly string[], options: FuzzOptions): Prom
     version: packageVersion(),
     signal: signals.signal,
     hold: signals.hold,
+    onPlanned: (runCounts) => {
+      for (const [index, { document }] of subjects.entries())
+        printStderr(`note: the plan for ${document.name} has ${runCounts[index]!} runs`);
+    },
     onProgress: (state) => {
       progress.show(formatProgressLine(state), () => formatProgressDisplay(state));
       events?.progress(state);
@@ -266,8 +271,11 @@ async function printConfigurations(result: CampaignResult, background: Backgroun
   }
 }
 
-function resolveSeeds({ seeds, time }: FuzzOptions): SeedList {
-  if (seeds === undefined) return time === undefined ? parseSeeds(DEFAULT_SEEDS) : endlessSeeds();
+function resolveSeeds({ seeds, time, strategy }: FuzzOptions): SeedList {
+  if (seeds === undefined)
+    return time === undefined && strategy !== 'systematic'
+      ? parseSeeds(DEFAULT_SEEDS)
+      : endlessSeeds();
   if (!seeds.startsWith('@')) return parseSeeds(seeds);
   return parseSeedLines(readText(seeds.slice(1)), seeds.slice(1));
 }
@@ -291,7 +299,8 @@ function resolveStateFile(
     options.swarm,
     ...(options.metrics === true ? ['figures'] : []),
   ];
-  const digest = createHash('sha256').update(JSON.stringify([identity, options.strategy]));
+  const strategy = resolveStrategy(options, subjects, resolveSeeds(options));
+  const digest = createHash('sha256').update(JSON.stringify([identity, strategy]));
   const name = subjects.length === 1 ? subjects[0]!.document.name : `${subjects.length}-scenarios`;
   return join('.splitbrain', 'campaigns', `${name}-${digest.digest('hex').slice(0, 8)}.jsonl`);
 }

@@ -9,6 +9,7 @@ import type { MutantsCommandOptions } from '../commands/mutants.ts';
 import { onNextMacrotask } from '../../sim/engine/promise-jobs.ts';
 import {
   aliasOption,
+  campaignStrategyOption,
   jsonOption,
   parsePercentage,
   seedOption,
@@ -50,7 +51,7 @@ function addFuzz(program: Command, setExit: SetExit): void {
     )
     .option(
       '--seeds <seeds>',
-      'a count N (seeds 1..N), an inclusive range A..B, or @file (default: 100)',
+      'a count N (seeds 1..N), an inclusive range A..B, or @file (default: 100, or every planned run with --strategy systematic)',
     )
     .option(
       '--time <duration>',
@@ -65,7 +66,7 @@ function addFuzz(program: Command, setExit: SetExit): void {
     .addOption(setOption())
     .option('--shard <i/n>', 'run shard i of n; "env" takes them from a Kubernetes Indexed Job')
     .addOption(swarmOption())
-    .addOption(strategyOption())
+    .addOption(campaignStrategyOption())
     .option(
       '--verify-determinism [percent]',
       'percentage of passing seeds to run twice (default: 1, or 100 in CI); failing seeds always run twice',
@@ -104,6 +105,7 @@ function addFuzz(program: Command, setExit: SetExit): void {
 Examples:
   $ splitbrain fuzz default-faults --seeds 1..1000
   $ splitbrain fuzz default-faults --swarm --time 10m --workers 2
+  $ splitbrain fuzz --strategy systematic    # each call of your services with each fault
   $ splitbrain fuzz 'raft/*' --seeds 200 --shard 2/8 --json > shard-2.json
   $ splitbrain fuzz default-faults --seeds 1000 --metrics    # availability, latency and staleness
   $ splitbrain fuzz default-faults --seeds 100000 --resume`,

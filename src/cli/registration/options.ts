@@ -3,7 +3,7 @@
 
 import { Option } from 'commander';
 
-import { STRATEGIES, type Strategy } from '../../search/campaign/seeds.ts';
+import { SEED_STRATEGIES, STRATEGIES, type Strategy } from '../../search/campaign/seeds.ts';
 import { CommandError } from '../io/exit-codes.ts';
 
 export type SetExit = (code: number) => void;
@@ -29,7 +29,10 @@ export const aliasOption = (flags: string, currentFlag: string): Option =>
   new AliasOption(flags, currentFlag);
 
 export const seedOption = (): Option =>
-  new Option('-s, --seed <seed>', "any string (default: the scenario's seed, or 1)");
+  new Option(
+    '-s, --seed <seed>',
+    "any string, or a planned run such as 1.p12 (default: the scenario's seed, or 1)",
+  );
 
 export const setOption = (description = 'override a scenario key'): Option =>
   new Option('--set <key=value>', `${description}, such as config.ttl=5s (repeatable)`).argParser(
@@ -44,21 +47,35 @@ export const swarmOption = (): Option =>
     'also randomize the topology, links, disks, workload, features and fault mix',
   );
 
+export const campaignStrategyOption = (): Option =>
+  new Option(
+    '--strategy <name>',
+    'how runs are chosen: random, systematic (each call of a service with each fault), pct or guided; auto alternates random and systematic runs for `faults: auto`, and is random otherwise',
+  )
+    .argParser((text) => parseStrategy(text, STRATEGIES))
+    .default('auto');
+
 export const strategyOption = (): Option =>
-  new Option('--strategy <name>', `how fault schedules are generated: ${STRATEGIES.join(', ')}`)
-    .argParser(parseStrategy)
+  new Option(
+    '--strategy <name>',
+    `how fault schedules are generated: ${SEED_STRATEGIES.join(', ')}`,
+  )
+    .argParser((text) => parseStrategy(text, SEED_STRATEGIES))
     .default('random');
 
 /** @throws CommandError if the strategy is unknown or does not use seeds. */
-function parseStrategy(text: string): Strategy {
+function parseStrategy(text: string, allowed: readonly Strategy[]): Strategy {
   if (text === 'exhaustive')
     throw new CommandError(
       '--strategy exhaustive does not use seeds. Run `splitbrain explore <scenario> --bounds ...`, or compare it with `splitbrain mutants --strategy exhaustive`',
     );
-  const strategy = STRATEGIES.find((one) => one === text);
-  if (strategy === undefined)
-    throw new CommandError(`--strategy ${text}: expected ${STRATEGIES.join(', ')}`);
-  return strategy;
+  const strategy = allowed.find((one) => one === text);
+  if (strategy !== undefined) return strategy;
+  throw new CommandError(
+    STRATEGIES.some((one) => one === text)
+      ? `--strategy ${text} applies only to \`fuzz\`: remove it, and select the run by its name, as in --seed 1.p12`
+      : `--strategy ${text}: expected ${allowed.join(', ')}`,
+  );
 }
 
 export function parseWholeNumber(text: string): number {

@@ -14,6 +14,7 @@ import { CommandError } from '../io/exit-codes.ts';
 import { readText } from '../inputs/find-scenarios.ts';
 import { compileScenario } from '../../scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../scenario/registry.ts';
+import { generatesScenarios } from '../../search/campaign/seeds.ts';
 import { traceRun, type ReportParts } from './run-report.ts';
 
 /** Maximum number of failures that are embedded as full runs. The others are only listed. */
@@ -167,7 +168,7 @@ function traceBucket(
   fuzz: FuzzFile,
   { scenario, seed, hash }: FuzzFile['buckets'][number],
 ): { readonly data?: RunData; readonly note: string } {
-  if (fuzz.swarm === true || (fuzz.strategy !== undefined && fuzz.strategy !== 'random'))
+  if (fuzz.swarm === true || generatesScenarios(fuzz.strategy))
     return {
       note: 'this seed generated its own scenario: use the replay command, which writes it to a file',
     };

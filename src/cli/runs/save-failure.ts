@@ -1,5 +1,6 @@
 import type { ScenarioDocument } from '../../search/documents/document.ts';
 import type { CampaignResult } from '../../search/campaign/campaign.ts';
+import { generatesScenarios } from '../../search/campaign/seeds.ts';
 import { listBuckets, type Bucket } from '../../search/campaign/tally.ts';
 import { runScenarioAsync, type BlockingRunner } from '../../scenario/run/run.ts';
 import type { Background } from '../background/background.ts';
@@ -32,7 +33,7 @@ export async function saveFailure(
   const { plan, subjects } = result;
   let { file } = subjects.find(({ document }) => document.name === scenario)!;
   // The run folder must contain the scenario that the seed generated, not the file it was based on.
-  if (plan.swarm || plan.strategy !== 'random') {
+  if (plan.swarm || generatesScenarios(plan.strategy)) {
     const document = await generateBucketScenario(result, bucket, background);
     if (document === null) return null;
     file = writeResolved(document);

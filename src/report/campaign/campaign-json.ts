@@ -2,6 +2,7 @@ import type { CampaignComparison } from '../../search/campaign/compare.ts';
 import type { CampaignResult } from '../../search/campaign/campaign.ts';
 import type { RecordedSubject, Subject } from '../../search/documents/document.ts';
 import { summarizeFingerprints } from '../../search/campaign/campaign-inputs.ts';
+import { listPlanCoverage } from '../../search/campaign/plan-tally.ts';
 import { listBuckets } from '../../search/campaign/tally.ts';
 import { evaluateCampaign, countOutcomes } from '../../search/campaign/verdict.ts';
 import { summarizeMetrics } from './metric-summary.ts';
@@ -72,6 +73,7 @@ export function serializeCampaign(
       count: bucket.count,
       scenario: bucket.scenario,
       sentence: bucket.sentence,
+      ...(bucket.injected !== undefined && { injected: bucket.injected }),
       hash: bucket.hash,
       events: bucket.events,
       reproduce: formatBucketCommand(result, bucket, projectPath),
@@ -87,6 +89,7 @@ export function serializeCampaign(
       faults: tally.faults,
       marks: tally.marks,
       ...(tally.requests === undefined ? {} : { requests: tally.requests }),
+      ...(tally.plans !== undefined && { systematic: listPlanCoverage(tally) }),
       missed,
     },
     properties: tally.verdicts,

@@ -5,12 +5,15 @@
 import type { CampaignComparison } from '../../search/campaign/compare.ts';
 import type { CampaignResult } from '../../search/campaign/campaign.ts';
 import type { Subject } from '../../search/documents/document.ts';
+import { generatesScenarios } from '../../search/campaign/seeds.ts';
+import { listPlanCoverage } from '../../search/campaign/plan-tally.ts';
 import { listBuckets, type Bucket } from '../../search/campaign/tally.ts';
 import { evaluateCampaign, countMarks, countOutcomes } from '../../search/campaign/verdict.ts';
 import { COVERAGE, NO_EXCEPTIONS } from '../../scenario/checks/property-names.ts';
 import { formatRequestCounts } from '../../scenario/checks/services/service-summary.ts';
 import { SERVICE_INVARIANTS } from '../../scenario/checks/services/service-monitor.ts';
 import { listCampaignCaveats } from './campaign-notes.ts';
+import { formatPlanCoverage } from './plan-coverage.ts';
 import { formatMetricTable } from './metric-summary.ts';
 import {
   formatCount,
@@ -19,7 +22,9 @@ import {
   formatDuration,
   paint,
   getVerdictSign,
+  visible,
   wrap,
+  wrapAfterLabel,
   SHORT_HASH_DIGITS,
   type Style,
 } from '../text/format.ts';
@@ -53,6 +58,7 @@ export function formatCampaign(
   const lines: string[] = [];
   for (const bucket of listBuckets(tally)) lines.push(...formatBucket(result, bucket, style), '');
   lines.push(...formatTally(result, style));
+  lines.push(...formatPlans(result));
   if (comparison !== null) lines.push(...formatComparison(comparison));
   if (outcome.missed.length > 0) {
     lines.push('', `  Coverage goals missed${requireCoverage ? '' : ' (not required)'}`);
@@ -103,6 +109,9 @@ function formatBucket(result: CampaignResult, bucket: Bucket, style: Style): str
   return [
     paint(style, 'red', head),
     ...wrapMessage(bucket.sentence, WIDTH - 4).map((line) => `    ${line}`.trimEnd()),
+    ...(bucket.injected === undefined
+      ? []
+      : wrapAfterLabel('    Injected    ', visible(bucket.injected), WIDTH)),
     paint(style, 'dim', `    ${facts}`),
     `    Reproduce   ${formatBucketCommand(result, bucket)}`,
     `    Shrink      ${formatShrinkCommand(result, bucket)}`,
@@ -140,7 +149,7 @@ function formatRunArguments(
   const { word, option } = getScenarioArguments(scenario, subject, formatPath);
   const flags = [
     ...(plan.swarm ? ['--swarm'] : []),
-    ...(plan.strategy === 'random' ? [] : ['--strategy', plan.strategy]),
+    ...(generatesScenarios(plan.strategy) ? ['--strategy', plan.strategy] : []),
   ];
   return (
     [quoteShellArgument(word), '--seed', quoteShellArgument(seed), ...flags].join(' ') + option
@@ -174,6 +183,17 @@ function getScenarioArguments(
     word: formatScenarioArgument(scenario, file, formatPath),
     option: formatProtocolOption(protocol, file, formatPath),
   };
+}
+
+function formatPlans({ tally, subjects }: CampaignResult): string[] {
+  return listPlanCoverage(tally).flatMap((coverage) => {
+    const subject = subjects.find(({ document }) => document.name === coverage.scenario);
+    const { word, option } = getScenarioArguments(coverage.scenario, subject, projectPath);
+    return [
+      '',
+      ...formatPlanCoverage(coverage, quoteShellArgument(word) + option, subjects.length > 1),
+    ];
+  });
 }
 
 function formatTally(result: CampaignResult, style: Style): string[] {

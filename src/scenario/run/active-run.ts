@@ -9,6 +9,7 @@ import { MeasuredRun } from '../metrics/run-metrics.ts';
 import type { RunResult } from './run-result.ts';
 import type { RunOptions } from './run.ts';
 import type { Scenario } from '../scenario.ts';
+import { getBaseSeed } from '../systematic/run-name.ts';
 import { World } from './world.ts';
 
 /** One run of a scenario, which the caller advances in batches of events. */
@@ -24,7 +25,7 @@ export class ActiveRun {
     this.#scenario = scenario;
     this.#options = options;
     const world = new World(scenario, {
-      seed: options.seed,
+      seed: getBaseSeed(scenario, options.seed),
       trace: options.trace ?? 'off',
       invariants: options.invariants ?? true,
       schedule: options.schedule ?? null,
@@ -87,6 +88,7 @@ export class ActiveRun {
   finish(): RunResult {
     const world = this.#world;
     const { simulation } = world;
+    const { plannedRun } = this.#options;
     const simulatedMs = performance.now();
     world.end();
     const ended = world.ended();
@@ -95,6 +97,7 @@ export class ActiveRun {
     return Object.assign(new MeasuredRun(world, ended.history), {
       scenario: this.#scenario,
       seed: this.#options.seed,
+      ...(plannedRun !== undefined && { plannedRun }),
       ...ended,
       checkpoints: simulation.trace.checkpoints(),
       schedule: world.schedule,

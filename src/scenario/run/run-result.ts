@@ -7,6 +7,7 @@ import type { FaultReport, Fault } from '../../sim/faults/fault.ts';
 import type { Anomaly, Fact } from '../../checker/verdict/fact.ts';
 import type { QuorumCore } from '../compile/quorum-core.ts';
 import type { Declared, Scenario } from '../scenario.ts';
+import type { PlannedRun } from '../systematic/planned-run.ts';
 import type { OperationCount, World } from './world.ts';
 
 export type PropertyVerdict = 'holds' | 'violated' | 'inconclusive' | 'vacuous';
@@ -56,7 +57,10 @@ interface RunTimings {
 /** The result of running one scenario with one seed. */
 export interface RunResult {
   readonly scenario: Scenario;
+  /** The seed, or the name of a planned run, such as `1.p12`. */
   readonly seed: string;
+  /** Present if the schedule was taken from the systematic plan. @internal */
+  readonly plannedRun?: PlannedRun;
   /** The 64-bit trace hash, as 16 hexadecimal digits. */
   readonly hash: string;
   readonly checkpoints: readonly Checkpoint[];

@@ -15,10 +15,13 @@ import { MeasuredRun } from '../metrics/run-metrics.ts';
 import type { RunResult } from './run-result.ts';
 import { ActiveRun } from './active-run.ts';
 import type { Scenario } from '../scenario.ts';
+import { findPlannedRun } from '../systematic/find-run.ts';
+import type { PlannedRun } from '../systematic/planned-run.ts';
 import type { World } from './world.ts';
 
 /** The options of `runScenario()`. */
 export interface RunOptions {
+  /** Any string. With services, a name such as `1.p12` selects a run of the systematic plan. */
   readonly seed: string;
   /**
    * How much of the trace to keep. `off` (the default) keeps only the hash; `full` also keeps
@@ -29,6 +32,8 @@ export interface RunOptions {
   readonly invariants?: boolean;
   /** The exact faults to inject, in place of the scenario's scheduled and random faults. */
   readonly schedule?: readonly Fault[] | null;
+  /** The planned run that `schedule` comes from. @internal */
+  readonly plannedRun?: PlannedRun;
   /** Stops the run after this many events. The verdicts then cover only that part. */
   readonly untilEvent?: number;
   /** Whether to freeze messages when they are sent, to detect later mutation. */
@@ -69,7 +74,7 @@ export interface RunOptions {
  * const { outcome } = evaluate(runScenario(scenario, { seed: '1' }));
  */
 export function runScenario(scenario: Scenario, options: RunOptions): RunResult {
-  const run = new ActiveRun(scenario, options);
+  const run = new ActiveRun(scenario, { ...options, ...findPlannedRun(scenario, options) });
   run.advance(Infinity);
   const restartCheck = checkRestarts(run.finish(), options);
   let step = restartCheck.next();
@@ -135,7 +140,7 @@ export function* runInSteps(
   scenario: Scenario,
   options: RunOptions,
 ): Generator<NextStep, RunResult> {
-  const run = new ActiveRun(scenario, options);
+  const run = new ActiveRun(scenario, { ...options, ...findPlannedRun(scenario, options) });
   for (let events = STEP_EVENTS; !run.advance(events); events += STEP_EVENTS) yield 'events';
   yield 'verdicts';
   const result = run.finish();

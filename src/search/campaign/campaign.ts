@@ -4,13 +4,15 @@
 // `--resume`, and `merge.ts` combines shards.
 
 import { createHash } from 'node:crypto';
+import { once } from 'node:events';
 
 import type { BlockingRunner } from '../../scenario/run/run.ts';
 import { compileDocument, type Subject } from '../documents/document.ts';
 import { countRemainingInLineage } from '../strategies/lineage.ts';
 import { createPool, workerCount, type Pool } from '../pool/pool.ts';
-import type { SeedsPart } from '../pool/tasks.ts';
+import type { PlansPart, SeedsPart } from '../pool/tasks.ts';
 import { findInputBase, type InputFingerprints } from './campaign-inputs.ts';
+import { limitToPlans, resolveStrategy } from './planned-runs.ts';
 import { DEFAULT_PLAN, type RunPlan } from './seed-runner.ts';
 import { CampaignState, type CampaignHeader } from './campaign-state.ts';
 import { CampaignError, shardSeeds, type SeedList, type Shard } from './seeds.ts';
@@ -37,6 +39,8 @@ export interface CampaignOptions {
    * Wraps blocking work in this thread, so that a signal can interrupt it. By default it cannot.
    */
   readonly hold?: BlockingRunner;
+  /** With the systematic strategy, called with each scenario's number of planned runs. */
+  readonly onPlanned?: (runCounts: readonly number[]) => void;
   /** Called a few times per second. */
   readonly onProgress?: (progress: CampaignProgress) => void;
 }
@@ -98,49 +102,42 @@ const PROGRESS_MS = 250;
  * another campaign.
  */
 export async function runCampaign(options: CampaignOptions): Promise<CampaignResult> {
-  const plan: RunPlan = { ...DEFAULT_PLAN, ...options.plan };
-  const shard = options.shard ?? null;
-  const seeds = shard === null ? options.seeds : shardSeeds(options.seeds, shard);
-  if (options.subjects.length === 0)
-    throw new CampaignError('a campaign needs at least one scenario');
-  for (const subject of options.subjects) compileDocument(subject);
-  const header = createHeader(options, plan, seeds, shard);
+  const { subjects } = options;
+  if (subjects.length === 0) throw new CampaignError('a campaign needs at least one scenario');
+  for (const subject of subjects) compileDocument(subject);
+  const strategy = resolveStrategy(options.plan ?? {}, subjects, options.seeds);
+  const plan: RunPlan = { ...DEFAULT_PLAN, ...options.plan, strategy };
   const stateFile = options.stateFile ?? null;
   // A device such as /dev/null can have many writers, so it is not locked.
   const lock =
     stateFile === null || stateFile.startsWith('/dev/') ? null : StateLock.take(stateFile);
+  let pool: Pool | undefined;
   try {
-    return await runLocked(options, { plan, seeds, header, stateFile });
+    pool = createPool({ subjects, plan }, chooseWorkerCount(options), options.hold);
+    return await runOnPool(options, plan, pool);
   } finally {
+    await pool?.close();
     lock?.release();
   }
 }
 
-interface Prepared {
-  readonly plan: RunPlan;
-  readonly seeds: SeedList;
-  readonly header: CampaignHeader;
-  readonly stateFile: string | null;
-}
-
-async function runLocked(
+async function runOnPool(
   options: CampaignOptions,
-  { plan, seeds, header, stateFile }: Prepared,
+  plan: RunPlan,
+  pool: Pool,
 ): Promise<CampaignResult> {
+  const all = plan.strategy === 'systematic' ? await planRuns(options, pool) : options.seeds;
+  const shard = options.shard ?? null;
+  const numbered = all ?? options.seeds;
+  const seeds = shard === null ? numbered : shardSeeds(numbered, shard);
+  const header = createHeader(options, plan, seeds, shard);
+  // Without its seeds, an interrupted campaign must not replace the state of an earlier one.
+  const stateFile = all === null ? null : (options.stateFile ?? null);
   const stateStore = new CampaignState(stateFile, header, options.resume ?? false, [
     computeDigest(options, plan),
   ]);
-  const pool = createPool(
-    { subjects: options.subjects, plan },
-    chooseWorkerCount(options),
-    options.hold,
-  );
   const dispatcher = new Dispatcher(options, seeds, stateStore, pool);
-  try {
-    await dispatcher.run();
-  } finally {
-    await pool.close();
-  }
+  await dispatcher.run();
   return {
     header,
     subjects: options.subjects,
@@ -158,6 +155,26 @@ async function runLocked(
     ...(header.inputBase === undefined ? {} : { inputs: stateStore.inputs }),
     hasUnknownInputs: stateStore.hasUnknownInputs,
   };
+}
+
+/**
+ * Returns the numbers of the planned runs, or null if the campaign is aborted first. Every worker
+ * needs the plans, so they all compute them now.
+ */
+async function planRuns(options: CampaignOptions, pool: Pool): Promise<SeedList | null> {
+  const { signal } = options;
+  let runCounts: readonly number[] = [];
+  const tasks = Array.from({ length: pool.size }, () =>
+    pool.perform({ kind: 'plans' }, (part) => {
+      ({ runCounts } = part as PlansPart);
+    }),
+  );
+  const aborted = signal === undefined ? [] : [signal.aborted || once(signal, 'abort')];
+  await Promise.race([Promise.all(tasks), ...aborted]);
+  if (signal?.aborted === true) return null;
+  const seeds = limitToPlans(options.seeds, options.subjects, runCounts);
+  options.onPlanned?.(runCounts);
+  return seeds;
 }
 
 function chooseWorkerCount({ workers, seeds }: CampaignOptions): number {

@@ -18,7 +18,8 @@ import {
 import { findDivergence } from './divergence.ts';
 import { SearchRuns } from './search-runs.ts';
 import type { KnownFailure } from './known-failure.ts';
-import type { Strategy } from './seeds.ts';
+import { nameRun } from './planned-runs.ts';
+import { generatesScenarios, type Strategy } from './seeds.ts';
 import { listFailures, type Failure } from './signature.ts';
 
 /** Settings that determine how a campaign turns each seed into a run. */
@@ -102,6 +103,13 @@ export class SeedRunner {
       plan.strategy === 'guided' ? new Lineages(subject, plan.swarm, plan.invariants) : null;
   }
 
+  /** Returns the seed or planned run for one of the campaign's seeds, or null if there is none. */
+  nameRun(seed: string): string | null {
+    const { strategy } = this.#plan;
+    if (strategy !== 'auto' && strategy !== 'systematic') return seed;
+    return nameRun(this.getScenario(seed), strategy, seed);
+  }
+
   run(seed: string): RunReport {
     const steps = this.runStepwise(seed);
     for (;;) {
@@ -169,11 +177,12 @@ export class SeedRunner {
   }
 
   /**
-   * Returns the scenario for a seed. With the random strategy and no swarm, all seeds share one.
+   * Returns the scenario for a seed. Unless it is generated, all seeds share one.
    */
   getScenario(seed: string): Scenario {
     const { swarm, strategy } = this.#plan;
-    if (!swarm && strategy === 'random') return (this.#scenario ??= compileDocument(this.#subject));
+    if (!swarm && !generatesScenarios(strategy))
+      return (this.#scenario ??= compileDocument(this.#subject));
     const document =
       this.#lineages?.getDocument(seed) ?? generateDocument(this.#subject, seed, this.#plan);
     return compileDocument(withDocument(this.#subject, document));

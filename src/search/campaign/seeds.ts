@@ -1,6 +1,13 @@
 /** The strategies that turn a seed into a fault schedule. */
-export const STRATEGIES = ['random', 'pct', 'guided'] as const;
+export const SEED_STRATEGIES = ['random', 'pct', 'guided'] as const;
+/** The strategies of a campaign. `auto` and `systematic` also choose its runs. */
+export const STRATEGIES = ['auto', 'random', 'systematic', 'pct', 'guided'] as const;
 export type Strategy = (typeof STRATEGIES)[number];
+
+/** Returns true if each seed gets its own scenario, so that the seed alone does not name a run. */
+export function generatesScenarios(strategy: string | undefined): boolean {
+  return strategy === 'pct' || strategy === 'guided';
+}
 
 /** An error in a campaign's options or input files. */
 export class CampaignError extends Error {
@@ -14,6 +21,8 @@ export interface SeedList {
   at(position: number): string;
   /** The list as text, such as `1..1000`. */
   readonly text: string;
+  /** True if the integers only number the runs, so that the strategy may choose their names. */
+  readonly isNumbered?: boolean;
 }
 
 const INTEGER = /^(0x[0-9a-f]+|\d+)$/i;
@@ -66,6 +75,7 @@ export function listedSeeds(seeds: readonly string[], text: string): SeedList {
 function seedRange(first: bigint, count: number): SeedList {
   return {
     count,
+    isNumbered: true,
     at: (position) => String(first + BigInt(position)),
     text: count === Infinity ? `${first}..` : `${first}..${first + BigInt(count) - 1n}`,
   };
@@ -108,6 +118,7 @@ export function shardSeeds(seeds: SeedList, { index, of }: Shard): SeedList {
       `--shard ${index}/${of} has no seeds: ${seeds.count} seeds are too few for ${of} shards`,
     );
   return {
+    ...seeds,
     count: to - from,
     at: (position) => seeds.at(from + position),
     text: `${seeds.at(from)}..${seeds.at(to - 1)}`,

@@ -1,10 +1,12 @@
 import type { PropertyVerdict, RunResult } from '../../scenario/run/run-result.ts';
 import { listNotesForSum } from '../../scenario/checks/services/service-notes.ts';
+import { describeInjection, listMissedFaults } from '../../scenario/systematic/planned-run.ts';
 import { compareText } from '../../util/text/compare.ts';
 import { measureCoverage, mergeCoverage, type CoverageTally } from './coverage-tally.ts';
 import { addMetrics, mergeMetrics, type MetricTallies } from './metric-tally.ts';
 import { isKnown, type KnownFailure } from './known-failure.ts';
 import { addLimits, mergeLimits, type LimitTally } from './limit-tally.ts';
+import { measurePlanProgress, mergePlanProgress, type PlanTally } from './plan-tally.ts';
 import type { RunReport } from './seed-runner.ts';
 import { isIndependent, type Failure } from './signature.ts';
 
@@ -19,6 +21,8 @@ export interface Bucket {
   events: number;
   hash: string;
   sentence: string;
+  /** What that run injected and where, if it is a planned run. */
+  injected?: string;
 }
 
 interface FaultCount {
@@ -57,7 +61,7 @@ export interface RunError {
  * The sum of any number of runs, as serializable data of bounded size. Merging is commutative and
  * associative, so the result does not depend on workers, shards or resuming.
  */
-export interface Tally extends LimitTally, CoverageTally {
+export interface Tally extends LimitTally, CoverageTally, PlanTally {
   runs: number;
   passed: number;
   failed: number;
@@ -159,7 +163,13 @@ export function addReport(
   if (report.verified) tally.verified += 1;
   for (const [f, counts] of result.operations)
     addCounts((tally.operations[f] ??= { ok: 0, fail: 0, info: 0, okDuringFaults: 0 }), counts);
-  addFaults(tally.faults, result.faults);
+  // The plan's coverage accounts for a planned fault that missed.
+  const missed = listMissedFaults(result);
+  addFaults(
+    tally.faults,
+    result.faults.filter(({ id }) => !missed.includes(id)),
+  );
+  mergePlanProgress(tally, measurePlanProgress(scenario, result));
   addMarks(tally.marks, report.marks);
   const { unsupported } = result;
   addLimits(tally, scenario, report.seed, { unsupported, notes: listNotesForSum(result) });
@@ -203,7 +213,16 @@ function createBucket(
   { seed, hash, result }: RunReport,
   { signature, property, sentence }: Failure,
 ): Bucket {
-  return { scenario, signature, property, count: 1, seed, events: result.events, hash, sentence };
+  const injected = describeInjection(result);
+  const run = { seed, events: result.events, hash, sentence };
+  return {
+    scenario,
+    signature,
+    property,
+    count: 1,
+    ...run,
+    ...(injected !== null && { injected }),
+  };
 }
 
 export function mergeTally(total: Tally, part: Tally): void {
@@ -235,6 +254,7 @@ export function mergeTally(total: Tally, part: Tally): void {
   }
   mergeLimits(total, part);
   mergeCoverage(total, part);
+  mergePlanProgress(total, part);
   Object.assign(total.pairs, part.pairs);
   if (part.figures !== undefined) mergeMetrics((total.figures ??= {}), part.figures);
   addExamples(total.divergences, part.divergences, (text) => text);
@@ -276,8 +296,7 @@ function addBucket(buckets: Record<string, Bucket>, added: Bucket): void {
     (added.events === bucket.events && compareSeeds(added.seed, bucket.seed) >= 0)
   )
     return;
-  const { seed, events, hash, sentence } = added;
-  Object.assign(bucket, { seed, events, hash, sentence });
+  buckets[key] = { ...added, count: bucket.count };
 }
 
 function addFaults(faults: Tally['faults'], reports: RunResult['faults']): void {

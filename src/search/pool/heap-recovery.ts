@@ -1,3 +1,4 @@
+import { CampaignError } from '../campaign/seeds.ts';
 import { addOutOfMemory, emptyTally, mergeTally } from '../campaign/tally.ts';
 import { makeAbortedSearch, type BugSearchTask } from '../mutants/bug-search.ts';
 import { describeHeapExhaustion } from './heap-monitor.ts';
@@ -23,6 +24,12 @@ export async function performWithRecovery(
 ): Promise<void> {
   if (task.kind === 'hunt') {
     await performBugSearch(worker, task, onPart);
+    return;
+  }
+  if (task.kind === 'plans') {
+    const part = await performAlone(worker, task);
+    if (part === null) throw new CampaignError(describeHeapExhaustion('The run without faults'));
+    onPart(part);
     return;
   }
   let rest = task;
@@ -61,7 +68,10 @@ async function performSeed(
         ? 'One seed, with the earlier seeds that the guided search repeats for it,'
         : 'A single seed';
     const message = describeHeapExhaustion(what);
-    addOutOfMemory(tally, { scenario: document.name, seed, name: 'out of memory', message });
+    // Only the worker knew which seed or planned run this number stands for.
+    const isNumber = plan.strategy === 'auto' || plan.strategy === 'systematic';
+    const run = isNumber ? `of run ${seed}` : seed;
+    addOutOfMemory(tally, { scenario: document.name, seed: run, name: 'out of memory', message });
   }
   return { from, to: from + 1, tally, inputs };
 }

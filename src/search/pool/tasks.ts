@@ -10,6 +10,8 @@ import { SeedRunner, type RunPlan } from '../campaign/seed-runner.ts';
 import { PairCoverage } from '../campaign/pair-coverage.ts';
 import { addError, addReport, addUndecided, emptyTally, type Tally } from '../campaign/tally.ts';
 import { HeapMonitor } from './heap-monitor.ts';
+import { getPlan } from '../../scenario/systematic/plan.ts';
+import { PLAN_SEED } from '../../scenario/systematic/run-name.ts';
 import { SetupError } from '../../scenario/lifecycle/setup-error.ts';
 
 /** A batch of seeds. Every scenario runs with each seed, in order. */
@@ -22,7 +24,17 @@ export interface SeedsTask {
   readonly subject?: number;
 }
 
-export type Task = SeedsTask | BugSearchTask;
+/** Computes the systematic plan of every scenario, which the worker then keeps. */
+interface PlansTask {
+  readonly kind: 'plans';
+}
+
+export interface PlansPart {
+  /** The number of planned runs of each scenario. */
+  readonly runCounts: readonly number[];
+}
+
+export type Task = SeedsTask | PlansTask | BugSearchTask;
 
 export type OnPart = (part: unknown) => void;
 
@@ -80,7 +92,13 @@ export class TaskPerformer {
       yield* searchForBug(task, this.#context.subjects);
       return;
     }
-    yield* this.#runSeeds(task);
+    yield* task.kind === 'plans' ? this.#computePlans() : this.#runSeeds(task);
+  }
+
+  *#computePlans(): Generator<unknown, void> {
+    yield BLOCKING_STEP;
+    const plans = this.#runners.map((runner) => getPlan(runner.getScenario(PLAN_SEED), PLAN_SEED));
+    yield { runCounts: plans.map(({ runCount }) => runCount) } satisfies PlansPart;
   }
 
   *#runSeeds({ from, seeds, subject }: SeedsTask): Generator<unknown, void> {
@@ -114,8 +132,11 @@ export class TaskPerformer {
     for (const [index, runner] of this.#runners.entries()) {
       if (only !== undefined && index !== only) continue;
       const { name } = this.#context.subjects[index]!.document;
+      let runName: string | null = null;
       try {
-        const steps = runner.runStepwise(seed);
+        runName = runner.nameRun(seed);
+        if (runName === null) continue;
+        const steps = runner.runStepwise(runName);
         let step = steps.next();
         for (; step.done !== true; step = steps.next())
           yield step.value === BLOCKING_STEP ? BLOCKING_STEP : undefined;
@@ -124,7 +145,7 @@ export class TaskPerformer {
       } catch (error) {
         // The other seeds would only repeat this message.
         if (error instanceof SetupError) throw error;
-        addThrown(tally, name, seed, error as Error);
+        addThrown(tally, name, runName ?? seed, error as Error);
       }
     }
   }

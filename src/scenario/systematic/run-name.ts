@@ -1,0 +1,36 @@
+import type { ProtocolDefinition } from '../../protocols/kit/protocol.ts';
+import type { Scenario } from '../scenario.ts';
+
+/** The seed whose baseline a campaign plans its runs from. */
+export const PLAN_SEED = '1';
+
+const RUN_NAME = /^(\d+)\.p([1-9]\d*)$/;
+
+/** The parts of a name such as `1.p12`, which is run 12 of the plan for seed 1. */
+export interface RunName {
+  readonly seed: string;
+  readonly number: number;
+}
+
+export function formatRunName({ seed, number }: RunName): string {
+  return `${seed}.p${number}`;
+}
+
+/** Only a simulation that runs Node.js services has calls to plan faults for. */
+export function canPlan(protocol: ProtocolDefinition | undefined): boolean {
+  return protocol?.asksForCauses === true;
+}
+
+/** Returns null for an ordinary seed. Without services, every string is an ordinary seed. */
+export function parseRunName(
+  protocol: ProtocolDefinition | undefined,
+  text: string,
+): RunName | null {
+  const match = canPlan(protocol) ? RUN_NAME.exec(text) : null;
+  return match === null ? null : { seed: match[1]!, number: Number(match[2]) };
+}
+
+/** Returns the seed of the random streams: `1` for `1.p12`, and an ordinary seed unchanged. */
+export function getBaseSeed({ protocol }: Scenario, seed: string): string {
+  return parseRunName(protocol, seed)?.seed ?? seed;
+}

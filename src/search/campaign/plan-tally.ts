@@ -1,0 +1,92 @@
+import type { RunResult } from '../../scenario/run/run-result.ts';
+import { getPlan } from '../../scenario/systematic/plan.ts';
+import { listMissedFaults } from '../../scenario/systematic/planned-run.ts';
+import { formatRunName, getBaseSeed, PLAN_SEED } from '../../scenario/systematic/run-name.ts';
+import { compareText } from '../../util/text/compare.ts';
+import { RangeSet, type Range } from './ranges.ts';
+
+/** The progress through one scenario's plan. */
+interface PlanProgress {
+  readonly runCount: number;
+  readonly siteCount: number;
+  /** The numbers of the runs that finished. */
+  readonly finished: readonly Range[];
+  /** The numbers of the runs in which every planned fault had an effect. */
+  readonly covered: readonly Range[];
+  /** The call sites of the covered runs. */
+  readonly sites: readonly Range[];
+}
+
+export interface PlanTally {
+  /** By scenario. Missing if the campaign had no planned run. */
+  plans?: Record<string, PlanProgress>;
+}
+
+/** What a campaign covered of one scenario's plan. */
+export interface PlanCoverage {
+  readonly scenario: string;
+  readonly faultPoints: number;
+  readonly covered: number;
+  /** The names of the runs that finished without injecting all their faults. */
+  readonly notInjected: readonly string[];
+  readonly remaining: number;
+  /** A value for `--seeds` that includes every remaining run, or null if there is none. */
+  readonly remainingSeeds: string | null;
+  readonly callSites: number;
+  readonly coveredCallSites: number;
+}
+
+export function measurePlanProgress(name: string, result: RunResult): PlanTally {
+  const { scenario, seed, plannedRun } = result;
+  if (plannedRun === undefined || getBaseSeed(scenario, seed) !== PLAN_SEED) return {};
+  const { runCount, siteCount } = getPlan(scenario, PLAN_SEED);
+  const { number, site } = plannedRun;
+  const finished: Range[] = [[number, number + 1]];
+  const isCovered = listMissedFaults(result).length === 0;
+  const sites: Range[] = isCovered ? [[site, site + 1]] : [];
+  const covered = isCovered ? finished : [];
+  return { plans: { [name]: { runCount, siteCount, finished, covered, sites } } };
+}
+
+/** The result does not depend on the order in which parts are merged. */
+export function mergePlanProgress(total: PlanTally, { plans = {} }: PlanTally): void {
+  for (const [name, part] of Object.entries(plans)) {
+    const sum = (total.plans ??= {})[name] ?? part;
+    total.plans[name] = {
+      ...part,
+      finished: toSet(sum.finished, part.finished).ranges,
+      covered: toSet(sum.covered, part.covered).ranges,
+      sites: toSet(sum.sites, part.sites).ranges,
+    };
+  }
+}
+
+export function listPlanCoverage({ plans = {} }: PlanTally): PlanCoverage[] {
+  return Object.keys(plans)
+    .sort(compareText)
+    .map((scenario) => {
+      const progress = plans[scenario]!;
+      const [finished, covered] = [toSet(progress.finished), toSet(progress.covered)];
+      const numbers = Array.from({ length: progress.runCount }, (_, index) => index + 1);
+      const has = (set: RangeSet, number: number): boolean => set.overlaps(number, number + 1);
+      const remaining = numbers.filter((number) => !has(finished, number));
+      return {
+        scenario,
+        faultPoints: progress.runCount,
+        covered: covered.size,
+        notInjected: numbers
+          .filter((number) => has(finished, number) && !has(covered, number))
+          .map((number) => formatRunName({ seed: PLAN_SEED, number })),
+        remaining: remaining.length,
+        remainingSeeds: remaining.length === 0 ? null : `${remaining[0]!}..${remaining.at(-1)!}`,
+        callSites: progress.siteCount,
+        coveredCallSites: toSet(progress.sites).size,
+      };
+    });
+}
+
+function toSet(...lists: (readonly Range[])[]): RangeSet {
+  const set = new RangeSet();
+  for (const [from, to] of lists.flat()) set.add(from, to);
+  return set;
+}

@@ -1,0 +1,22 @@
+import { findPlannedRun } from '../../scenario/systematic/find-run.ts';
+import { parseRunName } from '../../scenario/systematic/run-name.ts';
+import type { Fault } from '../../sim/faults/fault.ts';
+import { compileDocument, withDocument, type Subject } from './document.ts';
+import { withExplicitFaults } from './explicit.ts';
+
+/**
+ * Converts a planned run to a scenario with explicit faults and an ordinary seed, which has the same
+ * hash. Unlike the run's name, it keeps its meaning when the code or the scenario changes. Returns
+ * null for an ordinary seed.
+ */
+export function withPlannedFaults(
+  subject: Subject,
+  seed: string,
+  schedule: readonly Fault[] | null,
+): { readonly subject: Subject; readonly seed: string } | null {
+  const name = parseRunName(subject.protocols[subject.document.protocol], seed);
+  if (name === null) return null;
+  const faults = schedule ?? findPlannedRun(compileDocument(subject), { seed })!.schedule;
+  const document = { ...withExplicitFaults(subject.document, faults), seed: name.seed };
+  return { subject: withDocument(subject, document), seed: name.seed };
+}
