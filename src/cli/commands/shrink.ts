@@ -114,8 +114,8 @@ function createShrunkDocument({ document, failure }: ShrunkRun, name: string): S
   };
 }
 
-function createShrunkName({ subject, failure, seed }: ShrunkRun): string {
-  return slugify(`${subject.document.name}-${failure.property}-seed-${seed}`, 80);
+function createShrunkName({ subject, failure, seed, runName = seed }: ShrunkRun): string {
+  return slugify(`${subject.document.name}-${failure.property}-seed-${runName}`, 80);
 }
 
 /** Opens a run folder, `last-failed`, or a scenario with a seed. */

@@ -9,6 +9,7 @@ import { readTextFile } from '../../util/text/decode-text.ts';
 import { copyGeneratedServices } from './generated-services.ts';
 import type { OpenedRun } from './open-run.ts';
 import { getModuleScenarioText } from '../inputs/user-code.ts';
+import { getBaseSeed } from '../../scenario/systematic/run-name.ts';
 
 /**
  * Returns the files that the reader of an export needs to reproduce a run. An edited schedule is
@@ -16,8 +17,8 @@ import { getModuleScenarioText } from '../inputs/user-code.ts';
  */
 export function describeReproduction(
   { keptOnlyIn, scenarioText, scenario }: OpenedRun,
-  { schedule }: RunResult,
-): Pick<ExportOptions, 'scenarioText' | 'project'> {
+  { schedule, seed }: RunResult,
+): Pick<ExportOptions, 'scenarioText' | 'seed' | 'project'> {
   const code = getProtocolFile(scenario.protocol.name);
   if (keptOnlyIn === null && code === null) return { scenarioText };
   const { document } = readSubject(scenarioText, scenario.file ?? scenario.name);
@@ -28,6 +29,8 @@ export function describeReproduction(
   const isServices = /\.ya?ml$/i.test(code);
   return {
     scenarioText: writeScenario({ ...exact, protocolFile: file }),
+    // The name of a planned run would add its faults to the explicit ones.
+    seed: keptOnlyIn === null ? seed : getBaseSeed(scenario, seed),
     project: {
       file,
       servicesText: isServices ? (copy?.text ?? readTextFile(code)) : null,

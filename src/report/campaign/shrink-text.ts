@@ -137,12 +137,12 @@ function describeSlack({ of, fromUs, toUs, passesBelowUs, passesAboveUs }: Slack
 
 /** Returns the comments for the shrunk scenario file. */
 export function createShrinkNotes(shrunk: ShrunkRun): ScenarioNotes {
-  const { subject, seed, failure, before, after, twin } = shrunk;
+  const { subject, seed, runName = seed, failure, before, after, twin } = shrunk;
   return {
     head: [
       `The smallest run found that fails with: ${displayName(failure.signature)}`,
       ...wrapMessage(failure.sentence, WIDTH),
-      `Shrunk from ${subject.document.name} seed ${seed}: faults ${before.faults} to ${after.faults}, operations ${before.operations} to ${after.operations},`,
+      `Shrunk from ${subject.document.name} seed ${runName}: faults ${before.faults} to ${after.faults}, operations ${before.operations} to ${after.operations},`,
       `clients ${before.clients} to ${after.clients}, servers ${before.servers} to ${after.servers}.`,
       ...(twin === null
         ? []

@@ -31,6 +31,8 @@ export interface ExportOptions {
    * The scenario file that reproduces the run, or null if no file defines its protocol and nodes.
    */
   readonly scenarioText: string | null;
+  /** The seed for `scenarioText`. Defaults to the run's. */
+  readonly seed?: string;
   /** The user code that the run needs. Undefined for a built-in protocol. */
   readonly project?: ProjectCode | undefined;
   /** Reports omitted data, for printing to stderr. */

@@ -23,6 +23,7 @@ import {
 import { CampaignError } from '../campaign/seeds.ts';
 import { listViolationsByPriority, type Failure } from '../campaign/signature.ts';
 import { displayName } from '../../util/aliases.ts';
+import { withPlannedFaults } from '../documents/planned-faults.ts';
 import { analyzeNecessity, type FaultNecessity } from './necessity.ts';
 import {
   removeJitter,
@@ -74,6 +75,8 @@ interface ShrinkSize {
 /** The result of shrinking, as serializable data. */
 export interface ShrinkFindings {
   readonly seed: string;
+  /** The name of the original run, if it was a planned run such as `1.p12`. */
+  readonly runName?: string;
   readonly failure: Failure;
   readonly document: ScenarioDocument;
   /** The trace hash of the shrunk run. */
@@ -133,6 +136,11 @@ const PASSES: readonly Pass[] = [
  */
 export function shrink(options: ShrinkOptions): ShrinkResult {
   const { subject, seed } = options;
+  const planned = withPlannedFaults(subject, seed, options.schedule ?? null);
+  if (planned !== null) {
+    const onFound = (found: ShrinkFindings): void => options.onFound?.({ ...found, runName: seed });
+    return { ...shrink({ ...options, ...planned, schedule: null, onFound }), runName: seed };
+  }
   const first = runScenario(compileDocument(subject), { seed, schedule: options.schedule ?? null });
   const violations = listViolationsByPriority(first);
   const wanted = options.signature ?? null;
