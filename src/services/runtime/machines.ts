@@ -7,6 +7,7 @@ import { SimulatedFiles } from '../../sim/files/simulated-files.ts';
 import { DiskArray } from '../../sim/storage/disk-array.ts';
 import { SimulatedTcp } from '../../sim/tcp/simulated-tcp.ts';
 import { createHostProject } from '../../node-internals/fs/host-project.ts';
+import { ConnectionDecoder } from '../wire/calls/connection-decoder.ts';
 import { CallSiteTracker } from './call-site-tracker.ts';
 import { PortableStacks } from './portable-stacks.ts';
 import { listProjectFolders } from './project-folders.ts';
@@ -76,6 +77,7 @@ export function getMachines(env: NodeEnv): Machines {
   };
   created.files.volumes.restore(initialVolumes.get(simulation));
   machines.set(simulation, created);
+  simulation.createCallDecoder = (sink) => new ConnectionDecoder(sink);
   const realm = created.pool?.realm ?? new SharedRealm();
   simulation.realm = combineRealms(
     new PortableStacks(),

@@ -52,6 +52,13 @@ export class BytesReader {
     return this.bytes.readDoubleBE(this.#take(8));
   }
 
+  /** Reads text that ends with a zero byte. */
+  cString(): string {
+    const bytes = this.piece(this.bytes.indexOf(0, this.#offset) - this.#offset);
+    this.#take(1);
+    return bytes.toString();
+  }
+
   piece(length: number): Buffer {
     const start = this.#take(length);
     return this.bytes.subarray(start, start + length);

@@ -4,6 +4,8 @@
 // randomness comes from the seeded streams in `random.ts`, and `trace.ts` hashes every event, so a
 // seed reproduces a run exactly.
 
+import type { CallDecoderFactory } from '../calls/call-decoder.ts';
+import type { CallLog } from '../calls/call-log.ts';
 import { Digester, NO_DIGESTS } from './digest.ts';
 import type { Message, NodeFactory, NodeId } from './env.ts';
 import type { DeferredStep } from './busy-period.ts';
@@ -99,6 +101,16 @@ export class Simulation {
   disks: DiskProvider = noDisks;
   /** Optional hooks that observe the run. */
   observer: SimulationObserver | null = null;
+  /**
+   * Null until `CallLog.of` is called.
+   * @internal
+   */
+  callLog: CallLog | null = null;
+  /**
+   * Decodes the protocols of services for the call log.
+   * @internal
+   */
+  createCallDecoder: CallDecoderFactory | null = null;
   /** The uncaught exceptions of node code, in order. */
   readonly failures: NodeFailure[] = [];
   /** The unsupported features that this run has used. */

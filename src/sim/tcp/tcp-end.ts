@@ -1,3 +1,4 @@
+import type { CallLog } from '../calls/call-log.ts';
 import { CHECK_INVARIANTS, invariant } from '../engine/invariant.ts';
 import type { KernelNotification } from '../engine/kernel-notification.ts';
 import { ByteQueue } from './byte-queue.ts';
@@ -122,6 +123,10 @@ export class TcpEnd implements KernelNotification {
     return this.route.connection;
   }
 
+  get #callLog(): CallLog | null {
+    return this.host.simulation.callLog;
+  }
+
   // System calls.
 
   connect(): void {
@@ -186,6 +191,7 @@ export class TcpEnd implements KernelNotification {
    * reset instead.
    */
   close(): void {
+    this.#callLog?.onEnded(this.route, 'closed', true);
     this.owner = null;
     if (this.#state === 'over') return;
     if (this.#state !== 'open') this.#end();
@@ -197,6 +203,7 @@ export class TcpEnd implements KernelNotification {
   }
 
   reset(): void {
+    this.#callLog?.onEnded(this.route, 'reset', true);
     this.owner = null;
     if (this.#state === 'over') return;
     this.#send('tcp-rst');
@@ -207,6 +214,7 @@ export class TcpEnd implements KernelNotification {
    * Drops the connection silently, as in a power loss. No segment, timer or notification follows.
    */
   dropSilently(): void {
+    this.#callLog?.onEnded(this.route, 'closed', true);
     this.owner = null;
     this.#end();
   }
@@ -307,6 +315,7 @@ export class TcpEnd implements KernelNotification {
       const [next] = this.#outOfOrder.splice(index, 1);
       this.#append(next!);
     }
+    this.#callLog?.onArrived(this.route, this.#expected);
     this.#send('tcp-ack');
     this.#scheduleNotify();
     this.#endIfDone();
@@ -322,6 +331,7 @@ export class TcpEnd implements KernelNotification {
     this.#expected += newBytes.length;
     if (type !== 'tcp-fin' || this.#peerShut || sequence !== this.#expected) return;
     this.#peerShut = true;
+    this.#callLog?.onEnded(this.route, 'closed', false);
     this.#expected += 1;
   }
 
@@ -466,6 +476,7 @@ export class TcpEnd implements KernelNotification {
   // Connection teardown.
 
   #fail(failure: TcpFailure): void {
+    this.#callLog?.onEnded(this.route, failure === 'ETIMEDOUT' ? 'timeout' : 'reset', false);
     this.#failure = failure;
     this.#end();
     this.#scheduleNotify();
@@ -524,6 +535,7 @@ export class TcpEnd implements KernelNotification {
     const owner = this.owner!;
     if (this.#isConnectPending) {
       this.#isConnectPending = false;
+      this.#callLog?.onConnected(this.route);
       this.observer?.connected(this.#failure === null);
       owner.connected(this.#failure);
     } else if (this.#isReadable()) {
@@ -540,6 +552,7 @@ export class TcpEnd implements KernelNotification {
       const bytes = this.#unread.take(READ_BYTES);
       this.bytesRead += bytes.length;
       this.#reopenWindow();
+      this.#callLog?.onRead(this.route, this.bytesRead);
       this.observer?.received(bytes);
       owner.received(bytes);
     } else if (this.#peerShut) {

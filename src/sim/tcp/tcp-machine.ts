@@ -202,6 +202,7 @@ export class TcpMachine implements SocketFaults {
   }
 
   #onSyn(from: NodeId, route: Route): void {
+    this.host.simulation.callLog?.onSynArrived(route);
     const listener = this.#findListener(route) ?? this.#findLocalOnlyListener(from, route);
     if (listener === undefined) {
       this.onRefused?.(from, route.fromPort);
@@ -255,6 +256,7 @@ export class TcpMachine implements SocketFaults {
 
   send(to: NodeId, segment: Segment): void {
     this.host.whenThere(() => {
+      this.host.simulation.callLog?.onSegment(this.host.id, to, segment);
       this.#dependencies.simulation.transport.send(this.host.id, to, segment, 0);
     });
   }

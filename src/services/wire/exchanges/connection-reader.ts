@@ -1,11 +1,9 @@
 import { PREFACE } from '../http2/frames.ts';
 import type { Exchange, ExchangeReader } from './exchange.ts';
 import { HandshakeFilter } from './handshake-filter.ts';
-import { Http1Exchanges } from './http1-exchanges.ts';
+import { Http1Exchanges, recognizeHttp1 } from './http1-exchanges.ts';
 import { Http2Exchanges } from './http2-exchanges.ts';
 
-const HTTP1_START = /^[A-Z-]+ \S+ HTTP\/1\.[01]\r\n/;
-const INCOMPLETE_HTTP1_START = /^[A-Z-]*(?: \S*(?: [HTP/1.0]*\r?)?)?$/;
 const MAX_START_BYTES = 65_536;
 
 /** Recognizes the protocol of a client's connection and, for HTTP, reports each request. */
@@ -61,10 +59,11 @@ export class ConnectionReader {
     const preface = PREFACE.toString('latin1');
     if (text.startsWith(preface))
       this.#begin(new Http2Exchanges(this.#onRequest), start.subarray(PREFACE.length));
-    else if (HTTP1_START.test(text)) this.#begin(new Http1Exchanges(this.#onRequest), start);
+    else if (recognizeHttp1(start) === true)
+      this.#begin(new Http1Exchanges(this.#onRequest), start);
     else if (
       start.length < MAX_START_BYTES &&
-      (preface.startsWith(text) || INCOMPLETE_HTTP1_START.test(text))
+      (preface.startsWith(text) || recognizeHttp1(start) === 'maybe')
     )
       this.#start = start;
     else this.#http = 'no';

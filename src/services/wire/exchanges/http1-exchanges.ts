@@ -3,6 +3,7 @@
 import { createMessage, type Exchange, type ExchangeReader, type HttpMessage } from './exchange.ts';
 
 const REQUEST_LINE = /^([A-Z-]+) (\S+) HTTP\/1\.[01]\r\n/;
+const INCOMPLETE_REQUEST_LINE = /^[A-Z-]*(?: \S*(?: [HTP/1.0]*\r?)?)?$/;
 const STATUS_LINE = /^HTTP\/1\.[01] (\d{3})/;
 const CONTENT_LENGTH = /\r\ncontent-length:\s*(\d+)/i;
 const CHUNKED = /\r\ntransfer-encoding:[^\r]*chunked/i;
@@ -10,6 +11,12 @@ const MAX_HEAD_BYTES = 1 << 20;
 
 /** The length of a body in bytes. Infinity means that it extends to the end of the connection. */
 type BodyLength = number | 'chunked';
+
+/** Returns whether these bytes start an HTTP/1 request, or `maybe` if they are too few to tell. */
+export function recognizeHttp1(start: Buffer): boolean | 'maybe' {
+  const text = start.toString('latin1', 0, MAX_HEAD_BYTES);
+  return REQUEST_LINE.test(text) || (INCOMPLETE_REQUEST_LINE.test(text) && 'maybe');
+}
 
 /** Pairs HTTP/1 requests with their responses. */
 export class Http1Exchanges implements ExchangeReader {

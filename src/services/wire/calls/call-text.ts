@@ -1,0 +1,53 @@
+import { isUtf8 } from 'node:buffer';
+
+const MAX_VALUE_LENGTH = 80;
+/** The limit for a message body, a document or a row. */
+export const MAX_BODY_LENGTH = 2000;
+const MAX_LISTED_VALUES = 12;
+
+/** Returns the text on one line, and cuts it off after `maxLength` characters. */
+export function shorten(text: string, maxLength: number = MAX_VALUE_LENGTH): string {
+  const line = toOneLine(text);
+  return line.length > maxLength ? `${line.slice(0, maxLength)}...` : line;
+}
+
+export function toOneLine(text: string): string {
+  return text.replaceAll(/[\s\p{Cc}]+/gu, ' ').trim();
+}
+
+/** Shows bytes as text if they are text, and otherwise by their number. */
+export function formatBytes(bytes: Buffer, maxLength: number = MAX_VALUE_LENGTH): string {
+  const start = bytes.toString('utf8', 0, 4 * maxLength + 4);
+  const isText = isUtf8(bytes) && !/[^\P{Cc}\s]/u.test(start);
+  return isText ? shorten(start, maxLength) : `<${formatCount(bytes.length, 'byte')}>`;
+}
+
+export function formatCount(count: number, noun: string): string {
+  return `${count} ${noun}${count === 1 ? '' : 's'}`;
+}
+
+export function formatList(values: readonly string[]): string {
+  const shown = values.slice(0, MAX_LISTED_VALUES);
+  return `[${[...shown, ...(values.length > shown.length ? ['...'] : [])].join(', ')}]`;
+}
+
+/** Joins the parts that are not empty. */
+export function joinWords(...parts: readonly string[]): string {
+  return parts.filter((part) => part !== '').join(' ');
+}
+
+/**
+ * Replaces the parts of a path or a name that look like identifiers with `*`: those with a digit
+ * (except a version such as `v2`), an escape or an `@`, and long runs of mixed-case letters.
+ */
+export function maskIdentifiers(name: string): string {
+  return name.replaceAll(/[^/:]+/g, (part) => (isIdentifier(part) ? '*' : part));
+}
+
+function isIdentifier(part: string): boolean {
+  if (/^v\d{1,2}$/.test(part)) return false;
+  return (
+    /[\d%@]/.test(part) ||
+    (part.length >= 16 && /[A-Z]{2}.*[A-Z]{2}/.test(part) && /[a-z]/.test(part))
+  );
+}

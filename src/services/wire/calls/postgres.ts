@@ -1,0 +1,207 @@
+import type { Call } from '../../../sim/calls/call.ts';
+import type { CallDecoder, CallDescription, CallSink } from '../../../sim/calls/call-decoder.ts';
+import { BytesReader } from '../bytes.ts';
+import { HandshakeFilter } from '../exchanges/handshake-filter.ts';
+import {
+  formatBytes,
+  formatCount,
+  formatList,
+  joinWords,
+  maskIdentifiers,
+  shorten,
+} from './call-text.ts';
+import { describePreparation, describeStatement, formatSqlValue } from './sql-text.ts';
+import { MessageBuffer, type WireProtocol } from './wire-protocol.ts';
+
+const MAJOR_VERSION = 3;
+/** The high half of the codes that request a cancellation or encryption. */
+const SPECIAL_REQUEST = 1234;
+const CANCEL_REQUEST = 5678;
+const MAX_STARTUP_BYTES = 10_000;
+
+export const POSTGRES: WireProtocol = {
+  recognize: (start) =>
+    start.length >= 8 &&
+    start.readUInt32BE(0) >= 8 &&
+    start.readUInt32BE(0) <= MAX_STARTUP_BYTES &&
+    (start.readUInt16BE(4) === SPECIAL_REQUEST ||
+      (start.readUInt16BE(4) === MAJOR_VERSION && start.includes('user\0', 8))),
+  createDecoder: (sink) => new PostgresDecoder(sink),
+};
+
+/**
+ * Something that the server has yet to respond to. `ready` ends with ReadyForQuery, `execute` with
+ * the end of one result, and `prepare` with the description of a statement.
+ */
+interface Pending {
+  readonly until: 'ready' | 'execute' | 'prepare';
+  /** Null for a Sync message. */
+  readonly call: Call | null;
+}
+
+class PostgresDecoder implements CallDecoder {
+  readonly #sink: CallSink;
+  readonly #requests = new MessageBuffer((start) => measure(start, this.#hasStarted ? 1 : 0));
+  readonly #responses = new MessageBuffer((start) => (this.#asksForTls ? 1 : measure(start, 1)));
+  readonly #statements = new Map<string, string>();
+  readonly #portals = new Map<string, CallDescription>();
+  readonly #pending: Pending[] = [];
+  #tls: { readonly client: HandshakeFilter; readonly server: HandshakeFilter } | null = null;
+  #asksForTls = false;
+  #hasStarted = false;
+  /** The statement that was parsed, but not yet bound. */
+  #unboundSql: string | null = null;
+  #firstRow = '';
+  #result = '';
+  #error: string | null = null;
+
+  constructor(sink: CallSink) {
+    this.#sink = sink;
+  }
+
+  fromClient(bytes: Buffer): void {
+    for (const message of this.#requests.push(this.#tls?.client.filter(bytes) ?? bytes))
+      if (this.#hasStarted) this.#readRequest(getType(message), getBody(message));
+      else this.#readStartup(message);
+  }
+
+  fromServer(bytes: Buffer): void {
+    for (const message of this.#responses.push(this.#tls?.server.filter(bytes) ?? bytes)) {
+      if (!this.#asksForTls) this.#readResponse(getType(message), getBody(message));
+      else if (getType(message) === 'S')
+        this.#tls = { client: new HandshakeFilter(), server: new HandshakeFilter() };
+      this.#asksForTls = false;
+    }
+  }
+
+  #readStartup(message: Buffer): void {
+    if (message.readUInt16BE(4) === MAJOR_VERSION) {
+      this.#hasStarted = true;
+      this.#expect('ready', {
+        protocol: 'postgres',
+        kind: 'handshake',
+        text: 'login',
+        pattern: 'login',
+      });
+    } else if (message.readUInt16BE(6) === CANCEL_REQUEST) {
+      this.#sink.add({
+        protocol: 'postgres',
+        text: 'cancel',
+        pattern: 'cancel',
+        expectsResponse: false,
+      });
+    } else this.#asksForTls = true;
+  }
+
+  #expect(until: Pending['until'], description: CallDescription): void {
+    this.#pending.push({ until, call: this.#sink.add(description) });
+  }
+
+  #readRequest(type: string, body: BytesReader): void {
+    if (type === 'Q') this.#expect('ready', describeStatement('postgres', body.cString()));
+    else if (type === 'P') {
+      const name = body.cString();
+      this.#unboundSql = body.cString();
+      this.#statements.set(name, this.#unboundSql);
+    } else if (type === 'B') {
+      const portal = body.cString();
+      const name = body.cString();
+      const sql = this.#statements.get(name) ?? `execute ${name}`;
+      this.#portals.set(portal, describeStatement('postgres', sql, readParameters(body)));
+      this.#unboundSql = null;
+    } else if (type === 'E') {
+      const portal = body.cString();
+      this.#expect(
+        'execute',
+        this.#portals.get(portal) ?? describeStatement('postgres', `fetch ${portal}`),
+      );
+    } else if (type === 'S' || type === 'H') {
+      if (this.#unboundSql !== null)
+        this.#expect('prepare', describePreparation('postgres', this.#unboundSql));
+      this.#unboundSql = null;
+      if (type === 'S') this.#pending.push({ until: 'ready', call: null });
+    }
+  }
+
+  #readResponse(type: string, body: BytesReader): void {
+    const [next] = this.#pending;
+    if (type === 'D') this.#firstRow ||= formatList(readValues(body).map(formatSqlValue));
+    else if (type === 'A') this.#readNotification(body);
+    else if (type === 'E') this.#readError(body);
+    else if (type === '1' && next?.until === 'prepare') this.#finish('OK');
+    else if (type === 'C' || type === 'I' || type === 's') {
+      const tag = type === 'C' ? body.cString() : type === 's' ? 'more rows follow' : 'OK';
+      this.#result = joinWords(formatTag(tag), this.#firstRow);
+      this.#firstRow = '';
+      if (next?.until === 'execute') this.#finish(this.#result);
+    } else if (type === 'Z') {
+      // After an error, the server skips everything up to the next Sync.
+      while (this.#pending.length > 0 && this.#pending[0]!.until !== 'ready')
+        this.#finish('skipped after an error', true);
+      this.#finish(this.#error ?? (this.#result || 'OK'), this.#error !== null);
+    }
+  }
+
+  #readError(body: BytesReader): void {
+    const fields = new Map<string, string>();
+    while (body.left > 1) fields.set(String.fromCharCode(body.uint8()), body.cString());
+    const severity = fields.get('V') ?? fields.get('S') ?? 'ERROR';
+    const text = shorten(`${severity} ${fields.get('C') ?? ''}: ${fields.get('M') ?? ''}`, 200);
+    const [next] = this.#pending;
+    if (next === undefined)
+      this.#sink.add({ protocol: 'postgres', kind: 'push', text, pattern: `${severity} *` });
+    else if (next.until === 'ready' && severity === 'ERROR') this.#error = text;
+    else this.#finish(text, true);
+  }
+
+  #readNotification(body: BytesReader): void {
+    body.int32();
+    const channel = body.cString();
+    const text = joinWords('notification', channel, shorten(body.cString()));
+    const pattern = `notification ${maskIdentifiers(channel)}*`;
+    this.#sink.add({ protocol: 'postgres', kind: 'push', text, pattern });
+  }
+
+  #finish(text: string, isError = false): void {
+    const call = this.#pending.shift()?.call;
+    if (call != null) this.#sink.answer(call, text, isError);
+    this.#firstRow = this.#result = '';
+    this.#error = null;
+  }
+}
+
+function measure(start: Buffer, typeBytes: number): number | null {
+  return start.length < typeBytes + 4 ? null : typeBytes + start.readInt32BE(typeBytes);
+}
+
+function getType(message: Buffer): string {
+  return String.fromCharCode(message[0]!);
+}
+
+function getBody(message: Buffer): BytesReader {
+  return new BytesReader(message.subarray(5));
+}
+
+function readValues(body: BytesReader): (Buffer | null)[] {
+  return Array.from({ length: body.uint16() }, () => {
+    const length = body.int32();
+    return length < 0 ? null : body.piece(length);
+  });
+}
+
+function readParameters(body: BytesReader): string[] {
+  const formats = Array.from({ length: body.uint16() }, () => body.int16());
+  return readValues(body).map((value, index) =>
+    value !== null && (formats[index] ?? formats[0]) === 1
+      ? formatBytes(value)
+      : formatSqlValue(value),
+  );
+}
+
+/** Rewrites a command tag such as `INSERT 0 1` or `SELECT 2`. */
+function formatTag(tag: string): string {
+  const [, verb, rows] = /^(\w+)(?: \d+)? (\d+)$/.exec(tag) ?? [];
+  if (verb === undefined) return tag;
+  const count = formatCount(Number(rows), 'row');
+  return verb === 'SELECT' ? count : `${verb} ${count}`;
+}

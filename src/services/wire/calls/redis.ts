@@ -1,0 +1,142 @@
+import { createHash } from 'node:crypto';
+
+import type { Call } from '../../../sim/calls/call.ts';
+import type { CallDecoder, CallDescription, CallSink } from '../../../sim/calls/call-decoder.ts';
+import { MalformedMessage } from '../bytes.ts';
+import { formatBytes, formatList, maskIdentifiers, shorten } from './call-text.ts';
+import { MessageBuffer, type WireProtocol } from './wire-protocol.ts';
+
+/** A RESP value with its type byte. The content of a null is null. */
+interface Value {
+  readonly type: string;
+  readonly content: Buffer | readonly Value[] | null;
+  /** The offset after the value. It lies beyond the buffer if the value is incomplete. */
+  readonly end: number;
+}
+
+/** Commands whose first argument is a subcommand. */
+const CONTAINERS =
+  /^(?:ACL|CLIENT|CLUSTER|COMMAND|CONFIG|FUNCTION|MEMORY|OBJECT|PUBSUB|SCRIPT|SENTINEL|XGROUP|XINFO)$/;
+const SUBSCRIPTION = /^[ps]?(?:un)?subscribe$/i;
+const MESSAGE = /^[ps]?message$/;
+const SCRIPT_ID_LENGTH = 8;
+const MAX_ARGUMENTS = 40;
+
+export const REDIS: WireProtocol = {
+  recognize: (start) => {
+    const text = start.toString('latin1', 0, 16);
+    return /^\*\d+\r\n\$/.test(text) || (/^\*(?:\d+(?:\r\n?)?)?$/.test(text) && 'maybe');
+  },
+  createDecoder: (sink) => new RedisDecoder(sink),
+};
+
+class RedisDecoder implements CallDecoder {
+  readonly #sink: CallSink;
+  readonly #commands = new MessageBuffer((start) => parseValue(start, 0).end);
+  readonly #replies = new MessageBuffer((start) => parseValue(start, 0).end);
+  /** A command that changes subscriptions gets one reply for each channel. */
+  readonly #pending: { readonly call: Call; readonly name: string; replies: number }[] = [];
+  #isSubscribed = false;
+
+  constructor(sink: CallSink) {
+    this.#sink = sink;
+  }
+
+  fromClient(bytes: Buffer): void {
+    for (const message of this.#commands.push(bytes)) {
+      const args = listItems(parseValue(message, 0)).map(({ content }) => content as Buffer);
+      const name = String(args[0]).toLowerCase();
+      const replies = SUBSCRIPTION.test(name) ? Math.max(1, args.length - 1) : 1;
+      this.#pending.push({ call: this.#sink.add(describeCommand(args)), name, replies });
+    }
+  }
+
+  fromServer(bytes: Buffer): void {
+    for (const message of this.#replies.push(bytes)) this.#readReply(parseValue(message, 0));
+  }
+
+  #readReply(reply: Value): void {
+    // Attributes precede the reply that they describe.
+    if (reply.type === '|') return;
+    const items = listItems(reply);
+    const word = items[0] === undefined ? '' : formatValue(items[0]);
+    const [next] = this.#pending;
+    const mayBePush = reply.type === '>' || this.#isSubscribed;
+    if (SUBSCRIPTION.test(word) && (mayBePush || word === next?.name)) {
+      this.#isSubscribed = items[2] !== undefined && formatValue(items[2]) !== '0';
+      if (word !== next?.name || --next.replies > 0) return;
+    } else if (reply.type === '>' || (mayBePush && MESSAGE.test(word))) {
+      const words = items.map(formatValue);
+      const pattern = MESSAGE.test(word) ? `${word} ${maskIdentifiers(words[1] ?? '')}` : word;
+      const text = words.join(' ');
+      this.#sink.add({ protocol: 'redis', kind: 'push', text, pattern: `${pattern} *` });
+      return;
+    }
+    if (next === undefined) return;
+    this.#pending.shift();
+    this.#sink.answer(next.call, formatValue(reply), isError(reply) || items.some(isError));
+  }
+}
+
+function describeCommand([first, ...args]: readonly Buffer[]): CallDescription {
+  const name = shorten(String(first)).toUpperCase();
+  const words = args.slice(0, MAX_ARGUMENTS).map((arg) => formatBytes(arg) || '""');
+  if (args.length > MAX_ARGUMENTS) words.push('...');
+  let pattern = args.length === 0 ? name : `${name} *`;
+  if (args.length > 0 && name.startsWith('EVAL')) {
+    const isHash = name.startsWith('EVALSHA');
+    const hash = isHash ? words[0]! : createHash('sha1').update(args[0]!).digest('hex');
+    const id = hash.slice(0, SCRIPT_ID_LENGTH);
+    pattern = `${name} ${id}*`;
+    words[0] = isHash ? id : `${id} "${shorten(words[0]!, 40)}"`;
+  } else if (args.length > 0 && CONTAINERS.test(name)) {
+    pattern = `${name} ${words[0]!.toUpperCase()}${args.length > 1 ? ' *' : ''}`;
+  }
+  // Reports are shared, so they do not show passwords.
+  const secret =
+    name === 'AUTH'
+      ? 0
+      : name === 'HELLO'
+        ? words.findIndex((word) => /^auth$/i.test(word)) + 1 || -1
+        : -1;
+  if (secret >= 0) words.splice(secret, 2, '***');
+  const text = [name, ...words].join(' ');
+  return { protocol: 'redis', text, pattern, command: [name, ...args].join(' ') };
+}
+
+function parseValue(bytes: Buffer, offset: number): Value {
+  const lineEnd = bytes.indexOf('\r\n', offset);
+  if (lineEnd < 0) return { type: '', content: null, end: bytes.length + 1 };
+  const type = String.fromCharCode(bytes[offset]!);
+  const line = bytes.subarray(offset + 1, lineEnd);
+  let end = lineEnd + 2;
+  if ('+-:,#('.includes(type)) return { type, content: line, end };
+  const size = type === '_' ? -1 : Number(line.toString('latin1'));
+  if (size < 0) return { type, content: null, end };
+  if ('$!='.includes(type))
+    return { type, content: bytes.subarray(end, end + size), end: end + size + 2 };
+  if (!'*~>%|'.includes(type)) throw new MalformedMessage('it is not RESP');
+  const content: Value[] = [];
+  const count = '%|'.includes(type) ? 2 * size : size;
+  while (content.length < count && end <= bytes.length) {
+    const item = parseValue(bytes, end);
+    content.push(item);
+    ({ end } = item);
+  }
+  return { type, content, end };
+}
+
+function listItems({ content }: Value): readonly Value[] {
+  return content === null || Buffer.isBuffer(content) ? [] : content;
+}
+
+function isError({ type }: Value): boolean {
+  return type === '-' || type === '!';
+}
+
+function formatValue(value: Value): string {
+  const { content } = value;
+  if (content === null) return '(nil)';
+  if (Buffer.isBuffer(content)) return formatBytes(content, isError(value) ? 200 : undefined);
+  return formatList(content.map(formatValue));
+}

@@ -1,0 +1,66 @@
+import type { CallDescription } from '../../../sim/calls/call-decoder.ts';
+import { formatBytes, formatList, joinWords, shorten, toOneLine } from './call-text.ts';
+
+const MAX_SQL_LENGTH = 300;
+const COMMENTS_AND_STRINGS = /--[^\n]*|\/\*[^]*?\*\/|'(?:[^'\\]|\\[^])*'/g;
+const NAME = String.raw`(?:[\p{L}\p{N}_$.]|"[^"]*"|\x60[^\x60]*\x60)+`;
+/** The start of a statement up to its table. Two groups have text between them that is left out. */
+const HEADS = [
+  String.raw`^((?:insert|replace|merge)(?: ignore)? into ${NAME}|update(?: only)? ${NAME}|delete from ${NAME})`,
+  String.raw`^(with) .*?\b(insert into ${NAME}|(?<!for |do |key )update ${NAME}|delete from ${NAME})`,
+  String.raw`^(select|with)\b.*?\b(from ${NAME})`,
+  String.raw`^(select ${NAME})\(`,
+  String.raw`^((?:start|create|alter|drop|release|lock) \w+|rollback to|\w+)`,
+].map((source) => new RegExp(source, 'iu'));
+
+/** Describes a statement and the values of its parameters, which are formatted already. */
+export function describeStatement(
+  protocol: 'postgres' | 'mysql',
+  sql: string,
+  parameters: readonly string[] = [],
+): CallDescription {
+  const command = toOneLine(sql);
+  const values = parameters.length === 0 ? '' : formatList(parameters);
+  const text =
+    joinWords(shortenStatement(toOneLine(stripComments(sql))), values) || '(empty query)';
+  return { protocol, text, command, pattern: findPattern(sql) ?? text };
+}
+
+/** Describes the preparation of a statement that is executed later. */
+export function describePreparation(protocol: 'postgres' | 'mysql', sql: string): CallDescription {
+  const { text, pattern } = describeStatement(protocol, sql);
+  return { protocol, text: `prepare ${text}`, pattern: `prepare ${pattern}` };
+}
+
+/** Formats a value in text format as a literal. */
+export function formatSqlValue(bytes: Buffer | null): string {
+  if (bytes === null) return 'null';
+  const text = formatBytes(bytes);
+  return /^(?:-?\d+(?:\.\d+)?|<\d+ bytes?>)$/.test(text) ? text : `'${text}'`;
+}
+
+function stripComments(sql: string): string {
+  return sql.replaceAll(COMMENTS_AND_STRINGS, (text) => (text.startsWith("'") ? text : ' '));
+}
+
+/** An ORM lists every column, which would push the table and the condition out of sight. */
+function shortenStatement(sql: string): string {
+  const short = sql.replace(/^(select) [^()]{60,}? (from) /i, '$1 ... $2 ');
+  return shorten(short, MAX_SQL_LENGTH);
+}
+
+/** Reduces a statement to its verb and its table, as in `select * from orders *`. */
+function findPattern(sql: string): string | null {
+  const bare = toOneLine(
+    sql.replaceAll(COMMENTS_AND_STRINGS, (text) => (text.startsWith("'") ? "''" : ' ')),
+  );
+  for (const head of HEADS) {
+    const [match, first, second] = head.exec(bare) ?? [];
+    if (match === undefined) continue;
+    const rest = bare.slice(match.length - Number(match.endsWith('(')));
+    const words = second === undefined ? first! : `${first!} * ${second}`;
+    const tail = rest === '' ? '' : rest.startsWith(' ') ? ' *' : '*';
+    return `${words.replaceAll(/\d{2,}/g, '*')}${tail}`;
+  }
+  return bare === '' ? null : `${bare[0]!}*`;
+}

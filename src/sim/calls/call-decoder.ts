@@ -1,0 +1,54 @@
+import type { Call, CallKind, CallProtocol } from './call.ts';
+
+/** What a decoder knows about a call. See {@link Call} for the fields. */
+export interface CallDescription {
+  readonly protocol: CallProtocol;
+  readonly text: string;
+  readonly pattern: string;
+  /** Defaults to `text`. */
+  readonly command?: string;
+  readonly body?: string;
+  /** Defaults to `request`. */
+  readonly kind?: CallKind;
+  /** Defaults to true, except for a push. */
+  readonly expectsResponse?: boolean;
+}
+
+/** Receives what a decoder finds in the bytes that it was just given. */
+export interface CallSink {
+  add(description: CallDescription): Call;
+  /** Records a whole response. */
+  answer(call: Call, text: string, isError?: boolean): void;
+  /** Records the start of a response. `answer` follows when the rest has been sent. */
+  beginAnswer(call: Call, text: string, isError?: boolean): void;
+}
+
+/**
+ * Turns the two byte streams of one connection into calls. It gets each byte once and in order. If
+ * it throws, the rest of the connection counts as an unknown protocol.
+ */
+export interface CallDecoder {
+  fromClient(bytes: Buffer): void;
+  fromServer(bytes: Buffer): void;
+}
+
+export type CallDecoderFactory = (sink: CallSink) => CallDecoder;
+
+/** Decodes an unknown protocol: each turn of the client is a call, which the server's turn answers. */
+export class TurnDecoder implements CallDecoder {
+  readonly #sink: CallSink;
+  #waiting: Call | null = null;
+
+  constructor(sink: CallSink) {
+    this.#sink = sink;
+  }
+
+  fromClient(): void {
+    this.#waiting ??= this.#sink.add({ protocol: 'unknown', text: 'data', pattern: 'data' });
+  }
+
+  fromServer(): void {
+    if (this.#waiting !== null) this.#sink.answer(this.#waiting, 'data');
+    this.#waiting = null;
+  }
+}

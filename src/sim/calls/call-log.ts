@@ -1,0 +1,108 @@
+import type { NodeId } from '../engine/env.ts';
+import type { Simulation } from '../engine/simulation.ts';
+import type { Route, Segment } from '../tcp/segment.ts';
+import type { Call, CallEnd, CallStage } from './call.ts';
+import { ConnectionCalls, type CallRecorder } from './connection-calls.ts';
+
+export interface CallLogOptions {
+  /** Whether to find the `site` and the `parent` of each call, which slows the run down. */
+  readonly sites?: boolean;
+}
+
+export type CallListener = (stage: CallStage, call: Call) => void;
+
+/**
+ * Records the calls on all TCP connections of a simulation.
+ * @internal
+ */
+export class CallLog {
+  /** The calls in the order in which they were sent. */
+  readonly calls: Call[] = [];
+  hasSites = false;
+  readonly #simulation: Simulation;
+  readonly #connections = new Map<number, ConnectionCalls>();
+  readonly #listeners: CallListener[] = [];
+  /** Listeners may reset a connection, so they are called only after a decoder has returned. */
+  readonly #unannounced: (readonly [CallStage, Call])[] = [];
+  readonly #recorder: CallRecorder;
+  #lastConnection = 0;
+
+  /**
+   * Returns the log of a simulation, and starts it if necessary. It ignores the connections that
+   * are open by then, so call this before the first event.
+   */
+  static of(simulation: Simulation, { sites = false }: CallLogOptions = {}): CallLog {
+    const log = (simulation.callLog ??= new CallLog(simulation));
+    log.hasSites ||= sites;
+    return log;
+  }
+
+  private constructor(simulation: Simulation) {
+    this.#simulation = simulation;
+    this.#recorder = {
+      now: () => ({ event: simulation.trace.events, atUs: simulation.nowUs }),
+      record: (stage, call) => {
+        if (stage === 'sent') this.calls.push(call);
+        if (this.#listeners.length > 0) this.#unannounced.push([stage, call]);
+      },
+    };
+  }
+
+  /** The highest connection number so far. Later connections have higher numbers. */
+  get lastConnection(): number {
+    return this.#lastConnection;
+  }
+
+  /** Calls `listener` in the event in which a call reaches a stage, before any segment leaves. */
+  listen(listener: CallListener): void {
+    this.#listeners.push(listener);
+  }
+
+  // The TCP stack calls the following methods. A route is that of the socket concerned.
+
+  onSegment(from: NodeId, to: NodeId, segment: Segment): void {
+    const { connection, type } = segment;
+    if (type === 'tcp-syn' && !this.#connections.has(connection)) {
+      const { createCallDecoder } = this.#simulation;
+      this.#lastConnection = Math.max(this.#lastConnection, connection);
+      this.#connections.set(
+        connection,
+        new ConnectionCalls(this.#recorder, createCallDecoder, connection, from, to),
+      );
+    }
+    this.#connections.get(connection)?.onSegment(segment);
+    this.#announce();
+  }
+
+  onSynArrived({ connection }: Route): void {
+    this.#connections.get(connection)?.onSynArrived();
+    this.#announce();
+  }
+
+  /** The process learns the result of `connect`. */
+  onConnected({ connection }: Route): void {
+    this.#connections.get(connection)?.onConnected();
+  }
+
+  /** The socket has received all bytes before `offset`. */
+  onArrived({ connection, fromClient }: Route, offset: number): void {
+    this.#connections.get(connection)?.onArrived(fromClient, offset);
+    this.#announce();
+  }
+
+  /** The process reads the bytes before `offset`. */
+  onRead({ connection, fromClient }: Route, offset: number): void {
+    this.#connections.get(connection)?.onRead(fromClient, offset);
+  }
+
+  /** The socket will receive nothing more. `isLocal` means that its own process or machine did it. */
+  onEnded({ connection, fromClient }: Route, end: CallEnd, isLocal: boolean): void {
+    if (fromClient) this.#connections.get(connection)?.onEnded(end, isLocal);
+  }
+
+  #announce(): void {
+    if (this.#unannounced.length === 0) return;
+    for (const [stage, call] of this.#unannounced.splice(0))
+      for (const listener of this.#listeners) listener(stage, call);
+  }
+}

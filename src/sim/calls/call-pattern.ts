@@ -1,0 +1,34 @@
+import type { Call } from './call.ts';
+
+/**
+ * Returns whether the pattern of a request trigger matches a call, in any letter case. `*` is a
+ * wildcard, and the pattern may omit a query string or the parameters of a statement. A pattern
+ * that starts with `*` matches only requests, and not connects, handshakes or pushes.
+ */
+export function matchesCall(
+  pattern: string,
+  call: Pick<Call, 'kind' | 'text' | 'command' | 'pattern'>,
+): boolean {
+  const lowerPattern = pattern.toLowerCase();
+  if (lowerPattern === call.pattern.toLowerCase()) return true;
+  if (call.kind !== 'request' && pattern.startsWith('*')) return false;
+  const parts = lowerPattern.split('*');
+  return [call.text, call.command, call.command.split('?', 1)[0]!].some((text) =>
+    matchesParts(parts, text.toLowerCase()),
+  );
+}
+
+/** A regular expression could take very long on a large statement, because it backtracks. */
+function matchesParts(parts: readonly string[], text: string): boolean {
+  const [first = '', ...rest] = parts;
+  const last = rest.pop();
+  if (last === undefined) return text === first;
+  if (!text.startsWith(first)) return false;
+  let offset = first.length;
+  for (const part of rest) {
+    const index = text.indexOf(part, offset);
+    if (index < 0) return false;
+    offset = index + part.length;
+  }
+  return text.length - last.length >= offset && text.endsWith(last);
+}

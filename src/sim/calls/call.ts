@@ -1,0 +1,88 @@
+// Overview: The call log, which shows the traffic of a run as requests and responses in their own
+// protocol. `call-log.ts` watches the simulated sockets, `connection-calls.ts` follows one
+// connection, and `call-pattern.ts` matches request triggers. The decoders of the protocols are in
+// `services/wire/calls`. Observing a run never changes it.
+
+import type { NodeId } from '../engine/env.ts';
+
+/** A moment of a run. */
+export interface Point {
+  /** The number of events that had been dispatched. */
+  readonly event: number;
+  /** The true virtual time, which includes set-up. `Simulation.toElapsedUs` converts it. */
+  readonly atUs: number;
+}
+
+export type CallProtocol =
+  | 'tcp'
+  | 'http'
+  | 'websocket'
+  | 'grpc'
+  | 'redis'
+  | 'postgres'
+  | 'mysql'
+  | 'mongodb'
+  | 'kafka'
+  | 'amqp'
+  | 'zookeeper'
+  | 'unknown';
+
+/**
+ * `connect` is the TCP handshake and `handshake` is the login of a protocol. A `push` is a message
+ * that the server sends on its own, such as `basic.deliver`.
+ */
+export type CallKind = 'connect' | 'handshake' | 'request' | 'push';
+
+/** What became of a connection before a response arrived. */
+export type CallEnd = 'reset' | 'closed' | 'timeout';
+
+export interface CallResponse {
+  readonly text: string;
+  readonly isError: boolean;
+}
+
+/** One request and what is known of its response. The fields are filled in as the run proceeds. */
+export interface Call {
+  /** The number of the TCP connection, as in `Segment.connection`. */
+  readonly connection: number;
+  /** The sender. It opened the connection, unless the call is a `push`. */
+  readonly from: NodeId;
+  readonly to: NodeId;
+  /** The `connect` itself has index 0. */
+  readonly indexOnConnection: number;
+  readonly protocol: CallProtocol;
+  readonly kind: CallKind;
+  /** The call for display, shortened if necessary: `POST /orders/17`, `SET lock 1 NX`. */
+  readonly text: string;
+  /** A second text that triggers match, such as the whole SQL statement without its parameters. */
+  readonly command: string;
+  /** The call without its arguments, which is also a trigger pattern for it: `POST /orders/*`. */
+  readonly pattern: string;
+  /** The start of the content that `text` lacks: an HTTP body, a message or a document. */
+  body: string | null;
+  /** When the sender first transmitted the call. */
+  readonly sent: Point;
+  /** When the call reached the receiver's socket. */
+  delivered: Point | null;
+  /** When the receiving process read the call from its socket. */
+  read: Point | null;
+  /** When the receiver first transmitted the response. */
+  answered: Point | null;
+  /** When the sending process had read the whole response. */
+  received: Point | null;
+  /** Set when the call is answered, even if the response never arrives. */
+  response: CallResponse | null;
+  readonly expectsResponse: boolean;
+  /** What became of the connection, if the response was not received. */
+  ended: CallEnd | null;
+  endedAt: Point | null;
+  /** Whether the sender itself ended the connection: it gave up, exited or was killed. */
+  isAbandoned: boolean;
+  /** The user's source line, such as `src/orders.ts:41`. It needs the option `sites`. */
+  site: string | null;
+  /** The incoming call that the sender was serving, if known. It needs the option `sites`. */
+  parent: Call | null;
+}
+
+/** The moments of a call at which a trigger can fire. */
+export type CallStage = 'sent' | 'delivered' | 'answered';

@@ -1,0 +1,194 @@
+import type { NodeId } from '../engine/env.ts';
+import type { Segment } from '../tcp/segment.ts';
+import type { Call, CallEnd, CallStage, Point } from './call.ts';
+import {
+  TurnDecoder,
+  type CallDecoder,
+  type CallDecoderFactory,
+  type CallDescription,
+  type CallSink,
+} from './call-decoder.ts';
+
+const MAX_TEXT_LENGTH = 500;
+const MAX_RESPONSE_LENGTH = 2000;
+const MAX_COMMAND_LENGTH = 16_384;
+
+/** The part of the call log that a connection reports to. */
+export interface CallRecorder {
+  now(): Point;
+  record(stage: CallStage, call: Call): void;
+}
+
+/** A call or its response, with the stream offset at which it ends. */
+interface Mark {
+  readonly call: Call;
+  readonly isResponse: boolean;
+  readonly offset: number;
+}
+
+/** One direction of a connection. */
+class Stream {
+  /** The number of bytes that have been transmitted at least once. */
+  sentBytes = 0;
+  readonly inFlight: Mark[] = [];
+  readonly unread: Mark[] = [];
+}
+
+/** Follows the calls of one TCP connection. */
+export class ConnectionCalls implements CallSink {
+  readonly #recorder: CallRecorder;
+  readonly #number: number;
+  readonly #client: NodeId;
+  readonly #server: NodeId;
+  readonly #toServer = new Stream();
+  readonly #toClient = new Stream();
+  readonly #connect: Call;
+  /** The calls whose response the client has not read. */
+  readonly #open = new Set<Call>();
+  #decoder: CallDecoder;
+  #count = 0;
+  #ending: Pick<Call, 'ended' | 'endedAt' | 'isAbandoned'> | null = null;
+
+  constructor(
+    recorder: CallRecorder,
+    createDecoder: CallDecoderFactory | null,
+    number: number,
+    client: NodeId,
+    server: NodeId,
+  ) {
+    this.#recorder = recorder;
+    this.#number = number;
+    this.#client = client;
+    this.#server = server;
+    this.#decoder = createDecoder?.(this) ?? new TurnDecoder(this);
+    this.#connect = this.add({
+      protocol: 'tcp',
+      kind: 'connect',
+      text: 'connect',
+      pattern: 'connect',
+    });
+  }
+
+  add(description: CallDescription): Call {
+    const { protocol, text, pattern, command = text, kind = 'request' } = description;
+    const isPush = kind === 'push';
+    const call: Call = {
+      connection: this.#number,
+      from: isPush ? this.#server : this.#client,
+      to: isPush ? this.#client : this.#server,
+      indexOnConnection: this.#count++,
+      protocol,
+      kind,
+      text: limitText(text, MAX_TEXT_LENGTH),
+      command: command.slice(0, MAX_COMMAND_LENGTH),
+      pattern,
+      body: description.body ?? null,
+      sent: this.#recorder.now(),
+      delivered: null,
+      read: null,
+      answered: null,
+      received: null,
+      response: null,
+      expectsResponse: description.expectsResponse ?? !isPush,
+      ended: null,
+      endedAt: null,
+      isAbandoned: false,
+      site: null,
+      parent: null,
+    };
+    if (kind !== 'connect') this.#mark(isPush ? this.#toClient : this.#toServer, call, false);
+    if (call.expectsResponse) this.#open.add(Object.assign(call, this.#ending));
+    this.#recorder.record('sent', call);
+    return call;
+  }
+
+  beginAnswer(call: Call, text: string, isError = false): void {
+    call.response = { text: limitText(text, MAX_RESPONSE_LENGTH), isError };
+    if (call.answered !== null) return;
+    call.answered = this.#recorder.now();
+    this.#recorder.record('answered', call);
+  }
+
+  answer(call: Call, text: string, isError = false): void {
+    this.beginAnswer(call, text, isError);
+    this.#mark(this.#toClient, call, true);
+  }
+
+  #mark(stream: Stream, call: Call, isResponse: boolean): void {
+    stream.inFlight.push({ call, isResponse, offset: stream.sentBytes });
+  }
+
+  onSegment({ type, fromClient, sequence, bytes }: Segment): void {
+    if (!fromClient && this.#connect.answered === null) {
+      const isRefused = type === 'tcp-rst';
+      this.beginAnswer(this.#connect, isRefused ? 'ECONNREFUSED' : 'connected', isRefused);
+    }
+    const stream = fromClient ? this.#toServer : this.#toClient;
+    const repeatedBytes = stream.sentBytes - sequence;
+    if (repeatedBytes >= bytes.length || bytes.length === 0) return;
+    stream.sentBytes = sequence + bytes.length;
+    const data = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).subarray(repeatedBytes);
+    try {
+      if (fromClient) this.#decoder.fromClient(data);
+      else this.#decoder.fromServer(data);
+    } catch {
+      // A program may send any bytes, and they must not end the run. No response will be
+      // recognized from here on, so the open calls must not look as if their connection lost them.
+      this.#open.clear();
+      this.#decoder = new TurnDecoder(this);
+      if (fromClient) this.#decoder.fromClient(data);
+    }
+  }
+
+  onSynArrived(): void {
+    if (this.#connect.delivered !== null) return;
+    this.#connect.delivered = this.#recorder.now();
+    this.#recorder.record('delivered', this.#connect);
+  }
+
+  onConnected(): void {
+    if (this.#connect.ended === null || this.#connect.response?.isError === true)
+      this.#receive(this.#connect);
+  }
+
+  onArrived(isClient: boolean, offset: number): void {
+    const stream = isClient ? this.#toClient : this.#toServer;
+    for (const mark of takeUntil(stream.inFlight, offset)) {
+      stream.unread.push(mark);
+      if (mark.isResponse) continue;
+      mark.call.delivered = this.#recorder.now();
+      this.#recorder.record('delivered', mark.call);
+    }
+  }
+
+  /** Returns the calls that the process is about to read, or whose responses it is about to read. */
+  onRead(isClient: boolean, offset: number): readonly Mark[] {
+    const marks = takeUntil((isClient ? this.#toClient : this.#toServer).unread, offset);
+    for (const { call, isResponse } of marks)
+      if (isResponse) this.#receive(call);
+      else call.read = this.#recorder.now();
+    return marks;
+  }
+
+  /** A response that arrived before the connection ended can still be read. */
+  #receive(call: Call): void {
+    call.received = this.#recorder.now();
+    Object.assign(call, { ended: null, endedAt: null, isAbandoned: false });
+    this.#open.delete(call);
+  }
+
+  onEnded(ended: CallEnd, isAbandoned: boolean): void {
+    if (this.#ending !== null) return;
+    this.#ending = { ended, endedAt: this.#recorder.now(), isAbandoned };
+    for (const call of this.#open) Object.assign(call, this.#ending);
+  }
+}
+
+function takeUntil(marks: Mark[], offset: number): Mark[] {
+  const index = marks.findIndex((mark) => mark.offset > offset);
+  return marks.splice(0, index < 0 ? marks.length : index);
+}
+
+function limitText(text: string, maxLength: number): string {
+  return text.length > maxLength ? `${text.slice(0, maxLength)}...` : text;
+}
